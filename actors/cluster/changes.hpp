@@ -21,12 +21,7 @@ struct row_change {
   Key key;
   std::optional<entry<record_of_t<Key>>> now;
 };
-using change =
-    std::variant<row_change<configuration_key>, row_change<definition_key>, row_change<member_key>,
-                 row_change<inventory_key>, row_change<holder_key>, row_change<assignment_key>, row_change<attempt_key>,
-                 row_change<failure_key>, row_change<directive_key>, row_change<client_key>, row_change<charter_key>,
-                 row_change<attribute_key>, row_change<notices_key>, row_change<calendars_key>,
-                 row_change<lease_key>, row_change<untold_key>, row_change<kept_version_key>>;
+using change = of_all_records<std::variant, row_change>;
 
 struct told_client { // what became of a command that somebody waits for
   client_id client;

@@ -11,6 +11,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <type_traits>
 #include <variant>
 #include <vector>
 
@@ -331,11 +332,31 @@ struct charter { // what makes it this cluster
   bool operator==(const charter&) const = default;
 };
 
-using record_key = std::variant<configuration_key, definition_key, member_key, inventory_key, holder_key, assignment_key,
-                                attempt_key, failure_key, directive_key, client_key, charter_key, attribute_key, notices_key,
-                                calendars_key, lease_key, untold_key, kept_version_key>;
-using record = std::variant<configuration, definition, member, inventory, holder, assignment, attempt, failures,
-                            directive, last_answer, charter, attribute, notices, calendars, lease, untold,
-                            kept_version>;
+// Every kind of record, with its key, in the order in which a snapshot has them. Tables, changes and the door follow
+// from this list; a new kind needs its bytes beside it (state_codec.cpp).
+#define TROUPE_RECORDS(each)                                                                                           \
+  each(configuration_key, configuration) each(definition_key, definition) each(member_key, member)                     \
+  each(inventory_key, inventory) each(holder_key, holder) each(assignment_key, assignment) each(attempt_key, attempt)  \
+  each(failure_key, failures) each(directive_key, directive) each(client_key, last_answer) each(charter_key, charter)  \
+  each(attribute_key, attribute) each(notices_key, notices) each(calendars_key, calendars) each(lease_key, lease)      \
+  each(untold_key, untold) each(kept_version_key, kept_version)
+
+template <class Key>
+struct record_of;
+#define TROUPE_RECORD_OF(key, record) template <> struct record_of<key> { using type = record; };
+TROUPE_RECORDS(TROUPE_RECORD_OF)
+#undef TROUPE_RECORD_OF
+template <class Key>
+using record_of_t = typename record_of<Key>::type;
+
+// Whole<Part<configuration_key>, Part<definition_key> ...>
+template <template <class...> class Whole, template <class> class Part, class Unused, class... Keys>
+using of_keys = Whole<Part<Keys>...>;
+#define TROUPE_AND_KEY(key, record) , key
+template <template <class...> class Whole, template <class> class Part>
+using of_all_records = of_keys<Whole, Part, void TROUPE_RECORDS(TROUPE_AND_KEY)>;
+#undef TROUPE_AND_KEY
+
+using record_key = of_all_records<std::variant, std::type_identity_t>;
 
 } // namespace troupe::cluster

@@ -79,7 +79,7 @@ std::vector<record_key> transaction::commit() {
 // Takes a record's value out of its place, which is about to be written or to go.
 template <class Key>
 void transaction::remember(const Key& key) {
-  auto& t = std::get<table<Key, record_of_t<Key>>>(state_.tables_);
+  auto& t = std::get<table<Key>>(state_.tables_);
   auto found = t.find(key);
   if (found == t.end()) {
     undo_.push_back([&t, key] { t.erase(key); });
@@ -91,7 +91,7 @@ void transaction::remember(const Key& key) {
 
 template <class Key>
 void transaction::put(const Key& key, record_of_t<Key> value) {
-  auto& t = std::get<table<Key, record_of_t<Key>>>(state_.tables_);
+  auto& t = std::get<table<Key>>(state_.tables_);
   auto found = t.find(key);
   if (found != t.end() && found->second.value == value) return;
   remember(key);
@@ -104,7 +104,7 @@ void transaction::put(const Key& key, record_of_t<Key> value) {
 // Of a record that was written, unless it has its hash already.
 template <class Key>
 void transaction::add_hash(const Key& key) {
-  auto& t = std::get<table<Key, record_of_t<Key>>>(state_.tables_);
+  auto& t = std::get<table<Key>>(state_.tables_);
   auto found = t.find(key);
   if (found == t.end() || found->second.hash != digest{}) return;
   found->second.hash = record_hash(key, found->second.value, found->second.version);
@@ -113,7 +113,7 @@ void transaction::add_hash(const Key& key) {
 
 template <class Key>
 void transaction::erase(const Key& key) {
-  auto& t = std::get<table<Key, record_of_t<Key>>>(state_.tables_);
+  auto& t = std::get<table<Key>>(state_.tables_);
   auto found = t.find(key);
   if (found == t.end()) return;
   remember(key);
@@ -123,7 +123,7 @@ void transaction::erase(const Key& key) {
 
 template <class Key>
 void restorer::put(const Key& key, record_of_t<Key> value, log_index version, because origin) {
-  auto& t = std::get<table<Key, record_of_t<Key>>>(state_.tables_);
+  auto& t = std::get<table<Key>>(state_.tables_);
   auto hash = record_hash(key, value, version);
   if (auto [at, fresh] = t.insert_or_assign(key, entry<record_of_t<Key>>{std::move(value), version, origin, hash});
       fresh)
@@ -154,7 +154,7 @@ void mirror::follow(const delta& d) {
   for (auto& one : d.changes)
     std::visit(
         [&]<class Key>(const row_change<Key>& row) {
-          auto& t = std::get<table<Key, record_of_t<Key>>>(state_.tables_);
+          auto& t = std::get<table<Key>>(state_.tables_);
           if (auto old = t.find(row.key); old != t.end()) {
             subtract(state_.sum_, old->second.hash);
             if (!row.now) t.erase(old);
@@ -166,27 +166,11 @@ void mirror::follow(const delta& d) {
         one);
 }
 
-#define TROUPE_DOOR(key)                                                                                               \
+#define TROUPE_DOOR(key, record)                                                                                       \
   template void transaction::put(const key&, record_of_t<key>);                                                        \
   template void transaction::erase(const key&);                                                                        \
   template void restorer::put(const key&, record_of_t<key>, log_index, because);
-TROUPE_DOOR(configuration_key)
-TROUPE_DOOR(definition_key)
-TROUPE_DOOR(member_key)
-TROUPE_DOOR(inventory_key)
-TROUPE_DOOR(holder_key)
-TROUPE_DOOR(assignment_key)
-TROUPE_DOOR(attempt_key)
-TROUPE_DOOR(failure_key)
-TROUPE_DOOR(directive_key)
-TROUPE_DOOR(client_key)
-TROUPE_DOOR(charter_key)
-TROUPE_DOOR(attribute_key)
-TROUPE_DOOR(notices_key)
-TROUPE_DOOR(calendars_key)
-TROUPE_DOOR(lease_key)
-TROUPE_DOOR(untold_key)
-TROUPE_DOOR(kept_version_key)
+TROUPE_RECORDS(TROUPE_DOOR)
 #undef TROUPE_DOOR
 
 } // namespace troupe::cluster

@@ -32,64 +32,17 @@ struct entry {
   digest hash{}; // all zeros while the transaction that wrote it is open
 };
 
-template <class Key, class Record>
-using table = std::map<Key, entry<Record>>;
-
-using tables = std::tuple<
-    table<configuration_key, configuration>, table<definition_key, definition>, table<member_key, member>,
-    table<inventory_key, inventory>, table<holder_key, holder>, table<assignment_key, assignment>,
-    table<attempt_key, attempt>, table<failure_key, failures>, table<directive_key, directive>,
-    table<client_key, last_answer>, table<charter_key, charter>, table<attribute_key, attribute>,
-    table<notices_key, notices>, table<calendars_key, calendars>, table<lease_key, lease>, table<untold_key, untold>,
-    table<kept_version_key, kept_version>>;
-
-// Which table a key belongs to.
 template <class Key>
-struct record_of;
-template <>
-struct record_of<configuration_key> { using type = configuration; };
-template <>
-struct record_of<definition_key> { using type = definition; };
-template <>
-struct record_of<member_key> { using type = member; };
-template <>
-struct record_of<inventory_key> { using type = inventory; };
-template <>
-struct record_of<holder_key> { using type = holder; };
-template <>
-struct record_of<assignment_key> { using type = assignment; };
-template <>
-struct record_of<attempt_key> { using type = attempt; };
-template <>
-struct record_of<failure_key> { using type = failures; };
-template <>
-struct record_of<directive_key> { using type = directive; };
-template <>
-struct record_of<client_key> { using type = last_answer; };
-template <>
-struct record_of<charter_key> { using type = charter; };
-template <>
-struct record_of<attribute_key> { using type = attribute; };
-template <>
-struct record_of<notices_key> { using type = notices; };
-template <>
-struct record_of<calendars_key> { using type = calendars; };
-template <>
-struct record_of<lease_key> { using type = lease; };
-template <>
-struct record_of<untold_key> { using type = untold; };
-template <>
-struct record_of<kept_version_key> { using type = kept_version; };
-template <class Key>
-using record_of_t = typename record_of<Key>::type;
+using table = std::map<Key, entry<record_of_t<Key>>>;
+using tables = of_all_records<std::tuple, table>;
 
 class transaction;
 
 class state {
 public:
   template <class Key>
-  [[nodiscard]] const table<Key, record_of_t<Key>>& all() const {
-    return std::get<table<Key, record_of_t<Key>>>(tables_);
+  [[nodiscard]] const table<Key>& all() const {
+    return std::get<table<Key>>(tables_);
   }
   // nullptr: there is none.
   template <class Key>

@@ -440,24 +440,8 @@ byte_buffer encode_record(const Key& key, const record_of_t<Key>& value) {
   return encode_message<wire_entry>([&](wire_entry::Builder e) { fill(e, key, value); });
 }
 
-#define TROUPE_ENCODE(key) template byte_buffer encode_record(const key&, const record_of_t<key>&);
-TROUPE_ENCODE(configuration_key)
-TROUPE_ENCODE(definition_key)
-TROUPE_ENCODE(member_key)
-TROUPE_ENCODE(inventory_key)
-TROUPE_ENCODE(holder_key)
-TROUPE_ENCODE(assignment_key)
-TROUPE_ENCODE(attempt_key)
-TROUPE_ENCODE(failure_key)
-TROUPE_ENCODE(directive_key)
-TROUPE_ENCODE(client_key)
-TROUPE_ENCODE(charter_key)
-TROUPE_ENCODE(attribute_key)
-TROUPE_ENCODE(notices_key)
-TROUPE_ENCODE(calendars_key)
-TROUPE_ENCODE(lease_key)
-TROUPE_ENCODE(untold_key)
-TROUPE_ENCODE(kept_version_key)
+#define TROUPE_ENCODE(key, record) template byte_buffer encode_record(const key&, const record&);
+TROUPE_RECORDS(TROUPE_ENCODE)
 #undef TROUPE_ENCODE
 
 byte_buffer encode_snapshot(const state& s) {

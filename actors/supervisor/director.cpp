@@ -128,6 +128,13 @@ caf::actor supervisor_of(director_actor* self, const resource_name& r) {
   return found;
 }
 
+void dismiss(director_actor* self, const resource_name& r) {
+  auto gone = self->state.supervisors.extract(r).mapped();
+  std::erase_if(self->state.acts_on_their_way, [&](auto& each) { return each.second.resource == r; });
+  self->unlink_from(gone);
+  self->send_exit(gone, caf::exit_reason::user_shutdown);
+}
+
 // On our clock; what lies further back than any pause is as good as that.
 constexpr stamp::duration longest_past = std::chrono::hours{1};
 static_assert(longest_past > pacing::longest);
@@ -139,6 +146,10 @@ void advise_all(director_actor* self) {
   auto& state = self->state;
   for (auto& a : state.ready.take(seen(self))) {
     if (a.steps.empty() && !state.supervisors.contains(a.resource)) continue;
+    if (a.steps.empty() && !cluster::standing_of(seen(self), a.resource) && !cluster::is_held(seen(self), a.resource)) {
+      dismiss(self, a.resource);
+      continue;
+    }
     std::map<node_name, past_failures> past;
     for (auto& s : a.steps)
       if (auto* f = seen(self).find(cluster::failure_key{a.resource, s.at.node}))

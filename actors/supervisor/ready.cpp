@@ -269,32 +269,24 @@ void readiness::note_one(const cluster::state&, const cluster::row_change<cluste
   before = std::move(now);
 }
 
+template <class Key, class... Keys>
+static constexpr bool is_any = (std::is_same_v<Key, Keys> || ...);
+
 void readiness::note(const cluster::state& s, const cluster::delta& changed) {
-  struct visitor {
-    readiness& to;
-    const cluster::state& s;
-    void operator()(const cluster::row_change<cluster::configuration_key>&) {
-      to.know(s.config().value);
-      to.all_of(s);
-    }
-    void operator()(const cluster::row_change<cluster::member_key>& row) { to.note_one(s, row); }
-    void operator()(const cluster::row_change<cluster::inventory_key>& row) { to.note_one(s, row); }
-    void operator()(const cluster::row_change<cluster::holder_key>& row) { to.changed_.insert(row.key.resource); }
-    void operator()(const cluster::row_change<cluster::assignment_key>& row) { to.changed_.insert(row.key.resource); }
-    void operator()(const cluster::row_change<cluster::failure_key>& row) { to.changed_.insert(row.key.resource); }
-    void operator()(const cluster::row_change<cluster::directive_key>&) { to.all_of(s); }
-    void operator()(const cluster::row_change<cluster::attempt_key>&) { to.all_of(s); }
-    void operator()(const cluster::row_change<cluster::definition_key>&) {}
-    void operator()(const cluster::row_change<cluster::client_key>&) {}
-    void operator()(const cluster::row_change<cluster::charter_key>&) {}
-    void operator()(const cluster::row_change<cluster::attribute_key>&) {}
-    void operator()(const cluster::row_change<cluster::calendars_key>&) {}
-    void operator()(const cluster::row_change<cluster::lease_key>&) {}
-    void operator()(const cluster::row_change<cluster::kept_version_key>&) {}
-    void operator()(const cluster::row_change<cluster::notices_key>& row) { to.again(row.key.resource); }
-    void operator()(const cluster::row_change<cluster::untold_key>& row) { to.again(row.key.resource); }
-  };
-  for (auto& one : changed.changes) std::visit(visitor{*this, s}, one);
+  using namespace cluster;
+  for (auto& one : changed.changes)
+    std::visit(
+        [&]<class Key>([[maybe_unused]] const row_change<Key>& row) {
+          if constexpr (is_any<Key, configuration_key>) {
+            all_of(s); // also what is configured no more
+            know(s.config().value);
+          }
+          if constexpr (is_any<Key, configuration_key, directive_key, attempt_key>) all_of(s);
+          if constexpr (is_any<Key, member_key, inventory_key>) note_one(s, row);
+          if constexpr (is_any<Key, holder_key, assignment_key, failure_key>) changed_.insert(row.key.resource);
+          if constexpr (is_any<Key, notices_key, untold_key>) again(row.key.resource);
+        },
+        one);
   // A gate that opens by time changes no record.
   for (auto& [name, node] : nodes_)
     if (node.gate != stamp{} && node.gate <= s.now()) {
