@@ -94,6 +94,7 @@ struct note_attribute { // answered with `noted` when it stands in the log, or w
   bool operator==(const note_attribute&) const = default;
 };
 struct leave { // this node's daemon leaves the cluster in order, and ends; answered with `noted`
+  bool unless_needed = false; // refused if it is, now that others leave just as well
   bool operator==(const leave&) const = default;
 };
 // What only a node itself can tell. Whichever is asked takes the question there. Answered with node_facts.

@@ -1,5 +1,6 @@
 #include "messages/console_codec.hpp"
 
+#include "messages/types/digest.hpp"
 #include "messages/types/random.hpp"
 
 #include <doctest/doctest.h>
@@ -158,6 +159,10 @@ TEST_CASE("requests come back as they were") {
                            watch{ask_node{{}, about::links, "", 0}},
                            order{command::config_set{log_index{4}, small(), "a new port"}},
                            leave{}};
+  byte_buffer bytes;
+  for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
+  CHECK(to_hex(digest_of({bytes})) == "6360e77a38623468c3e1bd8c1cf8dd17d24753eaadd30f0ff64f543862e8e03e"); // programs of other versions read them
+  all.emplace_back(leave{true});
   for (auto& r : all) {
     auto read = decode_request(encode(r, 30s));
     REQUIRE(read);
@@ -196,6 +201,9 @@ TEST_CASE("answers come back as they were") {
                           full_explanation(),
                           full_plan(),
                           full_status()};
+  byte_buffer bytes;
+  for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
+  CHECK(to_hex(digest_of({bytes})) == "49454bc527d40ff21fd83852bd424a3969b1e709579118a3f3529312fb0a28a0"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);

@@ -57,8 +57,7 @@ consensus_codec_dep = declare_dependency(link_with: consensus_codec_lib, include
 unit_tests += {'consensus-codec': [files('consensus_codec.test.cpp'), [consensus_codec_dep], ['quick']]}
 
 # The conversation over the control socket.
-console_codec_lib = static_library('console_codec', 'console.cpp', 'console_codec.cpp', 'console_status_codec.cpp',
-  'console_services_codec.cpp', 'console_answers_codec.cpp', 'console_node_codec.cpp',
+console_codec_lib = static_library('console_codec', 'console.cpp', 'console_codec.cpp', 'console_fields.cpp',
   include_directories: root_inc, dependencies: command_dep)
 console_codec_dep = declare_dependency(link_with: console_codec_lib, include_directories: root_inc,
   dependencies: command_dep)

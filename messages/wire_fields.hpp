@@ -1,0 +1,169 @@
+// One declaration of a value's fields, for writing it and for reading it:
+//
+//   void fields(wire_fields& w, voter_line& v) {
+//     w("node", v.node);
+//     w("standing", v.as);
+//   }
+//
+// The names are those of the schema. The type of a member says how it travels and what is checked when it is read: a
+// name, a text, a number, a time, an enumeration (up to `last_of(wire_fields&, Enum)`), a list, or a value with
+// fields() of its own. Texts and lists are written in the order of the declaration, so that order is part of the bytes.
+//
+// It goes through Cap'n Proto's reflection, which looks each name up. That is nothing to an answer for an operator.
+// Commands and records are converted by hand: each is digested whenever it is written, and their limits differ field by
+// field.
+#pragma once
+
+#include "messages/command_wire.hpp"
+
+#include <capnp/dynamic.h>
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace troupe {
+
+class wire_fields {
+public:
+  struct limits { // where a field names none of its own
+    std::size_t text, list;
+  };
+  explicit wire_fields(capnp::DynamicStruct::Builder out)
+    : out_(out) {}
+  // Throws `malformed`: inside of decode_message only.
+  wire_fields(capnp::DynamicStruct::Reader in, limits usual)
+    : in_(in)
+    , usual_(usual) {}
+
+  // `max`: bytes of a text, items of a list.
+  template <class Value>
+  void operator()(const char* name, Value& value, std::size_t max = 0) {
+    if (in_)
+      read(in_->get(name), value, name, max);
+    else
+      write(*out_, name, value);
+  }
+  // Whether it is there says the field `has`.
+  template <class Value>
+  void maybe(const char* has, const char* name, std::optional<Value>& value, std::size_t max = 0) {
+    bool there = value.has_value();
+    (*this)(has, there);
+    if (there) (*this)(name, value ? *value : value.emplace(), max);
+  }
+  // Where it is not there, the field is `none`, or less.
+  template <class Value>
+  void unless(Value none, const char* name, std::optional<Value>& value) {
+    auto sent = value.value_or(none);
+    (*this)(name, sent);
+    if (in_ && sent > none) value = sent;
+  }
+
+  // Of a union. False: the message has another member; or the value is unset, so that another one is to be written.
+  bool member(const char* name) {
+    if (!in_) out_->set(name, capnp::VOID);
+    return !in_ || is_chosen(name);
+  }
+  template <class Value>
+  bool member(const char* name, Value& value, std::size_t max = 0) {
+    if (in_ && !is_chosen(name)) return false;
+    (*this)(name, value, max);
+    return true;
+  }
+  template <class Value>
+  bool member(const char* name, std::optional<Value>& value) {
+    if (in_ ? !is_chosen(name) : !value) return false;
+    (*this)(name, value ? *value : value.emplace());
+    return true;
+  }
+
+  // For what has a codec of its own.
+  [[nodiscard]] bool reads() const { return in_.has_value(); }
+  template <class Schema>
+  typename Schema::Reader in() {
+    return in_->as<Schema>();
+  }
+  template <class Schema>
+  typename Schema::Builder out() {
+    return out_->as<Schema>();
+  }
+
+private:
+  bool is_chosen(const char* name) {
+    KJ_IF_MAYBE (chosen, in_->which()) return chosen->getProto().getName() == name;
+    return false;
+  }
+
+  // `to` is a struct and `at` a name, or a list and an index.
+  template <class Holder, class At, class Value>
+  static void write(Holder& to, At at, Value& value) {
+    if constexpr (std::is_same_v<Value, std::string>) {
+      to.set(at, capnp::Text::Reader(value.c_str()));
+    } else if constexpr (std::is_same_v<Value, byte_buffer>) {
+      set_bytes(to.init(at, list_size(value)).template as<capnp::Data>(), value);
+    } else if constexpr (std::is_arithmetic_v<Value>) {
+      to.set(at, value);
+    } else if constexpr (std::is_enum_v<Value> || std::is_same_v<Value, stamp>) {
+      to.set(at, to_wire(value));
+    } else if constexpr (requires(wire_fields & w) { fields(w, value); }) {
+      wire_fields inner(struct_in(to, at));
+      fields(inner, value);
+    } else if constexpr (requires { value.push_back(value.back()); }) {
+      auto list = to.init(at, list_size(value)).template as<capnp::DynamicList>();
+      for (unsigned i = 0; i < list.size(); ++i) write(list, i, value[i]);
+    } else if constexpr (requires { value.count(); }) {
+      to.set(at, value.count());
+    } else if constexpr (requires { value.bytes; }) {
+      set_bytes(to.init(at, list_size(value.bytes)).template as<capnp::Data>(), value.bytes);
+    } else if constexpr (requires { value.text; }) {
+      write(to, at, value.text);
+    } else {
+      to.set(at, value.value);
+    }
+  }
+  static capnp::DynamicStruct::Builder struct_in(capnp::DynamicStruct::Builder& to, const char* name) {
+    return to.init(name).as<capnp::DynamicStruct>();
+  }
+  static capnp::DynamicStruct::Builder struct_in(capnp::DynamicList::Builder& to, unsigned index) {
+    return to[index].as<capnp::DynamicStruct>();
+  }
+
+  template <class Value>
+  void read(const capnp::DynamicValue::Reader& from, Value& value, const char* name, std::size_t max) {
+    if constexpr (std::is_same_v<Value, std::string>) {
+      value = text_from(from.as<capnp::Text>(), max != 0 ? max : usual_.text, name);
+    } else if constexpr (std::is_same_v<Value, byte_buffer>) {
+      auto data = from.as<capnp::Data>();
+      auto bytes = std::as_bytes(std::span(data.begin(), data.size()));
+      value.assign(bytes.begin(), bytes.end());
+    } else if constexpr (std::is_arithmetic_v<Value>) {
+      value = from.as<Value>();
+    } else if constexpr (std::is_enum_v<Value>) {
+      value = enum_from(from.as<std::uint8_t>(), last_of(*this, value), name);
+    } else if constexpr (std::is_same_v<Value, stamp>) {
+      value = stamp_from(from.as<std::int64_t>());
+    } else if constexpr (requires(wire_fields & w) { fields(w, value); }) {
+      wire_fields inner(from.as<capnp::DynamicStruct>(), usual_);
+      fields(inner, value);
+    } else if constexpr (requires { value.push_back(value.back()); }) {
+      auto list = from.as<capnp::DynamicList>();
+      bounded(list.size(), max != 0 ? max : usual_.list, name);
+      for (auto item : list) read(item, value.emplace_back(), name, 0);
+    } else if constexpr (requires { value.count(); }) {
+      value = Value{from.as<typename Value::rep>()};
+    } else if constexpr (requires { value.bytes; }) {
+      value.bytes = bytes_from<sizeof value.bytes>(from.as<capnp::Data>(), name);
+    } else if constexpr (requires { value.text; }) {
+      read(from, value.text, name, config::max_name);
+    } else {
+      read(from, value.value, name, 0);
+    }
+  }
+
+  std::optional<capnp::DynamicStruct::Builder> out_;
+  std::optional<capnp::DynamicStruct::Reader> in_;
+  limits usual_{};
+};
+
+} // namespace troupe
