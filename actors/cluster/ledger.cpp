@@ -38,8 +38,13 @@ static void deliver_due(ledger_actor* self) {
   }
 }
 
-static void rearm(ledger_actor* self) {
+void go_on(ledger_actor* self) {
   auto& state = self->state;
+  state.alarm.set(self, watch_calendars(self));
+  void_orders(self, state.desk->expire(env::now_of(self)));
+  propose_what_is_due(self);
+  deliver_due(self);
+  propose_proof(self);
   state.alarm.set(self, state.desk->next_deadline());
   state.alarm.set(self, leader_deadline(self));
 }
@@ -82,18 +87,11 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
   });
   tell_root(self, true);
 
-  // Whatever came: deliver what is due, and set the alarm for the rest.
-  auto then = [self] {
-    void_orders(self, self->state.desk->expire(env::now_of(self)));
-    propose_what_is_due(self);
-    deliver_due(self);
-    propose_proof(self);
-    rearm(self);
-  };
+  auto then = [self] { go_on(self); };
   return {
       [=](const consensus::chosen_slot& c) { apply_slot(self, c), then(); },
       [=](const consensus::replace_state& r) { replace(self, r), then(); },
-      [=](const consensus::leadership& l) { change_leader(self, l), then(); },
+      [=](const consensus::leadership& l) { take_leadership(self, l), then(); },
       [=](consensus::half_elects& h) { elect_half(self, std::move(h)); },
       [=](consensus::take_snapshot) { hand_in_snapshot(self); },
       [=](const consensus::proposal_answer& a) { on_answer(self, a), then(); },

@@ -52,6 +52,12 @@ struct of_content {
   std::optional<std::optional<stamp>> due{}; // next_deadline(), once it was asked for
 };
 
+struct dating {
+  instant compare_at{};                            // the calendars, again
+  std::optional<consensus::leadership> leads_then; // ours, as soon as the record of them is right
+  instant leads_at{};                              // at the latest
+};
+
 struct ledger_state {
   env::environment* env = nullptr;
   ledger_settings set;
@@ -76,6 +82,7 @@ struct ledger_state {
   arrivals brought; // by other nodes
   wishes wanted;    // orders of operators
   client_id prover; // under this name we propose the proofs that they wait for
+  dating dates;
   bool flush_sent = false;
   bool tick_proposed = false;
   std::vector<links::delivered> early; // came while we were about to lead

@@ -140,6 +140,7 @@ static bool apply_one(ledger_actor* self, const byte_buffer& bytes, slot_effects
   }
   of.touched.insert(of.touched.end(), done.touched.begin(), done.touched.end());
   if (std::holds_alternative<command::tick>(read->what)) state.tick_proposed = false;
+  if (std::holds_alternative<command::calendars>(read->what)) state.dates.leads_at = {}; // it may have waited for that
   note_order(self, at, *read);
   if (auto client = read->from.client; client.value != 0) {
     state.to_log->applied(client, read->from.sequence);

@@ -12,7 +12,7 @@ static constexpr std::size_t max_early = std::size_t{4} << 20; // bytes that cam
 
 void propose_next(ledger_actor* self) {
   auto& state = self->state;
-  if (!state.leads) return;
+  if (!state.leads && !state.dates.leads_then) return;
   auto value = state.to_log->next();
   if (!value) return;
   self->send(state.set.replica, consensus::propose{std::move(value)});

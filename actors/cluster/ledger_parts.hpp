@@ -1,4 +1,4 @@
-// The ledger's parts to each other: what is one actor's work, in three files.
+// The ledger's parts to each other: what is one actor's work, in several files.
 #pragma once
 
 #include "actors/cluster/ledger.hpp"
@@ -24,6 +24,10 @@ void forwarded(ledger_actor* self, const links::delivered& d);
 void change_leader(ledger_actor* self, const consensus::leadership& l);
 void elect_half(ledger_actor* self, consensus::half_elects h);
 
+// --- ledger_calendars.cpp ---
+void take_leadership(ledger_actor* self, consensus::leadership l); // change_leader(), when the dates are right
+std::optional<instant> watch_calendars(ledger_actor* self);        // when to look again
+
 // --- ledger_orders.cpp ---
 std::string why_not_yet(const state& s, const command::body& what); // it would need a higher level; empty: it may go
 bool may_propose(ledger_actor* self, const command::command& c); // not if it is an order that is still a wish
@@ -42,6 +46,7 @@ std::shared_ptr<const state> copy_of_content(ledger_actor* self);
 std::optional<stamp> due_of_content(ledger_actor* self);
 
 // --- ledger.cpp ---
+void go_on(ledger_actor* self); // whatever came: deliver what is due, and set the alarm for the rest
 void answer(ledger_actor* self, client_id client, std::uint64_t sequence, const outcome& what);
 void take_to(ledger_actor* self, const node_name& to, const byte_buffer& encoded); // a command, in pieces if it is large
 // We do not hear the leader, and a voter that does takes to it what we say.

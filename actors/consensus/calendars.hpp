@@ -1,4 +1,4 @@
-// What the calendars of the members show, as their acks say. The leader compares them for people (actors/supervisor/
+// What the calendars of the members show, as their acks say. The leader compares them for people (actors/cluster/
 // calendar_watch.hpp); nothing here or there hangs on a calendar.
 //
 // An ack that was long on its way, or lay unread while we stood still, makes a calendar look late. So of the newest few

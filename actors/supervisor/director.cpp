@@ -1,7 +1,6 @@
 #include "actors/supervisor/director.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "actors/supervisor/calendar_watch.hpp"
 #include "actors/supervisor/election.hpp"
 #include "actors/supervisor/moves.hpp"
 #include "actors/supervisor/planner.hpp"
@@ -18,9 +17,6 @@ constexpr duration contact_patience = std::chrono::seconds{10};
 constexpr std::size_t max_unplaced = 4096; // changes kept for the planner; beyond them it gets the whole state anew
 constexpr duration elect_again = std::chrono::seconds{1}; // after a look at candidates, or a proposal
 constexpr duration place_again = std::chrono::seconds{5}; // after place() has failed, or found no room in the log
-
-constexpr duration compare_calendars_every = std::chrono::seconds{10};
-constexpr duration compare_calendars_again = std::chrono::minutes{1}; // after a proposal
 
 struct send_outbox {};
 
@@ -242,25 +238,6 @@ void look_for_voters(director_actor* self) {
       .then([self](const consensus::contact_list& c) { elect(self, c); }, [](const caf::error&) {});
 }
 
-// --- what people's clocks show ---
-
-void compare_calendars(director_actor* self) {
-  auto& state = self->state;
-  auto now = env::now_of(self);
-  if (!counts_cluster_time(self) || now < state.calendars_at) return;
-  state.calendars_at = now + compare_calendars_every;
-  self->request(state.set.replica, contact_patience, consensus::ask_calendars{})
-      .then(
-          [self](const consensus::calendar_list& c) {
-            auto& s = self->state;
-            auto next = other_calendars(seen(self), s.time.at(c.now), c.shown);
-            if (!next) return;
-            s.calendars_at = env::now_of(self) + compare_calendars_again;
-            propose(self, std::move(*next), reason::result, {});
-          },
-          [](const caf::error&) {});
-}
-
 // --- the whole ---
 
 void rearm(director_actor* self) {
@@ -268,7 +245,6 @@ void rearm(director_actor* self) {
   if (!state.contacts_asked) state.alarm.set(self, state.losses->next_look());
   state.alarm.set(self, state.fences.next_deadline());
   if (election_due(self)) state.alarm.set(self, state.elect_at);
-  if (counts_cluster_time(self)) state.alarm.set(self, state.calendars_at);
   // While an Assigned is on its way its outcome is what wakes us: an alarm that is due would only ring again at once.
   bool waits = state.assigned_on_its_way && !state.set.rings_while_waiting;
   if (!waits && state.places.wanted(seen(self))) state.alarm.set(self, state.place_at);
@@ -281,7 +257,6 @@ void go_on(director_actor* self) {
   ask_contacts(self);
   fence(self);
   look_for_voters(self);
-  compare_calendars(self);
   rearm(self);
 }
 
@@ -289,7 +264,6 @@ void begin(director_actor* self, const cluster::state_is& s) {
   auto& state = self->state;
   state.follows.emplace(*s.whole);
   state.time.saw(std::max(s.now, seen(self).now()), env::now_of(self), false);
-  state.calendars_at = env::now_of(self) + compare_calendars_every;
   planner_forgets(self);
   state.ready.begin(seen(self));
   state.places.begin(seen(self));

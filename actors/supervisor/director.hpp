@@ -6,7 +6,6 @@
 //   what is due            ready(), through a supervisor per resource -> Act, Withdraw
 //   who must be shot       fence_plan     -> FenceAttempt
 //   who should vote        election       -> VotersElected
-//   what clocks show       calendar_watch -> Calendars
 // Its commands have one client and one sequence, so that each one's outcome is known.
 #pragma once
 
@@ -59,7 +58,6 @@ struct director_state {
   instant elect_at{};             // not before
   instant grow_at{};              // the same while there is one voter, and others are to join him
   instant place_at{}; // not before
-  instant calendars_at{}; // compared again
   bool contacts_asked = false;
   env::alarm alarm;
 };

@@ -2,7 +2,7 @@
 supervisor_needs = [cluster_core_dep, consensus_core_dep, detector_core_dep, scheduler_native_dep, agents_dep, fmt_dep]
 supervisor_core_lib = static_library('supervisor_core',
   'ordering.cpp', 'situation.cpp', 'turns.cpp', 'wait.cpp', 'notices.cpp', 'ready.cpp', 'pacing.cpp', 'placing.cpp', 'moves.cpp',
-  'fence_plan.cpp', 'plan.cpp', 'undone.cpp', 'loss_watch.cpp', 'loss_evidence.cpp', 'election.cpp', 'calendar_watch.cpp',
+  'fence_plan.cpp', 'plan.cpp', 'undone.cpp', 'loss_watch.cpp', 'loss_evidence.cpp', 'election.cpp',
   include_directories: root_inc, dependencies: supervisor_needs)
 supervisor_core_dep = declare_dependency(link_with: supervisor_core_lib, include_directories: root_inc,
   dependencies: supervisor_needs)
@@ -15,5 +15,4 @@ unit_tests += {
   'plan': [files('plan.test.cpp'), [supervisor_core_dep], ['quick']],
   'loss-watch': [files('loss_watch.test.cpp'), [supervisor_core_dep], ['quick']],
   'election': [files('election.test.cpp'), [supervisor_core_dep], ['quick']],
-  'calendar-watch': [files('calendar_watch.test.cpp'), [supervisor_core_dep], ['quick']],
 }

@@ -1,4 +1,5 @@
 // A calendar that is wrong for a few seconds, on the node that leads.
+#include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/env/caf.hpp"
 #include "tools/sim/judges/log_observer.hpp"
@@ -16,12 +17,15 @@ const node_name n3{"n3"};
 class reader final : public observer {
 public:
   void applied(instant, machine_index, const node::applied_command& what) override {
-    if (what.after && (!last || last->index() < what.index)) last = *what.after;
+    if (!what.after || (last && last->index() >= what.index)) return;
+    last = *what.after;
+    dates.push_back(cluster::date_of(*last, last->now()));
   }
   void logged(const log_line& line) override {
     if (line.text == "this node leads") leader = line.machine;
   }
   std::optional<cluster::state> last;
+  std::vector<stamp> dates; // of each command, as the history has it
   machine_index leader{};
 };
 
@@ -130,6 +134,17 @@ TEST_CASE("a date is that of the calendar where it is said, however wrong; peopl
   CHECK(s.in_maintenance("n1"));
   s.w->run_until(instant{53s});
   CHECK_FALSE(s.in_maintenance("n1"));
+}
+
+TEST_CASE("after all machines were off, the first command has the right date already") {
+  stage s;
+  s.w->run_until(instant{40s});
+  for (const auto& name : machine_names(3)) s.w->begin({40s, 5min, faults::power_loss{name}});
+  s.w->run_until(instant{41s});
+  s.seen.dates.clear();
+  s.w->run_until(instant{7min});
+  REQUIRE(s.seen.dates.size() >= 3); // three have joined
+  CHECK(std::ranges::min(s.seen.dates) > calendar_start + 5min + 39s);
 }
 
 } // namespace troupe::sim::cluster_time_test

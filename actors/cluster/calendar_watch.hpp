@@ -1,5 +1,5 @@
 // What people's clocks show: on the leader, compares the members' calendars with cluster time, and says when the record
-// of them (cluster::calendars) should be another one. Pure; the director feeds it and proposes what it returns.
+// of them (calendars) should be another one. Pure; the ledger feeds it and proposes what it returns.
 //
 // People's time is the middle one of the voters' calendars: a minority that is wrong changes nothing. Of an even number
 // it lies between two; as long as the recorded one does, too, it stays. A record is written for more than a second, and
@@ -12,12 +12,16 @@
 
 #include <span>
 
-namespace troupe::supervisor {
+namespace troupe::cluster {
 
 inline constexpr std::chrono::milliseconds calendar_noted{1000};
 
+// What this node's calendar shows does not fit the record: time has passed that nobody counted, or it was set.
+bool contradicts_record(const state& s, stamp cluster_time, const consensus::calendar_shown& own);
+bool has_most_voters(const state& s, std::span<const consensus::calendar_shown> shown);
+
 // `shown` and `cluster_time` are of the same moment. Nothing without the calendars of more than half of the voters.
-std::optional<command::calendars> other_calendars(const cluster::state& s, stamp cluster_time,
+std::optional<command::calendars> other_calendars(const state& s, stamp cluster_time,
                                                   std::span<const consensus::calendar_shown> shown);
 
-} // namespace troupe::supervisor
+} // namespace troupe::cluster

@@ -1,10 +1,10 @@
-#include "actors/supervisor/calendar_watch.hpp"
+#include "actors/cluster/calendar_watch.hpp"
 
 #include "actors/cluster/script.hpp"
 
 #include <doctest/doctest.h>
 
-namespace troupe::supervisor::calendar_watch_test {
+namespace troupe::cluster::calendar_watch_test {
 
 using namespace std::chrono_literals;
 using std::chrono::milliseconds;
@@ -73,4 +73,4 @@ TEST_CASE("before level 6 the log holds dates") {
   CHECK(c.show({{"n1", 3h}, {"n2", 3h}, {"n3", 3h}}).empty());
 }
 
-} // namespace troupe::supervisor::calendar_watch_test
+} // namespace troupe::cluster::calendar_watch_test

@@ -1,18 +1,18 @@
-#include "actors/supervisor/calendar_watch.hpp"
+#include "actors/cluster/calendar_watch.hpp"
 
 #include "actors/cluster/cluster_clock.hpp"
 #include "actors/cluster/holdings.hpp"
 
 #include <algorithm>
 
-namespace troupe::supervisor {
+namespace troupe::cluster {
 
 using std::chrono::milliseconds;
 
 namespace {
 
 // Where the middle one of the voters' calendars is, ahead of cluster time; as near to `before` as that leaves open.
-std::optional<milliseconds> middle_of(const cluster::state& s, const std::map<node_name, milliseconds>& ahead,
+std::optional<milliseconds> middle_of(const state& s, const std::map<node_name, milliseconds>& ahead,
                                       milliseconds before) {
   std::vector<milliseconds> voters;
   for (auto& v : s.constitution().voters)
@@ -24,10 +24,29 @@ std::optional<milliseconds> middle_of(const cluster::state& s, const std::map<no
 
 } // namespace
 
-std::optional<command::calendars> other_calendars(const cluster::state& s, stamp cluster_time,
+bool contradicts_record(const state& s, stamp cluster_time, const consensus::calendar_shown& own) {
+  if (s.constitution().level < level_of_cluster_time) return false;
+  auto ahead = troupe::span(cluster_time, own.shows);
+  if (const auto* found = s.find(calendars_key{})) {
+    ahead -= found->value.ahead;
+    for (const auto& off : found->value.off)
+      if (off.node == own.node) ahead -= off.by;
+  }
+  return std::chrono::abs(ahead) > calendar_noted;
+}
+
+bool has_most_voters(const state& s, std::span<const consensus::calendar_shown> shown) {
+  const auto& voters = s.constitution().voters;
+  auto known = std::ranges::count_if(voters, [&](auto& v) {
+    return std::ranges::find(shown, v.node, &consensus::calendar_shown::node) != shown.end();
+  });
+  return 2 * known > std::ssize(voters);
+}
+
+std::optional<command::calendars> other_calendars(const state& s, stamp cluster_time,
                                                   std::span<const consensus::calendar_shown> shown) {
-  if (s.constitution().level < cluster::level_of_cluster_time) return std::nullopt;
-  auto* found = s.find(cluster::calendars_key{});
+  if (s.constitution().level < level_of_cluster_time) return std::nullopt;
+  auto* found = s.find(calendars_key{});
   auto before = found ? found->value : command::calendars{};
   std::map<node_name, milliseconds> ahead, noted;
   for (auto& c : shown) ahead[c.node] = troupe::span(cluster_time, c.shows);
@@ -36,12 +55,12 @@ std::optional<command::calendars> other_calendars(const cluster::state& s, stamp
   auto middle = middle_of(s, ahead, before.ahead);
   if (!middle) return std::nullopt;
   command::calendars next{std::chrono::abs(*middle - before.ahead) > calendar_noted ? *middle : before.ahead, {}};
-  for (auto& [key, m] : s.all<cluster::member_key>()) {
+  for (auto& [key, m] : s.all<member_key>()) {
     auto now = ahead.find(key.node);
     auto then = noted.find(key.node);
     bool was_off = then != noted.end();
     if (now == ahead.end()) { // a new leader may not have heard it yet
-      if (was_off && cluster::is_present(m.value)) next.off.push_back({key.node, then->second});
+      if (was_off && is_present(m.value)) next.off.push_back({key.node, then->second});
       continue;
     }
     auto by = now->second - *middle;
@@ -52,4 +71,4 @@ std::optional<command::calendars> other_calendars(const cluster::state& s, stamp
   return next == before ? std::nullopt : std::optional(std::move(next));
 }
 
-} // namespace troupe::supervisor
+} // namespace troupe::cluster
