@@ -212,6 +212,12 @@ std::optional<log_index> unstopped_since(const state& s, const resource_name& r,
   return first;
 }
 
+std::string group_of(const state& s, const resource_name& r) {
+  auto& groups = s.config().value.groups;
+  auto at = std::ranges::find_if(groups, [&](auto& g) { return std::ranges::find(g.members, r) != g.members.end(); });
+  return at == groups.end() ? std::string{} : at->name.text;
+}
+
 namespace {
 
 constexpr auto not_installed = static_cast<std::int32_t>(agents::ocf::code::installed);
@@ -254,12 +260,6 @@ std::optional<broken_resource> failed_to_stop_elsewhere(const state& s, const re
   return std::nullopt;
 }
 
-std::string group_of(const state& s, const resource_name& r) {
-  auto& groups = s.config().value.groups;
-  auto at = std::ranges::find_if(groups, [&](auto& g) { return std::ranges::find(g.members, r) != g.members.end(); });
-  return at == groups.end() ? std::string{} : at->name.text;
-}
-
 // That it is nowhere may also mean that no node is left for it.
 bool is_to_run(const state& s, const resource_name& r) {
   auto& all = s.config().value.resources;
@@ -282,9 +282,28 @@ std::optional<broken_resource> unneeded(const state& s, const resource_name& r, 
   return out;
 }
 
+// No other node has shown that the agent can look at all.
+bool is_doubtful_everywhere(const state& s, const resource_name& r) {
+  return std::ranges::all_of(s.all<member_key>(), [&](auto& row) {
+    auto& [key, m] = row;
+    if (!is_present(m.value) || config::is_witness(s.config().value, key.node)) return true;
+    auto* there = s.find(holder_key{r, 0, key.node, m.value.boot});
+    return there ? there->value.doubtful : not_inventoried(s, r, key.node);
+  });
+}
+
+std::optional<broken_resource> never_seen_running(const state& s, const resource_name& r, const node_name& node) {
+  auto* m = member_of(s, node);
+  auto* here = m ? s.find(holder_key{r, 0, node, m->boot}) : nullptr;
+  if (!here || !here->value.doubtful) return std::nullopt;
+  if (here->value.definition < m->boot && !is_doubtful_everywhere(s, r)) return std::nullopt;
+  return broken_resource{r, breakage::never_seen, {}, r};
+}
+
 std::optional<broken_resource> broken(const state& s, const resource_name& r, const node_name& node,
                                       const failures& here) {
   if (auto spared = unneeded(s, r, node)) return spared;
+  if (auto spared = never_seen_running(s, r, node)) return spared;
   if (here.died_with_it && here.last - *here.died_with_it <= boot_mends_within)
     return broken_resource{r, breakage::stop_again, node, r};
   auto start = failed_to_start_elsewhere(s, r, node, here);
@@ -335,7 +354,7 @@ std::optional<log_index> dead_but_held(const state& s, const node_name& node) {
   return newest;
 }
 
-static bool maintained(const state& s, const resource_name& resource, const node_name& node, const std::string& group) {
+bool in_maintenance(const state& s, const resource_name& resource, const node_name& node, const std::string& group) {
   if (s.all<directive_key>().empty()) return false;
   auto said = [&](const std::string& of) {
     return s.find(directive_key{command::directive_kind::maintenance, of}) != nullptr;
@@ -346,11 +365,11 @@ static bool maintained(const state& s, const resource_name& resource, const node
 bool left_alone(const state& s, const resource_name& resource, const node_name& node, const std::string& group) {
   auto* configured = standing_of(s, resource);
   auto* d = configured ? definition_of(s, resource, configured->defined_at) : nullptr;
-  return (d && !d->managed) || maintained(s, resource, node, group);
+  return (d && !d->managed) || in_maintenance(s, resource, node, group);
 }
 
 bool left_alone(const state& s, const config::resource& resource, const node_name& node, const std::string& group) {
-  return !resource.managed || maintained(s, resource.name, node, group);
+  return !resource.managed || in_maintenance(s, resource.name, node, group);
 }
 
 bool holds_only_what_is_left_alone(const state& s, const node_name& node) {

@@ -4,6 +4,7 @@
 
 #include "actors/cluster/state.hpp"
 
+#include <concepts>
 #include <optional>
 
 namespace troupe::cluster {
@@ -132,10 +133,12 @@ std::optional<log_index> unstopped_since(const state& s, const resource_name& re
 // - the node was proved dead when it could not be stopped here, and it has not started here since: what a look finds of
 //   it after the boot, if its agent fails at that too, is not what another boot would end; or
 // - the cluster did not start it there, and nothing waits for its end: what the node does besides is worth more; or
+// - nobody has seen it run there: its agent could not look for it. And it came with a configuration while the node was
+//   well, or its agent has not been able to look on any other node either; or
 // - on another node it could not be started, nor could it be started here; or
 // - on another node it could not be stopped, and that node has died with it, or waits to be fenced since before; or so
 //   it was with another resource of the same agent, and both times the agent was not there.
-enum class breakage : std::uint8_t { stop_again, not_ours, start_elsewhere, stop_elsewhere };
+enum class breakage : std::uint8_t { stop_again, not_ours, never_seen, start_elsewhere, stop_elsewhere };
 struct broken_resource {
   resource_name resource;
   breakage how{};
@@ -156,15 +159,19 @@ bool failed_stops_are_tried_again(const state& s, const node_name& node);
 // Nobody can ask a dead boot, so only a kind of proof that it does accept frees it: the next start, or an operator's word.
 std::optional<log_index> dead_but_held(const state& s, const node_name& node);
 
+// Whose member it is; "": of none.
+std::string group_of(const state& s, const resource_name& resource);
+
 // Nobody is to touch it on that node: it is not managed, or in maintenance, as its group ("": none), its node or the
 // whole cluster may be.
 bool left_alone(const state& s, const resource_name& resource, const node_name& node, const std::string& group);
 bool left_alone(const state& s, const config::resource& resource, const node_name& node, const std::string& group);
 // Of whom it may be said: `said(subject)` knows the words of maintenance. "" is the whole cluster.
-template <class Said>
+template <std::predicate<std::string> Said>
 bool in_maintenance(Said said, const resource_name& resource, const node_name& node, const std::string& group) {
   return said(std::string{}) || said(node.text) || said(resource.text) || said(group);
 }
+bool in_maintenance(const state& s, const resource_name& resource, const node_name& node, const std::string& group);
 // So it is with all that the node holds, or may hold.
 bool holds_only_what_is_left_alone(const state& s, const node_name& node);
 // So it is with all that could not be stopped there: whatever comes of it, nobody wants it mended now.

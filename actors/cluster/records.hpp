@@ -167,6 +167,7 @@ struct holder {
   // A look found it on this boot, and the cluster had not started it there: systemd did, or an operator, or nobody can
   // tell. From level 6 on.
   bool found = false;
+  bool doubtful = false; // and that look had failed: nobody has seen it run there. From level 8 on.
   bool operator==(const holder&) const = default;
 };
 

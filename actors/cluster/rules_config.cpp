@@ -1,5 +1,6 @@
 // What should run: configuration, directives of operators, assignments of the planner; the level; deadlines.
 #include "actors/cluster/apply.hpp"
+#include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
 
@@ -273,7 +274,10 @@ void effect(transaction& t, const provenance&, const command::cleanup& c) {
     bool meant = (c.resource.empty() || key.resource == c.resource) && (c.node.empty() || key.node == c.node);
     if (meant) t.erase(key);
   }
-  if (!c.resource.empty() || t.now().constitution().level < level_of_kinds) return;
+  if (t.now().constitution().level < level_of_kinds) return;
+  t.put(attribute_key{{}, command::lifetime::forever, std::string(cleanup_attribute)},
+        {std::to_string(t.at().value) + (c.resource.empty() ? "" : " " + c.resource.text)});
+  if (!c.resource.empty()) return;
   // A node that was lost too often rests no more. Its last loss still counts for the brake [K8].
   std::vector<loss> kept;
   auto& all = t.now().constitution().recent_losses;

@@ -6,7 +6,6 @@
 #include "messages/level.hpp"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 #include <vector>
@@ -14,14 +13,8 @@
 namespace troupe::cluster::rules {
 
 bool in_watched_maintenance(const state& s, const resource_name& resource, const node_name& node) {
-  if (s.constitution().level < level_of_watched_maintenance || s.all<directive_key>().empty()) return false;
-  auto& groups = s.config().value.groups;
-  auto of =
-      std::ranges::find_if(groups, [&](auto& g) { return std::ranges::find(g.members, resource) != g.members.end(); });
-  auto group = of == groups.end() ? std::string{} : of->name.text;
-  return std::ranges::any_of(std::array{std::string{}, node.text, resource.text, group}, [&](auto& subject) {
-    return s.find(directive_key{command::directive_kind::maintenance, subject}) != nullptr;
-  });
+  return s.constitution().level >= level_of_watched_maintenance && !s.all<directive_key>().empty() &&
+         in_maintenance(s, resource, node, group_of(s, resource));
 }
 
 // Whoever works on a service may start it by hand, also where the cluster would not. So each node on which nothing is

@@ -153,10 +153,21 @@ void item(reading& in, const command::act_done& done) {
   if (done.end == act_end::failed && action != action::stop) answer_failure(t, key, then, done.exit_code);
 }
 
+// Nobody had asked: the node looks now and then for what it does not hold (level 8). That only ever adds a holder.
+void note_unasked(transaction& t, const command::probed& p, const node_name& node) {
+  bool runs = p.found == command::finding::started || p.found == command::finding::promoted;
+  auto* configured = standing_of(t.now(), p.resource);
+  holder_key key{p.resource, p.ordinal, node, member_of(t.now(), node)->boot};
+  if (t.now().constitution().level < level_of_kinds || !runs || !configured || t.now().find(key)) return;
+  if (config::is_witness(t.now().config().value, node)) return;
+  auto role = p.found == command::finding::promoted ? config::role::promoted : config::role::started;
+  t.put(key, {running{}, role, std::nullopt, configured->defined_at, true});
+}
+
 void item(reading& in, const command::probed& p) {
   auto& [t, r, looked_for] = in;
-  bool asked = not_inventoried(t.now(), p.resource, r.node);
-  if (!asked || !looked_for.insert(p.resource).second) return; // and answered
+  if (!not_inventoried(t.now(), p.resource, r.node)) return note_unasked(t, p, r.node);
+  if (!looked_for.insert(p.resource).second) return; // answered already
   auto boot = member_of(t.now(), r.node)->boot;
   holder_key key{p.resource, p.ordinal, r.node, boot};
   auto* before = t.now().find(key);
@@ -173,7 +184,9 @@ void item(reading& in, const command::probed& p) {
     if (p.exit_code == command::exit_failed_promoted) role = config::role::promoted;
     phase now = p.found == command::finding::failed ? phase{failed{p.exit_code}} : phase{running{}};
     bool found = before ? before->value.found : bans_nodes_alone(t.now());
-    t.put(key, {now, role, std::nullopt, defined_at, found});
+    bool doubtful = p.found == command::finding::failed &&
+                    (before ? before->value.doubtful : t.now().constitution().level >= level_of_kinds);
+    t.put(key, {now, role, std::nullopt, defined_at, found, doubtful});
     if (p.found == command::finding::failed) count_failure(t, p.resource, r.node, p.exit_code, "found failed");
   }
   note_whether_usable(t, p, r.node);

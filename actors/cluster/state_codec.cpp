@@ -93,6 +93,7 @@ void fill(wire_entry::Builder e, const holder_key& key, const holder& h) {
   }
   w.setDefinition(h.definition.value);
   w.setFound(h.found);
+  w.setDoubtful(h.doubtful);
 }
 
 void fill(wire_entry::Builder e, const assignment_key& key, const assignment& value) {
@@ -288,6 +289,7 @@ holder holder_from(wire::state::Holder::Reader r) {
                       r.getWithdrawn(), stamp_from(r.getOpenSince())};
   h.definition = log_index{r.getDefinition()};
   h.found = r.getFound();
+  h.doubtful = r.getDoubtful();
   return h;
 }
 

@@ -42,6 +42,13 @@ void give_pictures(executor_actor* self) {
   }
 }
 
+void glance_in_time(executor_actor* self) {
+  auto& state = self->state;
+  if (state.view->here() != standing::active || !state.view->has_looked()) return;
+  if (state.rounds.due(env::now_of(self))) state.view->glance_at_all();
+  state.alarm.set(self, state.rounds.next_deadline());
+}
+
 void give_turns(executor_actor* self) {
   auto& state = self->state;
   for (auto& t : state.turns->next(state.contact->fresh(env::now_of(self))))
@@ -53,6 +60,7 @@ void on_rest(executor_actor* self, const rests& r) {
   auto* entry = find(self, r.from);
   if (!entry || entry->number != r.number) return;
   entry->resting = true;
+  state.view->rests(r.from.who);
   if (!entry->nothing_wanted) return;
   self->send(entry->actor, retire{});
   state.turns->forget(r.from.who);
@@ -137,6 +145,7 @@ void ask_for_contact(executor_actor* self) {
 
 void settle(executor_actor* self) {
   if (std::holds_alternative<starting>(self->state.mode)) return;
+  glance_in_time(self);
   give_pictures(self);
   give_turns(self);
   send_report(self);

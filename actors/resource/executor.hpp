@@ -22,6 +22,7 @@
 #include "actors/cluster/messages.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/resource/contact_watch.hpp"
+#include "actors/resource/glances.hpp"
 #include "actors/resource/lone_stop.hpp"
 #include "actors/resource/reporter.hpp"
 #include "actors/resource/resource_actor.hpp"
@@ -101,6 +102,7 @@ struct executor_state {
   std::map<instance, instance_entry> instances;
   std::uint64_t last_life = 0, last_number = 0;
   unit_look units;
+  glances rounds;
   env::alarm alarm;
 };
 using executor_actor = caf::stateful_actor<executor_state, watching::observed<caf::event_based_actor>>;

@@ -25,6 +25,7 @@ void lifecycle::want(wanted now_wanted, instant now, effects& out) {
   }
   if (!wanted_.held) not_started_ = false;
   if (!wanted_.probe) probed_.reset(); // the next one is another, though nothing else may have changed
+  if (!wanted_.glance || other_session) glanced_ = false;
   drop_what_is_not_wanted(other_session, now, out);
   watch_again(now);
   answer_withdrawal(out);
@@ -73,6 +74,7 @@ void lifecycle::drop_what_is_not_wanted(bool other_session, instant now, effects
     return;
   }
   auto* c = std::get_if<calling>(&state_);
+  if (c && std::holds_alternative<glance_job>(c->what) && !wanted_.glance) return drop(now, out);
   if (!c || !std::holds_alternative<monitor_job>(c->what)) return;
   // watch is unset while an act is open.
   bool still_watched =
@@ -102,6 +104,7 @@ std::optional<lifecycle::job> lifecycle::choose(instant now) const {
   if (probe_wanted()) return probe_job{wanted_.held};
   if (notice_wanted()) return notice_job{*wanted_.tell};
   if (auto monitor = checks_.due(now)) return monitor_job{*monitor};
+  if (glance_wanted()) return glance_job{};
   return {};
 }
 
@@ -110,7 +113,8 @@ std::optional<urgency> lifecycle::pending(instant now) const {
   if (!next) return {};
   if (std::holds_alternative<act_job>(*next)) return urgency::act;
   if (std::holds_alternative<probe_job>(*next) && wanted_.soon) return urgency::awaited;
-  return std::holds_alternative<monitor_job>(*next) ? urgency::monitor : urgency::probe;
+  bool can_wait = std::holds_alternative<monitor_job>(*next) || std::holds_alternative<glance_job>(*next);
+  return can_wait ? urgency::monitor : urgency::probe;
 }
 
 void lifecycle::proceed(instant now, effects& out) {
@@ -170,7 +174,7 @@ std::optional<instant> lifecycle::next_deadline() const {
 
 bool lifecycle::at_rest() const {
   return std::holds_alternative<resting>(state_) && !lone_ && !(wanted_.act && to_do(*wanted_.act)) && !probe_wanted() &&
-         !notice_wanted();
+         !notice_wanted() && !glance_wanted();
 }
 
 // --- doing it ---
@@ -178,6 +182,7 @@ bool lifecycle::at_rest() const {
 agents::scope_name lifecycle::scope_of(const job& j) {
   if (auto* act = std::get_if<act_job>(&j)) return {slice_of(what_), std::to_string(act->id.value)};
   auto kind = std::holds_alternative<probe_job>(j)     ? "probe"
+              : std::holds_alternative<glance_job>(j)  ? "glance"
               : std::holds_alternative<notice_job>(j)  ? "notice"
               : std::holds_alternative<monitor_job>(j) ? "monitor"
                                                        : "alone";
@@ -293,6 +298,7 @@ lifecycle::activity lifecycle::doing() const {
 std::string lifecycle::name_of(const job& j) const {
   if (auto* act = std::get_if<act_job>(&j)) return fmt::format("{} (act {})", config::name_of(act->action), act->id.value);
   if (std::holds_alternative<probe_job>(j)) return "probe";
+  if (std::holds_alternative<glance_job>(j)) return "glance";
   if (std::holds_alternative<notice_job>(j)) return "notice";
   return std::holds_alternative<monitor_job>(j) ? "monitor" : "stop, because this node is alone";
 }

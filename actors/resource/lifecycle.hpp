@@ -10,7 +10,7 @@
 // - An act is taken from the picture while the picture shows it open. Done once, it is not done again, however long the
 //   picture still shows it: acts of an instance rise, so the last one done is all that need be remembered.
 // - Withdrawn before it began: `not_run`. Withdrawn later: it ends as it ends, and that is reported.
-// - An act does not wait for a monitor: that is ended. It waits for a probe, whose answer somebody needs.
+// - An act does not wait for a monitor or a glance: that is ended. It waits for a probe, whose answer somebody needs.
 // - Another session than before: whatever goes on belonged to the old one, is ended first, and is never reported.
 // - Scopes: an act's is its number, so that asking twice attaches; a probe's or monitor's is new each time, because one
 //   that left something behind would block its name.
@@ -119,6 +119,9 @@ private:
     bool held = false;
     bool operator==(const probe_job&) const = default;
   };
+  struct glance_job {
+    bool operator==(const glance_job&) const = default;
+  };
   struct act_job {
     log_index id;
     config::action action{};
@@ -136,7 +139,7 @@ private:
     telling what;
     bool operator==(const notice_job&) const = default;
   };
-  using job = std::variant<probe_job, act_job, monitor_job, lone_job, notice_job>;
+  using job = std::variant<probe_job, glance_job, act_job, monitor_job, lone_job, notice_job>;
 
   struct resting {};
   struct calling {
@@ -162,6 +165,7 @@ private:
   [[nodiscard]] bool to_do(const cluster::open_act& act) const { return act.id > done_up_to_; }
   [[nodiscard]] const act_job* act_under_way() const;
   [[nodiscard]] bool probe_wanted() const;
+  [[nodiscard]] bool glance_wanted() const { return wanted_.glance && !glanced_; }
   [[nodiscard]] bool notice_wanted() const { return wanted_.tell && wanted_.round && wanted_.tell != told_; }
   [[nodiscard]] std::optional<job> choose(instant now) const;
   [[nodiscard]] std::optional<urgency> pending(instant now) const;
@@ -182,6 +186,7 @@ private:
   void empty(const job& j, std::int32_t exit_code, effects& out);
 
   void judge(const calling& c, const probe_job& j, const agents::outcome& how, instant now, effects& out);
+  void judge(const calling& c, const glance_job& j, const agents::outcome& how, instant now, effects& out);
   void judge(const calling& c, const act_job& j, const agents::outcome& how, instant now, effects& out);
   void judge(const calling& c, const monitor_job& j, const agents::outcome& how, instant now, effects& out);
   void judge(const calling& c, const notice_job& j, const agents::outcome& how, instant now, effects& out);
@@ -213,6 +218,7 @@ private:
   log_index done_up_to_;                                   // of acts
   bool not_started_ = false;                               // the agent would not do it
   std::optional<std::pair<session_id, log_index>> probed_; // in which session, under which definition
+  bool glanced_ = false;                                   // as this picture asks
   std::optional<telling> told_;                            // the last notice that was given
   std::optional<blueprint> lone_;                          // to be stopped without having been told
 };

@@ -34,6 +34,13 @@ void lifecycle::judge(const calling& c, const probe_job& j, const agents::outcom
   probe_is_done(v.found, v.exit_code, out);
 }
 
+void lifecycle::judge(const calling&, const glance_job&, const agents::outcome& how, instant, effects& out) {
+  glanced_ = true;
+  auto v = of_probe(how);
+  if (v.found == finding::started || v.found == finding::promoted)
+    out.push_back(tell{command::probed{what_.resource, what_.ordinal, v.found, v.exit_code}});
+}
+
 void lifecycle::judge(const calling& c, const act_job& j, const agents::outcome& how, instant, effects& out) {
   auto v = of_action(how, c.call.agent, c.call.call.timeout);
   if (std::holds_alternative<agents::stuck>(how)) return act_is_done(j, act_end::stuck, v, out);

@@ -1,5 +1,6 @@
 #include "actors/resource/node_view.hpp"
 
+#include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/level.hpp"
@@ -159,6 +160,47 @@ void node_view::row(const cluster::row_change<cluster::charter_key>& c) {
   all_dirty_ = true;
 }
 
+void node_view::row(const cluster::row_change<cluster::attribute_key>& c) {
+  if (!c.now || !c.key.node.empty() || c.key.name != cluster::cleanup_attribute) return;
+  auto& said = c.now->value.value;
+  if (auto gap = said.find(' '); gap != std::string::npos)
+    unglanced_.emplace(said.substr(gap + 1));
+  else
+    glance_at_all();
+}
+
+void node_view::glance_at_all() {
+  if (!configuration_) return;
+  for (auto& [name, standing] : configuration_->resources) unglanced_.insert(name);
+}
+
+void node_view::rests(const instance& what) {
+  if (what != instance{glanced_at_, 0}) return;
+  dirty_.insert({std::exchange(glanced_at_, {}), 0});
+}
+
+// Before level 8 the kernel would not hear of it.
+bool node_view::is_worth_a_glance(const resource_name& resource) const {
+  if (level_ < level_of_kinds || here() != standing::active || !configuration_->resources.contains(resource)) return false;
+  auto place = assigned_.find(resource);
+  bool comes = place != assigned_.end() && place->second;
+  return !comes && !held({resource, 0}) && !pending_.contains(resource) && !config::is_witness(configuration(), self_);
+}
+
+// The same one twice in a row would be the same picture: it waits until its glance is known to be over.
+void node_view::choose_glance() {
+  if (!glanced_at_.empty() && !is_worth_a_glance(glanced_at_)) rests({glanced_at_, 0});
+  for (auto next = unglanced_.begin(); glanced_at_.empty() && next != unglanced_.end();) {
+    auto told = last_.find({*next, 0});
+    if (told != last_.end() && told->second.glance) {
+      ++next;
+      continue;
+    }
+    if (is_worth_a_glance(*next)) dirty_.insert({glanced_at_ = *next, 0});
+    next = unglanced_.erase(next);
+  }
+}
+
 bool node_view::this_boot() const {
   return member_ && member_->boot.value != 0 && member_->boot_mark == boot_;
 }
@@ -272,6 +314,7 @@ wanted node_view::want(const instance& what) const {
   out.held = h != nullptr;
   out.probe = what.ordinal == 0 && pending_.contains(what.resource);
   out.soon = out.probe && to_run(what.resource);
+  out.glance = what == instance{glanced_at_, 0};
   out.how = blueprint_of(what, h);
   out.level = level_;
   if (!h) return out;
@@ -304,6 +347,7 @@ std::set<instance> node_view::known() const {
 std::vector<picture> node_view::changes() {
   if (all_dirty_) dirty_ = known();
   all_dirty_ = false;
+  choose_glance();
   std::vector<picture> out;
   for (auto& what : std::exchange(dirty_, {})) {
     auto now = want(what);

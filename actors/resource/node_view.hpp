@@ -46,6 +46,11 @@ public:
   void take(const cluster::delta& news);
   void session_is(session_id ours); // 0: none
 
+  // One after the other, each resource that is neither held here nor to be is glanced at (glances.hpp); a cleanup asks
+  // for the same.
+  void glance_at_all();
+  void rests(const instance& what); // if it was glanced at, that is over
+
   // Instances of which something else is wanted than at the last call, each with all that is.
   std::vector<picture> changes();
 
@@ -79,6 +84,7 @@ private:
   void row(const cluster::row_change<cluster::notices_key>& c);
   void row(const cluster::row_change<cluster::charter_key>& c);
   void row(const cluster::row_change<cluster::assignment_key>& c);
+  void row(const cluster::row_change<cluster::attribute_key>& c);
   template <class Key>
   void row(const cluster::row_change<Key>&) {} // none of ours
   void handed_over(const cluster::row_change<cluster::holder_key>& c); // to another node
@@ -92,6 +98,8 @@ private:
   [[nodiscard]] bool left_alone(const holding& one) const;
   [[nodiscard]] bool to_run(const resource_name& resource) const;
   [[nodiscard]] bool is_leaving(const instance& what, const cluster::holder& h) const;
+  [[nodiscard]] bool is_worth_a_glance(const resource_name& resource) const;
+  void choose_glance();
   [[nodiscard]] wanted want(const instance& what) const;
   [[nodiscard]] std::set<instance> known() const;
 
@@ -121,6 +129,8 @@ private:
   };
   std::map<resource_name, open_round> rounds_;
   std::vector<holding> taken_from_us_;
+  std::set<resource_name> unglanced_; // of this round
+  resource_name glanced_at_;          // just now; empty: none
 
   std::map<instance, wanted> last_; // as told; without those of which nothing is wanted
   std::set<instance> dirty_;

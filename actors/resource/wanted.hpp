@@ -62,6 +62,7 @@ struct wanted {
   bool held = false;  // it may be active here, as far as the state knows
   bool probe = false; // nobody has looked yet whether it runs here
   bool soon = false;  // and it is to run somewhere: that waits for the answer
+  bool glance = false; // it is not held here, and nobody asks: look whether it runs all the same (glances.hpp)
   // The cluster has started nothing here on this boot: it is held because its agent would not even look for it.
   bool unseen = false;
   std::optional<cluster::open_act> act;
@@ -72,7 +73,7 @@ struct wanted {
   std::optional<telling> tell;
   std::uint32_t level = known_level; // of the cluster: what a report may say
 
-  [[nodiscard]] bool nothing() const { return !held && !probe; }
+  [[nodiscard]] bool nothing() const { return !held && !probe && !glance; }
   bool operator==(const wanted&) const = default;
 };
 

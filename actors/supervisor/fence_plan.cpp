@@ -135,6 +135,7 @@ std::string breakage_text(const broken_resource& why, const node_name& node) {
   case breakage::not_ours:
     return "where the cluster did not start it" +
            (why.elsewhere.empty() ? std::string{} : fmt::format("; it is on {} as it should be", why.elsewhere.text));
+  case breakage::never_seen: return "where it has never been seen to run: its agent could not look for it either";
   case breakage::start_elsewhere: return "but neither could it be started, there and on " + why.elsewhere.text;
   case breakage::stop_elsewhere:
     return why.other == why.resource ? "as moments ago on " + why.elsewhere.text
@@ -156,7 +157,8 @@ std::string spared_text(const std::vector<broken_resource>& why, const node_name
     out += fmt::format("; nor {}, {}", why[i].resource.text, breakage_text(why[i], node));
   if (why.size() > spared_named) out += fmt::format("; nor {} more", why.size() - spared_named);
   bool one = why.size() == 1;
-  bool not_ours = std::ranges::all_of(why, [](auto& each) { return each.how == breakage::not_ours; });
+  bool not_ours = std::ranges::all_of(
+      why, [](auto& each) { return each.how == breakage::not_ours || each.how == breakage::never_seen; });
   return fmt::format("{0}. {1} is not fenced for {2}: mend {3}, then `troupe cleanup {4}` stops {2} once more{5}; or "
                      "`troupe fence {1}`",
                      out, node.text, one ? "it" : "them", one ? first : "them", one ? first : "--node " + node.text,

@@ -100,6 +100,7 @@ struct Holder {
   openSince @12 :Int64;
   found @13 :Bool;          # until level 6 never; it lies beside `flag`, so that what is false takes no room
   instead @14 :UInt8;       # stop failed: the consequence; until level 8 always 0, in a gap
+  doubtful @15 :Bool;       # until level 8 never; beside `found`
 }
 
 struct Attempt {

@@ -18,6 +18,7 @@ namespace troupe::sim {
 
 inline constexpr duration boot_takes_least = std::chrono::seconds{3};
 inline constexpr std::uint64_t boot_takes_spread_ms = 4000;
+inline constexpr std::uint64_t system_starts_within_ms = 12'000; // after the daemon
 // Before init starts a daemon again that ended by itself; doubles while it keeps ending within init_forgives.
 inline constexpr duration init_waits = std::chrono::seconds{1};
 inline constexpr duration init_waits_most = std::chrono::seconds{16};
