@@ -152,6 +152,20 @@ def test_check_bad(folder):
     equal(lines[3], f"{bad}: node file, 2 errors, 1 warning")
 
 
+def test_check_names_what_is_not_on_this_machine(folder):
+    path = folder / "node.toml"
+    run("keygen", folder / "key")
+    rest = (f'identity = "{folder}/key"\nmachine-id = "{folder}/key"\ndata = "{folder}/disk/troupe"\n'
+            f'resource-agents = ["{folder}", "{folder}/agents"]\n')
+    path.write_text('name = "n1"\nlisten = ["127.0.0.1:1"]\n' + rest)
+    status, out, _ = run("check", path)
+    missing = [line.split("; ")[0] for line in out.splitlines() if "not on this machine" in line]
+    equal((status, missing), (0, [f"{path}:5:1: warning: data: {folder}/disk is not on this machine",
+                                  f"{path}:6:1: warning: resource-agents: {folder}/agents is not on this machine"]))
+    path.write_text('name = "n1"\nlisten = ["192.0.2.1:1"]\n' + rest)  # of another machine
+    assert "not on this machine" not in run("check", path)[1]
+
+
 def test_check_warnings_are_good(folder):
     lone = folder / "lone.toml"
     lone.write_text('name = "n1"\nlisten = ["10.0.0.1:1"]\n')

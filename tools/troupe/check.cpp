@@ -7,6 +7,7 @@
 #include "tools/troupe/agent_check.hpp"
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
+#include "tools/troupe/path_check.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -99,6 +100,7 @@ int run(const options& o) {
     answer = conf::check_text(file->text, told, {}, more);
     check_size(answer.cluster, answer.found);
     if (answer.kind == conf::file_kind::node) check_watchdog(file->text, answer.found);
+    if (answer.kind == conf::file_kind::node && !o.no_agents) check_paths(file->text, answer.found);
   } else if (!o.json) {
     return fail(file.error().text);
   } else {
