@@ -128,6 +128,13 @@ def test_leave(c):
     equal(n3.process.wait(DEADLINE), 0)
 
 
+def test_two_leave_at_once(c):
+    c.form()
+    both = [subprocess.Popen([TROUPE, "leave", "--socket", str(c[name].control)], stdout=subprocess.DEVNULL,
+                             stderr=subprocess.DEVNULL) for name in ("n1", "n2")]
+    equal(sorted(p.wait(DEADLINE) for p in both), [0, 1])
+
+
 def test_shutdown_and_back(c):
     c.form()
     equal(c["n2"].troupe("shutdown").status, 2)

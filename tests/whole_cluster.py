@@ -167,10 +167,10 @@ def process_of(c, node, resource):
     return int(c[node].machine.path(f"/run/troupe-service-{resource}").read_text().split()[0])
 
 
-def by_hand(c, node, resource, action):
+def by_hand(c, node, resource, action, log=None):
     """As somebody does who works on a service."""
     agent = SOURCE / "agents/resource.d/troupe/service"
-    given = [f"OCF_RESOURCE_INSTANCE={resource}", f"OCF_RESKEY_log={c.run_log.path}", "OCF_RESKEY_run=/run",
+    given = [f"OCF_RESOURCE_INSTANCE={resource}", f"OCF_RESKEY_log={log or c.run_log.path}", "OCF_RESKEY_run=/run",
              f"OCF_RESKEY_CRM_meta_on_node={node}"]
     done = subprocess.run(["nsenter", "-t", str(c[node].machine.first), "--net", "--pid", "--mount", "env", *given,
                            agent, action], capture_output=True, text=True, timeout=60)
@@ -188,6 +188,37 @@ def test_started_elsewhere_in_maintenance(c):
     c[other].order("maintenance", "off", "db")
     c.wait("it is found", lambda: told(c, c[other], other, "db started"))
     c.wait("it runs once", lambda: (w := where(c)) and c.run_log.running().get("db") == [w])
+
+
+def test_started_after_the_first_look(c):
+    """By systemd a moment later, or by hand at any time: it is found and ended, soon by itself, at once by a cleanup."""
+    start(c)
+    holder = where(c)
+    other = next(n for n in c if n.name != holder)
+    for times in (1, 2):
+        by_hand(c, other.name, "db", "start", log=c.folder / "by-hand.log")
+        if times == 2:
+            other.order("cleanup", "db")
+        c.wait("it was stopped there", lambda: len(told(c, other, f"stop db on {other.name}")) == times, limit=120)
+        c.wait("it runs where it did", lambda: where(c) == holder)
+    equal((c.run_log.starts("db"), shots(c)), ([holder], []))
+
+
+def test_all_down_and_one_stays_away(c):
+    """Nothing speaks of it as if it were there, and an operator's word ends the wait for it."""
+    start(c, db_on="n3")
+    for n in c:
+        n.machine.crash()
+    for name in ("n1", "n2"):
+        c[name].machine.boot()
+    c.settled([c["n1"], c["n2"]])
+    for name in ("n1", "n2"):
+        c.wait("n3 is said to be missed", lambda: "n3 is suspected (nobody has heard it since" in c[name].troupe("status").out)
+    assert "db may still be active on n3" in c["n1"].troupe("why", "db").out
+    assert "fence n3 with power" in c["n2"].troupe("plan").out
+    subprocess.run([c.bin / "troupe", "fence", "n3", "--confirmed-off", "--reason", "its plug is pulled", "--socket",
+                    c["n1"].control], input="n3\n", capture_output=True, text=True, timeout=60, check=True)
+    c.wait("db runs elsewhere", lambda: len(c.run_log.starts("db")) > 1)
 
 
 def test_daemon_restarted(c):

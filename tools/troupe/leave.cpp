@@ -27,7 +27,7 @@ int run(const options& o) {
     if (s.unled && *s.unled > an_election && !o.force)
       return fail(o, "refused: nobody leads, so nothing can be moved, and the others would take this node for lost; "
                      "--force ends it as it is");
-    return ask_for<console::noted>(o, console::leave{}, [&](const console::noted&) {
+    return ask_for<console::noted>(o, console::leave{!o.force}, [&](const console::noted&) {
       if (o.json)
         print({{"leaves", s.node.text}});
       else

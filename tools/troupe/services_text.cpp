@@ -265,9 +265,17 @@ void running_too_often(const console::cluster_status& c, std::vector<console::fi
     if (!s.too_many) continue;
     auto is_left_alone = [&](auto& w) { return w.resource == s.resource && w.why == "unmanaged"; };
     bool alone = !s.managed || std::ranges::any_of(c.waits, is_left_alone);
-    say.add(fmt::format("{} {}: on {}", s.resource.text, too_often(s), runs_on(c, s)),
-            alone ? "it is left alone (maintenance, or managed = false), so nobody ends that"
-                  : "what the cluster did not start is stopped at once",
+    auto on = runs_on(c, s);
+    bool unstopped = false;
+    for_each_holder(c, s.resource, [&](auto& h) {
+      if (h.now != console::phase::stop_failed) return;
+      if (!std::exchange(unstopped, true) && on == "-") on.clear();
+      join(on, h.node.text + " (it could not be stopped)");
+    });
+    say.add(fmt::format("{} {}: on {}", s.resource.text, too_often(s), on),
+            alone       ? "it is left alone (maintenance, or managed = false), so nobody ends that"
+            : unstopped ? fmt::format("end it by hand there, then `troupe cleanup {}`", s.resource.text)
+                        : "what the cluster did not start is stopped at once",
             severity::danger);
   }
 }

@@ -1,6 +1,5 @@
 #include "actors/console/inquiry/inquiry.hpp"
 
-#include "actors/cluster/calendars.hpp"
 #include "actors/cluster/status_view.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/new_faults.hpp"
@@ -16,29 +15,22 @@ namespace troupe::console {
 namespace {
 
 cluster_status status(const inquire_status& asked) {
-  auto out = cluster::status_of(*asked.whole);
+  auto s = as_known_here(asked.whole, asked.known);
+  auto out = cluster::status_of(*s);
   out.halted = cut(asked.halted, max_shown);
-  auto now = std::max(asked.now, asked.whole->now());
-  add_services(out, *asked.whole, now);
-  cluster::show_dates(out, *asked.whole, now);
-  add_weaknesses(out, *asked.whole, now);
-  add_unreadable_secrets(out, *asked.whole);
-  add_ordered_fencings(out, *asked.whole);
+  auto now = std::max(asked.now, s->now());
+  add_services(out, *s, now);
+  add_stopped(out, asked.known);
+  cluster::show_dates(out, *s, now);
+  add_weaknesses(out, *s, now);
+  add_unreadable_secrets(out, *s);
+  add_ordered_fencings(out, *s);
   return out;
 }
 
 answer why(const inquire_why& asked) {
-  if (auto found = explain(*asked.whole, *asked.history, asked.subject)) {
-    if (asked.unled) found->unled = cluster::date_of(*asked.whole, asked.whole->now());
-    return std::move(*found);
-  }
+  if (auto found = explain(asked.whole, *asked.history, asked.subject, asked.known)) return std::move(*found);
   return failed{"there is no resource, group or node " + asked.subject + "; `troupe status` lists them"};
-}
-
-answer plan(const inquire_plan& asked) {
-  auto out = answer_plan(*asked.whole, asked.what, asked.self);
-  if (asked.unled) out.unled = cluster::date_of(*asked.whole, asked.whole->now());
-  return out;
 }
 
 } // namespace
@@ -65,7 +57,7 @@ caf::behavior inquiry(inquiry_actor* self, const watching::directory_ptr& direct
       },
       [=](const inquire_plan& asked) {
         self->quit();
-        return worked_out{plan(asked)};
+        return worked_out{answer_plan(asked.whole, asked.what, asked.known)};
       },
   };
 }

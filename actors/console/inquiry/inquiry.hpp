@@ -4,6 +4,7 @@
 #pragma once
 
 #include "actors/cluster/messages.hpp"
+#include "actors/console/inquiry/own_knowledge.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/threads/thinker.hpp"
 #include "actors/watching/observed.hpp"
@@ -16,19 +17,19 @@ struct inquire_status { // answered with cluster_status
   cluster::state_ptr whole;
   std::string halted;
   stamp now; // cluster time
+  own_knowledge known;
 };
 
 struct inquire_why { // answered with worked_out
   cluster::state_ptr whole;
   std::shared_ptr<const std::vector<event>> history;
   std::string subject;
-  bool unled = false; // no leader is heard
+  own_knowledge known;
 };
 struct inquire_plan { // answered with worked_out
   cluster::state_ptr whole;
   ask_plan what;
-  node_name self;
-  bool unled = false;
+  own_knowledge known;
 };
 struct inquire_faults { // answered with found_faults
   cluster::state_ptr whole; // none at formation

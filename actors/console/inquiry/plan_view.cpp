@@ -1,6 +1,7 @@
 #include "actors/console/inquiry/plan_view.hpp"
 
 #include "actors/cluster/attributes.hpp"
+#include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/ordering.hpp"
 #include "actors/supervisor/plan.hpp"
@@ -101,6 +102,17 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
   for (auto& o : made.others) append(out.others, out.left_out, cut(o, max_shown));
   out.leaderless = made.leaderless;
   runs_after(out, made.after, asked.failing);
+  return out;
+}
+
+plan_answer answer_plan(const cluster::state_ptr& s, ask_plan asked, const own_knowledge& known) {
+  auto away = awaited(*s, known);
+  std::erase_if(away, [&](auto& node) { return std::ranges::count(asked.failing, node) > 0; });
+  asked.failing.insert(asked.failing.begin(), away.begin(), away.end());
+  auto out = answer_plan(*without_stopped(s, known), asked, known.self);
+  for (auto& node : away)
+    append(out.others, out.left_out, node.text + " is supposed to stay away: " + awaited_text(*s));
+  if (known.unled) out.unled = cluster::date_of(*s, s->now());
   return out;
 }
 

@@ -1,7 +1,7 @@
 // The answer to `troupe plan`: what a configuration changes, and what the cluster would do. Pure.
 #pragma once
 
-#include "actors/cluster/state.hpp"
+#include "actors/console/inquiry/own_knowledge.hpp"
 #include "messages/console.hpp"
 
 namespace troupe::console {
@@ -12,5 +12,8 @@ void add_changes(std::vector<change_line>& to, std::uint64_t& left_out, const co
 
 // `self`: the node that is asked.
 plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const node_name& self);
+
+// The same with what this node knows beside the log: who is awaited is supposed to stay away.
+plan_answer answer_plan(const cluster::state_ptr& s, ask_plan asked, const own_knowledge& known);
 
 } // namespace troupe::console

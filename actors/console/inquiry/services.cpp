@@ -34,14 +34,16 @@ bool any_held(const cluster::state& s, const resource_name& r) {
   return held;
 }
 
-// By what nodes report. A start that has not ended is none yet, and what is lost may be over.
+// By what nodes report. A start that has not ended is none yet, and what is lost may be over. What was seen to run and
+// could not be stopped runs on.
 bool runs_too_often(const cluster::state& s, const resource_name& r) {
   auto* configured = cluster::standing_of(s, r);
   std::uint32_t running = 0;
   cluster::for_each_holder_of(s, r, [&](const holder_key& key, const holder& h) {
     auto* m = cluster::member_of(s, key.node);
     bool here = m && m->boot == key.boot && !cluster::is_lost_or_dead(*m);
-    running += here && std::holds_alternative<cluster::running>(h.now);
+    bool unstopped = std::holds_alternative<cluster::stop_failed>(h.now) && !h.doubtful;
+    running += here && (unstopped || std::holds_alternative<cluster::running>(h.now));
   });
   return configured && running > configured->may.max;
 }
@@ -248,6 +250,15 @@ void add_services(cluster_status& out, const cluster::state& s, stamp now) {
   for (auto& a : out.attempts) a.age = now - a.opened_at;
   service_view::overdue(out, s, now);
   service_view::proofs(out, s);
+}
+
+void add_stopped(cluster_status& out, const own_knowledge& known) {
+  for (auto& [resource, ordinal] : known.stopped.instances) {
+    auto line = std::ranges::find(out.services, resource, &service_line::resource);
+    if (line != out.services.end()) line->now = service_state::waits;
+    append(out.waits, out.left_out,
+           {resource, ordinal, known.self, "alone", stopped_text(resource, known.self, known.stopped.why)});
+  }
 }
 
 } // namespace troupe::console

@@ -5,7 +5,7 @@
 // `status` says and what the leader does cannot differ by more than the few commands that one is behind the other.
 #pragma once
 
-#include "actors/cluster/state.hpp"
+#include "actors/console/inquiry/own_knowledge.hpp"
 #include "messages/console.hpp"
 
 namespace troupe::console {
@@ -14,5 +14,8 @@ inline constexpr std::size_t max_places_shown = 16'384; // of all services toget
 
 // Fills services, waits, overdue and proofs. `now` is cluster time: that of the newest command may be long past.
 void add_services(cluster_status& out, const cluster::state& s, stamp now);
+
+// Why what this node has stopped by itself does not run.
+void add_stopped(cluster_status& out, const own_knowledge& known);
 
 } // namespace troupe::console

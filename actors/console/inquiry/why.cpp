@@ -350,4 +350,19 @@ std::optional<explanation> explain(const cluster::state& s, const std::vector<ev
   return why_detail::explainer(s, history, subject).left_behind();
 }
 
+std::optional<explanation> explain(const cluster::state_ptr& s, const std::vector<event>& history,
+                                   const std::string& subject, const own_knowledge& known) {
+  auto found = explain(*as_known_here(s, known), history, subject);
+  if (!found) return found;
+  if (known.unled) found->unled = cluster::date_of(*s, s->now());
+  std::vector<std::string> first;
+  for (auto& [resource, ordinal] : known.stopped.instances) {
+    bool meant = subject == resource.text || subject == known.self.text || subject == cluster::group_of(*s, resource);
+    if (meant && first.size() + found->now.size() < max_rows)
+      first.push_back(stopped_text(resource, known.self, known.stopped.why));
+  }
+  found->now.insert(found->now.begin(), first.begin(), first.end());
+  return found;
+}
+
 } // namespace troupe::console

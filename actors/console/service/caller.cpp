@@ -1,9 +1,11 @@
 #include "actors/console/service/caller.hpp"
 
 #include "actors/attributes/attributes.hpp"
+#include "actors/cluster/holdings.hpp"
 #include "actors/cluster/messages.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/console/inquiry/cleanup_orders.hpp"
+#include "actors/console/inquiry/departures.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/console/inquiry/versions.hpp"
@@ -213,14 +215,6 @@ void with_state(caller_actor* self, Use use) {
           fail(self));
 }
 
-// Calls use(true) if no leader is heard, also if the replica cannot say.
-template <class Use>
-void with_leadership(caller_actor* self, const caf::actor& replica, Use use) {
-  self->request(replica, part_patience, consensus::ask_status{})
-      .then([use](const consensus::replica_status& s) { use(s.leader.empty()); },
-            [use](const caf::error&) { use(true); });
-}
-
 // Whoever applies what is applied already is told so, and nothing is done. But this node may be behind, or cut off: so
 // it counts only after something has gone through the log, which brings all that was decided before.
 void apply_unless_same(caller_actor* self, command::config_set asked, bool up_to_date = false) {
@@ -263,7 +257,13 @@ bool lets_half_go_on(const cluster::state& s, const fence& asked) {
 // What is refused here is judged by what this node knows, which may be old.
 void carry_out(caller_actor* self, const fence& asked) {
   with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts& parts) {
-    with_leadership(self, parts.replica, [self, asked, s, whom = parts.fencing](bool unled) {
+    gather_knowledge(self, self->state.set.self, parts, [self, asked, s, whom = parts.fencing](const own_knowledge& known) {
+      bool unled = known.unled;
+      if (asked.vouched && std::ranges::count(awaited(*s, known), asked.target) > 0) // nobody need wait for it, then
+        return submit_then(self, command::node_lost{asked.target, *cluster::acting_session(*s, asked.target), unheard_since_return},
+                           {}, [self, asked](const outcome& became) {
+                             became.refused == refusal::none ? carry_out(self, asked) : reply(self, ordered{became});
+                           });
       if (unled && lets_half_go_on(*s, asked)) {
         fencing::vouched_for word{asked.target, *asked.vouched, self->state.user, asked.note};
         auto no = [self] {
@@ -286,9 +286,30 @@ void carry_out(caller_actor* self, const fence& asked) {
   });
 }
 
-void carry_out(caller_actor* self, const leave&) {
+void go(caller_actor* self) {
   self->send(self->state.set.root, node::leave_for_good{self->state.user});
   reply(self, noted{});
+}
+
+// Calls then() when the log says whether this node is about to leave, or after a second without a leader.
+template <class Then>
+void mark_leaving(caller_actor* self, const caf::actor& book, std::optional<session_id> in, Then then) {
+  self->request(book, caf::infinite, attributes::note_attribute{leaving_mark(self->state.set.self, in)})
+      .then([then](const attributes::attribute_noted&) { then(); }, fail(self));
+}
+
+void carry_out(caller_actor* self, const leave& asked) {
+  if (!asked.unless_needed) return go(self);
+  with_state(self, [self](const cluster::state_ptr&, const node::node_parts& before) {
+    if (!before.session || !before.attributes) return go(self);
+    mark_leaving(self, before.attributes, before.session, [self] {
+      with_state(self, [self](const cluster::state_ptr& s, const node::node_parts& parts) {
+        auto cost = cost_behind_others(*s, self->state.set.self);
+        if (cost.empty()) return go(self);
+        mark_leaving(self, parts.attributes, {}, [self, cost] { reply(self, failed{"refused: " + cost}); });
+      });
+    });
+  });
 }
 
 template <class Question>
@@ -299,11 +320,11 @@ void inquire(caller_actor* self, Question question) {
 
 void carry_out(caller_actor* self, const ask_why& asked) {
   with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts& parts) {
-    with_leadership(self, parts.replica, [self, asked, s, history = parts.history](bool unled) {
+    gather_knowledge(self, self->state.set.self, parts, [self, asked, s, history = parts.history](auto known) {
       self->request(history, part_patience, history::ask_kept_events{})
           .then(
-              [self, asked, s, unled](const history::kept_events& kept) {
-                inquire(self, inquire_why{s, kept.events, asked.subject, unled});
+              [self, asked, s, known](const history::kept_events& kept) {
+                inquire(self, inquire_why{s, kept.events, asked.subject, known});
               },
               fail(self));
     });
@@ -312,9 +333,8 @@ void carry_out(caller_actor* self, const ask_why& asked) {
 
 void carry_out(caller_actor* self, const ask_plan& asked) {
   with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts& parts) {
-    with_leadership(self, parts.replica, [self, asked, s](bool unled) {
-      inquire(self, inquire_plan{s, asked, self->state.set.self, unled});
-    });
+    gather_knowledge(self, self->state.set.self, parts,
+                     [self, asked, s](auto known) { inquire(self, inquire_plan{s, asked, known}); });
   });
 }
 

@@ -32,9 +32,21 @@ struct gathering {
   node_status so_far;
   std::optional<consensus::replica_status> replica;
   std::optional<instant> leader_heard;
-  stopped_here stopped;
   int missing = 0;
 };
+
+struct knowing {
+  std::function<void(own_knowledge)> then;
+  own_knowledge so_far;
+  int missing = 0;
+};
+
+void gathered(caf::event_based_actor*, const std::shared_ptr<knowing>& k) {
+  if (--k->missing > 0) return;
+  if (k->so_far.unled) k->so_far.unheard.clear(); // only a leader can tell
+  k->then(std::move(k->so_far));
+}
+
 using gathering_ptr = std::shared_ptr<gathering>;
 
 void gathered(caf::event_based_actor* self, const gathering_ptr& g) {
@@ -45,12 +57,12 @@ void gathered(caf::event_based_actor* self, const gathering_ptr& g) {
     if (out.cluster) set_standings(out.cluster->voters, out.node, *g->replica);
     if (g->replica->leader.empty() && g->leader_heard) out.unled = env::now_of(self) - *g->leader_heard;
   }
-  if (out.cluster) take_out_stopped(*out.cluster, out.node, g->stopped);
   g->then(std::move(out));
 }
 
-template <class Answer, class Asked, class Take>
-void ask_one(caf::event_based_actor* self, const gathering_ptr& g, const caf::actor& whom, Asked what, Take take) {
+template <class Answer, class Gathering, class Asked, class Take>
+void ask_one(caf::event_based_actor* self, const std::shared_ptr<Gathering>& g, const caf::actor& whom, Asked what,
+             Take take) {
   ++g->missing;
   self->request(whom, part_patience, what)
       .then(
@@ -62,13 +74,13 @@ void ask_one(caf::event_based_actor* self, const gathering_ptr& g, const caf::ac
 }
 
 // The ledger's part takes thinking: on a copy of the state, in an actor of its own.
-void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g, const caf::actor& ledger) {
-  ++g->missing;
+void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g, const caf::actor& ledger,
+                    const own_knowledge& known) {
   auto silent = [self, g](const caf::error&) { gathered(self, g); };
   self->request(ledger, part_patience, cluster::ask_state{})
       .then(
-          [self, g, silent](const cluster::state_is& s) {
-            inquire_status question{s.whole, s.halted, s.now};
+          [self, g, silent, known](const cluster::state_is& s) {
+            inquire_status question{s.whole, s.halted, s.now, known};
             auto thinks = self->spawn(inquiry, g->where.directory, g->where.path + "/inquiry");
             self->request(thinks, inquiry_patience, question)
                 .then(
@@ -94,9 +106,14 @@ void take_troubles(gathering& g, fencing::device_troubles& found) {
   }
 }
 
-void take_stopped(gathering& g, resource::executor_activity& a) {
-  for (auto& [resource, ordinal] : a.stopped_alone) g.stopped.instances.emplace_back(resource, ordinal);
-  g.stopped.why = cut(a.alone_because, max_noted);
+void take_stopped(knowing& k, resource::executor_activity& a) {
+  for (auto& [resource, ordinal] : a.stopped_alone) k.so_far.stopped.instances.emplace_back(resource, ordinal);
+  k.so_far.stopped.why = cut(a.alone_because, max_noted);
+}
+
+void take_unheard(knowing& k, consensus::contact_list& c) {
+  for (auto& m : c.members)
+    if (!m.heard) k.so_far.unheard.push_back(m.node);
 }
 
 void gather(caf::event_based_actor* self, const gathering_ptr& g, const node::node_parts& parts) {
@@ -113,8 +130,6 @@ void gather(caf::event_based_actor* self, const gathering_ptr& g, const node::no
     ask_one<consensus::contact_list>(
         self, g, parts.replica, consensus::ask_contacts{},
         [](gathering& to, consensus::contact_list& c) { to.leader_heard = c.leader_heard; });
-  if (parts.executor)
-    ask_one<resource::executor_activity>(self, g, parts.executor, resource::ask_executor{}, take_stopped);
   if (parts.fencing) ask_one<fencing::device_troubles>(self, g, parts.fencing, fencing::ask_troubles{}, take_troubles);
   if (parts.executor)
     ask_one<resource::boot_units>(self, g, parts.executor, resource::ask_boot_units{},
@@ -126,7 +141,12 @@ void gather(caf::event_based_actor* self, const gathering_ptr& g, const node::no
                                     [](gathering& to, history::history_trouble& t) {
                                       to.so_far.history_trouble = shortened(std::move(t.why), max_noted);
                                     });
-  if (parts.ledger) ask_state_part(self, g, parts.ledger);
+  if (parts.ledger) {
+    ++g->missing;
+    gather_knowledge(self, g->where.self, parts, [self, g, ledger = parts.ledger](const own_knowledge& known) {
+      ask_state_part(self, g, ledger, known);
+    });
+  }
   gathered(self, g);
 }
 
@@ -139,6 +159,21 @@ void gather_status(caf::event_based_actor* self, const status_place& where, std:
   self->request(where.root, part_patience, node::ask_parts{})
       .then([self, g](const node::node_parts& parts) { status_parts::gather(self, g, parts); },
             [self, g](const caf::error& e) { g->then(failed{cut(text_of(self, e), max_shown)}); });
+}
+
+void gather_knowledge(caf::event_based_actor* self, const node_name& here, const node::node_parts& parts,
+                      std::function<void(own_knowledge)> then) {
+  using namespace status_parts;
+  auto k = std::make_shared<knowing>(knowing{std::move(then), {here, true, {}, {}}, 1});
+  if (parts.replica) {
+    ask_one<consensus::replica_status>(
+        self, k, parts.replica, consensus::ask_status{},
+        [](knowing& to, consensus::replica_status& s) { to.so_far.unled = s.leader.empty(); });
+    ask_one<consensus::contact_list>(self, k, parts.replica, consensus::ask_contacts{}, take_unheard);
+  }
+  if (parts.executor)
+    ask_one<resource::executor_activity>(self, k, parts.executor, resource::ask_executor{}, take_stopped);
+  gathered(self, k);
 }
 
 } // namespace troupe::console

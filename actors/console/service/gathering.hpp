@@ -2,11 +2,16 @@
 // answer, because a status is for when something is wrong.
 #pragma once
 
+#include "actors/console/inquiry/own_knowledge.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/watching/directory.hpp"
 #include "messages/console.hpp"
 
 #include <functional>
+
+namespace troupe::node {
+struct node_parts;
+}
 
 namespace troupe::console {
 
@@ -25,5 +30,9 @@ struct status_place {
 
 // Calls then() with a node_status, or `failed`.
 void gather_status(caf::event_based_actor* self, const status_place& where, std::function<void(answer)> then);
+
+// Calls then() with what replica and executor know beside the log. A replica that is silent hears no leader.
+void gather_knowledge(caf::event_based_actor* self, const node_name& here, const node::node_parts& parts,
+                      std::function<void(own_knowledge)> then);
 
 } // namespace troupe::console

@@ -28,20 +28,4 @@ void set_standings(std::vector<voter_line>& voters, const node_name& self, const
   }
 }
 
-void take_out_stopped(cluster_status& c, const node_name& self, const stopped_here& stopped) {
-  for (auto& each : stopped.instances) {
-    auto& resource = each.first; // named, as a lambda cannot capture a binding
-    auto& ordinal = each.second;
-    std::erase_if(c.holders, [&](auto& h) {
-      return h.node == self && h.resource == resource && h.ordinal == ordinal;
-    });
-    bool runs = std::any_of(c.holders.begin(), c.holders.end(), [&](auto& h) { return h.resource == resource; });
-    for (auto& s : c.services)
-      if (s.resource == resource && !runs) s.now = service_state::waits;
-    append(c.waits, c.left_out,
-           {resource, ordinal, self, "alone",
-            resource.text + " was stopped on " + self.text + " by the node itself: " + stopped.why});
-  }
-}
-
 } // namespace troupe::console

@@ -42,19 +42,4 @@ TEST_CASE("the replica's line") {
   CHECK(line_of(s) == replica_line{part::candidate, node_name{"n1"}, slot_number{5}, slot_number{7}, slot_number{3}});
 }
 
-TEST_CASE("what a node has stopped by itself is not shown as running there") {
-  resource_name db{"db"}, web{"web"};
-  node_name n1{"n1"}, n2{"n2"};
-  cluster_status c;
-  c.holders = {{db, 0, n1, phase::running}, {web, 0, n1, phase::running}, {web, 1, n2, phase::running}};
-  c.services = {{.resource = db, .now = service_state::good}, {.resource = web, .now = service_state::good}};
-  take_out_stopped(c, n1, {{{db, 0}, {web, 0}}, "no leader was heard for 2s"});
-  REQUIRE(c.holders.size() == 1);
-  CHECK(c.holders[0].node == n2);
-  CHECK(c.services[0].now == service_state::waits);
-  CHECK(c.services[1].now == service_state::good); // as far as anybody knows
-  REQUIRE(c.waits.size() == 2);
-  CHECK(c.waits[0].what == "db was stopped on n1 by the node itself: no leader was heard for 2s");
-}
-
 } // namespace troupe::console_summary_test

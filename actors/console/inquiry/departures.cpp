@@ -1,0 +1,49 @@
+#include "actors/console/inquiry/departures.hpp"
+
+#include "actors/cluster/holdings.hpp"
+#include "messages/console.hpp"
+#include "messages/level.hpp"
+
+#include <map>
+#include <vector>
+
+namespace troupe::console {
+
+command::attribute_item leaving_mark(const node_name& node, std::optional<session_id> session) {
+  command::attribute_item mark{node, command::lifetime::reboot, "troupe-leaves", std::nullopt};
+  if (session) mark.value = std::to_string(session->value);
+  return mark;
+}
+
+// In the order of the log. The mark of an earlier session says nothing.
+static std::map<log_index, node_name> marked(const cluster::state& s) {
+  std::map<log_index, node_name> out;
+  for (const auto& [key, m] : s.all<cluster::member_key>()) {
+    auto mark = leaving_mark(key.node, m.value.session);
+    const auto* found = s.find(cluster::attribute_key{mark.node, mark.lasts, mark.name});
+    if (found != nullptr && found->value.value == mark.value) out.emplace(found->version, key.node);
+  }
+  return out;
+}
+
+std::string cost_behind_others(const cluster::state& s, const node_name& self) {
+  std::vector<node_name> voters, here;
+  for (const auto& v : s.constitution().voters) voters.push_back(v.node);
+  for (const auto& [key, m] : s.all<cluster::member_key>())
+    if (cluster::acting_session(s, key.node)) here.push_back(key.node);
+  auto takes_its_vote_along = [&](const node_name& node) {
+    if (s.constitution().level >= level_of_halves && voters.size() % 2 == 0) std::erase(voters, node);
+  };
+  std::string before;
+  for (const auto& [at, node] : marked(s)) {
+    if (node == self) break;
+    before += (before.empty() ? "" : ", ") + node.text;
+    takes_its_vote_along(node);
+    std::erase(here, node);
+  }
+  takes_its_vote_along(self);
+  auto cost = before.empty() ? "" : cost_of_going(voters, here, self);
+  return cost.empty() ? cost : before + " was told to leave just before; " + cost + ". --force ends this one, too";
+}
+
+} // namespace troupe::console

@@ -1,0 +1,63 @@
+#include "actors/console/inquiry/own_knowledge.hpp"
+
+#include "actors/cluster/holdings.hpp"
+#include "conf/timers.hpp"
+
+#include <fmt/format.h>
+
+#include <memory>
+
+namespace troupe::console {
+
+// At the index of `s`: no command has done this.
+template <class Change>
+static cluster::state_ptr corrected(const cluster::state& s, Change change) {
+  auto copy = std::make_shared<cluster::state>(s);
+  cluster::transaction t(*copy, s.index(), s.now(), {});
+  change(t);
+  t.commit();
+  return copy;
+}
+
+std::string stopped_text(const resource_name& resource, const node_name& self, const std::string& why) {
+  return fmt::format("{} was stopped on {} by the node itself: {}", resource.text, self.text, why);
+}
+
+std::vector<node_name> awaited(const cluster::state& s, const own_knowledge& known) {
+  std::vector<node_name> out;
+  for (const auto& node : known.unheard)
+    if (cluster::acting_session(s, node)) out.push_back(node);
+  return out;
+}
+
+std::string awaited_text(const cluster::state& s) {
+  return fmt::format("{}; it has {} (boot-grace) before it is lost", unheard_since_return,
+                     conf::to_text(s.config().value.boot_grace));
+}
+
+cluster::state_ptr without_stopped(cluster::state_ptr s, const own_knowledge& known) {
+  const auto* self = cluster::member_of(*s, known.self);
+  if (known.stopped.instances.empty() || self == nullptr) return s;
+  return corrected(*s, [&](cluster::transaction& t) {
+    for (const auto& [resource, ordinal] : known.stopped.instances)
+      t.erase(cluster::holder_key{resource, ordinal, known.self, self->boot});
+  });
+}
+
+cluster::state_ptr as_known_here(cluster::state_ptr s, const own_knowledge& known) {
+  s = without_stopped(std::move(s), known);
+  auto nodes = awaited(*s, known);
+  if (nodes.empty()) return s;
+  return corrected(*s, [&](cluster::transaction& t) {
+    for (const auto& node : nodes) {
+      t.update(cluster::member_key{node}, [&](cluster::member& m) {
+        m.here = cluster::under_suspicion{s->now(), awaited_text(*s)};
+      });
+      cluster::for_each_holder_on(*s, node, [&](const cluster::holder_key& key, const cluster::holder&) {
+        t.update(key, [](cluster::holder& h) { h.now = cluster::unknown{}; });
+      });
+    }
+  });
+}
+
+} // namespace troupe::console

@@ -1,0 +1,39 @@
+// What a node knows that the log does not say, or not yet. `status`, `why` and `plan` all answer from the state as it
+// is corrected by that, so that none of them speaks of what is long over as if it were so. Pure.
+#pragma once
+
+#include "actors/cluster/changes.hpp"
+
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace troupe::console {
+
+// What this node has stopped by itself, as it is alone, does not run here, though nobody could write that into the log.
+struct stopped_here {
+  std::vector<std::pair<resource_name, std::uint32_t>> instances; // with their ordinals
+  std::string why;                                                // it is alone
+};
+std::string stopped_text(const resource_name& resource, const node_name& self, const std::string& why);
+
+struct own_knowledge {
+  node_name self;
+  bool unled = false; // no leader is heard
+  // Nobody has heard these since the cluster came back as a whole. The log has them as they were before, until a leader
+  // has waited boot-grace for them.
+  std::vector<node_name> unheard;
+  stopped_here stopped;
+};
+
+// Those of `unheard` that the log takes for joined.
+std::vector<node_name> awaited(const cluster::state& s, const own_knowledge& known);
+inline constexpr const char* unheard_since_return = "nobody has heard it since the cluster came back";
+std::string awaited_text(const cluster::state& s);
+
+// Without what was stopped here.
+cluster::state_ptr without_stopped(cluster::state_ptr s, const own_knowledge& known);
+// And who is awaited is under suspicion, with all that it held unknown.
+cluster::state_ptr as_known_here(cluster::state_ptr s, const own_knowledge& known);
+
+} // namespace troupe::console
