@@ -121,13 +121,15 @@ program_run process_table::plan_service(const std::string& slice, const command&
   return run;
 }
 
-int process_table::monitor(const std::string& slice) const {
+int process_table::monitor(const std::string& slice) {
+  if (unseen_.erase(slice) > 0) start_by_itself(slice);
   auto found = services_.find(slice);
   if (found == services_.end()) return ocf_not_running;
   return found->second.promoted ? ocf_running_promoted : ocf_success;
 }
 
 void process_table::act(const std::string& slice, const std::string& action, const std::string& parameters) {
+  unseen_.erase(slice); // a start makes it the cluster's own
   auto found = services_.find(slice);
   if (action == "start") {
     if (found != services_.end()) return;

@@ -63,6 +63,7 @@ invariant_registry standard_invariants() {
   all.add("I3", "a service runs on no more machines than it may", single_active);
   all.add("I3", "no more instances are promoted than may be", single_promoted);
   all.add("I3", "what the system starts twice is ended at once", found_twice);
+  all.add("I3", "what the system starts late is looked for", late_starts);
   all.add("I4", "nothing that may still run on a lost machine starts elsewhere", fence_first);
   all.add("I4", "what may start elsewhere on a watchdog's word is guarded by one", guarded);
   all.add("I5", "an act begins once, in the session that it names", no_stale_act);

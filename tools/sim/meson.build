@@ -11,7 +11,7 @@ sim_core_dep = declare_dependency(link_with: [sim_core_lib, sim_scenario_lib], i
 
 sim_lib = static_library('sim',
   'calendars.cpp', 'daemon.cpp', 'drawn_cluster.cpp', 'invariants.cpp', 'judges/absence.cpp', 'judges/alerted.cpp', 'judges/brake.cpp', 'judges/cluster_time.cpp',
-  'judges/early_acts.cpp', 'judges/expiry.cpp', 'judges/failover.cpp', 'judges/following.cpp', 'judges/grants.cpp', 'judges/guarded.cpp', 'judges/heeded.cpp', 'judges/independence.cpp', 'judges/in_turn.cpp', 'judges/kept_word.cpp', 'judges/last_word.cpp', 'judges/lone_nodes.cpp', 'judges/maintenance.cpp', 'judges/memory.cpp', 'judges/moves.cpp', 'judges/promises.cpp', 'judges/log_observer.cpp',
+  'judges/early_acts.cpp', 'judges/expiry.cpp', 'judges/failover.cpp', 'judges/following.cpp', 'judges/grants.cpp', 'judges/guarded.cpp', 'judges/heeded.cpp', 'judges/independence.cpp', 'judges/in_turn.cpp', 'judges/kept_word.cpp', 'judges/last_word.cpp', 'judges/late_starts.cpp', 'judges/lone_nodes.cpp', 'judges/maintenance.cpp', 'judges/memory.cpp', 'judges/moves.cpp', 'judges/promises.cpp', 'judges/log_observer.cpp',
   'judges/needless_fencing.cpp', 'judges/needless_stops.cpp', 'judges/order_and_place.cpp', 'judges/other_ways.cpp', 'judges/ranks.cpp', 'judges/recovery.cpp', 'judges/resets.cpp', 'judges/retries.cpp', 'judges/single_active.cpp',
   'judges/sound_nodes.cpp', 'judges/sound_words.cpp', 'judges/stability.cpp', 'judges/stale_acts.cpp', 'judges/switched_on.cpp', 'judges/told_after.cpp', 'judges/votes.cpp', 'judges/weather.cpp', 'judges/witness.cpp',
   'load.cpp', 'log_invariants.cpp', 'operators.cpp', 'ping_daemons.cpp', 'run.cpp', 'scheduler.cpp', 'sweep.cpp', 'upgrades.cpp', 'world.cpp', 'world_faults.cpp', 'wrong_plans.cpp',
@@ -23,7 +23,7 @@ unit_tests += {
   'sim-core': [files('disk_image.test.cpp', 'kernel.test.cpp', 'process_table.test.cpp', 'scenario.test.cpp',
       'sim_network.test.cpp'), [sim_core_dep], ['quick']],
   'sim-judges': [files('drawn_cluster.test.cpp', 'judges/devices.test.cpp', 'judges/habits.test.cpp', 'judges/heard.test.cpp',
-      'judges/judges.test.cpp', 'judges/losses.test.cpp', 'judges/memory.test.cpp',
+      'judges/judges.test.cpp', 'judges/late_starts.test.cpp', 'judges/losses.test.cpp', 'judges/memory.test.cpp',
       'judges/operators.test.cpp', 'judges/order.test.cpp'), [sim_dep, conf_dep], ['quick']],
   'sim-run': [files('run.test.cpp'), [sim_dep], ['quick']],
   'sim-world': [files('world.test.cpp'), [sim_dep], ['quick']],

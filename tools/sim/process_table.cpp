@@ -224,6 +224,10 @@ void process_table::start_by_itself(const std::string& slice) {
   kernel_.tell(truth_kind::service_started, machine_, slice, std::string(system_started));
 }
 
+void process_table::start_unseen(const std::string& slice) {
+  if (!services_.contains(slice) && unseen_.insert(slice).second) kernel_.tell(truth_kind::started_unseen, machine_, slice);
+}
+
 void process_table::kill_service(const std::string& slice, std::string why) {
   stop_service(slice, std::move(why));
 }
@@ -237,6 +241,7 @@ void process_table::lose_power() {
   running_.clear();
   names_.clear();
   ending_.clear();
+  unseen_.clear();
   while (!services_.empty()) stop_service(std::string(services_.begin()->first), "power off");
 }
 

@@ -17,6 +17,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -60,6 +61,7 @@ public:
   // --- for the world ---
   [[nodiscard]] const std::map<std::string, service>& services() const { return services_; }
   void start_by_itself(const std::string& slice); // as systemd does at boot
+  void start_unseen(const std::string& slice);    // the same, when the daemon may have looked already
   void kill_service(const std::string& slice, std::string why);
   void lose_role(const std::string& slice); // it goes on, not promoted
   void lose_power();
@@ -89,7 +91,7 @@ private:
   void act(const std::string& slice, const std::string& action, const std::string& parameters);
   void tell(const operation& op, std::optional<int> status);
   void stop_service(const std::string& slice, std::string why);
-  [[nodiscard]] int monitor(const std::string& slice) const;
+  [[nodiscard]] int monitor(const std::string& slice);
   void trouble(program_run& run, const std::string& slice, const std::string& action);
   void start_operation(const operation& op);
   operation* find(std::uint64_t number);
@@ -108,6 +110,7 @@ private:
   random_source random_;
   note_taker note_;
   std::map<std::string, service> services_;
+  std::set<std::string> unseen_; // run, and are not among services_ before a monitor has seen them
   std::map<agents::scope_name, operation> running_;
   std::map<std::uint64_t, agents::scope_name> names_; // of what runs, by number
   std::map<std::string, std::function<void()>> watched_; // by slice, of a service that runs

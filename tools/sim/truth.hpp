@@ -22,6 +22,7 @@ enum class truth_kind : std::uint8_t {
   service_stopped, // detail: "stop", "killed", "died", "power off"
   promoted,
   demoted,
+  started_unseen, // by its system, and late: service_started is told when an agent first sees it, as nobody could know before
   fence_landed, // a device acted upon this machine; detail: what it did
   fault_began,  // of the world: machine is the first
   fault_ended,

@@ -233,10 +233,11 @@ void world::restore_power(machine_index m) {
   power_on(m);
 }
 
-void world::start_what_the_system_starts(machine_index m) {
+void world::start_what_the_system_starts(machine_index m, bool late) {
   if (operators_ && !operators_->runs_services(kernel_.hardware(m).name)) return;
   for (auto& slice : kernel_.faults().started_at_boot(m))
-    if (!operators_ || operators_->configured(slice)) machines_[m.value]->processes.start_by_itself(slice);
+    if (auto& table = machines_[m.value]->processes; !operators_ || operators_->configured(slice))
+      late ? table.start_unseen(slice) : table.start_by_itself(slice);
 }
 
 // What an agent's command does: it asks the daemon of its machine, and waits for the answer, whatever it is.
@@ -275,9 +276,9 @@ void world::boot(machine_index m, duration takes) {
     bool late = !kernel_.faults().started_at_boot(m).empty() && random_.below(2) == 0; // after the node's first look
     if (late)
       kernel_.after(std::chrono::milliseconds{static_cast<std::int64_t>(random_.below(system_starts_within_ms))},
-                    kernel_.boot_of(m), [this, m] { start_what_the_system_starts(m); });
+                    kernel_.boot_of(m), [this, m] { start_what_the_system_starts(m, true); });
     else
-      start_what_the_system_starts(m);
+      start_what_the_system_starts(m, false);
     start_daemon(m);
   });
 }

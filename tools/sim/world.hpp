@@ -84,7 +84,7 @@ private:
   void let_operators_in();
   void let_others_in();
   void leave(machine_index m, duration back_after); // its daemon is told to
-  void start_what_the_system_starts(machine_index m);
+  void start_what_the_system_starts(machine_index m, bool late);
   void note(machine_index m, const command::attribute_item& what, std::function<void()> answered);
   void start_daemon(machine_index m);
   void daemon_ended(machine_index m);

@@ -11,6 +11,7 @@ std::unique_ptr<observer> single_active();
 std::unique_ptr<observer> single_promoted();
 // I3: what the system has started by itself, beyond what may run, is ended as soon as the cluster knows of it.
 std::unique_ptr<observer> found_twice();
+std::unique_ptr<observer> late_starts();
 // I6: a witness runs nothing, neither for a service nor against another machine.
 std::unique_ptr<observer> idle_witness();
 // I4: what ran on a machine when it was declared lost counts as running there until the power of that boot is off, or
