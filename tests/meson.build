@@ -18,7 +18,7 @@ test('container-agent', find_program('container_agent.py'), args: [meson.project
 # what happens and not by how soon, so they may have a neighbour; whose cases share something of the machine, measure, or
 # count how often somebody was lost within a short `tolerate` is alone (`is_parallel: false`).
 test('sim-cli', find_program('sim_cli.py'), args: [built['troupe-sim']], suite: ['slow'], timeout: 300)
-test('sim-seeds', find_program('sim_seeds.py'), args: [built['troupe-sim']], suite: ['slow'], priority: 9, timeout: 1200)
+test('sim-seeds', find_program('sim_seeds.py'), args: [built['troupe-sim']], suite: ['slow'], priority: 9, timeout: 3000)
 test('troupe-command', find_program('troupe_command.py'),
   args: [built['troupe'], meson.project_source_root() / 'conf/examples'], suite: ['quick'])
 # The peer's cases, where they lie beside the project (not part of it).

@@ -37,7 +37,12 @@ public:
         f.what);
   }
 
+  void logged(const log_line& line) override {
+    if (line.where == "node" && line.text.starts_with("its data disk")) without_vote_.insert(line.machine);
+  }
+
   void see(const truth_event& event) override {
+    if (event.kind == truth_kind::daemon_up) without_vote_.erase(event.machine);
     bool calm = may_notice(event.machine, event.at);
     weather_.see(event);
     judge_due(event.at);
@@ -90,7 +95,7 @@ private:
     return 2 * configuration()->tolerate + noticed_within + (is_half(lost) ? proved_within : duration{});
   }
   [[nodiscard]] bool may_notice(machine_index but, instant now) const {
-    return configuration() && configured_since() + calm_to_notice <= now &&
+    return configuration() && configured_since() + calm_to_notice <= now && without_vote_.empty() &&
            weather_.network_calm(now, calm_to_notice) && weather_.disks_calm(now, calm_to_notice) &&
            weather_.others_well(but, now, calm_to_notice);
   }
@@ -133,6 +138,7 @@ private:
   }
 
   weather weather_;
+  std::set<machine_index> without_vote_; // its disk has failed: until it has left, however long that takes
   instant devices_until_{};
   bool first_fails_ = false; // until the end of the faults
   bool directed_ = false;
