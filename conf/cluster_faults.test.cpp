@@ -208,10 +208,10 @@ TEST_CASE("values: ranges, units, choices") {
        "is root's alone\n"},
       {"a huge parameter", with_rest(dummy("a", "params = { a = \"" + std::string(65537, 'x') + "\" }\n")),
        "f:4:16: error: resource.a.params.a: 65537 bytes; at most 65536 are possible\n"},
-      {"agents", with_rest("[resource.a]\nagent = \"ocf:../../bin/sh\"\nmonitor = []\naccepts = [\"storage\"]\n"),
+      {"agents", with_rest("[resource.a]\nagent = \"ocf:../../bin/sh\"\nmonitor = []\naccepts = [\"silence\"]\n"),
        "f:2:9: error: resource.a.agent: not an agent; write STANDARD:PROVIDER:TYPE, such as \"ocf:heartbeat:IPaddr2\"\n"
        "f:3:11: error: resource.a.monitor: is empty; from 1 to 16 are possible\n"
-       "f:4:12: error: resource.a.accepts[0]: 'storage' is none of its values; one of: power, reboot, watchdog, "
+       "f:4:12: error: resource.a.accepts[0]: 'silence' is none of its values; one of: power, reboot, storage, watchdog, "
        "operator, assumed\n"},
   };
   check(table);

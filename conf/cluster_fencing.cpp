@@ -2,6 +2,7 @@
 #include "conf/defaults.hpp"
 #include "conf/own_agent.hpp"
 #include "conf/units.hpp"
+#include "messages/storage_fencing.hpp"
 
 #include <algorithm>
 
@@ -39,6 +40,9 @@ config::fence_device read_device(const std::string& name, const slot& s) {
              "the nodes that it can turn off: targets = [\"n1\"]");
   d.plugs = read_plugs(in);
   in.read("params", d.params, as_parameters());
+  bool storage = false;
+  in.read("proves", storage, as_choice<bool>({{"power", false}, {"storage", true}}));
+  if (storage) config::mark_as_shutting_out(d);
   in.read("action", d.reboot, as_choice<bool>({{"reboot", true}, {"off", false}}));
   in.read("level", d.level, as_count(1, config::max_fence_level));
   in.read("retries", d.retries, as_count(0, config::max_fence_retries));

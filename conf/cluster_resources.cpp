@@ -122,9 +122,13 @@ std::optional<config::promotable_options> read_promotable(table_reader& outer) {
 std::set<config::proof_kind> read_accepts(table_reader& in) {
   using enum config::proof_kind;
   std::vector<config::proof_kind> kinds;
-  auto kind = as_choice<config::proof_kind>(
-      {{"power", power}, {"reboot", reboot}, {"watchdog", watchdog}, {"operator", operator_word}, {"assumed", assumed}});
-  in.read("accepts", kinds, as_list(kind, 1, 5));
+  auto kind = as_choice<config::proof_kind>({{"power", power},
+                                             {"reboot", reboot},
+                                             {"storage", storage},
+                                             {"watchdog", watchdog},
+                                             {"operator", operator_word},
+                                             {"assumed", assumed}});
+  in.read("accepts", kinds, as_list(kind, 1, 6));
   return {kinds.begin(), kinds.end()};
 }
 

@@ -5,6 +5,7 @@
 #include "conf/toml_text.hpp"
 #include "conf/units.hpp"
 #include "messages/secret_reference.hpp"
+#include "messages/storage_fencing.hpp"
 #include "messages/ticket.hpp"
 
 #include <map>
@@ -181,7 +182,9 @@ table device(const config::fence_device& d) {
   out.put("agent", d.agent);
   out.put("targets", list_of(d.targets, name_text<node_name>));
   out.put_if(!plugs.empty(), "plugs", of(plugs));
-  out.put_if(!d.params.empty(), "params", of(d.params));
+  auto params = config::agent_parameters(d);
+  out.put_if(!params.empty(), "params", of(params));
+  out.put_if(config::shuts_out(d), "proves", text("storage"));
   out.put_if(!d.reboot, "action", text("off"));
   out.put_if(d.level != unsaid.level, "level", std::int64_t{d.level});
   out.put_if(d.retries != unsaid.retries, "retries", std::int64_t{d.retries});

@@ -3,6 +3,7 @@
 #include "conf/secrets.hpp"
 #include "conf/units.hpp"
 #include "messages/secret_reference.hpp"
+#include "messages/storage_fencing.hpp"
 #include "messages/ticket.hpp"
 
 #include <fmt/format.h>
@@ -156,7 +157,8 @@ details of(const config::fence_device& a, const config::fence_device& b) {
   value(out, "agent", a.agent, b.agent);
   other(out, "targets", a.targets, b.targets);
   other(out, "plugs", a.plugs, b.plugs);
-  parameters(out, a.params, b.params, false);
+  parameters(out, config::agent_parameters(a), config::agent_parameters(b), false);
+  other(out, "proves", config::shuts_out(a), config::shuts_out(b));
   value(out, "reboot", a.reboot, b.reboot);
   value(out, "level", a.level, b.level);
   value(out, "retries", a.retries, b.retries);

@@ -10,7 +10,7 @@ conf_lib = static_library('conf',
   'check.cpp', 'cluster_access.cpp', 'cluster_alerts.cpp', 'cluster_constraints.cpp', 'cluster_fencing.cpp', 'cluster_file.cpp', 'cluster_resources.cpp', 'cluster_writer.cpp', 'converters.cpp', 'file_kind.cpp',
   'diagnostics.cpp', 'file.cpp', 'keys.cpp', 'nearest.cpp', 'nesting.cpp', 'node_file.cpp', 'reader.cpp', 'toml_text.cpp', 'tree.cpp',
   'units.cpp', 'validate.cpp', 'validate_alerts.cpp', 'validate_colocation.cpp', 'validate_constraints.cpp', 'validate_fencing.cpp',
-  'validate_nodes.cpp', 'validate_order.cpp', 'validate_resources.cpp',
+  'validate_nodes.cpp', 'validate_order.cpp', 'validate_resources.cpp', 'validate_storage.cpp',
   include_directories: root_inc, dependencies: [config_values_dep, conf_words_dep], link_with: toml_lib)
 conf_dep = declare_dependency(link_with: [conf_lib, toml_lib], include_directories: root_inc,
   dependencies: [config_values_dep, conf_words_dep])
@@ -41,6 +41,7 @@ unit_tests += {
   'conf': [
     files('diagnostics.test.cpp', 'keys.test.cpp', 'node_file.test.cpp', 'pacemaker_words.test.cpp', 'tree.test.cpp', 'units.test.cpp'),
     [conf_dep], ['quick']],
+  'conf-storage': [files('storage.test.cpp'), [conf_dep], ['quick']],
   'conf-cluster': [
     files('cluster_faults.test.cpp', 'cluster_file.test.cpp', 'cluster_writer.test.cpp', 'examples.test.cpp'),
     [conf_dep, declare_dependency(

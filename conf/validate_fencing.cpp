@@ -1,6 +1,7 @@
 #include "conf/own_agent.hpp"
 #include "conf/units.hpp"
 #include "conf/validation.hpp"
+#include "messages/storage_fencing.hpp"
 
 #include <algorithm>
 #include <map>
@@ -39,7 +40,7 @@ static void check_device(subject& s, const config::fence_device& d, std::set<nod
       s.error(at / "plugs" / node.text, "more than one line, which no fence agent can be told",
               "write one line; several plugs are separated by commas");
     auto [other, fresh] = called.emplace(plug, node);
-    if (!fresh)
+    if (!fresh && !(config::shuts_out(d) && config::goes_by_keys(d))) // of keys that is an error
       s.warning(at / "plugs" / node.text,
                 "the same as of '" + other->second.text + "': whoever of them is lost, both are switched off",
                 "say what the device calls each of them");
@@ -68,6 +69,7 @@ void check_fencing(subject& s) {
   std::set<node_name> covered;
   for (const auto& d : s.c.devices) check_device(s, d, covered);
   check_policy(s);
+  check_storage(s);
   if (s.c.devices.empty()) return;
   for (const auto& n : s.c.nodes)
     if (!covered.contains(n.name) && !n.witness)

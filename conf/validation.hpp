@@ -61,6 +61,7 @@ void check_constraints(subject& s); // references, roles, duplicates
 void check_order_circles(subject& s);
 void check_colocation(subject& s); // contradictions
 void check_fencing(subject& s);
+void check_storage(subject& s); // part of it
 void check_alerts(subject& s);
 
 } // namespace troupe::conf::validation

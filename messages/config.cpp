@@ -1,6 +1,7 @@
 #include "messages/config.hpp"
 
 #include "messages/secret_reference.hpp"
+#include "messages/storage_fencing.hpp"
 
 #include <algorithm>
 
@@ -15,7 +16,7 @@ cluster::~cluster() = default;
 
 bool can_be_proved_dead(const cluster& c, const node_name& n) {
   return c.fencing == fencing_policy::devices && std::ranges::any_of(c.devices, [&](const fence_device& d) {
-           return std::ranges::find(d.targets, n) != d.targets.end();
+           return switches_power_of(d, n);
          });
 }
 
@@ -31,7 +32,8 @@ bool needs_kinds(const cluster& c) {
     return std::ranges::any_of(params, [](const auto& p) { return !secret_in(p.second).empty(); });
   };
   auto resource = [&](const config::resource& r) {
-    return secret(r.params) || !r.on_fail.empty() || r.migrate.count() > 0 || std::ranges::any_of(r.monitors, monitor);
+    return secret(r.params) || !r.on_fail.empty() || r.migrate.count() > 0 ||
+           r.accepts.contains(proof_kind::storage) || std::ranges::any_of(r.monitors, monitor);
   };
   auto in_a_group = [&](const config::resource& r) {
     return r.promotable && std::ranges::any_of(c.groups, [&](const group& g) {
@@ -43,7 +45,7 @@ bool needs_kinds(const cluster& c) {
   };
   return !c.alerts.empty() || !c.access.empty() || std::ranges::any_of(c.nodes, &node::witness) ||
          std::ranges::any_of(c.resources, resource) || std::ranges::any_of(c.resources, in_a_group) ||
-         std::ranges::any_of(c.devices, [&](const fence_device& d) { return secret(d.params); }) ||
+         std::ranges::any_of(c.devices, [&](const fence_device& d) { return secret(d.params) || shuts_out(d); }) ||
          std::ranges::any_of(c.locations, [](const location& l) { return l.node.empty() || l.promoted; }) ||
          std::ranges::any_of(c.colocations, unpromoted);
 }

@@ -2,6 +2,7 @@
 
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/secret_reference.hpp"
+#include "messages/storage_fencing.hpp"
 
 #include <fmt/format.h>
 
@@ -22,7 +23,7 @@ std::string with_note(std::string text, const std::string& note) {
 
 bool is_own(const command::attribute_item& i) {
   return i.name.starts_with(progress_attribute) || i.name.starts_with("trouble/") ||
-         i.name.starts_with(config::secret_attribute);
+         i.name.starts_with(config::secret_attribute) || i.name == config::storage_attribute;
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "actors/cluster/holdings.hpp"
 
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/storage_fencing.hpp"
 
 #include <algorithm>
 
@@ -157,7 +158,7 @@ bool may_be_revived(const state& s, const node_name& node) {
   bool out_of_service = s.find(directive_key{kind::standby, node.text}) ||
                         s.find(directive_key{kind::maintenance, node.text}) || s.find(directive_key{kind::maintenance, ""});
   auto& devices = s.config().value.devices;
-  auto is_target = [&](auto& d) { return std::ranges::binary_search(d.targets, node); };
+  auto is_target = [&](auto& d) { return config::switches_power_of(d, node); };
   bool fences = s.config().value.fencing == config::fencing_policy::devices;
   return fences && !out_of_service && std::ranges::any_of(devices, is_target) &&
          std::ranges::all_of(devices, [&](auto& d) { return d.reboot || !is_target(d); });

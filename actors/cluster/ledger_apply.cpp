@@ -3,6 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger_parts.hpp"
 #include "actors/cluster/state_codec.hpp"
+#include "actors/cluster/storage_access.hpp"
 #include "actors/cluster/unreadable.hpp"
 #include "actors/history/messages.hpp"
 #include "messages/command_codec.hpp"
@@ -88,6 +89,7 @@ static void tell_watchers(ledger_actor* self, slot_effects& of, bool commands) {
   auto changed = std::make_shared<const delta>(
       delta{state.content.index(), state.content.now(), changes_of(state.content, of.touched), std::move(of.told)});
   bool of_nodes = std::ranges::any_of(of.touched, [](const record_key& key) {
+    if (auto* noted = std::get_if<attribute_key>(&key)) return is_storage_key(*noted);
     return std::holds_alternative<member_key>(key) || std::holds_alternative<attempt_key>(key) ||
            std::holds_alternative<configuration_key>(key);
   });

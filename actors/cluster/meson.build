@@ -4,11 +4,13 @@ cluster_core_lib = static_library('cluster_core',
   'apply.cpp', 'fold.cpp', 'new_lineage.cpp', 'unreadable.cpp', 'attributes.cpp', 'conditions.cpp', 'migration.cpp', 'status_view.cpp', 'plants.cpp',
   'rules_membership.cpp', 'rules_config.cpp', 'rules_acts.cpp', 'rules_reports.cpp', 'rules_failures.cpp', 'rules_fencing.cpp', 'rules_leases.cpp', 'rules_denied.cpp',
   'rules_attributes.cpp', 'rules_calendars.cpp', 'rules_maintenance.cpp', 'rules_notices.cpp', 'rules_orders.cpp', 'rules_versions.cpp', 'cluster_clock.cpp',
+  'rules_storage.cpp', 'storage_access.cpp',
   include_directories: root_inc, dependencies: [console_codec_dep, consensus_values_dep, exit_codes_dep])
 cluster_core_dep = declare_dependency(link_with: cluster_core_lib, include_directories: root_inc,
   dependencies: [console_codec_dep, consensus_values_dep, exit_codes_dep])
 
 unit_tests += {'cluster': [files('kernel.test.cpp', 'kernel_fencing.test.cpp', 'leases.test.cpp', 'maintenance.test.cpp', 'one_node.test.cpp', 'refusals.test.cpp', 'state.test.cpp', 'golden.test.cpp', 'attributes.test.cpp',
   'witness.test.cpp', 'front_desk.test.cpp', 'wishes.test.cpp', 'orders.test.cpp', 'proposer.test.cpp', 'arrivals.test.cpp', 'cluster_clock.test.cpp', 'versions.test.cpp', 'failures.test.cpp', 'migration.test.cpp'), [cluster_core_dep], ['quick']]}
+unit_tests += {'storage-access': [files('storage_access.test.cpp'), [cluster_core_dep], ['quick']]}
 
 actor_sources += files('ledger.cpp', 'ledger_apply.cpp', 'ledger_leader.cpp', 'ledger_orders.cpp')

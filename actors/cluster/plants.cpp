@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
+#include "actors/cluster/storage_access.hpp"
 
 namespace troupe::cluster {
 
@@ -61,6 +62,10 @@ void plants::after(state& s, const command::command& c, applied& done) const {
     rules::free_leased(t, lost->node);
   if (auto* join = std::get_if<command::node_joined>(&c.what); join && good && has(plant::session_for_boot))
     free_all(t, join->node);
+  if (auto* proof = std::get_if<command::fence_proof>(&c.what); proof && good && has(plant::storage_for_death))
+    if (proof->kind == config::proof_kind::storage) free_all(t, proof->target);
+  if (auto* join = std::get_if<command::node_joined>(&c.what); join && good && has(plant::forget_shut_out))
+    if (access_of(t.now(), join->node).is == access::out) t.erase(storage_key(join->node));
   if (has(plant::free_by_deadline))
     free_where(t, [&](auto&, auto& h) { return h.open && h.open->id.value + too_long < s.index().value; });
   if (auto* proof = std::get_if<command::fence_proof>(&c.what); proof && !done.repeated && has(plant::proof_by_name))

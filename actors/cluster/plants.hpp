@@ -25,12 +25,14 @@ enum class plant : std::uint8_t {
   keep_attributes,  // what lasts until a reboot is there after it
   tell_nobody,      // a round of notices begins with its act
   trust_lease,      // what a watchdog guards is free as soon as its node is lost
+  storage_for_death, // who is shut out of the storage holds nothing any more
+  forget_shut_out,   // a join forgets that its boot was shut out
 };
 struct plant_name {
   plant what;
   std::string_view name;
 };
-inline constexpr std::array<plant_name, 12> all_plants{{
+inline constexpr std::array<plant_name, 14> all_plants{{
     {plant::skip_fence_wait, "skip-fence-wait"},
     {plant::session_for_boot, "session-for-boot"},
     {plant::free_by_deadline, "free-by-deadline"},
@@ -43,6 +45,8 @@ inline constexpr std::array<plant_name, 12> all_plants{{
     {plant::keep_attributes, "keep-attributes"},
     {plant::tell_nobody, "tell-nobody"},
     {plant::trust_lease, "trust-lease"},
+    {plant::storage_for_death, "storage-for-death"},
+    {plant::forget_shut_out, "forget-shut-out"},
 }};
 
 class plants {

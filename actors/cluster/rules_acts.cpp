@@ -3,6 +3,7 @@
 // while everything its planner relied on still holds.
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
+#include "actors/cluster/storage_access.hpp"
 
 #include <algorithm>
 
@@ -70,6 +71,7 @@ refusal check_stop(const state& s, const command::act& c, const holder* here) {
   if (!can_migrate(s, {c.at.resource, 0, c.at.node, member_of(s, c.at.node)->boot})) return refusal::wrong_phase;
   if (!m || !std::holds_alternative<joined>(m->here) || config::is_witness(s.config().value, *to))
     return refusal::not_joined;
+  if (waits_for_storage(s, c.at.resource, *to)) return refusal::gated;
   auto* attempt = s.find(attempt_key{*to});
   if (s.now() < m->acts_from || (attempt && attempt->value.ended == attempt::end::open)) return refusal::gated;
   return may_be_active(s, c.at.resource).active == 1 ? refusal::none : refusal::would_run_twice;
@@ -91,6 +93,8 @@ refusal check(const state& s, const provenance&, const command::act& c) {
   // Before the safety rules, so that a plan overtaken by events is told from a wrong one.
   for (auto& relied : c.ifs)
     if (version_of(s, relied) != relied.version) return refusal::stale_if;
+  bool up = c.action == config::action::start || c.action == config::action::promote;
+  if (up && waits_for_storage(s, c.at.resource, c.at.node)) return refusal::gated;
   switch (c.action) {
   case config::action::start: return check_start(s, c, here);
   case config::action::promote: return check_promote(s, c, here);

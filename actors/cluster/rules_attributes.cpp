@@ -1,8 +1,9 @@
-// Attributes of nodes and of the cluster: noted, never judged. Nothing in the kernel depends on one; promotion scores
-// among them are an input of place().
+// Attributes of nodes and of the cluster: noted, never judged. Promotion scores among them are an input of place().
+// The one that the kernel depends on has rules of its own (rules_storage.cpp).
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
+#include "actors/cluster/storage_access.hpp"
 
 namespace troupe::cluster::rules {
 
@@ -24,6 +25,10 @@ refusal check_item(const state& s, const command::attribute_item& item) {
   return m && m->configured ? refusal::none : refusal::unknown_node;
 }
 
+bool is_storage_word(const state& s, const command::attribute_item& item) {
+  return item.name == config::storage_attribute && s.constitution().level >= level_of_kinds;
+}
+
 template <class Which>
 void forget(transaction& t, const node_name& node, Which which) {
   std::vector<attribute_key> gone;
@@ -35,11 +40,12 @@ void forget(transaction& t, const node_name& node, Which which) {
 
 } // namespace
 
-refusal check(const state& s, const provenance&, const command::attributes& c) {
+refusal check(const state& s, const provenance& from, const command::attributes& c) {
   if (c.items.size() > command::max_attribute_items) return refusal::too_large;
   std::map<node_name, std::size_t> more;
   for (auto& item : c.items) {
     if (auto bad = check_item(s, item); bad != refusal::none) return bad;
+    if (is_storage_word(s, item)) return c.items.size() == 1 ? check_storage_word(s, from, item) : refusal::not_its_own;
     if (item.value && !s.find(attribute_key{item.node, item.lasts, item.name})) ++more[item.node];
   }
   for (auto& [node, count] : more)
@@ -50,7 +56,9 @@ refusal check(const state& s, const provenance&, const command::attributes& c) {
 void effect(transaction& t, const provenance&, const command::attributes& c) {
   for (auto& item : c.items) {
     attribute_key key{item.node, item.lasts, item.name};
-    if (item.value)
+    if (is_storage_word(t.now(), item))
+      take_storage_word(t, item);
+    else if (item.value)
       t.put(key, {*item.value});
     else
       t.erase(key);

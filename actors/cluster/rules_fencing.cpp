@@ -1,7 +1,9 @@
 // Fencing: [K6] a proof frees only boots up to the one it names, only what accepts its kind, and a device's counts only
-// for an open attempt; a watchdog's (rules_leases.cpp) frees, and says nothing of the machine; [K7] one open attempt per target, and no acts there until late-margin after it closed.
+// for an open attempt; a watchdog's (rules_leases.cpp) and a storage's (rules_storage.cpp) free, and say nothing of the
+// machine; [K7] one open attempt per target, and no acts there until late-margin after it closed.
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
+#include "actors/cluster/storage_access.hpp"
 #include "messages/level.hpp"
 
 #include <algorithm>
@@ -135,6 +137,7 @@ refusal check(const state& s, const provenance& from, const command::fence_attem
 
 void effect(transaction& t, const provenance&, const command::fence_attempt& c) {
   t.put(attempt_key{c.target}, {t.at(), c.boot, c.executor, c.session, c.level, t.now().now(), attempt::end::open, {}});
+  doubt_access(t, c);
 }
 
 refusal check(const state& s, const provenance&, const command::fence_failed& c) {
@@ -169,8 +172,11 @@ refusal check(const state& s, const provenance& from, const command::fence_proof
     return off && std::holds_alternative<lost>(target->here) ? refusal::none : refusal::proof_not_accepted;
   }
   case config::proof_kind::watchdog: return check_watchdog(s, c);
-  case config::proof_kind::reboot:  // comes with a Join, never as a claim
-  case config::proof_kind::storage: // no device for it yet
+  case config::proof_kind::storage: {
+    auto bad = check_storage(s, c);
+    return bad == refusal::none ? check_power(s, from, c) : bad;
+  }
+  case config::proof_kind::reboot: // comes with a Join, never as a claim
     return refusal::proof_not_accepted;
   }
   return refusal::proof_not_accepted;
@@ -178,6 +184,7 @@ refusal check(const state& s, const provenance& from, const command::fence_proof
 
 void effect(transaction& t, const provenance&, const command::fence_proof& c) {
   if (c.kind == config::proof_kind::watchdog) return free_leased(t, c.target);
+  if (c.kind == config::proof_kind::storage) return shut_out(t, c.target);
   prove_dead(t, c.target, c.boot, c.kind);
 }
 

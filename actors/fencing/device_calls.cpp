@@ -1,6 +1,6 @@
 // Calls of the agent: its program is found by starting it, its answers are taken to whoever they are for.
 #include "actors/fencing/device_work.hpp"
-#include "agents/fence/proof.hpp"
+#include "agents/fence/shutting_out.hpp"
 #include "messages/types/assert.hpp"
 
 #include <fmt/format.h>
@@ -47,7 +47,7 @@ void device_work::launch(instant now, std::optional<call>& which, outputs& out) 
     c.node = at->what.target.text;
     c.plug = fence::plugs_of(device_, at->what.target, description()).at(which->plug);
   }
-  c.params = device_.params;
+  c.params = fence::parameters_for(device_, node_name{c.node});
   c.described = description();
   c.timeout = which->timeout;
   c.grace = call_grace;
@@ -86,7 +86,7 @@ void device_work::described(instant now, const agents::outcome& how, outputs& ou
 }
 
 void device_work::check(instant now, outputs& out) {
-  if (auto why = fence::no_proof(device_.agent, description()); !why.empty())
+  if (auto why = fence::unfit(device_, description()); !why.empty())
     return checked(now, why + "; it proves nothing, and is not used", out);
   start(now, {.what = fence::action::monitor, .timeout = device_.timeout, .stem = "monitor"}, out);
 }
@@ -132,6 +132,7 @@ void device_work::carry(instant now, const std::vector<fence::attempt::output>& 
 void device_work::end_job(instant now, bool reached, bool called, std::string note, outputs& out, bool proves) {
   last_ = job_over{std::get<working>(now_).what, reached, called, std::move(note), proves};
   now_ = idle{};
+  if (reached && last_->what.what == aim::confirm_on && good_ != true) check_at_ = now; // no monitor is good before
   out.push_back(*last_);
   go_on(now, out);
 }

@@ -1,6 +1,7 @@
 #include "actors/fencing/device_work.hpp"
 
-#include "agents/fence/proof.hpp"
+#include "agents/fence/shutting_out.hpp"
+#include "messages/storage_fencing.hpp"
 #include "messages/types/assert.hpp"
 
 #include <fmt/format.h>
@@ -119,11 +120,14 @@ void device_work::go_on(instant now, outputs& out) {
 void device_work::begin_job(instant now, outputs& out) {
   auto& at = std::get<working>(now_);
   if (at.withdrawn) return end_job(now, false, false, "withdrawn before it began", out);
-  if (auto why = fence::no_proof(device_.agent, description()); !why.empty())
+  if (at.what.storage != config::shuts_out(device_))
+    return end_job(now, false, false, "it is configured for another proof by now", out);
+  if (auto why = fence::unfit(device_, description()); !why.empty())
     return end_job(now, false, false, std::move(why), out, false);
   auto asked = fence::times_of(device_.params, description());
+  bool lets_in = at.what.storage && at.what.what == aim::on; // probes wait for its first word; it is tried again
   at.core.emplace(fence::attempt::rules{.what = at.what.what,
-                                        .retries = device_.retries,
+                                        .retries = lets_in ? 0 : device_.retries,
                                         .timeout = std::max(device_.timeout, asked.call),
                                         .budget = device_.budget,
                                         .delay = asked.delay,

@@ -11,6 +11,8 @@
 // "off" would be taken for a death (agents/fence/proof.hpp). An agent without a description is told the usual names,
 // and known by its own: it may still switch. One that has no time to answer may be anything; the job fails.
 //
+// A device that is configured to shut nodes out of a storage takes the jobs of shut_outs.hpp and admission.hpp instead.
+//
 // A device that is broken should be known before it is needed. So its agent's `monitor` is run once at the beginning
 // and then every check_every, and every check_again while it fails. Rejected: a short interval, as for services. What a
 // check can gain is the time for which a device is broken and nobody knows: with an hour, a node that is lost once a
@@ -40,6 +42,7 @@ struct job {
   log_index attempt{}; // of the cluster's log
   aim what = aim::off;
   node_name target{};
+  bool storage = false; // it is meant for a device that shuts nodes out; no other does it, and that one does no other
   bool operator==(const job&) const = default;
 };
 struct job_over {

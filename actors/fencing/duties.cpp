@@ -1,6 +1,7 @@
 #include "actors/fencing/duties.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/storage_access.hpp"
 
 #include <fmt/format.h>
 
@@ -24,6 +25,7 @@ duties::outputs duties::whole(const cluster::state& s, bool more) {
   attempts_.clear();
   for (const auto& [key, found] : s.all<cluster::member_key>()) members_[key.node] = found.value;
   for (const auto& [key, found] : s.all<cluster::attempt_key>()) attempts_[key.target] = found;
+  for (const auto& [key, found] : s.all<cluster::attribute_key>()) note_access(key, &found.value);
   outputs out;
   reconsider(out);
   return out;
@@ -45,6 +47,8 @@ duties::outputs duties::changed(const cluster::delta& d, bool more) {
       keep(members_, m->key.node, m->now ? std::optional(m->now->value) : std::nullopt);
     } else if (const auto* a = std::get_if<cluster::row_change<cluster::attempt_key>>(&one)) {
       keep(attempts_, a->key.target, a->now);
+    } else if (const auto* noted = std::get_if<cluster::row_change<cluster::attribute_key>>(&one)) {
+      note_access(noted->key, noted->now ? &noted->now->value : nullptr);
     }
   }
   outputs out;
@@ -52,10 +56,20 @@ duties::outputs duties::changed(const cluster::delta& d, bool more) {
   return out;
 }
 
+void duties::note_access(const cluster::attribute_key& key, const cluster::attribute* record) {
+  if (!cluster::is_storage_key(key)) return;
+  auto said = record == nullptr ? std::nullopt : cluster::recorded_access(*record);
+  to_shut_out_[key.node] = said ? said->attempt : log_index{};
+}
+
 duties::outputs duties::over(const device_name& device, const job_over& said) {
   outputs out;
   auto how = said;
   how.reached |= trusts_failures_ && how.proves;
+  if (how.what.storage) {
+    shut_outs_.over(device, how, out);
+    return out;
+  }
   auto found = duties_.find(how.what.attempt);
   if (found == duties_.end()) return out;
   auto& [id, d] = *found;
@@ -103,6 +117,7 @@ void duties::reconsider(outputs& out) {
   for (auto& [id, d] : duties_) {
     if (!d.closed && !still_open(id, d)) close(id, d, out);
     if (needless(d) && !d.closed && !d.given_up && d.at == phase::off) give_up(id, d, out);
+    if (needless(d)) shut_outs_.give_up(id, "it has joined again", out);
   }
   std::erase_if(duties_, [](const auto& each) { return each.second.closed && !busy(each.second); });
   if (more_) return;
@@ -135,10 +150,14 @@ void duties::begin(const node_name& target, const cluster::entry<cluster::attemp
   d.target = target;
   d.of = a;
   d.asked_for = row.origin.why != reason::fence_unclean;
-  for (const auto& device : devices_)
-    if (device.level == a.level && std::binary_search(device.targets.begin(), device.targets.end(), target))
-      d.parts[device.name].reboot = device.reboot;
+  for (const auto& device : devices_) {
+    if (!std::binary_search(device.targets.begin(), device.targets.end(), target)) continue;
+    if (!config::shuts_out(device) && device.level == a.level) d.parts[device.name].reboot = device.reboot;
+    if (config::shuts_out(device) && to_shut_out_[target] == a.id) d.shutters.push_back(device);
+  }
   auto& kept = duties_[a.id] = std::move(d);
+  if (kept.parts.empty() && !kept.shutters.empty())
+    return fail(a.id, kept, needless(kept) ? "it has joined again" : "", out);
   if (kept.parts.empty())
     return fail(a.id, kept, fmt::format("no device of level {} has {} among its targets", a.level, target.text), out);
   if (needless(kept)) return fail(a.id, kept, "it has joined again", out);
@@ -153,6 +172,7 @@ void duties::begin(const node_name& target, const cluster::entry<cluster::attemp
 
 void duties::close(log_index id, duty& d, outputs& out) {
   d.closed = true;
+  shut_outs_.closed(id, out);
   if (d.at == phase::off || d.at == phase::confirming) give_up(id, d, out);
 }
 

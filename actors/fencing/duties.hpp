@@ -11,6 +11,9 @@
 // fails fails the attempt. Proof and failure are said as commands and followed by the ledger; what an attempt came to
 // is settled when the state shows it closed.
 //
+// Devices that shut a node out of a storage (shut_outs.hpp) have their turn when the others of their level have failed, so
+// they neither delay a proof of death nor take its place; and only if the kernel has said so with the attempt.
+//
 // An attempt may be closed by others: its target came back in a new boot, an operator spoke, this session is over. Then
 // no further call is made. If the target is here again and an `off` had been tried, it may still go off: it is
 // switched on, once, as after a proof. The same if it came back in its old boot, which closes nothing: the attempt is
@@ -18,7 +21,7 @@
 #pragma once
 
 #include "actors/cluster/changes.hpp"
-#include "actors/fencing/device_work.hpp"
+#include "actors/fencing/shut_outs.hpp"
 
 #include <map>
 #include <set>
@@ -28,30 +31,18 @@ namespace troupe::fencing {
 class duties {
 public:
   // --- outputs ---
-  struct order { // to the device's actor; then over()
-    device_name device;
-    job what;
-    bool operator==(const order&) const = default;
-  };
-  struct withdraw { // orders of this attempt; their over() comes all the same
-    device_name device;
-    log_index attempt;
-    bool operator==(const withdraw&) const = default;
-  };
-  struct say { // into the log; causes and principal are set
-    command::command what;
-  };
-  struct remark { // for people
-    bool trouble = false;
-    std::string text;
-  };
-  using output = std::variant<order, withdraw, say, remark>;
-  using outputs = std::vector<output>;
+  using order = orders::order;
+  using withdraw = orders::withdraw;
+  using say = orders::say;
+  using remark = orders::remark;
+  using output = orders::output;
+  using outputs = orders::outputs;
 
   // `trusts_failures` is a plant: a call that failed is taken for done.
   explicit duties(node_name self, bool trusts_failures = false)
     : self_(std::move(self))
-    , trusts_failures_(trusts_failures) {}
+    , trusts_failures_(trusts_failures)
+    , shut_outs_(self_) {}
 
   // This life's session: attempts of earlier ones are not ours, whatever the state still says.
   outputs session_is(session_id session);
@@ -98,10 +89,12 @@ private:
     phase at = phase::off;
     bool closed = false; // the state says so
     bool given_up = false;
+    std::vector<config::fence_device> shutters; // whose turn is still to come
     std::map<device_name, part> parts;
   };
 
   void reconsider(outputs& out);
+  void note_access(const cluster::attribute_key& key, const cluster::attribute* record);
   void pass_on_words(outputs& out);
   void begin(const node_name& target, const cluster::entry<cluster::attempt>& row, outputs& out);
   void close(log_index id, duty& d, outputs& out);
@@ -121,6 +114,8 @@ private:
 
   node_name self_;
   bool trusts_failures_;
+  shut_outs shut_outs_;
+  std::map<node_name, log_index> to_shut_out_; // by this attempt
   session_id session_; // 0: not yet known
   bool more_ = false;
   std::vector<config::fence_device> devices_;

@@ -72,7 +72,10 @@ void duties::prove(log_index id, duty& d, outputs& out) {
 
 void duties::fail(log_index id, duty& d, const std::string& why, outputs& out) {
   d.at = phase::settled;
-  out.push_back(say{spoken(id, command::fence_failed{d.target, id, console::cut(why, command::max_note)})});
+  if (d.shutters.empty() || needless(d))
+    out.push_back(say{spoken(id, command::fence_failed{d.target, id, console::cut(why, command::max_note)})});
+  else
+    shut_outs_.begin({id, d.target, d.of.boot, std::move(d.shutters), why}, out);
   // What is known to be off is not left so: it may be half of a node's power. And what may have gone off, if the
   // target is here again. Else the next attempt decides: an `on` now would only get into its way.
   bool back = needless(d);

@@ -1,6 +1,7 @@
 #include "actors/fencing/fencing.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/storage_access.hpp"
 #include "actors/detector/messages.hpp"
 #include "actors/fencing/precedence.hpp"
 #include "agents/alert/call.hpp"
@@ -66,7 +67,7 @@ std::string disks_of(fencing_actor* self, const device_name& device) {
   return disks_to_agree_on(there->second.first, self->state.set.agents.sbd_disks);
 }
 
-// Only devices that this node may have to use: they have another node among their targets.
+// Only devices that this node may have to use: they have another node among their targets, or let this one in.
 void follow_devices(fencing_actor* self, const config::cluster& c) {
   auto& state = self->state;
   if (state.first) {
@@ -74,14 +75,16 @@ void follow_devices(fencing_actor* self, const config::cluster& c) {
     return;
   }
   std::set<device_name> wanted;
+  state.has_storage = !config::storage_devices_of(c, state.set.self).empty();
   for (const auto& d : c.devices) {
     if (config::is_witness(c, state.set.self)) break; // it has no agents
     bool of_use = std::any_of(d.targets.begin(), d.targets.end(), [&](auto& t) { return t != state.set.self; });
-    if (!of_use) continue;
+    bool lets_in = config::shuts_out(d) && std::ranges::binary_search(d.targets, state.set.self);
+    if (!of_use && !lets_in) continue;
     wanted.insert(d.name);
     auto there = state.devices.find(d.name);
     if (there == state.devices.end()) {
-      start_device(self, d, check_delay(self, c));
+      start_device(self, d, lets_in ? check_every : check_delay(self, c)); // or as soon as it has
     } else if (there->second.first != d) {
       there->second.first = d;
       self->send(there->second.second, configure_device{as_seen_here(self, d), check_delay(self, c)});
@@ -184,7 +187,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
     const auto* m = cluster::member_of(s, target);
     auto& w = r.targets.emplace_back(split_duties::wanted{target, m != nullptr ? m->boot : log_index{}, {}});
     for (const auto& d : s.config().value.devices)
-      if (std::ranges::find(d.targets, target) != d.targets.end() &&
+      if (std::ranges::find(d.targets, target) != d.targets.end() && !config::shuts_out(d) && // that changes no votes
           (!needs_obedience(d) ||
            disobedience(s, target, d.name, disks_to_agree_on(d, state.set.agents.sbd_disks)).empty()))
         w.devices.push_back(d);
@@ -221,8 +224,9 @@ const node_name& target_of(const command::command& c) {
 }
 
 void heard(fencing_actor* self, const command::command& said, const outcome& answer) {
-  bool proof = std::holds_alternative<command::fence_proof>(said.what);
-  auto what = proof ? fmt::format("{} is proved dead", target_of(said).text)
+  const auto* proof = std::get_if<command::fence_proof>(&said.what);
+  bool storage = proof != nullptr && proof->kind == config::proof_kind::storage;
+  auto what = proof ? fmt::format("{} is {}", target_of(said).text, storage ? "shut out of the storage" : "proved dead")
                     : fmt::format("{} could not be fenced: {}", target_of(said).text,
                                   std::get<command::fence_failed>(said.what).note);
   if (answer.refused == refusal::none) return remark_on(self, !proof, what);
@@ -285,6 +289,40 @@ void carry_out(fencing_actor* self, duties::outputs all) {
   for (auto& each : all) std::visit([self](auto& one) { carry_out_one(self, one); }, each);
 }
 
+// --- this node's own way in ---
+
+void enter(fencing_actor* self, orders::outputs all) {
+  auto& state = self->state;
+  auto answered = [self](bool taken) { enter(self, self->state.entry->answered(env::now_of(self), taken)); };
+  for (auto& each : all) {
+    if (auto* word = std::get_if<orders::say>(&each))
+      self->request(state.set.ledger, caf::infinite, cluster::submit{"storage", std::move(word->what)})
+          .then([answered](const cluster::told_outcome& told) { answered(told.answer.refused == refusal::none); },
+                [answered](const caf::error&) { answered(false); });
+    else
+      std::visit([self](auto& one) { carry_out_one(self, one); }, each);
+  }
+  state.entry_alarm.set(self, state.entry->next_look());
+}
+
+void look_at_entry(fencing_actor* self) {
+  auto& state = self->state;
+  if (!state.has_storage || state.session.value == 0) return;
+  self->request(state.set.ledger, state_patience, cluster::ask_state{})
+      .then(
+          [self](const cluster::state_is& s) {
+            enter(self, self->state.entry->look(env::now_of(self), *s.whole, s.now, self->state.session));
+          },
+          [self](const caf::error&) { self->state.entry_alarm.set(self, env::now_of(self) + say_again); });
+}
+
+bool concerns_entry(const cluster::change& one, const node_name& us) {
+  if (const auto* a = std::get_if<cluster::row_change<cluster::attempt_key>>(&one)) return a->key.target == us;
+  if (const auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&one))
+    return a->key.node == us && cluster::is_storage_key(a->key);
+  return std::holds_alternative<cluster::row_change<cluster::configuration_key>>(one);
+}
+
 // --- agents that are nobody's ---
 
 void look_for_agents(fencing_actor* self) {
@@ -299,6 +337,7 @@ void begin(fencing_actor* self) {
   if (state.set.replica) self->send(state.set.replica, consensus::watch_split{caf::actor_cast<caf::actor>(self)});
   if (known.configuration) follow_devices(self, *known.configuration);
   carry_out(self, state.core->session_is(known.session));
+  look_at_entry(self);
 }
 
 void end_agents(fencing_actor* self, const result<agents::living>& found) {
@@ -340,6 +379,8 @@ void follow(fencing_actor* self, const cluster::delta& d, bool more) {
     if (const auto* c = std::get_if<cluster::row_change<cluster::configuration_key>>(&one); c != nullptr && c->now)
       follow_devices(self, c->now->value.value);
   carry_out(self, self->state.core->changed(d, more));
+  if (std::ranges::any_of(d.changes, [&](const auto& one) { return concerns_entry(one, self->state.set.self); }))
+    look_at_entry(self);
 }
 
 } // namespace
@@ -351,6 +392,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
   state.env = env;
   state.directory = directory;
   state.core = std::make_unique<duties>(set.self, set.trusts_failures);
+  state.entry = std::make_unique<admission>(set.self, set.asks_nobody);
   state.set = std::move(set);
   self->send(state.set.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self), cluster::interest::nodes});
   look_for_agents(self);
@@ -359,12 +401,15 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       [=](const cluster::state_is& s) {
         follow_devices(self, s.whole->config().value);
         carry_out(self, self->state.core->whole(*s.whole, s.more));
+        look_at_entry(self);
       },
       [=](const cluster::state_changed& c) { follow(self, *c.what, c.more); },
       [=](const cluster::leader_is&) {},
       [=](const own_session& s) {
         self->state.joined = true;
+        self->state.session = s.session;
         say_obedience(self);
+        look_at_entry(self);
         if (auto& first = self->state.first)
           first->session = s.session;
         else
@@ -373,7 +418,9 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       [=](const agents_at_work& a) { end_agents(self, a.found); },
       [=](const slice_ended& s) { on_slice_end(self, s); },
       [=](const device_said& d) {
-        if (split_duties::is_ours(d.how.what))
+        if (admission::is_ours(d.how.what))
+          enter(self, self->state.entry->over(env::now_of(self), d.device, d.how));
+        else if (split_duties::is_ours(d.how.what))
           carry_out(self, self->state.split.over(env::now_of(self), d.device, d.how));
         else
           carry_out(self, self->state.core->over(d.device, d.how));
@@ -423,6 +470,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
           carry_out(self, self->state.split.tick(now));
           return;
         }
+        if (self->state.entry_alarm.rang(w)) return look_at_entry(self);
         if (self->state.rest_alarm.rang(w)) return on_split(self, self->state.sought);
         if (!self->state.alarm.rang(w)) return;
         if (self->state.first) return look_for_agents(self);

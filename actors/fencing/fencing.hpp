@@ -11,6 +11,8 @@
 // While half of the voters is left and there is no log to follow, the replica says whom it needs proved dead: see
 // split_duties.hpp.
 //
+// Where devices shut nodes out of a storage, it lets its own node in: see admission.hpp.
+//
 // First of all it ends whatever fence agents are at work: an earlier life of the daemon, or an actor that has crashed,
 // has left them, and nobody bounds when an `off` of theirs lands; the late margin [K7] counts on a bound. Until then no
 // device has an actor and no attempt is begun. What not even KILL ends does not hold up fencing: it does nothing more
@@ -19,6 +21,7 @@
 
 #include "actors/cluster/messages.hpp"
 #include "actors/consensus/messages.hpp"
+#include "actors/fencing/admission.hpp"
 #include "actors/fencing/device.hpp"
 #include "actors/fencing/duties.hpp"
 #include "actors/fencing/obedience.hpp"
@@ -41,6 +44,7 @@ struct fencing_settings {
   agents::fence::installation agents;
   bool trusts_failures = false; // a plant
   caf::actor replica{};         // asked for an even split of the voters; none in some tests
+  bool asks_nobody = false;     // a plant
 };
 
 struct clearing { // of agents that are nobody's
@@ -56,6 +60,9 @@ struct fencing_state {
   fencing_settings set;
   std::unique_ptr<duties> core;
   split_duties split;
+  std::unique_ptr<admission> entry;
+  bool has_storage = false; // a device shuts this node out
+  session_id session{};
   consensus::even_split sought; // as the replica has told
   conf::timers timers{};        // of the configuration that was in force then
   std::map<node_name, instant> hosts; // that have answered, though their daemon did not
@@ -70,6 +77,7 @@ struct fencing_state {
   instant say_at{};
   env::alarm alarm;
   env::alarm split_alarm;
+  env::alarm entry_alarm;
   env::alarm rest_alarm; // the maintenance of the whole cluster ends, during which no proof is sought
   instant words_end{}; // of operators: see messages.hpp
 };

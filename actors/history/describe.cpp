@@ -2,6 +2,7 @@
 
 #include "messages/promotion.hpp"
 #include "messages/secret_reference.hpp"
+#include "messages/storage_fencing.hpp"
 
 #include <fmt/format.h>
 
@@ -94,6 +95,8 @@ struct teller {
     return with_note(fmt::format("fencing of {} failed", c.target.text), c.note);
   }
   std::string operator()(const command::fence_proof& c) {
+    if (c.kind == config::proof_kind::storage)
+      return with_note(fmt::format("boot {} of {} is shut out of the storage", c.boot.value, c.target.text), c.note);
     return with_note(fmt::format("boot {} of {} is dead ({})", c.boot.value, c.target.text, name_of(c.kind)), c.note);
   }
   std::string operator()(const command::lease& c) {
@@ -113,6 +116,11 @@ struct teller {
   std::string operator()(const command::denied& c) { return c.what; }
   std::string operator()(const command::tick&) { return "a deadline is due"; }
   std::string operator()(const command::attributes& c) {
+    static constexpr std::string_view steps[] = {"asks to be let in", "is let in", "could not be let in"};
+    if (c.items.size() == 1 && c.items[0].name == config::storage_attribute)
+      if (auto word = config::storage_word_in(c.items[0].value.value_or("")))
+        return with_note(fmt::format("{} {} to the storage", c.items[0].node.text, steps[static_cast<std::size_t>(word->what)]),
+                         word->note);
     for (auto& item : c.items) {
       auto of = item.node.empty() ? std::string("of the cluster") : "of " + item.node.text;
       bool sealed = item.name.starts_with(config::secret_attribute);

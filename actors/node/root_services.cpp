@@ -71,6 +71,7 @@ caf::actor spawn_fencing(root_actor* self) {
   s.replica = state.replica;
   s.agents = state.options.fence_agents;
   s.trusts_failures = planted(self, "failed-is-off");
+  s.asks_nobody = planted(self, "let-in-unasked");
   return self->spawn<caf::monitored>(fencing::fencing, state.env, state.directory, std::move(s));
 }
 

@@ -1,6 +1,7 @@
 #include "actors/resource/node_view.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/storage_access.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/level.hpp"
 #include "messages/types/assert.hpp"
@@ -14,6 +15,7 @@ void node_view::take(const cluster::state& whole) {
   auto before = here();
   auto held = holdings();
   member_.reset();
+  storage_.reset();
   pending_.clear();
   holders_.clear();
   definitions_.clear();
@@ -159,6 +161,16 @@ void node_view::row(const cluster::row_change<cluster::charter_key>& c) {
   all_dirty_ = true;
 }
 
+void node_view::row(const cluster::row_change<cluster::attribute_key>& c) {
+  if (c.key.node != self_ || !cluster::is_storage_key(c.key)) return;
+  storage_ = c.now ? std::optional(c.now->value) : std::nullopt;
+  all_dirty_ = true;
+}
+
+bool node_view::is_being_let_in() const {
+  return cluster::probes_wait(cluster::access_of(configuration(), self_, *member_, storage_ ? &*storage_ : nullptr).is);
+}
+
 bool node_view::this_boot() const {
   return member_ && member_->boot.value != 0 && member_->boot_mark == boot_;
 }
@@ -270,7 +282,8 @@ wanted node_view::want(const instance& what) const {
   auto* h = held(what);
   out.session = any_session_ ? member_->session : session_;
   out.held = h != nullptr;
-  out.probe = what.ordinal == 0 && pending_.contains(what.resource);
+  bool not_probed = what.ordinal == 0 && pending_.contains(what.resource);
+  out.probe = not_probed && !is_being_let_in();
   out.soon = out.probe && to_run(what.resource);
   out.how = blueprint_of(what, h);
   out.level = level_;
@@ -287,7 +300,7 @@ wanted node_view::want(const instance& what) const {
   }
   auto* r = std::get_if<cluster::running>(&h->now);
   bool rests = maintained(what.resource);
-  if (r && !h->open && !out.probe && (!rests || level_ >= level_of_watched_maintenance) &&
+  if (r && !h->open && !not_probed && (!rests || level_ >= level_of_watched_maintenance) &&
       (rests || !is_leaving(what, *h)))
     out.watch = upkeep{h->role, r->healthy, rests};
   return out;

@@ -79,6 +79,7 @@ private:
   void row(const cluster::row_change<cluster::notices_key>& c);
   void row(const cluster::row_change<cluster::charter_key>& c);
   void row(const cluster::row_change<cluster::assignment_key>& c);
+  void row(const cluster::row_change<cluster::attribute_key>& c);
   template <class Key>
   void row(const cluster::row_change<Key>&) {} // none of ours
   void handed_over(const cluster::row_change<cluster::holder_key>& c); // to another node
@@ -86,6 +87,7 @@ private:
 
   [[nodiscard]] bool boot_is_dead() const;
   [[nodiscard]] bool this_boot() const;
+  [[nodiscard]] bool is_being_let_in() const; // by the devices that shut nodes out of a storage
   [[nodiscard]] const cluster::holder* held(const instance& what) const;
   [[nodiscard]] std::optional<blueprint> blueprint_of(const instance& what, const cluster::holder* h) const;
   [[nodiscard]] bool maintained(const resource_name& resource) const;
@@ -102,6 +104,7 @@ private:
   log_index index_;
 
   std::optional<cluster::member> member_;                  // ours
+  std::optional<cluster::attribute> storage_;              // ours
   std::set<resource_name> pending_;                        // not yet probed
   std::map<cluster::holder_key, cluster::holder> holders_; // of this node, whatever boot
   std::map<cluster::definition_key, std::shared_ptr<const config::resource>> definitions_;

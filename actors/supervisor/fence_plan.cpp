@@ -1,5 +1,6 @@
 #include "actors/supervisor/fence_plan.hpp"
 
+#include "actors/cluster/storage_access.hpp"
 #include "agents/fence/attempt.hpp"
 #include "messages/types/assert.hpp"
 
@@ -62,8 +63,16 @@ bool covers(const config::fence_device& d, const node_name& target) {
 std::set<std::uint32_t> levels_of(const state& s, const node_name& target) {
   std::set<std::uint32_t> out;
   for (const auto& d : s.config().value.devices)
-    if (covers(d, target)) out.insert(d.level);
+    if (covers(d, target) && (!config::shuts_out(d) || worth_shutting_out(s, target))) out.insert(d.level);
   return out;
+}
+
+// Why there is no level.
+std::string uncovered(const state& s, const node_name& target) {
+  if (config::storage_devices_of(s.config().value, target).empty()) return "no fence device has it among its targets";
+  return std::string("no fence device switches its power, and ") +
+         (freed_by_storage(s, target).empty() ? "what it may still run does not accept the proof 'storage'"
+                                              : "it was not let in to the storage, so that shutting it out proves nothing");
 }
 
 // `levels` is not empty.
@@ -89,6 +98,8 @@ std::vector<node_name> executors(const state& s, const node_name& self, const no
   }
   auto& use = sound.empty() ? poor : sound;
   if (auto own = std::find(use.begin(), use.end(), self); own != use.end()) std::rotate(use.begin(), own, own + 1);
+  if (worth_shutting_out(s, target)) // to take a key away one needs a key
+    std::stable_partition(use.begin(), use.end(), [&](auto& n) { return access_of(s, n).is == access::in; });
   return use;
 }
 
@@ -99,14 +110,15 @@ const node_name& next_executor(const std::vector<node_name>& all, const entry<at
 }
 
 duration overdue_after(const state& s, const node_name& target, std::uint32_t level) {
-  duration longest{};
+  duration of_power{}, of_storage{}; // one after the other
   for (const auto& d : s.config().value.devices) {
     if (d.level != level || !covers(d, target)) continue;
     auto waits = 2 * d.budget; // for a device that is at something else: before `off`, and before it is read once more
     auto once_more = d.budget + d.timeout;
+    auto& longest = config::shuts_out(d) ? of_storage : of_power;
     longest = std::max(longest, waits + agents::fence::longest_attempt(d, target) + once_more);
   }
-  return longest + overdue_margin;
+  return of_power + of_storage + overdue_margin;
 }
 
 duration pause_after(std::uint32_t rounds, duration longest) {
@@ -313,7 +325,7 @@ void fence_plan::consider_attempt(const view& v, pace& p, instant now, std::vect
   }
   auto levels = levels_of(v.s, v.target);
   if (levels.empty())
-    return wait(v, fence_wait::not_covered, "no fence device has it among its targets" + or_confirm(v.target));
+    return wait(v, fence_wait::not_covered, uncovered(v.s, v.target) + or_confirm(v.target));
   if (now < p.not_before) {
     wake_at(p.not_before);
     return wait(v, fence_wait::pausing,

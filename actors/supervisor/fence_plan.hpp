@@ -13,6 +13,8 @@
 // What its own watchdog has ended by now is said as soon as that is due; it frees only what accepts it, so a stronger proof
 // is sought all the same.
 //
+// So it is with a device that shuts a node out of a storage: its level is tried only while that would free something.
+//
 // What an operator has ordered (cluster::fencing_ordered) is a reason like the others, whatever the node holds and
 // however it does, also under suspicion; a new order begins at once, with the first level.
 //

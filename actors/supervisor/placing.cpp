@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/companions.hpp"
 #include "messages/types/assert.hpp"
 
@@ -85,7 +86,7 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       if (running_) dirty(changed.at); // somebody else's: what is under way has not seen it
     } else if (auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&one)) {
       // Of the attributes promotion scores matter to a place, and what locations speak of.
-      if (cluster::promoted_by(s, a->key.name) || spoken_of_.contains(a->key.name))
+      if (cluster::promoted_by(s, a->key.name) || spoken_of_.contains(a->key.name) || cluster::is_storage_key(a->key))
         dirty(a->now ? a->now->version : changed.at);
     } else if (std::holds_alternative<cluster::row_change<cluster::calendars_key>>(one)) {
       if (turns_at_) turns_at_ = s.now(); // people's clocks show something else

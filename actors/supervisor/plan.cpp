@@ -2,6 +2,7 @@
 
 #include "actors/cluster/apply.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/storage_access.hpp"
 #include "actors/consensus/configuration.hpp"
 #include "actors/scheduler/native/explain.hpp"
 #include "actors/supervisor/fence_plan.hpp"
@@ -172,11 +173,31 @@ private:
     moved_ = false;
     wave_ = numbered_ + 1;
     fence();
+    let_in();
     look();
     starts_in_ = numbered_ + 1; // they may wait for these; what is placed or stopped does not
     place();
     act();
     return moved_;
+  }
+
+  // Who has failed at it is not supposed to do better.
+  void let_in() {
+    using says = config::storage_word::says;
+    using cluster::access;
+    for (auto& n : s_.config().value.nodes) {
+      auto session = cluster::acting_session(s_, n.name);
+      auto is = cluster::access_of(s_, n.name).is;
+      bool due = cluster::probes_wait(is) || is == access::again || is == access::doubted;
+      if (!session || !due || !room()) continue;
+      auto word = [&](says what) {
+        auto text = config::text_of(config::storage_word{what, *session, config::storage_fingerprint(s_.config().value, n.name)});
+        auto key = cluster::storage_key(n.name);
+        return say(command::attributes{{{key.node, key.lasts, key.name, text}}}, n.name) == refusal::none;
+      };
+      if (word(says::ask) && word(says::in))
+        note(step_kind::look, {}, n.name, fmt::format("let {} in to the storage", n.name.text), "it is not known to be");
+    }
   }
 
   void look() {
@@ -224,12 +245,19 @@ private:
   void prove(const node_name& target, std::string_view why) {
     auto a = s_.find(cluster::attempt_key{target})->value;
     std::string by;
+    auto add = [&](const config::fence_device& d) { by += (by.empty() ? "" : " and ") + d.name.text; };
     for (auto& d : s_.config().value.devices)
-      if (d.level == a.level && std::binary_search(d.targets.begin(), d.targets.end(), target))
-        by += (by.empty() ? "" : " and ") + d.name.text;
-    note(step_kind::fence, {}, target, fmt::format("fence {} with {}, done by {}", target.text, by, a.executor.text),
+      if (d.level == a.level && config::switches_power_of(d, target)) add(d);
+    auto shutters = config::storage_devices_of(s_.config().value, target);
+    bool storage = by.empty() && !shutters.empty();
+    if (storage)
+      for (auto* d : shutters) add(*d);
+    auto what = storage ? fmt::format("shut {} out of the storage", target.text) : "fence " + target.text;
+    note(step_kind::fence, {}, target, fmt::format("{} with {}, done by {}", what, by, a.executor.text),
          why.empty() ? "under way" : std::string(why));
-    say(command::fence_proof{target, a.boot, config::proof_kind::power, a.id, "assumed by the plan"}, a.executor);
+    auto kind = storage ? config::proof_kind::storage : config::proof_kind::power;
+    if (say(command::fence_proof{target, a.boot, kind, a.id, "assumed by the plan"}, a.executor) != refusal::none && storage)
+      say(command::fence_failed{target, a.id, "its devices have changed"}, a.executor);
   }
 
   void place() {

@@ -1,5 +1,6 @@
 #include "actors/supervisor/ready.hpp"
 
+#include "actors/cluster/storage_access.hpp"
 #include "actors/supervisor/notices.hpp"
 #include "actors/supervisor/situation.hpp"
 
@@ -72,6 +73,7 @@ private:
       return stayed ? bring_down(at, h, false) : hold_on(at, hold::active_elsewhere, n);
     }
     if (!sees_.place(r_, at.node)) return bring_down(at, h, false);
+    if (cluster::waits_for_storage(s_, r_, at.node)) return hold_on(at, hold::not_let_in, at.node);
     for (auto& [key, found] : s_.all<cluster::inventory_key>()) // it may have been there before
       if (key.node != at.node && cluster::not_inventoried(s_, r_, key.node))
         return hold_on(at, hold::not_probed, key.node);
@@ -127,9 +129,11 @@ private:
     auto* configured = cluster::standing_of(s_, r_);
     bool moves = configured && configured->may.max == 1 && !sees_.place(r_, at.node);
     if (!up || !up->healthy || !moves) return std::nullopt;
-    for (auto& p : sees_.places(r_))
-      if (!sees_.holder(r_, p.node))
-        if (auto w = sees_.node_waits({r_, p.ordinal, p.node})) return wait{at, w->why, {}, p.node, w->until};
+    for (auto& p : sees_.places(r_)) {
+      if (sees_.holder(r_, p.node)) continue;
+      if (auto w = sees_.node_waits({r_, p.ordinal, p.node})) return wait{at, w->why, {}, p.node, w->until};
+      if (cluster::waits_for_storage(s_, r_, p.node)) return wait{at, hold::not_let_in, {}, p.node};
+    }
     return std::nullopt;
   }
 
@@ -287,7 +291,9 @@ void readiness::note(const cluster::state& s, const cluster::delta& changed) {
     void operator()(const cluster::row_change<cluster::definition_key>&) {}
     void operator()(const cluster::row_change<cluster::client_key>&) {}
     void operator()(const cluster::row_change<cluster::charter_key>&) {}
-    void operator()(const cluster::row_change<cluster::attribute_key>&) {}
+    void operator()(const cluster::row_change<cluster::attribute_key>& row) {
+      if (cluster::is_storage_key(row.key)) to.all_of(s);
+    }
     void operator()(const cluster::row_change<cluster::calendars_key>&) {}
     void operator()(const cluster::row_change<cluster::lease_key>&) {}
     void operator()(const cluster::row_change<cluster::kept_version_key>&) {}

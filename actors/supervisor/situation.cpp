@@ -1,6 +1,7 @@
 #include "actors/supervisor/situation.hpp"
 
 #include "actors/cluster/calendars.hpp"
+#include "actors/cluster/storage_access.hpp"
 
 #include <algorithm>
 
@@ -190,6 +191,11 @@ std::optional<wait> situation::node_waits(const cell& at, bool stray) const {
   return std::nullopt;
 }
 
+static std::optional<wait> storage_waits(const cluster::state& s, const cell& at) {
+  if (!cluster::waits_for_storage(s, at.resource, at.node)) return std::nullopt;
+  return wait{at, hold::not_let_in, {}, at.node};
+}
+
 std::optional<wait> situation::room_waits(const cell& at, bool promoted) const {
   auto* configured = cluster::standing_of(s_, at.resource);
   if (!configured) return std::nullopt;
@@ -253,6 +259,7 @@ std::optional<wait> situation::company_waits(const cell& at) const {
 std::optional<wait> situation::arrival_waits(const resource_name& r, const node_name& n) {
   cell at{r, 0, n};
   if (auto w = node_waits(at)) return w;
+  if (auto w = storage_waits(s_, at)) return w;
   if (auto w = company_waits(at)) return w;
   return order_waits(at, action::start);
 }
@@ -269,6 +276,7 @@ template <class Ask>
 std::optional<situation::delay> situation::begin_starting(const cell& at, Ask ask) {
   if (auto w = node_waits(at)) return w;
   if (auto w = room_waits(at, false)) return w;
+  if (auto w = storage_waits(s_, at)) return w;
   if (auto w = company_waits(at)) return w;
   if (auto w = bereft_waits(at, action::start)) return w;
   for (auto& e : known_.predecessors(at.resource)) {
@@ -282,6 +290,7 @@ std::optional<situation::delay> situation::begin_starting(const cell& at, Ask as
 std::optional<wait> situation::promote_waits(const resource_name& r, const node_name& n) {
   cell at{r, 0, n};
   if (auto w = node_waits(at)) return w;
+  if (auto w = storage_waits(s_, at)) return w;
   if (auto w = room_waits(at, true)) return w;
   if (auto w = bereft_waits(at, action::promote)) return w;
   if (auto w = later_one_waits(at)) return w;

@@ -20,6 +20,7 @@ std::string_view name_of(hold why) {
   case hold::turn: return "turn";
   case hold::notices: return "notices";
   case hold::unmanaged: return "unmanaged";
+  case hold::not_let_in: return "not-let-in";
   }
   return "unknown";
 }
@@ -56,6 +57,7 @@ std::string text_of(const wait& w) {
   case hold::turn: return subject + " waits for its turn: " + w.other.text + " is first";
   case hold::notices: return subject + " waits: its other instances are told first";
   case hold::unmanaged: return subject + " is left alone: maintenance, or managed = false";
+  case hold::not_let_in: return subject + " waits: " + w.other.text + " has yet to be let in to the storage";
   }
   return subject;
 }

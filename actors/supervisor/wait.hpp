@@ -25,6 +25,7 @@ enum class hold : std::uint8_t {
   turn,             // of the clone's instances that of `other` is first
   notices,          // its neighbours are being told, or something else is done that they were told of
   unmanaged,        // nothing is done here: maintenance, or managed = false
+  not_let_in,       // `other` has yet to be let in to the storage
 };
 struct wait {
   command::cell at;

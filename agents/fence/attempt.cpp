@@ -14,7 +14,7 @@ namespace attempt_detail {
 constexpr std::string_view unwanted = "nobody waits for it any more";
 
 action first_call(aim what) {
-  constexpr std::array calls{action::off, action::status, action::on};
+  constexpr std::array calls{action::off, action::status, action::on, action::status};
   return calls.at(static_cast<std::size_t>(what));
 }
 
@@ -30,7 +30,7 @@ outcome as_seen(const outcome& how, bool ended_by_us) {
 using namespace attempt_detail;
 
 std::string_view name_of(aim a) {
-  constexpr std::array<std::string_view, 3> names{"off", "confirm off", "on"};
+  constexpr std::array<std::string_view, 4> names{"off", "confirm off", "on", "confirm on"};
   return names.at(static_cast<std::size_t>(a));
 }
 
@@ -137,6 +137,11 @@ std::vector<attempt::output> attempt::after_off(instant now, std::size_t plug) {
 
 std::vector<attempt::output> attempt::read_back(instant now, std::size_t plug, const outcome& how) {
   auto read = read_status(how);
+  if (rules_.what == aim::confirm_on) {
+    if (read.is == power::off) return end(false, std::string(reads_as_off));
+    if (read.is != power::on) return again(now, "its state cannot be read: " + read.why);
+    return plug + 1 == rules_.plugs ? end(true, {}) : next_call(now, action::status, plug + 1);
+  }
   if (read.is == power::off) {
     if (plug + 1 == rules_.plugs) return end(true, {});
     return cancelled_ ? end(false, std::string(unwanted)) : next_call(now, action::status, plug + 1);

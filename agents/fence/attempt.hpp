@@ -3,6 +3,7 @@
 //   off          off, read back: reached when status says off; else after retry_pause again, `retries` times
 //   confirm_off  status: reached when it still says off; not when it says on, that is no trouble of the device
 //   on           on: reached when the agent says so
+//   confirm_on   status: reached when it says on
 // A target may have several plugs, one for each of its power supplies: each is called for, and "off" means all of them.
 //
 // What `off` itself answers proves nothing, either way: one that says "done" may have switched the wrong plug, one that
@@ -36,11 +37,13 @@ inline constexpr duration look_again = std::chrono::seconds{10}; // the next one
 inline constexpr duration wound_up = std::chrono::seconds{5};    // an `off` whose target is off already ends by then
 inline constexpr duration longest_off = std::chrono::minutes{5}; // whatever a device says, unless `timeout` is more
 
+inline constexpr std::string_view reads_as_off = "it reads back as off"; // why confirm_on was not reached
+
 // How long one at this target can take, grace aside, as far as the configuration tells. It needs no agent: who waits
 // for an attempt may have none.
 duration longest_attempt(const config::fence_device& d, const node_name& target);
 
-enum class aim : std::uint8_t { off, confirm_off, on };
+enum class aim : std::uint8_t { off, confirm_off, on, confirm_on };
 std::string_view name_of(aim a);
 
 class attempt {

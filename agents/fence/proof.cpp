@@ -53,6 +53,10 @@ std::string_view why_of(std::string_view agent, const metadata* described) {
 
 } // namespace proof_detail
 
+bool shuts_nodes_out(std::string_view agent, std::string_view why) {
+  return why.ends_with(proof_detail::shuts_out) && agent != "fence_compute"; // that only tells OpenStack of a loss
+}
+
 std::string no_proof(std::string_view agent, const metadata* described) {
   auto why = proof_detail::why_of(agent, described);
   return why.empty() ? std::string() : std::string(agent) + " " + std::string(why);

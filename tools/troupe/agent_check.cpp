@@ -2,11 +2,13 @@
 
 #include "agents/fence/proof.hpp"
 #include "agents/fence/protocol.hpp"
+#include "agents/fence/shutting_out.hpp"
 #include "agents/ocf/cluster_commands.hpp"
 #include "agents/ocf/operation.hpp"
 #include "agents/parameter_check.hpp"
 #include "conf/nearest.hpp"
 #include "conf/units.hpp"
+#include "messages/storage_fencing.hpp"
 #include "tools/troupe/run_briefly.hpp"
 #include "tools/troupe/unit_check.hpp"
 
@@ -146,13 +148,21 @@ public:
   void judge_device(const config::fence_device& d, const agents::metadata* m, bool in_force) {
     conf::key_path at{"fence", d.name.text};
     auto level = in_force ? conf::severity::warning : conf::severity::error;
-    if (auto why = agents::fence::no_proof(d.agent, m); !why.empty()) {
+    auto why = agents::fence::unfit(d, m);
+    if (!why.empty() && !config::shuts_out(d)) {
+      const auto* other = agents::fence::shuts_nodes_out(d.agent, why) ? "; or write proves = \"storage\"" : "";
       out.found.push_back({level, at / "agent", why + ": it proves no death, and is not used",
-                           std::string(agents::fence::way_to_a_proof)});
+                           std::string(agents::fence::way_to_a_proof) + other});
+      return;
+    }
+    if (!why.empty() && m != nullptr) {
+      out.found.push_back({conf::severity::error, at / "proves", why,
+                           "remove it, or name an agent such as fence_scsi, fence_mpath or fence_brocade"});
       return;
     }
     if (m == nullptr) return;
-    judge({*m, d.agent, d.params, at / "params", agents::fence::supplied_parameters()});
+    auto params = config::agent_parameters(d);
+    judge({*m, d.agent, params, at / "params", agents::fence::supplied_parameters()});
     judge_target(d, *m, at, level);
     judge_time(d, *m, at);
   }

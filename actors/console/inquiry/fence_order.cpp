@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/fence_plan.hpp"
+#include "messages/storage_fencing.hpp"
 
 #include <fmt/format.h>
 
@@ -17,8 +18,7 @@ using cluster::state;
 std::optional<std::uint32_t> first_level(const state& s, const node_name& target) {
   std::optional<std::uint32_t> level;
   for (auto& d : s.config().value.devices)
-    if (std::binary_search(d.targets.begin(), d.targets.end(), target))
-      level = std::min(level.value_or(d.level), d.level);
+    if (config::switches_power_of(d, target)) level = std::min(level.value_or(d.level), d.level);
   return level;
 }
 
@@ -36,6 +36,11 @@ std::vector<log_index> grounds(const state& s, const node_name& target) {
 result<fence_order> attempt(const state& s, const node_name& target, const member& m, const node_name& self) {
   if (m.dead_up_to && m.boot <= *m.dead_up_to) return failure(target.text + " is proved dead already");
   auto level = first_level(s, target);
+  if (!level && !config::storage_devices_of(s.config().value, target).empty())
+    return failure(fmt::format("no fence device switches the power of {0}; it is shut out of the storage without an order, "
+                               "when that frees something. Switch it off by hand, see that it is off, and vouch for that: "
+                               "troupe fence {0} --confirmed-off --reason TEXT",
+                               target.text));
   if (!level)
     return failure(
         fmt::format("no fence device has {0} as a target. Switch it off by hand, see that it is off, and vouch for "

@@ -2,6 +2,8 @@
 
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/storage_access.hpp"
+#include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "actors/supervisor/fence_plan.hpp"
 #include "actors/supervisor/pacing.hpp"
@@ -231,7 +233,12 @@ void proofs(cluster_status& out, const cluster::state& s) {
       if (!line.attempt) line.last_failure = shortened(a->value.note, max_noted);
     }
     for (auto& d : s.config().value.devices)
-      if (std::binary_search(d.targets.begin(), d.targets.end(), key.node)) line.devices.push_back(d.name);
+      if (config::switches_power_of(d, key.node)) line.devices.push_back(d.name);
+    auto shutters = config::storage_devices_of(s.config().value, key.node);
+    if (cluster::worth_shutting_out(s, key.node))
+      for (auto* d : shutters) line.devices.push_back(d->name);
+    if (line.devices.empty() && !shutters.empty() && line.spared.empty() && !line.attempt)
+      line.spared = cut(beyond_storage_text(s, key.node), max_shown);
     for (auto& [at, h] : s.all<holder_key>())
       if (at.node == key.node) hold(line, at.resource);
     if (auto* unseen = s.find(cluster::inventory_key{key.node}))

@@ -4,6 +4,7 @@
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/new_lineage.hpp"
+#include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "agents/ocf/exit_codes.hpp"
 
@@ -47,6 +48,8 @@ public:
     troubles();
     tickets();
     unguarded();
+    for (auto& n : s_.config().value.nodes)
+      if (auto found = storage_finding(s_, n.name)) add(out_.findings, std::move(*found));
     if (!s_.all<failure_key>().empty()) kept_away();
     if (is_weakened()) next_losses();
   }

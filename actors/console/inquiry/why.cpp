@@ -3,7 +3,9 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/causes.hpp"
+#include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/explain.hpp"
 #include "actors/supervisor/fence_plan.hpp"
 #include "actors/supervisor/placing.hpp"
@@ -251,12 +253,14 @@ private:
     // A member's record is written by its reports as well: who has joined is explained by the join.
     bool here = std::holds_alternative<cluster::joined>(m->value.here);
     say(std::visit(presence_text{n, s_}, m->value.here), here ? log_index{m->value.session.value} : m->version);
+    if (auto found = storage_finding(s_, n)) say(found->what, s_.version_of(cluster::storage_key(n)));
     auto* a = s_.find(cluster::attempt_key{n});
     if (!a || a->value.boot != m->value.boot) return;
+    bool dead = m->value.dead_up_to && m->value.boot <= *m->value.dead_up_to;
     using end = cluster::attempt::end;
     auto ended = a->value.ended;
     auto text = ended == end::open     ? "under way"
-                : ended == end::proved ? "a proof of death"
+                : ended == end::proved ? (dead ? "a proof of death" : "a proof that it is shut out of the storage")
                 : ended == end::failed ? "a failure" + note_of(a->value.note)
                                        : "nothing: " + a->value.note;
     say(fmt::format("fencing of {} by {} (attempt {}, level {}): {}", n.text, a->value.executor.text, a->value.id.value,

@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/storage_access.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/ticket.hpp"
 
@@ -46,6 +47,7 @@ public:
     colocations();
     failures();
     rests();
+    storage();
     for (auto& d : down_)
       f_.drawbacks.push_back({.origin = origin(c_.resources[d.needed].name.text + " is not up there"),
                               .where = node_id{d.node},
@@ -365,6 +367,25 @@ private:
         if (!there && moved_there(r, c_.nodes[n].name) == log_index{})
           f_.drawbacks.push_back(
               {.origin = why, .where = node_id{n}, .what = resource_id{r}, .why = drawback::node_rests});
+      }
+    }
+  }
+
+  // What runs on a node that cannot be let in stays: a wrong name of one more disk must not stop it everywhere.
+  void storage() {
+    for (std::size_t n = 0; n < c_.nodes.size(); ++n) {
+      auto& node = c_.nodes[n].name;
+      auto is = cluster::access_of(state_, node).is;
+      if (is != cluster::access::out && is != cluster::access::failed) continue;
+      auto why = origin(node.text +
+                        (is == cluster::access::out ? " is shut out of its storage" : " is not let in to its storage"));
+      for (std::size_t r = 0; r < c_.resources.size(); ++r) {
+        auto& it = c_.resources[r];
+        if (!it.accepts.contains(config::proof_kind::storage)) continue;
+        bool there = false;
+        cluster::for_each_holder_of(state_, it.name, [&](auto& key, auto&) { there = there || key.node == node; });
+        if (is == cluster::access::out || !there)
+          refused_.push_back({resource_id{*outer_.find(it.name.text)}, node_id{n}, why});
       }
     }
   }

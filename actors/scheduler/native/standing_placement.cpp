@@ -1,6 +1,7 @@
 #include "actors/scheduler/native/standing_placement.hpp"
 
 #include "actors/cluster/conditions.hpp"
+#include "actors/cluster/storage_access.hpp"
 #include "messages/promotion.hpp"
 
 #include <algorithm>
@@ -44,6 +45,7 @@ void standing_placement::note(const cluster::delta& changed) {
     }
     // Of the attributes promotion scores are in the input, and what locations speak of.
     void operator()(const cluster::row_change<cluster::attribute_key>& row) {
+      if (cluster::is_storage_key(row.key)) return to.mark_all();
       to.mark(std::string(promoted_resource(row.key.name)));
       if (!to.known_) return;
       if (auto at = to.known_->spoken_of.find(row.key.name); at != to.known_->spoken_of.end())

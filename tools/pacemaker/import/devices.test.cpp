@@ -1,4 +1,5 @@
 // Fence devices of a CIB, and what becomes of them.
+#include "messages/storage_fencing.hpp"
 #include "tools/pacemaker/import/drafted.hpp"
 
 namespace troupe::pacemaker::import_cib::import_test {
@@ -211,10 +212,33 @@ TEST_CASE("what proves no death is left out, and the levels that it was on") {
                                                         level("target=\"n1\"", 2, "ipmi,scsi") +
                                                         level("target=\"n2\"", 1, "ipmi")));
   CHECK(devices(d) == "ipmi: n1 n2 @1\n");
-  CHECK(notes(d) == "differs: no proof of death: scsi: fence_scsi shuts a node out of a storage or a network, and its "
-                    "machine lives on; left out\n"
-                    "differs: no proof of death: kd: fence_kdump cannot tell whether a machine is off; left out\n");
+  CHECK(notes(d).find("differs: no proof of death: kd: fence_kdump cannot tell whether a machine is off; left out\n") !=
+        std::string::npos);
+  CHECK(notes(d).find("differs: no proof of death: scsi: fence.scsi.params: it does not say which disks; left out\n") !=
+        std::string::npos);
   CHECK(d.cluster.nodes.at(0).attributes == config::parameters{{"rack", "2"}});
+}
+
+TEST_CASE("what shuts a node out of its disks frees only what does nothing but use a disk") {
+  auto with = [](const char* id, const char* type, const char* device) {
+    return std::string("<primitive id=\"") + id + R"(" class="ocf" provider="heartbeat" type=")" + type +
+           "\"><instance_attributes id=\"i" + id + "\"><nvpair id=\"d" + id + R"(" name="device" value=")" + device +
+           "\"/></instance_attributes></primitive>";
+  };
+  auto d = drafted(with_levels(
+      fence("scsi", "fence_scsi", {{"devices", "/dev/sdb"}, {"key_value", "hash"}, {"pcmk_reboot_action", "off"}}) +
+          fence("paths", "fence_mpath", {{"devices", "/dev/mapper/a"}, {"pcmk_host_map", "n1:0x00A1;n2:2"}}) +
+          with("data", "Filesystem", "/dev/sdb1") + with("home", "Filesystem", "nas:/home") +
+          with("vip", "IPaddr2", "x"),
+      ""));
+  CHECK(devices(d) == "scsi: n1 n2 @1\npaths: n1=a1 n2=2 @1\n");
+  CHECK(config::agent_parameters(d.cluster.devices.at(0)) == config::parameters{{"devices", "/dev/sdb"}});
+  for (auto& r : d.cluster.resources) CHECK(r.accepts.contains(config::proof_kind::storage) == (r.name.text == "data"));
+  CHECK(notes(d).find("is not dead: that frees only data.") != std::string::npos);
+  conf::diagnostics found;
+  auto read = conf::parse_cluster_file(cluster_toml(d, "x"), found);
+  REQUIRE_MESSAGE(read, found.text("x"));
+  CHECK(std::ranges::count_if(read->devices, config::shuts_out) == 2);
 }
 
 TEST_CASE("fencing levels for each target; without them any device is enough") {

@@ -67,6 +67,7 @@ draft drafter::run() {
   nodes();
   resources();
   devices();
+  storage();
   stickiness();
   constraints();
   alerts();

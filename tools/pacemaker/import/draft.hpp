@@ -88,6 +88,10 @@ private:
   [[nodiscard]] const sched::resource& known(cib::text id) const;
   std::optional<std::string> name_for(const cib::resource& from, std::set<std::string>& taken);
 
+  // draft_storage.cpp
+  void shutter(const cib::resource& from, config::fence_device& d);
+  void storage(); // when all devices and resources are known
+
   // draft_devices.cpp: devices are met in the CIB's order, and written when all are known, because levels are by target
   struct met_device {
     const cib::resource* from = nullptr;

@@ -4,6 +4,7 @@
 #include "conf/own_agent.hpp"
 #include "conf/pacemaker_words.hpp"
 #include "conf/units.hpp"
+#include "messages/storage_fencing.hpp"
 #include "tools/pacemaker/cib/pattern.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 #include "tools/pacemaker/import/notation.hpp"
@@ -92,7 +93,9 @@ void drafter::device(const cib::resource& from) {
   if (r.target == sched::role::stopped)
     return unused("disabled device", "target-role=Stopped: nobody uses that device");
   if (!in_.settings.fencing) return unused("fencing is off", "a device, and stonith-enabled=false");
-  if (auto why = no_proof_(agent); !why.empty()) {
+  auto why = no_proof_(agent);
+  bool shuts_out = agents::fence::shuts_nodes_out(agent, why);
+  if (!why.empty() && !shuts_out) {
     proves_nothing_.emplace(from.id);
     return leave_out(from, "no proof of death", why);
   }
@@ -123,7 +126,8 @@ void drafter::device(const cib::resource& from) {
   std::sort(d.targets.begin(), d.targets.end());
   d.targets.erase(std::unique(d.targets.begin(), d.targets.end()), d.targets.end());
   one_machine(from, d);
-  if (r.unfences) differs("unfencing", fmt::format("{}: nobody is let in again by a device", from.id));
+  if (shuts_out) shutter(from, d);
+  if (r.unfences && !shuts_out) differs("unfencing", fmt::format("{}: nobody is let in again by a device", from.id));
   devices_.push_back(std::move(met));
 }
 
@@ -303,14 +307,19 @@ drafter::steps drafter::steps_of(const node_name& target) {
 
 void drafter::devices() {
   for (auto& n : out_.cluster.nodes) {
-    std::uint32_t level = 0;
+    std::uint32_t level = 0, of_storage = 0; // those that shut it out act together
     for (auto& together : steps_of(n.name)) {
       if (++level > config::max_fence_level) {
         differs("fencing level",
                 fmt::format("{}: more than {} levels; the rest is left out", n.name.text, config::max_fence_level));
         break;
       }
-      for (auto i : together) devices_[i].levels[level].push_back(n.name);
+      for (auto i : together) {
+        bool shuts_out = config::shuts_out(devices_[i].is);
+        if (shuts_out && of_storage == 0) of_storage = level;
+        auto& targets = devices_[i].levels[shuts_out ? of_storage : level];
+        if (!shuts_out || targets.empty() || targets.back() != n.name) targets.push_back(n.name);
+      }
     }
   }
   std::size_t written = 0;

@@ -244,7 +244,8 @@ void drafter::unsaid_meta(const sched::resource& r) {
     remark("utilization", fmt::format("{}: utilization: no counterpart, and the strategy does not use it", r.name));
   if (r.on_multiple != sched::multiple_active::stop_start)
     differs("multiple-active", fmt::format("{}: multiple-active: no counterpart", r.name));
-  if (r.needs == sched::requirement::nothing || r.needs == sched::requirement::unfencing ||
+  bool unfenced = std::ranges::any_of(in_.resources, [](auto& other) { return other.fence_device && other.unfences; });
+  if (r.needs == sched::requirement::nothing || (r.needs == sched::requirement::unfencing && !unfenced) ||
       (r.needs == sched::requirement::quorum && in_.settings.fencing))
     differs("requires", fmt::format("{}: requires: no counterpart; what may run elsewhere waits for a proof", r.name));
   if (!r.critical) differs("critical", fmt::format("{}: critical=false: no counterpart", r.name));

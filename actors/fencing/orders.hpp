@@ -1,0 +1,29 @@
+// What the pure cores of fencing want done.
+#pragma once
+
+#include "actors/fencing/device_work.hpp"
+#include "messages/command.hpp"
+
+namespace troupe::fencing::orders {
+
+struct order { // to the device's actor; then over()
+  device_name device;
+  job what;
+  bool operator==(const order&) const = default;
+};
+struct withdraw { // orders of this attempt; their over() comes all the same
+  device_name device;
+  log_index attempt;
+  bool operator==(const withdraw&) const = default;
+};
+struct say { // into the log; causes and principal are set
+  command::command what;
+};
+struct remark { // for people
+  bool trouble = false;
+  std::string text;
+};
+using output = std::variant<order, withdraw, say, remark>;
+using outputs = std::vector<output>;
+
+} // namespace troupe::fencing::orders
