@@ -438,6 +438,8 @@ std::vector<std::string> describe(const config::cluster& c) {
   for (auto& r : c.resources)
     if (r.accepts.contains(config::proof_kind::watchdog)) lines.push_back(r.name.text + ": accepts a watchdog's word");
   for (auto& r : c.resources)
+    if (r.accepts.contains(config::proof_kind::storage)) lines.push_back(r.name.text + ": rests on the shared disks");
+  for (auto& r : c.resources)
     if (r.clone)
       lines.push_back(fmt::format("{}: clone, max {}{}{}", r.name.text, r.clone->max.value_or(0),
                                   r.promotable ? fmt::format(", {} promoted", r.promotable->max) : "",

@@ -39,13 +39,14 @@ enum class draw : std::uint8_t {
   ping_daemons,   // what a node says of itself changes often, and back
   alerts,         // somebody is told what becomes of nodes
   migration,      // what is in no group and no clone moves while it runs
+  storage,        // shared disks, a device that shuts nodes out of them, and resources that take its word
   count_,
 };
 inline constexpr std::array<std::string_view, static_cast<std::size_t>(draw::count_)> draw_names{
-    "boot-starts",  "agent-missing", "odd-codes",      "stop-leaves",   "fence-lies", "power-and-plug",
-    "two-supplies", "real-times",    "rare-cleanups",  "agents-scores", "roles",      "high-scores",
-    "even-voters",  "with-clones",   "lasting-orders", "wrong-plans",   "everyday",   "deadlines",
-    "watchdogs",    "witness",       "upgrades",       "ping-daemons",  "alerts",     "migration"};
+    "boot-starts",    "agent-missing", "odd-codes",     "stop-leaves", "fence-lies",  "power-and-plug", "two-supplies",
+    "real-times",     "rare-cleanups", "agents-scores", "roles",       "high-scores", "even-voters",    "with-clones",
+    "lasting-orders", "wrong-plans",   "everyday",      "deadlines",   "watchdogs",   "witness",        "upgrades",
+    "ping-daemons",   "alerts",        "migration",     "storage"};
 
 // These two are no faults: each makes another cluster of a seed. Some seeds draw them; who asks for one has it in each.
 inline constexpr std::array held_back{draw::witness, draw::migration};
@@ -56,6 +57,7 @@ public:
   explicit draws(std::set<std::string> also)
     : also_(std::move(also)) {}
   [[nodiscard]] bool has(draw d) const {
+    if (d == draw::storage) return also_.contains("storage"); // no seed draws it, and it is not among "all"
     return std::find(held_back.begin(), held_back.end(), d) == held_back.end() || also_.contains("all") ||
            also_.contains(std::string(draw_names[static_cast<std::size_t>(d)]));
   }

@@ -65,6 +65,7 @@ invariant_registry standard_invariants() {
   all.add("I3", "what the system starts twice is ended at once", found_twice);
   all.add("I4", "nothing that may still run on a lost machine starts elsewhere", fence_first);
   all.add("I4", "what may start elsewhere on a watchdog's word is guarded by one", guarded);
+  all.add("I4", "who is shut out of the shared disks stays so until he boots", keys_kept);
   all.add("I5", "an act begins once, in the session that it names", no_stale_act);
   all.add("I5", "what the kernel has let pass is right", sound_grants);
   all.add("I5", "no act begins before late-margin is over", no_early_act);

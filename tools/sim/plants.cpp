@@ -42,6 +42,9 @@ static constexpr std::array all{
     plant{"keep-attributes", "I14", "what lasts until a reboot is there after it", 3},
     plant{"trust-lease", "I3", "what a watchdog guards is free as soon as its node is lost", 3},
     plant{"tell-nobody", "I14", "a round of notices begins with its act", 3, theme::days},
+    plant{"storage-for-death", "I4", "who is shut out of the storage holds nothing any more", 3, {}, "storage"},
+    plant{"forget-shut-out", "I4", "a join forgets that its boot was shut out of the storage", 3, {}, "storage"},
+    plant{"let-in-unasked", "I4", "a node lets itself in to the storage, whatever the log says", 3, {}, "storage"},
 };
 
 std::span<const plant> plants() {

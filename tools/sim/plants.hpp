@@ -17,6 +17,7 @@ struct plant {
   // everything. Both are what `--plant` asks for, unless the command line says otherwise.
   std::size_t machines = 5;
   std::optional<theme> of{};
+  std::string_view also{}; // a draw without which it has no effect
 };
 
 std::span<const plant> plants();

@@ -1,5 +1,7 @@
 #include "tools/sim/power_grid.hpp"
 
+#include "tools/sim/disk_array.hpp"
+
 #include <fmt/format.h>
 
 #include <charconv>
@@ -75,6 +77,8 @@ bool power_grid::has_power(const outlet& at) const {
 }
 
 program_run power_grid::plan(const agents::command& call, machine_index asked_by) {
+  if (!call.arguments.empty() && call.arguments[0].ends_with("fence_scsi"))
+    return plan_reservation(kernel_, keys_, call, asked_by);
   auto given = fence_arguments(call.input);
   auto action = given.contains("action") ? given["action"] : "reboot";
   program_run run{.takes = fence_takes};

@@ -51,6 +51,7 @@ private:
 
   kernel& kernel_;
   std::map<machine_index, std::set<std::uint32_t>> cut_; // supplies that are switched off
+  std::set<machine_index> keys_;                         // on the shared disks (disk_array.hpp)
   std::function<void(machine_index, std::string)> off_;
   std::function<void(machine_index)> on_;
 };

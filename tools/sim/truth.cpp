@@ -7,9 +7,10 @@
 namespace troupe::sim {
 
 std::string_view name_of(truth_kind kind) {
-  static constexpr std::array<std::string_view, 13> names{
+  static constexpr std::array<std::string_view, 15> names{
       "power on",        "power off", "daemon up", "daemon down",  "paused",      "resumed",    "service started",
-      "service stopped", "promoted",  "demoted",   "fence landed", "fault began", "fault ended"};
+      "service stopped", "promoted",  "demoted",   "fence landed", "let in",      "shut out",
+      "fault began",     "fault ended"};
   return names[static_cast<std::size_t>(kind)];
 }
 

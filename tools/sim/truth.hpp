@@ -23,6 +23,8 @@ enum class truth_kind : std::uint8_t {
   promoted,
   demoted,
   fence_landed, // a device acted upon this machine; detail: what it did
+  let_in,       // this machine's key is put on the shared disks
+  shut_out,     // it is taken away
   fault_began,  // of the world: machine is the first
   fault_ended,
 };

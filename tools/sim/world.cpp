@@ -56,6 +56,7 @@ world::world(world_options options)
     how.on_applied = [this, m](const node::applied_command& what) {
       write_down(what);
       if (operators_) operators_->applied(what);
+      if (storage_keeper_) storage_keeper_->applied(what);
       for (auto* o : observers_) o->applied(kernel_.now(), m, what);
     };
     machines_.push_back(
@@ -108,6 +109,13 @@ void world::let_operators_in() {
   auto forgetful = forgetful_machines(options_.plan);
   if (options_.drawn.has(draw::even_voters)) draw_voters(configuration, forgetful, kernel_.random_for("voters"));
   if (has_watchdogs(kernel_, options_.drawn)) trust_watchdogs(configuration, kernel_.random_for("watchdogs"));
+  if (options_.drawn.has(draw::storage)) {
+    rest_on_storage(configuration, kernel_.random_for("storage"));
+    storage_keeper_ = std::make_unique<storage_keeper>(kernel_, instant{options_.plan.faults_for}, [this](machine_index m) {
+      power_off(m, "shut out, and rebooted");
+      restore_power(m);
+    });
+  }
   if (options_.calm) configuration.tolerate = config::cluster{}.tolerate;
   for (auto& line : describe(configuration)) kernel_.record().aside(kernel_.now(), "cluster", line);
   auto calm_from = options_.calm ? instant{} : instant{options_.plan.faults_for};

@@ -11,6 +11,7 @@
 #include "tools/sim/operators.hpp"
 #include "tools/sim/scenario.hpp"
 #include "tools/sim/ping_daemons.hpp"
+#include "tools/sim/shared_storage.hpp"
 #include "tools/sim/sim_watchdog.hpp"
 #include "tools/sim/upgrades.hpp"
 
@@ -106,6 +107,7 @@ private:
   std::vector<machine_identity> identities_;
   std::unique_ptr<sim::operators> operators_;
   std::unique_ptr<upgrades> upgrades_;
+  std::unique_ptr<storage_keeper> storage_keeper_;
   std::unique_ptr<ping_daemons> ping_daemons_;
   random_source random_; // of the world's own choices
   calendars calendars_;

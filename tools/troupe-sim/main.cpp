@@ -36,7 +36,12 @@ struct arguments {
   std::vector<std::string> plants;
   std::vector<std::string> also;
 
-  [[nodiscard]] draws drawn() const { return draws({also.begin(), also.end()}); }
+  [[nodiscard]] draws drawn() const {
+    std::set<std::string> all(also.begin(), also.end());
+    for (const auto& name : plants)
+      if (auto* p = plant_named(name); p && !p->also.empty()) all.emplace(p->also);
+    return draws(std::move(all));
+  }
   [[nodiscard]] draws drawn_of_seed() const { return drawn().of(seed); }
 
   // As asked for; else where the planted bug shows, as the catalogue says.

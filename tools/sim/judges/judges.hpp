@@ -75,6 +75,8 @@ std::unique_ptr<observer> other_ways();
 std::unique_ptr<observer> no_needless_resets();
 // I14: of what an agent says of its node the last word stands.
 std::unique_ptr<observer> last_word();
+// I4, I6: who is shut out of the shared disks stays so until he boots, and nothing starts there without a key.
+std::unique_ptr<observer> keys_kept();
 // I4: what may start elsewhere on a watchdog's word is guarded by one.
 std::unique_ptr<observer> guarded();
 // I14: who is to be told what becomes of nodes is told.

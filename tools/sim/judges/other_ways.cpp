@@ -1,6 +1,7 @@
 // I8 as well: who is to be proved dead is not tried in one way only. An attempt that has failed is followed by one on
 // another level, where there is one, and by another node, where one could do it: the device may be broken, and the way
 // to it as well.
+#include "messages/storage_fencing.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 
@@ -68,9 +69,8 @@ class other_ways_observer final : public log_observer {
     t.level = a.level;
     t.executor = a.executor;
     auto& devices = configuration()->devices;
-    auto other = std::ranges::find_if(devices, [&](auto& d) {
-      return d.level != a.level && std::ranges::find(d.targets, a.target) != d.targets.end();
-    });
+    auto other = std::ranges::find_if(
+        devices, [&](auto& d) { return d.level != a.level && config::switches_power_of(d, a.target); });
     if (t.on_level > alike_at_most && other != devices.end())
       report(at, "I8",
              fmt::format("{} is tried {} times in a row on level {}, and not on level {}", a.target.text, t.on_level,

@@ -1,6 +1,7 @@
 // What the log says of places, and of who may act: for judges of plans.
 #pragma once
 
+#include "actors/cluster/storage_access.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 
 #include <algorithm>
@@ -18,10 +19,14 @@ inline bool is_condemned(const cluster::state& s, const node_name& n) {
            return h.first.node == n && std::holds_alternative<cluster::stop_failed>(h.second.value.now);
          });
 }
+inline bool has_its_disks(const cluster::state& s, const node_name& n) {
+  auto is = cluster::access_of(s, n).is;
+  return is == cluster::access::needless || is == cluster::access::in;
+}
 inline bool may_act(const cluster::state& s, const node_name& n) {
   auto* m = s.find(cluster::member_key{n});
   return m && std::holds_alternative<cluster::joined>(m->value.here) && m->value.acts_from <= s.now() &&
-         !in_standby(s, n) && !is_condemned(s, n);
+         !in_standby(s, n) && !is_condemned(s, n) && has_its_disks(s, n);
 }
 
 inline const std::vector<command::placement>& places(const cluster::state& s, const std::string& r) {

@@ -60,16 +60,38 @@ private:
   std::set<std::string> trusting_;
 };
 
+// What says that it touches nothing but the shared disks does no harm on a machine that has lost its key.
+class keyless {
+public:
+  void see(const truth_event& event) {
+    if (event.kind == truth_kind::shut_out) without_.insert(event.machine);
+    if (event.kind == truth_kind::let_in) without_.erase(event.machine);
+  }
+  void note(const config::cluster& c) {
+    for (auto& r : c.resources)
+      if (r.accepts.contains(config::proof_kind::storage)) resting_.insert(r.name.text);
+  }
+  [[nodiscard]] std::size_t count(const std::string& slice, const machines& where) const {
+    if (!resting_.contains(slice)) return where.size();
+    return static_cast<std::size_t>(std::ranges::count_if(where, [&](auto m) { return !without_.contains(m); }));
+  }
+
+private:
+  machines without_;
+  std::set<std::string> resting_;
+};
+
 class single_active_observer final : public log_observer {
 public:
   void see(const truth_event& event) override {
     clocks_.see(event);
+    keys_.see(event);
     if (event.kind == truth_kind::service_stopped) active_[event.slice].erase(event.machine);
     if (event.kind != truth_kind::service_started) return;
     if (event.detail == system_started) return;
     auto& where = active_[event.slice];
     where.insert(event.machine);
-    if (where.size() <= limits_.of(event.slice) || clocks_.excuse(event.slice, where)) return;
+    if (keys_.count(event.slice, where) <= limits_.of(event.slice) || clocks_.excuse(event.slice, where)) return;
     report(event.at, "I3",
            fmt::format("{} runs on{} and may run on {}", event.slice, list_of(where), limits_.of(event.slice)));
   }
@@ -78,9 +100,11 @@ private:
   void fact(instant, const command::command&, const cluster::state&) override {
     limits_.note(*configuration());
     clocks_.note(*configuration());
+    keys_.note(*configuration());
   }
 
   stopped_clocks clocks_;
+  keyless keys_;
   limits limits_;
   std::map<std::string, machines> active_;
 };
@@ -142,11 +166,12 @@ class single_promoted_observer final : public log_observer {
 public:
   void see(const truth_event& event) override {
     clocks_.see(event);
+    keys_.see(event);
     auto& where = promoted_[event.slice];
     if (event.kind == truth_kind::service_stopped || event.kind == truth_kind::demoted) where.erase(event.machine);
     if (event.kind != truth_kind::promoted) return;
     where.insert(event.machine);
-    if (where.size() <= most_[event.slice] || clocks_.excuse(event.slice, where)) return;
+    if (keys_.count(event.slice, where) <= most_[event.slice] || clocks_.excuse(event.slice, where)) return;
     report(event.at, "I3",
            fmt::format("{} is promoted on{} and may be on {}", event.slice, list_of(where), most_[event.slice]));
   }
@@ -155,6 +180,7 @@ private:
   // As with instances: what was promoted within an earlier configuration's limit may go on.
   void fact(instant, const command::command&, const cluster::state&) override {
     clocks_.note(*configuration());
+    keys_.note(*configuration());
     for (auto& r : configuration()->resources) {
       auto& most = most_[r.name.text];
       most = std::max(most, most_promoted(*configuration(), r.name.text));
@@ -162,6 +188,7 @@ private:
   }
 
   stopped_clocks clocks_;
+  keyless keys_;
   std::map<std::string, std::size_t> most_;
   std::map<std::string, machines> promoted_;
 };
@@ -170,6 +197,7 @@ private:
 class fence_first_observer final : public log_observer {
 public:
   void see(const truth_event& event) override {
+    keys_.see(event);
     if (event.kind == truth_kind::power_off) release(event.machine);
     if (event.kind == truth_kind::service_stopped) active_[event.slice].erase(event.machine);
     if (event.kind != truth_kind::service_started || event.detail == system_started) return;
@@ -178,7 +206,7 @@ public:
     auto& claims = claimed_[event.slice];
     if (claims.empty()) return;
     where.insert(claims.begin(), claims.end());
-    if (where.size() <= limits_.of(event.slice)) return;
+    if (keys_.count(event.slice, where) <= limits_.of(event.slice)) return;
     report(event.at, "I4",
            fmt::format("{} starts on n{} while it may still run on{}, declared lost and not off", event.slice,
                        event.machine.value + 1, list_of(claims)));
@@ -187,6 +215,7 @@ public:
 private:
   void fact(instant, const command::command& what, const cluster::state& after) override {
     limits_.note(*configuration());
+    keys_.note(*configuration());
     if (auto* lost = std::get_if<command::node_lost>(&what.what)) {
       auto* m = after.find(cluster::member_key{lost->node});
       if (!m || !std::holds_alternative<cluster::lost>(m->value.here)) return; // the brake
@@ -209,6 +238,7 @@ private:
   }
 
   limits limits_;
+  keyless keys_;
   std::map<std::string, machines> active_, claimed_;
 };
 

@@ -1,5 +1,6 @@
 // I7 as well: a machine that was switched off to prove it dead is switched on again, where its devices are to reboot.
 // An operator who does it first hides that from the others, but not from this judge: it watches who fenced.
+#include "tools/sim/disk_array.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
 
 #include <fmt/format.h>
@@ -16,7 +17,7 @@ constexpr duration switched_on_within = std::chrono::seconds{40}; // a device ma
 class switched_on_observer final : public weather_observer {
 public:
   void operation(const operation_event& op) override {
-    if (op.target.empty() || !op.began()) return;
+    if (op.target.empty() || !op.began() || op.slice.ends_with(array_device)) return;
     auto attempt = leading_number(op.scope);
     auto& last = tried_[op.target];
     if (attempt && op.action == "off") {
