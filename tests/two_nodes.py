@@ -6,6 +6,7 @@ Usage: two_nodes.py BIN [CASE...]. Needs root; elsewhere it says why it skips (s
 `N passed, N failed`.
 """
 import pathlib
+import re
 import signal
 import subprocess
 import sys
@@ -207,6 +208,24 @@ def test_witness_has_the_log_for_who_was_lost_first(c):
     c["n1"].machine.boot()
     c.wait("n1 has it all", lambda: c.run_log.starts("db") == ["n1", "n2", "n1"] and where(c, c["n1"]) == ["n1"])
     assert where(c, c["n1"], "site") is None  # and knows what it was not told
+
+
+def test_witness_as_in_the_example(c):
+    """conf/examples/two-nodes.toml, with this lab's keys, addresses and agents."""
+    text = (SOURCE / "conf/examples/two-nodes.toml").read_text()
+    for n in c:
+        text = re.sub(rf"(\[node\.{n.name}\]\n)key = .*\naddresses = .*",
+                      rf"\1key = {toml(n.key)}\naddresses = {toml([n.address])}", text)
+    text = re.sub('"fence_ipmilan"(\n.*\n)params = .*',
+                  rf'"fence_pid"\1params = {{ switch = {toml(c.power.path)} }}', text)
+    text = re.sub('"ocf:heartbeat:pgsql"\nparams = .*',
+                  f'"ocf:troupe:service"\nparams = {{ log = {toml(c.run_log.path)}, run = "/run" }}', text)
+    (c.folder / "cluster.toml").write_text(text)
+    c.form(c.folder / "cluster.toml")
+    lost, = c.wait("db runs", lambda: where(c, c["w"]))
+    c[lost].machine.crash()
+    c.wait("it runs on the other one", lambda: where(c, c["w"]) == list({"n1", "n2"} - {lost}))
+    assert shots(c) == [lost], shots(c)
 
 
 def one(case):
