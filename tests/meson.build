@@ -85,6 +85,9 @@ test('sbd-daemon', find_program('sbd_daemon.py'), args: [meson.project_build_roo
 test('sbd-cluster', find_program('sbd_cluster.py'), args: [meson.project_build_root() / 'bin'],
   depends: [built['troupe'], built['trouped'], built['troupe-agent-commands'], built['troupe-fence-sbd']],
   is_parallel: false, timeout: 600, suite: ['slow'])
+# Needs root and Debian's fence-agents.
+test('storage-cluster', find_program('storage_cluster.py'), args: [meson.project_build_root() / 'bin'],
+  depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], priority: 5, timeout: 600, suite: ['slow'])
 # Needs root and /dev/fuse.
 test('watchdogs', find_program('watchdogs.py'), args: [meson.project_build_root() / 'bin'],
   depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], priority: 5, timeout: 600, suite: ['slow'])

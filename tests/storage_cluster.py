@@ -1,0 +1,126 @@
+#!/usr/bin/env python3
+"""A node that is shut out of a disk writes no more, whatever lives on there: conf/examples/scsi.toml with Debian's
+fence_scsi and fence_mpath on machines of the lab. The disk is a stand-in; tools/test-storage has a real one.
+
+Usage: storage_cluster.py BIN [CASE...]. Needs root; elsewhere it says why it skips (status 77). Closes with
+`N passed, N failed`.
+"""
+import pathlib
+import re
+import sys
+
+SOURCE = pathlib.Path(__file__).resolve().parents[1]
+sys.path.insert(0, str(SOURCE / "tools"))
+from lab import cases, network, reservations  # noqa: E402
+from lab.cluster import Cluster, toml  # noqa: E402
+from lab.reservations import STAND_IN, Disk  # noqa: E402
+
+EXAMPLE = (SOURCE / "conf/examples/scsi.toml").read_text()
+SCSI = f'sg_persist_path = {toml(STAND_IN)}, sg_turs_path = "/bin/true"'
+MULTIPATH = f'mpathpersist_path = {toml(STAND_IN)} }}\nplugs = {{ n1 = "a1", n2 = "a2"'
+SITE = ('[resource.site]\nagent = "ocf:troupe:service"\nparams = {{ log = {}, run = "/run" }}\n'
+        'monitor = {{ interval = "1s" }}\n')
+
+
+def config(c: Cluster, disk: Disk, agent: str = "fence_scsi", more: str = "") -> pathlib.Path:
+    """The example's device and proofs. Who is cut off stops nothing here: only the disk keeps him from writing."""
+    device = "[fence.disks]" + EXAMPLE.partition("[fence.disks]")[2].replace("fence_scsi", agent)
+    programs = SCSI if agent == "fence_scsi" else MULTIPATH
+    device = device.replace('"/dev/disk/by-id/scsi-shared"', f"{toml(disk.path)}, {programs}")
+    accepts = re.findall("^accepts = .*", EXAMPLE, re.MULTILINE)[0]
+    data = (f'[resource.data]\nagent = "ocf:troupe-test:writer"\n'
+            f'params = {{ write = "{STAND_IN} --write -d {disk.path}" }}\n'
+            f'monitor = {{ interval = "1s" }}\n{accepts}\n[[location]]\nresource = "data"\nnode = "n1"\nscore = 100\n')
+    return c.config(data + more, fencing="witness = true\n" + device, tolerate="1s", late_margin="1s",
+                    no_quorum="freeze")
+
+
+def start(c: Cluster, disk: Disk, agent: str = "fence_scsi", more: str = "") -> None:
+    c.form(config(c, disk, agent, more))
+    c.wait("n1 writes", lambda: disk.writers() == ["n1"])
+    c.wait("its start is known", lambda: (c.holders(c["n2"]) or {}).get("data") == ["n1"])
+
+
+def calls(c: Cluster, node: str) -> list[str]:
+    path = c[node].machine.path("/run/writer.calls")
+    return path.read_text().splitlines() if path.exists() else []
+
+
+def says(c: Cluster, text: str) -> None:
+    c.wait(f"status says '{text}'", lambda: text in c["n2"].troupe("status").out)
+
+
+def cut_off(c: Cluster, disk: Disk) -> None:
+    c["n1"].cable.cut()
+    c.wait("n2 writes, and n1 tries in vain", lambda: "n2" in disk.writers() and ("n1", "refused") in disk.story())
+    assert disk.writers() == ["n1", "n2"] and disk.registered() == ["n2"], disk.story()
+
+
+def test_is_shut_out_until_it_boots(c: Cluster, disk: Disk) -> None:
+    start(c, disk)
+    assert calls(c, "n1")[0] == calls(c, "n2")[0] == "monitor keyed"
+    plan = c["n2"].order("plan", "--fail", "n1").out
+    assert "shut n1 out of the storage with disks, done by n2" in plan and "start data on n2" in plan, plan
+    cut_off(c, disk)
+
+    c["n1"].cable.mend()
+    c.wait("what was left on n1 is stopped", lambda: "stop keyed" in calls(c, "n1"))
+    says(c, "n1 is shut out of the storage")
+    assert "n1 is shut out of its storage" in c["n2"].troupe("why", "data").out
+    assert disk.story().count(("n1", "registers")) == 1 and disk.writers() == ["n1", "n2"], disk.story()
+
+    c["n1"].machine.crash()
+    c["n1"].machine.boot()
+    c.wait("it is let in again, and gets the service back", lambda: disk.writers() == ["n1", "n2", "n1"])
+
+
+def test_by_multipath_and_the_address_waits(c: Cluster, disk: Disk) -> None:
+    site = SITE.format(toml(c.run_log.path)) + '[[location]]\nresource = "site"\nnode = "n1"\nscore = 100\n'
+    start(c, disk, "fence_mpath", site)
+    c.wait("site runs", lambda: (c.holders(c["n2"]) or {}).get("site") == ["n1"])
+    cut_off(c, disk)
+    says(c, "n1 may still run site; the proof 'storage' does not free that")
+    assert c.run_log.starts("site") == ["n1"]
+    refused = c["n2"].troupe("fence", "n1")
+    assert refused.status != 0 and "no fence device switches the power of n1" in refused.err, refused
+
+
+def test_a_disk_that_has_forgotten_its_keys_proves_nothing(c: Cluster, disk: Disk) -> None:
+    start(c, disk)
+    disk.forget()
+    c["n1"].cable.cut()
+    says(c, "the key of n2 itself: it reads back as off")
+    assert disk.writers() == ["n1"], disk.story()
+
+
+def test_a_node_that_cannot_be_let_in_holds_nobody_up(c: Cluster, disk: Disk) -> None:
+    disk.deaf("n1")
+    c.form(config(c, disk))
+    c.wait("n2 writes", lambda: disk.writers() == ["n2"])
+    says(c, "n1 cannot be let in to the storage (disks: exit code 1")
+    disk.deaf("n1", False)
+    c.wait("it gets the service", lambda: disk.writers() == ["n2", "n1"])
+
+
+def test_what_cannot_be_stopped_loses_its_disk(c: Cluster, disk: Disk) -> None:
+    start(c, disk)
+    c["n1"].machine.path("/run/refuse-stop").touch()
+    c["n2"].order("standby", "n1")
+    c.wait("n2 writes, and n1 tries in vain", lambda: "n2" in disk.writers() and ("n1", "refused") in disk.story())
+    assert disk.writers() == ["n1", "n2"], disk.story()
+
+
+def one(case: object) -> None:
+    with Cluster(sys.argv[1], switched=True, names=("n1", "n2", "w"),
+                 resource_agents=[SOURCE / "tests/resource.d"]) as c:
+        case(c, Disk(c))  # type: ignore[operator]
+
+
+def main() -> int:
+    if why := network.check_possible() or reservations.missing():
+        return cases.skip_all(why)
+    return cases.run(globals(), sys.argv[2:], one)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

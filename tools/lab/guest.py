@@ -1,0 +1,118 @@
+"""A machine with a kernel of its own, for what namespaces cannot give: its own path to a SCSI disk. It is emulated
+by qemu, boots Debian's kernel, sees this computer's files without being able to change them, and runs the daemon of one
+node of a Cluster behind a switch. Needs root.
+"""
+import lzma
+import pathlib
+import re
+import shutil
+import subprocess
+
+from .cluster import Node
+
+# The sums come first: the driver of disks asks for them by another name.
+MODULES = ("crct10dif_generic", "crc64_rocksoft_generic", "virtio_pci", "virtio_net", "virtio_scsi", "sd_mod",
+           "9pnet_virtio", "9p")
+INIT = """#!/busybox sh
+set -e
+/busybox mkdir /bin /host
+/busybox --install -s /bin
+for module in /modules/*; do insmod "$module"; done
+over="-t 9p -o trans=virtio,version=9p2000.L,msize=512000"
+mount $over,ro,cache=loose host /host
+mount -t proc proc /host/proc
+mount -t sysfs sys /host/sys
+mount -t cgroup2 cgroup /host/sys/fs/cgroup
+mount -t devtmpfs dev /host/dev
+mount -t tmpfs run /host/run
+mount $over lab "/host$folder"
+mkdir /host/run/troupe
+hostname "$name"
+ip link set lo up
+ip addr add "$address" dev eth0
+ip link set eth0 up
+until [ -b /host/dev/sda ]; do sleep 0.1; done
+chroot /host "$program" --config "$folder/$name/node.toml"
+"""
+
+
+def debian_kernel(cache: pathlib.Path) -> pathlib.Path:
+    """A folder with the files of its package, which is fetched once and not installed."""
+    unpacked = cache / "kernel"
+    if not unpacked.exists():
+        cache.mkdir(parents=True, exist_ok=True)
+        depends = subprocess.check_output(["apt-cache", "depends", "linux-image-amd64"], text=True)
+        package = re.findall(r"Depends: (\S+)", depends)[0]
+        subprocess.run(["apt-get", "download", "-qq", package], check=True, cwd=cache)
+        archive = next(cache.glob(f"{package}_*.deb"))
+        subprocess.run(["dpkg", "-x", archive, cache / "unpacking"], check=True)
+        archive.unlink()
+        (cache / "unpacking").rename(unpacked)
+    return unpacked
+
+
+def initramfs(kernel: pathlib.Path, folder: pathlib.Path) -> pathlib.Path:
+    """busybox, INIT, and the modules in the order in which they are loaded."""
+    root = folder / "initramfs"
+    (root / "modules").mkdir(parents=True)
+    known = {path.name.partition(".")[0].replace("-", "_"): path for path in kernel.rglob("*.ko*")}
+    taken: list[str] = []
+
+    def take(name: str) -> None:
+        if name in taken or name not in known:  # then it is part of the kernel
+            return
+        code = known[name].read_bytes()
+        code = lzma.decompress(code) if known[name].suffix == ".xz" else code
+        for needed in re.findall(rb"\0depends=([^\0]*)", code)[0].decode().replace("-", "_").split(","):
+            take(needed)
+        taken.append(name)
+        (root / "modules" / f"{len(taken):02}-{name}.ko").write_bytes(code)
+
+    for name in MODULES:
+        take(name)
+    shutil.copy("/bin/busybox", root)
+    (root / "init").write_text(INIT)
+    (root / "init").chmod(0o755)
+    packed = folder / "initramfs.cpio"
+    subprocess.run(f"find . | cpio --quiet -o -H newc > {packed}", shell=True, check=True, cwd=root)
+    return packed
+
+
+class Guest:
+    """Takes the place of the node's own machine, which is never booted. `disk`: iscsi://HOST/TARGET/LUN."""
+
+    def __init__(self, node: Node, kernel: pathlib.Path, ramdisk: pathlib.Path, disk: str) -> None:
+        self.node, self.kernel, self.ramdisk, self.disk = node, next(kernel.rglob("vmlinuz-*")), ramdisk, disk
+        self.process: subprocess.Popen[bytes] | None = None
+        node.machine.cgroup = None
+        node.write_config()
+        cable = node.cable
+        cable.switch.ip(f"tuntap add {cable.end} mode tap", f"link set {cable.end} master br0",
+                        f"link set {cable.end} up")
+        cable.there = True
+
+    def boot(self) -> None:
+        node, cluster = self.node, self.node.cluster
+        told = (f"console=ttyS0 quiet panic=-1 mitigations=off name={node.name} address={node.cable.address} "
+                f"folder={cluster.folder} program={cluster.bin / 'trouped'}")
+        shared = "local,security_model=passthrough,multidevs=remap"
+        with open(node.machine.log, "ab") as log:
+            self.process = subprocess.Popen(
+                ["setpriv", "--pdeathsig", "KILL", "nsenter", "-t", str(cluster.network.holder.pid), "-n",
+                 "qemu-system-x86_64", "-accel", "tcg", "-cpu", "max", "-m", "512", "-nodefaults", "-no-reboot",
+                 "-display", "none", "-serial", "stdio", "-kernel", self.kernel, "-initrd", self.ramdisk,
+                 "-append", told,
+                 "-virtfs", f"{shared},path=/,mount_tag=host,readonly=on",
+                 "-virtfs", f"{shared},path={cluster.folder},mount_tag=lab",
+                 "-netdev", f"tap,id=net,ifname={node.cable.end},script=no,downscript=no",
+                 "-device", f"virtio-net-pci,netdev=net,romfile=,mac=52:54:00:00:00:{int(node.cable.end[1:]):02x}",
+                 "-device", "virtio-rng-pci", "-device", "virtio-scsi-pci",
+                 "-drive", f"if=none,id=disk,format=raw,werror=report,file={self.disk},"
+                           f"file.initiator-name=iqn.2026-01.test.troupe:{node.name}",
+                 "-device", "scsi-block,drive=disk"],
+                stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+
+    def crash(self) -> None:
+        if self.process:
+            self.process.kill()
+            self.process.wait()
