@@ -43,7 +43,7 @@ TEST_CASE("faults of keys") {
     return faults_of(with_rest(shutter(agent, all + more) + data()));
   };
   CHECK(with("fence_scsi", "") ==
-        "f:1:1: error: fence.disks.params: it does not say which disks; name them: params = { "
+        "f:1:8: error: fence.disks.params: it does not say which disks; name them: params = { "
         "devices = \"/dev/disk/by-id/...\" }\n");
   CHECK(with("fence_scsi", "params = { devices = \"/dev/sdb\", key = \"1\" }\n") ==
         "f:5:34: error: fence.disks.params.key: each node needs a key of its own; remove it; keys go into plugs = { n1 "
@@ -84,7 +84,7 @@ TEST_CASE("other faults") {
         "a [fence.NAME] with proves = \"storage\", or remove the word\n");
   CHECK(
       faults_of(nodes + head + shutter("fence_brocade", all) + data() + dummy("vip")) ==
-      "f:1:1: warning: node.n1: no device switches its power: after its loss, 'vip' and all else that does not accept "
+      "f:1:7: warning: node.n1: no device switches its power: after its loss, 'vip' and all else that does not accept "
       "'storage' stays down until an operator says that it is dead; add it to the targets of a power switch\n");
   auto two = nodes.substr(0, nodes.find("[node.n3]"));
   CHECK(

@@ -93,7 +93,7 @@ class Guest:
 
     def boot(self) -> None:
         node, cluster = self.node, self.node.cluster
-        told = (f"console=ttyS0 quiet panic=-1 mitigations=off name={node.name} address={node.cable.address} "
+        told = (f"console=ttyS0 quiet panic=-1 no_timer_check name={node.name} address={node.cable.address} "
                 f"folder={cluster.folder} program={cluster.bin / 'trouped'}")
         shared = "local,security_model=passthrough,multidevs=remap"
         with open(node.machine.log, "ab") as log:

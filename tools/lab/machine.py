@@ -79,7 +79,8 @@ class Machine:
         raise Refused(f"{self.name} did not come up; see {self.log}")
 
     def on(self):
-        return self.plug is not None and not select.select([self.plug], [], [], 0)[0]
+        with self.lock:  # the power strip may be closing it
+            return self.plug is not None and not select.select([self.plug], [], [], 0)[0]
 
     def crash(self, silently=True):
         """All of its processes die at once. `silently`: its cable goes first, so that nobody is told anything."""
