@@ -56,7 +56,11 @@ struct shooter : bench {
     lose("n1");
   }
   std::string begin() {
-    attempt("n1");
+    command::command c;
+    c.from.at = clock;
+    c.from.why = reason::fence_unclean;
+    c.what = command::fence_attempt{node_name{"n1"}, node("n1").boot, node_name{"n2"}, session("n2"), 1};
+    cluster::apply(s, s.index().next(), c);
     return look();
   }
   std::string look() { return take(core.whole(s, false), "n2"); }
