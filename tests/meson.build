@@ -85,8 +85,9 @@ test('sbd-daemon', find_program('sbd_daemon.py'), args: [meson.project_build_roo
 test('sbd-cluster', find_program('sbd_cluster.py'), args: [meson.project_build_root() / 'bin'],
   depends: [built['troupe'], built['trouped'], built['troupe-agent-commands'], built['troupe-fence-sbd']],
   is_parallel: false, timeout: 600, suite: ['slow'])
-# Needs root and Debian's fence-agents.
-test('storage-cluster', find_program('storage_cluster.py'), args: [meson.project_build_root() / 'bin'],
+# Needs root and Debian's fence-agents. Without names of cases it has three more.
+test('storage-cluster', find_program('storage_cluster.py'), args: [meson.project_build_root() / 'bin',
+    'test_is_shut_out_until_it_boots', 'test_a_disk_that_has_forgotten_its_keys_proves_nothing'],
   depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], priority: 5, timeout: 600, suite: ['slow'])
 # Needs root and /dev/fuse.
 test('watchdogs', find_program('watchdogs.py'), args: [meson.project_build_root() / 'bin'],
