@@ -92,6 +92,7 @@ private:
 
   [[nodiscard]] bool boot_is_dead() const;
   [[nodiscard]] bool this_boot() const;
+  [[nodiscard]] bool is_being_let_in() const; // by the devices that shut nodes out of a storage
   [[nodiscard]] const cluster::holder* held(const instance& what) const;
   [[nodiscard]] std::optional<blueprint> blueprint_of(const instance& what, const cluster::holder* h) const;
   [[nodiscard]] bool maintained(const resource_name& resource) const;
@@ -110,6 +111,7 @@ private:
   log_index index_;
 
   std::optional<cluster::member> member_;                  // ours
+  std::optional<cluster::attribute> storage_;              // ours
   std::set<resource_name> pending_;                        // not yet probed
   std::map<cluster::holder_key, cluster::holder> holders_; // of this node, whatever boot
   std::map<cluster::definition_key, std::shared_ptr<const config::resource>> definitions_;
