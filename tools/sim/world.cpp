@@ -4,6 +4,7 @@
 #include "actors/env/caf.hpp"
 #include "actors/history/describe.hpp"
 #include "messages/types/assert.hpp"
+#include "transport/endpoint.hpp"
 
 #include <fmt/format.h>
 
@@ -27,6 +28,19 @@ static node::tuning draw_sizes(const kernel& k) {
   sizes.snapshot_after = 8 + random.below(120);
   sizes.keep_behind = random.below(64);
   return sizes;
+}
+
+static bool needs_watchdogs(const config::cluster& c) {
+  return std::ranges::any_of(c.resources, [](auto& r) { return r.accepts.contains(config::proof_kind::watchdog); });
+}
+
+static config::cluster on_machines(config::cluster c, const std::vector<machine_identity>& machines) {
+  for (std::size_t i = 0; i < c.nodes.size(); ++i) {
+    auto text = transport::to_text(machines.at(i).where);
+    c.nodes[i].key = machines[i].key;
+    c.nodes[i].addresses = {{text.substr(0, text.rfind(':')), machines[i].where.port}};
+  }
+  return c;
 }
 
 world::world(world_options options)
@@ -60,7 +74,8 @@ world::world(world_options options)
     };
     machines_.push_back(
         std::make_unique<machine>(machine{{}, process_table{kernel_, m, grid_}, nullptr, how, {}, init_waits, {}, {}}));
-    if (options_.with_operators && has_watchdogs(kernel_, options_.drawn))
+    if (options_.given ? needs_watchdogs(*options_.given)
+                       : options_.with_operators && has_watchdogs(kernel_, options_.drawn))
       machines_.back()->watchdog = std::make_unique<sim_watchdog>(kernel_, m, [this, m] {
         power_off(m, std::string(by_its_watchdog));
         power_on(m);
@@ -109,6 +124,7 @@ void world::let_operators_in() {
   if (options_.drawn.has(draw::even_voters)) draw_voters(configuration, forgetful, kernel_.random_for("voters"));
   if (has_watchdogs(kernel_, options_.drawn)) trust_watchdogs(configuration, kernel_.random_for("watchdogs"));
   if (options_.calm) configuration.tolerate = config::cluster{}.tolerate;
+  if (options_.given) configuration = on_machines(*options_.given, identities_);
   for (auto& line : describe(configuration)) kernel_.record().aside(kernel_.now(), "cluster", line);
   auto calm_from = options_.calm ? instant{} : instant{options_.plan.faults_for};
   auto switch_on = [this](machine_index m) { restore_power(m); };

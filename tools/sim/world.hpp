@@ -37,6 +37,8 @@ struct world_options {
   bool calm = false; // the default tolerate, and operators who seldom speak and want nothing changed
   draws drawn{};
   bool with_operators = true; // who form a cluster and speak to it; tests of the world alone do without
+  // In the place of a drawn one. Its nodes are the machines, in their order, and get their keys and addresses.
+  std::optional<config::cluster> given{};
 };
 
 class world {
