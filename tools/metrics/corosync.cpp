@@ -1,6 +1,7 @@
 #include "tools/metrics/collector.hpp"
 
 #include <algorithm>
+#include <set>
 #include <sstream>
 
 namespace troupe::metrics {
@@ -16,8 +17,10 @@ std::size_t silent_links(const console::node_status& s) {
   }));
 }
 
+// Dashboards count these series, whatever their values: a disk has one.
 void add_disks(const answers& of, collector& to) {
   if (!of.config || !of.attributes) return;
+  std::set<std::string> seen;
   for (const auto& device : of.config->configuration.devices) {
     auto disks = device.params.find("devices");
     if (device.agent != "sbd" || disks == device.params.end()) continue;
@@ -25,9 +28,9 @@ void add_disks(const answers& of, collector& to) {
                                      [&](const command::attribute_item& i) { return is_trouble_of(device.name, i); });
     std::istringstream all(disks->second);
     for (std::string disk; std::getline(all, disk, ',');)
-      for (const auto* status : {"healthy", "unhealthy"})
-        to.add("ha_cluster_sbd_devices", "Whether the disks of a fence device can be used: 1 for what is so",
-               {{"device", disk}, {"status", status}}, well == (std::string(status) == "healthy") ? 1 : 0);
+      if (seen.insert(disk).second)
+        to.add("ha_cluster_sbd_devices", "The disks of fence devices, each with its status; always 1",
+               {{"device", disk}, {"status", well ? "healthy" : "unhealthy"}}, 1);
   }
 }
 

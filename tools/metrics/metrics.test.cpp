@@ -114,6 +114,18 @@ TEST_CASE("a fence device is told by each node that may use it") {
   CHECK(value(now, "troupe_directive_expires_seconds", {{"kind", "standby"}, {"subject", "n3"}}) == 90);
 }
 
+TEST_CASE("a disk has one series, for dashboards count them") {
+  auto now = three();
+  auto& device = now.config->configuration.devices[0];
+  device.agent = "sbd";
+  device.params = {{"devices", "/dev/a,/dev/b"}};
+  CHECK(value(now, "ha_cluster_sbd_devices", {{"device", "/dev/a"}, {"status", "unhealthy"}}) == 1);
+  CHECK_FALSE(value(now, "ha_cluster_sbd_devices", {{"status", "healthy"}}));
+  now.attributes->items.clear();
+  CHECK(value(now, "ha_cluster_sbd_devices", {{"device", "/dev/b"}, {"status", "healthy"}}) == 1);
+  CHECK_FALSE(value(now, "ha_cluster_sbd_devices", {{"status", "unhealthy"}}));
+}
+
 TEST_CASE("no series has two values, and a silent daemon has one metric") {
   for (const auto& f : metrics::families(three()))
     for (const auto& s : f.samples)
