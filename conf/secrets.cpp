@@ -73,9 +73,10 @@ std::string without_named(const std::string& text) {
 } // namespace secrets_detail
 
 bool is_secret_name(std::string_view parameter) {
-  static constexpr std::array<std::string_view, 8> parts{"passw", "passphrase", "pwd",      "secret",
-                                                         "token", "credential", "authoriz", "community"};
-  static constexpr std::array<std::string_view, 5> whole{"pass", "auth", "pin", "apikey", "api_key"};
+  static constexpr std::array<std::string_view, 11> parts{"passw",  "passphrase", "pwd",      "secret",
+                                                          "token",  "credential", "authoriz", "community",
+                                                          "apikey", "api_key",    "api-key"};
+  static constexpr std::array<std::string_view, 3> whole{"pass", "auth", "pin"};
   auto name = secrets_detail::lower(parameter);
   return std::ranges::count(whole, name) > 0 ||
          std::ranges::any_of(parts, [&](std::string_view part) { return name.find(part) != std::string::npos; });
@@ -95,6 +96,15 @@ static std::string_view login_in(std::string_view url) {
   return url.substr(user + 3, host - user - 3);
 }
 
+// https://chat.example/T0/B0/Xy: most web hooks have no password but what stands behind their host. What is short is
+// none.
+static std::string_view token_in(std::string_view url) {
+  constexpr std::size_t shortest = 12;
+  auto scheme = url.find("://");
+  auto behind = scheme == std::string_view::npos ? scheme : url.find_first_of("/?", scheme + 3);
+  return behind == std::string_view::npos || url.size() - behind <= shortest ? "" : url.substr(behind + 1);
+}
+
 config::cluster without_secrets(config::cluster c) {
   auto hide = [](config::parameters& params) {
     for (auto& [name, value] : params)
@@ -104,8 +114,9 @@ config::cluster without_secrets(config::cluster c) {
   for (auto& d : c.devices) hide(d.params);
   for (auto& a : c.alerts) {
     hide(a.params);
-    if (auto login = login_in(a.url); !login.empty())
-      a.url.replace(static_cast<std::size_t>(login.data() - a.url.data()), login.size(), mask);
+    for (auto part_of : {login_in, token_in})
+      if (auto part = part_of(a.url); !part.empty())
+        a.url.replace(static_cast<std::size_t>(part.data() - a.url.data()), part.size(), mask);
   }
   return c;
 }
@@ -120,6 +131,7 @@ void secrets::learn(const config::cluster& c) {
   for (const auto& a : c.alerts) {
     look(a.params);
     add(std::string(login_in(a.url)));
+    add(std::string(token_in(a.url)));
   }
 }
 

@@ -53,4 +53,17 @@ TEST_CASE("a configuration without its passwords is the same otherwise") {
   CHECK(c.alerts[0].url == "https://(secret)@chat.example/x");
 }
 
+TEST_CASE("the address of a web hook is its password") {
+  config::cluster c;
+  auto& hook = c.alerts.emplace_back();
+  hook.url = "https://chat.example/services/T01/B02/xyzzy?sig=1";
+  hook.params = {{"X-Api-Key", "plugh"}, {"X-Team", "ops"}};
+  conf::secrets known;
+  known.learn(c);
+  CHECK(known.masked("url: " + hook.url + " -> none") == "url: https://chat.example/(secret) -> none");
+  auto shown = conf::without_secrets(c).alerts[0];
+  CHECK(shown.url == "https://chat.example/(secret)");
+  CHECK(shown.params == config::parameters{{"X-Api-Key", "(secret)"}, {"X-Team", "ops"}});
+}
+
 } // namespace troupe::secrets_test
