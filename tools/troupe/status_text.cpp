@@ -236,7 +236,7 @@ nlohmann::ordered_json status_json(const console::node_status& s, const selectio
                    {"kept-out", s.kept_out},
                    {"fence-troubles", s.fence_troubles},
                    {"history-trouble", s.history_trouble},
-                   {"no-agent-commands", s.agents.no_commands},
+                   {"no_agent_commands", s.agents.no_commands},
                    {"part", name_of(s.replica.as)},
                    {"leader", or_null(!s.replica.leader.empty(), s.replica.leader.text)},
                    {"survives", survival_text(s)},

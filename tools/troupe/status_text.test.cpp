@@ -270,7 +270,7 @@ TEST_CASE("what keeps this node out, broken fencing, and that nobody leads") {
   s.agents.no_commands = "the cluster's commands are missing";
   CHECK(concerns(s).back() == "on n1 the cluster's commands are missing; services whose agents call them are not started "
                               "there: install them, then restart trouped");
-  CHECK(status_json(s)["no-agent-commands"] == "the cluster's commands are missing");
+  CHECK(status_json(s)["no_agent_commands"] == "the cluster's commands are missing");
   CHECK(status_json(s)["kept-out"] == "its boot was proved dead");
   CHECK(status_json(s)["fence-troubles"].size() == 1);
   CHECK(status_text(s).find("NO LEADER") == std::string::npos);
