@@ -79,6 +79,11 @@ int do_it(attribute_order o, const surroundings& from) {
     (void)asked<console::noted>(console::note_attribute{o.item}, code);
     return code;
   }
+  if (o.item.node.empty() && o.item.name == "cluster-name") {
+    auto s = asked<console::node_status>(console::ask_status{}, code);
+    if (!s) return code;
+    if (s->cluster) return print(text_of(o, s->cluster->name)), ok;
+  }
   auto told = asked<console::attribute_value>(console::ask_attribute{o.item.node, o.item.lasts, o.item.name}, code);
   if (!told) return code;
   auto value = told->value ? told->value : o.otherwise;
