@@ -33,7 +33,30 @@ QUERIES = {
     'ha_cluster_pacemaker_maintenance_mode_enabled': 0,
     'time() - ha_cluster_pacemaker_config_last_change < bool 600': 1,
     'count(ALERTS{alertstate="firing"}) or vector(0)': 0,
+    # The gauges of the two dashboards count series, and divide by how many nodes or instances have any.
+    'count(ha_cluster_pacemaker_nodes{status="online"} == 1) / count(group by (node) (ha_cluster_pacemaker_nodes))': 1,
+    'count(ha_cluster_pacemaker_resources{status="active"} == 1)'
+    ' / count(group by (resource, node) (ha_cluster_pacemaker_resources))': 0.5,
+    # Their tables.
+    'ha_cluster_pacemaker_resources{resource="db",node="n1",role="started",agent="ocf:heartbeat:Dummy"} == 1': 1,
+    'ha_cluster_pacemaker_fail_count{resource="db",node="n1"}': 0,
+    'ha_cluster_pacemaker_migration_threshold{resource="db",node="n1"}': 3,
+    'ha_cluster_pacemaker_node_attributes{node="n1",name="site",value="berlin"}': 1,
+    'clamp_max(ha_cluster_pacemaker_location_constraints{resource="db",node="n1"}, 1000000)': 1000000,
 }
+SERVICES = """[resource.db]
+agent = "ocf:heartbeat:Dummy"
+params = {{ state = "{0}/db" }}
+failure-threshold = 3
+[resource.mail]
+agent = "ocf:heartbeat:Dummy"
+params = {{ state = "{0}/mail" }}
+target = "stopped"
+[[location]]
+resource = "db"
+node = "n1"
+score = "infinity"
+"""
 
 
 def test_rules_wake_for_what_matters(_):
@@ -87,8 +110,11 @@ def test_dashboards_read_a_real_cluster(folder):
     cluster = real_nodes.Cluster(BIN / "troupe", BIN / "trouped", folder, names=("n1",))
     try:
         cluster.form()
-        answer = cluster["n1"].troupe("apply", cluster.config(tolerate="600ms"))
-        assert answer.status == 0, answer
+        path = cluster.config(tolerate="600ms")
+        path.write_text(path.read_text() + SERVICES.format(folder))
+        for order in (["apply", path], ["attribute", "set", "n1", "site", "berlin"]):
+            answer = cluster["n1"].troupe(*order)
+            assert answer.status == 0, answer
         with process(folder, BIN / "troupe-metrics", "--listen", f"127.0.0.1:{metrics}", "--socket",
                      cluster["n1"].control), \
                 process(folder, "prometheus", f"--config.file={config}", f"--storage.tsdb.path={folder / 'tsdb'}",
