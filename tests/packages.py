@@ -19,9 +19,9 @@ NAMES = sorted({pathlib.Path(p).name.split("_")[0] for p in DEBS})
 RESOURCE = '[resource.{0}]\nagent = "ocf:heartbeat:Dummy"\nparams = {{ state = "{1}/{0}.state" }}\n'
 
 
-def apt(*words):
+def apt(*words, **more):
     done = subprocess.run(["apt-get", "-q", "-y", "--no-install-recommends", *words], capture_output=True, text=True,
-                          env={**os.environ, "DEBIAN_FRONTEND": "noninteractive"})
+                          env={**os.environ, "DEBIAN_FRONTEND": "noninteractive", **more})
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout + done.stderr
 
@@ -57,8 +57,19 @@ def test_a_cluster_forms_and_outlives_an_upgrade(folder):
         services.cluster.end()
 
 
+def test_removal_names_what_the_daemon_holds(folder):
+    """It has no process, as an address has none."""
+    services = Services(folder)
+    try:
+        told = apt("remove", "troupe-server", TROUPE_SOCKET=str(services.n1.control))
+        assert "WARNING: this node runs services of its cluster: first" in told, told
+    finally:
+        services.cluster.end()
+        apt("install", *DEBS)
+
+
 def test_removal_names_what_runs_here(folder):
-    """Only a process in the service's cgroup counts, whoever started it."""
+    """Without a daemon a process in the service's cgroup counts, whoever started it."""
     group = real_nodes.cgroup_base().with_name("troupe") / "n1/database"
     group.mkdir(parents=True)
     process = subprocess.Popen(["sleep", "infinity"])
