@@ -39,7 +39,7 @@ void carry_out(alerts_actor* self, const mailroom::call& c) {
   // A name that no earlier life of this actor gave: run() would attach to that call, which was of another event.
   auto scope = std::to_string(state.life) + "-" + std::to_string(c.number);
   state.env->processes.run({std::string(agents::alert::slices) + c.how.name.text, scope},
-                           call_of(c.how, c.recipient, *c.what, state.cluster),
+                           call_of(c.how, c.recipient, *c.what, state.cluster, state.set.commands),
                            [here, number = c.number](agents::outcome how) {
                              if (auto alive = caf::actor_cast<caf::actor>(here))
                                caf::anon_send(alive, told_somebody{number, std::move(how)});

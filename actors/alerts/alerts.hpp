@@ -14,6 +14,7 @@ struct alerts_settings {
   node_name self;
   caf::actor ledger;
   caf::actor history;
+  agents::alert::cluster_commands commands;
 };
 
 struct alerts_state {

@@ -82,8 +82,10 @@ caf::actor spawn_watchdog(root_actor* self) {
 
 caf::actor spawn_alerts(root_actor* self) {
   auto& state = self->state;
-  return self->spawn<caf::monitored>(alerts::alerts, state.env, state.directory,
-                                     alerts::alerts_settings{state.options.name, state.ledger, state.history});
+  const auto& here = state.options.resource_agents;
+  return self->spawn<caf::monitored>(
+      alerts::alerts, state.env, state.directory,
+      alerts::alerts_settings{state.options.name, state.ledger, state.history, {here.commands, here.control}});
 }
 
 caf::actor spawn_director(root_actor* self) {

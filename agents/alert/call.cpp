@@ -33,11 +33,14 @@ std::map<std::string, std::string> told(const config::alert& a, const std::strin
   return out;
 }
 
-command program_call(const config::alert& a, const std::string& recipient, const event& e) {
+command program_call(const config::alert& a, const std::string& recipient, const event& e,
+                     const cluster_commands& commands) {
   command out;
   out.arguments = {a.program};
   out.environment = a.params;
-  out.environment.emplace("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
+  out.environment.emplace("PATH",
+                          (commands.folder.empty() ? "" : commands.folder + ":") + "/usr/sbin:/usr/bin:/sbin:/bin");
+  if (!commands.folder.empty()) out.environment["TROUPE_CONTROL"] = commands.control;
   for (const auto& [name, value] : told(a, recipient, e)) {
     out.environment["CRM_alert_" + name] = value;
     out.environment["CRM_notify_" + name] = value;
@@ -105,8 +108,9 @@ std::string time_text(stamp when, const std::string& format) {
   return {room.data(), std::strftime(room.data(), room.size(), plain.c_str(), &parts)};
 }
 
-command call_of(const config::alert& a, const std::string& recipient, const event& e, const std::string& cluster) {
-  auto out = a.program.empty() ? hook_call(a, recipient, e, cluster) : program_call(a, recipient, e);
+command call_of(const config::alert& a, const std::string& recipient, const event& e, const std::string& cluster,
+                const cluster_commands& commands) {
+  auto out = a.program.empty() ? hook_call(a, recipient, e, cluster) : program_call(a, recipient, e, commands);
   out.timeout = a.timeout;
   out.grace = grace;
   return out;

@@ -31,8 +31,15 @@ struct event {
   bool operator==(const event&) const = default;
 };
 
+// Programs call them as agents do: Pacemaker's sample for mail asks crm_attribute for the cluster's name.
+struct cluster_commands {
+  std::string folder{};  // empty: there are none
+  std::string control{}; // the socket that they find the daemon at
+};
+
 // `recipient`: one of the alert's; empty: it has none.
-command call_of(const config::alert& a, const std::string& recipient, const event& e, const std::string& cluster);
+command call_of(const config::alert& a, const std::string& recipient, const event& e, const std::string& cluster,
+                const cluster_commands& commands = {});
 
 // An event that says of itself that it is a trial; of a kind that the alert is told of.
 event trial(const config::alert& a, stamp now);

@@ -1,6 +1,7 @@
 // troupe alert test: tells every recipient something, from this node, and says what became of it.
 #include "actors/env/posix_basics.hpp"
 #include "agents/alert/call.hpp"
+#include "agents/ocf/cluster_commands.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/run_briefly.hpp"
@@ -21,14 +22,15 @@ struct line {
   std::string alert, recipient, failure; // empty: it was told
 };
 
-std::vector<line> tell_all(const config::cluster& c, const std::string& name) {
+std::vector<line> tell_all(const config::cluster& c, const options& o) {
   std::vector<line> out;
+  agents::alert::cluster_commands commands{agents::ocf::commands_beside_us(), o.talk.socket};
   auto now = env::posix_calendar{}.now();
   for (const auto& a : c.alerts) {
-    if (!name.empty() && a.name.text != name) continue;
+    if (!o.name.empty() && a.name.text != o.name) continue;
     auto recipients = a.recipients.empty() ? std::vector<std::string>{""} : a.recipients;
     for (const auto& whom : recipients) {
-      auto call = agents::alert::call_of(a, whom, agents::alert::trial(a, now), c.name);
+      auto call = agents::alert::call_of(a, whom, agents::alert::trial(a, now), c.name, commands);
       auto told = run_briefly(call, a.timeout + call.grace);
       out.push_back({a.name.text, whom, told ? "" : told.error().text});
     }
@@ -51,7 +53,7 @@ int show(const options& o, const std::vector<line>& all) {
 
 int run(const options& o) {
   return ask_for<console::config_answer>(o.talk, console::ask_config{}, [&](const console::config_answer& a) {
-    auto all = tell_all(a.configuration, o.name);
+    auto all = tell_all(a.configuration, o);
     if (!all.empty()) return show(o, all);
     return fail(o.talk, o.name.empty() ? "no alert is configured: add [alert.NAME] to cluster.toml"
                                        : "no alert '" + o.name + "' is configured");
