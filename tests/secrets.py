@@ -40,10 +40,10 @@ def equal(got, wanted):
     assert got == wanted, f"got {got!r}, wanted {wanted!r}"
 
 
-def seal(node, name, value):
+def seal(node, name, value, readers=3):
     done = subprocess.run([TROUPE, "secret", "set", name, "--socket", node.control], input=value + "\n", text=True,
                           capture_output=True, timeout=DEADLINE)
-    assert done.returncode == 0 and f"secret {name} is sealed for 3 nodes" in done.stdout, done
+    assert done.returncode == 0 and f"secret {name} is sealed for {readers} nodes" in done.stdout, done
 
 
 def executable(path, text):
@@ -116,6 +116,18 @@ def test_agents_get_them_and_nobody_else(c):
     c.wait("it is looked at with the same", lambda: got(kept / "service-got", f"monitor {VALUE}"))
     seal(n1, "db", NEW)
     c.wait("it is looked at with the new one", lambda: got(kept / "service-got", f"monitor {NEW}"))
+
+
+def test_a_witness_gets_none(c):
+    for n in c:
+        n.start()
+    path = c.config()
+    path.write_text(path.read_text() + "witness = true\n")  # n3
+    equal(c["n1"].troupe("init", path).status, 0)
+    c.settled()
+    seal(c["n1"], "db", VALUE, readers=2)
+    told = c["n1"].troupe("attributes").out
+    equal([line.split()[0] for line in told.splitlines() if "(sealed)" in line], ["n1", "n2"])
 
 
 def test_what_cannot_be_one(c):

@@ -8,6 +8,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace troupe::cli {
 
 namespace secret_detail {
@@ -16,12 +18,13 @@ struct options : talk_options {
   std::string what, name;
 };
 
-// For every node, as each may have to run the service, or to fence the others.
+// For every node, as each may have to run the service, or to fence the others. A witness does neither, and may be
+// somebody else's machine: what it has from the time when it was none is taken away.
 command::attributes items_for(const config::cluster& c, const std::string& name, const std::string* value) {
   command::attributes out;
   for (const auto& n : c.nodes) {
     command::attribute_item item{n.name, command::lifetime::forever, std::string(config::secret_attribute) + name, {}};
-    if (value != nullptr) item.value = conf::seal(n.key, name, *value);
+    if (value != nullptr && !n.witness) item.value = conf::seal(n.key, name, *value);
     out.items.push_back(std::move(item));
   }
   return out;
@@ -44,9 +47,10 @@ int run(const options& o) {
     if (auto fault = fault_of(value); !fault.empty()) return fail(o, fault);
   }
   return ask_for<console::config_answer>(o, console::ask_config{}, [&](const console::config_answer& a) {
+    const auto& nodes = a.configuration.nodes;
+    auto readers = std::ranges::count(nodes, false, &config::node::witness);
     return give_order(o, items_for(a.configuration, o.name, sets ? &value : nullptr),
-                      fmt::format("secret {} is {} {} nodes", o.name, sets ? "sealed for" : "gone from",
-                                  a.configuration.nodes.size()));
+                      fmt::format("secret {} is {} {} nodes", o.name, sets ? "sealed for" : "gone from", readers));
   });
 }
 
