@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace troupe::conf {
 
@@ -93,6 +94,15 @@ void parameters(details& out, const config::parameters& before, const config::pa
   }
 }
 
+// Mostly there is one, and one of its times is another.
+void monitors(details& out, std::vector<config::monitor> before, const std::vector<config::monitor>& after) {
+  if (before.size() == 1 && after.size() == 1) {
+    value(out, "monitor.interval", std::exchange(before[0].interval, after[0].interval), after[0].interval);
+    value(out, "monitor.timeout", std::exchange(before[0].timeout, after[0].timeout), after[0].timeout);
+  }
+  other(out, "monitors", before, after);
+}
+
 details of(const config::node& a, const config::node& b) {
   details out;
   other(out, "key", a.key, b.key);
@@ -111,7 +121,7 @@ details of(const config::resource& a, const config::resource& b) {
   value(out, "stop-timeout", a.stop_timeout, b.stop_timeout);
   value(out, "promote-timeout", a.promote_timeout, b.promote_timeout);
   value(out, "demote-timeout", a.demote_timeout, b.demote_timeout);
-  other(out, "monitors", a.monitors, b.monitors);
+  monitors(out, a.monitors, b.monitors);
   other(out, "clone", a.clone, b.clone);
   other(out, "promotable", a.promotable, b.promotable);
   value(out, "target-role", a.target, b.target);
