@@ -9,6 +9,7 @@ import pathlib
 import sys
 import threading
 
+from json_page import assert_documented
 from real_nodes import run_cases  # which knows where lab is
 
 TROUPE, TROUPED = sys.argv[1:3]
@@ -21,6 +22,10 @@ echo "$CRM_alert_kind '$CRM_alert_node' $CRM_alert_rsc is now $CRM_alert_desc" >
 STUBBORN = """#!/bin/sh
 [ -e "$CRM_alert_recipient" ] || { echo "$CRM_alert_recipient is away" >&2; exit 1; }
 echo "$CRM_alert_kind $CRM_alert_node $CRM_alert_desc" >>"$CRM_alert_recipient"
+"""
+# As Pacemaker's sample for mail begins its subjects.
+NAMER = """#!/bin/sh
+echo "$(crm_attribute --query -n cluster-name -q): $CRM_alert_node" >>"$CRM_alert_recipient"
 """
 
 
@@ -75,6 +80,7 @@ def test_programs_and_hooks_are_told(cluster):
     token, body = hook.told[0]
     got = token, body["kind"], body["node"], body["facts"]["desc"]
     assert got == ("secret", "node", gone.name, "lost"), hook.told
+    assert_documented("Web hook", {**body, "recipient": None})
     hook.shutdown()
 
 
@@ -96,6 +102,18 @@ def test_a_new_leader_tells_what_the_old_one_could_not(cluster):
     wanted = [f"node {first.name} lost", f"node {first.name} member", f"node {leader.name} lost"]
     cluster.wait("all is told, in order",
                  lambda: list(dict.fromkeys(boss.read_text().splitlines())) == wanted)
+
+
+def test_a_program_can_ask_for_the_name_of_the_cluster(cluster):
+    log = cluster.folder / "log"
+    cluster.form()
+    apply(cluster, f'[alert.mail]\nprogram = "{script(cluster.folder, "namer", NAMER)}"\nrecipients = ["{log}"]\n'
+          'events = ["attribute"]\n')
+    for order in (["alert", "test"], ["attribute", "set", "n2", "site", "berlin"]):
+        answer = cluster["n1"].troupe(*order)
+        assert answer.status == 0, answer
+    cluster.wait("it is told", lambda: "n2\n" in log.read_text())
+    assert set(log.read_text().splitlines()) == {"loopback: no-node", "loopback: n2"}, log.read_text()
 
 
 def test_a_trial_says_who_cannot_be_told(cluster):

@@ -8,6 +8,7 @@ import pathlib
 import subprocess
 import sys
 
+from json_page import assert_documented
 from real_nodes import DEADLINE, run_cases  # which knows where lab is
 
 TROUPE, TROUPED = sys.argv[1:3]
@@ -39,6 +40,10 @@ def test_set_diff_and_rollback(c):
     versions = two.troupe("history", "--versions", "--json").json["versions"]
     equal([(v["version"], v["in_force"], v["message"]) for v in versions],
           [(first, True, "a slow switch"), (formed, False, None)])
+    assert_documented("history --versions", two.troupe("history", "--versions", "--json").json)
+    assert_documented("versions", versions[0])
+    assert_documented("versions.changes", versions[0]["changes"][0])
+    assert_documented("history", two.troupe("history", "--json").json[-1])
     assert versions[0]["user"].startswith("root"), versions
     assert "a slow switch" in two.troupe("history").out
     assert f"`troupe rollback {formed}`" in two.troupe("config", "--version", formed).out
@@ -55,6 +60,16 @@ def test_set_diff_and_rollback(c):
     newest = two.troupe("history", "--versions", "--json").json["versions"][0]
     equal((newest["message"], len(newest["changes"])), (f"back to version {formed}", 1))
     equal(second in [v["version"] for v in two.troupe("history", "--versions", "--json").json["versions"]], True)
+
+
+def test_a_new_interval_is_told(c):
+    c.form()
+    path = c.config()
+    path.write_text(path.read_text() + NOTE)
+    equal(c["n1"].troupe("apply", path).status, 0)
+    equal(c["n1"].troupe("set", "resource.note.monitor.interval", "5s").status, 0)
+    newest = c["n1"].troupe("history", "--versions", "--json").json["versions"][0]
+    equal(newest["changes"][0]["details"], ["monitor.interval: 7s -> 5s"])
 
 
 def test_what_cannot_be_set_or_brought_back(c):

@@ -1,0 +1,14 @@
+"""Which fields docs/JSON.md promises, for tests that have the real thing at hand."""
+import pathlib
+import re
+
+PAGE = pathlib.Path(__file__).resolve().parents[1] / "docs/JSON.md"
+
+
+def fields_under(heading):
+    section = re.search(rf"^#+ `?{re.escape(heading)}`?\n(.*?)(?=^#|\Z)", PAGE.read_text(), re.MULTILINE | re.DOTALL)[1]
+    return {name for first in re.findall(r"^\|(.*?)\|", section, re.MULTILINE) for name in re.findall("`(.*?)`", first)}
+
+
+def assert_documented(heading, value):
+    assert set(value) == fields_under(heading), (heading, set(value) ^ fields_under(heading))
