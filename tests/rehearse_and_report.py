@@ -62,6 +62,16 @@ def test_each_loss_is_gone_through(c):
     equal(c["n1"].version(), 0)  # nothing was applied
 
 
+def test_storms_blow_through_what_is_in_force(c):
+    with_services(c, dummy(c, "db"), fencing='"off"')
+    all_run(c)
+    told = c["n2"].troupe("rehearse", "--simulate", "--storms", 2, "--json").json["simulated"]
+    equal((told["storms"], [(s["resource"], s["ran"], s["not_back_after"]) for s in told["services"]]),
+          (2, [("db", True, 0)]))
+    text = c["n2"].troupe("rehearse", "--simulate", "--storms", 1).out
+    assert text.startswith("weakest spot") and "\n\n1 simulated storm: " in text, text
+
+
 def test_what_waits_without_a_device(c):
     power = '[fence.power]\nagent = "fence_pid"\ntargets = ["n1", "n2", "n3"]\nparams = { folder = "/tmp" }\n'
     for node in c:

@@ -15,13 +15,15 @@ cli_text_lib = static_library('cli_text', 'troupe/actors_text.cpp', 'troupe/agen
 cli_text_dep = declare_dependency(link_with: cli_text_lib, include_directories: root_inc,
   dependencies: [exit_codes_dep, conf_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 unit_tests += {'cli-text': [files('troupe/actors_text.test.cpp', 'troupe/answer_text.test.cpp', 'troupe/config_text.test.cpp', 'troupe/danger_text.test.cpp', 'troupe/failovers.test.cpp', 'troupe/refusal_text.test.cpp', 'troupe/rehearsal.test.cpp', 'troupe/status_text.test.cpp', 'troupe/set_key.test.cpp', 'troupe/survival.test.cpp', 'troupe/versions_text.test.cpp', 'troupe/view.test.cpp', 'troupe/vouch_text.test.cpp'), [cli_text_dep, history_core_dep], ['quick']]}
+unit_tests += {'status-json': [files('troupe/status_json.test.cpp'),
+  [cli_text_dep, declare_dependency(compile_args: '-DTROUPE_DOCS="' + meson.project_source_root() / 'docs"')], ['quick']]}
 
 subdir('screens')
 
 programs += {'troupe': [
   files('troupe/actors.cpp', 'troupe/agent_check.cpp', 'troupe/alert.cpp', 'troupe/apply.cpp', 'troupe/ask.cpp', 'troupe/attribute.cpp', 'troupe/attributes.cpp', 'troupe/change.cpp', 'troupe/check.cpp', 'troupe/cleanup.cpp', 'troupe/config.cpp', 'troupe/conversation.cpp', 'troupe/raise_level.cpp', 'troupe/recover.cpp', 'troupe/cluster_text.cpp',
     'troupe/command.cpp', 'troupe/console.cpp', 'troupe/daemon_link.cpp', 'troupe/diff.cpp', 'troupe/directives.cpp', 'troupe/edit.cpp', 'troupe/fence.cpp', 'troupe/history.cpp', 'troupe/import_cib.cpp', 'troupe/init.cpp',
-    'troupe/keygen.cpp', 'troupe/leave.cpp', 'troupe/main.cpp', 'troupe/manual.cpp', 'troupe/plan.cpp', 'troupe/rehearse.cpp', 'troupe/report.cpp', 'troupe/rollback.cpp', 'troupe/run_briefly.cpp', 'troupe/secret.cpp', 'troupe/set.cpp', 'troupe/shutdown.cpp', 'troupe/simulate.cpp', 'troupe/status.cpp', 'troupe/terminal.cpp',
+    'troupe/keygen.cpp', 'troupe/leave.cpp', 'troupe/main.cpp', 'troupe/manual.cpp', 'troupe/plan.cpp', 'troupe/rehearse.cpp', 'troupe/report.cpp', 'troupe/rollback.cpp', 'troupe/run_briefly.cpp', 'troupe/secret.cpp', 'troupe/set.cpp', 'troupe/shutdown.cpp', 'troupe/simulate.cpp', 'troupe/simulated_storms.cpp', 'troupe/status.cpp', 'troupe/terminal.cpp',
     'troupe/ticket.cpp', 'troupe/timers.cpp', 'troupe/trace.cpp', 'troupe/unit_check.cpp', 'troupe/why.cpp', 'screens/console.cpp', 'screens/errand_runner.cpp', 'manual/completion.cpp') + manual_sources,
   [cli_text_dep, curses_dep, agents_dep, conf_dep, conf_difference_dep, conf_sealed_dep, conf_secrets_dep, conf_timers_dep, console_codec_dep, simulate_dep, succession_dep, import_cib_dep, env_posix_dep, cli11_dep, json_dep, fmt_dep]]}
 
@@ -50,9 +52,10 @@ programs += {'troupe-agent-commands': [
 programs += {'troupe-fence-sbd': [
   files('fence_sbd/disks.cpp', 'fence_sbd/errand.cpp', 'fence_sbd/main.cpp', 'fence_sbd/watchdog.cpp'), [sbd_dep]]}
 
-# The simulator is a library: troupe-sim uses it, and `troupe rehearse` will.
+# The simulator.
 subdir('sim')
-programs += {'troupe-sim': [files('troupe-sim/main.cpp'), [sim_dep, cli11_dep, fmt_dep, tcmalloc_dep]]}
+subdir('storms')
+programs += {'troupe-sim': [files('troupe-sim/main.cpp'), [sim_dep, storms_dep, cli11_dep, fmt_dep, tcmalloc_dep]]}
 executable('bench-journal', 'bench-journal.cpp', include_directories: root_inc,
   dependencies: [journal_core_dep, env_posix_dep, sodium_dep, fmt_dep])
 

@@ -1,6 +1,7 @@
 // troupe-sim: whole clusters in virtual time, from a seed.
 #include "tools/sim/plants.hpp"
 #include "tools/sim/sweep.hpp"
+#include "tools/storms/command.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
@@ -177,6 +178,18 @@ void common_options(CLI::App& command, arguments& a, bool with_plants, std::int6
     });
 }
 
+CLI::App* add_storms(CLI::App& app, storms::arguments& a) {
+  auto* sub = app.add_subcommand("storms", "your own configuration through storms; exit 1 if a service ran twice or stayed away");
+  sub->add_option("FILE", a.file, "a cluster.toml")->required();
+  sub->add_option("--count", a.count, "how many (100)")->check(CLI::Range(1, 10'000));
+  sub->add_option("--first", a.first, "the number of the first one (1)");
+  sub->add_option("--start", a.starts, "RESOURCE MILLISECONDS: what its start takes")->allow_extra_args(false);
+  sub->add_option("--fencing", a.fencing, "the milliseconds that it takes to switch a machine off");
+  sub->add_option("--trace", a.trace_file, "write all that happens there");
+  sub->add_flag("--json", a.json, "one JSON value instead of text");
+  return sub;
+}
+
 } // namespace
 
 int main_of_troupe_sim(int argc, char** argv) {
@@ -206,6 +219,9 @@ int main_of_troupe_sim(int argc, char** argv) {
   common_options(*sweep_app, a, true, 120);
   sweep_app->add_option("--seeds", a.seeds, "A..B")->required();
 
+  storms::arguments of_storms;
+  auto* storms_app = add_storms(app, of_storms);
+
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& e) {
@@ -221,6 +237,8 @@ int main_of_troupe_sim(int argc, char** argv) {
     status = run_command(a);
   else if (*sweep_app)
     status = sweep_command(a);
+  else if (*storms_app)
+    status = storms::run_storms(of_storms);
   else {
     fmt::print(stderr, "{}", app.help());
     status = exit_usage;

@@ -3,6 +3,7 @@
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/rehearsal_text.hpp"
+#include "tools/troupe/simulated_storms.hpp"
 
 #include <algorithm>
 #include <stdexcept>
@@ -12,6 +13,11 @@ namespace troupe::cli {
 namespace rehearse_command {
 
 constexpr std::size_t max_pairs = 120; // of 16 nodes; of a larger cluster those of the first ones
+
+struct options : file_options {
+  bool simulate = false;
+  std::uint64_t storms = 100;
+};
 
 struct no_answer_to_it : std::runtime_error {
   using std::runtime_error::runtime_error;
@@ -52,6 +58,12 @@ public:
     for (const auto& d : config_.devices) out.push_back(without_device(d, out));
     for (const auto& n : networks_of(config_)) out.push_back(without_network(n));
     return out;
+  }
+
+  storms_told storms(const std::string& simulator, std::uint64_t count) {
+    auto told = simulate_storms(simulator, config_, times_, count, options_.json);
+    if (!told) throw no_answer_to_it(told.error().text);
+    return *told;
   }
 
 private:
@@ -98,7 +110,9 @@ private:
   console::plan_answer calm_;
 };
 
-int run(const file_options& o) {
+int run(const options& o) {
+  auto simulator = find_simulator();
+  if (o.simulate && !simulator) return fail(o, simulator.error().text);
   std::optional<config::cluster> configuration;
   if (!o.file.empty()) {
     auto file = read_to_run(o);
@@ -106,12 +120,19 @@ int run(const file_options& o) {
     configuration = std::move(file.cluster);
   }
   try {
-    auto all = rehearsal(o, std::move(configuration)).all();
-    if (o.json)
-      print(rehearsal_json(all));
-    else
-      std::fputs(rehearsal_text(all).c_str(), stdout);
-    return bears_each_loss(all) ? good : bad;
+    rehearsal rehearsed(o, std::move(configuration));
+    auto all = rehearsed.all();
+    if (!o.json) std::fputs((rehearsal_text(all) + (o.simulate ? "\n" : "")).c_str(), stdout);
+    std::fflush(stdout); // to be read while the storms blow
+    auto storms = o.simulate ? rehearsed.storms(*simulator, o.storms) : storms_told{"", true};
+    if (o.json) {
+      auto told = rehearsal_json(all);
+      told["simulated"] = o.simulate ? nlohmann::ordered_json::parse(storms.verdict) : nullptr;
+      print(told);
+    } else {
+      std::fputs(storms.verdict.c_str(), stdout);
+    }
+    return bears_each_loss(all) && storms.weathered ? good : bad;
   } catch (const no_answer_to_it& e) {
     return fail(o, e.what(), e.status);
   }
@@ -124,11 +145,15 @@ void add_rehearse(CLI::App& troupe, work& chosen) {
       troupe, "rehearse", "What the loss of each node, pair, fence device and network would mean; nothing happens",
       "  troupe rehearse\n"
       "  troupe rehearse cluster.toml --json\n"
+      "  troupe rehearse --simulate\n"
       "For each loss: which services would be down, which would move, where to and for how long. Where they\n"
       "go is the daemon's own plan (`troupe plan --fail`); how long that takes is what this node's history has\n"
-      "seen of your agents. The exit status is 1 if the loss of one thing leaves a service down.");
-  auto o = std::make_shared<file_options>();
+      "seen of your agents. The exit status is 1 if the loss of one thing leaves a service down, or if in a\n"
+      "simulated storm one runs twice or does not come back.");
+  auto o = std::make_shared<rehearse_command::options>();
   sub.add_option("FILE", o->file, "A cluster.toml, in the place of the present one");
+  auto* simulate = sub.add_flag("--simulate", o->simulate, "Also run this configuration through simulated storms");
+  sub.add_option("--storms", o->storms, "How many (100)")->check(CLI::Range(1, 10'000))->needs(simulate);
   add_no_agents(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return rehearse_command::run(*o); }; });
