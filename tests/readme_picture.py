@@ -1,0 +1,33 @@
+#!/usr/bin/env python3
+"""Takes the picture of README.md: the page of `troupe-web` on the cluster of `tools/demo`, after a failover.
+
+Usage: readme_picture.py BIN docs/page.png. Needs Debian's chromium and chromium-driver.
+"""
+import pathlib
+import sys
+
+from web_client import Web  # which knows where lab is
+import browser
+from lab import demo_story, network
+from lab.cluster import Cluster
+
+BIN = pathlib.Path(sys.argv[1]).resolve()
+SIZE = (1100, 481)
+
+with Cluster(BIN) as c:
+    c.form(c.config(demo_story.services(c, network.free_ports(1)[0]), **demo_story.settings()))
+    c.wait("all runs", lambda: demo_story.all_run(c, c["n1"]))
+    lost = c[c.holders()["site"][0]]
+    other = next(n for n in c if n is not lost)
+    page = browser.Browser()
+    try:
+        with Web(BIN, other.control) as web:
+            page.size(*SIZE)
+            page.open(f"http://127.0.0.1:{web.port}/")
+            lost.machine.crash()
+            page.see(f"{lost.name} was lost: what it ran was back after")
+            c.wait("it is back", lambda: len(c.up()) == len(c.nodes) and demo_story.all_run(c, other))
+            page.see("all is well")
+            page.picture(sys.argv[2])
+    finally:
+        page.end()
