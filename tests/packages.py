@@ -101,9 +101,12 @@ if os.geteuid() != 0 or not real_nodes.cgroup_base():
     sys.exit(cases.skip_all("needs root, to install packages, and a cgroup2 that is mounted"))
 if subprocess.run(["dpkg-query", "-W", "troupe-server"], capture_output=True).returncode == 0:
     sys.exit(cases.skip_all("troupe-server is installed here, and would be purged in the end"))
+HAD_GROUP = subprocess.run(["getent", "group", "troupe"], capture_output=True).returncode == 0
 apt("install", *DEBS)
 try:
     STATUS = cases.run(globals(), sys.argv[2:], one)
 finally:
     apt("purge", *NAMES)
+    if not HAD_GROUP:  # a purge leaves it, and the daemons of later tests would use it
+        subprocess.run(["groupdel", "troupe"], check=False)
 sys.exit(STATUS)
