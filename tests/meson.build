@@ -66,7 +66,7 @@ test('installation', find_program('installation.py'), args: [meson.project_build
 test('metrics', find_program('metrics.py'), args: [meson.project_build_root() / 'bin'],
   depends: [built['troupe'], built['trouped'], built['troupe-metrics']], is_parallel: false, timeout: 300)
 test('rehearse-and-report', find_program('rehearse_and_report.py'), args: [meson.project_build_root() / 'bin'],
-  depends: [built['troupe'], built['trouped']], is_parallel: false, timeout: 300)
+  depends: [built['troupe'], built['trouped'], built['troupe-sim']], is_parallel: false, timeout: 300)
 test('web-page', find_program('web_page.py'), args: [meson.project_build_root() / 'bin'],
   depends: [built['troupe'], built['trouped'], built['troupe-web']], is_parallel: false, timeout: 300)
 test('web-browser', find_program('web_browser.py'), args: [meson.project_build_root() / 'bin'],

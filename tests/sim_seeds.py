@@ -74,7 +74,11 @@ PLANTED = {
     "keep-attributes": "1",
     "tell-nobody": "2",
     "trust-lease": "56",
+    "storage-for-death": "14",
+    "forget-shut-out": "8",
+    "let-in-unasked": "8",
 }
+ON_SHARED_DISKS = {"storage-for-death", "forget-shut-out", "let-in-unasked"}  # which no seed draws by itself
 
 results = []
 
@@ -100,8 +104,8 @@ def sweep(first, last, nodes):
     return run("sweep", "--seeds", f"{first}..{last}", "--nodes", nodes)
 
 
-def without_plant(seed, nodes, theme="-"):
-    return run("run", "--seed", seed, "--nodes", nodes, *(() if theme == "-" else ("--theme", theme)))
+def without_plant(seed, nodes, theme="-", more=()):
+    return run("run", "--seed", seed, "--nodes", nodes, *more, *(() if theme == "-" else ("--theme", theme)))
 
 
 class Plant:
@@ -118,8 +122,9 @@ class Plant:
             if found := re.findall(r"^seed (\d+) FAILED", out, re.MULTILINE):
                 self.seed = found[-1]  # those before were found by others
                 print(f"{self.name} is not found at its seed any more; it is at {self.seed}: write that into PLANTED")
-        swept = self.theme == "-" and (self.seed, self.nodes) in SWEPT
-        return self.seen(code, out), out, None if swept else without_plant(self.seed, self.nodes, self.theme)
+        more = ("--also", "storage") if self.name in ON_SHARED_DISKS else ()
+        swept = self.theme == "-" and not more and (self.seed, self.nodes) in SWEPT
+        return self.seen(code, out), out, None if swept else without_plant(self.seed, self.nodes, self.theme, more)
 
     def seen(self, code, out):
         return code == 1 and f"VIOLATED {self.invariant}:" in out
