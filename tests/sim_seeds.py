@@ -41,7 +41,7 @@ ONCE_FAILED = [
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.
 PLANTED = {
-    "stand-after-boot": "4",
+    "stand-after-boot": "10",
     "silence-is-proof": "2",
     "keep-old-proof": "3",
     "half-goes-on": "37",
@@ -49,7 +49,7 @@ PLANTED = {
     "count-minority": "5",
     "skip-phase-one-values": "6",
     "let-refetched-voter-vote": "13",
-    "choose-any-ballot": "19",
+    "choose-any-ballot": "8",
     "ignore-failed-sync": "5",
     "own-clock-in-apply": "1",
     "trust-calendar": "7",
@@ -64,9 +64,9 @@ PLANTED = {
     "monitor-frees": "36",
     "needless-fence": "3",
     "ignore-orders": "1",
-    "failed-is-off": "2",
+    "failed-is-off": "8",
     "ring-while-waiting": "1",
-    "forget-promise": "32",
+    "forget-promise": "96",
     "tell-first-finding": "27",
     "proof-by-name": "86",
     "no-late-margin": "2",

@@ -1,6 +1,6 @@
 // I14 as well: who is to be told what becomes of nodes is told each time, whoever leads by then, and not once more what
 // the log knows him to have been told. A leader that was
-// started since cannot know of what lies before its snapshot, and says so.
+// started since, or lay behind, cannot know of what lies before its snapshot.
 #include "actors/alerts/mark.hpp"
 #include "actors/alerts/news.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
@@ -34,7 +34,9 @@ public:
     bool unheard = line.where == "alerts" && (line.text.find(" may not have told ") != std::string_view::npos ||
                                               line.text.find(" were never told ") != std::string_view::npos);
     if (unheard) forget_before(line.at);
-    if (line.where == "ledger" && line.text == "this node leads") forget_before(up_since_[line.machine]);
+    if (line.where != "ledger" || line.text != "this node leads") return;
+    forget_before(up_since_[line.machine]);
+    for (auto& [recipient, events] : owed_) events.erase(events.begin(), events.lower_bound(read_[line.machine].from));
   }
   void actors(instant at, machine_index, const std::vector<watching::actor_row>&) override {
     if (!all_well(at, well_and_alerted)) return;
@@ -52,6 +54,15 @@ private:
     instant at;
   };
 
+  struct stretch { // of the log, without a snapshot in between
+    log_index from, to;
+  };
+
+  void reached(machine_index m, log_index at) override {
+    auto& read = read_[m];
+    if (at > read.to.next()) read.from = at;
+    read.to = at;
+  }
   void happened(const truth_event& event) override {
     if (event.kind == truth_kind::daemon_up) up_since_[event.machine] = event.at;
   }
@@ -80,6 +91,7 @@ private:
   std::optional<alerts::mark> noted_, known_; // in the log: how far they have been told; and so long ago that all know
   instant noted_at_{};
   std::map<machine_index, instant> up_since_;
+  std::map<machine_index, stretch> read_;
 };
 
 } // namespace
