@@ -5,16 +5,31 @@
 #include <algorithm>
 #include <chrono>
 #include <csignal>
+#include <sys/eventfd.h>
+#include <unistd.h>
 
 namespace troupe::loop {
 
 // Posted work and the turn's by turns, so often at most before the sockets are looked at again.
 constexpr int rounds_of_a_turn = 4;
 
-event_loop::event_loop() {
+struct event_loop::bell {
+  int fd = ::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
+  bell() = default;
+  bell(const bell&) = delete;
+  bell& operator=(const bell&) = delete;
+  ~bell() { ::close(fd); }
+};
+
+event_loop::event_loop()
+  : bell_(std::make_shared<const bell>()) {
   TROUPE_ASSERT(uv_loop_init(&loop_) == 0, "no descriptors left for an event loop");
-  auto woken = [](uv_async_t*) {}; // what was posted runs before the next wait
-  TROUPE_ASSERT(uv_async_init(&loop_, &wake_, woken) == 0, "no descriptors left for an event loop");
+  TROUPE_ASSERT(bell_->fd >= 0 && uv_poll_init(&loop_, &wake_, bell_->fd) == 0, "no descriptors left for an event loop");
+  wake_.data = this;
+  uv_poll_start(&wake_, UV_READABLE, [](uv_poll_t* p, int, int) { // what was posted runs before the next wait
+    eventfd_t rings = 0;
+    ::eventfd_read(static_cast<event_loop*>(p->data)->bell_->fd, &rings);
+  });
   uv_timer_init(&loop_, &wanted_);
   uv_prepare_init(&loop_, &before_wait_);
   before_wait_.data = this;
@@ -45,10 +60,13 @@ event_loop::~event_loop() {
 }
 
 void event_loop::post(std::function<void()> work) {
-  std::lock_guard held(mutex_);
+  std::unique_lock held(mutex_);
   if (ending_) return;
   posted_.push_back(std::move(work));
-  if (posted_.size() == 1 && !here()) uv_async_send(&wake_); // our own thread comes by before it waits
+  if (posted_.size() > 1 || here()) return; // our own thread comes by before it waits
+  auto to_ring = bell_;
+  held.unlock(); // before: who is woken may take our processor, and needs the lock at once
+  ::eventfd_write(to_ring->fd, 1);
 }
 
 void event_loop::each_turn(turn_work work) {

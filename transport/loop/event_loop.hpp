@@ -3,7 +3,9 @@
 // loop is.
 //
 // Rejected: CAF's own I/O (keeps a handle for each source address for ever, deaf after one failed send), libuv's
-// processes (fork of a large process takes tens of milliseconds; the runner uses clone3 and watches pidfds here).
+// processes (fork of a large process takes tens of milliseconds; the runner uses clone3 and watches pidfds here),
+// libuv's way to wake a loop (uv_async: the woken one spins until the waker has gone on, whom it has just pushed off
+// the processor if it has priority, as the daemon's has).
 #pragma once
 
 #include "messages/types/time.hpp"
@@ -13,6 +15,7 @@
 #include <array>
 #include <condition_variable>
 #include <functional>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <thread>
@@ -52,7 +55,9 @@ private:
   void wait_until(std::optional<instant> wanted);
 
   uv_loop_t loop_{};
-  uv_async_t wake_{};
+  struct bell;
+  std::shared_ptr<const bell> bell_; // shared with who rings it: what he has posted may end the loop
+  uv_poll_t wake_{};
   uv_prepare_t before_wait_{};
   uv_timer_t wanted_{};
   turn_work each_turn_;
