@@ -207,6 +207,7 @@ TEST_CASE("agents find the promoted instance, and the nodes, with grep") {
     promoted += greps(line, "resource.*id=\"redis\".* role=\"(Promoted|Master)\".* active=\"true\".* "
                             "orphaned=\"false\".* failed=\"false\"");
   CHECK(promoted == 1); // on n2 it is not promoted yet
+  CHECK(greps(xml, "<resource id=\"redis\" .* role=\"(Promoted|Master)\"")); // as pgsql asks
   CHECK(greps(xml, "<node name=\"n1\" .* online=\"true\""));
   CHECK(greps(xml, "<node name=\"n3\" .* online=\"false\".* unclean=\"true\""));
   CHECK(partition_of(s) == std::vector<std::string>{"n1", "n2"});

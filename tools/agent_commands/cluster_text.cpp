@@ -59,12 +59,13 @@ std::string node_xml(const console::node_status& s, const console::member_line& 
       flag(s.replica.leader == m.node), agents::ocf::node_number(m.node.text));
 }
 
+// Agents grep for the attributes in this order, and that of PostgreSQL wants one between id and role.
 std::string resource_xml(const console::node_status& s, const console::holder_line& h) {
   auto* service = service_of(s, h.resource);
   bool failed = h.now == console::phase::failed || h.now == console::phase::stop_failed;
   bool active = h.now != console::phase::starting;
   return fmt::format(
-      R"(    <resource id="{}" role="{}" active="{}" orphaned="{}" blocked="{}" managed="{}" failed="{}" nodes_running_on="1"><node name="{}" id="{}"/></resource>)"
+      R"(    <resource id="{}" nodes_running_on="1" role="{}" active="{}" orphaned="{}" blocked="{}" managed="{}" failed="{}"><node name="{}" id="{}"/></resource>)"
       "\n",
       h.resource.text, role_of(s, h), flag(active), flag(!service || service->now == console::service_state::removed),
       flag(h.now == console::phase::stop_failed), flag(!service || service->managed), flag(failed), h.node.text,
