@@ -81,6 +81,20 @@ TEST_CASE("what lasts until a restart goes with the node; a new session on the s
   CHECK(said(c, "n3", lifetime::forever, "a"));
 }
 
+TEST_CASE("what lasts until a restart goes with a node that is fenced without having been lost, from level 8 on") {
+  for (auto level : {std::uint32_t{7}, known_level}) {
+    script c{three_nodes(), level};
+    c.assemble();
+    note(c, "n1", lifetime::reboot, "master-redis", "100");
+    c.run("db", "n1");
+    c.stop("db", "n1");
+    c.done("db", "n1", command::act_end::failed);
+    REQUIRE(c.attempt("n1") == refusal::none);
+    REQUIRE(c.prove("n1") == refusal::none);
+    CHECK(bool(said(c, "n1", lifetime::reboot, "master-redis")) == (level < 8));
+  }
+}
+
 TEST_CASE("promotion scores: what an agent said until a restart goes first, then for ever, then as configured") {
   auto with = three_nodes();
   with.nodes[0].attributes["master-redis"] = "3";

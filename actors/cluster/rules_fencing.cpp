@@ -109,6 +109,7 @@ void prove_dead(transaction& t, const node_name& node, log_index boot, config::p
                 kind == config::proof_kind::power ? device_call::has_ended : device_call::may_go_on);
   if (present_dies) end_attempts_of(t, node, device_call::has_ended); // its processes have died with it
   if (present_dies) t.erase(directive_key{command::directive_kind::fence, node.text}); // it was meant for this boot
+  if (present_dies && t.now().constitution().level >= level_of_kinds) forget_transient(t, node); // if it was never lost
   t.update(member_key{node}, [&](member& m) {
     m.dead_up_to = std::max(m.dead_up_to.value_or(log_index{}), boot);
     if (!present_dies) return;
