@@ -3,6 +3,8 @@
 //
 // Told are the instances that run when a stage begins, each on the session that it has then. Who is lost meanwhile is
 // not waited for: that is ready()'s to see. Time ends no stage: a node reports when its agent ends or is ended.
+// Told is also one that a probe has found failed (level 8): after a loss of power PostgreSQL's pgsqlms recovers the
+// database in the notice before its stop, which fails without that.
 //
 // An instance that went with its node was never stopped by anybody, and for the others that is a stop all the same: some
 // have to forget it, or it counts for ever. So the proof of its node's death notes whom nobody has told of, and a round
@@ -22,7 +24,8 @@ std::map<node_name, session_id> to_be_told(const state& s, const resource_name& 
   for_each_holder_of(s, resource, [&](const holder_key& key, const holder& h) {
     auto session = acting_session(s, key.node);
     bool here = session && member_of(s, key.node)->boot == key.boot;
-    if (here && std::holds_alternative<running>(h.now)) out[key.node] = *session;
+    bool found_crashed = h.found && std::holds_alternative<failed>(h.now) && s.constitution().level >= level_of_kinds;
+    if (here && (std::holds_alternative<running>(h.now) || found_crashed)) out[key.node] = *session;
   });
   return out;
 }

@@ -226,6 +226,23 @@ TEST_CASE("the others are told of who went with its node, before anything is sta
   CHECK(c.settle() == lines{"turn after", "begin start", "turn before", "start n1", "turn acting", "turn after"});
 }
 
+TEST_CASE("who is found failed after a boot is told of its own stop, and that it will be started again") {
+  stage c;
+  c.assign({"n1"});
+  c.join("n1", 2);
+  c.note();
+  c.probe("n1", "redis", command::finding::failed);
+  c.note();
+  CHECK(c.go() == lines{"begin stop"});
+  REQUIRE(c.open());
+  CHECK(c.open()->asked.contains(node_name{"n1"}));
+  CHECK(nodes_of(c.open()->what.starting) == lines{"n1"});
+  CHECK(c.go().empty());
+  c.told("n1");
+  CHECK(c.go() == lines{"turn before"});
+  CHECK(c.go() == lines{"stop n1"});
+}
+
 TEST_CASE("who was thought to run and is found not to is not waited for") {
   stage c;
   c.assign({"n1", "n2"});
