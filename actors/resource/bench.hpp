@@ -169,7 +169,7 @@ private:
       return fmt::format("run {} {}", r->scope.scope, r->call.arguments[1]);
     }
     if (auto* s = std::get_if<end_scope>(&e)) return last = s->number, "end " + s->scope.scope;
-    if (auto* s = std::get_if<end_slice>(&e)) return last = s->number, "empty " + s->slice;
+    if (auto* s = std::get_if<end_slice>(&e)) return last = s->number, (s->at_once ? "kill " : "empty ") + s->slice;
     if (auto* l = std::get_if<list_processes>(&e)) return last = l->number, "list";
     if (auto* t = std::get_if<tell>(&e)) return test::words(t->item);
     auto& l = std::get<lone_stop_ended>(e);

@@ -56,6 +56,13 @@ checks::health checks::together() const {
   return all_good ? health::good : health::unknown;
 }
 
+bool checks::hangs() const {
+  return !maintained_ && std::any_of(rows_.begin(), rows_.end(), [&](auto& r) {
+    auto& m = definition_->monitors[r.monitor];
+    return r.now == health::failed && !r.heard && m.tolerate_timeouts && m.on_fail == config::consequence::usual;
+  });
+}
+
 std::optional<verdict> checks::answered(std::size_t monitor, const verdict& said, instant now) {
   auto found = std::find_if(rows_.begin(), rows_.end(), [&](auto& r) { return r.monitor == monitor; });
   TROUPE_ASSERT(found != rows_.end(), "an answer of a monitor that does not recur");

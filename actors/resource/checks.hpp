@@ -37,6 +37,8 @@ public:
   void process_ended(instant now);
   // It would do something, and is not about to look anyway.
   [[nodiscard]] bool wants_to_hear_of_ends() const { return !rows_.empty() && !hurried_; }
+  // More calls in a row had no answer than its `tolerate_timeouts` bear, and a restart is to follow.
+  [[nodiscard]] bool hangs() const;
   // The answer of that monitor; set when what is told changes.
   std::optional<verdict> answered(std::size_t monitor, const verdict& said, instant now);
 

@@ -22,6 +22,7 @@ void lifecycle::want(wanted now_wanted, instant now, effects& out) {
     probed_.reset();
     told_.reset();
     lone_.reset();
+    hangs_ = false;
   }
   if (!wanted_.held) not_started_ = false;
   if (!wanted_.probe) probed_.reset(); // the next one is another, though nothing else may have changed
@@ -45,7 +46,7 @@ void lifecycle::watch_again(instant now) {
                    checks_.role() == wanted_.watch->role && checks_.maintained() == wanted_.watch->maintained;
   if (as_before) return;
   checks_.begin(wanted_.how->definition, *wanted_.watch, now);
-  listens_ = false;
+  listens_ = hangs_ = false;
 }
 
 const lifecycle::act_job* lifecycle::act_under_way() const {
@@ -77,7 +78,7 @@ void lifecycle::drop_what_is_not_wanted(bool other_session, instant now, effects
   // watch is unset while an act is open.
   bool still_watched =
       wanted_.watch && checks_.definition() == wanted_.how->definition.get() && checks_.role() == wanted_.watch->role;
-  if (!still_watched) drop(now, out);
+  if (!still_watched || (hangs_ && notice_wanted())) drop(now, out);
 }
 
 // What was begun ends before anything else is begun. An end that is under way already is just not heard any more.
@@ -188,6 +189,11 @@ void lifecycle::begin(const job& j, instant now, effects& out) {
   since_ = now;
   // Neither configured nor held, and yet to be looked at: nobody can ask for it any more, but its slice can be emptied.
   if (!wanted_.how && std::holds_alternative<probe_job>(j)) return empty(j, 0, out);
+  bool waits_for_it = std::holds_alternative<notice_job>(j) || std::holds_alternative<act_job>(j);
+  if (waits_for_it && std::exchange(hangs_, false)) {
+    state_ = dropping{};
+    return out.push_back(end_slice{next_call(), slice_of(what_), true});
+  }
   calling c{j, scope_of(j), {}, 0};
   if (auto* lone = std::get_if<lone_job>(&j)) {
     c.call = call_for(here_, what_, *lone_, lone->demotes ? config::action::demote : config::action::stop);

@@ -19,6 +19,8 @@
 // - Notices come after acts and probes. Whatever its agent answers, the instance has been told.
 // - When a process ends of those that were there when it was last well, a monitor is due at once (checks). The monitor
 //   decides as always: an agent may know that the service is well without it.
+// - What hangs (checks) is killed before its agent is called for a notice or an act: each of these would wait for it until
+//   its time is over, and a primary's successor for all of them. The agent then finds a service that has crashed.
 // - A turn bounds what the node does at once (turnstile). It is given to the instance, which decides only then what to
 //   do with it; an act needs a turn given for acts, because that one is not given without contact to a leader.
 //
@@ -64,6 +66,7 @@ struct end_scope {
 struct end_slice {
   call_number number;
   std::string slice;
+  bool at_once = false; // nobody there would heed a TERM
 };
 struct list_processes {
   call_number number;
@@ -210,6 +213,7 @@ private:
   std::uint64_t last_heard_ = 0; // number of the last hear_of_ends
   bool listens_ = false;         // it has not been answered, and still matters
   std::vector<std::string> units_; // cgroups of systemd in which it runs
+  bool hangs_ = false;             // and has not been killed for it yet
   log_index done_up_to_;                                   // of acts
   bool not_started_ = false;                               // the agent would not do it
   std::optional<std::pair<session_id, log_index>> probed_; // in which session, under which definition

@@ -56,6 +56,8 @@ void lifecycle::judge(const calling& c, const monitor_job& j, const agents::outc
   if (auto told = checks_.answered(j.index, v, now))
     out.push_back(tell{command::monitored{what_.resource, what_.ordinal, told->good, told->exit_code, told->note,
                                           checks_.definition()->monitors[j.index].on_fail}});
+  auto* end = std::get_if<agents::exited>(&how);
+  hangs_ = checks_.hangs() && !c.call.unit && (hangs_ || (end && end->timed_out));
 }
 
 void lifecycle::judge(const calling&, const notice_job& j, const agents::outcome&, instant, effects& out) {

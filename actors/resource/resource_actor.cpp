@@ -26,7 +26,7 @@ void carry_out_one(instance_actor* self, end_scope& e) {
   self->state.env->processes.end_scope(e.scope, kill_grace, told_as(self, e.number));
 }
 void carry_out_one(instance_actor* self, end_slice& e) {
-  self->state.env->processes.end_slice(e.slice, kill_grace, told_as(self, e.number));
+  self->state.env->processes.end_slice(e.slice, e.at_once ? duration{} : kill_grace, told_as(self, e.number));
 }
 void carry_out_one(instance_actor* self, list_processes& e) {
   auto here = caf::actor_cast<caf::actor_addr>(self);
