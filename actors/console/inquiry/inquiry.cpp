@@ -5,6 +5,7 @@
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/new_faults.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
+#include "actors/console/inquiry/positions.hpp"
 #include "actors/console/inquiry/services.hpp"
 #include "actors/console/inquiry/unreadable_secrets.hpp"
 #include "actors/console/inquiry/versions.hpp"
@@ -22,6 +23,7 @@ cluster_status status(const inquire_status& asked) {
   add_services(out, *asked.whole, now);
   cluster::show_dates(out, *asked.whole, now);
   add_weaknesses(out, *asked.whole, now);
+  add_positions(out, *asked.whole);
   add_unreadable_secrets(out, *asked.whole);
   add_ordered_fencings(out, *asked.whole);
   return out;

@@ -1,0 +1,72 @@
+#include "actors/console/inquiry/positions.hpp"
+
+#include "actors/cluster/holdings.hpp"
+#include "messages/promotion.hpp"
+#include "messages/secret_reference.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+
+namespace troupe::console {
+
+namespace positions_detail {
+
+bool is_named_after(std::string_view attribute, std::string_view resource) {
+  if (attribute.size() <= resource.size() || attribute.starts_with(config::secret_attribute)) return false;
+  auto parts = [](char c) { return c == '-' || c == '_'; };
+  return (attribute.starts_with(resource) && parts(attribute[resource.size()])) ||
+         (attribute.ends_with(resource) && parts(attribute[attribute.size() - resource.size() - 1]));
+}
+
+// By node; those of the cluster have none.
+std::map<node_name, std::vector<std::string>> noted_of(const cluster::state& s, const resource_name& r) {
+  std::map<node_name, std::vector<std::string>> out;
+  for (const auto& [key, found] : s.all<cluster::attribute_key>())
+    if (is_named_after(key.name, r.text)) out[key.node].push_back(key.name + " = " + found.value.value);
+  return out;
+}
+
+// Galera's agent promotes only who joins others, or is told to begin.
+std::string choice(const config::resource& r) {
+  auto set = [](const std::string& name, const char* value) {
+    return fmt::format("`troupe attribute set NODE {} {} --until-reboot`", name, value);
+  };
+  auto score = set(promotion_attribute(r.name), "100");
+  return r.agent.type == "galera" ? set(r.name.text + "-bootstrap", "true") + ", then " + score : score;
+}
+
+finding positions(const cluster::state& s, const config::resource& r) {
+  auto noted = noted_of(s, r.name);
+  std::vector<std::string> told;
+  std::vector<std::string> away;
+  for (const auto& n : s.config().value.nodes) {
+    if (n.witness) continue;
+    const auto* m = cluster::member_of(s, n.name);
+    bool here = m != nullptr && cluster::is_present(*m);
+    if (!here) away.push_back(n.name.text);
+    const auto& its = noted[n.name];
+    told.push_back(fmt::format("{}{}: {}", n.name.text, here ? "" : " (away)",
+                               its.empty() ? "nothing" : fmt::to_string(fmt::join(its, ", "))));
+  }
+  if (const auto& common = noted[{}]; !common.empty()) told.push_back(fmt::format("all: {}", fmt::join(common, ", ")));
+  auto when = away.empty() ? "if that stays so"
+                           : fmt::format("bring back {}; or, if what is only there may be lost", fmt::join(away, ", "));
+  return {fmt::format("what the agent of {} has noted: {}", r.name.text, fmt::join(told, "; ")),
+          fmt::format("{}, choose the most advanced NODE: {}", when, choice(r))};
+}
+
+} // namespace positions_detail
+
+void add_positions(cluster_status& out, const cluster::state& s) {
+  for (const auto& line : out.services) {
+    if (line.now != service_state::not_promoted || out.findings.size() >= max_findings) continue;
+    const auto& all = s.config().value.resources;
+    auto r = std::ranges::find(all, line.resource, &config::resource::name);
+    if (r != all.end() && r->promotable) add(out.findings, positions_detail::positions(s, *r));
+  }
+}
+
+} // namespace troupe::console

@@ -1,0 +1,57 @@
+#include "actors/console/inquiry/positions.hpp"
+
+#include "actors/cluster/script.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::positions_test {
+
+using namespace console;
+
+struct replicas : cluster::test::script {
+  explicit replicas(const char* agent)
+    : script([&] {
+      auto c = cluster::test::three_nodes();
+      c.resources[1].agent.type = agent;
+      return c;
+    }()) {}
+
+  void note(const char* node, const char* name, const char* value) {
+    command::attribute_item item{node_name{node}, command::lifetime::forever, name, value};
+    REQUIRE(operator_says(command::attributes{{item}}) == refusal::none);
+  }
+  std::string told(service_state now = service_state::not_promoted) {
+    cluster_status out;
+    out.services.emplace_back().resource = resource_name{"redis"};
+    out.services.back().now = now;
+    add_positions(out, s);
+    return out.findings.empty() ? std::string() : text_of(out.findings[0]);
+  }
+};
+
+TEST_CASE("who is to choose a primary sees what its agent has noted of each node, and nothing else") {
+  replicas c("redis");
+  c.assemble();
+  c.note("n1", "redis-position", "17");
+  c.note("n1", "lsn-redis", "1#4");
+  c.note("n2", "redis-position", "19");
+  c.note("n2", "redistributed", "yes");
+  c.note("n2", "secret/of-redis", "sealed");
+  c.note("", "redis_REPL_INFO", "n3");
+  CHECK(c.told(service_state::good).empty());
+  CHECK(c.told() == "what the agent of redis has noted: n1: lsn-redis = 1#4, redis-position = 17; "
+                    "n2: redis-position = 19; n3: nothing; all: redis_REPL_INFO = n3: if that stays so, choose the "
+                    "most advanced NODE: `troupe attribute set NODE master-redis 100 --until-reboot`");
+}
+
+TEST_CASE("who is away may be the most advanced; Galera must be told to begin") {
+  replicas c("galera");
+  c.assemble();
+  c.lose("n3");
+  CHECK(c.told() == "what the agent of redis has noted: n1: nothing; n2: nothing; n3 (away): nothing: bring back n3; "
+                    "or, if what is only there may be lost, choose the most advanced NODE: "
+                    "`troupe attribute set NODE redis-bootstrap true --until-reboot`, then "
+                    "`troupe attribute set NODE master-redis 100 --until-reboot`");
+}
+
+} // namespace troupe::positions_test
