@@ -217,6 +217,42 @@ def test_higher_score_takes_over(c):
              told(c[one], f"promote db on {other}"), told(c[one], f"start address on {other}"))
 
 
+# --- DRBD's handlers, called as its kernel module does ---
+
+def drbd_calls(c, node, handler, current, names=NODES):
+    """Its exit code. `current`: who has the present data."""
+    told = {"DRBD_RESOURCE": "r0", "DRBD_MY_NODE_ID": NODES.index(node),
+            "UP_TO_DATE_NODES": f"0x{sum(1 << NODES.index(n) for n in current):08X}",
+            **{f"DRBD_NODE_ID_{i}": n for i, n in enumerate(names)}}
+    return subprocess.run(["nsenter", "-t", str(c[node].machine.first), "--net", "--pid", "--mount", "env", "-i",
+                           *(f"{name}={value}" for name, value in told.items()),
+                           str(c.bin / f"agent-commands/drbd-{handler}")], timeout=PATIENCE).returncode
+
+
+def outdated(c, node):
+    return sorted(a["node"] for a in c[node].troupe("attributes", "--json").json["attributes"]
+                  if a["name"] == "drbd-outdated-r0")
+
+
+def test_drbd_promotes_no_old_data(c):
+    c.form(settings(c, stateful(c, '[[location]]\nresource = { promoted = "db" }\nwhere = "drbd-outdated-r0"\n'
+                                   'score = "-infinity"\n')))
+    one = wait_promoted(c, "db")
+    stale, other = (n for n in NODES if n != one)
+    equal(drbd_calls(c, one, "fence-peer", [one], [n if n != stale else "stranger" for n in NODES]), 1)
+    equal(drbd_calls(c, one, "fence-peer", [one, other]), 4)
+    equal(outdated(c, one), [stale])
+    c.wait("it knows", lambda: outdated(c, stale))
+    equal(drbd_calls(c, stale, "fence-peer", [stale]), 1)
+    equal(outdated(c, stale), [stale])
+    c[one].order("standby", one)
+    equal(wait_promoted(c, "db", (stale, other)), other)
+    equal(drbd_calls(c, other, "unfence-peer", NODES), 0)
+    equal(outdated(c, other), [])
+    c[one].order("standby", other)
+    equal(wait_promoted(c, "db", (stale,)), stale)
+
+
 # --- a real Redis ---
 
 def redis(c):

@@ -37,14 +37,14 @@ subdir('web')
 
 # The commands by which agents speak to us: one program, called by many names (bin/meson.build makes them).
 agent_commands_lib = static_library('agent_commands', 'agent_commands/arguments.cpp', 'agent_commands/attribute_order.cpp',
-  'agent_commands/cib_text.cpp', 'agent_commands/cluster_text.cpp', 'agent_commands/orders.cpp', 'agent_commands/resource_text.cpp',
+  'agent_commands/cib_text.cpp', 'agent_commands/cluster_text.cpp', 'agent_commands/drbd_peers.cpp', 'agent_commands/orders.cpp', 'agent_commands/resource_text.cpp',
   include_directories: root_inc, dependencies: [agents_dep, console_codec_dep, conf_words_dep, pugixml_dep, fmt_dep])
 agent_commands_dep = declare_dependency(link_with: agent_commands_lib, include_directories: root_inc,
   dependencies: [agents_dep, console_codec_dep, conf_words_dep, fmt_dep])
-unit_tests += {'agent-commands': [files('agent_commands/agent_commands.test.cpp', 'agent_commands/calls.test.cpp'),
+unit_tests += {'agent-commands': [files('agent_commands/agent_commands.test.cpp', 'agent_commands/calls.test.cpp', 'agent_commands/drbd_peers.test.cpp'),
   [agent_commands_dep, declare_dependency(compile_args: '-DTROUPE_AGENT_CALLS="' + meson.current_source_dir() / 'agent_commands/calls.txt"')], ['quick']]}
 programs += {'troupe-agent-commands': [
-  files('agent_commands/commands.cpp', 'agent_commands/main.cpp', 'agent_commands/monitor.cpp', 'troupe/ask.cpp'), [agent_commands_dep, console_codec_dep]]}
+  files('agent_commands/commands.cpp', 'agent_commands/drbd_handlers.cpp', 'agent_commands/main.cpp', 'agent_commands/monitor.cpp', 'troupe/ask.cpp'), [agent_commands_dep, console_codec_dep]]}
 
 # The fence agent that belongs to us: agents/fence/protocol.cpp looks for it beside the program that calls it.
 programs += {'troupe-fence-sbd': [

@@ -1,5 +1,6 @@
 // Which command it is, and what surrounds it.
 #include "tools/agent_commands/commands.hpp"
+#include "tools/agent_commands/drbd_handlers.hpp"
 #include "tools/troupe/ask.hpp"
 
 #include <cstdlib>
@@ -31,6 +32,11 @@ static int run(const std::string& command, const std::vector<std::string>& words
   ::gethostname(host, sizeof host - 1);
   surroundings from{{}, variable("OCF_RESOURCE_INSTANCE"), host};
   if (command != "pacemakerd") from.node = name_of_node(host);
+  if (command == "drbd-fence-peer" || command == "drbd-unfence-peer") {
+    auto peers = read_drbd_peers([](const std::string& name) { return variable(name.c_str()); });
+    if (!peers) return say_why(peers.error().text, error);
+    return command == "drbd-fence-peer" ? drbd_fence_peer(*peers, from.node) : drbd_unfence_peer(*peers, from.node);
+  }
   auto read = read_order(command, words, from);
   if (read) return carry_out(*read, from);
   bool in_part = command == "crm_resource" || command == "cibadmin" || command == "crm_simulate";

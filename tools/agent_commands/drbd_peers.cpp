@@ -1,0 +1,41 @@
+#include "tools/agent_commands/drbd_peers.hpp"
+
+#include <charconv>
+#include <cstdint>
+#include <optional>
+
+namespace troupe::agent_commands {
+
+namespace drbd_detail {
+
+constexpr std::uint64_t max_ids = 64; // the bits of the mask
+
+std::optional<std::uint64_t> number_of(std::string_view text, int base) {
+  std::uint64_t out = 0;
+  auto [end, why] = std::from_chars(text.begin(), text.end(), out, base);
+  return why == std::errc{} && end == text.end() ? std::optional(out) : std::nullopt;
+}
+
+} // namespace drbd_detail
+
+result<drbd_peers> read_drbd_peers(const std::function<std::string(const std::string&)>& variable) {
+  auto resource = variable("DRBD_RESOURCE");
+  if (resource.empty()) return failure("DRBD_RESOURCE is not set: this is a handler for drbd.conf");
+  drbd_peers out{"drbd-outdated-" + resource, {}, {}};
+  auto said = variable("UP_TO_DATE_NODES");
+  if (said.empty()) {
+    if (auto peer = variable("DRBD_PEER"); !peer.empty()) out.outdated.push_back(peer);
+    return out;
+  }
+  auto mask = said.starts_with("0x") ? drbd_detail::number_of(std::string_view(said).substr(2), 16) : std::nullopt;
+  auto own = drbd_detail::number_of(variable("DRBD_MY_NODE_ID"), 10);
+  if (!mask || !own || *own >= drbd_detail::max_ids) return failure("UP_TO_DATE_NODES or DRBD_MY_NODE_ID is no number");
+  auto is_current = [&](std::uint64_t id) { return ((*mask >> id) & 1U) != 0; };
+  if (!is_current(*own)) return failure("the data of this node are not up to date");
+  for (std::uint64_t id = 0; id < drbd_detail::max_ids; ++id)
+    if (auto name = variable("DRBD_NODE_ID_" + std::to_string(id)); id != *own && !name.empty())
+      (is_current(id) ? out.current : out.outdated).push_back(name);
+  return out;
+}
+
+} // namespace troupe::agent_commands
