@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Start: three machines that were off to the first resource running; 200 resources from `apply` to started. Needs root."""
+"""Start: three machines that were off to the first resource running; 200 resources from `apply` to started; of 5,000 new
+ones the only one that is to run. Needs root."""
 import argparse
 import pathlib
 import sys
@@ -11,6 +12,7 @@ sys.path.insert(0, str(SOURCE / "tools"))
 from lab import measure  # noqa: E402
 
 PARALLEL = 3 * 8  # operations at a time on three nodes
+AMONG = 5000
 
 
 def cold(programs):
@@ -42,12 +44,23 @@ def many(programs, count):
         return last - began, min(t.at for t in c.ear.after(began) if t.what == "start") - began
 
 
+def among(programs, count):
+    """From `apply` to the start of the one that is wanted, which is the last by its name and in the file."""
+    with measure.Bench(programs) as c:
+        leader = c.form(c.config_of(""))
+        others = c.services(count - 1).replace("monitor =", 'target = "stopped"\nmonitor =')
+        path = c.config_of(others + c.services(1).replace("[resource.r0]", "[resource.wanted]"))
+        began = time.monotonic()
+        c[leader].order("apply", path)
+        return c.started(1, since=began) - began
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, prog="tools/bench start")
     parser.add_argument("--runs", type=int, default=5)
     parser.add_argument("--resources", type=int, default=200)
     parser.add_argument("--bin", default=SOURCE / "build/bin")
-    parser.add_argument("--only", choices=("cold", "many"))
+    parser.add_argument("--only", choices=("cold", "many", "among"))
     o = parser.parse_args()
     print(f"{measure.machine_line()}; all times net of agents")
     if o.only in (None, "cold"):
@@ -61,6 +74,10 @@ def main():
         agents = measure.bare(measure.probe_calls(3 * o.resources) + measure.start_calls(o.resources), PARALLEL)
         measure.tell(f"{o.resources} resources from `apply` to started", [r[0] for r in runs], agents, 3.0)
         measure.tell("  the first of them", [r[1] for r in runs], 0.0, None)
+    if o.only in (None, "among"):
+        runs = [among(o.bin, AMONG) for _ in range(o.runs)]
+        agents = measure.bare(measure.probe_calls(3) + measure.start_calls(1), 3)
+        measure.tell(f"of {AMONG} new resources the one that is wanted", runs, agents, 3.0)
 
 
 main()
