@@ -1,108 +1,144 @@
-"""What is done to a service, and how it is judged: by its clients."""
+"""What is done to a service, and how it is judged: by its client.
+
+A fault ends when the client writes again, and answers the moment from which the gap counts. It hits the node that has
+the address.
+"""
+import contextlib
 import os
-import pathlib
-import re
 import signal
-import threading
 import time
-from types import ModuleType
 from typing import Any, Callable, NamedTuple
 
-from . import writer
+from . import machines
+from .trial import Trial, wait
 
-LIMIT = 300.0  # seconds until all is as it was
-LOOKS = 0.05   # seconds between two looks at who has the address
-
-
-def has_address(node: Any, address: str) -> bool:
-    """Asked of the kernel: proc(5), fib_trie."""
-    try:
-        routes = pathlib.Path(f"/proc/{node.machine.first}/net/fib_trie").read_text()
-    except OSError:
-        return False  # it is off
-    return re.search(rf"\|-- {re.escape(address)}\n\s+/32 host LOCAL", routes) is not None
+LOOKS = 5  # for a write that a replica has not got yet, with further writes between them
 
 
-class Watch:
-    """Whether the address is ever on two machines."""
-
-    def __init__(self, c: Any, address: str) -> None:
-        self.c, self.address, self.twice = c, address, 0
-        self.ends = threading.Event()
-        self.thread = threading.Thread(target=self.look, daemon=True)
-        self.thread.start()
-
-    def holders(self) -> list[Any]:
-        return [n for n in self.c if n.machine.on() and has_address(n, self.address)]
-
-    def look(self) -> None:
-        while not self.ends.wait(LOOKS):
-            self.twice += len(self.holders()) > 1
-
-    def end(self) -> int:
-        self.ends.set()
-        self.thread.join()
-        return self.twice
-
-
-def power(c: Any, service: ModuleType, node: Any) -> None:
+def power(t: Trial, node: Any) -> float:
     """power loss"""
-    node.machine.crash()  # the cluster fences it, and so switches it on again
+    since = time.monotonic()
+    node.machine.crash()
+    t.writes()
+    return since
 
 
-def kill(c: Any, service: ModuleType, node: Any) -> None:
-    """kill -9 of the service"""
-    for pid in service.processes(node):
-        os.kill(pid, signal.SIGKILL)
+def signalled(t: Trial, node: Any, number: int) -> float:
+    since = time.monotonic()
+    pids = machines.processes(node, t.service.program)
+    assert pids, f"no {t.service.program} on {node.name}"
+    for pid in pids:
+        with contextlib.suppress(ProcessLookupError):  # it served one connection
+            os.kill(pid, number)
+    t.writes()
+    wait("what was hit is gone", lambda: not set(pids) & set(machines.processes(node, t.service.program)))
+    return since
 
 
-def hang(c: Any, service: ModuleType, node: Any) -> None:
-    """the service hangs"""
-    for pid in service.processes(node):
-        os.kill(pid, signal.SIGSTOP)
+def kill(t: Trial, node: Any) -> float:
+    """kill -9"""
+    return signalled(t, node, signal.SIGKILL)
 
 
-def standby(c: Any, service: ModuleType, node: Any) -> None:
+def hang(t: Trial, node: Any) -> float:
+    """it hangs"""
+    return signalled(t, node, signal.SIGSTOP)
+
+
+def standby(t: Trial, node: Any) -> float:
     """standby"""
+    since = time.monotonic()
     node.order("standby", node.name)
-
-    def is_empty() -> bool:
-        told = c.holders()
-        return told is not None and all(node.name not in nodes for nodes in told.values())
-
-    c.wait("its services have left", is_empty, LIMIT)
+    wait("the others serve", lambda: t.is_at_rest([n for n in t.c if n is not node]))
+    t.writes()
     node.order("unstandby", node.name)
+    return since
 
 
-def link(c: Any, service: ModuleType, node: Any) -> None:
+def link(t: Trial, node: Any) -> float:
     """link cut"""
-    node.cable.cut()  # fenced for its silence; the next boot has its cable again
+    since = time.monotonic()
+    node.cable.cut()  # the next boot has its cable again
+    wait("it is fenced", lambda: not node.machine.on())
+    t.writes()
+    return since
 
 
-def outage(c: Any, service: ModuleType, node: Any) -> None:
-    """all power lost"""
-    for n in c:
+def all_off(t: Trial, back: list[Any]) -> float:
+    """As at one moment: none hears of the end of another."""
+    since = time.monotonic()
+    for n in t.c:
+        n.cable.cut()
+    for n in t.c:
         n.machine.crash()
-    for n in c:
+    for n in back:
         n.machine.boot()
+    return since
 
 
-ALL: dict[str, Callable[[Any, ModuleType, Any], None]] = {
-    "power": power, "kill": kill, "hang": hang, "standby": standby, "link": link, "outage": outage}
+def outage(t: Trial, node: Any) -> float:
+    """all off at once"""
+    since = all_off(t, list(t.c))
+    t.writes(t.mend)
+    return since
+
+
+def fall_behind(t: Trial, node: Any) -> tuple[Any, Any]:
+    """One that is off, and one that has what was written since. The former comes first wherever names decide."""
+    stale, other = (n for n in t.c if n is not node)
+    stale.machine.crash()
+    wait("two serve", lambda: t.is_at_rest([n for n in t.c if n is not stale]))
+    t.writes()
+    return stale, other
+
+
+def behind(t: Trial, node: Any) -> float:
+    """one off, then all"""
+    stale, other = fall_behind(t, node)
+    since = all_off(t, [stale, other, node])
+    t.writes(t.mend)
+    return since
+
+
+def missing(t: Trial, node: Any) -> float:
+    """the last stays off"""
+    stale, other = fall_behind(t, node)
+    since = all_off(t, [stale, other])
+
+    def operate() -> str | None:
+        return t.mend() or t.service.go_on_without(t.c, t.status(), other, stale)
+
+    wait("two have a leader", lambda: t.c.leader_now([stale, other]))
+    stale.order("fence", node.name)  # by itself the cluster does that after `boot-grace`
+    t.writes(operate)
+    return since
+
+
+ALL: dict[str, Callable[[Trial, Any], float]] = {
+    f.__name__: f for f in (power, kill, hang, standby, link, outage, behind, missing)}
 
 
 class Verdict(NamedTuple):
-    gap: float    # the longest between two acknowledged writes
-    whole: float  # until all was as before
+    gap: float          # the longest between two acknowledged writes
+    whole: float        # until all was as before
+    lost: int           # acknowledged writes
+    twice: list[str]    # what was on two machines
+    by_hand: list[str]  # what an operator had to do
+
+    def is_good(self) -> bool:
+        return not self.lost and not self.twice
 
 
-def try_one(c: Any, service: ModuleType, client: writer.Writer, watch: Watch, fault: str) -> Verdict:
-    node, = c.wait("one machine has the address", watch.holders, LIMIT)
-    c.wait("the client writes", lambda: client.goes_on(time.monotonic() - 1.0), LIMIT)
-    since = time.monotonic()
-    ALL[fault](c, service, node)
-    c.wait("the client writes again", lambda: client.goes_on(since + 1.0) and client.longest_gap(since) > 0, LIMIT)
-    c.wait("the service is whole again", lambda: service.is_whole(c), LIMIT)
-    whole = time.monotonic() - since
-    c.wait("nothing is under way", lambda: c.holders() is not None, LIMIT)
-    return Verdict(client.longest_gap(since), whole)
+def try_one(t: Trial, fault: str) -> Verdict:
+    t.by_hand = []
+    since = ALL[fault](t, t.serving())
+    t.become_whole()
+    whole, gap = time.monotonic() - since, t.client.longest_gap(since)
+    lost = t.client.acknowledged()
+    for _ in range(LOOKS):
+        if lost := t.service.lost(list(t.c), lost):
+            t.writes()
+        else:
+            break
+    twice = [what for what, watch in (("address", t.address), ("primary", t.primary)) if watch.twice]
+    return Verdict(gap, whole, len(lost), twice, t.by_hand)

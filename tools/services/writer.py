@@ -1,51 +1,53 @@
 """A client that writes one number after the other, and remembers which the service has acknowledged, and when."""
-import subprocess
 import threading
 import time
 from typing import Callable, NamedTuple
 
-PATIENCE = 3.0  # seconds for one write; then it is tried with the next number
-PAUSE = 0.05    # between two writes
+PATIENCE = 4.0  # seconds that a service gives one write
+PAUSE = 0.1     # between two writes
+HURRY = 0.2     # then the next write begins beside one that has no answer yet: a dead connection is no part of the gap
 
 
 class Written(NamedTuple):
-    at: float  # monotonic, when it was acknowledged
+    begun: float  # monotonic
+    at: float     # when it was acknowledged
     number: int
 
 
 class Writer:
-    def __init__(self, command: Callable[[int], list[str]]) -> None:
-        """`command`: the program that writes this number and ends well if the service says so."""
-        self.command = command
+    def __init__(self, write: Callable[[int], bool]) -> None:
+        """`write`: whether the service has acknowledged this number."""
+        self.write = write
         self.written: list[Written] = []
         self.ends = threading.Event()
-        self.thread = threading.Thread(target=self.write, daemon=True)
+        self.thread = threading.Thread(target=self.work, daemon=True)
         self.thread.start()
 
-    def write(self) -> None:
+    def work(self) -> None:
         number = 0
         while not self.ends.wait(PAUSE):
             number += 1
-            try:
-                done = subprocess.run(self.command(number), capture_output=True, timeout=PATIENCE)
-            except subprocess.TimeoutExpired:
-                continue
-            if done.returncode == 0:
-                self.written.append(Written(time.monotonic(), number))
+            one = threading.Thread(target=self.attempt, args=(number,), daemon=True)
+            one.start()
+            one.join(HURRY)
 
-    def goes_on(self, since: float) -> bool:
-        """Something was acknowledged after that, and is still."""
-        last = self.written[-1].at if self.written else 0.0
-        return last > since and time.monotonic() - last < 1.0
+    def attempt(self, number: int) -> None:
+        begun = time.monotonic()
+        if self.write(number):
+            self.written.append(Written(begun, time.monotonic(), number))
+
+    def count(self, since: float) -> int:
+        """Of the acknowledged writes that began after that."""
+        return sum(w.begun > since for w in self.written)
 
     def longest_gap(self, since: float) -> float:
-        times = [w.at for w in self.written]
-        before = [t for t in times if t <= since][-1:]
-        times = before + [t for t in times if t > since]
+        times = sorted(w.at for w in self.written)
+        times = [t for t in times if t <= since][-1:] + [t for t in times if t > since]
         return max((b - a for a, b in zip(times, times[1:])), default=0.0)
 
-    def end(self) -> set[int]:
-        """All that were acknowledged."""
+    def acknowledged(self) -> set[int]:
+        return {w.number for w in list(self.written)}
+
+    def end(self) -> None:
         self.ends.set()
         self.thread.join()
-        return {w.number for w in self.written}

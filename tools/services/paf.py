@@ -1,0 +1,44 @@
+"""PostgreSQL under ocf:heartbeat:pgsqlms, of PostgreSQL Automatic Failover."""
+import pathlib
+import subprocess
+import tempfile
+from typing import Any
+
+from . import machines
+from .postgres import BIN, HOME, Postgres
+
+INSTALLED = pathlib.Path("/usr/lib/ocf/resource.d/heartbeat/pgsqlms")
+
+
+class Paf(Postgres):
+    heading, resource = "PostgreSQL with PAF", "pgsqlms"
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.unpacked = tempfile.TemporaryDirectory(prefix="troupe-paf-")
+
+    def agents(self) -> list[str]:
+        """Its package would install Pacemaker and Corosync, and start them: it is only unpacked."""
+        if INSTALLED.exists():
+            return []
+        folder = pathlib.Path(self.unpacked.name)
+        folder.chmod(0o755)
+        subprocess.run(["apt-get", "download", "resource-agents-paf"], cwd=folder, check=True, capture_output=True)
+        machines.say("dpkg-deb", "--extract", str(next(folder.glob("*.deb"))), str(folder / "files"))
+        return [str(folder / "files/usr/lib/ocf/resource.d")]
+
+    def prepare(self, c: Any) -> None:
+        self.install(c)
+        for n in c:
+            machines.disk(n, f"{HOME}/node.conf").write_text(self.files[1].replace("name=n1", f"name={n.name}"))
+
+    def begin(self, c: Any) -> None:
+        c["n1"].order(*self.files[2].split()[1:])
+
+    def before_boot(self, c: Any, node: Any) -> str | None:
+        """Who died as the primary must not meet the cluster as that."""
+        data = machines.disk(node, f"{HOME}/data")
+        if "in production" not in machines.say(f"{BIN}/pg_controldata", str(data)):
+            return None
+        assert self.copy_anew(node), "nobody serves"
+        return "copy the old primary anew"

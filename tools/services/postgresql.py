@@ -1,0 +1,40 @@
+"""PostgreSQL under ocf:heartbeat:pgsql: one primary, one replica that it waits for, and one more."""
+import re
+from typing import Any
+
+from . import machines
+from .postgres import HOME, Postgres
+from .service import ADDRESS
+from .trial import wait
+
+
+class Postgresql(Postgres):
+    heading, resource = "PostgreSQL", "pgsql"
+
+    def prepare(self, c: Any) -> None:
+        self.install(c)
+        for n in c:
+            machines.say("install", "--directory", "--owner=postgres", str(machines.disk(n, f"{HOME}/tmp")))
+
+    def mend(self, c: Any, status: str) -> str | None:
+        """Who was the primary keeps a lock, because it may have what the new one has not."""
+        for name in re.findall(r"pgsql +(n\d) .*You have to remove \S+PGSQL\.lock", status):
+            lock = machines.disk(c[name], f"{HOME}/tmp/PGSQL.lock")
+            serves = any(machines.has_address(n, ADDRESS) for n in c if n.name != name)
+            if lock.exists() and serves and self.copy_anew(c[name]):
+                lock.unlink()
+                c[name].order("cleanup", self.resource)
+                return "copy the old primary anew"
+        return next((self.take_back(n) for n in c.up() if self.is_ahead(n)), None)
+
+    def is_ahead(self, node: Any) -> bool:
+        """The replica that is not waited for may have got more than the one that took over. Only its log says so."""
+        logs = machines.disk(node, f"{HOME}/data/log").glob("*.log")
+        return any("forked off current database system timeline" in machines.read(str(log)) for log in logs)
+
+    def take_back(self, node: Any) -> str:
+        node.order("standby", node.name)
+        wait("its server has ended", lambda: not machines.processes(node, self.program))
+        wait("it has a new copy", lambda: self.copy_anew(node))
+        node.order("unstandby", node.name)
+        return "copy a replica anew"

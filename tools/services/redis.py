@@ -1,0 +1,49 @@
+"""Redis with one primary and two replicas. A write counts when a replica has it as well."""
+import socket
+from typing import Any
+
+from . import advice, machines, writer
+from .service import ADDRESS, Service
+
+
+class Redis(Service):
+    heading, resource, program = "Redis", "redis", "redis-server"
+    needs = ["/usr/bin/redis-server"]
+    folders = {"/var/lib/redis": "redis", "/etc/redis": "redis"}
+
+    def prepare(self, c: Any) -> None:
+        for n in c:
+            machines.disk(n, "/etc/redis/redis.conf").write_text(self.files[0] + "protected-mode no\n")
+
+    def write(self, number: int) -> bool:
+        try:
+            with socket.create_connection((ADDRESS, 6379), 1.0) as line, line.makefile("rb") as answers:
+                line.settimeout(writer.PATIENCE)
+                line.sendall(f"SADD written {number}\r\nWAIT 1 2000\r\n".encode())
+                return answers.readline() == b":1\r\n" and answers.readline() in (b":1\r\n", b":2\r\n")
+        except OSError:
+            return False
+
+    def ask(self, node: Any, *words: str, patience: float = 10.0) -> list[str]:
+        door = node.machine.path("/run/redis/redis.sock")
+        return machines.answer("redis-cli", "-s", str(door), *words, patience=patience) or []
+
+    def is_only_primary(self, node: Any) -> bool:
+        return self.ask(node, "ROLE", patience=1.0)[:1] == ["master"]
+
+    def is_whole(self, nodes: list[Any]) -> bool:
+        told = [set(self.ask(n, "INFO", "replication")) for n in nodes]
+        return (sum({"role:master", f"connected_slaves:{len(nodes) - 1}"} <= each for each in told) == 1
+                and sum("master_link_status:up" in each for each in told) == len(nodes) - 1)
+
+    def lost(self, nodes: list[Any], acknowledged: set[int]) -> set[int]:
+        stored = ({int(word) for word in self.ask(n, "SMEMBERS", "written") if word.isdigit()} for n in nodes)
+        return {number for its in stored for number in acknowledged - its}
+
+    def go_on_without(self, c: Any, status: str, newest: Any, behind: Any) -> str | None:
+        """The agent notes no position: the servers are asked."""
+        counts = [self.ask(n, "SCARD", "written") for n in (newest, behind)]
+        if "is promoted nowhere" not in status or not all(count and count[0].isdigit() for count in counts):
+            return None
+        assert int(counts[0][0]) > int(counts[1][0]), counts
+        return advice.follow(status, newest)

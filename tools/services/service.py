@@ -1,0 +1,62 @@
+"""What the lab must know of a service."""
+import abc
+from typing import Any
+
+from lab import network
+
+from . import manual
+
+ADDRESS = network.Switch.PREFIX + "200"  # where its clients find it
+
+
+class Service(abc.ABC):
+    heading: str                       # of its part of docs/SERVICES.md
+    resource: str                      # its name there
+    program: str                       # the processes that are killed, or hang
+    needs: list[str]                   # files of its packages
+    folders: dict[str, str]            # that each machine has of its own, with their owners
+    left_out: dict[str, str] = {}      # faults that are not tried, and why
+
+    def __init__(self) -> None:
+        self.resources, *self.files = manual.blocks(self.heading)
+
+    def agents(self) -> list[str]:
+        """Folders of agents that are not installed."""
+        return []
+
+    @abc.abstractmethod
+    def prepare(self, c: Any) -> None:
+        """The service, with nothing written yet, on each machine's disk."""
+
+    def begin(self, c: Any) -> None:
+        """What is said once, when the cluster is formed."""
+
+    @abc.abstractmethod
+    def write(self, number: int) -> bool:
+        """Through the address. True: the service has acknowledged it."""
+
+    @abc.abstractmethod
+    def is_whole(self, nodes: list[Any]) -> bool:
+        """These work together, by the service's own word, and are ready for the next fault."""
+
+    @abc.abstractmethod
+    def lost(self, nodes: list[Any], acknowledged: set[int]) -> set[int]:
+        """What one of these, which are whole, does not have."""
+
+    def is_only_primary(self, node: Any) -> bool:
+        """It takes writes, and no other may."""
+        return False
+
+    # What an operator must do for the service. Each answers what that was, or None where there was nothing to do.
+
+    def before_boot(self, c: Any, node: Any) -> str | None:
+        """For a machine that is off, while the others serve."""
+        return None
+
+    def mend(self, c: Any, status: str) -> str | None:
+        """What `troupe status` asks for."""
+        return None
+
+    def go_on_without(self, c: Any, status: str, newest: Any, behind: Any) -> str | None:
+        """The third node stays away, and may have had more than `newest`."""
+        return None

@@ -1,0 +1,121 @@
+"""A service on its machines, its client, and an operator who does only what cannot be avoided."""
+import contextlib
+import ctypes
+import pathlib
+import time
+from typing import Any, BinaryIO, Callable, Iterator
+
+from lab import cluster, network
+
+from . import machines
+from .service import ADDRESS, Service
+from .watch import Watch
+from .writer import Writer
+
+LIMIT = 300.0  # seconds for anything that is awaited
+PAUSE = 0.3    # between two looks, which cost the machine more than the services do
+ENOUGH = 10    # acknowledged writes: the client writes
+
+
+def wait(what: str, so: Callable[[], Any]) -> Any:
+    deadline = time.monotonic() + LIMIT
+    while not (result := so()):
+        assert time.monotonic() < deadline, f"not within {LIMIT:.0f} s: {what}"
+        time.sleep(PAUSE)
+    return result
+
+
+class Trial:
+    def __init__(self, c: Any, service: Service) -> None:
+        self.c, self.service = c, service
+        self.client = Writer(service.write)
+        self.address = Watch(c, lambda n: machines.has_address(n, ADDRESS), 0.05)
+        self.primary = Watch(c, service.is_only_primary, 1.0)
+        self.by_hand: list[str] = []
+
+    def status(self) -> str:
+        return str(self.c.up()[0].troupe("status").out) if self.c.up() else ""
+
+    def did(self, step: str | None) -> None:
+        if step:
+            self.by_hand.append(step)
+
+    def serving(self) -> Any:
+        return wait("one machine has the address", self.address.nodes)[0]
+
+    def writes(self, meanwhile: Callable[[], str | None] = lambda: None) -> None:
+        """Until enough writes that begin from now on are acknowledged."""
+        since = time.monotonic()
+
+        def so() -> bool:
+            if self.client.count(since) == 0:
+                self.did(meanwhile())
+            return self.client.count(since) >= ENOUGH
+
+        wait("the client writes", so)
+
+    def mend(self) -> str | None:
+        return self.service.mend(self.c, self.status())
+
+    def is_at_rest(self, nodes: list[Any]) -> bool:
+        """Troupe has nothing more to do, and the service agrees."""
+        held = self.c.holders(nodes[0]) or {}
+        return (held.get(self.service.resource) == [n.name for n in nodes] and len(held.get("address", [])) == 1
+                and self.service.is_whole(nodes))
+
+    def become_whole(self) -> None:
+        """Machines that are off are switched on."""
+        def so() -> bool:
+            for n in self.c:
+                if not n.machine.on():
+                    self.did(self.service.before_boot(self.c, n))
+                    n.machine.boot()
+            self.did(self.mend())
+            return self.is_at_rest(list(self.c))
+
+        wait("the service is whole", so)
+        self.writes(self.mend)
+
+    def close(self) -> None:
+        self.client.end()
+        self.address.end()
+        self.primary.end()
+
+
+def enter(namespace: BinaryIO) -> None:
+    """For this thread, and the threads and programs that come of it."""
+    if ctypes.CDLL(None, use_errno=True).setns(namespace.fileno(), 0) != 0:
+        raise OSError(ctypes.get_errno(), "setns")
+
+
+@contextlib.contextmanager
+def lab(programs: pathlib.Path, agents: list[str]) -> Iterator[Any]:
+    """Meanwhile we are on its network, and on no other."""
+    with cluster.Cluster(programs, switched=True, launcher=machines.launcher, resource_agents=agents) as c:
+        # The client is at the switch, which would else change its hardware address with each cable.
+        c.network.ip("link set br0 address 02:00:00:00:00:fa", f"addr add {network.Switch.PREFIX}250/24 dev br0")
+        with open("/proc/thread-self/ns/net", "rb") as ours, open(f"/proc/{c.network.holder.pid}/ns/net", "rb") as its:
+            enter(its)
+            try:
+                yield c
+            finally:
+                enter(ours)
+
+
+def form(c: Any, resources: str) -> None:
+    """What is fenced stays off: a real machine is not back within a second either."""
+    fencing = (f'[fence.power]\nagent = "fence_pid"\ntargets = {cluster.toml(list(c.nodes))}\naction = "off"\n'
+               f'params = {{ switch = {cluster.toml(c.power.path)} }}\n')
+    c.form(c.config(resources, fencing=fencing, late_margin="1s"))
+
+
+@contextlib.contextmanager
+def of(service: Service, programs: pathlib.Path) -> Iterator[Trial]:
+    with lab(programs, service.agents()) as c:
+        machines.install(c, service.folders)
+        service.prepare(c)
+        form(c, service.resources)
+        service.begin(c)
+        with contextlib.closing(Trial(c, service)) as t:
+            t.become_whole()
+            yield t

@@ -1,0 +1,47 @@
+"""HAProxy on each node before Apache on each node, and an address where a proxy runs. Nothing is stored."""
+import socket
+from typing import Any
+
+from . import machines, writer
+from .service import ADDRESS, Service
+
+SITE = """ServerName localhost
+Listen 8080
+PidFile /run/site.pid
+ErrorLog /dev/null
+User www-data
+Group www-data
+DocumentRoot /srv
+LoadModule mpm_event_module /usr/lib/apache2/modules/mod_mpm_event.so
+LoadModule authz_core_module /usr/lib/apache2/modules/mod_authz_core.so
+"""
+NOTHING_STORED = "nothing is stored"
+
+
+class Web(Service):
+    heading, resource, program = "An address with HAProxy", "proxy", "haproxy"
+    needs = ["/usr/sbin/haproxy", "/usr/sbin/apache2", "/usr/bin/curl"]
+    folders = {"/etc/haproxy": "root", "/srv": "root"}
+    left_out = {"behind": NOTHING_STORED, "missing": NOTHING_STORED}
+
+    def prepare(self, c: Any) -> None:
+        for n in c:
+            machines.disk(n, "/etc/haproxy/haproxy.cfg").write_text(self.files[0])
+            machines.disk(n, "/srv/site.conf").write_text(SITE)
+            machines.disk(n, "/srv/index.html").write_text("<html></html>\n")
+
+    def write(self, number: int) -> bool:
+        try:
+            with socket.create_connection((ADDRESS, 80), 1.0) as line, line.makefile("rb") as answer:
+                line.settimeout(writer.PATIENCE)
+                line.sendall(f"GET /index.html?{number} HTTP/1.0\r\n\r\n".encode())
+                return b" 200 " in answer.readline()
+        except OSError:
+            return False
+
+    def is_whole(self, nodes: list[Any]) -> bool:
+        return all(machines.answer("curl", "--fail", "--noproxy", "*", f"http://{n.cable.host}:{port}/index.html")
+                   for n in nodes for port in (80, 8080))
+
+    def lost(self, nodes: list[Any], acknowledged: set[int]) -> set[int]:
+        return set()
