@@ -125,6 +125,14 @@ def test_work_on_the_network(c):
     assert ended == [], ended
 
 
+def test_fenced_by_order_in_maintenance(c):
+    """The other one has no majority once the shot has landed. It goes on alone all the same."""
+    rest = start(c, on="n1")
+    c["n1"].order("maintenance", "on")
+    c["n1"].order("fence", rest)
+    c.wait("n1 is the only voter", lambda: voters(c["n1"]) == {"n1"} and c["n1"].says()["leader"])
+
+
 def test_its_board_is_lost_with_it(c):
     """What the other one runs goes on; the rest waits for an operator's word, which `status` names."""
     rest = start(c, on="n1")

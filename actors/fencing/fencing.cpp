@@ -174,7 +174,10 @@ void rest(fencing_actor* self, const cluster::state_is& told) {
 }
 
 void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
-  if (cluster::fencing_rests(*told.whole, told.now)) return rest(self, told);
+  // An operator's order holds in maintenance, too. Its own shot takes the majority away that would hear of its proof.
+  bool ordered = std::ranges::all_of(self->state.sought.others,
+                                     [&](const auto& node) { return cluster::fencing_ordered(*told.whole, node); });
+  if (!ordered && cluster::fencing_rests(*told.whole, told.now)) return rest(self, told);
   auto& state = self->state;
   auto now = env::now_of(self);
   const auto& s = *told.whole;
