@@ -37,6 +37,9 @@ ONCE_FAILED = [
     ("5483", "3", "what was ordered behind a clone was restarted because an instance was demoted"),
     ("5849", "3", "what was written to a slow disk last was late after the fault, too (the judge's error)"),
     ("1027", "3", "a node whose disk was full took long to leave, and counted as a vote (the judge's error)"),
+    ("1798229095", "2", "of two nodes in maintenance, who had fenced the other one by order waited for ever"),
+    ("1798229082", "2", "a role that was lost before any monitor had seen it (the judge's error)"),
+    ("1798229071", "2", "nobody is demoted while a shot may still land on his node (the judge's error)"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.

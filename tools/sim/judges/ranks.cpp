@@ -54,6 +54,7 @@ class rank_observer final : public weather_observer {
       if (key.resource != r.name) continue;
       auto* up = std::get_if<cluster::running>(&h.value.now);
       if (!up || !up->healthy || h.value.open || s.find(cluster::failure_key{r.name, key.node})) return {};
+      if (s.now() < s.find(cluster::member_key{key.node})->value.acts_from) return {}; // nothing is done there [K7]
       auto own = cluster::promotion_score(s, r.name, key.node);
       if (!own && r.promotable->score) own = score{*r.promotable->score};
       if (!own) return {};
