@@ -84,6 +84,17 @@ TEST_CASE("joined: everything is looked for, and adopted or free") {
   CHECK(t.s.s.find(cluster::inventory_key{node_name{"n1"}}) == nullptr);
 }
 
+TEST_CASE("what starts by itself after the first look is found") {
+  settled t;
+  t.processes.unasked = {"db"};
+  t.advance(4s);
+  CHECK(t.s.held("db", "n1") == nullptr);
+  t.advance(2s);
+  REQUIRE(t.s.held("db", "n1"));
+  CHECK(t.s.held("db", "n1")->found);
+  CHECK(t.s.held("redis", "n1") == nullptr);
+}
+
 TEST_CASE("a life: started, monitored, failed, stopped; whatever the order in which actors run") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     CAPTURE(seed);

@@ -7,6 +7,8 @@
 
 #include <doctest/doctest.h>
 
+#include <set>
+
 namespace troupe::executor_test {
 
 class scripted_processes final : public agents::processes {
@@ -19,6 +21,7 @@ public:
 
   void run(const agents::scope_name& scope, agents::command run, done on_end) override {
     if (scope.slice == resource::unit_looks) return void(looks.push_back({"look", std::move(run), std::move(on_end)}));
+    if (scope.scope.starts_with("glance-")) return on_end(agents::exited{unasked.contains(scope.slice) ? 0 : 7, false, {}, {}});
     auto what = shown(scope) + " " + run.arguments.at(1);
     waiting.push_back({std::move(what), std::move(run), std::move(on_end)});
   }
@@ -55,6 +58,7 @@ public:
 
   result<agents::living> lives;
   std::vector<asked> waiting;
+  std::set<std::string> unasked; // slices in which a glance finds something; glances are answered at once
   std::map<std::string, std::function<void()>> watches; // of processes, by slice
   std::vector<asked> looks; // at what systemd does at boot; they hold up nobody
 };

@@ -40,7 +40,7 @@ TEST_CASE("who is to choose a primary sees what its agent has noted of each node
   c.note("", "redis_REPL_INFO", "n3");
   CHECK(c.told(service_state::good).empty());
   CHECK(c.told() == "what the agent of redis has noted: n1: lsn-redis = 1#4, redis-position = 17; "
-                    "n2: redis-position = 19; n3: nothing; all: redis_REPL_INFO = n3: if that stays so, choose the "
+                    "n2: redis-position = 19; n3: nothing; all: redis_REPL_INFO = n3; if that stays so, choose the "
                     "most advanced NODE: `troupe attribute set NODE master-redis 100 --until-reboot`");
 }
 
@@ -48,7 +48,7 @@ TEST_CASE("who is away may be the most advanced; Galera must be told to begin") 
   replicas c("galera");
   c.assemble();
   c.lose("n3");
-  CHECK(c.told() == "what the agent of redis has noted: n1: nothing; n2: nothing; n3 (away): nothing: bring back n3; "
+  CHECK(c.told() == "what the agent of redis has noted: n1: nothing; n2: nothing; n3 (away): nothing; bring back n3; "
                     "or, if what is only there may be lost, choose the most advanced NODE: "
                     "`troupe attribute set NODE redis-bootstrap true --until-reboot`, then "
                     "`troupe attribute set NODE master-redis 100 --until-reboot`");
