@@ -6,6 +6,7 @@ Closes with `N passed, N failed`.
 An archive holds the folder that a cluster of the lab had below /tmp, and was made while everything ran and n3 was on
 standby. Only where agents are is put right: what was stored stays as it was.
 """
+import datetime
 import os
 import pathlib
 import re
@@ -19,6 +20,7 @@ from lab import cases, cluster  # noqa: E402
 
 KEPT = SOURCE.parent / "shared/released"
 CLONES = ("cache",)
+STANDBY_LASTS = datetime.timedelta(hours=100)
 
 
 def unpack(archive, c):
@@ -30,6 +32,13 @@ def unpack(archive, c):
             file.write_text(re.sub(f"(?m)^{key} = .*", f"{key} = {cluster.toml([folder])}", file.read_text()))
 
 
+def standby_stands(c):
+    """That of n3 was stored with an end, and such a cluster goes by the calendar."""
+    said = next(e for e in c["n1"].history() if e["what"].startswith("standby n3"))
+    stored = datetime.datetime.fromisoformat(said["at"].replace("Z", "+00:00"))
+    return datetime.datetime.now(datetime.timezone.utc) < stored + STANDBY_LASTS
+
+
 def opens(archive, programs):
     with tarfile.open(archive) as stored:
         folder = pathlib.Path("/tmp") / stored.getnames()[0].split("/")[0]
@@ -39,12 +48,15 @@ def opens(archive, programs):
         unpack(archive, c)
         c.boot()
         c.settled()
-        c.wait("all services run where they did", lambda: (h := c.holders()) and len(h) == 4 and len(h["cache"]) == 2)
+        stands = standby_stands(c)
+        c.wait("all services run where they did",
+               lambda: (h := c.holders()) and len(h) == 4 and len(h["cache"]) == (2 if stands else 3))
         config, told = c["n1"].troupe("config").out, [e["what"] for e in c["n1"].history()]
         for key in ("failure-threshold = 3", "score = -10", "members = "):
             assert key in config, config
         assert any("is lost" in what for what in told), f"of the time before the history knows nothing: {told}"
-        c["n1"].order("unstandby", "n3")
+        if stands:
+            c["n1"].order("unstandby", "n3")
         c.wait("n3 serves again", lambda: (h := c.holders()) and len(h.get("cache", [])) == 3)
         c["n1"].order("raise-level")
         c["n2"].order("standby", "n1", "--expires", "1h")
