@@ -24,15 +24,14 @@ std::optional<bool> is_marked(const std::string& node, const std::string& mark) 
 bool set_marks(const std::vector<std::string>& nodes, const std::string& mark, const std::optional<std::string>& by) {
   command::attributes all;
   for (const auto& n : nodes) all.items.push_back({node_name{n}, command::lifetime::forever, mark, by});
-  auto until = std::chrono::steady_clock::now() + patience;
-  for (;; std::this_thread::sleep_for(pause)) {
+  for (auto tries_left = patience / pause;; std::this_thread::sleep_for(pause)) {
     auto told = ask_daemon(console::order{all});
     if (auto* done = std::get_if<console::ordered>(&told.what); told.code == ok && done != nullptr) {
       auto refused = done->what.refused;
       if (refused == refusal::none || refused == refusal::nothing_changes) return true;
       return say_why(std::string(name_of(refused)) + "; DRBD's hosts must be called as the nodes are", error) == ok;
     }
-    if (told.code == disconnected || std::chrono::steady_clock::now() >= until) return false;
+    if (told.code == disconnected || --tries_left == 0) return false;
   }
 }
 

@@ -86,8 +86,10 @@ private:
       found->second.most = m.in_a_row;
       found->second.role_changed = false;
       auto tolerated = borne_by(told->resource);
-      bool other_role = told->exit_code == 0 || told->exit_code == 8; // than before its promotion, if none has seen that
-      bool right = told->healthy || other_role || at < unseen_until_ || m.role_changed || m.most == 0 || m.most > tolerated;
+      bool other_role =
+          told->exit_code == 0 || told->exit_code == 8; // than before its promotion, if none has seen that
+      bool right =
+          told->healthy || other_role || at < unseen_until_ || m.role_changed || m.most == 0 || m.most > tolerated;
       if (!right)
         report(at, "I9",
                fmt::format("{} on {} is called unhealthy after {} failed monitors in a row, and {} are tolerated",
