@@ -94,6 +94,7 @@ config::location read_location(const slot& s) {
              "how much it is wanted there: a number, \"infinity\" or \"-infinity\"");
   l.weight = score.weight;
   l.score_of = score.attribute;
+  in.read("look", l.look, as_flag());
   in.finish();
   return l;
 }
@@ -131,8 +132,12 @@ config::order read_order(const slot& s) {
   if (!then.how && o.first_action == config::action::demote) o.then_action = config::action::stop;
   in.read("kind", o.kind,
           as_choice<config::order_kind>(
-              {{"mandatory", config::order_kind::mandatory}, {"optional", config::order_kind::optional}}));
+              {{"mandatory", config::order_kind::mandatory},
+               {"optional", config::order_kind::optional},
+               {"serial", config::order_kind::serial}}));
   in.read("symmetrical", o.symmetrical, as_flag());
+  in.read("or", o.or_first, as_list(as_name_text(), 1, config::max_choices - 1));
+  in.read("at-least", o.at_least, as_count(1, config::max_instances));
   in.finish();
   return o;
 }
@@ -148,6 +153,8 @@ config::colocation read_colocation(const slot& s) {
   c.with = with.name;
   c.with_role = with.how;
   in.read("score", c.weight, as_score());
+  in.read("by", c.by, as_name_text());
+  if (auto said = in.take("influence")) c.influence = as_flag()(*said);
   in.finish();
   return c;
 }

@@ -3,12 +3,25 @@
 #include "conf/defaults.hpp"
 #include "conf/file_kind.hpp"
 #include "conf/timers.hpp"
+#include "messages/numbered.hpp"
 
 #include <algorithm>
 
 namespace troupe::conf {
 
 using namespace std::chrono_literals;
+
+// health = { red = "-infinity", yellow = -50 }
+static config::health_scores read_health(const slot& s) {
+  table_reader in(s);
+  config::health_scores h;
+  in.read("red", h.red, as_score());
+  in.read("yellow", h.yellow, as_score());
+  in.read("green", h.green, as_score());
+  in.read("base", h.base, as_score());
+  in.finish();
+  return h;
+}
 
 static void read_cluster_table(const slot& s, config::cluster& c) {
   table_reader in(s);
@@ -25,6 +38,11 @@ static void read_cluster_table(const slot& s, config::cluster& c) {
               {{"wait", config::mass_loss_policy::wait}, {"fence", config::mass_loss_policy::fence}}));
   in.read("stickiness", c.stickiness, as_score());
   in.read("fencing", c.fencing, as_choice<config::fencing_policy>({{"off", config::fencing_policy::off}}));
+  using placement = config::placement_policy;
+  in.read("placement", c.placement,
+          as_choice<placement>(
+              {{"spread", placement::spread}, {"balanced", placement::balanced}, {"packed", placement::packed}}));
+  if (auto health = in.take("health")) c.health = read_health(*health);
   in.finish();
 }
 
@@ -39,6 +57,9 @@ static config::node read_node(const std::string& name, const slot& s) {
   if (in.read("voter", voter, as_flag())) n.voter = voter;
   in.read("witness", n.witness, as_flag());
   in.read("attributes", n.attributes, as_parameters());
+  n.light = in.read("runs-in", n.runs_in, as_name<resource_name>());
+  in.read("light", n.light, as_flag());
+  in.read("capacity", n.capacity, as_amounts());
   in.finish();
   return n;
 }
@@ -74,8 +95,10 @@ config::cluster read_cluster_tree(const value& root, const abilities& can, diagn
   else
     out.error(root.at, {"cluster"}, "missing", "begin with [cluster] and a name");
   in.named("node", config::max_nodes, [&](const auto& name, const slot& s) { c.nodes.push_back(read_node(name, s)); });
-  in.named("resource", config::max_resources,
-           [&](const auto& name, const slot& s) { c.resources.push_back(read_resource(name, s)); });
+  in.named("resource", config::max_resources, [&](const auto& name, const slot& s) {
+    auto r = read_resource(name, s);
+    r.numbered ? config::add_numbered(c, r) : c.resources.push_back(std::move(r));
+  });
   in.named("group", config::max_groups,
            [&](const auto& name, const slot& s) { c.groups.push_back(read_group(name, s)); });
   in.listed("location", config::max_constraints, [&](const slot& s) { c.locations.push_back(read_location(s)); });

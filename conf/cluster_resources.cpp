@@ -19,12 +19,15 @@ converter<config::role> as_role() {
 }
 
 // What did not stop may still run: nothing else may follow, and nobody may look away.
-converter<config::consequence> as_consequence(bool of_stop) {
+converter<config::consequence> as_consequence(config::action of) {
   using enum config::consequence;
-  if (of_stop) return as_choice<config::consequence>({{"fence", usual}, {"block", block}});
-  return as_choice<config::consequence>(
-      {{"restart", usual}, {"block", block}, {"stop", stop}, {"standby", standby}, {"fence", fence}});
+  if (of == config::action::stop) return as_choice<config::consequence>({{"fence", usual}, {"block", block}});
+  std::vector<std::pair<std::string, config::consequence>> choices{
+      {"restart", usual}, {"block", block}, {"stop", stop}, {"standby", standby}, {"fence", fence}};
+  if (of == config::action::promote) choices.emplace_back("demote", demote);
+  return as_choice(std::move(choices));
 }
+
 converter<config::consequence> as_consequence_of_monitor() {
   using enum config::consequence;
   return as_choice<config::consequence>({{"restart", usual},
@@ -32,7 +35,13 @@ converter<config::consequence> as_consequence_of_monitor() {
                                          {"block", block},
                                          {"stop", stop},
                                          {"standby", standby},
-                                         {"fence", fence}});
+                                         {"fence", fence},
+                                         {"demote", demote}});
+}
+
+converter<config::twice_policy> as_twice_policy() {
+  using enum config::twice_policy;
+  return as_choice<config::twice_policy>({{"keep", keep}, {"restart", restart}, {"stop", stop}, {"block", block}});
 }
 
 // start = { timeout = "60s" }
@@ -43,7 +52,7 @@ void read_operation(table_reader& in, config::action a, duration& timeout, confi
   table_reader operation(*s);
   operation.read("timeout", timeout, as_duration(shortest_operation, longest_operation));
   auto then = config::consequence::usual;
-  operation.read("on-fail", then, as_consequence(a == config::action::stop));
+  operation.read("on-fail", then, as_consequence(a));
   if (then != config::consequence::usual) r.on_fail.emplace(a, then);
   operation.finish();
 }
@@ -91,7 +100,23 @@ std::vector<config::monitor> read_monitors(table_reader& in) {
   return as_list(each, 1, config::max_monitors)(*s).value_or(std::vector<config::monitor>{});
 }
 
-std::optional<config::clone_options> read_clone(table_reader& outer) {
+// Each is a resource of its own then, which knows nothing of the others.
+void read_numbering(table_reader& in, const config::clone_options& c, config::resource& r) {
+  auto said = in.take("numbered");
+  if (!said || !as_flag()(*said).value_or(false)) return;
+  constexpr std::size_t longest_number = 4; // ":127"
+  if (!c.max)
+    said->wrong("nobody knows how many numbers there are", "add max = 2, or as many as the agent is to share among");
+  else if (c.interleave || c.ordered || c.notify)
+    said->wrong("numbered instances are neither interleaved nor ordered nor told of each other", "remove that");
+  else if (r.name.text.size() + longest_number > config::max_name)
+    said->wrong("its name leaves no room for a number", "shorten it by " + std::to_string(longest_number) + " bytes");
+  else
+    r.numbered.emplace();
+}
+
+// `alone`: the resource, if it is of one and not of a group.
+std::optional<config::clone_options> read_clone(table_reader& outer, config::resource* alone = nullptr) {
   auto s = outer.take("clone");
   if (!s) return std::nullopt;
   table_reader in(*s);
@@ -102,6 +127,7 @@ std::optional<config::clone_options> read_clone(table_reader& outer) {
   in.read("interleave", c.interleave, as_flag());
   in.read("ordered", c.ordered, as_flag());
   in.read("notify", c.notify, as_flag());
+  if (alone != nullptr) read_numbering(in, c, *alone);
   in.finish();
   return c;
 }
@@ -148,7 +174,7 @@ config::resource read_resource(const std::string& name, const slot& s) {
   read_operation(in, action::demote, r.demote_timeout, r);
   read_migration(in, r);
   r.monitors = read_monitors(in);
-  r.clone = read_clone(in);
+  r.clone = read_clone(in, &r);
   r.promotable = read_promotable(in);
   r.target = r.promotable ? config::role::promoted : config::role::started;
   in.read("target", r.target, as_role());
@@ -162,6 +188,10 @@ config::resource read_resource(const std::string& name, const slot& s) {
   duration forgotten{};
   if (in.read("failure-timeout", forgotten, as_duration(1s, longest)) && forgotten > 0s) r.failure_timeout = forgotten;
   r.accepts = read_accepts(in);
+  in.read("uses", r.uses, as_amounts());
+  if (auto said = in.take("on-twice")) r.on_twice = as_twice_policy()(*said);
+  in.read("any-health", r.any_health, as_flag());
+  in.read("critical", r.critical, as_flag());
   in.finish();
   return r;
 }

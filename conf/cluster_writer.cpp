@@ -4,6 +4,7 @@
 #include "conf/keys.hpp"
 #include "conf/toml_text.hpp"
 #include "conf/units.hpp"
+#include "messages/numbered.hpp"
 #include "messages/secret_reference.hpp"
 #include "messages/storage_fencing.hpp"
 #include "messages/ticket.hpp"
@@ -61,6 +62,20 @@ table of(const config::parameters& params) {
   return out.take();
 }
 
+table of(const config::amounts& amounts) {
+  table_writer out;
+  for (const auto& [kind, amount] : amounts) out.put(kind, std::int64_t{amount});
+  return out.take();
+}
+
+table health(const config::health_scores& h) {
+  table_writer out;
+  out.put("red", of(h.red));
+  for (auto [key, worth] : {std::pair{"yellow", h.yellow}, {"green", h.green}, {"base", h.base}})
+    out.put_if(worth != score{}, key, of(worth));
+  return out.take();
+}
+
 table cluster(const config::cluster& c) {
   const config::cluster unsaid;
   table_writer out;
@@ -73,6 +88,8 @@ table cluster(const config::cluster& c) {
   out.put_if(c.mass_loss == config::mass_loss_policy::fence, "mass-loss", text("fence"));
   out.put("stickiness", of(c.stickiness));
   out.put_if(c.fencing == config::fencing_policy::off, "fencing", text("off"));
+  out.put_if(c.placement != unsaid.placement, "placement", text(name_of(c.placement)));
+  if (c.health) out.put("health", health(*c.health));
   return out.take();
 }
 
@@ -82,19 +99,23 @@ table node(const config::node& n) {
   out.put("addresses", list_of(n.addresses, [](const auto& a) { return text_of(a); }));
   out.put_if(n.voter.has_value(), "voter", n.voter.value_or(false));
   out.put_if(n.witness, "witness", true);
+  out.put_if(n.light && n.runs_in.empty(), "light", true);
+  out.put_if(!n.runs_in.empty(), "runs-in", n.runs_in.text);
   out.put_if(!n.attributes.empty(), "attributes", of(n.attributes));
+  out.put_if(!n.capacity.empty(), "capacity", of(n.capacity));
   return out.take();
 }
 
 // --- resources ---
 
-table clone(const config::clone_options& c) {
+table clone(const config::clone_options& c, bool numbered = false) {
   table_writer out;
   out.put_if(c.max.has_value(), "max", std::int64_t{c.max.value_or(0)});
   out.put_if(c.node_max != 1, "node-max", std::int64_t{c.node_max});
   out.put_if(c.interleave, "interleave", true);
   out.put_if(c.ordered, "ordered", true);
   out.put_if(c.notify, "notify", true);
+  out.put_if(numbered, "numbered", true);
   return out.take();
 }
 
@@ -151,7 +172,7 @@ table resource(const config::resource& r, config::fencing_policy fencing) {
   out.put_if(!r.params.empty(), "params", of(r.params));
   put_operations(out, r);
   if (r.migrate.count() > 0) out.put("migrate", table_writer{}.put("timeout", text_of(r.migrate)).take());
-  if (r.clone) out.put("clone", clone(*r.clone));
+  if (r.clone) out.put("clone", clone(*r.clone, r.numbered.has_value()));
   if (r.promotable) out.put("promotable", promotable(*r.promotable));
   auto target = r.promotable ? config::role::promoted : config::role::started;
   out.put_if(r.target != target, "target", text(name_of(r.target)));
@@ -162,6 +183,10 @@ table resource(const config::resource& r, config::fencing_policy fencing) {
   if (r.failure_timeout) out.put("failure-timeout", text_of(*r.failure_timeout));
   bool usual = r.accepts.empty() || r.accepts == accepted_proofs(fencing);
   out.put_if(!usual, "accepts", accepts(r.accepts));
+  out.put_if(!r.uses.empty(), "uses", of(r.uses));
+  if (r.on_twice) out.put("on-twice", text(name_of(*r.on_twice)));
+  out.put_if(r.any_health, "any-health", true);
+  out.put_if(!r.critical, "critical", false);
   return out.take();
 }
 
@@ -229,6 +254,7 @@ table location(const config::location& l) {
   l.node.empty() ? out.put("where", l.where) : out.put("node", l.node.text);
   l.score_of.empty() ? out.put("score", of(l.weight))
                      : out.put("score", table_writer{}.put("attribute", l.score_of).take());
+  out.put_if(!l.look, "look", false);
   return out.take();
 }
 
@@ -244,14 +270,18 @@ table colocation(const config::colocation& l) {
   table_writer out;
   out.put("resource", in_role(l.what, l.what_role)).put("with", in_role(l.with, l.with_role));
   out.put_if(!l.weight.must(), "score", of(l.weight));
+  out.put_if(!l.by.empty(), "by", l.by);
+  if (l.influence) out.put("influence", *l.influence);
   return out.take();
 }
 
 table order(const config::order& o) {
   table_writer out;
   out.put("first", table_writer{}.put(text(name_of(o.first_action)), o.first).take());
+  out.put_if(!o.or_first.empty(), "or", list_of(o.or_first, [](const auto& name) { return name; }));
+  out.put_if(o.at_least > 0, "at-least", std::int64_t{o.at_least});
   out.put("then", table_writer{}.put(text(name_of(o.then_action)), o.then).take());
-  out.put_if(o.kind == config::order_kind::optional, "kind", text("optional"));
+  out.put_if(o.kind != config::order_kind::mandatory, "kind", text(name_of(o.kind)));
   out.put_if(!o.symmetrical, "symmetrical", false);
   return out.take();
 }
@@ -297,6 +327,8 @@ private:
     case named_kind::device: return named("fence", s.name, device(*devices_.at(s.name)));
     case named_kind::group:
       const auto& g = *groups_.at(s.name);
+      if (g.numbered)
+        return named("resource", s.name, resource(config::as_written(*resources_.at(g.members.front().text)), c_.fencing));
       named("group", s.name, group(g));
       for (const auto& m : g.members) add_resource(m.text);
     }

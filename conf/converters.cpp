@@ -5,6 +5,8 @@
 #include "conf/units.hpp"
 #include "messages/secret_reference.hpp"
 
+#include <limits>
+
 namespace troupe::conf {
 
 converter<std::string> as_text(std::size_t max) {
@@ -123,6 +125,23 @@ converter<config::parameters> as_parameters() {
     for (const auto& e : *all) {
       if (auto fault = name_fault(e.key); !fault.empty()) s.out.error(e.at, s.key / e.key, fault, "rename it");
       if (auto text = parameter_text(s.item(e))) out.emplace(e.key, std::move(*text));
+    }
+    return out;
+  };
+}
+
+converter<config::amounts> as_amounts() {
+  return [](const slot& s) -> std::optional<config::amounts> {
+    const auto* all = std::get_if<table>(&s.held.content);
+    if (!all) return s.wrong_kind("a table", "write { cpu = 2, memory = 4096 }");
+    if (all->size() > config::max_amounts)
+      return s.wrong(std::to_string(all->size()) + " kinds",
+                     "at most " + std::to_string(config::max_amounts) + " are possible");
+    config::amounts out;
+    for (const auto& e : *all) {
+      if (auto fault = name_fault(e.key); !fault.empty()) s.out.error(e.at, s.key / e.key, fault, "rename it");
+      if (auto amount = as_integer(0, std::numeric_limits<std::int32_t>::max())(s.item(e)))
+        out.emplace(e.key, static_cast<std::int32_t>(*amount));
     }
     return out;
   };

@@ -51,6 +51,17 @@ std::string text(config::no_quorum_policy p) {
 std::string text(config::mass_loss_policy p) {
   return p == config::mass_loss_policy::wait ? "wait" : "fence";
 }
+std::string text(config::placement_policy p) {
+  return std::string(name_of(p));
+}
+std::string text(config::twice_policy p) {
+  return std::string(name_of(p));
+}
+std::string text(const config::amounts& all) {
+  std::string out;
+  for (auto& [kind, amount] : all) out += fmt::format("{}{} {}", out.empty() ? "" : ", ", kind, amount);
+  return out.empty() ? "nothing" : out;
+}
 // Of users.
 std::string text(const std::vector<std::string>& all) {
   std::string out;
@@ -110,6 +121,9 @@ details of(const config::node& a, const config::node& b) {
   other(out, "addresses", a.addresses, b.addresses);
   value(out, "voter", a.voter, b.voter);
   value(out, "witness", a.witness, b.witness);
+  value(out, "light", a.light, b.light);
+  value(out, "runs-in", a.runs_in.text, b.runs_in.text);
+  value(out, "capacity", a.capacity, b.capacity);
   other(out, "attributes", a.attributes, b.attributes);
   return out;
 }
@@ -134,6 +148,11 @@ details of(const config::resource& a, const config::resource& b) {
   other(out, "accepted proofs", a.accepts, b.accepts);
   other(out, "on-fail", a.on_fail, b.on_fail);
   value(out, "migrate", duration{a.migrate}, duration{b.migrate});
+  value(out, "uses", a.uses, b.uses);
+  value(out, "on-twice", a.on_twice, b.on_twice);
+  value(out, "any-health", a.any_health, b.any_health);
+  value(out, "critical", a.critical, b.critical);
+  other(out, "numbers", a.numbered, b.numbered);
   return out;
 }
 
@@ -222,9 +241,10 @@ void of_access(std::vector<change>& out, const config::access_rights& before, co
 }
 
 std::string order_text(const config::order& o) {
-  return fmt::format("order: {} {}, then {} {} ({}{})", name_of(o.first_action), o.first, name_of(o.then_action), o.then,
-                     o.kind == config::order_kind::mandatory ? "mandatory" : "optional",
-                     o.symmetrical ? "" : ", not when stopping");
+  auto first = o.at_least > 0 ? fmt::format("{} of {}", o.at_least, o.first) : o.first;
+  for (auto& other : o.or_first) first += " or " + other;
+  return fmt::format("order: {} {}, then {} {} ({}{})", name_of(o.first_action), first, name_of(o.then_action), o.then,
+                     name_of(o.kind), o.symmetrical ? "" : ", not when stopping");
 }
 
 std::string location_text(const config::location& l) {
@@ -232,14 +252,15 @@ std::string location_text(const config::location& l) {
     return fmt::format("ticket {}: needed by {}{}, {} when it is lost", t->name, t->what,
                        t->promoted ? " (promoted)" : "", name_of(t->on_loss));
   auto where = !l.node.empty() ? "on " + l.node.text : "where " + l.where;
-  return fmt::format("location: {}{} {}, {}", l.what, l.promoted ? " (promoted)" : "", where,
-                     l.score_of.empty() ? text(l.weight) : "as its " + l.score_of);
+  return fmt::format("location: {}{} {}, {}{}", l.what, l.promoted ? " (promoted)" : "", where,
+                     l.score_of.empty() ? text(l.weight) : "as its " + l.score_of, l.look ? "" : ", not looked for");
 }
 
 std::string colocation_text(const config::colocation& c) {
   auto role = [](const std::optional<config::role>& r) { return r ? " (" + text(*r) + ")" : std::string(); };
-  return fmt::format("colocation: {}{} with {}{}, {}", c.what, role(c.what_role), c.with, role(c.with_role),
-                     text(c.weight));
+  return fmt::format("colocation: {}{} with {}{}, {}{}{}", c.what, role(c.what_role), c.with, role(c.with_role),
+                     text(c.weight), c.by.empty() ? "" : ", by " + c.by,
+                     c.influence ? ", influence " + text(*c.influence) : "");
 }
 
 details of_cluster(const config::cluster& a, const config::cluster& b) {
@@ -253,6 +274,8 @@ details of_cluster(const config::cluster& a, const config::cluster& b) {
   value(out, "mass-loss", a.mass_loss, b.mass_loss);
   value(out, "fencing", a.fencing, b.fencing);
   value(out, "stickiness", a.stickiness, b.stickiness);
+  value(out, "placement", a.placement, b.placement);
+  other(out, "health", a.health, b.health);
   return out;
 }
 
@@ -263,7 +286,7 @@ void mark_restarts(std::vector<change>& out, const config::cluster& before, cons
   for (auto& b : after.resources) {
     auto subject = "resource " + b.name.text;
     auto a = was.find(subject);
-    if (a != was.end()) restarts[subject] = a->second->agent != b.agent || a->second->params != b.params;
+    if (a != was.end()) restarts[subject] = !config::is_same_service(*a->second, b);
   }
   for (auto& c : out) c.restarts = restarts.contains(c.subject) && restarts.at(c.subject);
 }

@@ -9,8 +9,8 @@ conf_words_dep = declare_dependency(link_with: conf_words_lib, include_directori
 conf_lib = static_library('conf',
   'check.cpp', 'cluster_access.cpp', 'cluster_alerts.cpp', 'cluster_constraints.cpp', 'cluster_fencing.cpp', 'cluster_file.cpp', 'cluster_resources.cpp', 'cluster_writer.cpp', 'converters.cpp', 'file_kind.cpp',
   'diagnostics.cpp', 'file.cpp', 'keys.cpp', 'nearest.cpp', 'nesting.cpp', 'node_file.cpp', 'reader.cpp', 'toml_text.cpp', 'tree.cpp',
-  'units.cpp', 'validate.cpp', 'validate_alerts.cpp', 'validate_colocation.cpp', 'validate_constraints.cpp', 'validate_fencing.cpp',
-  'validate_nodes.cpp', 'validate_order.cpp', 'validate_resources.cpp', 'validate_storage.cpp',
+  'units.cpp', 'validate.cpp', 'validate_alerts.cpp', 'validate_capacity.cpp', 'validate_colocation.cpp', 'validate_constraints.cpp', 'validate_fencing.cpp',
+  'validate_light_nodes.cpp', 'validate_nodes.cpp', 'validate_order.cpp', 'validate_resources.cpp', 'validate_storage.cpp',
   include_directories: root_inc, dependencies: [config_values_dep, conf_words_dep], link_with: toml_lib)
 conf_dep = declare_dependency(link_with: [conf_lib, toml_lib], include_directories: root_inc,
   dependencies: [config_values_dep, conf_words_dep])

@@ -96,6 +96,7 @@ converter<config::address> as_address();
 converter<std::string> as_path(); // absolute
 converter<public_key> as_public_key();
 converter<config::parameters> as_parameters(); // strings, integers, true and false, by name
+converter<config::amounts> as_amounts();       // of capacity, by its kind
 converter<std::string> as_name_text();
 
 template <class Label>

@@ -18,7 +18,7 @@ subject::subject(const config::cluster& cluster, const abilities& abilities)
   for (entity i = 0; i < c.groups.size(); ++i) {
     auto e = c.resources.size() + i;
     entities_.emplace(c.groups[i].name.text, e);
-    many_[e] = c.groups[i].clone.has_value();
+    many_[e] = c.groups[i].clone.has_value() || c.groups[i].numbered;
     for (const auto& member : c.groups[i].members)
       if (auto m = find(member.text); m && many_[e]) many_[*m] = true;
   }
@@ -62,6 +62,8 @@ void subject::unknown_resource(const key_path& key, const std::string& name) {
 std::vector<finding> validate(const config::cluster& c, const abilities& can) {
   validation::subject s(c, can);
   validation::check_nodes(s);
+  validation::check_light_nodes(s);
+  validation::check_capacity(s);
   validation::check_resources(s);
   validation::check_groups(s);
   validation::check_constraints(s);

@@ -37,7 +37,7 @@ static sets make(const subject& s) {
   for (entity e = s.c.resources.size(); e < s.entities(); ++e)
     for (const auto& member : s.group_of(e)->members) join(e, member.text);
   for (const auto& c : s.c.colocations)
-    if (auto what = s.find(c.what); what && c.weight.must()) join(*what, c.with);
+    if (auto what = s.find(c.what); what && c.weight.must() && c.by.empty()) join(*what, c.with);
   return all;
 }
 

@@ -1,5 +1,6 @@
 #include "conf/validation.hpp"
 #include "messages/condition.hpp"
+#include "messages/node_kinds.hpp"
 #include "messages/ticket.hpp"
 
 #include <algorithm>
@@ -53,6 +54,10 @@ static void check_locations(subject& s) {
     check_can_promote(s, at / "resource", l.what, l.promoted);
     if (ticket && ticket->on_loss == config::ticket_loss::fence && s.c.devices.empty())
       s.warning(at / "on-loss", "there is no fence device", "add [fence.NAME], or write \"stop\"");
+    if (!l.look && (!l.weight.must_not() || l.promoted))
+      s.error(at / "look", "where it may run it must be looked for", "remove it, or write score = \"-infinity\"");
+    else if (!l.look && !config::goes_by_names(l))
+      s.error(at / "look", "its condition may hold today and not tomorrow", "remove it, or name nodes only: node == n1");
     if (!l.score_of.empty() && l.where.empty())
       s.error(at / "score", "an attribute says how much, and nothing says where", "add where = \"anywhere\"");
     if (l.node.empty()) {
@@ -91,6 +96,25 @@ static bool for_promotables(config::action a) {
   return a == config::action::promote || a == config::action::demote;
 }
 
+// `or` and `at-least`: what is counted is what is up.
+static void check_choice(subject& s, const key_path& at, const config::order& o) {
+  std::set<std::string> named{o.first, o.then};
+  for (const auto& other : o.or_first) {
+    check_reference(s, at / "or", other);
+    check_can_promote(s, at / "or", other, for_promotables(o.first_action));
+    if (!named.insert(other).second) s.error(at / "or", "'" + other + "' is named twice", "name each once");
+  }
+  if (o.or_first.empty() && o.at_least == 0) return;
+  auto key = at / (o.or_first.empty() ? "at-least" : "or");
+  bool up = o.first_action == config::action::start || o.first_action == config::action::promote;
+  if (!up || o.kind != config::order_kind::mandatory)
+    s.error(key, "only a mandatory order after a start or a promotion counts what is up", "remove it");
+  named.erase(o.then);
+  bool clones = std::ranges::any_of(named, [&](auto& name) { return !s.find(name) || s.many(*s.find(name)); });
+  if (!clones && o.at_least > named.size())
+    s.error(at / "at-least", "there are never so many", "at most " + std::to_string(named.size()));
+}
+
 static void check_orders(subject& s) {
   std::set<std::tuple<std::string, config::action, std::string, config::action>> seen;
   for (std::size_t i = 0; i < s.c.orders.size(); ++i) {
@@ -100,9 +124,10 @@ static void check_orders(subject& s) {
     check_reference(s, at / "then", o.then);
     check_can_promote(s, at / "first", o.first, for_promotables(o.first_action));
     check_can_promote(s, at / "then", o.then, for_promotables(o.then_action));
+    check_choice(s, at, o);
     if (o.first == o.then)
       s.error(at / "then", "'" + o.first + "' after itself", "name another one");
-    else if (!seen.emplace(o.first, o.first_action, o.then, o.then_action).second)
+    else if (o.or_first.empty() && !seen.emplace(o.first, o.first_action, o.then, o.then_action).second)
       s.error(at, "another order puts '" + o.first + "' before '" + o.then + "' already", "keep one of them");
   }
 }

@@ -72,7 +72,7 @@ void check_fencing(subject& s) {
   check_storage(s);
   if (s.c.devices.empty()) return;
   for (const auto& n : s.c.nodes)
-    if (!covered.contains(n.name) && !n.witness)
+    if (!covered.contains(n.name) && !n.witness && n.runs_in.empty())
       s.warning({"node", n.name.text},
                 "no device fences it: after its loss, what ran there stays down until an operator says that it is dead",
                 "add it to the targets of a [fence.NAME]");

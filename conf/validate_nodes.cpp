@@ -73,7 +73,7 @@ static void check_voters(subject& s) {
               std::to_string(count) + " voters (" + joined(voters) + ") bear the loss of " +
                   std::to_string(count - majority) + ", as " + std::to_string(count - 1) + " would",
               "make their number odd");
-  } else if (count == 1 && s.c.nodes.size() > 1) {
+  } else if (count == 1 && std::ranges::count(s.c.nodes, false, &config::node::light) > 1) {
     s.warning({"node"}, "one voter (" + voters.front().text + "): its loss stops the cluster",
               "let three nodes vote; a small machine is enough for the third, as a witness");
   }

@@ -60,9 +60,13 @@ private:
 
   void add_order(std::size_t i) {
     const auto& o = s_.c.orders[i];
-    auto first = s_.find(o.first), then = s_.find(o.then);
-    if (first && then && *first != *then)
-      link(vertex(*first, end_of(o.first_action)), vertex(*then, start_of(o.then_action)), i);
+    auto then = s_.find(o.then);
+    auto after = [&](const std::string& name) {
+      if (auto first = s_.find(name); first && then && *first != *then)
+        link(vertex(*first, end_of(o.first_action)), vertex(*then, start_of(o.then_action)), i);
+    };
+    after(o.first);
+    for (const auto& other : o.or_first) after(other);
   }
 
   const subject& s_;

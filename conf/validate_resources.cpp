@@ -1,5 +1,6 @@
 #include "conf/units.hpp"
 #include "conf/validation.hpp"
+#include "messages/numbered.hpp"
 
 #include <algorithm>
 #include <set>
@@ -34,7 +35,8 @@ static void check_unit(subject& s, const key_path& at, const config::resource& r
 static void check_clone(subject& s, const key_path& at, const config::clone_options& clone) {
   if (clone.notify && !s.can.notify) s.error(at / "clone" / "notify", "notifications", not_yet);
   if (clone.node_max > 1 && !s.can.many_on_a_node)
-    s.error(at / "clone" / "node-max", "more than one instance on a node", not_yet);
+    s.error(at / "clone" / "node-max", "more than one instance on a node, and nothing to tell them by",
+            "remove it; those of a single resource can have numbers: numbered = true");
 }
 
 static void check_promotable(subject& s, const key_path& at, const config::resource& r) {
@@ -70,6 +72,8 @@ static void check_monitors(subject& s, const key_path& at, const config::resourc
               "agents tell monitors by their interval: choose another one");
     if (m.only_in == config::role::promoted && !r.promotable)
       s.error(key / "role", "only a promotable resource can be promoted", "remove it");
+    if (m.on_fail == config::consequence::demote && m.only_in != config::role::promoted)
+      s.error(key / "on-fail", "only what is promoted can be demoted", "add role = \"promoted\", or remove it");
   }
 }
 
@@ -95,9 +99,18 @@ static void check_name(subject& s, const key_path& at, const std::string& name) 
 }
 
 void check_resources(subject& s) {
+  if (s.c.resources.size() > config::max_resources)
+    s.error({"resource"}, std::to_string(s.c.resources.size()) + " resources, counting each numbered instance",
+            "at most " + std::to_string(config::max_resources) + " are possible");
   for (const auto& r : s.c.resources) {
-    key_path at{"resource", r.name.text};
+    if (r.numbered && r.numbered->number > 0) continue; // the first one speaks for all
+    key_path at{"resource", config::written_name(r)};
     check_name(s, at, r.name.text);
+    if (r.numbered && r.agent.standard != "ocf")
+      s.error(at / "clone" / "numbered", "only OCF agents can be told their number", "remove it");
+    if (r.numbered && r.promotable) s.error(at / "promotable", "numbered instances are not promoted", "remove one of them");
+    if (r.on_twice && !r.numbered && s.many(*s.find(r.name.text)))
+      s.error(at / "on-twice", "a clone is meant to run more than once", "remove it");
     check_agent(s, at, r);
     check_unit(s, at, r);
     if (r.clone) check_clone(s, at, *r.clone);
@@ -113,6 +126,7 @@ static void check_member(subject& s, const key_path& at, const config::group& g,
   auto e = s.find(name);
   if (!e) return s.unknown_resource(at, name);
   const auto* r = s.resource_of(*e);
+  if (!r && s.group_of(*e)->numbered) return s.error(at, "'" + name + "' is a numbered clone", "order it after the others");
   if (!r) return s.error(at, "'" + name + "' is a group", "list its members instead: groups do not nest");
   if (r->clone || (r->promotable && !g.clone))
     s.error(at, "'" + name + "' is a clone; members run once",
@@ -144,6 +158,8 @@ void check_groups(subject& s) {
   std::map<std::string, std::string> home; // member -> group
   for (const auto& g : s.c.groups) {
     key_path at{"group", g.name.text};
+    if (s.group_of(*s.find(g.name.text)) != &g && s.group_of(*s.find(g.name.text)) != nullptr)
+      s.error(at, "a resource has this name too", "rename one: constraints name both kinds"); // a numbered one
     if (auto e = s.find(g.name.text); e && s.resource_of(*e))
       s.error(at, "a resource has this name too", "rename one: constraints name both kinds");
     check_name(s, at, g.name.text);

@@ -55,6 +55,8 @@ private:
 };
 
 void check_nodes(subject& s);
+void check_light_nodes(subject& s); // and guests
+void check_capacity(subject& s);
 void check_resources(subject& s);
 void check_groups(subject& s);
 void check_constraints(subject& s); // references, roles, duplicates

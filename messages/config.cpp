@@ -32,7 +32,8 @@ bool needs_kinds(const cluster& c) {
     return std::ranges::any_of(params, [](const auto& p) { return !secret_in(p.second).empty(); });
   };
   auto resource = [&](const config::resource& r) {
-    return secret(r.params) || !r.on_fail.empty() || r.migrate.count() > 0 ||
+    return secret(r.params) || !r.on_fail.empty() || r.migrate.count() > 0 || !r.uses.empty() || r.on_twice ||
+           r.any_health || !r.critical || r.numbered ||
            r.accepts.contains(proof_kind::storage) || std::ranges::any_of(r.monitors, monitor);
   };
   auto in_a_group = [&](const config::resource& r) {
@@ -40,14 +41,19 @@ bool needs_kinds(const cluster& c) {
              return std::ranges::find(g.members, r.name) != g.members.end();
            });
   };
-  auto unpromoted = [](const colocation& k) {
-    return k.what_role == role::unpromoted || k.with_role == role::unpromoted;
+  auto colocation = [](const config::colocation& k) {
+    return k.what_role == role::unpromoted || k.with_role == role::unpromoted || !k.by.empty() || k.influence;
   };
-  return !c.alerts.empty() || !c.access.empty() || std::ranges::any_of(c.nodes, &node::witness) ||
+  auto order = [](const config::order& o) {
+    return o.kind == order_kind::serial || !o.or_first.empty() || o.at_least > 0;
+  };
+  auto node = [](const config::node& n) { return n.witness || n.light || !n.capacity.empty(); };
+  return !c.alerts.empty() || !c.access.empty() || std::ranges::any_of(c.nodes, node) ||
+         c.health || c.placement != placement_policy::spread || std::ranges::any_of(c.orders, order) ||
          std::ranges::any_of(c.resources, resource) || std::ranges::any_of(c.resources, in_a_group) ||
          std::ranges::any_of(c.devices, [&](const fence_device& d) { return secret(d.params) || shuts_out(d); }) ||
-         std::ranges::any_of(c.locations, [](const location& l) { return l.node.empty() || l.promoted; }) ||
-         std::ranges::any_of(c.colocations, unpromoted);
+         std::ranges::any_of(c.locations, [](const location& l) { return l.node.empty() || l.promoted || !l.look; }) ||
+         std::ranges::any_of(c.colocations, colocation);
 }
 
 // The first one by name, where it makes their number odd.
@@ -62,7 +68,7 @@ static void add_witness(const cluster& c, std::vector<node_name>& voters) {
 std::vector<node_name> voters(const cluster& c) {
   std::vector<node_name> named, willing;
   for (const auto& n : c.nodes) {
-    if (n.witness) continue;
+    if (n.witness || n.light) continue;
     if (n.voter == true) named.push_back(n.name);
     if (n.voter != false) willing.push_back(n.name);
   }
@@ -78,9 +84,10 @@ std::vector<node_name> voters(const cluster& c) {
 std::vector<node_name> electors(const cluster& c) {
   auto named = voters(c);
   bool free = std::ranges::none_of(c.nodes, [](const node& n) { return n.voter.has_value() || n.witness; });
-  if (c.nodes.size() != 2 || !free) return named;
+  if (std::ranges::count(c.nodes, false, &node::light) != 2 || !free) return named;
   std::vector<node_name> both;
   for (const auto& n : c.nodes) {
+    if (n.light) continue;
     if (!can_be_proved_dead(c, n.name)) return named;
     both.push_back(n.name);
   }
@@ -126,8 +133,42 @@ std::string_view name_of(consequence c) {
   case consequence::stop: return "stop";
   case consequence::standby: return "standby";
   case consequence::fence: return "fence";
+  case consequence::demote: return "demote";
   }
   return "unknown consequence";
+}
+
+std::string_view name_of(twice_policy p) {
+  switch (p) {
+  case twice_policy::keep: return "keep";
+  case twice_policy::restart: return "restart";
+  case twice_policy::stop: return "stop";
+  case twice_policy::block: return "block";
+  }
+  return "unknown";
+}
+
+std::string_view name_of(placement_policy p) {
+  switch (p) {
+  case placement_policy::spread: return "spread";
+  case placement_policy::balanced: return "balanced";
+  case placement_policy::packed: return "packed";
+  }
+  return "unknown";
+}
+
+std::string_view name_of(order_kind k) {
+  switch (k) {
+  case order_kind::mandatory: return "mandatory";
+  case order_kind::optional: return "optional";
+  case order_kind::serial: return "serial";
+  }
+  return "unknown";
+}
+
+bool is_same_service(const resource& a, const resource& b) {
+  auto among = [](const resource& r) { return r.numbered ? r.numbered->max : 0; }; // its share follows from it
+  return a.agent == b.agent && a.params == b.params && among(a) == among(b);
 }
 
 consequence on_fail(const resource& r, action a) {

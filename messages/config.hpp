@@ -21,10 +21,13 @@
 namespace troupe::config {
 
 // --- limits: one place, checked by conf and asserted where they matter ---
-inline constexpr std::size_t max_nodes = 128;
+inline constexpr std::size_t max_nodes = 1'024;
+inline constexpr std::size_t max_full_nodes = 128; // that are not light
 using troupe::max_voters;
 inline constexpr std::size_t max_addresses = 8;   // of one node
 inline constexpr std::size_t max_attributes = 64; // of one node
+inline constexpr std::size_t max_amounts = 16;    // kinds of capacity, of one node or resource
+inline constexpr std::size_t max_choices = 32;    // of an order that needs any of several
 inline constexpr std::size_t max_resources = 20'000;
 inline constexpr std::size_t max_groups = 20'000;
 inline constexpr std::size_t max_constraints = 50'000; // of each kind
@@ -48,6 +51,7 @@ inline constexpr std::size_t max_time_format = 64; // bytes
 using group_name = label<struct group_name_tag>;
 using alert_name = label<struct alert_name_tag>;
 using parameters = std::map<std::string, std::string>;
+using amounts = std::map<std::string, std::int32_t>; // of capacity, by its kind: cpu = 8. None below 0
 
 struct address { // "10.0.0.1:5410" or "[fd00::1]:5410"; literal addresses only: a name server is a dependency
   std::string host;
@@ -62,6 +66,10 @@ struct node {
   std::optional<bool> voter;      // see voters()
   std::map<std::string, std::string> attributes;
   bool witness = false; // keeps the log, may vote, and never runs anything; then `voter` says nothing (level_of_kinds)
+  // From here on: level_of_kinds. See node_kinds.hpp.
+  bool light = false;      // runs services, and neither votes nor keeps the log; a guest is one
+  resource_name runs_in{}; // of a guest: the virtual machine that it is
+  amounts capacity{};
   bool operator==(const node&) const = default;
 };
 
@@ -86,8 +94,9 @@ enum class consequence : std::uint8_t {
   stop,    // it is stopped, and wanted nowhere before somebody starts it
   standby, // the node is put on standby, and so emptied
   fence,   // the node is fenced
+  demote,  // it runs on unpromoted; of a promotion, and of a monitor of the promoted one
 };
-inline constexpr consequence last_consequence = consequence::fence;
+inline constexpr consequence last_consequence = consequence::demote;
 
 struct monitor {
   duration interval{};
@@ -119,6 +128,22 @@ struct promotable_options { // implies a clone
 // Ways to know that a boot is dead, weakest last. A resource names those it accepts.
 enum class proof_kind : std::uint8_t { power, reboot, storage, watchdog, operator_word, assumed };
 
+// What follows when something that is to run once is found running twice.
+enum class twice_policy : std::uint8_t {
+  keep,    // the one that belongs there stays
+  restart, // both are stopped, then one is started
+  stop,    // both are stopped, and it is wanted nowhere before somebody starts it
+  block,   // it is put into maintenance
+};
+
+// An instance of a numbered clone is a resource of its own, "NAME:NUMBER", which runs once (numbered.hpp).
+struct instance_number {
+  std::uint32_t number = 0;
+  std::uint32_t max = 1; // how many there are
+  std::uint32_t node_max = 1;
+  bool operator==(const instance_number&) const = default;
+};
+
 struct resource {
   resource_name name;
   agent_ref agent;
@@ -139,6 +164,12 @@ struct resource {
   std::set<proof_kind> accepts;
   std::map<action, consequence> on_fail{}; // what is not here follows as usual
   std::chrono::minutes migrate{}; // it moves while it runs; each half may take so long. 0: never (level_of_kinds)
+  // From here on: level_of_kinds.
+  amounts uses{};                         // of its node's capacity
+  std::optional<twice_policy> on_twice{}; // unset: keep
+  bool any_health = false;                // its node's health does not count for it
+  bool critical = true;                   // false: what it is with does not move for its sake
+  std::optional<instance_number> numbered{};
   bool operator==(const resource&) const = default;
 };
 
@@ -146,6 +177,7 @@ struct group { // members run on one node, in this order
   group_name name;
   std::vector<resource_name> members; // at least one; a resource is in one group at most
   std::optional<clone_options> clone;
+  bool numbered = false; // no group at all: its members are the instances of a numbered clone (level_of_kinds)
   bool operator==(const group&) const = default;
 };
 
@@ -158,6 +190,7 @@ struct location {
   std::string where{};    // a condition (condition.hpp)
   std::string score_of{}; // the attribute of a node that says how much, in place of `weight`; unset there: it must not
   bool promoted = false;  // it says where it is promoted, not where it runs
+  bool look = true;       // false: where it forbids, nobody looks whether it runs there
   bool operator==(const location&) const = default;
 };
 
@@ -167,10 +200,14 @@ struct colocation { // `what` goes where `with` is
   std::string with;
   std::optional<role> with_role;
   score weight = score::infinity();
+  // From here on: level_of_kinds.
+  std::string by{};                // an attribute: nodes that have the same value count as one place
+  std::optional<bool> influence{}; // whether `with` moves for the sake of `what`; unset: if that is critical
   bool operator==(const colocation&) const = default;
 };
 
-enum class order_kind : std::uint8_t { mandatory, optional };
+// Serial: neither needs the other, but the two are never started or stopped at the same time (level_of_kinds).
+enum class order_kind : std::uint8_t { mandatory, optional, serial };
 
 struct order {
   std::string first;
@@ -179,6 +216,9 @@ struct order {
   action then_action = action::start;
   order_kind kind = order_kind::mandatory;
   bool symmetrical = true; // the inverse order for stopping
+  // From here on: level_of_kinds.
+  std::vector<std::string> or_first{}; // any of these does as well as `first`
+  std::uint32_t at_least = 0;          // so many instances of them do; 0: not said
   bool operator==(const order&) const = default;
 };
 
@@ -229,6 +269,22 @@ enum class fencing_policy : std::uint8_t {
 enum class no_quorum_policy : std::uint8_t { stop, freeze };
 enum class mass_loss_policy : std::uint8_t { wait, fence };
 
+// Which of equally good nodes gets a resource. Whatever it is, none gets more than its capacity.
+enum class placement_policy : std::uint8_t {
+  spread,   // the one with the fewest resources
+  balanced, // the one with the most capacity left
+  packed,   // the first one
+};
+
+// What a node's attributes "#health..." add to every score there: these for colours, numbers as they are.
+struct health_scores {
+  score red = score::minus_infinity();
+  score yellow{};
+  score green{};
+  score base{}; // once
+  bool operator==(const health_scores&) const = default;
+};
+
 struct cluster {
   std::string name;
   duration tolerate = std::chrono::seconds{2}; // the longest silence that costs no membership
@@ -248,6 +304,8 @@ struct cluster {
   std::vector<fence_device> devices;
   std::vector<alert> alerts;
   access_rights access;
+  placement_policy placement = placement_policy::spread; // these two: level_of_kinds
+  std::optional<health_scores> health;                   // unset: it does not count
 
   // In config.cpp: every source would make them again.
   cluster();
@@ -277,6 +335,11 @@ std::string_view name_of(role r);
 std::string_view name_of(alert_event e); // "node" ...
 std::string_view name_of(right r);       // "standby" ...
 std::string_view name_of(consequence c); // "fence" ...
+std::string_view name_of(twice_policy p);
+std::string_view name_of(placement_policy p);
+std::string_view name_of(order_kind k);
+// What was started as the one is the other one, too: they differ at most in how they are looked after.
+bool is_same_service(const resource& a, const resource& b);
 consequence on_fail(const resource& r, action a);
 duration timeout_of(const resource& r, action a);
 

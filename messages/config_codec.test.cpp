@@ -234,7 +234,7 @@ TEST_CASE("what the schema allows and config.hpp does not is refused") {
   CHECK(with([](cluster& o) { o.tolerate = duration{0}; }) == "malformed message: tolerate is not positive");
   CHECK(with([](cluster& o) { o.fencing = static_cast<fencing_policy>(3); }) ==
         "malformed message: unknown fencing policy 3");
-  CHECK(with([](cluster& o) { o.nodes.resize(max_nodes + 1); }) == "malformed message: nodes 129, at most 128");
+  CHECK(with([](cluster& o) { o.nodes.resize(max_nodes + 1); }) == "malformed message: nodes 1025, at most 1024");
   CHECK(with([](cluster& o) {
           o.orders = {{"a", static_cast<action>(4), "b"}};
         }) == "malformed message: unknown action 4");

@@ -1,6 +1,7 @@
 #include "messages/capnp_guard.hpp"
 #include "messages/condition.hpp"
 #include "messages/config_codec.hpp"
+#include "messages/config_more.hpp"
 #include "messages/config_wire.hpp"
 
 #include <algorithm>
@@ -18,6 +19,18 @@ std::string name_from(capnp::Text::Reader text) {
   auto name = text_from(text, max_name, "name");
   if (name.empty()) throw malformed{"a name is empty"};
   return name;
+}
+
+// Names with `between` between them.
+std::vector<std::string> names_from(capnp::Text::Reader text, char between, std::size_t most) {
+  auto all = text_from(text, most * (max_name + 1) - 1, "name");
+  std::vector<std::string> names;
+  for (std::size_t at = 0; at <= all.size(); at += names.back().size() + 1) {
+    names.push_back(all.substr(at, all.find(between, at) - at));
+    if (names.back().empty()) throw malformed{"a name is empty"};
+    if (names.back().size() > max_name || names.size() > most) throw malformed{"a name is too long"};
+  }
+  return names;
 }
 
 duration positive(std::int64_t nanoseconds, const char* what) {
@@ -76,6 +89,7 @@ address address_from(schema::Address::Reader a) {
 std::optional<bool> voter_from(schema::Vote v) {
   switch (v) {
   case schema::Vote::AUTOMATIC:
+  case schema::Vote::LIGHT:
   case schema::Vote::WITNESS: return std::nullopt;
   case schema::Vote::NO: return false;
   case schema::Vote::YES: return true;
@@ -90,7 +104,8 @@ node node_from(schema::Node::Reader n) {
   out.addresses = list_from(n.getAddresses(), max_addresses, "addresses", address_from);
   out.voter = voter_from(n.getVote());
   out.witness = n.getVote() == schema::Vote::WITNESS;
-  out.attributes = pairs_from(n.getAttributes(), max_attributes, "attributes");
+  out.light = n.getVote() == schema::Vote::LIGHT;
+  out.attributes = take_more(pairs_from(n.getAttributes(), max_attributes + max_more, "attributes"), out);
   return out;
 }
 
@@ -154,7 +169,7 @@ resource resource_from(schema::Resource::Reader r) {
   resource out;
   out.name = resource_name(name_from(r.getName()));
   out.agent = {name_from(r.getStandard()), text_from(r.getProvider(), max_name, "provider"), name_from(r.getType())};
-  out.params = pairs_from(r.getParams(), max_parameters, "parameters");
+  out.params = take_more(pairs_from(r.getParams(), max_parameters + max_more, "parameters"), out);
   read_timeouts(out, r);
   out.monitors = list_from(r.getMonitors(), max_monitors, "monitors", monitor_from);
   if (r.hasClone()) out.clone = clone_from(r.getClone());
@@ -180,6 +195,8 @@ resource resource_from(schema::Resource::Reader r) {
 group group_from(schema::Group::Reader g) {
   group out;
   out.name = group_name(name_from(g.getName()));
+  out.numbered = out.name.text.size() > 1 && out.name.text.ends_with(numbered_mark);
+  if (out.numbered) out.name.text.pop_back();
   out.members = list_from(g.getMembers(), max_resources, "members", [](auto m) { return resource_name(name_from(m)); });
   if (g.hasClone()) out.clone = clone_from(g.getClone());
   return out;
@@ -188,6 +205,7 @@ group group_from(schema::Group::Reader g) {
 location location_from(schema::Location::Reader l) {
   location out{name_from(l.getWhat()), {}, score_from(l.getWeight())};
   out.promoted = l.getPromoted();
+  out.look = !l.getUnsought();
   auto node = text_from(l.getNode(), max_condition + max_name + 2, "node");
   if (!node.starts_with('?')) {
     out.node = node_name(name_from(l.getNode()));
@@ -208,17 +226,24 @@ std::optional<role> optional_role(Union u) {
 }
 
 colocation colocation_from(schema::Colocation::Reader c) {
-  return {name_from(c.getWhat()), optional_role(c.getWhatRole()), name_from(c.getWith()),
-          optional_role(c.getWithRole()), score_from(c.getWeight())};
+  auto what = names_from(c.getWhat(), before_attribute, 2);
+  colocation out{what.front(), optional_role(c.getWhatRole()), name_from(c.getWith()), optional_role(c.getWithRole()),
+                 score_from(c.getWeight())};
+  if (what.size() > 1) out.by = what.back();
+  if (c.getHasInfluence()) out.influence = c.getInfluence();
+  return out;
 }
 
 order order_from(schema::Order::Reader o) {
-  return {name_from(o.getFirst()),
+  auto first = names_from(o.getFirst(), between_choices, max_choices);
+  return {first.front(),
           enum_from(o.getFirstAction(), action::demote, "action"),
           name_from(o.getThen()),
           enum_from(o.getThenAction(), action::demote, "action"),
-          enum_from(o.getKind(), order_kind::optional, "kind of order"),
-          o.getSymmetrical()};
+          enum_from(o.getKind(), order_kind::serial, "kind of order"),
+          o.getSymmetrical(),
+          {first.begin() + 1, first.end()},
+          at_most(o.getAtLeast(), max_instances, "instances that are needed")};
 }
 
 fence_device device_from(schema::FenceDevice::Reader d) {
@@ -302,12 +327,14 @@ cluster cluster_from(schema::Cluster::Reader c) {
   out.locations = list_from(c.getLocations(), max_constraints, "locations", location_from);
   out.colocations = list_from(c.getColocations(), max_constraints, "colocations", colocation_from);
   out.orders = list_from(c.getOrders(), max_constraints, "orders", order_from);
-  at_most(c.getDevices().size(), max_devices + max_alerts + 1, "devices and alerts");
+  at_most(c.getDevices().size(), max_devices + max_alerts + 2, "devices and alerts");
   for (auto d : c.getDevices())
     if (is_called(d, wire_alert, wire_alert_target))
       out.alerts.push_back(alert_from(d));
     else if (is_called(d, wire_access, wire_access_target))
       out.access = access_from(d);
+    else if (is_called(d, wire_more, wire_more_target))
+      take_more(pairs_from(d.getParams(), max_more, "settings"), out);
     else
       out.devices.push_back(device_from(d));
   at_most(static_cast<std::uint32_t>(out.devices.size()), max_devices, "devices");

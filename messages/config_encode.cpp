@@ -1,5 +1,6 @@
 #include "messages/capnp_guard.hpp"
 #include "messages/config_codec.hpp"
+#include "messages/config_more.hpp"
 #include "messages/config_wire.hpp"
 
 #include <config.capnp.h>
@@ -47,10 +48,12 @@ void fill(schema::Node::Builder b, const node& n) {
     a.setPort(from.port);
   });
   b.setVote(n.witness    ? schema::Vote::WITNESS // whoever does not know it must not take it for an ordinary node
+            : n.light    ? schema::Vote::LIGHT
             : !n.voter   ? schema::Vote::AUTOMATIC
             : *n.voter   ? schema::Vote::YES
                          : schema::Vote::NO);
-  fill_pairs(b.initAttributes(list_size(n.attributes)), n.attributes);
+  auto attributes = with_more(n.attributes, n);
+  fill_pairs(b.initAttributes(list_size(attributes)), attributes);
 }
 
 void fill(schema::Monitor::Builder b, const monitor& m) {
@@ -86,7 +89,8 @@ void fill(schema::Resource::Builder b, const resource& r) {
   b.setStandard(text(r.agent.standard));
   b.setProvider(text(r.agent.provider));
   b.setType(text(r.agent.type));
-  fill_pairs(b.initParams(list_size(r.params)), r.params);
+  auto params = with_more(r.params, r);
+  fill_pairs(b.initParams(list_size(params)), params);
   b.setStartTimeout(r.start_timeout.count());
   b.setStopTimeout(r.stop_timeout.count());
   b.setPromoteTimeout(r.promote_timeout.count());
@@ -109,7 +113,7 @@ void fill(schema::Resource::Builder b, const resource& r) {
 }
 
 void fill(schema::Group::Builder b, const group& g) {
-  b.setName(text(g.name.text));
+  b.setName(text(g.numbered ? g.name.text + numbered_mark : g.name.text));
   fill_names(b.initMembers(list_size(g.members)), g.members);
   if (g.clone) fill(b.initClone(), *g.clone);
 }
@@ -119,23 +123,29 @@ void fill(schema::Location::Builder b, const location& l) {
   b.setNode(text(l.where.empty() && l.score_of.empty() ? l.node.text : "?" + l.score_of + "?" + l.where));
   b.setWeight(l.weight.value());
   b.setPromoted(l.promoted);
+  b.setUnsought(!l.look);
 }
 
 void fill(schema::Colocation::Builder b, const colocation& c) {
-  b.setWhat(text(c.what));
+  b.setWhat(text(c.by.empty() ? c.what : c.what + before_attribute + c.by));
   if (c.what_role) b.getWhatRole().setRole(same<schema::Role>(*c.what_role));
   b.setWith(text(c.with));
   if (c.with_role) b.getWithRole().setRole(same<schema::Role>(*c.with_role));
   b.setWeight(c.weight.value());
+  b.setHasInfluence(c.influence.has_value());
+  b.setInfluence(c.influence.value_or(false));
 }
 
 void fill(schema::Order::Builder b, const order& o) {
-  b.setFirst(text(o.first));
+  auto first = o.first;
+  for (const auto& other : o.or_first) first += between_choices + other;
+  b.setFirst(text(first));
   b.setFirstAction(same<schema::Action>(o.first_action));
   b.setThen(text(o.then));
   b.setThenAction(same<schema::Action>(o.then_action));
   b.setKind(same<schema::OrderKind>(o.kind));
   b.setSymmetrical(o.symmetrical);
+  b.setAtLeast(static_cast<std::uint8_t>(o.at_least));
 }
 
 void fill(schema::FenceDevice::Builder b, const fence_device& d) {
@@ -188,6 +198,17 @@ void fill(schema::FenceDevice::Builder b, const access_rights& access) {
   b.setBudget(1);
 }
 
+// The last of the list.
+void fill_more(schema::FenceDevice::Builder b, const parameters& more) {
+  b.setName("~more");
+  b.setAgent(wire_more);
+  b.initTargets(1).set(0, wire_more_target);
+  fill_pairs(b.initParams(list_size(more)), more);
+  b.setLevel(1);
+  b.setTimeout(1);
+  b.setBudget(1);
+}
+
 void fill_policies(schema::Cluster::Builder b, const cluster& c) {
   b.setName(text(c.name));
   b.setTolerate(c.tolerate.count());
@@ -212,10 +233,12 @@ void fill(wire::config::Cluster::Builder b, const cluster& c) {
   encoding::fill_list(b.initColocations(list_size(c.colocations)), c.colocations, each);
   encoding::fill_list(b.initOrders(list_size(c.orders)), c.orders, each);
   auto others = list_size(c.devices) + list_size(c.alerts);
-  auto outside = b.initDevices(others + (c.access.empty() ? 0 : 1));
+  auto more = with_more({}, c);
+  auto outside = b.initDevices(others + (c.access.empty() ? 0 : 1) + (more.empty() ? 0 : 1));
   encoding::fill_list(outside, c.devices, each);
   for (unsigned i = 0; i < c.alerts.size(); ++i) encoding::fill(outside[list_size(c.devices) + i], c.alerts[i], i);
   if (!c.access.empty()) encoding::fill(outside[others], c.access);
+  if (!more.empty()) encoding::fill_more(outside[outside.size() - 1], more);
 }
 
 void fill(wire::config::Resource::Builder b, const resource& r) {

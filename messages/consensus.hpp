@@ -29,7 +29,7 @@ namespace troupe::consensus {
 inline constexpr std::size_t max_encoded_bytes = std::size_t{1} << 20; // encoded
 inline constexpr std::size_t max_batch_commands = 1024;
 inline constexpr std::size_t max_values = 4096;  // accepted or chosen values in one message
-inline constexpr std::size_t max_contacts = 128; // the cluster's most nodes
+inline constexpr std::size_t max_contacts = 1'024; // the cluster's most nodes
 
 // Totally ordered; no two proposers share one. Round 0 is before every ballot.
 //

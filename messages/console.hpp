@@ -282,6 +282,8 @@ struct member_line {
   log_index boot{};
   std::uint32_t not_probed = 0; // resources of which nobody has looked yet whether they run there
   bool witness = false;
+  bool light = false;
+  resource_name runs_in{}; // of a guest
   bool operator==(const member_line&) const = default;
 };
 struct voter_line {

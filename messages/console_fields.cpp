@@ -181,6 +181,8 @@ static void fields(wire_fields& w, member_line& x) {
   w("boot", x.boot);
   w("notProbed", x.not_probed);
   w("witness", x.witness);
+  w("light", x.light);
+  w("runsIn", x.runs_in);
 }
 static void fields(wire_fields& w, voter_line& x) {
   w("node", x.node);

@@ -17,7 +17,7 @@ namespace troupe::gossip {
 // --- limits ---
 inline constexpr std::size_t max_blob = 256;  // bytes of another room's in a datagram
 inline constexpr std::size_t max_news = 128;  // in one datagram; its size ends it earlier
-inline constexpr std::size_t max_state = 640; // in one push-pull: every member, with each of its accusers
+inline constexpr std::size_t max_state = 5'120; // in one push-pull: every member, with each of its accusers
 inline constexpr std::uint64_t max_incarnation = std::uint64_t{1} << 48;
 
 using incarnation_number = ordinal<struct incarnation_tag>; // raised by its owner alone, to refute

@@ -14,7 +14,7 @@
 // 7: half of the voters may go on alone when the others are proved dead; so both nodes of two may vote.
 // 8: witnesses; a node that was lost too often rests; proofs that free only what accepts them; notices of who died.
 //    A good start takes back what the agent had against the node. Conditions of locations, what follows a failure, and
-//    what moves while it runs.
+//    what moves while it runs. Light nodes and guests; capacity and health; numbered clones; what is not looked for.
 #pragma once
 
 #include <cstdint>

@@ -6,7 +6,8 @@ types_lib = static_library('types',
 types_dep = declare_dependency(link_with: types_lib, include_directories: root_inc,
   dependencies: [sodium_dep])
 
-config_values_lib = static_library('config_values', 'condition.cpp', 'condition_text.cpp', 'config.cpp', 'storage_fencing.cpp',
+config_values_lib = static_library('config_values', 'condition.cpp', 'condition_text.cpp', 'config.cpp', 'node_kinds.cpp',
+  'numbered.cpp', 'storage_fencing.cpp',
   include_directories: root_inc, dependencies: [types_dep, fmt_dep])
 config_values_dep = declare_dependency(link_with: config_values_lib, include_directories: root_inc,
   dependencies: [types_dep, fmt_dep])
@@ -22,7 +23,7 @@ unit_tests += {'condition': [files('condition.test.cpp'), [config_values_dep], [
 unit_tests += {'types': [files('types/types.test.cpp'), [types_dep], ['quick']]}
 unit_tests += {'capnp-guard': [files('capnp_guard.test.cpp'), [capnp_guard_dep], ['quick']]}
 
-config_codec_lib = static_library('config_codec', 'config_decode.cpp', 'config_encode.cpp',
+config_codec_lib = static_library('config_codec', 'config_decode.cpp', 'config_encode.cpp', 'config_more.cpp',
   include_directories: root_inc, dependencies: [config_values_dep, capnp_guard_dep])
 config_codec_dep = declare_dependency(link_with: config_codec_lib, include_directories: root_inc,
   dependencies: [config_values_dep, capnp_guard_dep])

@@ -7,6 +7,11 @@ test_main_dep = declare_dependency(link_whole: test_main_lib, include_directorie
 unit_tests += {'executor': [files('executor/executor.test.cpp', 'executor/stage.cpp'), [sim_dep],
   ['quick']]}
 
+# Keys of cluster.toml, carried out by the leader's cores and the kernel.
+unit_tests += {'as-written': [files('as_written_nodes.test.cpp', 'as_written_orders.test.cpp', 'as_written_places.test.cpp'),
+  [supervisor_core_dep, conf_dep,
+    declare_dependency(compile_args: '-DTROUPE_EXAMPLES="' + meson.project_source_root() / 'conf/examples"')], ['quick']]}
+
 test('source-rules', find_program('source_rules.py'), args: [meson.project_source_root()],
   suite: ['quick'])
 test('tools-help', find_program('tools_help.py'), args: [meson.project_source_root()], suite: ['quick'])
@@ -57,6 +62,8 @@ test('whole-cluster', find_program('whole_cluster.py'), args: [meson.project_bui
   depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], is_parallel: false, timeout: 900, suite: ['slow'])
 test('two-nodes', find_program('two_nodes.py'), args: [meson.project_build_root() / 'bin'],
   depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], is_parallel: false, timeout: 600, suite: ['slow'])
+test('light-nodes', find_program('light_nodes.py'), args: [meson.project_build_root() / 'bin'],
+  depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], priority: 5, timeout: 600, suite: ['slow'])
 test('released-data', find_program('released_data.py'), args: [meson.project_build_root() / 'bin'],
   depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], is_parallel: false, timeout: 900, suite: ['slow'])
 subdir('fuzz')

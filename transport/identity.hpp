@@ -34,6 +34,7 @@ struct pinned_node {
   node_name name;
   public_key key;
   std::vector<endpoint> addresses; // tried in order
+  bool on_demand = false;          // there is a link only while something is said over it
   bool operator==(const pinned_node&) const = default;
 };
 

@@ -30,31 +30,64 @@ std::uint16_t switchboard::free_number() {
   return last_number_;
 }
 
+switchboard::numbered_link& switchboard::begin_link(pinned_node with) {
+  auto number = free_number();
+  auto& l = links_[with.name];
+  l = {number, std::make_unique<peer_link>(me_, std::move(with), ours_, session_, timing_, number)};
+  by_number_[number] = l.link.get();
+  return l;
+}
+
+// Whoever calls it erases the link.
+void switchboard::end_link(const moment& m, const node_name& name, numbered_link& l, effects& out) {
+  l.link->stop(m, out);
+  out.emplace_back(link_changed{name, {}});
+  by_number_.erase(l.number);
+}
+
+static bool may_link(const identity& me, const directory_of_keys& directory, const pinned_node& node) {
+  return node.name != me.name() && node.key != me.key() && !directory.revoked.contains(node.key);
+}
+
+peer_link* switchboard::link_for(const moment& m, const node_name& name, bool to_send) {
+  auto at = links_.find(name);
+  if (at != links_.end() && !at->second.used_at) return at->second.link.get();
+  auto pinned = directory_.nodes.find(name);
+  if (pinned == directory_.nodes.end() || !may_link(me_, directory_, pinned->second)) return nullptr;
+  auto& l = at != links_.end() ? at->second : begin_link({name, pinned->second.key, {}, true});
+  if (to_send) l.link->set_addresses(pinned->second.addresses);
+  if (to_send || !l.used_at) l.used_at = m.now;
+  return l.link.get();
+}
+
+void switchboard::note_use(const moment& m, std::size_t from, const effects& out) {
+  for (auto i = from; i < out.size(); ++i) {
+    const auto* got = std::get_if<message_received>(&out[i]);
+    auto at = got != nullptr ? links_.find(got->from) : links_.end();
+    if (at != links_.end() && at->second.used_at) at->second.used_at = m.now;
+  }
+}
+
 void switchboard::set_directory(const moment& m, directory_of_keys directory, effects& out) {
   directory_ = std::move(directory);
   doorman_.set_known(directory_);
-  std::erase_if(links_, [&](auto& entry) {
-    auto& [number, link] = entry.second;
-    auto pinned = directory_.nodes.find(entry.first);
-    bool stays = pinned != directory_.nodes.end() && pinned->second.key == link->peer().key &&
-                 !directory_.revoked.contains(link->peer().key);
-    if (stays) {
-      link->set_addresses(pinned->second.addresses);
-      return false;
+  for (auto at = links_.begin(); at != links_.end();) {
+    auto& [name, l] = *at;
+    auto pinned = directory_.nodes.find(name);
+    bool stays = pinned != directory_.nodes.end() && pinned->second.key == l.link->peer().key &&
+                 !directory_.revoked.contains(l.link->peer().key);
+    if (!stays) {
+      end_link(m, name, l, out);
+      at = links_.erase(at);
+      continue;
     }
-    link->stop(m, out);
-    out.emplace_back(link_changed{entry.first, {}});
-    by_number_.erase(number);
-    return true;
-  });
-  for (const auto& [name, node] : directory_.nodes) {
-    bool ours = name == me_.name() || node.key == me_.key();
-    if (ours || links_.contains(name) || directory_.revoked.contains(node.key)) continue;
-    auto number = free_number();
-    auto made = std::make_unique<peer_link>(me_, node, ours_, session_, timing_, number);
-    by_number_[number] = made.get();
-    links_[name] = {number, std::move(made)};
+    bool on_demand = pinned->second.on_demand;
+    if (!on_demand || !l.link->peer().addresses.empty()) l.link->set_addresses(pinned->second.addresses);
+    l.used_at = on_demand ? std::optional(l.used_at.value_or(m.now)) : std::nullopt;
+    ++at;
   }
+  for (const auto& [name, node] : directory_.nodes)
+    if (!node.on_demand && !links_.contains(name) && may_link(me_, directory_, node)) begin_link(node);
 }
 
 void switchboard::set_terms(const terms& ours, session_id session) {
@@ -70,7 +103,7 @@ void switchboard::set_timing(const link_timing& timing) {
 
 bool switchboard::send(const moment& m, const node_name& to, route by, message_kind kind, byte_view payload,
                        effects& out) {
-  auto* link = link_with(to);
+  auto* link = link_for(m, to, true);
   if (link == nullptr) return false;
   link->send(m, by, kind, payload, out);
   return true;
@@ -83,6 +116,7 @@ void switchboard::dialled(const node_name& whom, stream_id stream) {
 void switchboard::on_event(const moment& m, network_event event, effects& out) {
   auto before = out.size();
   std::visit([&](auto& e) { on(m, e, out); }, event);
+  note_use(m, before, out);
   count_refusals(m, before, out);
 }
 
@@ -115,7 +149,7 @@ void switchboard::on_hello(const moment& m, const datagram_received& event, effe
   auto who = first.and_then([&](const hello& h) { return recognize(h, me_, directory_, ours_); });
   if (!who) return out.push_back(turned_away{who.error(), event.from, claimed(first)});
   if (!doorman_.admit(*first, event.from, m.now, out)) return;
-  if (auto* link = link_with(who->name)) link->on_hello(m, *first, event.from, out);
+  if (auto* link = link_for(m, who->name, false)) link->on_hello(m, *first, event.from, out);
 }
 
 void switchboard::on(const moment& m, stream_accepted& event, effects& out) {
@@ -136,7 +170,7 @@ void switchboard::introduce(const moment& m, stream_id stream, const doorman::in
   if (first && first->what != purpose::messages) first = tl::unexpected(refusal::wrong_purpose);
   auto who = first.and_then([&](const hello& h) { return recognize(h, me_, directory_, ours_); });
   if (who) {
-    if (auto* link = link_with(who->name))
+    if (auto* link = link_for(m, who->name, false))
       return link->on_hello(m, stream, *first, introduced.from, introduced.rest, out);
   }
   out.emplace_back(turned_away{who ? refusal::unknown_node : who.error(), introduced.from, claimed(first)});
@@ -151,14 +185,22 @@ void switchboard::on(const moment& m, stream_closed& event, effects& out) {
 void switchboard::tick(const moment& m, effects& out) {
   auto before = out.size();
   doorman_.tick(m.now, out);
-  for (auto& [name, l] : links_) l.link->tick(m, out);
+  for (auto at = links_.begin(); at != links_.end();) {
+    auto& [name, l] = *at;
+    bool idle = l.used_at && m.now >= *l.used_at + idle_link_ends;
+    idle ? end_link(m, name, l, out) : l.link->tick(m, out);
+    at = idle ? links_.erase(at) : std::next(at);
+  }
   count_refusals(m, before, out);
 }
 
 std::optional<instant> switchboard::deadline() const {
   auto first = doorman_.deadline();
-  for (const auto& [name, l] : links_)
-    if (auto at = l.link->deadline()) first = first ? std::min(*first, *at) : *at;
+  auto sooner = [&](instant at) { first = first ? std::min(*first, at) : at; };
+  for (const auto& [name, l] : links_) {
+    if (auto at = l.link->deadline()) sooner(*at);
+    if (l.used_at) sooner(*l.used_at + idle_link_ends);
+  }
   return first;
 }
 

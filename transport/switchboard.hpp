@@ -13,6 +13,10 @@
 
 namespace troupe::transport {
 
+// A link on demand ends when nothing was said over it for so long. It is dialled only by who has something to say:
+// else each end would call the other one back when that hangs up.
+inline constexpr duration idle_link_ends = std::chrono::minutes{1};
+
 class switchboard {
 public:
   switchboard(identity me, terms ours, session_id session, secret_bytes<32> cookie_key, link_timing timing = {})
@@ -45,6 +49,7 @@ private:
   struct numbered_link {
     std::uint16_t number;
     std::unique_ptr<peer_link> link;
+    std::optional<instant> used_at{}; // of one on demand
   };
 
   void on(const moment& m, datagram_received& event, effects& out);
@@ -54,6 +59,10 @@ private:
   void on(const moment& m, stream_closed& event, effects& out);
   void on_hello(const moment& m, const datagram_received& event, effects& out);
   void introduce(const moment& m, stream_id stream, const doorman::introduction& who, effects& out);
+  numbered_link& begin_link(pinned_node with);
+  void end_link(const moment& m, const node_name& name, numbered_link& l, effects& out);
+  peer_link* link_for(const moment& m, const node_name& name, bool to_send); // begins one on demand
+  void note_use(const moment& m, std::size_t from, const effects& out);
   peer_link* link_with(const node_name& name);
   peer_link* link_of(channel_id channel);
   peer_link* link_of(stream_id stream);

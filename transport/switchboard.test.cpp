@@ -275,4 +275,28 @@ TEST_CASE("link: the same seed gives the same datagrams, to the byte") {
   CHECK(run() == run());
 }
 
+TEST_CASE("link: one on demand begins with the first word, ends when nothing is said, and nobody calls back") {
+  two_nodes w;
+  w.boot_both();
+  auto lazy = w.directory();
+  for (auto& [name, node] : lazy.nodes) node.on_demand = true;
+  for (auto name : {"n1", "n2"}) w.set_directory(name, lazy);
+  auto any = [&] { return w.at("n1").board->link(node_name{"n2"}) || w.at("n2").board->link(node_name{"n1"}); };
+  for (int round = 0; round < 2; ++round) {
+    REQUIRE(w.run_until([&] { return !any(); }, 3 * idle_link_ends));
+    w.run_for(idle_link_ends);
+    CHECK_FALSE(any());
+    w.at("n1").got.clear();
+    w.at("n2").got.clear();
+    CHECK(w.send("n1", "n2", route::stream, "a question"));
+    REQUIRE(w.run_until([&] { return w.at("n2").got.size() == 1; }));
+    for (int i = 0; i < 4; ++i) { // what only comes in keeps it as well
+      w.run_for(idle_link_ends / 2);
+      w.send("n2", "n1", route::datagram, "an answer");
+    }
+    w.run_for(1s);
+    CHECK(w.at("n1").got.size() == 4);
+  }
+}
+
 } // namespace troupe::transport_test

@@ -1,7 +1,6 @@
 #include "actors/alerts/alerts.hpp"
 
 #include "actors/cluster/messages.hpp"
-#include "actors/history/messages.hpp"
 #include "agents/fence/protocol.hpp"
 
 namespace troupe::alerts {
@@ -79,17 +78,20 @@ void configure(alerts_actor* self, const config::cluster& c, log_index version) 
   state.cluster = c.name;
   state.reader.configure(c.nodes);
   state.room.configure(c.alerts, version);
-  state.configured = true;
-  for (const auto& e : std::exchange(state.early, {})) state.room.take(e);
+}
+
+void take(alerts_actor* self, log_index at, const cluster::kept_news& kept) {
+  for (const auto& e : self->state.reader.of(at, kept)) self->state.room.take(e);
 }
 
 // At first, and whenever a snapshot takes the place of commands that this node has missed.
 void begin(alerts_actor* self, const cluster::state& s) {
-  auto& state = self->state;
-  auto next = s.index().next();
-  state.room.hears_from(state.configured ? next : std::min(next, state.first_heard.value_or(next)));
+  const auto& news = s.all<cluster::news_key>();
+  bool gap = !news.empty() && news.begin()->second.value.after_gap;
+  self->state.room.hears_from(gap ? news.begin()->first.at : log_index{});
   for (const auto& [key, found] : s.all<cluster::attribute_key>()) follow(self, key, &found.value.value);
   configure(self, s.config().value, s.version_of(cluster::configuration_key{}));
+  for (const auto& [key, found] : news) take(self, key.at, found.value);
 }
 
 void follow(alerts_actor* self, const cluster::delta& d) {
@@ -99,20 +101,11 @@ void follow(alerts_actor* self, const cluster::delta& d) {
     const auto* c = std::get_if<cluster::row_change<cluster::configuration_key>>(&each);
     if (c != nullptr && c->now) configure(self, c->now->value.value, c->now->version);
   }
-}
-
-void hear(alerts_actor* self, const history::note_command& n) {
-  auto& state = self->state;
-  if (!state.first_heard) state.first_heard = n.at;
-  if (n.refused != refusal::none) return;
-  // Here and not only with the next delta: what follows in the same slot is news for a new alert already.
-  if (const auto* c = std::get_if<command::config_set>(&n.what.what); c != nullptr && state.configured)
-    configure(self, c->configuration, n.at);
-  for (auto& e : state.reader.of(n.at, n.what))
-    if (state.configured)
-      state.room.take(e);
-    else if (state.early.size() < max_kept)
-      state.early.push_back(std::move(e));
+  std::map<log_index, const cluster::kept_news*> news;
+  for (const auto& each : d.changes)
+    if (const auto* n = std::get_if<cluster::row_change<cluster::news_key>>(&each); n != nullptr && n->now)
+      news[n->key.at] = &n->now->value;
+  for (auto [at, kept] : news) take(self, at, *kept);
 }
 
 } // namespace
@@ -123,16 +116,11 @@ caf::behavior alerts(alerts_actor* self, env::environment* env, const watching::
   self->state.env = env;
   self->state.set = std::move(set);
   self->state.life = env->entropy.number();
-  // First what was said before, so that it is known from where on this node has heard all.
-  self->request(self->state.set.history, caf::infinite, history::follow_commands{caf::actor_cast<caf::actor>(self)})
-      .then([self](history::following) {
-        self->send(self->state.set.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
-      });
+  self->send(self->state.set.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
   return {
       [=](const cluster::state_is& s) { begin(self, *s.whole), go_on(self); },
       [=](const cluster::state_changed& s) { follow(self, *s.what), go_on(self); },
       [=](const cluster::leader_is& l) { self->state.room.lead(l.ours), go_on(self); },
-      [=](const history::note_command& n) { hear(self, n), go_on(self); },
       [=](const told_somebody& t) {
         self->state.room.ended(env::now_of(self), t.number, agents::fence::failure_of(t.how));
         go_on(self);

@@ -1,4 +1,4 @@
-// The alerts' actor: hears every command that this node applies, and tells people of them as long as this node leads.
+// The alerts' actor: reads the news that the state keeps, and tells people of them as long as this node leads.
 // It runs while alerts are configured (actors/node/root_services.cpp).
 #pragma once
 
@@ -13,7 +13,6 @@ namespace troupe::alerts {
 struct alerts_settings {
   node_name self;
   caf::actor ledger;
-  caf::actor history;
   agents::alert::cluster_commands commands;
 };
 
@@ -24,9 +23,6 @@ struct alerts_state {
   mailroom room;
   std::string cluster;
   std::uint64_t life = 0; // of this actor; random
-  bool configured = false;
-  std::optional<log_index> first_heard;
-  std::vector<event> early; // before the configuration is known
   env::alarm alarm;
 };
 using alerts_actor = caf::stateful_actor<alerts_state, watching::observed<caf::event_based_actor>>;

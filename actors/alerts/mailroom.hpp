@@ -2,8 +2,8 @@
 //
 // Every node keeps what is to be told, and only the leader tells it. How far each alert has come stands in the log (an
 // attribute of the cluster), so a new leader begins there: every event reaches every recipient at least once, and once
-// more those that were told and not noted when the leader died. A node that was restarted, or lay behind, begins with a
-// snapshot and has not heard what came before. Should it lead while somebody still waits for that, it says so.
+// more those that were told and not noted when the leader died. Where the state has dropped older news for its limits
+// before this node began, and somebody still waits for those, it says so.
 //
 // Each recipient has a lane of its own: one call at a time, in the order of the log. So whoever hangs delays nobody
 // else. A call that fails is made again, with growing pauses, for a day.

@@ -1,8 +1,8 @@
 # Who is told of what happens. alerts_core: pure.
 alerts_core_lib = static_library('alerts_core', 'mailroom.cpp', 'mark.cpp', 'news.cpp', include_directories: root_inc,
-  dependencies: [command_dep, agents_dep, fmt_dep])
+  dependencies: [cluster_core_dep, agents_dep, fmt_dep])
 alerts_core_dep = declare_dependency(link_with: alerts_core_lib, include_directories: root_inc,
-  dependencies: [command_dep, agents_dep, fmt_dep])
+  dependencies: [cluster_core_dep, agents_dep, fmt_dep])
 unit_tests += {'alerts': [files('mailroom.test.cpp', 'mark.test.cpp', 'news.test.cpp'), [alerts_core_dep], ['quick']]}
 
 actor_sources += files('alerts.cpp')

@@ -1,8 +1,7 @@
 #include "actors/alerts/news.hpp"
 
 #include "agents/ocf/exit_codes.hpp"
-#include "messages/secret_reference.hpp"
-#include "messages/storage_fencing.hpp"
+#include "messages/command_codec.hpp"
 
 #include <fmt/format.h>
 
@@ -21,17 +20,14 @@ std::string with_note(std::string text, const std::string& note) {
   return note.empty() ? text : std::move(text) + ": " + note;
 }
 
-bool is_own(const command::attribute_item& i) {
-  return i.name.starts_with(progress_attribute) || i.name.starts_with("trouble/") ||
-         i.name.starts_with(config::secret_attribute) || i.name == config::storage_attribute;
-}
-
 } // namespace
 
 struct news::maker {
-  news& to;
+  const news& to;
   log_index at;
   const command::command& from;
+  const std::vector<config::action>& actions;
+  std::size_t acts_ended = 0;
   std::vector<event> out{};
 
   void add(config::alert_event kind, const node_name& node, std::string text, facts more) {
@@ -70,20 +66,13 @@ struct news::maker {
     add_node(c.node, "lost", with_note(c.node.text + " is lost", c.evidence));
   }
   void operator()(const command::fence_failed& c) { add_fencing(c.target, false, c.note); }
-  void operator()(const command::fence_proof& c) {
-    if (c.kind != config::proof_kind::reboot) add_fencing(c.target, true, c.note); // who boots anew joins: told as that
-  }
-  void operator()(const command::act& c) {
-    to.acts_.emplace(at, c.action);
-    if (to.acts_.size() > max_acts_known) to.acts_.erase(to.acts_.begin());
-  }
+  void operator()(const command::fence_proof& c) { add_fencing(c.target, true, c.note); }
   void operator()(const command::attributes& c) {
     for (const auto& item : c.items)
-      if (!is_own(item))
-        add(config::alert_event::attribute, item.node,
-            fmt::format("{} of {} is {}", item.name, item.node.empty() ? "the cluster" : item.node.text,
-                        item.value.value_or("gone")),
-            {{"attribute_name", item.name}, {"attribute_value", item.value.value_or("")}});
+      add(config::alert_event::attribute, item.node,
+          fmt::format("{} of {} is {}", item.name, item.node.empty() ? "the cluster" : item.node.text,
+                      item.value.value_or("gone")),
+          {{"attribute_name", item.name}, {"attribute_value", item.value.value_or("")}});
   }
   void operator()(const command::report& c) {
     for (const auto& item : c.items) {
@@ -94,9 +83,7 @@ struct news::maker {
     }
   }
   void ended(const node_name& node, const command::act_done& d) {
-    auto act = to.acts_.extract(d.act);
-    if (d.end == command::act_end::not_run) return;
-    auto task = act.empty() ? std::string("operation") : std::string(config::name_of(act.mapped()));
+    auto task = std::string(config::name_of(actions.at(acts_ended++)));
     auto status = d.end == command::act_end::ok      ? status_done
                   : d.end == command::act_end::stuck ? status_timed_out
                                                      : status_error;
@@ -112,9 +99,11 @@ void news::configure(const std::vector<config::node>& nodes) {
   for (const auto& n : nodes) numbers_.emplace(n.name, numbers_.size() + 1);
 }
 
-std::vector<event> news::of(log_index at, const command::command& c) {
-  maker make{*this, at, c};
-  std::visit(make, c.what);
+std::vector<event> news::of(log_index at, const cluster::kept_news& kept) const {
+  auto c = command::decode(kept.what);
+  TROUPE_ASSERT(c, "the kernel keeps only what it can read");
+  maker make{*this, at, *c, kept.actions};
+  std::visit(make, c->what);
   return std::move(make.out);
 }
 

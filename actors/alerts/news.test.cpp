@@ -1,64 +1,77 @@
 #include "actors/alerts/news.hpp"
 
+#include "actors/cluster/script.hpp"
+#include "actors/cluster/state_codec.hpp"
+
 #include <doctest/doctest.h>
 
 namespace troupe::news_test {
 
 using namespace alerts;
-using command::act_done, command::act_end;
+using command::act_end;
+using enum config::alert_event;
+using facts = std::map<std::string, std::string>;
 
-struct listener {
+config::cluster with_alerts() {
+  auto c = cluster::test::three_nodes();
+  c.alerts.push_back({.name = config::alert_name{"all"},
+                      .program = "/a",
+                      .url = {},
+                      .recipients = {},
+                      .events = {node, fencing, resource, attribute},
+                      .params = {},
+                      .timestamp_format = {},
+                      .timeout = std::chrono::seconds{1}});
+  c.alerts.push_back(c.alerts.front());
+  c.alerts.back().name = config::alert_name{"nodes"};
+  c.alerts.back().events = {node};
+  return c;
+}
+
+struct listener : cluster::test::script {
   news reader;
-  std::uint64_t at = 0;
 
-  listener() {
-    config::node n1, n2;
-    n1.name = node_name{"n1"};
-    n2.name = node_name{"n2"};
-    reader.configure({n1, n2});
+  listener()
+    : script(with_alerts()) {
+    reader.configure(s.config().value.nodes);
+    assemble();
   }
-  std::vector<event> hear(command::body what) {
-    command::command c;
-    c.what = std::move(what);
-    return reader.of(log_index{++at}, c);
+  // Of the last command, as a node sees it that has only a snapshot.
+  [[nodiscard]] std::vector<event> heard() const {
+    auto restored = cluster::decode_snapshot(cluster::encode_snapshot(s)).value();
+    const auto* kept = restored.find(cluster::news_key{s.index()});
+    return kept != nullptr ? reader.of(s.index(), kept->value) : std::vector<event>{};
   }
-  event one(command::body what) {
-    auto all = hear(std::move(what));
+  [[nodiscard]] event one() const {
+    auto all = heard();
     REQUIRE(all.size() == 1);
     return all[0];
   }
+  void has_told(const char* alert) {
+    say(command::attributes{
+        {{{}, command::lifetime::forever, std::string("alerts/") + alert, std::to_string(s.index().value)}}});
+  }
+  [[nodiscard]] const cluster::table<cluster::news_key>& kept() const { return s.all<cluster::news_key>(); }
 };
-
-command::report report(command::report_item item) {
-  command::report r;
-  r.node = node_name{"n1"};
-  r.items.push_back(std::move(item));
-  return r;
-}
-act_done done(std::uint64_t act, act_end end, int exit_code = 0, const char* note = "") {
-  return {resource_name{"db"}, 0, log_index{act}, end, exit_code, note};
-}
 
 TEST_CASE("nodes come and go") {
   listener l;
-  command::node_lost lost;
-  lost.node = node_name{"n2"};
-  lost.evidence = "no answer for 2s";
-  auto e = l.one(lost);
-  CHECK(e.text == "n2 is lost: no answer for 2s");
-  CHECK(e.kind == config::alert_event::node);
-  CHECK(e.facts == std::map<std::string, std::string>{{"desc", "lost"}, {"nodeid", "2"}});
-  command::node_joined joined;
-  joined.node = node_name{"n2"};
-  CHECK(l.one(joined).facts.at("desc") == "member");
+  l.lose("n2");
+  auto e = l.one();
+  CHECK(e.text == "n2 is lost: silent");
+  CHECK(e.kind == node);
+  CHECK(e.facts == facts{{"desc", "lost"}, {"nodeid", "2"}});
+  l.join("n2");
+  CHECK(l.one().facts.at("desc") == "member");
 }
 
 TEST_CASE("an operation is told with the words of its act") {
   listener l;
-  command::act start;
-  start.action = config::action::start;
-  CHECK(l.hear(start).empty()); // 1
-  auto e = l.one(report(done(1, act_end::failed, 5, "no database")));
+  l.start("db", "n1");
+  CHECK(l.heard().empty());
+  l.report("n1",
+           {command::act_done{resource_name{"db"}, 0, l.open_act("db", "n1"), act_end::failed, 5, "no database"}});
+  auto e = l.one();
   CHECK(e.text == "start of db on n1: not installed: no database");
   CHECK(e.node == "n1");
   CHECK(e.facts.at("task") == "start");
@@ -66,39 +79,63 @@ TEST_CASE("an operation is told with the words of its act") {
   CHECK(e.facts.at("status") == "4");
   CHECK(e.facts.at("target_rc") == "0");
 
-  CHECK(l.hear(start).empty()); // 3
-  CHECK(l.one(report(done(3, act_end::ok))).facts.at("desc") == "ok");
-  CHECK(l.hear(start).empty()); // 5
-  CHECK(l.hear(report(done(5, act_end::not_run))).empty());
-  CHECK(l.one(report(done(5, act_end::stuck))).text == "operation of db on n1: Timed Out");
+  l.run("redis", "n1");
+  CHECK(l.one().facts.at("desc") == "ok");
+  l.start("redis", "n2");
+  l.done("redis", "n2", act_end::not_run);
+  CHECK(l.heard().empty());
+  l.stop("db", "n1");
+  l.done("db", "n1", act_end::stuck);
+  CHECK(l.one().text == "stop of db on n1: Timed Out");
 }
 
 TEST_CASE("a monitor tells when its answer changes") {
   listener l;
-  auto e = l.one(report(command::monitored{resource_name{"db"}, 0, false, 7, "it is gone"}));
-  CHECK(e.text == "monitor of db on n1: not running: it is gone");
-  CHECK(e.facts.at("task") == "monitor");
+  l.run("db", "n1");
+  l.report("n1", {command::monitored{resource_name{"db"}, 0, false, 7, "it is gone"}});
+  CHECK(l.one().text == "monitor of db on n1: not running: it is gone");
+  CHECK(l.one().facts.at("task") == "monitor");
 }
 
 TEST_CASE("nobody is told of our own notes") {
   listener l;
-  command::attributes said;
-  said.items = {{{}, command::lifetime::forever, "alerts/mail", "12"}, {node_name{"n1"}, {}, "master-db", "10"}};
-  auto e = l.one(said);
-  CHECK(e.facts == std::map<std::string, std::string>{{"attribute_name", "master-db"}, {"attribute_value", "10"}});
+  l.say(command::attributes{
+      {{{}, command::lifetime::forever, "alerts/mail", "12"}, {node_name{"n1"}, {}, "master-db", "10"}}});
+  CHECK(l.one().facts == facts{{"attribute_name", "master-db"}, {"attribute_value", "10"}});
 }
 
 TEST_CASE("fencing, and not the machine that has booted anew") {
   listener l;
-  command::fence_proof dead;
-  dead.target = node_name{"n2"};
-  dead.note = "off, read back as off by power";
-  CHECK(l.one(dead).text == "Fencing of n2 succeeded: off, read back as off by power");
-  dead.kind = config::proof_kind::reboot;
-  CHECK(l.hear(dead).empty());
-  command::fence_failed failed;
-  failed.target = node_name{"n2"};
-  CHECK(l.one(failed).facts.at("rc") == "1");
+  l.run("db", "n3");
+  l.lose("n3");
+  l.attempt("n3");
+  l.say(command::fence_failed{node_name{"n3"}, l.attempt_id("n3"), ""});
+  CHECK(l.one().facts.at("rc") == "1");
+  l.attempt("n3");
+  l.prove("n3");
+  CHECK(l.one().text == "Fencing of n3 succeeded: off, read back as off");
+  l.join("n1", 2);
+  CHECK(l.one().kind == node);
+}
+
+TEST_CASE("news stay until all who want them have told them") {
+  listener l;
+  l.run("db", "n1");
+  CHECK(l.kept().size() == 4);
+  l.has_told("all");
+  CHECK(l.kept().size() == 3); // the joins
+  l.has_told("nodes");
+  CHECK(l.kept().empty());
+}
+
+TEST_CASE("beyond their limit the oldest go, and the gap is marked") {
+  listener l;
+  auto more = [&] { l.say(command::attributes{{{node_name{"n1"}, {}, "count", std::to_string(l.s.index().value)}}}); };
+  while (l.kept().size() < cluster::max_kept_news) more();
+  CHECK_FALSE(l.kept().begin()->second.value.after_gap);
+  more();
+  CHECK(l.kept().size() == cluster::max_kept_news);
+  CHECK(l.kept().begin()->second.value.after_gap);
 }
 
 } // namespace troupe::news_test

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/kept_news.hpp"
 #include "actors/cluster/rules.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "messages/types/assert.hpp"
@@ -60,8 +61,11 @@ static applied apply_one(state& s, log_index at, const command::command& c, std:
     }
   }
   result.answer.refused = refused ? *refused : check(s, c);
-  if (result.answer.refused == refusal::none)
+  if (result.answer.refused == refusal::none) {
+    keep_news(t, c);
     std::visit([&](auto& body) { rules::effect(t, from, body); }, c.what);
+    forget_told_news(t, c);
+  }
   if (from.client.value != 0) remember_answer(t, from, result.answer);
   result.touched = t.commit();
   return result;

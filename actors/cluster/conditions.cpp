@@ -2,6 +2,7 @@
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
+#include "messages/node_kinds.hpp"
 #include "messages/ticket.hpp"
 
 namespace troupe::cluster {
@@ -21,9 +22,12 @@ std::map<std::pair<std::string, bool>, std::string> missed_tickets(const state& 
 }
 
 const std::string* known_of(const state& s, const node_name& node, const std::string& attribute) {
-  static const std::string kind = "cluster"; // as the field calls a node that is no guest and no remote one
+  static const std::string full = "cluster", light = "remote", guest = "container"; // as the field calls them
   if (attribute == config::node_itself || attribute == "#uname") return &node.text;
-  if (attribute == "#kind") return &kind;
+  if (attribute == "#kind") {
+    auto* n = config::find_node(s.config().value, node);
+    return !n || !n->light ? &full : n->runs_in.empty() ? &light : &guest;
+  }
   if (attribute.starts_with(config::ticket_prefix)) return granted(s, attribute);
   for (auto lasts : {command::lifetime::reboot, command::lifetime::forever})
     if (auto* said = attribute_of(s, node, lasts, attribute)) return said;
@@ -33,15 +37,6 @@ const std::string* known_of(const state& s, const node_name& node, const std::st
 bool holds_on(const state& s, const config::condition& c, const node_name& node) {
   auto attribute = [&](const std::string& name) { return known_of(s, node, name); };
   return config::holds(c, {attribute, date_of(s, s.now())});
-}
-
-bool is_always_of(const config::location& l, const node_name& node) {
-  if (!l.node.empty()) return l.node == node;
-  auto where = config::read_condition(l.where);
-  if (!where || config::may_hang_on_time(l.where)) return false;
-  for (auto& name : config::attributes_in(*where))
-    if (name != config::node_itself) return false;
-  return config::holds(*where, {[&](const std::string&) { return &node.text; }, {}});
 }
 
 std::set<std::string> spoken_of(const std::vector<config::location>& locations) {

@@ -18,9 +18,6 @@ bool holds_on(const state& s, const config::condition& c, const node_name& node)
 // Who misses a ticket to run, or with `true` to be promoted, by the name of the resource or group: which one.
 std::map<std::pair<std::string, bool>, std::string> missed_tickets(const state& s);
 
-// It is of that node, as its name alone tells: the kernel reads no attribute.
-bool is_always_of(const config::location& l, const node_name& node);
-
 // The attributes that locations hang on.
 std::set<std::string> spoken_of(const std::vector<config::location>& locations);
 

@@ -1,5 +1,6 @@
 #include "actors/cluster/holdings.hpp"
 
+#include "actors/cluster/guests.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/storage_fencing.hpp"
 
@@ -157,6 +158,7 @@ bool may_be_revived(const state& s, const node_name& node) {
   using kind = command::directive_kind;
   bool out_of_service = s.find(directive_key{kind::standby, node.text}) ||
                         s.find(directive_key{kind::maintenance, node.text}) || s.find(directive_key{kind::maintenance, ""});
+  if (is_guest(s, node)) return !out_of_service;
   auto& devices = s.config().value.devices;
   auto is_target = [&](auto& d) { return config::switches_power_of(d, node); };
   bool fences = s.config().value.fencing == config::fencing_policy::devices;

@@ -131,6 +131,7 @@ struct starting { // may run already
 struct running {
   bool healthy = true;                // by its monitors
   std::int32_t exit_code = 0;
+  bool to_demote = false; // it has failed as the promoted one, and is to run on unpromoted (level 8)
   bool operator==(const running&) const = default;
 };
 struct failed { // its start, promote or demote failed, or its probe found it so: it has to be stopped
@@ -306,6 +307,19 @@ struct kept_version {
   }
 };
 
+// --- what alerts have yet to tell (level 8): see kept_news.hpp ---
+struct news_key {
+  log_index at{};
+  auto operator<=>(const news_key&) const = default;
+};
+struct kept_news {
+  config::alert_event kind{};
+  byte_buffer what{};                    // the command, encoded: with people's date, and only the items that are news
+  std::vector<config::action> actions{}; // of the acts whose ends it reports, in their order
+  bool after_gap = false;                // older ones were dropped untold
+  bool operator==(const kept_news&) const = default;
+};
+
 // --- the cluster itself ---
 struct client_key {
   client_id client;
@@ -340,7 +354,7 @@ struct charter { // what makes it this cluster
   each(inventory_key, inventory) each(holder_key, holder) each(assignment_key, assignment) each(attempt_key, attempt)  \
   each(failure_key, failures) each(directive_key, directive) each(client_key, last_answer) each(charter_key, charter)  \
   each(attribute_key, attribute) each(notices_key, notices) each(calendars_key, calendars) each(lease_key, lease)      \
-  each(untold_key, untold) each(kept_version_key, kept_version)
+  each(untold_key, untold) each(kept_version_key, kept_version) each(news_key, kept_news)
 
 template <class Key>
 struct record_of;

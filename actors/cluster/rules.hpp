@@ -59,6 +59,8 @@ config::consequence consequence_of(const state& s, const resource_name& resource
                                    config::action failed);
 void answer_failure(transaction& t, const holder_key& at, config::consequence then, std::int32_t exit_code);
 
+void answer_twice(transaction& t, const resource_name& resource); // a look has just found it where it was not known
+
 // rules_attributes.cpp
 refusal check(const state& s, const provenance& from, const command::attributes& c);
 void effect(transaction& t, const provenance& from, const command::attributes& c);

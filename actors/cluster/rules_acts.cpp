@@ -1,6 +1,7 @@
 // Acts: [K1] no instance starts beyond its max, [K2] none is promoted beyond its, [K3] one open act per instance and
 // node, which no deadline frees, [K4] only for a joined session, past the gate [K7], of what was inventoried there, [K5] only
 // while everything its planner relied on still holds.
+#include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
@@ -36,13 +37,20 @@ refusal check_target(const state& s, const command::act& c) {
   return not_inventoried(s, c.at.resource, c.at.node) ? refusal::not_inventoried : refusal::none;
 }
 
+// Nobody looks for it there, so nobody would know that it runs.
+bool has_no_room_for(const state& s, const resource_name& resource, const node_name& node) {
+  return config::is_witness(s.config().value, node) || config::never_on(s.config().value, node).contains(resource);
+}
+
 refusal check_start(const state& s, const command::act& c, const holder* here) {
   auto* configured = standing_of(s, c.at.resource);
   if (!configured) return refusal::unknown_resource;
   if (here && arrives(*here)) // it has left the other node: only then there is one
     return may_be_active(s, c.at.resource).active == 1 ? refusal::none : refusal::would_run_twice;
   if (here) return refusal::wrong_phase;
-  if (config::is_witness(s.config().value, c.at.node)) return refusal::would_run_twice; // it has room for nothing
+  if (has_no_room_for(s, c.at.resource, c.at.node)) return refusal::would_run_twice;
+  if (auto* guest = config::guest_in(s.config().value, c.at.resource); guest && !may_boot(s, *guest))
+    return refusal::would_run_twice;
   auto& may = configured->may;
   if (may_be_active_on(s, c.at.resource, c.at.node).active >= may.node_max) return refusal::would_run_twice;
   if (may_be_active(s, c.at.resource).active >= may.max) return refusal::would_run_twice;
@@ -69,7 +77,7 @@ refusal check_stop(const state& s, const command::act& c, const holder* here) {
   auto* m = member_of(s, *to);
   if (s.constitution().level < level_of_kinds) return refusal::bad_level;
   if (!can_migrate(s, {c.at.resource, 0, c.at.node, member_of(s, c.at.node)->boot})) return refusal::wrong_phase;
-  if (!m || !std::holds_alternative<joined>(m->here) || config::is_witness(s.config().value, *to))
+  if (!m || !std::holds_alternative<joined>(m->here) || has_no_room_for(s, c.at.resource, *to))
     return refusal::not_joined;
   if (waits_for_storage(s, c.at.resource, *to)) return refusal::gated;
   auto* attempt = s.find(attempt_key{*to});

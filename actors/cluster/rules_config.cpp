@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
+#include "messages/node_kinds.hpp"
 
 #include <algorithm>
 #include <set>
@@ -114,16 +115,19 @@ void install_resources(transaction& t, const config::cluster& next) {
   auto* before = t.now().find(configuration_key{});
   auto old = before ? before->value.resources : std::map<resource_name, standing>{};
   std::set<node_name> witnesses; // before; nobody has ever looked there
+  std::map<node_name, std::set<resource_name>> unsought;
   if (before)
-    for (auto& n : before->value.value.nodes)
+    for (auto& n : before->value.value.nodes) {
       if (n.witness) witnesses.insert(n.name);
+      unsought[n.name] = config::never_on(before->value.value, n.name);
+    }
   configuration record{next, {}};
   for (auto& r : next.resources) {
     auto found = old.find(r.name);
     auto* same = found == old.end() ? nullptr : t.now().find(definition_key{r.name, found->second.defined_at});
     auto defined_at = same && same->value == r ? found->second.defined_at : t.at();
     t.put(definition_key{r.name, defined_at}, r);
-    if (same && defined_at == t.at() && same->value.agent == r.agent && same->value.params == r.params)
+    if (same && defined_at == t.at() && config::is_same_service(same->value, r))
       move_holders(t, r.name, found->second.defined_at, defined_at);
     record.resources[r.name] = {defined_at, allowance_of(next, r)};
   }
@@ -144,7 +148,8 @@ void install_resources(transaction& t, const config::cluster& next) {
     auto* open = t.now().find(inventory_key{key.node});
     auto pending = open ? open->value.pending : std::vector<resource_name>{};
     for (auto& [name, standing] : record.resources)
-      if (!old.contains(name) || witnesses.contains(key.node)) pending.push_back(name);
+      if (!old.contains(name) || witnesses.contains(key.node) || unsought[key.node].contains(name))
+        pending.push_back(name);
     put_inventory(t, key.node, m.value.boot, std::move(pending));
   }
 }
@@ -171,6 +176,10 @@ void install_members(transaction& t, const config::cluster& next) {
 void put_inventory(transaction& t, const node_name& node, log_index boot, std::vector<resource_name> pending) {
   std::sort(pending.begin(), pending.end());
   pending.erase(std::unique(pending.begin(), pending.end()), pending.end());
+  if (auto unsought = config::never_on(t.now().config().value, node); !unsought.empty()) {
+    for_each_holder_on(t.now(), node, [&](const holder_key& key, const holder&) { unsought.erase(key.resource); });
+    std::erase_if(pending, [&](const resource_name& r) { return unsought.contains(r); });
+  }
   if (pending.empty()) t.erase(inventory_key{node});
   else t.put(inventory_key{node}, {boot, std::move(pending)});
 }

@@ -1,6 +1,7 @@
 // Fencing: [K6] a proof frees only boots up to the one it names, only what accepts its kind, and a device's counts only
 // for an open attempt; a watchdog's (rules_leases.cpp) and a storage's (rules_storage.cpp) free, and say nothing of the
 // machine; [K7] one open attempt per target, and no acts there until late-margin after it closed.
+#include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
@@ -50,6 +51,7 @@ void end_attempt(transaction& t, const node_name& target, attempt::end how, cons
   bool follows_calls = t.now().constitution().level >= 6;
   auto gate = c.late_margin;
   if (follows_calls && its == device_call::may_go_on) gate += longest_call(c, target, open->level);
+  if (machine_is_to_be_shot(t.now(), target)) gate = {}; // what stops it is an act, which everybody sees
   t.update(attempt_key{target}, [&](attempt& a) {
     a.ended = how;
     a.note = note;
@@ -161,16 +163,20 @@ refusal check(const state& s, const provenance& from, const command::fence_proof
   bool settled = is_dead(*target, c.boot) &&
                  !(c.kind == config::proof_kind::operator_word && dead_but_held(s, c.target) == c.boot);
   if (c.boot > target->boot || settled) return refusal::boot_gone;
+  bool off = s.config().value.fencing == config::fencing_policy::off;
   switch (c.kind) {
-  case config::proof_kind::power: return check_power(s, from, c);
+  case config::proof_kind::power:
+    if (!is_guest(s, c.target)) return check_power(s, from, c);
+    // Where deaths are assumed, that of its host may be.
+    return !off && machine_proves_death(s, c.target) ? refusal::none : refusal::proof_not_accepted;
   case config::proof_kind::operator_word: {
     // An operator vouches for a machine that is away; one that talks to us is not dead.
     return from.by.user && !(is_trusted(*target) && c.boot == target->boot) ? refusal::none
                                                                             : refusal::proof_not_accepted;
   }
   case config::proof_kind::assumed: {
-    bool off = s.config().value.fencing == config::fencing_policy::off;
-    return off && std::holds_alternative<lost>(target->here) ? refusal::none : refusal::proof_not_accepted;
+    bool gone = std::holds_alternative<lost>(target->here) || machine_proves_death(s, c.target);
+    return off && gone ? refusal::none : refusal::proof_not_accepted;
   }
   case config::proof_kind::watchdog: return check_watchdog(s, c);
   case config::proof_kind::storage: {

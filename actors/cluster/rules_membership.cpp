@@ -1,4 +1,5 @@
 // Who is a member, in which session and boot. [K8] the loss brake, [K9] Join is compare-and-set.
+#include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
 
@@ -15,9 +16,11 @@ refusal check_session(const member* m, session_id named) {
   return m->session == named ? refusal::none : refusal::stale_session;
 }
 
-// The brake: so many losses within the window are believed, more are suspected [K8].
-std::size_t brake(const state& s) {
-  return std::max<std::size_t>(2, s.config().value.nodes.size() / 4);
+// The brake: so many losses within the window are believed, more are suspected [K8]. Guests are counted apart: a host
+// takes all of its own along, and is one loss.
+std::size_t brake(const state& s, bool of_guests) {
+  auto is_counted = [&](const config::node& n) { return n.runs_in.empty() != of_guests; };
+  return std::max<std::size_t>(2, static_cast<std::size_t>(std::ranges::count_if(s.config().value.nodes, is_counted)) / 4);
 }
 
 // Here and not from conf/timers, which only prints it: what the log means does not change with a release.
@@ -180,22 +183,24 @@ static std::size_t lost_beside(const state& s, const std::vector<loss>& losses, 
   if (s.constitution().level < 3) return losses.size();
   std::set<node_name> others;
   for (auto& l : losses)
-    if (l.node != node && l.at + brake_window(s) >= s.now()) others.insert(l.node);
+    if (l.node != node && l.at + brake_window(s) >= s.now() && is_guest(s, l.node) == is_guest(s, node))
+      others.insert(l.node);
   return others.size();
 }
 
 void effect(transaction& t, const provenance& from, const command::node_lost& c) {
   auto losses = losses_that_count(t.now());
-  bool witness = config::is_witness(t.now().config().value, c.node); // nothing was there that the brake protects
-  bool spoken_for = from.by.user || witness || t.now().config().value.mass_loss == config::mass_loss_policy::fence;
+  // Nothing is there that the brake protects.
+  bool empty = config::is_witness(t.now().config().value, c.node) || machine_is_off(t.now(), c.node);
+  bool spoken_for = from.by.user || empty || t.now().config().value.mass_loss == config::mass_loss_policy::fence;
   auto now = t.now().now();
-  if (lost_beside(t.now(), losses, c.node) >= brake(t.now()) && !spoken_for) {
+  if (lost_beside(t.now(), losses, c.node) >= brake(t.now(), is_guest(t.now(), c.node)) && !spoken_for) {
     t.update(member_key{c.node}, [&](member& m) {
       if (!std::holds_alternative<under_suspicion>(m.here)) m.here = under_suspicion{now, c.evidence};
     });
     return;
   }
-  if (!witness) losses.push_back({c.node, now});
+  if (!empty) losses.push_back({c.node, now});
   if (t.now().constitution().level >= level_of_kinds) forget_oldest(losses, c.node);
   t.update(charter_key{}, [&](charter& ch) { ch.recent_losses = losses; });
   end_attempts_of(t, c.node, device_call::may_go_on);

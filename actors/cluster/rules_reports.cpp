@@ -4,6 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/node_kinds.hpp"
 
 #include <algorithm>
 #include <set>
@@ -146,6 +147,8 @@ void item(reading& in, const command::act_done& done) {
       h.now = failed{done.exit_code, action == action::demote};
     else if (done.end == act_end::ok && action == action::start)
       h.now = running{};
+    else if (auto* up = std::get_if<running>(&h.now); up && up->to_demote && done.end == act_end::ok)
+      h.now = running{}; // its monitors will tell whether that has helped
     bool started = (done.end == act_end::ok && action == action::demote) ||
                    (done.end == act_end::not_run && action == action::promote);
     if (started) h.role = config::role::started;
@@ -162,6 +165,7 @@ void note_unasked(transaction& t, const command::probed& p, const node_name& nod
   if (config::is_witness(t.now().config().value, node)) return;
   auto role = p.found == command::finding::promoted ? config::role::promoted : config::role::started;
   t.put(key, {running{}, role, std::nullopt, configured->defined_at, true});
+  answer_twice(t, p.resource);
 }
 
 void item(reading& in, const command::probed& p) {
@@ -188,6 +192,7 @@ void item(reading& in, const command::probed& p) {
                     (before ? before->value.doubtful : t.now().constitution().level >= level_of_kinds);
     t.put(key, {now, role, std::nullopt, defined_at, found, doubtful});
     if (p.found == command::finding::failed) count_failure(t, p.resource, r.node, p.exit_code, "found failed");
+    if (!before) answer_twice(t, p.resource);
   }
   note_whether_usable(t, p, r.node);
 }

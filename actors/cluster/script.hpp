@@ -44,7 +44,7 @@ public:
   explicit script(config::cluster c = three_nodes(), std::uint32_t level = known_level) {
     std::vector<voter> voters; // the first three
     for (auto& n : c.nodes)
-      if (voters.size() < 3) voters.push_back({n.name, journal_id{voters.size() + 1}});
+      if (voters.size() < 3 && !n.light) voters.push_back({n.name, journal_id{voters.size() + 1}});
     s = form({lineage_id{mark(1)}, stamp{1000s}, std::move(c), std::move(voters), level});
     clock = s.now();
   }

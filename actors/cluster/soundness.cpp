@@ -2,6 +2,7 @@
 // what the fold could not work with, whoever proposed it.
 #include "actors/cluster/rules.hpp"
 #include "messages/condition.hpp"
+#include "messages/node_kinds.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -25,7 +26,9 @@ std::string repeated(const List& list, const char* kind, Name name_of) {
 } // namespace
 
 std::string unsound(const config::cluster& c) {
-  if (c.nodes.empty() || c.nodes.size() > config::max_nodes) return "between 1 and 128 nodes are needed";
+  if (c.nodes.empty() || c.nodes.size() > config::max_nodes) return "between 1 and 1024 nodes are needed";
+  for (auto& n : c.nodes)
+    if (auto why = config::unfit_machine(c, n); !why.empty()) return "guest '" + n.name.text + "': " + why;
   if (c.resources.size() > config::max_resources) return "too many resources";
   auto name = [](auto& item) { return item.name.text; };
   for (auto& wrong : {repeated(c.nodes, "node", name), repeated(c.resources, "resource", name),
@@ -56,7 +59,9 @@ std::string unsound(const config::cluster& c) {
   for (auto& l : c.colocations)
     if (!services.contains(l.what) || !services.contains(l.with)) return "a colocation refers to what is not defined";
   for (auto& o : c.orders)
-    if (!services.contains(o.first) || !services.contains(o.then)) return "an order refers to what is not defined";
+    if (!services.contains(o.first) || !services.contains(o.then) ||
+        !std::ranges::all_of(o.or_first, [&](auto& other) { return services.contains(other); }))
+      return "an order refers to what is not defined";
   for (auto& d : c.devices)
     for (auto& target : d.targets)
       if (!nodes.contains(target.text)) return "fence device '" + d.name.text + "' targets what is not defined";

@@ -80,7 +80,10 @@ void fill(wire_entry::Builder e, const holder_key& key, const holder& h) {
   w.setBoot(key.boot.value);
   w.setPhase(static_cast<std::uint8_t>(h.now.index()));
   if (auto* s = std::get_if<starting>(&h.now)) w.setFlag(s->arriving);
-  if (auto* r = std::get_if<running>(&h.now)) w.setExitCode(r->exit_code), w.setFlag(r->healthy);
+  if (auto* r = std::get_if<running>(&h.now)) {
+    w.setExitCode(r->exit_code), w.setFlag(r->healthy);
+    if (r->to_demote) w.setInstead(to_wire(config::consequence::demote));
+  }
   if (auto* f = std::get_if<failed>(&h.now)) w.setExitCode(f->exit_code), w.setFlag(f->demote);
   if (auto* f = std::get_if<stop_failed>(&h.now))
     w.setExitCode(f->exit_code), w.setFlag(f->stuck), w.setInstead(to_wire(f->instead));
@@ -220,6 +223,16 @@ void fill(wire_entry::Builder e, const kept_version_key& key, const kept_version
   if (v.what) config::fill(w.initWhat(), *v.what);
 }
 
+void fill(wire_entry::Builder e, const news_key& key, const kept_news& n) {
+  auto w = e.initNews();
+  w.setAt(key.at.value);
+  w.setKind(to_wire(n.kind));
+  w.setWhat(kj::arrayPtr(reinterpret_cast<const kj::byte*>(n.what.data()), n.what.size()));
+  auto actions = w.initActions(list_size(n.actions));
+  for (unsigned i = 0; i < actions.size(); ++i) actions.set(i, to_wire(n.actions[i]));
+  w.setAfterGap(n.after_gap);
+}
+
 // --- from the wire: each puts its record where it belongs ---
 
 node_name node_from(capnp::Text::Reader text) { return name_from<node_name>(text, "node"); }
@@ -270,7 +283,7 @@ member member_from(wire::state::Member::Reader r) {
 phase phase_from(wire::state::Holder::Reader r) {
   switch (r.getPhase()) {
   case 0: return starting{r.getFlag()};
-  case 1: return running{r.getFlag(), r.getExitCode()};
+  case 1: return running{r.getFlag(), r.getExitCode(), r.getInstead() == to_wire(config::consequence::demote)};
   case 2: return failed{r.getExitCode(), r.getFlag()};
   case 3:
     return stop_failed{r.getExitCode(), r.getFlag(),
@@ -365,6 +378,14 @@ std::chrono::sys_seconds moment_from(std::uint32_t low, stamp now) {
   return newest - std::chrono::seconds{static_cast<std::uint32_t>(newest.time_since_epoch().count()) - low};
 }
 
+kept_news news_from(wire::state::News::Reader r) {
+  auto* bytes = reinterpret_cast<const std::byte*>(r.getWhat().begin());
+  kept_news n{enum_from(r.getKind(), config::alert_event::attribute, "event"), {bytes, bytes + r.getWhat().size()}, {}, r.getAfterGap()};
+  bounded(r.getActions().size(), command::max_report_items, "actions");
+  for (auto a : r.getActions()) n.actions.push_back(enum_from(a, config::action::demote, "action"));
+  return n;
+}
+
 // Calls `put(key, value)` with the record of this entry; `now` is the state's.
 template <class Put>
 void read_entry(wire_entry::Reader e, stamp now, Put put) {
@@ -422,6 +443,7 @@ void read_entry(wire_entry::Reader e, stamp now, Put put) {
     auto v = e.getKeptVersion();
     return put(kept_version_key{log_index{v.getVersion()}}, kept_version_from(v));
   }
+  case wire_entry::NEWS: return put(news_key{log_index{e.getNews().getAt()}}, news_from(e.getNews()));
   case wire_entry::CALENDARS: return put(calendars_key{}, calendars_from(e.getCalendars()));
   case wire_entry::LEASE: {
     auto l = e.getLease();

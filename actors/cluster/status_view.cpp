@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include "actors/cluster/holdings.hpp"
+#include "messages/node_kinds.hpp"
 
 namespace troupe::cluster {
 
@@ -36,7 +37,11 @@ console::member_line line_of(const state& s, const member_key& key, const member
   out.configured = m.configured;
   out.session = m.session;
   out.boot = m.boot;
-  out.witness = config::is_witness(s.config().value, key.node);
+  if (auto* n = config::find_node(s.config().value, key.node)) {
+    out.witness = n->witness;
+    out.light = n->light;
+    out.runs_in = n->runs_in;
+  }
   std::visit(presence_of{out}, m.here);
   if (auto* open = s.find(inventory_key{key.node}))
     out.not_probed = static_cast<std::uint32_t>(open->value.pending.size());

@@ -28,6 +28,7 @@ struct snapshot_taken {
 struct members_are {
   std::vector<node_name> members;
   bool others_lead = false; // this node is a witness: it leads only if nobody else does
+  bool keeps_no_log = false; // it is a light one: as soon as it has no vote, nothing more is written
 };
 struct timers_are { // those of the configuration that is now in force
   conf::timers timers;

@@ -169,11 +169,23 @@ void carry_out_one(replica_actor* self, candidates& c) {
   if (state.candidates_watcher) self->send(state.candidates_watcher, candidates_are{state.candidates_known});
 }
 
+// A learner has promised nothing, so it may go on as if its disk had failed. What the journal has stays true.
+void stop_writing_if_light(replica_actor* self) {
+  auto& state = self->state;
+  if (!state.keeps_no_log || state.disk_lost || state.core->status().now != role::learner) return;
+  state.disk_lost = true;
+  state.under_way.clear();
+  state.waiting.clear();
+  state.core->lose_journal(journal_id{state.env->entropy.number() | 1}, env::now_of(self), state.effects);
+}
+
 // Everything that one input led to, and the alarm for the next.
 void carry_out(replica_actor* self) {
   auto& state = self->state;
   auto now = std::exchange(state.effects, {});
   for (auto& e : now) std::visit([self](auto& one) { carry_out_one(self, one); }, e);
+  stop_writing_if_light(self);
+  for (auto& e : std::exchange(state.effects, {})) std::visit([self](auto& one) { carry_out_one(self, one); }, e);
   post_what_was_said(self);
   auto next = state.core->next_deadline();
   if (state.settle_at && !state.disk_busy && !state.disk_lost) next = std::min(next, *state.settle_at);
@@ -256,6 +268,7 @@ caf::behavior running(replica_actor* self) {
       [=](members_are& m) {
         self->state.core->set_members(std::move(m.members));
         self->state.core->others_lead(m.others_lead);
+        self->state.keeps_no_log = m.keeps_no_log;
       },
       [=](const timers_are& t) {
         self->state.core->retime(t.timers);

@@ -62,6 +62,7 @@ struct replica_actor_state {
   std::vector<sync_token> under_way;
   bool disk_busy = false;
   bool disk_lost = false;
+  bool keeps_no_log = false; // see members_are
   std::optional<instant> settle_at; // the journal's last batch is not told from a torn one yet
   env::alarm alarm;
 };

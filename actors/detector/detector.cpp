@@ -1,6 +1,7 @@
 #include "actors/detector/detector.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "messages/node_kinds.hpp"
 
 #include <fmt/format.h>
 
@@ -89,8 +90,10 @@ void begin(detector_actor* self, const config::cluster& c) {
   o.self = state.set.self;
   o.session = state.session;
   o.seeds = state.set.seeds;
+  auto near = config::neighbours(c, o.self);
   for (auto& n : c.nodes)
-    if (std::find(o.seeds.begin(), o.seeds.end(), n.name) == o.seeds.end()) o.seeds.push_back(n.name);
+    if ((n.name == o.self || near.contains(n.name)) && std::ranges::find(o.seeds, n.name) == o.seeds.end())
+      o.seeds.push_back(n.name);
   o.timers = conf::timers_of(c);
   o.datagram_budget = datagram_budget;
   state.core = std::make_unique<swim>(std::move(o), state.set.planted);
@@ -103,9 +106,14 @@ void begin(detector_actor* self, const config::cluster& c) {
 void take(detector_actor* self, const config::cluster& c) {
   auto& state = self->state;
   std::vector<node_name> names;
-  for (auto& n : c.nodes) names.push_back(n.name);
+  auto near = config::neighbours(c, state.set.self), hubs = config::hubs(c);
+  std::set<node_name> outer;
+  for (auto& n : c.nodes) {
+    if (n.name == state.set.self || near.contains(n.name)) names.push_back(n.name);
+    if (near.contains(n.name) && !hubs.contains(n.name)) outer.insert(n.name);
+  }
   state.core->retime(conf::timers_of(c));
-  carry_out(self, state.core->configure(names, env::now_of(self), state.random));
+  carry_out(self, state.core->configure(names, env::now_of(self), state.random, std::move(outer)));
   auto gone = [&](const node_name& n) { return std::find(names.begin(), names.end(), n) == names.end(); };
   for (auto& n : state.unreachable)
     if (gone(n)) self->send(state.set.replica, consensus::detector_says{n, false});

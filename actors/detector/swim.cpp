@@ -87,7 +87,8 @@ outputs swim::vouch(const std::vector<node_name>& names, instant now, random_sou
   return finish(c);
 }
 
-outputs swim::configure(const std::vector<node_name>& names, instant now, random_source& random) {
+outputs swim::configure(const std::vector<node_name>& names, instant now, random_source& random,
+                        std::set<node_name> outer) {
   context c{now, random};
   if (!begin(c)) return {};
   configured_.emplace(names.begin(), names.end());
@@ -95,6 +96,8 @@ outputs swim::configure(const std::vector<node_name>& names, instant now, random
   for (const auto& [name, m] : members_)
     if (!configured_->contains(name)) gone.push_back(name);
   for (const auto& name : gone) forget(name);
+  if (std::exchange(outer_, std::move(outer)) != outer_)
+    for (const auto& [name, m] : members_) file(name, standing_of(m), c);
   return finish(c);
 }
 

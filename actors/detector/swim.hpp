@@ -109,7 +109,10 @@ public:
   // A leader that hears them vouches for these, others not (any more): see above.
   outputs vouch(const std::vector<node_name>& names, instant now, random_source& random);
   // The log says who is configured at all: others are forgotten, and not listened to any more.
-  outputs configure(const std::vector<node_name>& names, instant now, random_source& random);
+  // `outer` ones among them do not watch each other: they are probed, but neither asked to probe nor counted on to
+  // confirm a suspicion.
+  outputs configure(const std::vector<node_name>& names, instant now, random_source& random,
+                    std::set<node_name> outer = {});
   outputs leave(instant now, random_source& random);
   // Another `tolerate`: from the next wait on. What is already waited for keeps the time it was given.
   void retime(const conf::timers& timers) { opts_.timers = timers; }
@@ -192,6 +195,7 @@ private:
   gossip::life self_;
   std::map<node_name, member> members_; // without this node
   std::optional<std::set<node_name>> configured_;
+  std::set<node_name> outer_;
   local_health health_;
   counters counts_;
   outputs out_;

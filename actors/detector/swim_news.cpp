@@ -57,9 +57,10 @@ void swim::become(const node_name& name, member& m, const gossip::news& n, const
   switch (n.is) {
   case standing::alive: m.state = alive{}; break;
   case standing::suspect: {
-    suspicion_shape shape{conf::scaled_by_log10(opts_.timers.suspicion_min, nodes()),
-                          conf::scaled_by_log10(opts_.timers.suspicion_max, nodes()),
-                          conf::confirmations_wanted(nodes())};
+    // This node, the suspect, and who else watches it.
+    auto among = outer_.empty() ? nodes() : static_cast<unsigned>(gossip_order_.size()) + (outer_.contains(name) ? 2 : 1);
+    suspicion_shape shape{conf::scaled_by_log10(opts_.timers.suspicion_min, among),
+                          conf::scaled_by_log10(opts_.timers.suspicion_max, among), conf::confirmations_wanted(among)};
     m.state = suspicion{shape, n.by, c.now};
     ++counts_.suspicions;
     break;
@@ -92,7 +93,7 @@ void swim::file(const node_name& name, standing is, const context& c) {
     if (!list.contains(name)) list.insert(name, c.random);
   };
   keep(order_, probed);
-  keep(gossip_order_, probed);
+  keep(gossip_order_, probed && !outer_.contains(name));
   keep(lost_, is == standing::faulty);
 }
 

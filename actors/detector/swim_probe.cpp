@@ -76,7 +76,8 @@ void swim::ask_others(const context& c) {
   send(probe_->target, gossip::ping{probe_->number}); // among three nodes one other path is not much against loss
   std::vector<node_name> able;
   for (const auto& [name, m] : members_)
-    if (name != probe_->target && standing_of(m) == gossip::standing::alive) able.push_back(name);
+    if (name != probe_->target && standing_of(m) == gossip::standing::alive && !outer_.contains(name))
+      able.push_back(name);
   c.random.shuffle(able);
   if (able.size() > relays_asked) able.resize(relays_asked);
   trace_(c.now, [&] {

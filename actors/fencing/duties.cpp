@@ -1,5 +1,6 @@
 #include "actors/fencing/duties.hpp"
 
+#include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
 
@@ -124,7 +125,8 @@ void duties::reconsider(outputs& out) {
   pass_on_words(out);
   for (const auto& [target, row] : attempts_) {
     const auto& a = row.value;
-    bool ours = a.executor == self_ && session_.value != 0 && a.session == session_;
+    bool ours = a.executor == self_ && session_.value != 0 && a.session == session_ &&
+                a.level != cluster::by_its_machine;
     if (ours && a.ended == cluster::attempt::end::open && !duties_.contains(a.id)) begin(target, row, out);
   }
 }

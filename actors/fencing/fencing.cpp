@@ -5,6 +5,7 @@
 #include "actors/detector/messages.hpp"
 #include "actors/fencing/precedence.hpp"
 #include "agents/alert/call.hpp"
+#include "messages/node_kinds.hpp"
 
 #include <fmt/format.h>
 
@@ -78,7 +79,8 @@ void follow_devices(fencing_actor* self, const config::cluster& c) {
   state.has_storage = !config::storage_devices_of(c, state.set.self).empty();
   for (const auto& d : c.devices) {
     if (config::is_witness(c, state.set.self)) break; // it has no agents
-    bool of_use = std::any_of(d.targets.begin(), d.targets.end(), [&](auto& t) { return t != state.set.self; });
+    bool of_use = std::any_of(d.targets.begin(), d.targets.end(), [&](auto& t) { return t != state.set.self; }) &&
+                  !config::is_light(c, state.set.self);
     bool lets_in = config::shuts_out(d) && std::ranges::binary_search(d.targets, state.set.self);
     if (!of_use && !lets_in) continue;
     wanted.insert(d.name);

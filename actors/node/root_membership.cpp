@@ -1,6 +1,7 @@
 // The root with a cluster: the ledger and the replica, and the session that this life of the daemon has in it.
 #include "actors/node/root.hpp"
 
+#include "messages/node_kinds.hpp"
 #include "transport/endpoint.hpp"
 
 #include <fmt/format.h>
@@ -31,10 +32,13 @@ void live_by(root_actor* self, const config::cluster& c) {
   };
   if (!state.session && !founding) add_seeds();
   consensus::members_are members{{}, config::is_witness(c, state.options.name)};
+  // Not before it has joined: a configuration that it reads on its way there may be one of long ago.
+  members.keeps_no_log = state.session && config::is_light(c, state.options.name);
+  auto near = config::neighbours(c, state.options.name);
   for (auto& n : c.nodes) {
     members.members.push_back(n.name);
     if (n.name == self->state.options.name) continue;
-    transport::pinned_node peer{n.name, n.key, {}};
+    transport::pinned_node peer{n.name, n.key, {}, !near.contains(n.name)};
     for (auto& a : n.addresses)
       if (auto where = transport::make_endpoint(a.host, a.port)) peer.addresses.push_back(*where);
     known.keys.nodes[n.name] = std::move(peer);

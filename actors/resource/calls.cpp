@@ -50,6 +50,7 @@ agents::ocf::operation operation_on(const agent_place& here, const instance& wha
     if (how.notify) c.notify = notices_of(what, c.max, round);
     op.clone = std::move(c);
   }
+  if (auto& one = how.definition->numbered) op.clone = {one->max, one->node_max, true, one->number, {}, {}};
   return op;
 }
 

@@ -5,6 +5,7 @@
 #include "actors/cluster/storage_access.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/level.hpp"
+#include "messages/node_kinds.hpp"
 #include "messages/types/assert.hpp"
 
 #include <algorithm>
@@ -66,6 +67,7 @@ void node_view::row(const cluster::row_change<cluster::configuration_key>& c) {
   if (!c.now) return;
   configuration_ = std::make_shared<const cluster::configuration>(c.now->value);
   configured_at_ = c.now->version;
+  unsought_ = config::never_on(configuration_->value, self_);
   group_of_.clear();
   for (auto& g : configuration_->value.groups)
     for (auto& member : g.members) group_of_[member] = g.name.text;
@@ -190,7 +192,8 @@ bool node_view::is_worth_a_glance(const resource_name& resource) const {
   if (level_ < level_of_kinds || here() != standing::active || !configuration_->resources.contains(resource)) return false;
   auto place = assigned_.find(resource);
   bool comes = place != assigned_.end() && place->second;
-  return !comes && !held({resource, 0}) && !pending_.contains(resource) && !config::is_witness(configuration(), self_);
+  return !comes && !held({resource, 0}) && !pending_.contains(resource) && !unsought_.contains(resource) &&
+         !config::is_witness(configuration(), self_);
 }
 
 // The same one twice in a row would be the same picture: it waits until its glance is known to be over.

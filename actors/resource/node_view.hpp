@@ -131,6 +131,7 @@ private:
   };
   std::map<resource_name, open_round> rounds_;
   std::vector<holding> taken_from_us_;
+  std::set<resource_name> unsought_;  // nobody looks for these here
   std::set<resource_name> unglanced_; // of this round
   resource_name glanced_at_;          // just now; empty: none
 

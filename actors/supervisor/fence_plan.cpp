@@ -1,5 +1,6 @@
 #include "actors/supervisor/fence_plan.hpp"
 
+#include "actors/cluster/guests.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "agents/fence/attempt.hpp"
 #include "messages/types/assert.hpp"
@@ -31,7 +32,8 @@ std::set<node_name> candidates(const state& s) {
   std::set<node_name> out;
   for (const auto& [key, found] : s.all<member_key>()) {
     bool suspected = std::holds_alternative<under_suspicion>(found.value.here);
-    if (suspected || is_lost_or_dead(found.value)) out.insert(key.node);
+    bool unseen = std::holds_alternative<never_seen>(found.value.here) && machine_is_off(s, key.node);
+    if (suspected || unseen || is_lost_or_dead(found.value)) out.insert(key.node);
   }
   for (const auto& [key, found] : s.all<holder_key>()) {
     const auto* m = member_of(s, key.node);
@@ -94,6 +96,7 @@ std::vector<node_name> executors(const state& s, const node_name& self, const no
   for (const auto& [key, found] : s.all<member_key>()) {
     if (key.node == target || !acting_session(s, key.node)) continue;
     if (config::is_witness(s.config().value, key.node)) continue; // it has no agents
+    if (config::is_light(s.config().value, key.node)) continue;
     (awaits_proof(s, key.node) ? poor : sound).push_back(key.node);
   }
   auto& use = sound.empty() ? poor : sound;
@@ -194,6 +197,7 @@ std::vector<command::command> fence_plan::look(const state& s, const node_name& 
 }
 
 void fence_plan::consider(const view& v, instant now, std::vector<command::command>& out) {
+  if (consider_off_machine(v, now, out)) return;
   if (std::holds_alternative<under_suspicion>(v.node.here) && v.order == nullptr) {
     if (holds_anything(v.s, v.target))
       wait(v, fence_wait::suspected,
@@ -203,11 +207,14 @@ void fence_plan::consider(const view& v, instant now, std::vector<command::comma
   }
   consider_watchdog(v, now, out);
   bool open = v.last != nullptr && v.last->value.ended == attempt::end::open;
+  bool guest = is_guest(v.s, v.target);
+  if (open && guest && v.last->value.level == by_its_machine) return consider_machine(v, paces_[v.target], now, out);
   if (open) return consider_open(v, paces_[v.target], now, out);
   if (dead_but_held(v.s, v.target))
     wait(v, fence_wait::dead_but_held,
          "it is proved dead, but not in a way that all resources accept which it held: they wait for its next start" +
            or_confirm(v.target));
+  if (guest && (v.order != nullptr || may_be_revived(v.s, v.target))) return consider_machine(v, paces_[v.target], now, out);
   if (v.order != nullptr) return consider_order(v, paces_[v.target], now, out);
   if (!needs_proof(v.s, v.target)) {
     if (may_be_revived(v.s, v.target)) return consider_attempt(v, paces_[v.target], now, out);
@@ -231,6 +238,7 @@ void fence_plan::consider(const view& v, instant now, std::vector<command::comma
     return wait(v, fence_wait::tried_again, "what could not be stopped there is stopped once more, after a cleanup");
   if (auto broken = broken_beyond_node(v.s, v.target); !broken.empty())
     return wait(v, fence_wait::broken_resource, spared_text(broken, v.target));
+  if (guest) return consider_machine(v, p, now, out);
   switch (v.s.config().value.fencing) {
   case config::fencing_policy::none:
     return wait(v, fence_wait::no_fencing, "no fence device is configured" + or_confirm(v.target));
@@ -250,6 +258,43 @@ bool fence_plan::waits_for_stops(const view& v, pace& p, instant now) {
   if (now >= *p.cleaned_up + stop_tried_again_within) return false;
   wake_at(*p.cleaned_up + stop_tried_again_within);
   return true;
+}
+
+// True: it is a guest whose machine is nowhere, and that settles it. Also beyond the brake: nobody is harmed.
+bool fence_plan::consider_off_machine(const view& v, instant now, std::vector<command::command>& out) {
+  bool dead = v.node.dead_up_to && v.node.boot <= *v.node.dead_up_to;
+  if (dead || !machine_proves_death(v.s, v.target) || (may_boot(v.s, v.target) && v.order == nullptr)) return false;
+  bool assumed = v.s.config().value.fencing == config::fencing_policy::off;
+  auto said = fmt::format("its machine {} is off", config::machine_of(v.s.config().value, v.target)->text);
+  auto& p = paces_[v.target];
+  if (!std::exchange(p.machine_off, true)) p.proposed.reset(); // that was the attempt
+  propose(v, p, now,
+          command::fence_proof{v.target, v.node.boot, assumed ? config::proof_kind::assumed : config::proof_kind::power, {}, said},
+          reason::fence_unclean, out);
+  wait(v, fence_wait::proposed, said);
+  return true;
+}
+
+void fence_plan::consider_machine(const view& v, pace& p, instant now, std::vector<command::command>& out) {
+  const auto& machine = *config::machine_of(v.s.config().value, v.target);
+  p.machine_off = false;
+  bool alone = left_alone(v.s, machine, {}, group_of(v.s, machine));
+  for_each_holder_of(v.s, machine, [&](const holder_key& key, const holder&) {
+    alone = alone || left_alone(v.s, machine, key.node, {});
+  });
+  if (alone)
+    return wait(v, fence_wait::left_alone,
+                fmt::format("its machine {} is left alone (maintenance, or managed = false), so nobody stops it", machine.text) +
+                    or_confirm(v.target));
+  if (machine_is_to_be_shot(v.s, v.target))
+    return wait(v, fence_wait::under_way,
+                "its machine " + machine.text +
+                    (machine_is_off(v.s, v.target) ? " counts as stopped, and it is still heard" : " is being stopped"));
+  auto session = acting_session(v.s, v.self);
+  if (!session) return wait(v, fence_wait::no_executor, "the leader has yet to join");
+  auto why = v.order != nullptr ? reason::operator_request : v.lost ? reason::fence_unclean : reason::fence_failed_stop;
+  propose(v, p, now, command::fence_attempt{v.target, v.node.boot, v.self, *session, by_its_machine}, why, out);
+  wait(v, fence_wait::proposed, fmt::format("its machine {} is about to be stopped", machine.text));
 }
 
 void fence_plan::consider_watchdog(const view& v, instant now, std::vector<command::command>& out) {

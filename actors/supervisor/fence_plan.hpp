@@ -22,7 +22,9 @@
 // fenced, one after the other and again and again, and everything on them. It waits for an operator. Nor for what an
 // operator has in maintenance, or does not want managed; nor for anything as long as the whole cluster is in maintenance.
 //
-// Executors are members that have joined and no witnesses, but not the target, and not one that waits for a proof itself while there
+// A guest has no device: while its attempt is open ready() stops its machine, and it is proved dead when that is nowhere.
+//
+// Executors are members that have joined and are neither witnesses nor light, but not the target, and not one that waits for a proof itself while there
 // are others. The leader's own node comes first, because it surely hears of the attempt; then by name.
 //
 // Nothing is proposed for a node under suspicion [K8]; nor, while it lasts, for one that is away for a planned restart,
@@ -107,6 +109,7 @@ private:
     std::optional<instant> cleaned_up; // since when its failed stops are to be tried again
     node_name proposed_to; // the executor
     std::optional<instant> watchdog; // when its watchdog's proof was proposed
+    bool machine_off = false; // of a guest: what was proposed last is its proof
     log_index ordered{};   // the operator's order that was seen last
   };
   struct view { // one target in this look
@@ -121,6 +124,8 @@ private:
 
   bool waits_for_stops(const view& v, pace& p, instant now);
   void consider(const view& v, instant now, std::vector<command::command>& out);
+  bool consider_off_machine(const view& v, instant now, std::vector<command::command>& out);
+  void consider_machine(const view& v, pace& p, instant now, std::vector<command::command>& out);
   void consider_watchdog(const view& v, instant now, std::vector<command::command>& out);
   void consider_open(const view& v, pace& p, instant now, std::vector<command::command>& out);
   void consider_order(const view& v, pace& p, instant now, std::vector<command::command>& out);

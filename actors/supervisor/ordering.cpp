@@ -33,6 +33,19 @@ public:
     auto found = groups_.find(name);
     return found == groups_.end() ? std::vector{resource_name{name}} : found->second->members;
   }
+  // What is counted where any of several will do: each numbered instance; of a group its last member.
+  [[nodiscard]] std::vector<resource_name> counted_of(const std::string& name, config::action after) const {
+    auto all = members_of(name);
+    if (is_numbered(name)) return all;
+    if (after == config::action::promote) std::erase_if(all, [&](auto& r) { return !instances_of(r).promotable; });
+    return all.empty() ? all : std::vector{all.back()};
+  }
+
+  [[nodiscard]] bool is_numbered(const std::string& name) const {
+    auto found = groups_.find(name);
+    return found != groups_.end() && found->second->numbered;
+  }
+
   [[nodiscard]] instances instances_of(const resource_name& name) const {
     auto found = kinds_.find(name);
     return found == kinds_.end() ? instances{} : found->second;
@@ -77,7 +90,7 @@ ordering::ordering(const config::cluster& c) {
       links_[g.members[i]].group = g.name.text;
       links_[g.members[i]].notifies = g.clone && g.clone->notify;
       links_[g.members[i]].in_turn = in_turn;
-      if (i > 0) link(g.members[i - 1], g.members[i], next_to);
+      if (i > 0 && !g.numbered) link(g.members[i - 1], g.members[i], next_to);
     }
     // Those that can be are promoted in the same order.
     next_to.first_action = next_to.then_action = config::action::promote;
@@ -93,9 +106,34 @@ ordering::ordering(const config::cluster& c) {
     if (!beside) beside.emplace(c);
     return beside->between(then, as == config::action::promote, first);
   };
-  for (auto& o : c.orders)
+  std::uint32_t choices = 0;
+  // True: that is all there is to it. Who must be beside an instance needs that one as well.
+  auto link_choice = [&](const config::order& o) {
+    bool counts = !o.or_first.empty() || o.at_least > 0 || named.is_numbered(o.first);
+    if (!counts || o.kind != config::order_kind::mandatory || !brings_up(o.first_action)) return false;
+    edge kind{{}, o.first_action, o.then_action, true, o.symmetrical, false, ++choices, std::max(o.at_least, 1U)};
+    auto names = o.or_first;
+    names.insert(names.begin(), o.first);
+    bool tied = false;
+    for (auto& then : named.members_of(o.then)) {
+      if (of_a_role(o.then_action) && !named.instances_of(then).promotable) continue;
+      for (auto& name : names)
+        for (auto& first : named.counted_of(name, o.first_action)) {
+          link(first, then, kind);
+          tied = tied || (named.instances_of(first).many && tie_of(then, o.then_action, first) != scheduler::tie::none);
+        }
+    }
+    return !tied || !o.or_first.empty();
+  };
+  for (auto& o : c.orders) {
+    if (link_choice(o)) continue;
     for (auto& first : named.members_of(o.first))
       for (auto& then : named.members_of(o.then)) {
+        if (o.kind == config::order_kind::serial) {
+          links_[first].serial.push_back({then, false});
+          links_[then].serial.push_back({first, true});
+          continue;
+        }
         auto one = named.instances_of(first), two = named.instances_of(then);
         // Of a group whose others have roles one may have none: of it the start counts, and nothing is done to it.
         auto first_action = o.first_action;
@@ -114,8 +152,11 @@ ordering::ordering(const config::cluster& c) {
         }
         link(first, then, kind);
       }
+  }
+  for (auto& n : c.nodes)
+    if (!n.runs_in.empty()) links_[n.runs_in].guest = n.name;
   for (auto& k : c.colocations) {
-    bool whole = !k.what_role && !k.with_role;
+    bool whole = !k.what_role && !k.with_role && k.by.empty();
     if (!k.weight.must_not() || !whole) continue;
     for (auto& a : named.members_of(k.what))
       for (auto& b : named.members_of(k.with)) {

@@ -24,6 +24,9 @@ struct edge {
   bool mandatory = true;
   bool symmetrical = true;
   bool same_node = false;
+  // Not 0: of all edges to one resource that have this number, `at_least` instances are needed, whichever they are.
+  std::uint32_t choice = 0;
+  std::uint32_t at_least = 1;
 };
 
 class ordering {
@@ -34,6 +37,14 @@ public:
   [[nodiscard]] const std::vector<edge>& successors(const resource_name& of) const { return at(of).after; }
   // What must never be on the same node.
   [[nodiscard]] const std::vector<resource_name>& apart(const resource_name& of) const { return at(of).apart; }
+  // What is never started or stopped at the same time: `goes_first` where both are due.
+  struct serial_with {
+    resource_name other;
+    bool goes_first = false;
+  };
+  [[nodiscard]] const std::vector<serial_with>& serial(const resource_name& of) const { return at(of).serial; }
+  // The guest that runs in it; empty: none does.
+  [[nodiscard]] const node_name& guest_in(const resource_name& of) const { return at(of).guest; }
   // The group that it is in; empty: none.
   [[nodiscard]] const std::string& group_of(const resource_name& of) const { return at(of).group; }
   [[nodiscard]] bool notifies(const resource_name& of) const { return at(of).notifies; } // a clone whose instances are told
@@ -53,6 +64,8 @@ private:
   struct links {
     std::vector<edge> before, after;
     std::vector<resource_name> apart;
+    std::vector<serial_with> serial;
+    node_name guest;
     std::string group;
     bool notifies = false;
     std::shared_ptr<const std::vector<resource_name>> in_turn; // one for all members of a group

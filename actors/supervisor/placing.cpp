@@ -2,6 +2,8 @@
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/conditions.hpp"
+#include "actors/cluster/guests.hpp"
+#include "actors/cluster/health.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/companions.hpp"
@@ -22,8 +24,9 @@ bool looked_for_everywhere(const cluster::state& s, const resource_name& r) {
 bool waits_for_formation(const cluster::state& s) {
   if (!s.all<cluster::assignment_key>().empty()) return false;
   auto& members = s.all<cluster::member_key>();
-  return std::any_of(members.begin(), members.end(), [](auto& row) {
-    return row.second.value.configured && std::holds_alternative<cluster::never_seen>(row.second.value.here);
+  return std::any_of(members.begin(), members.end(), [&](auto& row) { // a guest comes when its machine has a place
+    return row.second.value.configured && std::holds_alternative<cluster::never_seen>(row.second.value.here) &&
+           !cluster::is_guest(s, row.first.node);
   });
 }
 
@@ -42,7 +45,12 @@ void placing::know(const cluster::state& s) {
   followed_.clear();
   for (auto& f : scheduler::followers_of_clones(c))
     for (auto& need : f.needs) followed_.insert(c.resources[need.resource].name);
+  machines_.clear();
+  for (auto& n : c.nodes)
+    if (!n.runs_in.empty()) machines_.insert(n.runs_in);
   spoken_of_ = cluster::spoken_of(c.locations);
+  for (auto& l : c.colocations)
+    if (!l.by.empty()) spoken_of_.insert(l.by);
   turns_at_ = cluster::locations_change_at(s);
 }
 
@@ -80,13 +88,15 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       // and whether a clone's instance is up, to who is where it runs.
       bool condemns = h->now && std::holds_alternative<cluster::stop_failed>(h->now->value.now);
       if (!h->now || condemns || promotion_waited(s, h->key.resource) || followed_.contains(h->key.resource) ||
-          !s.find(cluster::assignment_key{h->key.resource}))
+          machines_.contains(h->key.resource) || !s.find(cluster::assignment_key{h->key.resource}))
         dirty(h->now ? h->now->version : changed.at);
-    } else if (std::holds_alternative<cluster::row_change<cluster::assignment_key>>(one)) {
-      if (running_) dirty(changed.at); // somebody else's: what is under way has not seen it
+    } else if (auto* to = std::get_if<cluster::row_change<cluster::assignment_key>>(&one)) {
+      // Somebody else's, which what is under way has not seen; or one that says whether a guest is to be emptied.
+      if (running_ || machines_.contains(to->key.resource)) dirty(changed.at);
     } else if (auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&one)) {
       // Of the attributes promotion scores matter to a place, and what locations speak of.
-      if (cluster::promoted_by(s, a->key.name) || spoken_of_.contains(a->key.name) || cluster::is_storage_key(a->key))
+      if (cluster::promoted_by(s, a->key.name) || spoken_of_.contains(a->key.name) || cluster::is_storage_key(a->key) ||
+          (s.config().value.health && a->key.name.starts_with(cluster::health_prefix)))
         dirty(a->now ? a->now->version : changed.at);
     } else if (std::holds_alternative<cluster::row_change<cluster::calendars_key>>(one)) {
       if (turns_at_) turns_at_ = s.now(); // people's clocks show something else

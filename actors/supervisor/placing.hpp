@@ -53,6 +53,7 @@ private:
   static seen seen_of(const cluster::state& s, const node_name& node, const cluster::member& m);
   std::map<node_name, seen> nodes_;
   std::set<resource_name> followed_; // clones: others are where their instances run
+  std::set<resource_name> machines_; // of guests
   std::set<std::string> spoken_of_;  // attributes in the conditions of locations
   std::optional<stamp> turns_at_;    // when a date makes one of these count otherwise; none: never
   bool promotion_waited(const cluster::state& s, const resource_name& r); // and does not any more

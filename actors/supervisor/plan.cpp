@@ -1,6 +1,7 @@
 #include "actors/supervisor/plan.hpp"
 
 #include "actors/cluster/apply.hpp"
+#include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/consensus/configuration.hpp"
@@ -44,6 +45,7 @@ public:
     } else if (out_.refused.empty()) {
       ready_.begin(s_);
       places_.begin(s_);
+      follow_machines();
       finish_what_is_under_way();
       std::size_t waves = 0;
       while (++waves <= max_waves && !out_.cut)
@@ -114,8 +116,15 @@ private:
       if (bad != refusal::none) return fmt::format("{} cannot be lost: {}", n.text, name_of(bad));
       supposed_gone_.insert(n);
     }
+    for (auto& n : asked.failing) lose_guests_of(n);
     begun_ = true;
     return {};
+  }
+
+  void lose_guests_of(const node_name& host) {
+    for (auto& n : s_.config().value.nodes)
+      if (!n.runs_in.empty() && cluster::may_be_active_on(s_, n.runs_in, host).active > 0)
+        say(command::node_lost{n.name, cluster::member_of(s_, n.name)->session, "what if"}, self_);
   }
 
   // What depends on a daemon that no plan can ask.
@@ -172,13 +181,32 @@ private:
   bool one_wave() {
     moved_ = false;
     wave_ = numbered_ + 1;
+    follow_machines();
     fence();
+    follow_machines(); // those of a host that was fenced just now
     let_in();
     look();
     starts_in_ = numbered_ + 1; // they may wait for these; what is placed or stopped does not
     place();
     act();
     return moved_;
+  }
+
+  // A guest falls silent when its machine has ended, and joins when that has been started.
+  void follow_machines() {
+    for (auto& n : s_.config().value.nodes) {
+      if (n.runs_in.empty()) continue;
+      auto m = *cluster::member_of(s_, n.name);
+      bool off = cluster::machine_is_off(s_, n.name);
+      auto was_off = std::exchange(machine_off_.try_emplace(n.name, off).first->second, off);
+      if (off && !was_off && cluster::is_present(m)) say(command::node_lost{n.name, m.session, "what if"}, self_);
+      if (off || !was_off || !cluster::is_away(m) || supposed_gone_.contains(n.name)) continue;
+      boot_id boot; // another one each time
+      auto mark = s_.index().value;
+      for (auto& b : boot.bytes) b = static_cast<std::byte>(std::exchange(mark, mark >> 8));
+      if (say(command::node_joined{n.name, m.machine, boot, m.session, known_level}, n.name) == refusal::none)
+        note(step_kind::look, {}, n.name, fmt::format("{} boots, and joins", n.name.text), "its machine was started");
+    }
   }
 
   // Who has failed at it is not supposed to do better.
@@ -244,6 +272,7 @@ private:
   // The open attempt succeeds.
   void prove(const node_name& target, std::string_view why) {
     auto a = s_.find(cluster::attempt_key{target})->value;
+    if (a.level == cluster::by_its_machine) return; // acts do that
     std::string by;
     auto add = [&](const config::fence_device& d) { by += (by.empty() ? "" : " and ") + d.name.text; };
     for (auto& d : s_.config().value.devices)
@@ -375,6 +404,7 @@ private:
   node_name self_;
   stamp clock_;
   std::set<node_name> supposed_gone_;
+  std::map<node_name, bool> machine_off_; // of guests, as last seen
   target_roles targets_before_; // empty: the configuration stays
   instant now_{}; // of the fencing's pauses
   bool begun_ = false;

@@ -56,6 +56,7 @@ private:
   }
 
   [[nodiscard]] bool fits(const cell& at, const cluster::holder& h) const {
+    if (std::get<cluster::running>(h.now).to_demote) return false;
     if (h.role == role::promoted && sees_.lost_support(r_, at.node, action::promote)) return false;
     auto* p = sees_.place(r_, at.node);
     return !p || (p->role == role::promoted) == (h.role == role::promoted);
@@ -87,6 +88,7 @@ private:
   };
   [[nodiscard]] passage live(const cell& at) const {
     auto& places = sees_.places(r_);
+    if (sees_.is_shot(r_)) return {};
     if (places.size() != 1 || places[0].node == at.node || sees_.holder(r_, places[0].node)) return {};
     if (s_.constitution().level < level_of_kinds || cluster::may_be_active(s_, r_).active != 1) return {};
     if (!cluster::can_migrate(s_, {r_, 0, at.node, cluster::member_of(s_, at.node)->boot})) return {};
@@ -117,6 +119,8 @@ private:
     if (auto w = sees_.stop_waits(r_, at.node, demote && sees_.stays(r_, at.node), stray))
       return out_.waits.push_back(*w);
     if (auto w = sees_.turn_waits(at, action::stop); w && !demote && !stray) return out_.waits.push_back(*w);
+    if (auto w = sees_.guest_waits(at); w && !stray) return out_.waits.push_back(*w);
+    if (auto w = sees_.serial_waits(at); w && !demote && !stray) return out_.waits.push_back(*w);
     auto way = demote || stray ? passage{} : live(at);
     if (way.soon) return out_.waits.push_back(*way.soon);
     act(at, demote ? action::demote : action::stop, why_down(at, h), way.to);
@@ -128,7 +132,7 @@ private:
     auto* up = std::get_if<cluster::running>(&h.now);
     auto* configured = cluster::standing_of(s_, r_);
     bool moves = configured && configured->may.max == 1 && !sees_.place(r_, at.node);
-    if (!up || !up->healthy || !moves) return std::nullopt;
+    if (!up || !up->healthy || !moves || sees_.is_shot(r_)) return std::nullopt;
     for (auto& p : sees_.places(r_)) {
       if (sees_.holder(r_, p.node)) continue;
       if (auto w = sees_.node_waits({r_, p.ordinal, p.node})) return wait{at, w->why, {}, p.node, w->until};
@@ -150,6 +154,7 @@ private:
     if (!sees_.managed(r_, p.node)) return hold_on(at, hold::unmanaged);
     if (auto w = sees_.start_waits(r_, p.node)) return out_.waits.push_back(*w);
     if (auto w = sees_.turn_waits(at, action::start)) return out_.waits.push_back(*w);
+    if (auto w = sees_.serial_waits(at)) return out_.waits.push_back(*w);
     act(at, action::start, sees_.failures(r_, p.node) > 0 ? reason::recovery : reason::placement);
   }
 
@@ -172,6 +177,11 @@ private:
       }
     }
     rely_on_turns(ifs, at, what);
+    for (auto& with : sees_.known().serial(r_)) { // an act for it may be on its way to the log
+      for (auto& p : sees_.places(with.other)) rely_on_cells(ifs, with.other, p.node);
+      for (auto& n : sees_.held_on(with.other))
+        if (!sees_.place(with.other, n)) rely_on_cells(ifs, with.other, n);
+    }
     return ifs;
   }
 
@@ -332,6 +342,11 @@ void add_what_freed_it(const cluster::state& s, advice& now, const std::vector<w
 
 std::vector<advice> readiness::take(const cluster::state& s) {
   std::vector<advice> out;
+  // These wait for something to which no order leads.
+  auto aside = [](const wait& w) { return w.why == hold::no_room || w.why == hold::serial || w.why == hold::guest_in_use; };
+  if (!changed_.empty())
+    for (auto& [name, waits] : waiting_)
+      if (std::ranges::any_of(waits, aside)) dirty_.insert(name);
   for (auto& name : known_->concerned(std::exchange(changed_, {}))) dirty_.insert(name);
   situation sees(s, *known_);
   for (auto& name : std::exchange(dirty_, {})) {

@@ -1,6 +1,7 @@
 #include "actors/supervisor/situation.hpp"
 
 #include "actors/cluster/calendars.hpp"
+#include "actors/cluster/guests.hpp"
 #include "actors/cluster/storage_access.hpp"
 
 #include <algorithm>
@@ -53,7 +54,7 @@ bool situation::outdated(const resource_name& r, const cluster::holder& h) const
   if (!configured || configured->defined_at == h.definition) return false;
   auto* then = s_.find(cluster::definition_key{r, h.definition});
   auto* now = s_.find(cluster::definition_key{r, configured->defined_at});
-  return then && now && (then->value.agent != now->value.agent || then->value.params != now->value.params);
+  return then && now && !config::is_same_service(then->value, now->value);
 }
 
 std::uint32_t situation::failures(const resource_name& r, const node_name& n) const {
@@ -88,9 +89,10 @@ std::optional<bool> situation::begin_staying(const cell& at, Ask ask) {
   auto* m = cluster::member_of(s_, n);
   if (!h || !m) return false;
   auto* up = std::get_if<cluster::running>(&h->now);
-  if (!cluster::is_present(*m) || !up || !up->healthy) return false;
+  if (!cluster::is_present(*m) || !up || (!up->healthy && !up->to_demote)) return false;
   // Who is being demoted stays, if nothing below speaks against it.
   if (h->open && h->open->action == action::stop) return false;
+  if (managed(r, n) && is_shot(r)) return false;
   if (!managed(r, n) || undecided(r)) return true; // nobody touches it
   if (!place(r, n) || outdated(r, *h) || cluster::is_stray(s_, {r, 0, n, m->boot})) return false;
   for (auto& e : known_.predecessors(r)) {
@@ -105,7 +107,7 @@ std::optional<bool> situation::begin_staying(const cell& at, Ask ask) {
 
 const edge* situation::lost_support(const resource_name& r, const node_name& n, action then) {
   for (auto& e : known_.predecessors(r))
-    if (supports(e, then) && !keeps_up(e, n)) return &e;
+    if (supports(e, then) && !(e.choice != 0 ? has_enough(r, e, false) : keeps_up(e, n))) return &e;
   return nullptr;
 }
 
@@ -116,7 +118,7 @@ bool situation::up(const edge& e, const node_name& n) {
   // Who is to be demoted keeps nobody up: they go first, and it waits for them.
   auto* p = place(e.other, n);
   bool stays_promoted = !p || p->role == role::promoted || !managed(e.other, n);
-  return h->role == role::promoted && !h->open && stays_promoted;
+  return h->role == role::promoted && !h->open && stays_promoted && !std::get<cluster::running>(h->now).to_demote;
 }
 
 bool situation::surely_up(const edge& e, const node_name& n) {
@@ -143,6 +145,16 @@ bool situation::comes_up(const edge& e, const node_name& n) {
   }
   auto on = held_on(e.other);
   return any || std::any_of(on.begin(), on.end(), [&](auto& each) { return surely_up(e, each); });
+}
+
+bool situation::has_enough(const resource_name& then, const edge& e, bool surely, const cell& but) {
+  std::uint32_t count = 0;
+  for (auto& one : known_.predecessors(then)) {
+    if (one.choice != e.choice) continue;
+    for (auto& n : held_on(one.other))
+      if (cell{one.other, 0, n} != but && (surely ? surely_up(one, n) : up(one, n)) && ++count == e.at_least) return true;
+  }
+  return false;
 }
 
 bool situation::going_down(const edge& e) {
@@ -222,7 +234,9 @@ std::optional<wait> situation::room_waits(const cell& at, bool promoted) const {
 std::optional<wait> situation::order_waits(const cell& at, action then) {
   for (auto& e : known_.predecessors(at.resource)) {
     if (e.then_action != then) continue;
-    bool held = e.mandatory ? !comes_up(e, at.node) : on_its_way(e, at.node);
+    bool held = e.choice != 0  ? !has_enough(at.resource, e, true)
+                : e.mandatory ? !comes_up(e, at.node)
+                              : on_its_way(e, at.node);
     if (held) return wait{at, hold::predecessor, e.other, {}};
   }
   return std::nullopt;
@@ -261,6 +275,7 @@ std::optional<wait> situation::arrival_waits(const resource_name& r, const node_
   if (auto w = node_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = company_waits(at)) return w;
+  if (auto w = capacity_waits(at)) return w;
   return order_waits(at, action::start);
 }
 
@@ -278,6 +293,9 @@ std::optional<situation::delay> situation::begin_starting(const cell& at, Ask as
   if (auto w = room_waits(at, false)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = company_waits(at)) return w;
+  if (auto w = capacity_waits(at)) return w;
+  if (auto& guest = known_.guest_in(at.resource); !guest.empty() && !cluster::may_boot(s_, guest))
+    return wait{at, hold::guest_alive, {}, guest};
   if (auto w = bereft_waits(at, action::start)) return w;
   for (auto& e : known_.predecessors(at.resource)) {
     if (e.mandatory || e.then_action != action::start || waits_for_going(e)) continue;
@@ -308,7 +326,7 @@ std::optional<wait> situation::stop_waits(const resource_name& r, const node_nam
     auto others = held_on(r);
     bool replaced = !e.same_node &&
                     std::any_of(others.begin(), others.end(), [&](auto& each) { return each != n && up(mine, each); });
-    if (replaced) continue;
+    if (e.choice != 0 ? has_enough(e.other, e, false, at) : replaced) continue;
     for (auto& on : held_on(e.other)) {
       if (((e.same_node || stray) && on != n) || !managed(e.other, on)) continue;
       auto* h = holder(e.other, on);

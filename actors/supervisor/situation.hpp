@@ -50,6 +50,12 @@ public:
   // Another instance of an ordered clone has its turn to start, to be promoted, or to stop (turns.cpp); nullopt: none.
   [[nodiscard]] std::optional<wait> turn_waits(const command::cell& at, config::action what);
 
+  // These three: side_waits.cpp. What has to happen to others first, though no order of starts says so; nullopt: nothing.
+  [[nodiscard]] std::optional<wait> serial_waits(const command::cell& at);
+  [[nodiscard]] std::optional<wait> capacity_waits(const command::cell& at) const; // before a start
+  [[nodiscard]] std::optional<wait> guest_waits(const command::cell& at) const;    // before the stop of a machine
+  // It is the machine of a guest that is being fenced.
+  [[nodiscard]] bool is_shot(const resource_name& r) const;
   // The first predecessor that a running instance misses, or one that is promoted for being so; nullptr: none.
   [[nodiscard]] const edge* lost_support(const resource_name& r, const node_name& n,
                                          config::action then = config::action::start);
@@ -65,6 +71,8 @@ private:
   [[nodiscard]] bool surely_up(const edge& e, const node_name& n);
   [[nodiscard]] bool keeps_up(const edge& e, const node_name& n);
   [[nodiscard]] bool comes_up(const edge& e, const node_name& n);
+  // Enough instances are up of those among which `then` has the choice of this edge, not counting `but`.
+  [[nodiscard]] bool has_enough(const resource_name& then, const edge& e, bool surely, const command::cell& but = {});
   [[nodiscard]] bool going_down(const edge& e);
   [[nodiscard]] bool on_its_way(const edge& e, const node_name& n);
   [[nodiscard]] bool concerns(const edge& e, const command::placement& p, const node_name& n) const;
@@ -90,6 +98,11 @@ private:
 
   const cluster::state& s_;
   const ordering& known_;
+  struct load { // of a node: what is there or is to be
+    std::map<std::string, std::int64_t> used;
+    resource_name leaving; // one that uses something, and is not to stay
+  };
+  mutable std::optional<std::map<node_name, load>> loads_; // made when somebody asks
   answers<bool> stays_;
   answers<delay> starts_;
   std::map<resource_name, turn> turns_; // by the first part of an instance

@@ -21,6 +21,10 @@ std::string_view name_of(hold why) {
   case hold::notices: return "notices";
   case hold::unmanaged: return "unmanaged";
   case hold::not_let_in: return "not-let-in";
+  case hold::no_room: return "no-room";
+  case hold::serial: return "serial";
+  case hold::guest_in_use: return "guest-in-use";
+  case hold::guest_alive: return "guest-alive";
   }
   return "unknown";
 }
@@ -58,6 +62,11 @@ std::string text_of(const wait& w) {
   case hold::notices: return subject + " waits: its other instances are told first";
   case hold::unmanaged: return subject + " is left alone: maintenance, or managed = false";
   case hold::not_let_in: return subject + " waits: " + w.other.text + " has yet to be let in to the storage";
+  case hold::no_room: return subject + " waits for capacity: " + w.resource.text + " must leave first";
+  case hold::serial: return subject + " waits for its turn: " + w.resource.text + " is first";
+  case hold::guest_in_use: return subject + " waits: " + w.resource.text + " must stop on its guest " + w.other.text;
+  case hold::guest_alive:
+    return subject + " waits: its guest " + w.other.text + " is not known to be dead, so it may run somewhere already";
   }
   return subject;
 }

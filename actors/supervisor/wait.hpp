@@ -26,6 +26,10 @@ enum class hold : std::uint8_t {
   notices,          // its neighbours are being told, or something else is done that they were told of
   unmanaged,        // nothing is done here: maintenance, or managed = false
   not_let_in,       // `other` has yet to be let in to the storage
+  no_room,          // `resource` has to leave first: the node has too little capacity for both
+  serial,           // `resource` is started or stopped just now, or first
+  guest_in_use,     // it is the machine of `other`, where `resource` must stop first
+  guest_alive,      // it is the machine of `other`, which is not known to be dead
 };
 struct wait {
   command::cell at;

@@ -8,12 +8,14 @@ $Cxx.namespace("troupe::wire::config");
 enum Role @0x9a3b5f0de4c17a61 { stopped @0; started @1; promoted @2; unpromoted @3; }
 enum ProofKind @0xa1e7c94b20d85f36 { power @0; reboot @1; storage @2; watchdog @3; operatorWord @4; assumed @5; }
 enum Action @0xb8d24f6c13a9e507 { start @0; stop @1; promote @2; demote @3; }
-enum OrderKind @0xc94e1a7d5b3f2806 { mandatory @0; optional @1; }
+enum OrderKind @0xc94e1a7d5b3f2806 { mandatory @0; optional @1; serial @2; }
 enum FencingPolicy @0xd07f3b9a6e5c4812 { devices @0; none @1; off @2; }
 enum NoQuorumPolicy @0xe16a8c2d4f7b9035 { stop @0; freeze @1; }
 enum MassLossPolicy @0xf25b9d3e6a8c0147 { wait @0; fence @1; }
-enum Vote @0x8c36ae4f7b9d1258 { automatic @0; no @1; yes @2; witness @3; }
+enum Vote @0x8c36ae4f7b9d1258 { automatic @0; no @1; yes @2; witness @3; light @4; }
 
+# From level 8 on, pairs whose names begin with "~" say what a node, a resource or the cluster has no field for
+# (config_more.hpp): a new field would change the digest of every configuration.
 struct Pair @0x93c47bd05e8f6a19 {
   name @0 :Text;
   value @1 :Text;
@@ -89,7 +91,7 @@ struct Resource @0xf92ad136b4e5c07f {
 }
 
 struct Group @0x8a3be247c5f6d180 {
-  name @0 :Text;
+  name @0 :Text; # with ":" behind it: a numbered clone
   members @1 :List(Text);
   clone @2 :Clone; # absent: no clone
 }
@@ -99,10 +101,11 @@ struct Location @0x9b4cf358d607e291 {
   node @1 :Text; # or "?", the attribute that has the score, if one has, "?", and the condition: no node's name begins so
   weight @2 :Int32;
   promoted @3 :Bool;
+  unsought @4 :Bool; # look = false
 }
 
 struct Colocation @0xac5d0469e718f3a2 {
-  what @0 :Text;
+  what @0 :Text; # and "?" and the attribute by which it goes, if it does
   whatRole :union {
     any @1 :Void;
     role @2 :Role;
@@ -113,21 +116,24 @@ struct Colocation @0xac5d0469e718f3a2 {
     role @5 :Role;
   }
   weight @6 :Int32;
+  hasInfluence @7 :Bool;
+  influence @8 :Bool;
 }
 
 struct Order @0xbd6e157af82904b3 {
-  first @0 :Text;
+  first @0 :Text; # and after a "|" each that does as well
   firstAction @1 :Action;
   then @2 :Text;
   thenAction @3 :Action;
   kind @4 :OrderKind;
   symmetrical @5 :Bool;
+  atLeast @6 :UInt8;
 }
 
 # Also an alert, from level 8 on: a list of its own in Cluster would change the digest of every cluster that has none. Its
 # agent is "alert", and its one target "!alert", which no node can be: so a program that knows no alerts finds it unsound.
 # `plugs` has what it is, by name. So do users' rights: one of agent "access" and target "!access", whose `params` say who
-# has each of them, with colons between.
+# has each of them, with colons between. And one of agent "more" and target "!more" has the cluster's further pairs.
 struct FenceDevice @0xce7f268b093a15c4 {
   name @0 :Text;
   agent @1 :Text;

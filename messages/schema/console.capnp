@@ -85,6 +85,8 @@ struct Member @0xf6d8b152a304c97e {
   boot @7 :UInt64;
   notProbed @8 :UInt32;
   witness @9 :Bool;
+  light @10 :Bool;
+  runsIn @11 :Text;
 }
 
 struct Voter @0x87e9c263b415da8f {

@@ -30,6 +30,7 @@ struct Entry {
     lease @17 :Lease;
     untold @18 :Untold;
     keptVersion @19 :KeptVersion;
+    news @20 :News;
   }
 }
 
@@ -99,7 +100,7 @@ struct Holder {
   definition @11 :UInt64;
   openSince @12 :Int64;
   found @13 :Bool;          # until level 6 never; it lies beside `flag`, so that what is false takes no room
-  instead @14 :UInt8;       # stop failed: the consequence; until level 8 always 0, in a gap
+  instead @14 :UInt8;       # stop failed, running: the consequence; until level 8 always 0, in a gap
   doubtful @15 :Bool;       # until level 8 never; beside `found`
 }
 
@@ -170,6 +171,14 @@ struct KeptVersion {
   user @4 :Text;
   note @5 :Text;
   what @6 :Config.Cluster;  # none: it is in force
+}
+
+struct News {
+  at @0 :UInt64;
+  kind @1 :UInt8;
+  what @2 :Data;
+  actions @3 :List(UInt8);
+  afterGap @4 :Bool;
 }
 
 struct Attribute {

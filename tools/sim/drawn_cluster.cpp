@@ -389,6 +389,7 @@ config::cluster draw_cluster(const std::vector<machine_identity>& machines, rand
     c.nodes.push_back(n);
   }
   sort_by_name(c.nodes);
+  for (auto i = full_among_light; drawn.has(draw::light) && i < c.nodes.size(); ++i) c.nodes[i].light = true;
   std::vector<config::node> witness;
   if (drawn.has(draw::witness) && c.nodes.size() >= 3 && c.nodes.size() % 2 == 1) {
     witness.push_back(c.nodes.back());
@@ -407,6 +408,7 @@ config::cluster draw_cluster(const std::vector<machine_identity>& machines, rand
 
 void draw_voters(config::cluster& c, const std::set<node_name>& forgetful, random_source random) {
   auto wanted = (c.nodes.size() & ~std::size_t{1});
+  if (std::ranges::any_of(c.nodes, &config::node::light)) return;
   if (wanted < 2 || wanted > 4 || random.below(3) != 0) return;
   std::size_t chosen = 0;
   for (auto& n : c.nodes)

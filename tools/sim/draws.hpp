@@ -40,16 +40,19 @@ enum class draw : std::uint8_t {
   alerts,         // somebody is told what becomes of nodes
   migration,      // what is in no group and no clone moves while it runs
   storage,        // shared disks, a device that shuts nodes out of them, and resources that take its word
+  light,          // all nodes but the first three are light ones
   count_,
 };
 inline constexpr std::array<std::string_view, static_cast<std::size_t>(draw::count_)> draw_names{
     "boot-starts",    "agent-missing", "odd-codes",     "stop-leaves", "fence-lies",  "power-and-plug", "two-supplies",
     "real-times",     "rare-cleanups", "agents-scores", "roles",       "high-scores", "even-voters",    "with-clones",
     "lasting-orders", "wrong-plans",   "everyday",      "deadlines",   "watchdogs",   "witness",        "upgrades",
-    "ping-daemons",   "alerts",        "migration",     "storage"};
+    "ping-daemons",   "alerts",        "migration",     "storage",     "light"};
 
 // These two are no faults: each makes another cluster of a seed. Some seeds draw them; who asks for one has it in each.
 inline constexpr std::array held_back{draw::witness, draw::migration};
+
+inline constexpr std::size_t full_among_light = 3; // nodes, with draw::light
 
 class draws {
 public:
@@ -57,7 +60,8 @@ public:
   explicit draws(std::set<std::string> also)
     : also_(std::move(also)) {}
   [[nodiscard]] bool has(draw d) const {
-    if (d == draw::storage) return also_.contains("storage"); // no seed draws it, and it is not among "all"
+    if (d == draw::storage || d == draw::light) // no seed draws these, and they are not among "all"
+      return also_.contains(std::string(draw_names[static_cast<std::size_t>(d)]));
     return std::find(held_back.begin(), held_back.end(), d) == held_back.end() || also_.contains("all") ||
            also_.contains(std::string(draw_names[static_cast<std::size_t>(d)]));
   }
@@ -66,7 +70,7 @@ public:
   [[nodiscard]] draws of(std::uint64_t seed) const {
     auto all = also_;
     random_source random{seed ^ 0x6472'6177'7320'6f66};
-    if (random.below(8) == 0) all.insert("witness");
+    if (random.below(8) == 0 && !has(draw::light)) all.insert("witness");
     if (random.below(4) == 0) all.insert("migration");
     return draws(std::move(all));
   }

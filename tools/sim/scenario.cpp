@@ -41,7 +41,7 @@ public:
     theme_ = asked.value_or(theme_);
     // A minority, or the cluster could lose its log for good. A witness gives its vote up when only one other is left.
     bool with_witness = drawn.has(draw::witness) && machines > 2 && machines % 2 == 1;
-    auto ordinary = machines - (with_witness ? 1 : 0);
+    auto ordinary = drawn.has(draw::light) ? std::min(machines, full_among_light) : machines - (with_witness ? 1 : 0);
     bad_disks_.assign(shuffled.begin(), shuffled.begin() + static_cast<std::ptrdiff_t>((ordinary - 1) / 2));
   }
 

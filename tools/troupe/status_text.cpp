@@ -125,7 +125,9 @@ ordered_json cluster_json(const console::cluster_status& c) {
                         {"session", or_null(m.session.value != 0, m.session.value)},
                         {"boot", or_null(m.boot.value != 0, m.boot.value)},
                         {"not_probed", m.not_probed},
-                        {"witness", m.witness}};
+                        {"witness", m.witness},
+                        {"light", m.light},
+                        {"runs_in", m.runs_in.text}};
   });
   out["voters"] = list_of(c.voters, [](auto& v) {
     return ordered_json{{"node", v.node.text}, {"standing", name_of(v.as)}};

@@ -88,6 +88,7 @@ held_row held_on(const console::member_line& m, const console::holder_line& h) {
 
 std::string part_of(const console::node_status& s, const console::member_line& m) {
   std::string part = m.witness ? "witness without a vote" : "learner";
+  if (m.light) part = m.runs_in.empty() ? "light" : "guest in " + m.runs_in.text;
   for (const auto& v : s.cluster->voters)
     if (v.node == m.node)
       part = std::string(m.witness ? "witness" : "voter") + (v.as == console::standing::learner ? ", now learner" : "");

@@ -1,6 +1,7 @@
 #include "actors/console/inquiry/services.hpp"
 
 #include "actors/cluster/conditions.hpp"
+#include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
@@ -103,7 +104,7 @@ private:
     line.resource = r.name;
     line.group = group ? group->name.text : "";
     line.promotable = r.promotable.has_value();
-    line.cloned = r.clone || r.promotable || (group && group->clone);
+    line.cloned = r.clone || r.promotable || (group && (group->clone || group->numbered));
     line.wanted = cluster::wanted_role(s_, r, line.group);
     line.managed = !cluster::left_alone(s_, r, {}, line.group);
     place(line);
@@ -236,6 +237,9 @@ void proofs(cluster_status& out, const cluster::state& s) {
     }
     for (auto& d : s.config().value.devices)
       if (config::switches_power_of(d, key.node)) line.devices.push_back(d.name);
+    if (auto* machine = config::machine_of(s.config().value, key.node); machine && line.spared.empty() && !line.attempt)
+      line.spared = key.node.text + " is a guest: it is dead when " + machine->text + " has been stopped; see `troupe why " +
+                    machine->text + "`";
     auto shutters = config::storage_devices_of(s.config().value, key.node);
     if (cluster::worth_shutting_out(s, key.node))
       for (auto* d : shutters) line.devices.push_back(d->name);

@@ -119,7 +119,7 @@ private:
     bool anybody = false;
     for (auto& n : s_.config().value.nodes) {
       bool of_use = std::ranges::any_of(d.targets, [&](auto& t) { return t != n.name; });
-      anybody = anybody || (of_use && is_joined(n.name) && !from.contains(n.name));
+      anybody = anybody || (of_use && !n.light && is_joined(n.name) && !from.contains(n.name));
     }
     if (!anybody) {
       std::vector<std::string> targets;

@@ -194,6 +194,7 @@ struct facts : population {
   table<resource_id, resource> resources;
   table<unit_id, unit_state> now;
   std::vector<std::string> constraint_names{}; // by constraint_id
+  std::vector<std::string> amount_names{};     // by kind, where somebody is to be told of them
   std::vector<colocation> colocations{};
   std::vector<failed_in_a_row> failed_starts{};
   std::vector<failed_in_a_row> failed_promotes{};

@@ -40,6 +40,7 @@ public:
     return all;
   }
   [[nodiscard]] bool can_be_promoted(std::size_t r) const { return c_.resources[r].promotable.has_value(); }
+  [[nodiscard]] bool is_numbered(std::size_t r) const { return c_.resources[r].numbered.has_value(); }
   [[nodiscard]] const config::group* group_of(std::size_t r) const { return group_of_[r]; }
   [[nodiscard]] bool many(std::size_t r) const {
     auto& what = c_.resources[r];
@@ -63,17 +64,18 @@ companions::companions(const config::cluster& c)
   // A member is where the one before it is. So the first one stands for what its group must be with, the last one for
   // what must be with its group.
   for (auto& g : c.groups) {
+    if (g.numbered) continue;
     auto members = named.members_of(g.name.text);
     for (std::size_t i = 1; i < members.size(); ++i) links_[members[i]].push_back({members[i - 1]});
     auto promoted = named.promotable_of(g.name.text);
     for (std::size_t i = 1; i < promoted.size(); ++i) links_[promoted[i]].push_back({promoted[i - 1], true, true});
   }
   for (auto& k : c.colocations) {
-    if (!k.weight.must() || k.what_role == config::role::started) continue;
+    if (!k.weight.must() || k.what_role == config::role::started || !k.by.empty()) continue;
     bool if_promoted = k.what_role == config::role::promoted, promoted = k.with_role == config::role::promoted;
     auto what = if_promoted ? named.promotable_of(k.what) : named.members_of(k.what);
     auto with = named.members_of(k.with);
-    if (what.empty() || with.empty()) continue;
+    if (what.empty() || with.empty() || named.is_numbered(what.front()) || named.is_numbered(with.front())) continue;
     auto primaries = promoted ? named.promotable_of(k.with) : std::vector<std::size_t>{};
     if (!primaries.empty()) links_[what.front()].push_back({primaries.back(), if_promoted, true});
     if (primaries.empty() || primaries.back() != with.back())
@@ -120,7 +122,8 @@ public:
   // One that keeps up what comes after it.
   static bool binds(const config::order& o) {
     bool up = o.first_action == config::action::start || o.first_action == config::action::promote;
-    return up && o.kind == config::order_kind::mandatory && o.symmetrical && o.then_action == config::action::start;
+    return up && o.or_first.empty() && o.kind == config::order_kind::mandatory && o.symmetrical &&
+           o.then_action == config::action::start;
   }
 
   [[nodiscard]] follower look(std::size_t who) {

@@ -50,7 +50,7 @@ private:
     if (r_.unmanaged[what_.at()]) return decided_by::unmanaged;
     if (r_.known.now[u].next == role::stopped) return decided_by::told_to_stop;
     if (item.places.empty()) return decided_by::no_node;
-    if (clone_.valid()) return decided_by::instances;
+    if (clone_.valid() && !r_.known.units[clone_].unique) return decided_by::instances;
     auto here = r_.chosen.units[u].node;
     if (!usable(u, here)) return decided_by::unmanaged; // its node is in maintenance
     std::vector<node_id> others;
@@ -100,8 +100,27 @@ private:
         why.parts.push_back({text_of(reason.origin, reason.rule), reason.value});
         known += score{reason.value};
       }
+    if (auto lacks = lacking(u, n); !lacks.empty() && why.total < 0 && known.value() >= 0) {
+      why.parts.push_back({"too little capacity: " + lacks, -score::limit});
+      return why;
+    }
     if (why.total != known.value()) add_colocations(u, n, why, why.total - known.value());
     return why;
+  }
+
+  // "cpu 4, of which 1 is left" once everything has its place.
+  [[nodiscard]] std::string lacking(unit_id u, node_id n) const {
+    std::string out;
+    if (r_.chosen.units[u].node == n) return out;
+    auto& free = r_.chosen.nodes[n].free;
+    for (auto& need : r_.known.resources[what_].uses) {
+      auto has = std::ranges::find(free, need.kind, [](auto& each) { return each.first; });
+      auto left = has == free.end() ? 0 : std::max(has->second, 0);
+      if (left < need.amount)
+        out += fmt::format("{}{} {} with {} left", out.empty() ? "" : ", ",
+                           r_.known.amount_names[static_cast<std::size_t>(need.kind)], need.amount, left);
+    }
+    return out;
   }
 
   // What is left of the total comes from colocations. Of one that says "must", where the other is; of several, their
@@ -112,7 +131,7 @@ private:
       auto& there = r_.chosen.units[other];
       bool apart = c.weight >= score::limit && there.node != n;
       bool together = c.weight <= -score::limit && there.node == n;
-      if (!apart && !together) return;
+      if ((!apart && !together) || c.node_attribute >= 0) return;
       auto name = r_.known.resources[r_.known.units[other].what].name;
       auto place = there.node.valid() ? "on " + r_.known.nodes[there.node].name : std::string("nowhere");
       why.parts.push_back(
@@ -195,6 +214,7 @@ std::string_view name_of(node_use u) {
   case node_use::resting: return "was lost three times within an hour, gets what has no other place";
   case node_use::gated: return "gets nothing new yet: a fencing of it may still land";
   case node_use::standby: return "standby";
+  case node_use::emptied: return "its machine is to be stopped, or does not run";
   case node_use::maintenance: return "in maintenance";
   case node_use::condemned: return "to be fenced";
   case node_use::never_seen: return "never seen";

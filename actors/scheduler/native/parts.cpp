@@ -1,5 +1,6 @@
 #include "actors/scheduler/native/parts.hpp"
 
+#include "actors/scheduler/native/node_facts.hpp"
 #include "messages/types/assert.hpp"
 
 #include <algorithm>
@@ -23,6 +24,8 @@ public:
       for (auto& m : c.groups[i].members) join(c.resources.size() + i, find(m.text));
     }
     for (auto& l : c.colocations) join(find(l.what), find(l.with));
+    if (capacity_counts(c))
+      for (std::size_t i = 1; i < c.resources.size(); ++i) join(0, i);
   }
 
   [[nodiscard]] std::size_t find(std::string_view name) const {
@@ -72,7 +75,9 @@ config::cluster configuration_parts::only(const config::cluster& whole, const st
                        .addresses = {},
                        .voter = {},
                        .attributes = n.attributes,
-                       .witness = n.witness});
+                       .witness = n.witness,
+                       .light = n.light,
+                       .runs_in = n.runs_in});
   auto pick = [&](auto& to, auto& from, std::vector<std::size_t> positions::*which) {
     std::vector<std::size_t> all;
     for (auto p : parts) all.insert(all.end(), (members_[p].*which).begin(), (members_[p].*which).end());

@@ -2,9 +2,12 @@
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/conditions.hpp"
+#include "actors/cluster/health.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "actors/scheduler/native/node_facts.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/node_kinds.hpp"
 #include "messages/ticket.hpp"
 
 #include <fmt/format.h>
@@ -41,10 +44,13 @@ public:
     for (std::size_t i = 0; i < c_.resources.size(); ++i)
       if (!now_.group_of(i)) add_alone(i);
     outer_.sort();
+    add_capacity(f_, c_);
     add_units();
     for (std::size_t i = 0; i < c_.resources.size(); ++i)
       if (c_.resources[i].promotable) promotion_scores(c_.resources[i], resource_id{i});
     colocations();
+    add_shared_attributes(f_, state_, c_);
+    guests();
     failures();
     rests();
     storage();
@@ -62,7 +68,7 @@ private:
     auto use = now_.use_of(i);
     auto n = f_.nodes.add({.name = c_.nodes[i].name.text});
     f_.state_of.add({.online = use <= node_use::maintenance,
-                     .standby = use == node_use::standby,
+                     .standby = use == node_use::standby || use == node_use::emptied,
                      .maintenance = use == node_use::maintenance});
     f_.how.node_order.push_back(n);
   }
@@ -72,6 +78,7 @@ private:
     f_.resources.add({.name = from.name.text,
                       .priority = from.priority,
                       .stickiness = from.stickiness.value_or(c_.stickiness).value(),
+                      .critical = from.critical,
                       .promotable = from.promotable.has_value()});
   }
 
@@ -84,10 +91,24 @@ private:
       r.priority += f_.resources[resource_id{*m}].priority;
       outer_.add(member.text, *m);
     }
+    if (g.numbered) return add_numbered(g.name.text, std::move(r));
     std::optional<config::promotable_options> promotable;
     for (auto m : r.children)
       if (g.clone && !promotable) promotable = c_.resources[m.at()].promotable;
     add_top(g.name.text, f_.resources.add(std::move(r)), g.clone, promotable);
+  }
+
+  // A clone each of whose instances is another primitive.
+  void add_numbered(const std::string& name, resource all) {
+    auto& first = c_.resources[all.children.front().at()];
+    all.kind = resource_kind::clone;
+    all.priority = first.priority;
+    all.unique = true;
+    all.clone_max = static_cast<std::uint32_t>(all.children.size());
+    all.clone_node_max = first.numbered ? first.numbered->node_max : 1;
+    auto id = f_.resources.add(std::move(all));
+    outer_.add(name, id.at());
+    top_.push_back(id);
   }
 
   void add_alone(std::size_t i) {
@@ -148,7 +169,7 @@ private:
       for (auto m : r.children) add_unit(m, u, number);
     for (std::int32_t i = 0; r.kind == resource_kind::clone && i < std::max(static_cast<std::int32_t>(*r.clone_max), 1);
          ++i)
-      add_unit(r.children.front(), u, i);
+      add_unit(r.children[r.unique ? static_cast<std::size_t>(i) : 0], u, i);
     return u;
   }
 
@@ -168,7 +189,7 @@ private:
   unit_id instance_for(resource_id r, node_id n) {
     auto first = f_.unit_of[r];
     auto clone = f_.units[first].clone;
-    if (!clone.valid()) return first;
+    if (!clone.valid() || f_.units[first].unique) return first;
     unit_id idle;
     for (auto i : f_.units[clone].children) {
       auto members = f_.units[i].children;
@@ -233,7 +254,40 @@ private:
                                 .primary = outer(l.with),
                                 .dependent_role = role_of(l.what_role),
                                 .primary_role = role_of(l.with_role),
-                                .weight = l.weight});
+                                .weight = l.weight,
+                                .influence = l.influence});
+  }
+
+  // No machine runs in a guest, nor anything in the guest that cannot boot without it.
+  void guests() {
+    auto& whole = state_.config().value;
+    for (std::size_t n = 0; n < c_.nodes.size(); ++n) {
+      auto& guest = c_.nodes[n];
+      if (guest.runs_in.empty()) continue;
+      auto why = origin(guest.name.text + " is a guest, in " + guest.runs_in.text);
+      auto names = needed_by_machine(whole, guest.runs_in);
+      for (auto& other : c_.nodes) names.insert(other.runs_in.text);
+      for (auto& name : names)
+        if (auto what = outer_.find(name)) refused_.push_back({resource_id{*what}, node_id{n}, why});
+    }
+  }
+
+  // What heeds no health stays where all else must go: it may be what finds out that the node is well again.
+  void health(score_sheet& s) {
+    auto heeds = [&](unit_id top) {
+      bool any = false;
+      for_each_of(f_, top, [&](unit_id u, bool) {
+        any = any || (f_.units[u].kind == resource_kind::primitive && !c_.resources[f_.units[u].what.at()].any_health);
+      });
+      return any;
+    };
+    for (auto n : ids_of(f_.nodes)) {
+      auto worth = cluster::health_of(state_, c_.nodes[n.at()].name);
+      if (worth == score{}) continue;
+      auto why = origin("health of " + f_.nodes[n].name);
+      for (auto top : f_.top)
+        if (worth > score{} || heeds(top)) s.give(f_, top, n, worth.value(), "health", why);
+    }
   }
 
   // On the node that it names, or on those where its condition holds.
@@ -270,6 +324,7 @@ private:
       s.give(f_, f_.unit_of[what], where, weight.value(), "location", origin(std::move(why)));
     };
     for (auto& l : c_.locations) locate(s, l);
+    health(s);
     for (auto& [key, d] : state_.all<cluster::directive_key>()) {
       if (key.kind != command::directive_kind::move) continue;
       auto what = outer_.find(key.subject);

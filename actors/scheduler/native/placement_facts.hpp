@@ -15,8 +15,7 @@
 //                   last.
 //   wishes          A colocation that is not binding never takes a node out.
 // Not among them: orders, which do not influence places: holders of resources that are no longer configured (they have
-// no place, and are stopped), ageing (Tick erases failures and directives; what is in the state counts), more than one
-// instance on a node (conf refuses it).
+// no place, and are stopped), ageing (Tick erases failures and directives; what is in the state counts).
 #pragma once
 
 #include "actors/scheduler/engine/scores.hpp"

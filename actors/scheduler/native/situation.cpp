@@ -1,5 +1,6 @@
 #include "actors/scheduler/native/situation.hpp"
 
+#include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 
 #include <algorithm>
@@ -57,7 +58,7 @@ struct use_by_presence {
 bool to_be_fenced(const cluster::state& s, const node_name& node, bool stop_failed) {
   auto* attempt = s.find(cluster::attempt_key{node});
   if (attempt && attempt->value.ended == cluster::attempt::end::open) return true;
-  return stop_failed && s.config().value.fencing == config::fencing_policy::devices &&
+  return stop_failed && (s.config().value.fencing == config::fencing_policy::devices || cluster::is_guest(s, node)) &&
          cluster::broken_beyond_node(s, node).empty() && !cluster::failed_stops_are_left_alone(s, node) &&
          !cluster::failed_stops_are_tried_again(s, node);
 }
@@ -80,6 +81,8 @@ void situation::read_nodes() {
       use = node_use::condemned;
     else if (up && directive(directive_kind::standby, name.text))
       use = node_use::standby;
+    else if (up && cluster::is_to_be_emptied(state_, config_.nodes[i]))
+      use = node_use::emptied;
     if (directive(directive_kind::maintenance, name.text)) use = node_use::maintenance;
     if (config_.nodes[i].witness) use = node_use::witness;
     uses_.push_back(use);

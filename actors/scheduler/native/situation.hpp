@@ -16,6 +16,7 @@ enum class node_use : std::uint8_t {
   resting,     // was lost too often (cluster::rests_until): comes last, see drawbacks.hpp
   gated,       // joined, but a fencing of it may still land [K7]: likewise
   standby,     // an operator wants it empty
+  emptied,     // a guest whose machine is to be stopped
   maintenance, // an operator wants nothing on it touched: it keeps what it has, whatever becomes of the node
   condemned,   // to be fenced: an attempt is open, or a stop failed there and a device can come for it
   never_seen,

@@ -1,6 +1,7 @@
 #include "actors/scheduler/native/standing_placement.hpp"
 
 #include "actors/cluster/conditions.hpp"
+#include "actors/cluster/health.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "messages/promotion.hpp"
 
@@ -19,6 +20,8 @@ standing_placement::knowledge::knowledge(const cluster::state& s)
   for (auto& l : c.locations)
     if (l.node.empty())
       for (auto& attribute : cluster::spoken_of({l})) spoken_of[attribute].insert(part_named.at(l.what));
+  for (auto& l : c.colocations)
+    if (!l.by.empty()) spoken_of[l.by].insert(part_named.at(l.what));
   turns_at = cluster::locations_change_at(s);
 }
 
@@ -45,7 +48,7 @@ void standing_placement::note(const cluster::delta& changed) {
     }
     // Of the attributes promotion scores are in the input, and what locations speak of.
     void operator()(const cluster::row_change<cluster::attribute_key>& row) {
-      if (cluster::is_storage_key(row.key)) return to.mark_all();
+      if (cluster::is_storage_key(row.key) || row.key.name.starts_with(cluster::health_prefix)) return to.mark_all();
       to.mark(std::string(promoted_resource(row.key.name)));
       if (!to.known_) return;
       if (auto at = to.known_->spoken_of.find(row.key.name); at != to.known_->spoken_of.end())
@@ -66,6 +69,7 @@ void standing_placement::note(const cluster::delta& changed) {
     void operator()(const cluster::row_change<cluster::lease_key>&) {}
     void operator()(const cluster::row_change<cluster::untold_key>&) {}
     void operator()(const cluster::row_change<cluster::kept_version_key>&) {}
+    void operator()(const cluster::row_change<cluster::news_key>&) {}
   };
   for (auto& one : changed.changes) std::visit(visitor{*this}, one);
 }

@@ -1,6 +1,5 @@
 // I14 as well: who is to be told what becomes of nodes is told each time, whoever leads by then, and not once more what
-// the log knows him to have been told. A leader that was
-// started since, or lay behind, cannot know of what lies before its snapshot.
+// the log knows him to have been told.
 #include "actors/alerts/mark.hpp"
 #include "actors/alerts/news.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
@@ -34,9 +33,6 @@ public:
     bool unheard = line.where == "alerts" && (line.text.find(" may not have told ") != std::string_view::npos ||
                                               line.text.find(" were never told ") != std::string_view::npos);
     if (unheard) forget_before(line.at);
-    if (line.where != "ledger" || line.text != "this node leads") return;
-    forget_before(up_since_[line.machine]);
-    for (auto& [recipient, events] : owed_) events.erase(events.begin(), events.lower_bound(read_[line.machine].from));
   }
   void actors(instant at, machine_index, const std::vector<watching::actor_row>&) override {
     if (!all_well(at, well_and_alerted)) return;
@@ -54,18 +50,6 @@ private:
     instant at;
   };
 
-  struct stretch { // of the log, without a snapshot in between
-    log_index from, to;
-  };
-
-  void reached(machine_index m, log_index at) override {
-    auto& read = read_[m];
-    if (at > read.to.next()) read.from = at;
-    read.to = at;
-  }
-  void happened(const truth_event& event) override {
-    if (event.kind == truth_kind::daemon_up) up_since_[event.machine] = event.at;
-  }
   void fact(instant at, const command::command& what, const cluster::state&) override {
     if (auto* a = std::get_if<command::attributes>(&what.what))
       for (auto& item : a->items)
@@ -90,8 +74,6 @@ private:
   std::map<std::string, std::map<log_index, news>> owed_; // by recipient
   std::optional<alerts::mark> noted_, known_; // in the log: how far they have been told; and so long ago that all know
   instant noted_at_{};
-  std::map<machine_index, instant> up_since_;
-  std::map<machine_index, stretch> read_;
 };
 
 } // namespace

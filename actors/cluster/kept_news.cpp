@@ -1,0 +1,119 @@
+#include "actors/cluster/kept_news.hpp"
+
+#include "actors/cluster/calendars.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "messages/command_codec.hpp"
+#include "messages/secret_reference.hpp"
+#include "messages/storage_fencing.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+namespace troupe::cluster {
+
+namespace news_detail {
+
+using config::alert_event;
+
+constexpr std::size_t small_news = max_kept_news_bytes / max_kept_news / 2; // so many of these are never too many bytes
+
+std::optional<alert_event> kind_of(const command::body& what) {
+  if (std::holds_alternative<command::node_joined>(what) || std::holds_alternative<command::node_left>(what) ||
+      std::holds_alternative<command::node_lost>(what))
+    return alert_event::node;
+  if (std::holds_alternative<command::fence_failed>(what) || std::holds_alternative<command::fence_proof>(what))
+    return alert_event::fencing;
+  if (std::holds_alternative<command::report>(what)) return alert_event::resource;
+  if (std::holds_alternative<command::attributes>(what)) return alert_event::attribute;
+  return std::nullopt;
+}
+
+bool is_own(const command::attribute_item& i) {
+  return i.name.starts_with(alert_progress_attribute) || i.name.starts_with("trouble/") ||
+         i.name.starts_with(config::secret_attribute) || i.name == config::storage_attribute;
+}
+
+// Leaves of a report the ends of acts that have run, and what monitors say.
+std::vector<config::action> sift(const state& s, command::report& r) {
+  std::vector<config::action> actions;
+  std::vector<command::report_item> kept;
+  for (auto& item : r.items) {
+    const auto* done = std::get_if<command::act_done>(&item);
+    bool has_run = done != nullptr && done->end != command::act_end::not_run;
+    if (has_run) // it is open, or the report was refused
+      actions.push_back(
+          s.find(holder_key{done->resource, done->ordinal, r.node, member_of(s, r.node)->boot})->value.open->action);
+    if (has_run || std::holds_alternative<command::monitored>(item)) kept.push_back(std::move(item));
+  }
+  r.items = std::move(kept);
+  return actions;
+}
+
+void drop_beyond_limits(transaction& t, bool count_bytes) {
+  const auto& all = t.now().all<news_key>();
+  std::size_t bytes = 0;
+  if (count_bytes)
+    for (const auto& [key, found] : all) bytes += found.value.what.size();
+  while (all.size() > 1 && (all.size() > max_kept_news || bytes > max_kept_news_bytes / 2)) {
+    auto oldest = all.begin()->first;
+    bytes -= std::min(bytes, all.begin()->second.value.what.size());
+    t.erase(oldest);
+    t.update(all.begin()->first, [](kept_news& n) { n.after_gap = true; });
+  }
+}
+
+log_index told_up_to(const state& s, const config::alert& a) {
+  log_index out;
+  const auto* said =
+      s.find(attribute_key{{}, command::lifetime::forever, std::string(alert_progress_attribute) + a.name.text});
+  if (said != nullptr)
+    std::from_chars(said->value.value.data(), said->value.value.data() + said->value.value.size(), out.value);
+  return out;
+}
+
+} // namespace news_detail
+
+void keep_news(transaction& t, const command::command& c) {
+  const auto& s = t.now();
+  auto kind = news_detail::kind_of(c.what);
+  auto wants_it = [&](const config::alert& a) { return a.events.contains(*kind); };
+  if (!kind || std::ranges::none_of(s.config().value.alerts, wants_it)) return;
+  command::command told;
+  told.from.level = c.from.level; // and not that of this program
+  told.from.at = date_of(s, c.from.at);
+  told.what = c.what;
+  kept_news kept{.kind = *kind};
+  if (auto* r = std::get_if<command::report>(&told.what)) {
+    kept.actions = news_detail::sift(s, *r);
+    if (r->items.empty()) return;
+  }
+  if (auto* a = std::get_if<command::attributes>(&told.what)) {
+    std::erase_if(a->items, news_detail::is_own);
+    if (a->items.empty()) return;
+  }
+  kept.what = command::encode(told);
+  bool large = kept.what.size() > news_detail::small_news;
+  t.put(news_key{t.at()}, std::move(kept));
+  news_detail::drop_beyond_limits(t, large);
+}
+
+void forget_told_news(transaction& t, const command::command& c) {
+  const auto& s = t.now();
+  const auto* noted = std::get_if<command::attributes>(&c.what);
+  auto is_progress = [](const command::attribute_item& i) { return i.name.starts_with(alert_progress_attribute); };
+  bool concerns = noted != nullptr ? std::ranges::any_of(noted->items, is_progress)
+                                   : std::holds_alternative<command::config_set>(c.what);
+  if (!concerns || s.all<news_key>().empty()) return;
+  std::map<config::alert_event, log_index> told; // by the slowest of those who want it
+  for (const auto& a : s.config().value.alerts)
+    for (auto up_to = news_detail::told_up_to(s, a); auto kind : a.events) {
+      auto& least = told.try_emplace(kind, up_to).first->second;
+      least = std::min(least, up_to);
+    }
+  std::vector<news_key> gone;
+  for (const auto& [key, found] : s.all<news_key>())
+    if (auto up_to = told.find(found.value.kind); up_to == told.end() || key.at <= up_to->second) gone.push_back(key);
+  for (const auto& key : gone) t.erase(key);
+}
+
+} // namespace troupe::cluster

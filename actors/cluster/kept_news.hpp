@@ -1,0 +1,23 @@
+// What alerts have yet to tell stays in the state until each of them has noted that it has. So it is in every snapshot,
+// and whoever leads next can tell it, also after a restart, or when he has caught up without the commands.
+//
+// Commands are kept, and not their texts: words may change with a release, and the state may not. No rule reads them.
+#pragma once
+
+#include "actors/cluster/state.hpp"
+
+#include <string_view>
+
+namespace troupe::cluster {
+
+inline constexpr std::size_t max_kept_news = 4096;                       // commands; beyond, the oldest is dropped
+inline constexpr std::size_t max_kept_news_bytes = std::size_t{8} << 20; // of all of them, roughly
+
+// Of the cluster, and the name of an alert behind it. Its value begins with the command up to which that has told all.
+inline constexpr std::string_view alert_progress_attribute = "alerts/";
+
+// Of a command that the rules have accepted: the first one before its effect, the other one after it.
+void keep_news(transaction& t, const command::command& c);
+void forget_told_news(transaction& t, const command::command& c);
+
+} // namespace troupe::cluster
