@@ -41,7 +41,8 @@ foreach unit : ['trouped.service', 'troupe-witness@.service', 'troupe-metrics.se
     install: unit_place != 'no', install_dir: get_option('prefix') / unit_place)
 endforeach
 # Where node.toml looks for agents if it does not say: a folder of the OCF's, whatever the prefix is called.
-install_data('../agents/resource.d/troupe/container', install_dir: get_option('prefix') / 'lib/ocf/resource.d/troupe',
+install_data('../agents/resource.d/troupe/container', '../agents/resource.d/troupe/.container-command',
+  install_dir: get_option('prefix') / 'lib/ocf/resource.d/troupe',
   install_mode: 'rwxr-xr-x')
 install_data('../agents/fence/fence_aws_tag', install_dir: get_option('sbindir'), install_mode: 'rwxr-xr-x')
 if unit_place != 'no'

@@ -110,6 +110,18 @@ def test_without_an_agent_inside_the_container_is_the_service(c):
     assert c.calls().count("i:1 serve --all\n") == 1 and "exec" not in c.calls()
 
 
+def test_a_number_gives_it_a_name_and_folders_of_its_own(c):
+    c.params.update(CRM_meta_globally_unique="true", CRM_meta_clone="2", storage=f"{c.folder}/data-{{n}}:/data")
+    equal(c.call("start"), 0)
+    assert f"--name web-2 --volume {c.folder}/data-2:/data " in c.calls(), c.calls()
+
+
+def test_commands_inside_need_those_of_the_node(c):
+    c.params.update(commands="true", name="box")
+    equal(c.call("start"), 5)
+    assert "this node has none" in c.said and "name=^box$" in c.calls()
+
+
 def test_what_cannot_work_says_why(c):
     for changed, code, why in (({"image": ""}, 6, "'image' is missing"), ({"inside": "apache"}, 6, "ocf:PROVIDER:TYPE"),
                                ({"options": "--restart always"}, 6, "would start it beside the cluster"),

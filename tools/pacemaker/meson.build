@@ -36,13 +36,13 @@ unit_tests += {'simulate': [files('cib/digests.test.cpp', 'cib/from_cib.test.cpp
   'simulate/execution.test.cpp', 'simulate/status_json.test.cpp'), [simulate_parts_dep, json_dep], ['quick']]}
 
 # `troupe import-cib`; and back, for `simulate --config`.
-import_cib_lib = static_library('import_cib', 'import/containers.cpp', 'import/corosync.cpp', 'import/draft.cpp', 'import/draft_alerts.cpp', 'import/draft_resources.cpp', 'import/draft_constraints.cpp',
+import_cib_lib = static_library('import_cib', 'import/containers.cpp', 'import/corosync.cpp', 'import/draft.cpp', 'import/draft_alerts.cpp', 'import/draft_nodes.cpp', 'import/draft_resources.cpp', 'import/draft_constraints.cpp',
   'import/draft_devices.cpp', 'import/draft_storage.cpp', 'import/draft_unsaid.cpp', 'import/draft_locations.cpp', 'import/conditions.cpp', 'import/plugins.cpp', 'import/cluster_toml.cpp', 'import/command.cpp', 'import/cib_of.cpp',
   include_directories: root_inc, dependencies: [simulate_parts_dep, agents_dep, conf_dep, fmt_dep])
 import_cib_dep = declare_dependency(link_with: import_cib_lib, include_directories: root_inc,
   dependencies: [simulate_parts_dep, agents_dep, conf_dep])
 unit_tests += {'import-cib': [files('import/import.test.cpp', 'import/containers.test.cpp', 'import/corosync.test.cpp',
-  'import/devices.test.cpp'), [import_cib_dep], ['quick']]}
+  'import/devices.test.cpp', 'import/nodes.test.cpp'), [import_cib_dep], ['quick']]}
 
 simulate_lib = static_library('simulate', 'simulate/command.cpp', include_directories: root_inc,
   dependencies: [import_cib_dep, cli11_dep, json_dep, fmt_dep])

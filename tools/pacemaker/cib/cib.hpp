@@ -147,7 +147,7 @@ struct fencing_level {
 struct alert {
   struct recipient {
     text value;
-    bool has_options = false; // of its own
+    nv_sets meta, params; // of its own: they go before those of the alert
   };
   text id, path;
   nv_sets meta, params;

@@ -361,7 +361,7 @@ void reader::read_alerts(pugi::xml_node alerts) {
       if (select.child(tag)) a.selected.insert(event);
     a.names_attributes = static_cast<bool>(select.child("select_attributes").child("attribute"));
     for (auto r : e.children("recipient"))
-      a.recipients.push_back({attribute(r, "value"), r.child("meta_attributes") || r.child("instance_attributes")});
+      a.recipients.push_back({attribute(r, "value"), read_sets(r, "meta_attributes"), read_sets(r, "instance_attributes")});
     out_.alerts.push_back(std::move(a));
   }
 }

@@ -1,5 +1,7 @@
 #include "tools/pacemaker/import/cib_of.hpp"
 
+#include "messages/node_kinds.hpp"
+#include "messages/numbered.hpp"
 #include "messages/ticket.hpp"
 #include "tools/pacemaker/cib/read.hpp"
 #include "tools/pacemaker/cib/rules.hpp"
@@ -41,6 +43,12 @@ void add_set(pugi::xml_node to, const char* tag, const Values& values) {
   }
 }
 
+void add_amounts(pugi::xml_node to, const config::amounts& all) {
+  config::parameters said;
+  for (auto& [kind, amount] : all) said[kind] = std::to_string(amount);
+  if (!said.empty()) add_set(to, "utilization", said);
+}
+
 std::string of(score s) {
   return s.must() ? "INFINITY" : s.must_not() ? "-INFINITY" : std::to_string(s.value());
 }
@@ -62,18 +70,35 @@ public:
                          {"stonith-enabled", c_.fencing == config::fencing_policy::off ? "false" : "true"},
                          {"no-quorum-policy", c_.no_quorum == config::no_quorum_policy::freeze ? "freeze" : "stop"},
                          {"stonith-action", off ? "off" : "reboot"}});
+    add_set(to_.child("crm_config"), "cluster_property_set", placement());
     add_set(to_.append_child("rsc_defaults"), "meta_attributes",
             named_values{{"resource-stickiness", of(c_.stickiness)}});
     auto nodes = to_.append_child("nodes");
     for (auto* n : sorted(c_.nodes, "node")) {
       auto to = add(nodes, "node", {{"id", n->name.text}, {"uname", n->name.text}});
       if (!n->attributes.empty()) add_set(to, "instance_attributes", n->attributes);
+      add_amounts(to, n->capacity);
     }
     tops(to_.append_child("resources"));
     constraints(to_.append_child("constraints"));
   }
 
 private:
+  [[nodiscard]] named_values placement() const {
+    bool used = std::ranges::any_of(c_.resources, [](auto& r) { return !r.uses.empty(); });
+    named_values said{{"placement-strategy", c_.placement == config::placement_policy::balanced ? "balanced"
+                                             : c_.placement == config::placement_policy::packed ? "minimal"
+                                             : used                                             ? "utilization"
+                                                                                                : "default"}};
+    if (auto& h = c_.health)
+      said.insert(said.end(), {{"node-health-strategy", "progressive"},
+                               {"node-health-red", of(h->red)},
+                               {"node-health-yellow", of(h->yellow)},
+                               {"node-health-green", of(h->green)},
+                               {"node-health-base", of(h->base)}});
+    return said;
+  }
+
   [[nodiscard]] std::size_t place(const std::string& kind, const std::string& name) const {
     auto at = order_.find(kind + "." + name);
     return at == order_.end() ? static_cast<std::size_t>(-1) : at->second;
@@ -95,8 +120,13 @@ private:
     };
     for (auto& g : c_.groups) {
       for (auto& m : g.members) grouped.insert(m.text);
-      all.emplace(place("group", g.name.text), [&, this] {
+      all.emplace(place(g.numbered ? "resource" : "group", g.name.text), [&, this] {
         auto priority = std::to_string(named(g.members.front()).priority);
+        if (g.numbered) {
+          auto r = config::as_written(named(g.members.front()));
+          if (import_cib::is_container(r)) return bundle(to, r);
+          return primitive(clone(to, r.name.text, *r.clone, {}, priority, true), r);
+        }
         std::optional<config::promotable_options> promotable;
         for (auto& m : g.members)
           if (!promotable) promotable = named(m).promotable;
@@ -109,7 +139,7 @@ private:
     for (auto& r : c_.resources)
       if (!grouped.contains(r.name.text))
         all.emplace(place("resource", r.name.text), [&, this] {
-          if (import_cib::is_container(r)) return import_cib::add_bundle(to, r);
+          if (import_cib::is_container(r)) return bundle(to, r);
           auto options = r.clone.value_or(config::clone_options{});
           bool many = r.clone || r.promotable;
           primitive(many ? clone(to, r.name.text, options, r.promotable, std::to_string(r.priority)) : to, r);
@@ -119,6 +149,11 @@ private:
         add(to, "primitive", {{"id", d.name.text}, {"class", "stonith"}, {"type", d.agent}});
       });
     for (auto& [at, write] : all) write();
+  }
+
+  void bundle(pugi::xml_node parent, const config::resource& r) {
+    outer_[r.name.text] = import_cib::bundle_name(r);
+    import_cib::add_bundle(parent, r);
   }
 
   static void primitive(pugi::xml_node parent, const config::resource& r) {
@@ -134,7 +169,15 @@ private:
     if (r.failure_threshold > 0) meta.emplace_back("migration-threshold", std::to_string(r.failure_threshold));
     if (r.failure_timeout) meta.emplace_back("failure-timeout", ms(*r.failure_timeout));
     if (r.migrate.count() > 0) meta.emplace_back("allow-migrate", "true");
+    if (r.any_health) meta.emplace_back("allow-unhealthy-nodes", "true");
+    if (!r.critical) meta.emplace_back("critical", "false");
+    if (r.on_twice)
+      meta.emplace_back("multiple-active", r.on_twice == config::twice_policy::block  ? "block"
+                                           : r.on_twice == config::twice_policy::stop ? "stop_only"
+                                           : r.on_twice == config::twice_policy::keep ? "stop_unexpected"
+                                                                                      : "stop_start");
     add_set(to, "meta_attributes", meta);
+    add_amounts(to, r.uses);
     auto operations = to.append_child("operations");
     for (auto& m : r.monitors) {
       auto role = !m.only_in                             ? ""
@@ -163,26 +206,30 @@ private:
   }
 
   pugi::xml_node clone(pugi::xml_node parent, const std::string& inner, const config::clone_options& c,
-                       const std::optional<config::promotable_options>& p, const std::string& priority) {
+                       const std::optional<config::promotable_options>& p, const std::string& priority,
+                       bool numbered = false) {
     auto to = add(parent, "clone", {{"id", inner + "-clone"}});
     named_values meta{{"priority", priority}}; // "false" would be said of what is inside, too
     for (auto& [name, said] : {std::pair{"interleave", c.interleave}, {"ordered", c.ordered}, {"notify", c.notify}})
       if (said) meta.emplace_back(name, "true");
     if (c.max) meta.emplace_back("clone-max", std::to_string(*c.max));
-    if (c.node_max > 1)
+    for (auto& o : c_.orders)
+      if (o.first == inner && o.at_least > 1) meta.emplace_back("clone-min", std::to_string(o.at_least));
+    if (numbered || c.node_max > 1)
       meta.insert(meta.end(), {{"clone-node-max", std::to_string(c.node_max)}, {"globally-unique", "true"}});
     if (p)
       meta.insert(meta.end(), {{"promotable", "true"},
                                {"promoted-max", std::to_string(p->max)},
                                {"promoted-node-max", std::to_string(p->node_max)}});
     add_set(to, "meta_attributes", meta);
-    clones_.insert(inner);
+    outer_[inner] = inner + "-clone";
     return to;
   }
 
   // What a constraint means by a name is the clone of it, if there is one.
   [[nodiscard]] std::string outer(const std::string& name) const {
-    return clones_.contains(name) ? name + "-clone" : name;
+    auto other = outer_.find(name);
+    return other == outer_.end() ? name : other->second;
   }
   static std::string role_text(const std::optional<config::role>& r) {
     return !r || *r == config::role::started ? "" : *r == config::role::promoted ? "Promoted" : "Unpromoted";
@@ -202,7 +249,7 @@ private:
               t->promoted && t->on_loss == config::ticket_loss::stop ? "demote" : std::string{name_of(t->on_loss)}}});
         continue;
       }
-      named_values said{{"id", id("location")}, {"rsc", outer(l.what)}};
+      named_values said{{"id", id("location")}, {"rsc", outer(l.what)}, {"resource-discovery", l.look ? "" : "never"}};
       auto role = l.promoted ? std::string{"Promoted"} : std::string{};
       auto weight =
           l.score_of.empty() ? named_values{{"score", of(l.weight)}} : named_values{{"score-attribute", l.score_of}};
@@ -224,27 +271,49 @@ private:
            {"with-rsc", outer(l.with)},
            {"rsc-role", role_text(l.what_role)},
            {"with-rsc-role", role_text(l.with_role)},
+           {"node-attribute", l.by},
+           {"influence", !l.influence   ? ""
+                         : *l.influence ? "true"
+                                        : "false"},
            {"score", of(l.weight)}});
-    for (auto& o : c_.orders)
-      add(to, "rsc_order",
-          {{"id", id("order")},
-           {"first", outer(o.first)},
-           {"first-action", std::string{name_of(o.first_action)}},
-           {"then", outer(o.then)},
-           {"then-action", std::string{name_of(o.then_action)}},
-           {"kind", o.kind == config::order_kind::mandatory ? "Mandatory" : "Optional"},
-           {"symmetrical", o.symmetrical ? "true" : "false"}});
+    for (auto& o : c_.orders) order(to, id("order"), o);
+  }
+
+  void order(pugi::xml_node to, const std::string& id, const config::order& o) const {
+    bool serial = o.kind == config::order_kind::serial;
+    named_values said{{"id", id},
+                      {"kind", serial                                    ? "Serialize"
+                               : o.kind == config::order_kind::mandatory ? "Mandatory"
+                                                                         : "Optional"},
+                      {"symmetrical", o.symmetrical && !serial ? "true" : "false"}};
+    std::string first_action{name_of(o.first_action)}, then_action{name_of(o.then_action)};
+    if (o.or_first.empty()) {
+      said.insert(said.end(), {{"first", outer(o.first)},
+                               {"first-action", first_action},
+                               {"then", outer(o.then)},
+                               {"then-action", then_action},
+                               {"require-all", o.at_least == 1 ? "false" : ""}});
+      return void(add(to, "rsc_order", said));
+    }
+    auto e = add(to, "rsc_order", said);
+    auto any = add(e, "resource_set",
+                   {{"id", id + "-any"}, {"action", first_action}, {"sequential", "false"}, {"require-all", "false"}});
+    add(any, "resource_ref", {{"id", outer(o.first)}});
+    for (auto& other : o.or_first) add(any, "resource_ref", {{"id", outer(other)}});
+    add(add(e, "resource_set", {{"id", id + "-then"}, {"action", then_action}}), "resource_ref",
+        {{"id", outer(o.then)}});
   }
 
   const config::cluster& c_;
   const file_order& order_;
   pugi::xml_node to_;
-  std::set<std::string> clones_; // what is cloned
+  std::map<std::string, std::string> outer_; // the clone or the bundle of a name
 };
 
 // What operators and agents have said of a node, in its permanent attributes too.
 bool of_the_moment(text attribute) {
-  return attribute == "standby" || attribute == "maintenance" || attribute.starts_with("master-");
+  return attribute == "standby" || attribute == "maintenance" || attribute.starts_with("master-") ||
+         attribute.starts_with("#health");
 }
 
 resource* find(std::vector<resource>& all, text id) {
@@ -259,25 +328,68 @@ bool is_device(const resource& r) {
   return r.standard == "stonith";
 }
 bool has_only_devices(const resource& r) {
-  if (r.kind == resource_kind::primitive) return is_device(r);
+  if (r.kind == resource_kind::primitive) return is_device(r) || (r.provider == "pacemaker" && r.agent == "remote");
   return r.kind != resource_kind::bundle && !r.children.empty() && std::ranges::all_of(r.children, has_only_devices);
 }
 
-// With us a device has no place, and nothing is ever started for it. So that both can be compared it is what it is
-// there, where it is there: alone, or among others. `beside`: what is in the same folder with us.
-void place_devices(std::vector<resource>& beside, const std::vector<resource>& there, std::set<text>& placed) {
+// With us a device has no place, and nothing is ever started for it; nor for the connection to a light node. So that
+// both can be compared it is what it is there, where it is there: alone, or among others. `beside`: what is in the same
+// folder with us.
+void place_devices(std::vector<resource>& beside, const std::vector<resource>& there, const nv_sets& defaults,
+                   std::set<text>& placed) {
   for (std::size_t i = 0; i < there.size(); ++i) {
     auto& theirs = there[i];
     if (has_only_devices(theirs)) {
       auto copy = theirs;
       copy.from_template = {};
+      copy.meta.insert(copy.meta.end(), defaults.begin(), defaults.end());
       placed.insert(theirs.id);
+      for (auto& inner : theirs.children) placed.insert(inner.id);
       beside.insert(beside.begin() + static_cast<std::ptrdiff_t>(std::min(i, beside.size())), std::move(copy));
     } else {
       auto* ours = find(beside, theirs.id); // a clone may have another name
-      place_devices(ours ? ours->children : beside, theirs.children, placed);
+      place_devices(ours ? ours->children : beside, theirs.children, defaults, placed);
     }
   }
+}
+
+// How the peer gets to what runs in a machine or a container, and where it notes scores: nothing of the kind is here.
+void take_ways_in(std::vector<resource>& all, const std::vector<resource>& there, std::set<text>& connections) {
+  for (auto& theirs : there) {
+    take_ways_in(all, theirs.children, connections);
+    auto* ours = find(all, theirs.id);
+    if (!ours) continue;
+    if (theirs.bundle && ours->bundle) ours->bundle->control_port = theirs.bundle->control_port;
+    for (auto set : theirs.meta) {
+      std::erase_if(set.values,
+                    [](auto& v) { return !v.first.starts_with("remote-") && v.first != "container-attribute-target"; });
+      for (auto& [name, value] : set.values)
+        if (name == "remote-node") connections.insert(value);
+      ours->meta.push_back(std::move(set));
+    }
+  }
+}
+
+// These run only where a location says so, as all does there; with us a location of its own says that of the rest.
+void keep_to_locations(contents& to, std::set<text> these) {
+  auto unnamed = these;
+  for (auto& l : to.locations)
+    if (these.contains(l["rsc"])) {
+      l.attributes.insert(l.attributes.begin(), {"resource-discovery", "exclusive"});
+      unnamed.erase(l["rsc"]);
+    }
+  for (auto& r : to.resources)
+    if (unnamed.contains(r.id))
+      r.meta.insert(r.meta.begin(), {{}, score::infinity(), {}, {{"target-role", "Stopped"}}});
+}
+
+// Where the peer did not heed its quorum, that says nothing of ours: a majority of our voters is among its members.
+bool has_our_majority(const config::cluster& c, const contents& status) {
+  auto voters = config::electors(c);
+  auto here = std::ranges::count_if(status.states, [&](const node_state& n) {
+    return std::ranges::binary_search(voters, node_name{std::string{n.uname}}) && is_true(n.in_membership, false);
+  });
+  return 2 * static_cast<std::size_t>(here) > voters.size();
 }
 
 // The status of another CIB, the orders of the moment, and what its machines have.
@@ -296,19 +408,29 @@ void take(contents& to, const contents& status) {
   for (auto& n : to.nodes)
     if (auto there = std::ranges::find(status.nodes, n.uname, &node::uname); there != status.nodes.end()) {
       n.id = there->id;
+      n.type = there->type;
       auto moment = there->attributes;
       for (auto& set : moment) std::erase_if(set.values, [](auto& v) { return !of_the_moment(v.first); });
       n.attributes.insert(n.attributes.begin(), moment.begin(), moment.end());
     }
   if (status.nodes.empty()) to.nodes.clear(); // prepared for any: ours are stand-ins
   std::erase_if(to.resources, is_device);
-  std::set<text> devices;
-  place_devices(to.resources, status.resources, devices);
-  std::ranges::copy_if(status.locations, std::back_inserter(to.locations),
-                       [&](const constraint& l) { return devices.contains(l["rsc"]); });
-  for (auto& theirs : status.resources) // a port for its daemon, which is none of ours
-    if (auto* ours = theirs.bundle ? find(to.resources, theirs.id) : nullptr; ours && ours->bundle)
-      ours->bundle->control_port = theirs.bundle->control_port;
+  std::set<text> placed;
+  place_devices(to.resources, status.resources, status.resource_defaults, placed);
+  take_ways_in(to.resources, status.resources, placed);
+  // There a connection makes its node, if nothing else is said of that.
+  std::erase_if(to.nodes, [&](const node& n) {
+    return placed.contains(n.uname) && std::ranges::find(status.nodes, n.uname, &node::uname) == status.nodes.end();
+  });
+  auto take_those = [&](std::vector<constraint> contents::*list, text whose) {
+    std::ranges::copy_if(status.*list, std::back_inserter(to.*list),
+                         [&](const constraint& l) { return placed.contains(l[whose]); });
+  };
+  take_those(&contents::locations, "rsc");
+  take_those(&contents::colocations, "rsc");
+  take_those(&contents::orders, "then");
+  if (!is_true(evaluate_one(status.options, "symmetric-cluster", {}).value_or("true"), true))
+    keep_to_locations(to, placed);
 }
 
 } // namespace
@@ -321,9 +443,12 @@ contents cib_of(const config::cluster& c, const file_order& order, const content
   reader{out}.read(cib);
   out.warnings.clear();
   out.have_quorum = "1";
-  if (status)
+  if (status) {
     take(out, *status);
-  else
+    auto options = evaluate(status->options, {});
+    bool unheeded = options["no-quorum-policy"] == "ignore" || options["no_quorum_policy"] == "ignore";
+    if (unheeded && has_our_majority(c, *status)) out.have_quorum = "1";
+  } else
     for (auto& n : out.nodes) {
       node_state up;
       up.id = n.id;

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <charconv>
 #include <optional>
 #include <sstream>
@@ -11,10 +12,11 @@ namespace troupe::pacemaker::import_cib {
 namespace {
 
 const config::agent_ref agent{"ocf", "troupe", "container"};
-constexpr const char* any_port = "3121"; // nothing of ours listens in there; the peer's bundle has to have one
+constexpr const char* any_port = "3121";  // nothing of ours listens in there; the peer's bundle has to have one
+constexpr const char* of_number = "-{n}"; // in the name of a folder
 constexpr const char* logs = "/var/log/pacemaker/bundles/"; // where a bundle's have always been looked for
 
-// They cannot do without the cluster's commands (tools/agent_commands/calls.txt), which are not there inside.
+// They cannot do without the cluster's commands (tools/agent_commands/calls.txt).
 constexpr cib::text dependent =
     " SAPInstance Stateful attribute conntrackd db2 drbd ethmonitor galera ifspeed mariadb mysql "
     "pgsql pgsqlms ping pingd rabbitmq-cluster rabbitmq-server-ha redis ";
@@ -43,15 +45,16 @@ std::optional<std::string> after(std::string_view first, std::uint32_t more) {
 void addresses(const cib::bundle_settings& b, const std::vector<node_name>& nodes, contained& out) {
   if (b.ip_range_start.empty()) return;
   std::string all;
-  for (std::size_t i = 0; i < nodes.size() && i < b.replicas; ++i) {
+  for (std::size_t i = 0; (out.numbered || i < nodes.size()) && i < std::min(b.replicas, config::max_instances); ++i) {
     auto own = after(b.ip_range_start, static_cast<std::uint32_t>(i));
     if (!own)
       return out.differs.push_back(fmt::format("ip-range-start={}: no IPv4 address; left out", b.ip_range_start));
-    add(all, fmt::format("{}={}/{}", nodes[i].text, *own, b.host_netmask.empty() ? cib::text{"32"} : b.host_netmask));
+    add(all, fmt::format("{}={}/{}", out.numbered ? std::to_string(i) : nodes[i].text, *own,
+                         b.host_netmask.empty() ? cib::text{"32"} : b.host_netmask));
   }
   out.params["addresses"] = all;
   if (!b.host_interface.empty()) out.params["interface"] = b.host_interface;
-  if (nodes.size() > b.replicas)
+  if (nodes.size() > b.replicas && !out.numbered)
     out.differs.push_back(
         fmt::format("each node has an address of its own here, and there are {} for {} nodes: name more in "
                     "`addresses`, or forbid the other nodes",
@@ -60,22 +63,26 @@ void addresses(const cib::bundle_settings& b, const std::vector<node_name>& node
 
 void storage(const cib::bundle_settings& b, const std::string& name, bool has_inner, contained& out) {
   std::string all;
+  auto own = name + (out.numbered ? of_number : "");
   for (auto& s : b.storages) {
-    auto source = s.source.empty() ? fmt::format("{}/{}", s.source_root, name) : std::string{s.source};
+    auto source = s.source.empty() ? fmt::format("{}/{}", s.source_root, own) : std::string{s.source};
     add(all, fmt::format("{}:{}{}{}", source, s.target, s.options.empty() ? "" : ":", s.options));
-    if (s.source.empty())
+    if (s.source.empty() && !out.numbered)
       out.differs.push_back(
           fmt::format("{} is that of each node: move there what its replica has in {}-N", source, source));
   }
-  if (has_inner) add(all, fmt::format("{}{}:/var/log", logs, name));
+  if (has_inner) add(all, fmt::format("{}{}:/var/log", logs, own));
   if (!all.empty()) out.params["storage"] = all;
 }
 
 } // namespace
 
 contained container_of(const cib::bundle_settings& b, const std::string& name, const cib::resource* inner,
-                       const config::parameters& inner_params, const std::vector<node_name>& nodes) {
+                       const config::parameters& inner_params, const std::vector<node_name>& nodes, bool speaks) {
   contained out;
+  bool each_its_own = b.replicas_per_host > 1 || (!b.ip_range_start.empty() && nodes.size() > b.replicas) ||
+                      std::ranges::any_of(b.storages, [](auto& s) { return s.source.empty(); });
+  out.numbered = each_its_own && !speaks && b.promoted_max == 0 && b.replicas > 0;
   auto say = [&](const char* key, cib::text value) {
     if (!value.empty()) out.params[key] = value;
   };
@@ -94,7 +101,8 @@ contained container_of(const cib::bundle_settings& b, const std::string& name, c
   addresses(b, nodes, out);
   if (inner) {
     say("inside", fmt::format("ocf:{}:{}", inner->provider, inner->agent));
-    if (inner->id != name) say("inside_name", inner->id);
+    if (speaks) say("commands", "true"), say("name", name);
+    if (!speaks && inner->id != name) say("inside_name", inner->id);
     std::string lines;
     for (const auto& [key, value] : inner_params) {
       if (value.find('\n') != std::string::npos)
@@ -103,19 +111,27 @@ contained container_of(const cib::bundle_settings& b, const std::string& name, c
         lines += (lines.empty() ? "" : "\n") + key + "=" + value;
     }
     say("inside_params", lines);
-    if (dependent.find(fmt::format(" {} ", inner->agent)) != cib::text::npos)
+    if (!speaks && (b.promoted_max > 0 || calls_the_cluster(inner->agent)))
       out.differs.push_back(
-          fmt::format("{} calls commands of the cluster, which it cannot from inside: run it without a "
-                      "container",
-                      inner->agent));
+          fmt::format("{} calls commands of the cluster, which knows no {}", inner->agent, inner->id));
     if (b.run_command.find("remoted") != cib::text::npos)
       out.differs.push_back(
           "its command starts a daemon that connects it to the old cluster: name another one, or none");
   }
   if (b.options.find("--restart") != cib::text::npos && b.options.find("--restart=no") == cib::text::npos)
     out.differs.push_back("its option --restart would start it beside the cluster: remove that");
-  if (b.replicas_per_host > 1) out.differs.push_back("more than one on a node: not carried out by this version");
+  if (b.replicas_per_host > 1 && !out.numbered)
+    out.differs.push_back("more than one on a node: not of those whose agent speaks to the cluster");
   return out;
+}
+
+bool calls_the_cluster(cib::text type) {
+  return dependent.find(fmt::format(" {} ", type)) != cib::text::npos;
+}
+
+std::string bundle_name(const config::resource& r) {
+  auto own = r.params.find("name");
+  return own == r.params.end() ? r.name.text : own->second;
 }
 
 bool is_container(const config::resource& r) {
@@ -131,10 +147,11 @@ void add_bundle(pugi::xml_node resources, const config::resource& r) {
     if (!value.empty()) e.append_attribute(name) = value.c_str();
   };
   auto bundle = resources.append_child("bundle");
-  say(bundle, "id", r.name.text);
+  say(bundle, "id", bundle_name(r));
   auto engine = bundle.append_child(param("engine").empty() ? "podman" : param("engine").c_str());
   say(engine, "image", param("image"));
   if (r.clone && r.clone->max) say(engine, "replicas", std::to_string(*r.clone->max));
+  if (r.numbered) say(engine, "replicas-per-host", std::to_string(r.numbered->node_max));
   if (r.promotable) say(engine, "promoted-max", std::to_string(r.promotable->max));
   say(engine, "network", param("network"));
   say(engine, "options", param("options"));
@@ -160,7 +177,10 @@ void add_bundle(pugi::xml_node resources, const config::resource& r) {
     if (!param("inside").empty() && mount.starts_with(logs)) continue; // the peer adds that by itself
     auto target = mount.find(':'), options = mount.find(':', target + 1);
     auto mapping = storage.append_child("storage-mapping");
-    say(mapping, "source-dir", mount.substr(0, target));
+    auto source = mount.substr(0, target), own = "/" + bundle_name(r) + of_number;
+    bool of_each = source.ends_with(own);
+    say(mapping, of_each ? "source-dir-root" : "source-dir",
+        source.substr(0, source.size() - (of_each ? own.size() : 0)));
     say(mapping, "target-dir", mount.substr(target + 1, options == std::string::npos ? options : options - target - 1));
     if (options != std::string::npos) say(mapping, "options", mount.substr(options + 1));
   }
@@ -169,6 +189,7 @@ void add_bundle(pugi::xml_node resources, const config::resource& r) {
     auto pair = meta.append_child("nvpair");
     say(pair, "name", name), say(pair, "value", value);
   };
+  if (r.clone && r.clone->notify) told("notify", "true");
   if (!r.managed) told("is-managed", "false");
   if (r.target == config::role::stopped) told("target-role", "Stopped");
   told("priority", std::to_string(r.priority).c_str());
@@ -176,10 +197,15 @@ void add_bundle(pugi::xml_node resources, const config::resource& r) {
   if (inside.empty()) return;
   auto service = bundle.append_child("primitive");
   auto type = inside.rfind(':');
-  say(service, "id", param("inside_name").empty() ? r.name.text + "-inside" : param("inside_name"));
+  auto own_name = bundle_name(r) == r.name.text ? r.name.text + "-inside" : r.name.text;
+  say(service, "id", param("inside_name").empty() ? own_name : param("inside_name"));
   say(service, "class", "ocf");
   say(service, "provider", inside.substr(4, type - 4));
   say(service, "type", inside.substr(type + 1));
+  for (const auto& [kind, amount] : r.uses) {
+    auto pair = service.append_child("utilization").append_child("nvpair");
+    say(pair, "name", kind), say(pair, "value", std::to_string(amount));
+  }
   auto params = service.append_child("instance_attributes");
   std::istringstream lines{param("inside_params")};
   for (std::string line; std::getline(lines, line);) {

@@ -47,17 +47,40 @@ TEST_CASE("what of a bundle is not as it was") {
   };
   const std::string one = R"(<docker image="i" replicas="1"/>)", service = dummy("in");
   CHECK(said(one, "").find("differs") == std::string::npos);
-  CHECK(said(one, R"(<network ip-range-start="10.0.0.1"/>)").find("there are 1 for 2 nodes") != std::string::npos);
-  CHECK(said(one, R"(<storage><storage-mapping id="s" source-dir-root="/d" target-dir="/t"/></storage>)")
+  const std::string promoted = R"(<podman image="i" replicas="1" promoted-max="1"/>)";
+  CHECK(said(promoted, R"(<network ip-range-start="10.0.0.1"/>)" + service).find("there are 1 for 2 nodes") !=
+        std::string::npos);
+  CHECK(said(promoted, R"(<network control-port="3"/><storage>
+      <storage-mapping id="s" source-dir-root="/d" target-dir="/t"/></storage>)" +
+                           service)
             .find("/d/b is that of each node: move there what its replica has in /d/b-N") != std::string::npos);
-  CHECK(said(R"(<podman image="i" replicas="2" promoted-max="1"/>)", R"(<network control-port="3"/>)" + service)
-            .find("no agent can set a promotion score") != std::string::npos);
-  CHECK(said(one, R"(<network control-port="3"/><primitive id="r" class="ocf" provider="heartbeat" type="redis"/>)")
-            .find("redis calls commands of the cluster") != std::string::npos);
   CHECK(said(R"(<podman image="i" replicas="2" options="--restart always"/>)", "").find("beside the cluster") !=
         std::string::npos);
   CHECK(said(R"(<rkt image="i"/>)", "").find("differs: bundle: b: there is no rkt any more; left out") !=
         std::string::npos);
+}
+
+TEST_CASE("replicas that have something of their own keep their numbers") {
+  auto d = drafted(cib_with(R"(<bundle id="b"><podman image="i" replicas="3" replicas-per-host="2"/>
+      <network ip-range-start="10.0.0.1"/>
+      <storage><storage-mapping id="s" source-dir-root="/d" target-dir="/t"/></storage></bundle>)"));
+  CHECK(notes(d) == "");
+  auto& last = d.cluster.resources.at(2);
+  CHECK(last.numbered == config::instance_number{2, 3, 2});
+  CHECK(last.params.at("addresses") == "0=10.0.0.1/32 1=10.0.0.2/32 2=10.0.0.3/32");
+  CHECK(last.params.at("storage") == "/d/b-{n}:/t");
+}
+
+TEST_CASE("an agent that speaks to the cluster gets its commands, and gives the resource its name") {
+  auto d = drafted(cib_with(R"(<bundle id="redis-bundle"><podman image="i" replicas="2" promoted-max="1"/>
+      <network control-port="3"/><primitive id="redis" class="ocf" provider="heartbeat" type="redis">
+      <meta_attributes id="m"><nvpair id="n" name="notify" value="true"/></meta_attributes></primitive></bundle>)"));
+  CHECK(notes(d) == "");
+  auto& redis = d.cluster.resources.at(0);
+  CHECK(redis.name.text == "redis");
+  CHECK(redis.params.at("name") == "redis-bundle");
+  CHECK(redis.params.at("commands") == "true");
+  CHECK((redis.promotable && redis.clone->notify));
 }
 
 } // namespace troupe::pacemaker::import_cib::import_test

@@ -20,6 +20,7 @@ constexpr std::string_view known_options =
     " default-resource-stickiness default_resource_stickiness enable-startup-probes expected-quorum-votes"
     " fencing-action fencing-enabled fencing-timeout fencing-watchdog-timeout have-watchdog is-managed-default"
     " last-lrm-refresh maintenance-mode no-quorum-policy no_quorum_policy node-health-strategy placement-strategy"
+    " node-health-base node-health-green node-health-red node-health-yellow"
     " shutdown-lock startup-fencing startup_fencing stonith-action stonith_action stonith-enabled stonith_enabled"
     " stonith-timeout stonith_timeout stop-all-resources stop-orphan-actions stop_orphan_actions"
     " stop-orphan-resources stop_orphan_resources symmetric-cluster symmetric_cluster stonith-watchdog-timeout ";
@@ -68,6 +69,7 @@ draft drafter::run() {
   resources();
   devices();
   storage();
+  guests();
   stickiness();
   constraints();
   alerts();
@@ -110,16 +112,7 @@ void drafter::options() {
     differs("enable-startup-probes", "enable-startup-probes=false: every node looks for what runs on it");
   if (!o.stop_orphans) differs("stop-orphan-resources", "stop-orphan-resources=false: what is removed is stopped");
   if (o.shutdown_lock) differs("shutdown-lock", "shutdown-lock: services move when their node leaves");
-  bool used = std::ranges::any_of(in_.resources, [](auto& r) { return !r.uses.empty(); });
-  if (o.strategy == sched::placement::minimal || (o.strategy != sched::placement::standard && used))
-    differs("placement-strategy", "placement-strategy: utilization is not known; the number of resources counts");
-  else if (o.strategy != sched::placement::standard)
-    remark("placement-strategy", "placement-strategy: no resource says what it uses, so the number of them counts");
-  for (auto& n : in_.nodes)
-    if (n.health.value() != 0) {
-      differs("node-health-strategy", "node-health-strategy: the health of nodes is not known");
-      break;
-    }
+  placement();
   if (o.maintenance) remark("maintenance-mode", "maintenance-mode=true: an operator's word; `troupe maintenance`");
   if (o.stop_all) remark("stop-all-resources", "stop-all-resources=true: an operator's word; `troupe stop` each");
   for (auto& [option, value] : options)
@@ -144,16 +137,14 @@ void drafter::nodes() {
   for (auto id : ids_of(in_.nodes)) {
     auto& n = in_.nodes[id];
     if (containers.contains(id)) continue;
-    if (n.kind != sched::node_kind::cluster) {
-      differs("remote node", fmt::format("node {}: remote and guest nodes are not known", n.name));
-      continue;
-    }
     if (n.ping) {
       differs("ping node", fmt::format("node {}: of the type \"ping\"; left out", n.name));
       continue;
     }
-    if (out_.cluster.nodes.size() == config::max_nodes) {
-      differs("number of nodes", fmt::format("node {}: more than {} nodes; left out", n.name, config::max_nodes));
+    bool full = n.kind == sched::node_kind::cluster;
+    auto most = full ? config::max_full_nodes : config::max_nodes;
+    if (out_.cluster.nodes.size() >= most) {
+      differs("number of nodes", fmt::format("node {}: more than {} nodes; left out", n.name, most));
       continue;
     }
     config::node to;
@@ -167,7 +158,10 @@ void drafter::nodes() {
     if (to.name.text != n.name) differs("name", fmt::format("node {}: no name here; it is {}", n.name, to.name.text));
     auto stand_in = simulate::md5_hex(n.name); // 32 characters: as long as a key
     for (std::size_t i = 0; i < to.key.bytes.size(); ++i) to.key.bytes[i] = static_cast<std::byte>(stand_in[i]);
-    to.addresses = {{fmt::format("192.0.2.{}", out_.cluster.nodes.size() + 1), 5410}};
+    constexpr std::size_t hosts = 254; // of the network that is for examples; more take further ports
+    auto place = out_.cluster.nodes.size();
+    to.addresses = {{fmt::format("192.0.2.{}", place % hosts + 1), static_cast<std::uint16_t>(5410 + place / hosts)}};
+    if (!full) light_node(n, to);
     if (n.base.value() != 0) differs("node score", fmt::format("node {}: a score of its own", n.name));
     if (n.standby)
       remark("standby",
@@ -185,9 +179,12 @@ void drafter::nodes() {
 void drafter::attributes(const sched::node& n, config::node& to) {
   auto from = std::ranges::find(from_.nodes, cib::text{n.name}, &cib::node::uname);
   if (from == from_.nodes.end()) return;
+  to.capacity = amounts(from->utilization, "node " + n.name);
   for (auto& [name, value] : cib::evaluate(from->attributes, at(in_.now))) {
     if (name == "standby" || name == "maintenance") continue; // operators' words
-    if (!conf::name_fault(name).empty() || to.attributes.size() == config::max_attributes)
+    if (name.starts_with("#health"))
+      remark("health", fmt::format("node {0}: of the moment: `troupe attribute set {1} '{2}' {3}`", n.name, to.name.text, name, value));
+    else if (!conf::name_fault(name).empty() || to.attributes.size() == config::max_attributes)
       differs("node attribute", fmt::format("{} of {}: no name here, or too many; left out", name, n.name));
     else
       to.attributes.emplace(name, value);

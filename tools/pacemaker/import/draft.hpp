@@ -77,6 +77,8 @@ private:
   void group(const cib::resource& from, std::optional<config::clone_options> clone);
   void clone(const cib::resource& from);
   void bundle(const cib::resource& from);
+  bool can_be_numbered(const cib::resource& clone) const;
+  void number_last(const sched::resource& clone);
   void promotable(const cib::resource& clone, const cib::resource& inner, config::resource& to);
   void leave_out(const cib::resource& from, const std::string& feature, const std::string& why);
   config::parameters parameters(const cib::resource& from); // without those whose name is none here
@@ -88,6 +90,12 @@ private:
   [[nodiscard]] const sched::resource& known(cib::text id) const;
   std::optional<std::string> name_for(const cib::resource& from, std::set<std::string>& taken);
 
+  // draft_nodes.cpp: what nodes are and have, beside their names
+  void placement();
+  void light_node(const sched::node& n, config::node& to);
+  void connection(const cib::resource& from);
+  void guests(); // when all resources are known
+  config::amounts amounts(const cib::nv_sets& said, cib::text whose);
   // draft_storage.cpp
   void shutter(const cib::resource& from, config::fence_device& d);
   void storage(); // when all devices and resources are known
@@ -119,15 +127,16 @@ private:
   [[nodiscard]] bool is_promotable(const std::string& name) const;
   void colocations();
   void orders();
+  void choices();
+  bool is_of_connection(sched::resource_id r) const;
   void tickets();
   std::string named(sched::resource_id r, const std::string& constraint);
 
   // draft_locations.cpp
   void locations();
-  void looked_for_there(const std::string& id);
   void add_location(const std::string& id, config::location l);
   void add_rule_of(const std::string& id, const std::string& what, const cib::scored_rule& rule,
-                   sched::constraint_id origin);
+                   sched::constraint_id origin, bool look);
   void forbid_what_is_not_allowed();
 
   // draft_unsaid.cpp

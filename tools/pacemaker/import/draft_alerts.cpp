@@ -29,25 +29,42 @@ void drafter::alerts() {
       continue;
     }
     a.program = from.path;
-    for (const auto& [name, value] : said(from.params)) a.params.emplace(name, value);
     a.timeout = conf::alert_timeout;
-    if (auto timeout = meta.find("timeout"); timeout != meta.end())
-      if (auto ms = cib::to_interval_ms(timeout->second))
-        a.timeout =
-            std::clamp<duration>(std::chrono::milliseconds{*ms}, std::chrono::seconds{1}, std::chrono::minutes{10});
-    if (auto format = meta.find("timestamp-format"); format != meta.end()) a.timestamp_format = format->second;
+    auto take = [&](config::alert& to, const cib::nv_sets& params, const std::map<cib::text, cib::text>& options) {
+      for (const auto& [name, value] : said(params)) to.params[std::string{name}] = value;
+      if (auto timeout = options.find("timeout"); timeout != options.end())
+        if (auto ms = cib::to_interval_ms(timeout->second))
+          to.timeout =
+              std::clamp<duration>(std::chrono::milliseconds{*ms}, std::chrono::seconds{1}, std::chrono::minutes{10});
+      if (auto format = options.find("timestamp-format"); format != options.end()) to.timestamp_format = format->second;
+    };
+    take(a, from.params, meta);
     a.events = {conf::usual_events.begin(), conf::usual_events.end()};
     if (!from.selected.empty()) a.events = from.selected;
     if (from.names_attributes)
       differs("alert",
               fmt::format("alert {}: is told of all attributes, and not only of those that it names", from.id));
+    // Who has options of his own has an alert of his own.
+    const auto shared = a;
+    std::size_t apart = 0;
     for (const auto& r : from.recipients) {
-      if (a.recipients.size() < config::max_recipients) a.recipients.emplace_back(r.value);
-      if (r.has_options)
-        differs("alert", fmt::format("alert {}: options of its recipient {} alone are left out", from.id, r.value));
+      auto own = shared;
+      take(own, r.params, said(r.meta));
+      if (!cib::is_true(said(r.meta)["enabled"], true)) {
+        remark("alert", fmt::format("alert {}: its recipient {} is not enabled; left out", from.id, r.value));
+      } else if (own == shared && a.recipients.size() < config::max_recipients) {
+        a.recipients.emplace_back(r.value);
+      } else {
+        own.recipients = {std::string{r.value}};
+        do own.name.text = fmt::format("{}-{}", a.name.text.substr(0, config::max_name - 8), ++apart);
+        while (!taken.insert(own.name.text).second);
+        out_.cluster.alerts.push_back(std::move(own));
+      }
     }
-    out_.cluster.alerts.push_back(std::move(a));
+    if (from.recipients.empty() || !a.recipients.empty()) out_.cluster.alerts.push_back(std::move(a));
   }
+  for (auto& all = out_.cluster.alerts; all.size() > config::max_alerts; all.pop_back())
+    differs("alert", fmt::format("alert {}: more than {} of them; left out", all.back().name.text, config::max_alerts));
   std::ranges::sort(out_.cluster.alerts, {}, &config::alert::name);
 }
 

@@ -13,7 +13,12 @@ void drafter::constraints() {
   locations();
   colocations();
   orders();
+  choices();
   tickets();
+}
+
+bool drafter::is_of_connection(sched::resource_id r) const {
+  return in_.resources[r].remote_connection && !in_.resources[r].parent.valid();
 }
 
 // The name under which ours know it; empty: it has none, which was said.
@@ -25,6 +30,9 @@ std::string drafter::named(sched::resource_id r, const std::string& constraint) 
   if (device || what.agent.starts_with("stonith:"))
     remark("fence device",
            fmt::format("{}: of the fence device {}, which any node can use here; left out", constraint, what.name));
+  else if (is_of_connection(r))
+    remark("remote node",
+           fmt::format("{}: of the connection to {}, which needs none here; left out", constraint, what.name));
   else if (found == name_of_.end() && !left_out_.contains(what.name))
     differs("unknown resource", fmt::format("{}: of {}, which is not here; left out", constraint, what.name));
   else if (found == name_of_.end())
@@ -64,24 +72,35 @@ void drafter::colocations() {
   for (auto& c : in_.colocations) {
     auto& id = in_.constraint_names[c.origin.at()];
     auto what = named(c.dependent, id), with = named(c.primary, id);
+    if (!what.empty() && is_of_connection(c.primary))
+      differs("remote node",
+              fmt::format("{}: {} is to be where a connection is, and there is none; left out", id, what));
     if (what.empty() || with.empty()) continue;
     if (what == with) {
       differs("inside of a clone", fmt::format("{}: of {} with itself; left out", id, what));
       continue;
     }
-    if (c.node_attribute >= 0) {
-      differs("node-attribute", fmt::format("{}: by a node attribute: no counterpart; left out", id));
+    auto said = std::ranges::find(from_.colocations, cib::text{id}, &cib::constraint::id);
+    std::string by{c.node_attribute < 0 || said == from_.colocations.end() ? cib::text{} : (*said)["node-attribute"]};
+    if (c.node_attribute >= 0 && usable_name(by) != by) {
+      differs("node-attribute", fmt::format("{}: by an attribute that has no name here; left out", id));
       continue;
     }
-    if (c.influence && *c.influence != in_.resources[c.dependent].critical)
-      differs("influence", fmt::format("{}: influence: no counterpart", id));
+    auto influence = c.influence == in_.resources[c.dependent].critical ? std::nullopt : c.influence;
+    if (c.primary_role == sched::role::stopped && c.weight < score{} &&
+        sched::is_clone_like(in_.resources[c.primary].kind)) {
+      remark("colocation by role", fmt::format("{}: apart from stopped instances, which are on no node; left out", id));
+      continue;
+    }
     if (c.dependent_role == sched::role::stopped || c.primary_role == sched::role::stopped)
       differs("colocation by role", fmt::format("{}: with a stopped one: no counterpart", id));
     auto a = is_promotable(what) ? role_in(c.dependent_role) : std::nullopt;
     auto b = is_promotable(with) ? role_in(c.primary_role) : std::nullopt;
     auto [at, fresh] = known.emplace(std::tuple{what, a, with, b}, list.size());
     if (fresh)
-      list.push_back({what, a, with, b, c.weight});
+      list.push_back({what, a, with, b, c.weight, by, influence});
+    else if (list[at->second].by != by)
+      differs("node-attribute", fmt::format("{}: a second one of the same two, by another attribute; left out", id));
     else {
       list[at->second].weight += c.weight;
       remark("colocation twice", fmt::format("{}: a second one of the same two; their scores are added", id));
@@ -109,12 +128,10 @@ void drafter::orders() {
   for (auto& o : in_.orders) {
     auto& id = in_.constraint_names[o.origin.at()];
     auto first = named(o.first, id), then = named(o.then, id);
+    if (!then.empty() && is_of_connection(o.first) && o.kind == sched::order_kind::mandatory)
+      differs("remote node", fmt::format("{}: {} does not wait for that node to be there; left out", id, then));
     if (first.empty() || then.empty()) continue;
     auto a = action_of(o.first_task), b = action_of(o.then_task);
-    if (o.kind == sched::order_kind::serialize) {
-      remark("serialize", fmt::format("{}: kind=Serialize: no counterpart; left out", id));
-      continue;
-    }
     if (first == then) {
       remark("order", fmt::format("{}: of {} after itself; left out", id, first));
       continue;
@@ -130,7 +147,6 @@ void drafter::orders() {
       remark("order", fmt::format("{}: of a promotion that never comes about; left out", id));
       continue;
     }
-    if (o.minimum > 0) differs("require-all", fmt::format("{}: require-all=false or clone-min: no counterpart", id));
     config::order to{first,
                      *a,
                      then,
@@ -138,20 +154,41 @@ void drafter::orders() {
                      o.kind == sched::order_kind::mandatory ? config::order_kind::mandatory
                                                             : config::order_kind::optional,
                      o.symmetrical};
+    if (o.kind == sched::order_kind::serialize) to.kind = config::order_kind::serial, to.symmetrical = true;
+    if (to.kind == config::order_kind::mandatory && (*a == config::action::start || *a == config::action::promote))
+      to.at_least = std::min(o.minimum, config::max_instances);
+    else if (o.minimum > 0)
+      differs("require-all", fmt::format("{}: only a mandatory order after a start counts instances", id));
     auto [at, fresh] = known.emplace(std::tuple{first, *a, then, *b}, list.size());
     if (fresh)
       list.push_back(to);
     else if (list[at->second] == to)
       remark("order twice", fmt::format("{}: said before; left out", id));
-    else if (to.kind == config::order_kind::mandatory && list[at->second].kind == config::order_kind::optional) {
+    else if (to.kind == config::order_kind::mandatory && list[at->second].kind != to.kind) {
       list[at->second] = to;
       remark("order twice", fmt::format("{}: said before as optional; that is left out", id));
     } else
       remark("order twice", fmt::format("{}: said before in another way; left out", id));
   }
-  for (auto& o : in_.any_of_orders)
-    differs("require-all",
-            fmt::format("{}: any one of several: no counterpart; left out", in_.constraint_names[o.origin.at()]));
+}
+
+// Sets of which any one will do.
+void drafter::choices() {
+  for (auto& o : in_.any_of_orders) {
+    auto& id = in_.constraint_names[o.origin.at()];
+    std::vector<std::string> any;
+    for (auto r : o.any)
+      if (auto name = named(r, id); !name.empty() && std::ranges::find(any, name) == any.end()) any.push_back(name);
+    auto a = action_of(o.any_task), b = action_of(o.then_task);
+    if (!a || !b || any.size() > config::max_choices) {
+      differs("require-all", fmt::format("{}: of too many, or of an action that has no counterpart; left out", id));
+      continue;
+    }
+    for (auto r : o.then)
+      if (auto then = named(r, id); !then.empty() && !any.empty())
+        out_.cluster.orders.push_back(
+            {any.front(), *a, then, *b, config::order_kind::mandatory, o.symmetrical, {any.begin() + 1, any.end()}});
+  }
 }
 
 // Who must stop without it to be promoted needs it to run; who is only demoted, to be promoted.

@@ -307,7 +307,9 @@ drafter::steps drafter::steps_of(const node_name& target) {
 
 void drafter::devices() {
   for (auto& n : out_.cluster.nodes) {
-    std::uint32_t level = 0, of_storage = 0; // those that shut it out act together
+    auto is_guest = [&](auto& each) { return each.kind == sched::node_kind::guest && each.name == n.name.text; };
+    if (std::ranges::any_of(in_.nodes, is_guest)) continue; // its machine is stopped
+    std::uint32_t level = 0, of_storage = 0;                // those that shut it out act together
     for (auto& together : steps_of(n.name)) {
       if (++level > config::max_fence_level) {
         differs("fencing level",

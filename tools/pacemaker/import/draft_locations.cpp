@@ -1,4 +1,5 @@
 // Locations: a node's name where one is meant, else a condition.
+#include "messages/node_kinds.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 #include "tools/pacemaker/import/conditions.hpp"
 #include "tools/pacemaker/import/draft.hpp"
@@ -26,10 +27,6 @@ std::set<std::string> names_of(const std::vector<config::node>& nodes) {
 
 } // namespace
 
-void drafter::looked_for_there(const std::string& id) {
-  remark("resource-discovery", fmt::format("{}: resource-discovery=never: it is looked for there as well", id));
-}
-
 void drafter::locations() {
   std::set<sched::constraint_id> with_rules;
   for (auto& s : in_.location_subjects) with_rules.insert(s.origin);
@@ -43,8 +40,8 @@ void drafter::locations() {
     if (!there)
       differs("of what is left out", fmt::format("{}: on {}, which is left out; left out too", id, node.name));
     if (what.empty() || !there) continue;
-    if (l.probes == sched::discovery::never) looked_for_there(id);
-    add_location(id, {what, where, l.weight, {}, {}, l.in_role == sched::role::promoted});
+    add_location(
+        id, {what, where, l.weight, {}, {}, l.in_role == sched::role::promoted, l.probes != sched::discovery::never});
   }
   std::map<cib::text, const cib::constraint*> by_id;
   for (auto& l : from_.locations) by_id.emplace(l.id, &l);
@@ -53,9 +50,9 @@ void drafter::locations() {
     auto what = named(s.what, id);
     auto from = by_id.find(id);
     if (what.empty() || from == by_id.end()) continue;
-    if (cib::same_text((*from->second)["resource-discovery"], "never")) looked_for_there(id);
+    bool look = !cib::same_text((*from->second)["resource-discovery"], "never");
     if (from->second->lifetime) differs("lifetime", fmt::format("{}: it is there for a time: here it stays", id));
-    for (auto& rule : from->second->rules) add_rule_of(id, what, rule, s.origin);
+    for (auto& rule : from->second->rules) add_rule_of(id, what, rule, s.origin, look);
   }
   forbid_what_is_not_allowed();
 }
@@ -63,6 +60,10 @@ void drafter::locations() {
 // What only a promotable one can be means nothing of others; several of one node are added, as by the peer.
 void drafter::add_location(const std::string& id, config::location l) {
   auto& c = out_.cluster;
+  if (!l.look && (!l.weight.must_not() || l.promoted || !config::goes_by_names(l))) {
+    remark("resource-discovery", fmt::format("{}: resource-discovery=never: it is looked for there as well", id));
+    l.look = true;
+  }
   if (l.promoted && !is_promotable(l.what))
     return remark("location by role", fmt::format("{}: {} is never promoted; left out", id, l.what));
   auto same = std::ranges::find_if(c.locations, [&](auto& other) {
@@ -71,15 +72,16 @@ void drafter::add_location(const std::string& id, config::location l) {
   if (same == c.locations.end())
     c.locations.push_back(std::move(l));
   else
-    same->weight += l.weight;
+    same->weight += l.weight, same->look = same->look && l.look;
 }
 
 void drafter::add_rule_of(const std::string& id, const std::string& what, const cib::scored_rule& rule,
-                          sched::constraint_id origin) {
+                          sched::constraint_id origin, bool look) {
   auto role = simulate::role_named(rule.role);
   if (!rule.role.empty() && role != sched::role::promoted && role != sched::role::unpromoted) return; // as by the peer
   config::location l{what, {}, simulate::score_in(rule.score_text), {}, {}, role == sched::role::promoted};
   l.score_of = rule.score_attribute;
+  l.look = look;
   auto read = condition_of(rule.when);
   if (!read) {
     differs("attribute rule", fmt::format("{}: a rule that looks at what nodes do not say here; as it is now", id));
@@ -102,9 +104,11 @@ void drafter::add_rule_of(const std::string& id, const std::string& what, const 
 void drafter::forbid_what_is_not_allowed() {
   std::map<std::string, std::vector<config::condition>> not_there; // what holds where none of its locations allows it
   auto& c = out_.cluster;
-  std::set<std::string> limited;
-  for (auto& [id, name] : name_of_)
-    if (!in_.settings.symmetric || in_.resources[ids_.find(id)->second].exclusive_discovery) limited.insert(name);
+  std::set<std::string> limited, exclusive;
+  for (auto& [id, name] : name_of_) {
+    if (in_.resources[ids_.find(id)->second].exclusive_discovery) exclusive.insert(name);
+    if (!in_.settings.symmetric || exclusive.contains(name)) limited.insert(name);
+  }
   for (auto& l : c.locations) {
     if (!limited.contains(l.what) || l.weight.must_not() || l.promoted) continue;
     auto where = l.node.empty() ? *config::read_condition(l.where) : is_node(l.node.text);
@@ -119,6 +123,7 @@ void drafter::forbid_what_is_not_allowed() {
     all.parts = not_there[name];
     if (all.parts.size() == 1) all = config::condition(all.parts.front());
     c.locations.push_back({name, {}, score::minus_infinity(), text_of(all)});
+    c.locations.back().look = !exclusive.contains(name) || !config::goes_by_names(c.locations.back());
   }
 }
 

@@ -1,6 +1,7 @@
 // Primitives, groups, clones.
 #include "conf/defaults.hpp"
 #include "conf/units.hpp"
+#include "messages/numbered.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 #include "tools/pacemaker/import/containers.hpp"
 #include "tools/pacemaker/import/draft.hpp"
@@ -21,6 +22,11 @@ constexpr std::uint32_t every_failure = config::max_failures;
 // Units of systemd, and init scripts.
 bool takes_no_more_than_a_name(cib::text standard) {
   return standard == "systemd" || standard == "lsb" || standard == "service";
+}
+
+// Or is a bundle.
+bool is_in_clone(const sched::input& in, const sched::resource& r) {
+  return sched::is_clone_like(r.kind) || (r.parent.valid() && is_in_clone(in, in.resources[r.parent]));
 }
 
 } // namespace
@@ -80,6 +86,7 @@ config::parameters drafter::parameters(const cib::resource& from) {
 }
 
 bool drafter::primitive(const cib::resource& from) {
+  if (known(from.id).remote_connection) return connection(from), false;
   auto name = name_for(from, names_);
   if (!name) return false;
   auto& r = known(from.id);
@@ -95,8 +102,9 @@ bool drafter::primitive(const cib::resource& from) {
   auto readable = conf::parse_agent(conf::text_of(agent));
   if (!readable || *readable != agent)
     return leave_out(from, "agent standard", fmt::format("no agent of ours: {}", conf::text_of(agent))), false;
-  if (r.remote_connection || r.container.valid() || r.connects.valid())
-    return leave_out(from, "remote node", "remote and guest nodes are not known"), false;
+  if (r.container.valid())
+    differs("container",
+            fmt::format("{}: when it fails, it is restarted, and not {}", from.id, in_.resources[r.container].name));
   config::resource to;
   to.name = resource_name{*name};
   to.agent = agent;
@@ -113,6 +121,7 @@ bool drafter::primitive(const cib::resource& from) {
   operations(from, to);
   meta(r, to);
   migration(from, to);
+  to.uses = amounts(from.utilization, from.id);
   unsaid_meta(r);
   name_of_.emplace(from.id, to.name.text);
   out_.cluster.resources.push_back(std::move(to));
@@ -127,6 +136,7 @@ config::consequence drafter::on_fail(const cib::resource& from, cib::text operat
   if (said == "block") return consequence::block;
   for (auto each : {consequence::stop, consequence::standby, consequence::fence})
     if (!stops && said == name_of(each)) return each;
+  if ((operation == "promote" || operation == "monitor") && said == "demote") return consequence::demote;
   if (operation == "monitor" && said == "ignore") return consequence::ignore;
   differs("on-fail", fmt::format("{}: on-fail={} of its {}: no counterpart", from.id, said, operation));
   return consequence::usual;
@@ -196,6 +206,8 @@ void drafter::operations(const cib::resource& from, config::resource& to) {
     else if (!depth.empty())
       differs("operation parameter", fmt::format("OCF_CHECK_LEVEL={} of {}, monitor: no counterpart", depth, from.id));
     m.on_fail = on_fail(from, op.name, then);
+    if (m.on_fail == config::consequence::demote && m.only_in != config::role::promoted)
+      m.on_fail = config::consequence::usual; // as by the peer
     to.monitors.push_back(m);
   }
   std::stable_sort(to.monitors.begin(), to.monitors.end(), [](auto& a, auto& b) { return a.interval < b.interval; });
@@ -208,6 +220,12 @@ void drafter::meta(const sched::resource& r, config::resource& to) {
   if (!in_.settings.fencing) to.accepts.insert(config::proof_kind::assumed);
   to.priority = r.priority;
   to.managed = r.managed && !r.maintenance;
+  to.any_health = r.allows_unhealthy;
+  to.critical = r.critical;
+  if (r.on_multiple != sched::multiple_active::stop_start && !is_in_clone(in_, r))
+    to.on_twice = r.on_multiple == sched::multiple_active::block       ? config::twice_policy::block
+                  : r.on_multiple == sched::multiple_active::stop_only ? config::twice_policy::stop
+                                                                       : config::twice_policy::keep;
   if (r.maintenance) remark("maintenance", fmt::format("{}: maintenance=true is managed = false here", r.name));
   to.stickiness = score{r.stickiness.value_or(in_.settings.stickiness)};
   if (r.target == sched::role::stopped) to.target = config::role::stopped;
@@ -238,17 +256,12 @@ void drafter::migration(const cib::resource& from, config::resource& to) {
 }
 
 void drafter::unsaid_meta(const sched::resource& r) {
-  if (!r.uses.empty() && in_.settings.strategy != sched::placement::standard)
-    differs("utilization", fmt::format("{}: utilization: no counterpart", r.name));
-  else if (!r.uses.empty())
-    remark("utilization", fmt::format("{}: utilization: no counterpart, and the strategy does not use it", r.name));
-  if (r.on_multiple != sched::multiple_active::stop_start)
-    differs("multiple-active", fmt::format("{}: multiple-active: no counterpart", r.name));
+  if (r.on_multiple != sched::multiple_active::stop_start && is_in_clone(in_, r))
+    differs("multiple-active", fmt::format("{}: multiple-active: no counterpart in a clone", r.name));
   bool unfenced = std::ranges::any_of(in_.resources, [](auto& other) { return other.fence_device && other.unfences; });
   if (r.needs == sched::requirement::nothing || (r.needs == sched::requirement::unfencing && !unfenced) ||
       (r.needs == sched::requirement::quorum && in_.settings.fencing))
     differs("requires", fmt::format("{}: requires: no counterpart; what may run elsewhere waits for a proof", r.name));
-  if (!r.critical) differs("critical", fmt::format("{}: critical=false: no counterpart", r.name));
   if (r.restarts_with_optional) differs("restart-type", fmt::format("{}: restart-type: no counterpart", r.name));
 }
 
@@ -266,7 +279,11 @@ void drafter::bundle(const cib::resource& from) {
     return leave_out(from, "bundle", "only an OCF agent looks after what is inside a container");
   std::vector<node_name> nodes;
   for (auto& n : out_.cluster.nodes) nodes.push_back(n.name);
-  auto is = container_of(b, *name, inner, inner ? parameters(*inner) : config::parameters{}, nodes);
+  // An agent that speaks to the cluster goes by the name that the cluster knows: the container takes the agent's.
+  bool speaks = inner && (b.promoted_max > 0 || calls_the_cluster(inner->agent)) &&
+                usable_name(inner->id) == inner->id && names_.emplace(inner->id).second;
+  auto is = container_of(b, *name, inner, inner ? parameters(*inner) : config::parameters{}, nodes, speaks);
+  if (speaks) name = inner->id;
   for (auto& what : is.differs) differs("bundle", fmt::format("{}: {}", from.id, what));
   config::resource to;
   to.name = resource_name{*name};
@@ -276,17 +293,20 @@ void drafter::bundle(const cib::resource& from) {
   if (to.monitors.empty()) to.monitors.push_back({60s, 20s, {}, 0}); // as often as there
   meta(known(from.id), to);
   to.clone = config::clone_options{.max = std::min(b.replicas, config::max_instances), .interleave = true};
+  for (const auto* each : {&from, inner})
+    if (auto said = each && speaks ? cib::evaluate_one(each->meta, "notify", at(in_.now)) : std::nullopt)
+      to.clone->notify = cib::to_bool(*said).value_or(false);
+  to.uses = amounts(inner ? inner->utilization : from.utilization, from.id);
   if (inner && b.promoted_max > 0) {
     to.promotable = config::promotable_options{.max = std::min(b.promoted_max, config::max_instances)};
     to.target = to.target == config::role::stopped ? to.target : config::role::promoted;
-    differs("bundle", fmt::format("{}: from inside no agent can set a promotion score: give `promotable` one, if any "
-                                  "instance may be promoted",
-                                  from.id));
   }
   if (inner) name_of_.emplace(inner->id, to.name.text);
   name_of_.emplace(from.id, to.name.text);
-  out_.sections.push_back({conf::named_kind::resource, to.name.text});
-  out_.cluster.resources.push_back(std::move(to));
+  out_.sections.push_back({is.numbered ? conf::named_kind::group : conf::named_kind::resource, to.name.text});
+  if (!is.numbered) return out_.cluster.resources.push_back(std::move(to));
+  to.clone->node_max = std::clamp(b.replicas_per_host, 1U, config::max_instances);
+  config::add_numbered(out_.cluster, to);
 }
 
 // --- collections ---
@@ -330,6 +350,29 @@ void drafter::promotable(const cib::resource& clone, const cib::resource& inner,
   if (r.promoted_max == 0) differs("promoted-max", fmt::format("{}: promoted-max=0", clone.id));
 }
 
+bool drafter::can_be_numbered(const cib::resource& clone) const {
+  auto& r = known(clone.id);
+  auto& inner = clone.children.front();
+  return r.unique && !r.promotable && inner.kind == cib::resource_kind::primitive && inner.standard == "ocf" &&
+         inner.id.size() + std::string_view{":127"}.size() <= config::max_name;
+}
+
+// The resource that was written last becomes its instances.
+void drafter::number_last(const sched::resource& clone) {
+  auto& c = out_.cluster;
+  auto written = std::move(c.resources.back());
+  c.resources.pop_back();
+  if (!written.clone->max)
+    written.clone->max = static_cast<std::uint32_t>(std::min<std::size_t>(c.nodes.size(), config::max_instances));
+  if (clone.ordered || clone.notify)
+    differs("globally-unique",
+            fmt::format("{}: numbered instances are neither ordered nor told of each other", clone.name));
+  if (clone.interleave)
+    remark("interleave", fmt::format("{}: numbered instances wait for all that is before them", clone.name));
+  config::add_numbered(c, written);
+  out_.sections.back().kind = conf::named_kind::group;
+}
+
 void drafter::clone(const cib::resource& from) {
   if (!met_.emplace(from.id).second) return;
   auto& r = known(from.id);
@@ -349,16 +392,18 @@ void drafter::clone(const cib::resource& from) {
   c.interleave = r.interleave;
   c.ordered = r.ordered;
   c.notify = r.notify && !takes_no_more_than_a_name(inner.standard); // whose agent has nothing that could be told
-  if (r.unique) differs("globally-unique", fmt::format("{}: globally-unique: instances have no number", from.id));
-  if (r.clone_node_max > 1 && can_.many_on_a_node) c.node_max = std::min(r.clone_node_max, config::max_instances);
-  if (r.clone_node_max > 1 && !can_.many_on_a_node)
+  bool numbered = can_be_numbered(from);
+  if (r.unique && !numbered)
+    differs("globally-unique", fmt::format("{}: globally-unique: instances have no number", from.id));
+  if (r.clone_node_max > 1 && (numbered || can_.many_on_a_node))
+    c.node_max = std::min(r.clone_node_max, config::max_instances);
+  if (r.clone_node_max > 1 && !numbered && !can_.many_on_a_node)
     differs("clone-node-max",
             fmt::format("{}: more than one instance on a node: not carried out by this version", from.id));
   if (r.notify && !can_.notify) {
     c.notify = false;
     remark("notify", fmt::format("{}: notifications are not carried out by this version", from.id));
   }
-  if (r.clone_min > 0) differs("clone-min", fmt::format("{}: clone-min: no counterpart", from.id));
   auto written = out_.cluster.resources.size();
   if (inner.kind == cib::resource_kind::group) {
     group(inner, c);
@@ -376,6 +421,7 @@ void drafter::clone(const cib::resource& from) {
     name_of_.emplace(from.id, found->second);
   else
     left_out_.emplace(from.id);
+  if (numbered && out_.cluster.resources.size() > written) number_last(r);
 }
 
 } // namespace troupe::pacemaker::import_cib

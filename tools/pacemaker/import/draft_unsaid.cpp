@@ -57,7 +57,8 @@ constexpr cib::text known_meta =
     " allow-unhealthy-nodes migration-threshold failure-timeout multiple-active multiple_active requires allow-migrate"
     " restart-type collocated ordered globally-unique globally_unique interleave notify promotable clone-max clone_max"
     " clone-node-max clone_node_max clone-min promoted-max master-max master_max promoted-node-max master-node-max"
-    " master_node_max provides remote-node container "; // op_defaults' are told by resources()
+    " master_node_max provides remote-node container container-attribute-target "; // op_defaults' are told by
+                                                                                   // resources()
 
 bool lists(cib::text words, cib::text word) {
   return words.find(fmt::format(" {} ", word)) != cib::text::npos;
@@ -102,9 +103,6 @@ void drafter::unsaid_value(pugi::xml_node set, pugi::xml_node pair, const std::s
   if (kind == "instance_attributes" && of == "op" && !of_depth)
     differs("operation parameter",
             fmt::format("{}={} of {}: no counterpart", name, pair.attribute("value").value(), whose));
-  if (of == "node" && kind == "utilization")
-    remark("utilization",
-           fmt::format("{} of {}: the number of resources counts", name, set.parent().attribute("uname").value()));
 }
 
 } // namespace troupe::pacemaker::import_cib

@@ -1,0 +1,74 @@
+// What a CIB says of its nodes beside their names, and of what goes with that.
+#include "tools/pacemaker/import/drafted.hpp"
+
+namespace troupe::pacemaker::import_cib::import_test {
+
+static std::string with_sets(const std::string& id, const std::string& meta, const std::string& uses = {}) {
+  return R"(<primitive id=")" + id + R"(" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id=")" + id +
+         R"(-m">)" + meta + R"(</meta_attributes><utilization id=")" + id + R"(-u">)" + uses +
+         "</utilization></primitive>";
+}
+
+static bool anything_differs(const draft& d) {
+  return std::ranges::any_of(d.notes, &note::differs);
+}
+
+TEST_CASE("remote nodes are light ones, and a guest runs in its machine") {
+  auto d = drafted(cib_with(R"(<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>)" +
+                                with_sets("vm", option("remote-node", "shop")) + db + fence("all", "fence_xvm", {}),
+                            R"(<rsc_location id="l" rsc="db" node="shop" score="5"/>)"));
+  CHECK_FALSE(anything_differs(d));
+  REQUIRE(d.cluster.nodes.size() == 4);
+  CHECK((d.cluster.nodes[2].light && d.cluster.nodes[2].runs_in.empty()));
+  CHECK(d.cluster.nodes[3].runs_in.text == "vm");
+  CHECK(d.cluster.resources.size() == 2);
+  CHECK(d.cluster.locations.at(0).node.text == "shop");
+  CHECK(d.cluster.devices.at(0).targets == std::vector{node_name{"far"}, node_name{"n1"}, node_name{"n2"}});
+}
+
+TEST_CASE("what hangs on the connection to a remote node differs") {
+  auto d = drafted(cib_with(R"(<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>)" + db,
+                            R"(<rsc_order id="o" first="far" then="db"/>)"));
+  CHECK(notes(d).find("differs: remote node: o: db does not wait for that node") != std::string::npos);
+}
+
+TEST_CASE("utilization comes along where a strategy uses it, and health with its colours") {
+  auto big = with_sets("db", option("allow-unhealthy-nodes", "true"), option("cpu", "4"));
+  CHECK(drafted(cib_with(big)).cluster.resources.at(0).uses.empty());
+  auto d = drafted(
+      cib_with(big, {}, option("placement-strategy", "minimal") + option("node-health-strategy", "only-green")));
+  CHECK(notes(d) == "");
+  CHECK(d.cluster.placement == config::placement_policy::packed);
+  CHECK(d.cluster.resources.at(0).uses == config::amounts{{"cpu", 4}});
+  CHECK(d.cluster.resources.at(0).any_health);
+  CHECK(d.cluster.health->yellow.must_not());
+}
+
+TEST_CASE("orders that count, or only keep apart in time; and what is not looked for") {
+  auto d = drafted(
+      cib_with(R"(<clone id="c"><meta_attributes id="m">)" + option("clone-min", "2") + "</meta_attributes>" + db +
+                   "</clone>" + dummy("a") + dummy("b") + dummy("web"),
+               R"(<rsc_order id="o1" first="c" then="web"/><rsc_order id="o2" first="a" then="b" kind="Serialize"/>
+      <rsc_order id="o3"><resource_set id="s1" sequential="false" require-all="false"><resource_ref id="a"/>
+        <resource_ref id="b"/></resource_set><resource_set id="s2"><resource_ref id="web"/></resource_set></rsc_order>
+      <rsc_location id="l" rsc="a" node="n2" score="-INFINITY" resource-discovery="never"/>)"));
+  CHECK(notes(d) == "");
+  CHECK(d.cluster.orders.at(0).at_least == 2);
+  CHECK(d.cluster.orders.at(1).kind == config::order_kind::serial);
+  CHECK(d.cluster.orders.at(2).or_first == std::vector<std::string>{"b"});
+  CHECK_FALSE(d.cluster.locations.at(0).look);
+}
+
+TEST_CASE("a recipient with options of his own has an alert of his own") {
+  auto d = drafted(cib_with(db, {}, {}, {},
+                            R"(<alerts><alert id="mail" path="/m"><recipient id="r" value="boss">
+      <meta_attributes id="m">)" +
+                                option("timeout", "5s") + R"(</meta_attributes></recipient>
+      <recipient id="s" value="me"/></alert></alerts>)"));
+  CHECK(notes(d) == "");
+  CHECK(d.cluster.alerts.at(0).recipients == std::vector<std::string>{"me"});
+  CHECK(d.cluster.alerts.at(1).recipients == std::vector<std::string>{"boss"});
+  CHECK(d.cluster.alerts.at(1).timeout == std::chrono::seconds{5});
+}
+
+} // namespace troupe::pacemaker::import_cib::import_test
