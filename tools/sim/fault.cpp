@@ -6,7 +6,7 @@ namespace troupe::sim {
 
 namespace {
 
-std::string quoted(std::string_view text) {
+std::string in_quotes(std::string_view text) {
   std::string out = "\"";
   for (char c : text) {
     if (c == '"' || c == '\\') out += '\\';
@@ -16,10 +16,10 @@ std::string quoted(std::string_view text) {
 }
 
 std::string value_text(const node_name& name) {
-  return quoted(name.text);
+  return in_quotes(name.text);
 }
 std::string value_text(const std::string& text) {
-  return quoted(text);
+  return in_quotes(text);
 }
 std::string value_text(bool value) {
   return value ? "true" : "false";
@@ -31,11 +31,11 @@ std::string value_text(rate value) {
   return fmt::format("{}", value.ppm);
 }
 std::string value_text(duration value) {
-  return quoted(show(value));
+  return in_quotes(show(value));
 }
 std::string value_text(const nodes& list) {
   std::string out = "[";
-  for (const auto& name : list) out += (out.size() > 1 ? ", " : "") + quoted(name.text);
+  for (const auto& name : list) out += (out.size() > 1 ? ", " : "") + in_quotes(name.text);
   return out + "]";
 }
 
