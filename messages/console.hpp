@@ -109,7 +109,9 @@ struct ask_node {
   bool operator==(const ask_node&) const = default;
 };
 // Answered again and again, whenever something has changed, until the caller asks something else or hangs up: the
-// cluster with node_status and event_list (what is new in the history), a question with its own answer.
+// cluster with node_status and event_list (what is new in the history), a question with its own answer. Who watches the
+// cluster also hears `noted` once in each `pulse`, so that he can tell a calm cluster from a daemon that hangs.
+inline constexpr duration pulse = std::chrono::seconds{1};
 struct watch {
   std::optional<ask_node> node{}; // unset: the cluster
   bool operator==(const watch&) const = default;

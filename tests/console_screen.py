@@ -8,6 +8,7 @@ import os
 import re
 import shlex
 import shutil
+import signal
 import subprocess
 import sys
 
@@ -166,6 +167,34 @@ def test_status_follows(c):
             equal(process.wait(DEADLINE), 3)
         finally:
             process.kill()
+
+
+def test_a_daemon_that_hangs_is_not_taken_for_a_calm_one(c):
+    c.form()
+    t = console(c, "n1")
+    follows = Terminal(c, [TROUPE, "status", "--follow", "--socket", c["n1"].control])
+    try:
+        t.wait("all is well")
+        follows.wait("members")
+        c["n1"].process.send_signal(signal.SIGSTOP)
+        for each in (t, follows):
+            assert "the daemon is silent" in each.wait("the daemon is silent").splitlines()[0], each.seen()
+            assert "all is well" not in each.seen(), each.seen()
+        c["n1"].process.send_signal(signal.SIGCONT)
+        for each in (t, follows):
+            c.wait("it is heard again", lambda each=each: "the daemon is silent" not in each.seen())
+    finally:
+        t.end()
+        follows.end()
+
+
+def test_status_of_what_is_not_there(c):
+    c.form()
+    for more in ((), ("--follow",)):
+        answer = c["n1"].troupe("status", "--node", "n9", *more)
+        equal((answer.status, answer.out), (1, ""))
+        assert "there is no node 'n9'" in answer.err, answer
+    assert c["n1"].troupe("status", "--node", "n2", "--state", "running").out.count("n2"), "it is refused"
 
 
 def main():

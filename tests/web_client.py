@@ -4,6 +4,7 @@ import http.client
 import json
 import signal
 import subprocess
+import time
 
 from real_nodes import DEADLINE  # which knows where lab is
 from lab.network import free_ports
@@ -57,7 +58,9 @@ class Stream:
     def await_event(self, name, so):
         """The data of the next event of this name of which it is so."""
         seen = None
+        deadline = time.monotonic() + DEADLINE  # signs of life keep the connection's own from ending
         for line in self.answer:
+            assert time.monotonic() < deadline, f"not within {DEADLINE}s; the last {name}: {seen}"
             word, _, rest = line.decode().rstrip("\n").partition(": ")
             if word == "event":
                 kind = rest

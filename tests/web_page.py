@@ -5,6 +5,7 @@ Usage: web_page.py BIN. Closes with `N passed, N failed`.
 """
 import contextlib
 import pathlib
+import signal
 import subprocess
 import sys
 
@@ -58,6 +59,17 @@ def test_tells_what_changes_as_it_changes(c):
         stream.await_event("cluster", lambda told: "the daemon" in told["trouble"])
         c["n1"].start()
         stream.await_event("cluster", lambda told: told["trouble"] == "" and told["leader"])
+
+
+def test_a_daemon_that_hangs_is_told_first(c):
+    c["n1"].start()  # of no cluster: nothing that it says ever changes
+    with Web(BIN, c["n1"].control) as web, web.live() as stream:
+        calm = stream.await_event("cluster", lambda told: told.get("findings"))
+        c["n1"].process.send_signal(signal.SIGSTOP)
+        told = stream.await_event("cluster", lambda told: "the daemon is silent" in told["trouble"])
+        equal((told["headline"], told["is"]), (told["trouble"], "danger"))
+        c["n1"].process.send_signal(signal.SIGCONT)
+        equal(stream.await_event("cluster", lambda told: told["trouble"] == "")["headline"], calm["headline"])
 
 
 def test_many_look_and_the_daemon_hears_one(c):

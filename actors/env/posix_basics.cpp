@@ -20,4 +20,8 @@ stamp posix_calendar::now() {
   return std::chrono::floor<std::chrono::milliseconds>(std::chrono::system_clock::now());
 }
 
+instant posix_now() {
+  return instant{std::chrono::steady_clock::now().time_since_epoch()};
+}
+
 } // namespace troupe::env

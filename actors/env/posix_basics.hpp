@@ -1,4 +1,4 @@
-// The small real parts of env: entropy and calendar.
+// The small real parts of env: entropy, calendar and clock.
 #pragma once
 
 #include "actors/env/env.hpp"
@@ -15,5 +15,7 @@ class posix_calendar final : public calendar {
 public:
   stamp now() override;
 };
+
+instant posix_now(); // for commands, which have no loop that could tell them
 
 } // namespace troupe::env

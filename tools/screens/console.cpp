@@ -65,7 +65,8 @@ private:
 
   // Opens what the page needs, and ends what it needs no more.
   void ask() {
-    if (!cluster_.is_open()) known_.trouble = cluster_.open(options_.socket, console::watch{});
+    if (!cluster_.is_open()) // a trouble ends with the next status: a daemon that hangs takes calls, too
+      if (auto why = cluster_.open(options_.socket, console::watch{}); !why.empty()) known_.trouble = why;
     const auto& here = screen_.here();
     auto subject = std::to_string(static_cast<int>(here.at)) + "/" + here.subject + "/" + here.detail;
     if (subject != shown_) {
@@ -109,7 +110,7 @@ private:
       all_open = all_open && q.talk->is_open();
     }
     constexpr int try_again = 1000; // milliseconds, while the daemon is away
-    ::poll(waits.data(), waits.size(), all_open ? -1 : try_again);
+    ::poll(waits.data(), waits.size(), cluster_.patience(all_open ? -1 : try_again));
     return (waits[0].revents & (POLLHUP | POLLERR | POLLNVAL)) == 0;
   }
 

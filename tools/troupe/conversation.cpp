@@ -1,7 +1,11 @@
 #include "tools/troupe/conversation.hpp"
 
+#include "actors/env/posix_basics.hpp"
+
+#include <algorithm>
 #include <array>
 #include <cerrno>
+#include <chrono>
 #include <cstring>
 #include <sys/socket.h>
 #include <sys/un.h>
@@ -17,7 +21,7 @@ std::string reach(int fd, const std::string& path) {
   if (path.empty() || path.size() >= sizeof address.sun_path) return "the path of a socket has 1 to 107 bytes";
   std::memcpy(address.sun_path, path.c_str(), path.size());
   if (fd < 0 || ::connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
-    return std::strerror(errno);
+    return errno == EAGAIN ? "it takes no calls, and seems to hang" : std::strerror(errno);
   return {};
 }
 
@@ -36,10 +40,11 @@ bool write_all(int fd, byte_view bytes) {
 std::string conversation::open(const std::string& socket, const console::request& r) {
   close();
   reader_ = console::frame_reader{console::max_answer};
-  fd_ = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  fd_ = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
   auto why = conversation_detail::reach(fd_, socket);
   if (why.empty() && !conversation_detail::write_all(fd_, console::frame(console::encode(r))))
     why = std::strerror(errno);
+  if (const auto* w = std::get_if<console::watch>(&r); w != nullptr && !w->node) silence_.emplace(env::posix_now());
   if (why.empty()) return {};
   close();
   return "cannot reach the daemon at " + socket + ": " + why;
@@ -48,6 +53,15 @@ std::string conversation::open(const std::string& socket, const console::request
 void conversation::close() {
   if (fd_ >= 0) ::close(fd_);
   fd_ = -1;
+  silence_.reset();
+}
+
+int conversation::patience(int otherwise) const {
+  auto due = silence_ ? silence_->deadline() : std::nullopt;
+  if (!due) return otherwise;
+  auto left = std::clamp(*due - env::posix_now(), duration{}, max_silence);
+  auto milliseconds = static_cast<int>(std::chrono::ceil<std::chrono::milliseconds>(left).count());
+  return otherwise < 0 ? milliseconds : std::min(otherwise, milliseconds);
 }
 
 std::vector<console::answer> conversation::read(std::string& ended) {
@@ -75,6 +89,7 @@ std::vector<console::answer> conversation::read(std::string& ended) {
       out.push_back(std::move(*read));
     }
   }
+  if (silence_) return silence_->hear(std::move(out), env::posix_now());
   return out;
 }
 

@@ -32,7 +32,7 @@ int follow(const talk_options& o, const console::watch& what,
   std::string ended;
   while (ended.empty()) {
     pollfd waits{talk.fd(), POLLIN, 0};
-    if (::poll(&waits, 1, -1) < 0 && errno != EINTR) return fail(o, "cannot wait for the daemon");
+    if (::poll(&waits, 1, talk.patience()) < 0 && errno != EINTR) return fail(o, "cannot wait for the daemon");
     for (const auto& answer : talk.read(ended)) {
       if (auto status = show(answer)) return *status;
       std::fflush(stdout);

@@ -227,7 +227,7 @@ std::vector<service_row> folded(const std::vector<service_row>& rows, std::size_
 }
 
 std::vector<std::string> state_words() {
-  std::vector<std::string> out{wrong_state};
+  std::vector<std::string> out{wrong_state, running_state};
   for (auto s = service_state::good;; s = static_cast<service_state>(static_cast<int>(s) + 1)) {
     out.emplace_back(word_of(s));
     if (s == service_state::not_promoted) return out;
@@ -238,6 +238,7 @@ bool wanted(const selection& of, const service_row& row) {
   auto matches = [&](const std::string& name) { return ::fnmatch(of.name.c_str(), name.c_str(), 0) == 0; };
   if (!of.name.empty() && !matches(row.name) && !(!row.group.empty() && matches(row.group))) return false;
   if (!of.node.empty() && std::ranges::find(row.nodes, of.node) == row.nodes.end()) return false;
+  if (of.state == running_state) return row.word == word_of(service_state::good);
   return of.state.empty() || (of.state == wrong_state ? !is_well(row) : of.state == row.word);
 }
 

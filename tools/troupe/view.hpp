@@ -82,10 +82,11 @@ std::vector<service_row> folded(const std::vector<service_row>& rows, std::size_
 struct selection {
   std::string node{};
   std::string name{};  // of a resource or its group, with * and ?
-  std::string state{}; // as in --json; or "wrong": all that is not well
+  std::string state{}; // as in --json; "wrong": all that is not well; "running": how people call "good"
   [[nodiscard]] bool all() const { return node.empty() && name.empty() && state.empty(); }
 };
 inline constexpr const char* wrong_state = "wrong";
+inline constexpr const char* running_state = "running";
 std::vector<std::string> state_words(); // that `state` may be
 bool wanted(const selection& of, const service_row& row);
 bool wanted(const selection& of, const node_row& row);

@@ -131,6 +131,7 @@ TEST_CASE("what somebody wants to see") {
   };
   CHECK(names({}).size() == 100);
   CHECK(names({.state = "wrong"}) == std::vector<std::string>{"r050"});
+  CHECK(names({.state = "running"}).size() == 99);
   CHECK(names({.state = "waits"}) == std::vector<std::string>{"r050"});
   CHECK(names({.node = "n2"}).size() == 33);
   CHECK(names({.name = "r00?"}).size() == 10);

@@ -22,6 +22,7 @@ public:
 
   [[nodiscard]] const question& what() const { return what_; }
   [[nodiscard]] int fd() const { return talk_.fd(); }
+  [[nodiscard]] int patience(int otherwise) const { return talk_.patience(otherwise); }
   [[nodiscard]] const screens::known& known() const { return known_; }
   [[nodiscard]] bool has_viewers() const { return !viewers_.empty(); }
 

@@ -63,7 +63,7 @@ void hub::run() {
     }
     std::vector<pollfd> waits;
     for (int fd : fds) waits.push_back({fd, POLLIN, 0});
-    ::poll(waits.data(), waits.size(), heard ? -1 : try_again);
+    ::poll(waits.data(), waits.size(), feeds_.front().patience(heard ? -1 : try_again));
     std::uint64_t rung = 0;
     [[maybe_unused]] auto got = ::read(wake_, &rung, sizeof rung);
     for (auto& f : feeds_) f.read();

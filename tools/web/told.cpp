@@ -73,7 +73,7 @@ using namespace told_detail;
 nlohmann::ordered_json cluster_json(const screens::known& k) {
   if (!k.status) return {{"trouble", k.trouble}};
   auto v = cli::view_of(*k.status);
-  auto of = cli::headline_of(v);
+  auto of = k.trouble.empty() ? cli::headline_of(v) : cli::headline{k.trouble, health::danger};
   ordered_json out{{"trouble", k.trouble}, {"name", v.name},         {"seen_by", v.seen_by}, {"leader", v.leader},
                    {"led", v.led},         {"survives", v.survives}, {"headline", of.text},  {"is", word_of(of.is)}};
   out["findings"] = list_of(v.findings, [](const console::finding& f) {

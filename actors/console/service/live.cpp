@@ -13,13 +13,19 @@ namespace live_parts {
 
 void look(live_actor* self);
 
+void look_by(live_actor* self, instant when) {
+  auto& state = self->state;
+  state.next_look = std::min(state.next_look.value_or(when), when);
+  state.alarm.set(self, when);
+}
+
 void looked(live_actor* self) {
   auto& state = self->state;
   auto now = env::now_of(self);
   state.looks = false;
   state.rests_until = now + std::max(look_at_most, 4 * (now - state.begun));
-  state.alarm.set(self, std::exchange(state.news, false) ? state.rests_until
-                                                         : std::max(state.rests_until, now + look_at_least));
+  look_by(self,
+          std::exchange(state.news, false) ? state.rests_until : std::max(state.rests_until, now + look_at_least));
 }
 
 void tell(live_actor* self, answer what) {
@@ -82,7 +88,7 @@ void look(live_actor* self) {
     return;
   }
   auto now = env::now_of(self);
-  if (now < state.rests_until) return state.alarm.set(self, state.rests_until);
+  if (now < state.rests_until) return look_by(self, state.rests_until);
   state.looks = true;
   state.begun = now;
   if (state.what.node) return look_at_nodes(self);
@@ -94,6 +100,24 @@ void look(live_actor* self) {
             });
 }
 
+// The pulse does not wait for a look, which takes its time in a large cluster.
+void do_what_is_due(live_actor* self) {
+  auto& state = self->state;
+  auto now = env::now_of(self);
+  if (!state.what.node) {
+    if (state.next_pulse <= now) {
+      state.next_pulse = now + pulse;
+      self->send(state.caller, live_said{noted{}});
+    }
+    state.alarm.set(self, state.next_pulse);
+  }
+  if (state.next_look && *state.next_look <= now) {
+    state.next_look.reset();
+    look(self);
+  }
+  state.alarm.set(self, state.next_look);
+}
+
 } // namespace live_parts
 
 caf::behavior live(live_actor* self, status_place where, caf::actor peers, watch what, caf::actor caller) {
@@ -103,13 +127,15 @@ caf::behavior live(live_actor* self, status_place where, caf::actor peers, watch
   state.peers = std::move(peers);
   state.what = std::move(what);
   state.caller = std::move(caller);
-  live_parts::look(self);
+  state.next_look = env::now_of(self);
+  state.next_pulse = *state.next_look + pulse;
+  live_parts::do_what_is_due(self);
   return {
       [=](const cluster::state_is&) { live_parts::look(self); },
       [=](const cluster::state_changed&) { live_parts::look(self); },
       [=](const cluster::leader_is&) { live_parts::look(self); },
       [=](env::wake w) {
-        if (self->state.alarm.rang(w)) live_parts::look(self);
+        if (self->state.alarm.rang(w)) live_parts::do_what_is_due(self);
       },
   };
 }

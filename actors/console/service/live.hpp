@@ -27,7 +27,9 @@ struct live_state {
   std::optional<answer> told;
   log_index events_told;
   bool any_event_told = false;
-  env::alarm alarm;
+  instant next_pulse{};
+  env::alarm alarm; // for the next look, or the next pulse
+  std::optional<instant> next_look;
 };
 using live_actor = caf::stateful_actor<live_state, watching::observed<caf::event_based_actor>>;
 
