@@ -37,6 +37,8 @@ def look(page, address, name):
             page.open(f"{address}#/{where}")
             page.wait(f"/{where} is drawn",
                       lambda: page.run("return document.querySelector('main').innerText.length > 20"))
+            page.wait("nothing glides", lambda: page.run("return document.getAnimations().every((a) => "
+                                                         "!(a instanceof CSSTransition))"))
             wide = page.run("return document.documentElement.scrollWidth - document.documentElement.clientWidth")
             equal((where, width, wide), (where, width, 0))
             if PICTURES:
@@ -64,15 +66,20 @@ def test_a_failover_is_seen(c, page):
             look(page, address, "well")
         page.run("window.stays = true")
         c["n2"].kill()
-        page.see("n2 is down", "LAST FAILOVER", "n2 was lost: what it ran was back after")
+        page.see("n2 is down", "LAST FAILOVER", "n2 was lost: what it ran was back after", "it is taken for dead")
         page.size(*SIZES[-1])
         assert "one more loss stops the cluster" in first_line(page), first_line(page)
         equal(page.run("return window.stays"), True)  # it was not loaded again
         where = page.run("return document.querySelector('.map a[href=\"#/service/db\"]').getAttribute('aria-label')")
         assert where in ("db on n1: running", "db on n3: running"), where
         look(page, address, "lost")
+        for turn in range(30):  # faster than the server notices that a page is left
+            page.open(f"{address}#/service/s{turn}")
+        page.open(f"{address}#/service/db")
+        page.see("db runs on")
         page.open(f"{address}#/timeline")
-        page.see(MARK)
+        page.see(MARK, "it is taken for dead")
+        assert "fenced" not in page.run("return document.body.innerText")  # fencing is off
         equal(page.run("return document.querySelectorAll('img').length"), 0)
         foreign = page.run("return performance.getEntriesByType('resource').map((e) => e.name)"
                            ".filter((name) => !name.startsWith(location.origin))")

@@ -45,8 +45,8 @@ class Web:
             return answer.status
 
     @contextlib.contextmanager
-    def live(self, query=""):
-        with self.ask(f"/live?{query}") as answer:
+    def live(self, query="", tab=None):
+        with self.ask(f"/live?{query}" + (f"&tab={tab}" if tab else "")) as answer:
             equal((answer.status, answer.getheader("Content-Type")), (200, "text/event-stream"))
             yield Stream(answer)
 

@@ -72,6 +72,16 @@ def test_a_daemon_that_hangs_is_told_first(c):
         equal(stream.await_event("cluster", lambda told: told["trouble"] == "")["headline"], calm["headline"])
 
 
+def test_who_browses_quickly_takes_the_room_of_one(c):
+    """That a browser has left a page, the server notices only when it next writes to it."""
+    c.form()
+    with Web(BIN, c["n1"].control) as web, contextlib.ExitStack() as pages:
+        for turn in range(2 * MOST):
+            last = pages.enter_context(web.live(f"page=service&subject=s{turn}", tab=f"mine.{turn}"))
+        last.await_event("why", lambda told: f"s{turn}" in told["why_not"])
+        equal(web.status("/live?tab=mine.0"), 503)  # overtaken on its way
+
+
 def test_many_look_and_the_daemon_hears_one(c):
     c["n1"].start()
     with Web(BIN, c["n1"].control) as web, contextlib.ExitStack() as pages:

@@ -24,11 +24,16 @@ hub::~hub() {
   ::close(wake_);
 }
 
-std::shared_ptr<viewer> hub::open(const screens::place& p) {
+std::shared_ptr<viewer> hub::open(const wanted_page& p) {
   std::lock_guard lock(mutex_);
+  auto left = std::ranges::find(viewers_, p.in.name, [](const visit& v) { return v.where.in.name; });
+  if (!p.in.name.empty() && left != viewers_.end()) {
+    if (left->where.in.turn > p.in.turn) return {};
+    part_from(left->who);
+  }
   if (ends_ || viewers_.size() == max_viewers) return {};
   auto v = std::make_shared<viewer>();
-  viewers_.push_back(v);
+  viewers_.push_back({v, p});
   newcomers_.push_back({v, p});
   wake();
   return v;
@@ -36,15 +41,20 @@ std::shared_ptr<viewer> hub::open(const screens::place& p) {
 
 void hub::close(const std::shared_ptr<viewer>& v) {
   std::lock_guard lock(mutex_);
-  std::erase(viewers_, v);
-  gone_.push_back(v);
+  part_from(v);
+}
+
+void hub::part_from(std::shared_ptr<viewer> v) {
+  v->end();
+  for (auto* all : {&viewers_, &newcomers_}) std::erase_if(*all, [&](const visit& each) { return each.who == v; });
+  gone_.push_back(std::move(v));
   wake();
 }
 
 void hub::end() {
   std::lock_guard lock(mutex_);
   ends_ = true;
-  for (auto& v : viewers_) v->end();
+  for (auto& v : viewers_) v.who->end();
   wake();
 }
 
@@ -72,16 +82,16 @@ void hub::run() {
 
 bool hub::tend(std::vector<int>& fds) {
   std::vector<std::shared_ptr<viewer>> gone;
-  std::vector<newcomer> come;
+  std::vector<visit> come;
   {
     std::lock_guard lock(mutex_);
     gone = std::exchange(gone_, {});
     come = std::exchange(newcomers_, {});
   }
-  for (auto& n : come) attend(n);
   for (auto& v : gone)
     for (auto& f : feeds_) f.remove(v);
   std::erase_if(feeds_, [&](const feed& f) { return &f != &feeds_.front() && !f.has_viewers(); });
+  for (auto& n : come) attend(n);
   if (!feeds_.front().has_viewers()) { // nobody looks: the daemon has no work with us
     feeds_.clear();
     feeds_.emplace_back(console::watch{});
@@ -97,7 +107,7 @@ bool hub::tend(std::vector<int>& fds) {
   return heard;
 }
 
-void hub::attend(const newcomer& n) {
+void hub::attend(const visit& n) {
   feeds_.front().add(n.who);
   for (auto& q : screens::questions_of(n.where, {})) listen_to(console::watch{q}, n.who);
   if (auto subject = screens::explained_subject(n.where); !subject.empty()) listen_to(console::ask_why{subject}, n.who);

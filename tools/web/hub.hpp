@@ -3,6 +3,7 @@
 
 #include "tools/screens/page.hpp"
 #include "tools/web/feed.hpp"
+#include "tools/web/request.hpp"
 
 #include <list>
 #include <mutex>
@@ -21,19 +22,20 @@ public:
   hub(const hub&) = delete;
   hub& operator=(const hub&) = delete;
 
-  std::shared_ptr<viewer> open(const screens::place& p); // none: as many look as may
+  std::shared_ptr<viewer> open(const wanted_page& p); // none: as many look as may, or its tab shows a later page
   void close(const std::shared_ptr<viewer>& v);
   void end(); // nobody looks any more, and nobody may begin to
 
 private:
-  struct newcomer {
+  struct visit {
     std::shared_ptr<viewer> who;
-    screens::place where;
+    wanted_page where;
   };
 
+  void part_from(std::shared_ptr<viewer> v); // under the lock
   void run();
   bool tend(std::vector<int>& fds); // false: the daemon is to be asked again
-  void attend(const newcomer& n);
+  void attend(const visit& n);
   void listen_to(question q, const std::shared_ptr<viewer>& v);
   void wake() const;
 
@@ -41,8 +43,8 @@ private:
   int wake_;
 
   std::mutex mutex_; // of what follows, up to the empty line
-  std::vector<std::shared_ptr<viewer>> viewers_, gone_;
-  std::vector<newcomer> newcomers_;
+  std::vector<visit> viewers_, newcomers_;
+  std::vector<std::shared_ptr<viewer>> gone_;
   bool ends_ = false;
 
   std::list<feed> feeds_; // only the thread's; the first one is of the cluster

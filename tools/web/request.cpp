@@ -40,6 +40,15 @@ std::optional<std::string> decoded(std::string_view text) {
   return out;
 }
 
+std::optional<tab> tab_in(std::string_view text) {
+  auto dot = text.rfind('.');
+  if (dot == std::string_view::npos) return std::nullopt;
+  tab out{std::string(text.substr(0, dot))};
+  auto [end, fault] = std::from_chars(text.data() + dot + 1, text.data() + text.size(), out.turn);
+  if (fault != std::errc{} || end != text.data() + text.size()) return std::nullopt;
+  return out;
+}
+
 struct known_page {
   std::string_view word;
   page is;
@@ -73,9 +82,9 @@ verdict judge(const request& r, const std::vector<std::string>& names) {
   return {};
 }
 
-result<screens::place> place_of(std::string_view query) {
+result<wanted_page> place_of(std::string_view query) {
   using namespace request_detail;
-  screens::place out;
+  wanted_page out;
   const known_page* found = &pages.front();
   while (!query.empty()) {
     auto part = query.substr(0, query.find('&'));
@@ -91,8 +100,12 @@ result<screens::place> place_of(std::string_view query) {
       out.subject = *value;
     } else if (key == "detail") {
       out.detail = *value;
+    } else if (key == "tab") {
+      auto read = tab_in(*value);
+      if (!read) return failure("a `tab` is a name, a dot and a number");
+      out.in = *read;
     } else {
-      return failure("a page has `page`, `subject` and `detail`");
+      return failure("a page has `page`, `subject`, `detail` and `tab`");
     }
   }
   out.at = found->is;

@@ -30,7 +30,16 @@ verdict judge(const request& r, const std::vector<std::string>& names);
 // "[::1]:7631" -> "::1"; "web.example:80" -> "web.example"
 std::string host_of(std::string_view header);
 
-// The page that a browser shows, by the query of its address: "page=service&subject=db".
-result<screens::place> place_of(std::string_view query);
+// A browser's tab shows one page at a time. That it has left one, a server learns only seconds later, when it writes
+// there; so the tab says who it is, and its new page takes the place of the old one.
+struct tab {
+  std::string name;       // empty: it does not say
+  std::uint64_t turn = 0; // counts its pages: their requests may overtake each other
+};
+struct wanted_page : screens::place {
+  tab in{};
+};
+// The page that a browser shows, by the query of its address: "page=service&subject=db&tab=NAME.TURN".
+result<wanted_page> place_of(std::string_view query);
 
 } // namespace troupe::web

@@ -45,7 +45,11 @@ TEST_CASE("a page's address names what is shown") {
   CHECK(fault("page=shell") == "there is no such page");
   CHECK(fault("page=service") == "this page needs a `subject`");
   CHECK(fault("page=links&subject=n1") == "this page has no `subject`");
-  CHECK(fault("pages=links") == "a page has `page`, `subject` and `detail`");
+  CHECK(fault("pages=links") == "a page has `page`, `subject`, `detail` and `tab`");
+  CHECK(web::place_of("tab=0.5x.12")->in.name == "0.5x");
+  CHECK(web::place_of("tab=0.5x.12")->in.turn == 12);
+  for (const auto* wrong : {"tab=a", "tab=a.", "tab=a.1x"})
+    CHECK_MESSAGE(fault(wrong) == "a `tab` is a name, a dot and a number", wrong);
   for (const auto* wrong : {"subject=%", "subject=%4", "subject=%zz", "subject=%+1"})
     CHECK_MESSAGE(fault(wrong) == "no value that a name can have", wrong);
   CHECK(fault("page=service&subject=" + std::string(console::max_subject + 1, 'a')) == "no value that a name can have");

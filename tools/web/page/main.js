@@ -13,7 +13,8 @@ const MARGINS = 32; // pixels that the style leaves beside the content
 
 const known = { cluster: undefined, events: [], failovers: [], why: undefined, facts: {}, trouble: "" };
 const view = { filter: "", unfolded: false };
-let stream, heard = 0, place = {};
+const TAB = crypto.getRandomValues(new Uint32Array(2)).join("-"); // by which the server knows whose page has been left
+let stream, heard = 0, place = {}, turn = 0;
 
 const at = (id) => document.getElementById(id);
 
@@ -40,6 +41,7 @@ function connect() {
   stream?.close();
   const { page, subject, detail } = place;
   const wanted = new URLSearchParams(page === "event" ? {} : { page, subject, detail });
+  wanted.set("tab", `${TAB}.${turn++}`);
   stream = new EventSource(`/live?${wanted}`);
   heard = Date.now();
   for (const [name, hear] of Object.entries(hears))
