@@ -18,7 +18,7 @@ sbd_dep = declare_dependency(link_with: sbd_lib, include_directories: root_inc, 
 # What agents expect and say; pure.
 agents_lib = static_library('agents', 'alert/call.cpp', 'metadata.cpp', 'parameter_check.cpp', 'secret_processes.cpp', 'text.cpp',
   'lsb/script.cpp', 'ocf/cluster_commands.cpp', 'ocf/operation.cpp', 'ocf/output.cpp', 'systemd/boot_units.cpp', 'systemd/operation.cpp', 'systemd/unit.cpp', 'fence/attempt.cpp', 'fence/proof.cpp', 'fence/protocol.cpp', 'fence/shutting_out.cpp',
-  include_directories: root_inc, dependencies: [exit_codes_dep, processes_dep, conf_dep, pugixml_dep, json_dep, fmt_dep])
+  include_directories: root_inc, dependencies: [exit_codes_dep, processes_dep, conf_dep, conf_secrets_dep, pugixml_dep, json_dep, fmt_dep])
 agents_dep = declare_dependency(link_with: agents_lib, include_directories: root_inc,
   dependencies: [exit_codes_dep, processes_dep, conf_dep, pugixml_dep, fmt_dep])
 

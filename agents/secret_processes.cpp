@@ -47,6 +47,28 @@ void reveal_input(command& run, const secret_processes::finder& find, revealed& 
   }
 }
 
+// Not the name of a file that has one; and nothing as short as "off", which a fence agent answers with.
+bool is_password(std::string_view name, std::string_view value) {
+  static constexpr std::array places{"file", "path", "script"};
+  constexpr std::size_t shortest = 4;
+  constexpr std::string_view of_resource = "OCF_RESKEY_";
+  if (name.starts_with(of_resource)) name.remove_prefix(of_resource.size());
+  return conf::is_secret_name(name) && value.size() >= shortest &&
+         std::ranges::none_of(places, [&](const char* end) { return name.ends_with(end); });
+}
+
+void add_plain_passwords(const command& run, std::vector<std::string>& to) {
+  for (const auto& [name, value] : run.environment)
+    if (is_password(name, value)) to.push_back(value);
+  for (std::string_view rest = run.input; !rest.empty();) {
+    auto line = rest.substr(0, rest.find('\n'));
+    rest.remove_prefix(std::min(rest.size(), line.size() + 1));
+    auto equals = line.find('=');
+    if (equals != std::string_view::npos && is_password(line.substr(0, equals), line.substr(equals + 1)))
+      to.emplace_back(line.substr(equals + 1));
+  }
+}
+
 bool begins_something(const command& run) {
   static constexpr std::array actions{"start", "promote", "migrate_from"};
   return !run.input.empty() || (run.arguments.size() > 1 && std::ranges::count(actions, run.arguments[1]) > 0);
@@ -59,6 +81,21 @@ void mask(std::string& text, const std::vector<std::string>& values) {
 }
 
 } // namespace
+
+std::vector<std::string> secret_processes::with_former(const std::string& slice,
+                                                       const std::vector<std::string>& present) {
+  if (!told_.contains(slice)) {
+    if (present.empty()) return {};
+    if (told_.size() == max_slices_told) told_.erase(told_.begin());
+  }
+  auto& all = told_[slice];
+  for (const auto& value : present) {
+    std::erase(all, value);
+    all.push_back(value);
+  }
+  while (all.size() > present.size() + max_former_passwords) all.erase(all.begin());
+  return all;
+}
 
 void secret_processes::run(const scope_name& scope, command run, done on_end) {
   revealed all;
@@ -74,7 +111,10 @@ void secret_processes::run(const scope_name& scope, command run, done on_end) {
                          prefix + "this node cannot read secret " + all.missing + "; `troupe secret set " +
                              all.missing + "` seals it anew\n"});
   }
+  if (describes) return real_.run(scope, std::move(run), std::move(on_end));
+  add_plain_passwords(run, all.values);
   std::erase(all.values, "");
+  all.values = with_former(scope.slice, all.values);
   std::ranges::sort(all.values, std::ranges::greater{}, &std::string::size); // one may be part of another
   if (all.values.empty()) return real_.run(scope, std::move(run), std::move(on_end));
   real_.run(scope, std::move(run), [values = std::move(all.values), on_end = std::move(on_end)](outcome how) {

@@ -1,7 +1,9 @@
 // Secrets in the calls of agents. A parameter that refers to one (messages/secret_reference.hpp) gets its value here,
 // on the last step before the agent is started: in the environment of a resource's agent, on standard input of a fence
 // agent. So no actor, trace or log of ours has ever seen it. And if the agent repeats it, it is masked before anybody
-// hears of that.
+// hears of that. So is a password that stands in the configuration, and one that the same agent was told earlier in the
+// life of this daemon: it may have kept it. Rejected: to mask all passwords in what anybody says; some answers are read
+// to the letter, and a password may be one of their words.
 //
 // What this node cannot read: nothing is begun without it (a start, a promotion, a call of a fence agent). But a stop
 // or a monitor goes on without that parameter, because a stop that fails costs the node.
@@ -10,9 +12,13 @@
 #include "agents/processes.hpp"
 
 #include <functional>
+#include <map>
 #include <optional>
 
 namespace troupe::agents {
+
+inline constexpr std::size_t max_former_passwords = 32; // of one slice, besides those of its present call
+inline constexpr std::size_t max_slices_told = 16'384;  // whose passwords are remembered
 
 class secret_processes final : public processes {
 public:
@@ -33,8 +39,11 @@ public:
   void list(std::function<void(result<living>)> on_list) override { real_.list(std::move(on_list)); }
 
 private:
+  std::vector<std::string> with_former(const std::string& slice, const std::vector<std::string>& present);
+
   processes& real_;
   finder find_;
+  std::map<std::string, std::vector<std::string>> told_; // by slice, the newest last
 };
 
 } // namespace troupe::agents

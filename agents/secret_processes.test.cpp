@@ -100,4 +100,25 @@ TEST_CASE("but what runs is looked at and stopped without it") {
   }
 }
 
+TEST_CASE("a password that stands in the configuration is masked as well") {
+  stage s;
+  auto ended = s.run(
+      {{"/agent", "start"}, {{"OCF_RESKEY_pass", "in-the-file"}, {"OCF_RESKEY_password_file", "/etc/db"}}, {}, {}, {}});
+  CHECK(s.real.started->environment.at("OCF_RESKEY_pass") == "in-the-file");
+  CHECK(ended.output == "OCF_RESKEY_pass=(secret)\nOCF_RESKEY_password_file=/etc/db\n");
+  ended = s.run({{"/fence"}, {}, "action=off\nauth=off\npasswd=a=b c\nplug=3\n", {}, {}});
+  CHECK(ended.output == "action=off\nauth=off\npasswd=(secret)\nplug=3\n"); // "off" is an answer, too
+}
+
+TEST_CASE("what an agent was once told stays masked when it has been replaced") {
+  stage s;
+  s.run(of_resource("start", "ipmi"));
+  s.run({{"/agent", "start"}, {{"OCF_RESKEY_token", "in-the-file"}}, {}, {}, {}});
+  const command repeats{{"/agent", "monitor"}, {{"kept", "hunter2 in-the-file"}}, {}, {}, {}};
+  CHECK(s.run(repeats).output == "kept=(secret) (secret)\n");
+  std::string said; // another's answer may be read to the letter
+  s.secrets.run({"other", "1"}, repeats, [&](outcome how) { said = std::get<exited>(how).output; });
+  CHECK(said == "kept=hunter2 in-the-file\n");
+}
+
 } // namespace troupe::secret_processes_test

@@ -24,14 +24,14 @@ std::string lower(std::string_view text) {
 // A short value is a word of many texts: there only a whole one counts.
 constexpr std::size_t least_anywhere = 4;
 
-std::string without(const std::string& text, const std::string& value) {
+std::string without(const std::string& text, const std::string& value, const std::string& shown) {
   std::string out;
   std::size_t from = 0;
   for (auto at = text.find(value); at != std::string::npos; at = text.find(value, from)) {
     auto end = at + value.size();
     bool within = value.size() < least_anywhere &&
                   ((at > 0 && is_word(text[at - 1])) || (end < text.size() && is_word(text[end])));
-    out.append(text, from, at - from).append(within ? std::string_view(value) : mask);
+    out.append(text, from, at - from).append(within ? value : shown);
     from = end;
   }
   return out.append(text, from);
@@ -82,11 +82,11 @@ bool is_secret_name(std::string_view parameter) {
          std::ranges::any_of(parts, [&](std::string_view part) { return name.find(part) != std::string::npos; });
 }
 
-void secrets::add(const std::string& value) {
+void secrets::add(const std::string& value, const std::string& shown) {
   if (value.empty()) return;
-  values_.insert(value);
+  values_.emplace(value, shown);
   auto written = nlohmann::json(value).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-  values_.insert(written.substr(1, written.size() - 2));
+  values_.emplace(written.substr(1, written.size() - 2), shown);
 }
 
 // https://user:password@host/: where user and password stand.
@@ -96,13 +96,23 @@ static std::string_view login_in(std::string_view url) {
   return url.substr(user + 3, host - user - 3);
 }
 
-// https://chat.example/T0/B0/Xy: most web hooks have no password but what stands behind their host. What is short is
-// none.
+// https://chat.example/T0/B0/Xy: most web hooks have no password but what stands behind their host.
 static std::string_view token_in(std::string_view url) {
-  constexpr std::size_t shortest = 12;
   auto scheme = url.find("://");
   auto behind = scheme == std::string_view::npos ? scheme : url.find_first_of("/?", scheme + 3);
-  return behind == std::string_view::npos || url.size() - behind <= shortest ? "" : url.substr(behind + 1);
+  return behind == std::string_view::npos ? "" : url.substr(behind + 1);
+}
+
+// A short token may be a common word, as "alerts": it is one only behind its host.
+void secrets::add_address(const std::string& url) {
+  constexpr std::size_t least_alone = 12;
+  add(std::string(login_in(url)));
+  auto token = token_in(url);
+  if (token.empty()) return;
+  if (token.size() >= least_alone) return add(std::string(token));
+  auto before = url.substr(0, url.size() - token.size());
+  auto host = before.substr(before.find_last_of("/@", before.size() - 2) + 1);
+  add(host + std::string(token), host + std::string(mask));
 }
 
 config::cluster without_secrets(config::cluster c) {
@@ -130,14 +140,13 @@ void secrets::learn(const config::cluster& c) {
   for (const auto& d : c.devices) look(d.params);
   for (const auto& a : c.alerts) {
     look(a.params);
-    add(std::string(login_in(a.url)));
-    add(std::string(token_in(a.url)));
+    add_address(a.url);
   }
 }
 
 std::string secrets::masked(const std::string& text) const {
   auto out = text;
-  for (const auto& value : values_) out = secrets_detail::without(out, value);
+  for (const auto& [value, shown] : values_) out = secrets_detail::without(out, value, shown);
   return secrets_detail::without_named(out);
 }
 

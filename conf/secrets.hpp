@@ -5,7 +5,7 @@
 
 #include "messages/config.hpp"
 
-#include <set>
+#include <map>
 #include <string>
 #include <string_view>
 
@@ -22,14 +22,15 @@ public:
   [[nodiscard]] std::string masked(const std::string& text) const;
 
 private:
-  void add(const std::string& value);
+  void add(const std::string& value, const std::string& shown = std::string(mask));
+  void add_address(const std::string& url);
 
   struct longer_first {
     bool operator()(const std::string& a, const std::string& b) const {
       return a.size() != b.size() ? a.size() > b.size() : a < b;
     }
   };
-  std::set<std::string, longer_first> values_; // one may be part of another
+  std::map<std::string, std::string, longer_first> values_; // and what is shown for each; one may be part of another
 };
 
 } // namespace troupe::conf

@@ -26,7 +26,7 @@ TEST_CASE("what a configuration calls a password is in no text, however it came 
   CHECK(known.masked("db said: login with hunter2 failed") == "db said: login with (secret) failed");
   CHECK(known.masked("x = \"hunter2-and\\\"more\"") == "x = \"(secret)\"");
   CHECK(known.masked("x hunter2-and\"more x") == "x (secret) x");
-  CHECK(known.masked("POST https://bot:s3cr3t!@chat.example/x") == "POST https://(secret)@chat.example/x");
+  CHECK(known.masked("POST https://bot:s3cr3t!@chat.example/x") == "POST https://(secret)@chat.example/(secret)");
   CHECK(known.masked("admin reads /etc/db at 17:77, 1771 times") == "admin reads /etc/db at 17:(secret), 1771 times");
 }
 
@@ -50,7 +50,7 @@ TEST_CASE("a configuration without its passwords is the same otherwise") {
   auto sealed = with_passwords();
   sealed.resources[0].params["password"] = config::secret_reference("db"); // no secret in itself
   CHECK(conf::without_secrets(sealed).resources[0].params.at("password") == config::secret_reference("db"));
-  CHECK(c.alerts[0].url == "https://(secret)@chat.example/x");
+  CHECK(c.alerts[0].url == "https://(secret)@chat.example/(secret)");
 }
 
 TEST_CASE("the address of a web hook is its password") {
@@ -64,6 +64,21 @@ TEST_CASE("the address of a web hook is its password") {
   auto shown = conf::without_secrets(c).alerts[0];
   CHECK(shown.url == "https://chat.example/(secret)");
   CHECK(shown.params == config::parameters{{"X-Api-Key", "(secret)"}, {"X-Team", "ops"}});
+}
+
+TEST_CASE("however short it is; but elsewhere such a word is a word") {
+  config::cluster c;
+  c.alerts.emplace_back().url = "https://ntfy.example/alerts";
+  c.alerts.emplace_back().url = "http://pager.example:81?k=Zx9";
+  c.alerts.emplace_back().url = "http://plain.example/";
+  conf::secrets known;
+  known.learn(c);
+  CHECK(known.masked("alerts go to https://ntfy.example/alerts") == "alerts go to https://ntfy.example/(secret)");
+  CHECK(known.masked(c.alerts[1].url) == "http://pager.example:81?(secret)");
+  auto shown = conf::without_secrets(c).alerts;
+  CHECK(shown[0].url == "https://ntfy.example/(secret)");
+  CHECK(shown[1].url == "http://pager.example:81?(secret)");
+  CHECK(shown[2].url == "http://plain.example/");
 }
 
 } // namespace troupe::secrets_test

@@ -94,6 +94,16 @@ def test_a_viewer_looks_and_changes_nothing(c):
     assert "nobody (65534)" in line and "refused: this user has no right to it" in line, line
 
 
+def test_a_viewer_sees_no_password_of_the_past(c):
+    path = formed(c, POWER.format("hunter2") + '[alert.chat]\nurl = "http://127.0.0.1:1/Zx9"\nevents = ["fencing"]\n')
+    path.write_text(path.read_text().replace("hunter2", "other", 1).replace("/Zx9", "/Qq7"))
+    equal(c["n1"].troupe("apply", path, "--no-agents", "-m", "it was hunter2").status, 0)
+    for question, shown in ((["history"], "it was (secret)"), (["history", "--versions"], "url changed"),
+                            (["config"], "127.0.0.1:1/(secret)")):
+        told = as_nobody(c["n1"], *question).out.replace('fake = "hunter2"', "")
+        assert shown in told and not any(word in told for word in ("hunter2", "Zx9", "Qq7")), told
+
+
 def test_single_rights(c):
     formed(c, f'[access]\nstandby = ["nobody"]\ncleanup = ["%{GROUP}"]\nmove = ["somebody-else", "%tty"]\n')
     n1 = c["n1"]

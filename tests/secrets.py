@@ -11,7 +11,7 @@ import tarfile
 from real_nodes import AGENTS, DEADLINE, run_cases  # which knows where lab is
 
 TROUPE, TROUPED = sys.argv[1:3]
-VALUE, NEW = "planted-hunter2", "planted-correct-horse"
+VALUE, NEW, PLAIN = "planted-hunter2", "planted-correct-horse", "planted-in-the-file"
 # Both write down what they got, and are as talkative as agents are when something is wrong.
 SERVICE = """#!/bin/sh
 echo "$1 $OCF_RESKEY_password" >>{0}/service-got
@@ -22,6 +22,16 @@ stop) rm -f {0}/runs ;;
 monitor)
   [ -e {0}/runs ] || exit 7
   if [ -e {0}/fails ]; then rm {0}/fails; exit 1; fi ;;
+esac
+"""
+RESENTFUL = """#!/bin/sh
+case $1 in
+start) echo "$OCF_RESKEY_password" >{0}.new; mv {0}.new {0} ;;
+stop) rm -f {0} ;;
+monitor)
+  [ -e {0} ] || exit 7
+  [ "$(cat {0})" != "$OCF_RESKEY_password" ] || exit 0
+  echo "ocf-exit-reason:started with $(cat {0}), and $OCF_RESKEY_token" >&2; exit 1 ;;
 esac
 """
 POWER = """#!/bin/sh
@@ -44,6 +54,7 @@ def seal(node, name, value, readers=3):
     done = subprocess.run([TROUPE, "secret", "set", name, "--socket", node.control], input=value + "\n", text=True,
                           capture_output=True, timeout=DEADLINE)
     assert done.returncode == 0 and f"secret {name} is sealed for {readers} nodes" in done.stdout, done
+    return done.stdout
 
 
 def executable(path, text):
@@ -91,8 +102,9 @@ def test_agents_get_them_and_nobody_else(c):
     c.wait("status says who cannot read it", lambda: "secret db cannot be read by n1, n2, n3: `troupe secret set db`" in
            n1.troupe("status").out)
     equal(got(kept / "service-got", "start "), False)  # nothing begins without its password
-    seal(n1, "db", VALUE)
-    seal(c["n2"], "ipmi", NEW)
+    c.wait("its start has failed", lambda: n1.status()["cluster"]["failures"])
+    assert "`troupe cleanup db`" in seal(n1, "db", VALUE)
+    assert "cleanup" not in seal(c["n2"], "ipmi", NEW)
     equal(n1.troupe("cleanup").status, 0)
     c.wait("the service has started with it", lambda: got(kept / "service-got", f"start {VALUE}"))
     c.wait("the device was asked with it", lambda: got(kept / "power-got", f"passwd={NEW}"))
@@ -116,6 +128,27 @@ def test_agents_get_them_and_nobody_else(c):
     c.wait("it is looked at with the same", lambda: got(kept / "service-got", f"monitor {VALUE}"))
     seal(n1, "db", NEW)
     c.wait("it is looked at with the new one", lambda: got(kept / "service-got", f"monitor {NEW}"))
+
+
+def test_a_value_that_was_replaced_stays_masked(c):
+    """An agent has kept the password with which it started, and repeats it when it has another one."""
+    kept = c.folder / "started-with"
+    executable(c.folder / "agents/test/resentful", RESENTFUL.format(kept))
+    for n in c:
+        n.write_config(**{"resource-agents": f'["{c.folder / "agents"}"]'})
+    c.form()
+    n1 = c["n1"]
+    seal(n1, "db", VALUE)
+    path = c.config(fencing='"off"')
+    path.write_text(path.read_text() + '[resource.db]\nagent = "ocf:test:resentful"\nmonitor = { interval = "1s" }\n'
+                    f'params = {{ password = {{ secret = "db" }}, token = "{PLAIN}" }}\n')
+    equal(n1.troupe("apply", path, "--no-agents").status, 0)
+    c.wait("it has started", kept.exists)
+    seal(n1, "db", NEW)
+    c.wait("the failure is told", lambda: "started with" in n1.troupe("history", "--last", 1000).out)
+    assert "started with (secret), and (secret)" in n1.troupe("history", "--last", 1000).out
+    for name, content in readable(c):
+        assert VALUE.encode() not in content, f"{VALUE} is in {name}"
 
 
 def test_a_witness_gets_none(c):

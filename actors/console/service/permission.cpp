@@ -33,6 +33,13 @@ std::vector<std::string> granted(const cluster::state_ptr& s, const need& needed
   return found == all.end() ? std::vector<std::string>{} : found->second;
 }
 
+// Those of the past as well: they may stand in the history, and still be good elsewhere.
+void learn_passwords(conf::secrets& known, const cluster::state& s) {
+  known.learn(s.config().value);
+  for (const auto& [key, found] : s.all<cluster::kept_version_key>())
+    if (found.value.what) known.learn(*found.value.what);
+}
+
 // Its history can have it: see command::denied.
 bool keeps_refusals(const cluster::state_ptr& s) {
   return s && s->constitution().level >= level_of_kinds;
@@ -45,7 +52,7 @@ void with_permission(caller_actor* self, const request& asked, answer_to then) {
   if (self->state.may_all) return then({});
   with_own_state(self, [self, needed, what = told(asked), then = std::move(then)](const cluster::state_ptr& s) {
     auto& state = self->state;
-    if (s) state.passwords.learn(s->config().value);
+    if (s) learn_passwords(state.passwords, *s);
     if (std::holds_alternative<may_look>(needed)) return then({});
     self->request(state.set.doorkeeper, doorkeeper_patience, who_is_it{state.who, granted(s, needed)})
         .then(

@@ -8,7 +8,20 @@ struct veil {
   const conf::secrets& known;
 
   void hide(std::string& text) const { text = known.masked(text); }
+  // Of parameters they leave passwords out by themselves.
+  static void hide(std::vector<change_line>& changes) {
+    for (auto& c : changes)
+      for (auto& detail : c.details)
+        if (detail.starts_with("url: ")) detail = "url changed";
+  }
 
+  void operator()(plan_answer& a) const { hide(a.changes); }
+  void operator()(version_list& a) const {
+    for (auto& v : a.versions) {
+      hide(v.note);
+      hide(v.changes);
+    }
+  }
   void operator()(config_answer& a) const { a.configuration = conf::without_secrets(std::move(a.configuration)); }
   void operator()(node_facts& a) const {
     for (auto& o : a.outputs) hide(o.text);
@@ -31,8 +44,7 @@ struct veil {
     for (auto& p : a.cluster->proofs) hide(p.last_failure);
   }
   template <class Other>
-  void operator()(const Other&) const {
-  } // says nothing of an agent's; plans and versions leave passwords out by themselves
+  void operator()(const Other&) const {} // says nothing of an agent's
 };
 
 } // namespace

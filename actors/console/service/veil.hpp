@@ -7,7 +7,7 @@
 
 namespace troupe::console {
 
-// `known`: the passwords that the configuration has.
+// `known`: the passwords that the configuration has, and those before it had.
 void hide_secrets(answer& a, const conf::secrets& known);
 
 } // namespace troupe::console
