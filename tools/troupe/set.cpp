@@ -1,5 +1,4 @@
 // troupe set KEY VALUE: one value of the configuration.
-#include "conf/check.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -14,18 +13,10 @@ struct options : change_options {
   bool unset = false;
 };
 
-// Sound as it stands, or as a text: an agent's parameter may look like a number or a date.
-result<std::string> new_text(const options& o, const config::cluster& present) {
-  auto plain = with_key(present, o.what);
-  if (!plain || !o.what.value || conf::check_text(*plain, conf::file_kind::cluster).cluster) return plain;
-  auto as_text = with_key(present, o.what, true);
-  return as_text && conf::check_text(*as_text, conf::file_kind::cluster).cluster ? as_text : plain;
-}
-
 int run(const options& o) {
   if (o.unset == o.what.value.has_value()) return fail(o, "name a value, or --unset", usage);
   return with_configuration(o, {}, [&](const console::config_answer& now) {
-    auto text = new_text(o, now.configuration);
+    auto text = with_key(now.configuration, o.what);
     if (!text) return fail(o, text.error().text);
     auto file = read_text_to_run(o, "the new configuration", *text);
     if (!file.cluster) return refuse(o, file);

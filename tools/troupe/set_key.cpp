@@ -1,5 +1,6 @@
 #include "tools/troupe/set_key.hpp"
 
+#include "conf/check.hpp"
 #include "conf/cluster_writer.hpp"
 #include "conf/nearest.hpp"
 #include "conf/toml_text.hpp"
@@ -38,10 +39,30 @@ result<path> path_of(const std::string& key) {
   return failure("'" + key + "' is no key; write it as in resource.site.params.port");
 }
 
-value value_of(const std::string& text, bool as_text) {
-  auto read = as_text ? std::nullopt : only_entry("value = " + text);
-  if (read && read->key == "value") return std::move(read->held);
-  return {{}, text};
+// No key takes a fraction or a date, and the tree does not keep how they were written.
+bool can_be_written(const value& v) {
+  if (const auto* items = std::get_if<conf::list>(&v.content)) return std::ranges::all_of(*items, can_be_written);
+  if (const auto* entries = std::get_if<table>(&v.content))
+    return std::ranges::all_of(*entries, can_be_written, &entry::held);
+  return !std::holds_alternative<double>(v.content) && !std::holds_alternative<conf::calendar_value>(v.content);
+}
+
+struct readings {
+  std::vector<value> all; // what may be meant, the likeliest first
+  std::string fault{};    // if the key takes none of them; empty: the check of the file says it
+};
+
+readings readings_of(const std::string& text) {
+  value as_text{{}, text};
+  auto read = only_entry("value = " + text);
+  if (!read || read->key != "value") return {{as_text}};
+  const auto& as_toml = read->held;
+  bool nested = std::holds_alternative<conf::list>(as_toml.content) || std::holds_alternative<table>(as_toml.content);
+  if (!can_be_written(as_toml))
+    return {{as_text}, nested ? "'" + text + "' has a fraction or a date in it; put that in quotes" : ""};
+  if (nested || std::holds_alternative<std::string>(as_toml.content) || conf::toml_text(as_toml) == text)
+    return {{as_toml, as_text}};
+  return {{as_text, as_toml}};
 }
 
 table& table_below(table& in, const std::string& key) {
@@ -79,7 +100,7 @@ std::string no_section(const std::vector<conf::section>& all, const path& at) {
 
 } // namespace set_detail
 
-result<std::string> with_key(const config::cluster& c, const key_change& change, bool as_text) {
+result<std::string> with_key(const config::cluster& c, const key_change& change) {
   using namespace set_detail;
   auto at = path_of(change.key);
   if (!at) return tl::unexpected(at.error());
@@ -95,11 +116,19 @@ result<std::string> with_key(const config::cluster& c, const key_change& change,
       sections, [&](const auto& s) { return s.kind == at->front() && (!named || s.name == (*at)[1]); });
   if (found == sections.end()) return failure(no_section(sections, *at));
   auto below = std::span<const std::string>(*at).subspan(least - 1);
-  if (change.value)
-    put(found->content, below, value_of(*change.value, as_text));
-  else if (!take_out(found->content, below))
+  if (!change.value) {
+    if (take_out(found->content, below)) return conf::toml_text(sections);
     return failure("'" + change.key + "' is not set; `troupe config` shows what is");
-  return conf::toml_text(sections);
+  }
+  auto file_with = [&](const value& v) {
+    put(found->content, below, v);
+    return conf::toml_text(sections);
+  };
+  auto meant = readings_of(*change.value);
+  for (const auto& v : meant.all)
+    if (auto file = file_with(v); conf::check_text(file, conf::file_kind::cluster).cluster) return file;
+  if (!meant.fault.empty()) return failure(meant.fault);
+  return file_with(meant.all.front());
 }
 
 } // namespace troupe::cli

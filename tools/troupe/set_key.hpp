@@ -1,7 +1,7 @@
 // `troupe set`: a configuration as a file in which one key has another value. Pure.
 //
-// Key and value are TOML, so that names may be in quotes. What is no TOML value, as 3s or stopped, is a text; so is
-// what the key takes as nothing else (`as_text`): 1.5 for a parameter of an agent.
+// Key and value are TOML, so that names may be in quotes. What is no TOML value, as 3s or stopped, is a text. So is
+// what TOML would write in another way (0x10, 1.10, a date), if the key takes a text: an agent gets what was typed.
 #pragma once
 
 #include "messages/config.hpp"
@@ -18,6 +18,6 @@ struct key_change {
 };
 
 // The whole cluster.toml; an error says why this key cannot be set so.
-result<std::string> with_key(const config::cluster& c, const key_change& change, bool as_text = false);
+result<std::string> with_key(const config::cluster& c, const key_change& change);
 
 } // namespace troupe::cli

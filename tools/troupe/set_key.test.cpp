@@ -26,8 +26,8 @@ config::cluster shop() {
   return c;
 }
 
-config::cluster after(const std::string& key, std::optional<std::string> value, bool as_text = false) {
-  auto text = with_key(shop(), {key, std::move(value)}, as_text);
+config::cluster after(const std::string& key, std::optional<std::string> value) {
+  auto text = with_key(shop(), {key, std::move(value)});
   REQUIRE(text);
   auto read = conf::check_text(*text, conf::file_kind::cluster);
   INFO(read.found.text("f"));
@@ -39,7 +39,6 @@ TEST_CASE("a key gets another value, and all else stays") {
   auto changed = shop();
   changed.resources[0].params["port"] = "8080";
   CHECK(after("resource.site.params.port", "8080") == changed);
-  CHECK(after("resource.site.params.port", "8080", true) == changed);
   CHECK(after("resource.\"site\".params.\"port\"", "\"8080\"") == changed);
   CHECK(after("cluster.tolerate", "3s").tolerate == 3s);
   CHECK(after("access.standby", "[\"alice\"]").access == config::access_rights{{config::right::standby, {"alice"}}});
@@ -50,6 +49,15 @@ TEST_CASE("a key gets another value, and all else stays") {
 
 TEST_CASE("a value is a value, whatever stands in it") {
   CHECK(after("resource.site.params.port", "1\nname = 2").resources[0].params["port"] == "1\nname = 2");
+}
+
+TEST_CASE("a parameter is kept as it was written") {
+  for (const std::string text : {"007", "1.10", "0x10", "0o644", "+5", "-0", "1_000", "1e3", "inf", "2026-12-24",
+                                 "12:30:00", "5 # five", "true # yes", "[1.5]", "[1, 2]", "-7", "true"})
+    CHECK(after("resource.site.params.port", text).resources[0].params["port"] == text);
+  CHECK(after("resource.site.priority", "1_000").resources[0].priority == 1000); // that takes nothing but a number
+  CHECK(with_key(shop(), {"resource.site.params", "{ version = 1.10 }"}).error().text ==
+        "'{ version = 1.10 }' has a fraction or a date in it; put that in quotes");
 }
 
 TEST_CASE("what cannot be set, and what to do") {
