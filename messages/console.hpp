@@ -71,6 +71,7 @@ struct ask_plan { // what would be done; what if
   std::optional<config::cluster> configuration{};
   std::vector<node_name> failing{};
   std::vector<node_name> standby{};
+  bool settled = false; // the configuration has been applied, its new nodes have joined and all is done: what if then
   bool operator==(const ask_plan&) const = default;
 };
 struct ask_attribute { // from agents, through their commands

@@ -163,6 +163,7 @@ TEST_CASE("requests come back as they were") {
   for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
   CHECK(to_hex(digest_of({bytes})) == "6360e77a38623468c3e1bd8c1cf8dd17d24753eaadd30f0ff64f543862e8e03e"); // programs of other versions read them
   all.emplace_back(leave{true});
+  all.emplace_back(ask_plan{small(), {node_name{"n1"}}, {}, true});
   for (auto& r : all) {
     auto read = decode_request(encode(r, 30s));
     REQUIRE(read);

@@ -132,6 +132,7 @@ static bool is(wire_fields& w, ask_why& x) {
   return w.member("why", x.subject, config::max_name);
 }
 static bool is(wire_fields& w, ask_plan& x) {
+  w("settled", x.settled);
   return w.member("plan", x);
 }
 static bool is(wire_fields& w, ask_attribute& x) {

@@ -62,6 +62,20 @@ def test_each_loss_is_gone_through(c):
     equal(c["n1"].version(), 0)  # nothing was applied
 
 
+def test_a_file_is_rehearsed_as_it_would_have_settled(c):
+    with_services(c, dummy(c, "db"), fencing='"off"')
+    all_run(c)
+    c.add("n4"), c.add("n5")
+    path = c.config(fencing='"off"')
+    path.write_text(path.read_text() + dummy(c, "db") + dummy(c, "mail") +
+                    '[[location]]\nresource = "mail"\nnode = "n5"\nscore = 100\n')
+    losses = {loss["name"]: loss for loss in c["n1"].troupe("rehearse", path, "--no-agents", "--json").json["losses"]}
+    equal([name for name, loss in losses.items() if loss["not_rehearsed"]], [])
+    fates = {name: {s["resource"]: s["fate"] for s in loss["services"]} for name, loss in losses.items()}
+    equal({n.name: fates[n.name]["mail"] for n in c if "mail" in fates[n.name]}, {"n5": "moves"})
+    equal(fates["n1 and n2"].get("mail"), None)  # three of five are a majority
+
+
 def test_storms_blow_through_what_is_in_force(c):
     with_services(c, dummy(c, "db"), fencing='"off"')
     all_run(c)
@@ -69,7 +83,7 @@ def test_storms_blow_through_what_is_in_force(c):
     equal((told["storms"], [(s["resource"], s["ran"], s["not_back_after"]) for s in told["services"]]),
           (2, [("db", True, 0)]))
     text = c["n2"].troupe("rehearse", "--simulate", "--storms", 1).out
-    assert text.startswith("weakest spot") and "\n\n1 simulated storm: " in text, text
+    assert text.startswith("but for the only network") and "\n\n1 simulated storm: " in text, text
 
 
 def test_what_waits_without_a_device(c):

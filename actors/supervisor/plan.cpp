@@ -5,6 +5,7 @@
 #include "actors/cluster/storage_access.hpp"
 #include "actors/consensus/configuration.hpp"
 #include "actors/scheduler/native/explain.hpp"
+#include "actors/supervisor/election.hpp"
 #include "actors/supervisor/fence_plan.hpp"
 #include "actors/supervisor/placing.hpp"
 #include "actors/supervisor/undone.hpp"
@@ -102,8 +103,10 @@ private:
       for (auto& r : s_.config().value.resources) targets_before_[r.name] = r.target;
       for (auto& n : asked.configuration->nodes) beyond_us(n);
       command::config_set c{s_.version_of(cluster::configuration_key{}), *asked.configuration};
+      auto before = s_.config().value.nodes;
       if (auto bad = say(c, self_, by); bad != refusal::none)
         return "the configuration would be refused: " + std::string(name_of(bad));
+      if (asked.settled) welcome_all_but(before);
     }
     for (auto& n : asked.standby)
       if (auto bad = say(command::directive{.subject = n.text, .note = "what if"}, self_, by); bad != refusal::none)
@@ -116,6 +119,27 @@ private:
     }
     begun_ = true;
     return {};
+  }
+
+  // New nodes join, and those vote who should. Their machines and journals are made up.
+  void welcome_all_but(const std::vector<config::node>& known) {
+    std::vector<voter> candidates;
+    journal_id journal;
+    auto voters = s_.constitution().voters;
+    for (auto& n : std::vector(s_.config().value.nodes)) {
+      if (std::ranges::count(known, n.name, &config::node::name) == 0) {
+        auto& m = *cluster::member_of(s_, n.name);
+        command::node_joined joins{n.name, m.machine, {}, m.session};
+        joins.boot.bytes.fill(std::byte{1});
+        if (joins.machine.none()) joins.machine.bytes.fill(std::byte{1});
+        say(joins, n.name);
+      }
+      if (std::ranges::count(voters, n.name, &voter::node) > 0) continue;
+      do ++journal.value;
+      while (std::ranges::count(voters, journal, &voter::journal) > 0);
+      candidates.push_back({n.name, journal});
+    }
+    if (auto next = wanted_voters(s_, candidates); next != voters) say(command::voters_elected{std::move(next)}, self_);
   }
 
   // What depends on a daemon that no plan can ask.
@@ -391,7 +415,13 @@ private:
 } // namespace plan_detail
 
 plan make_plan(cluster::state s, const plan_question& asked, const node_name& self) {
-  return plan_detail::rehearsal(std::move(s), self).make(asked);
+  using plan_detail::rehearsal;
+  if (!asked.settled) return rehearsal(std::move(s), self).make(asked);
+  auto first = rehearsal(std::move(s), self).make({asked.configuration, {}, {}, max_plan_steps, true});
+  if (!first.refused.empty()) return first;
+  auto then = rehearsal(std::move(first.after), self).make({{}, asked.failing, asked.standby, asked.steps});
+  then.cut = then.cut || first.cut;
+  return then;
 }
 
 } // namespace troupe::supervisor

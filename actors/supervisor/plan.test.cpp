@@ -388,6 +388,30 @@ TEST_CASE("I12: the plan of the state after any prefix of a plan is the rest of 
   }
 }
 
+TEST_CASE("a loss after a configuration has settled: its new nodes run and vote, and its first starts are over") {
+  auto w = settled(shop());
+  auto next = shop();
+  next.nodes = cluster_of(5, {}).nodes;
+  next.devices.back().targets = {node_name{"n3"}, node_name{"n4"}, node_name{"n5"}};
+  next.resources.insert(next.resources.begin() + 1, plain("mail"));
+  next.locations.push_back({"mail", node_name{"n5"}, score{50}});
+  auto losing = [&](std::vector<node_name> nodes, bool later) {
+    return plan_of(w.log.s, {.configuration = next, .failing = std::move(nodes), .standby = {}, .settled = later});
+  };
+  auto starts_mail = [](const plan& p) {
+    return std::ranges::any_of(p.steps, [](const planned_step& s) { return s.text.starts_with("start mail"); });
+  };
+  const node_name n1{"n1"}, n3{"n3"}, n5{"n5"};
+  CHECK(text(losing({}, true)) == lines{});
+  CHECK_FALSE(starts_mail(losing({n3}, true)));
+  CHECK(losing({n5}, true).refused == "");
+  CHECK(starts_mail(losing({n5}, true)));
+  CHECK_FALSE(losing({n1, n3}, true).leaderless);
+
+  CHECK(starts_mail(losing({n3}, false)));
+  CHECK(losing({n1, n3}, false).leaderless);
+}
+
 // Something that runs is found to have failed.
 void fail_one(world& w, random_source& random) {
   std::vector<cluster::holder_key> healthy;

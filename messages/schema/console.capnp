@@ -31,6 +31,7 @@ struct Request @0xc3a58e2f70d1964b {
   }
   wait @13 :UInt32;         # milliseconds; 0: it does not say
   unlessNeeded @20 :Bool;   # of leave
+  settled @21 :Bool;        # of plan
 }
 
 struct NodeQuestion @0xb8a4e153e69ef4c0 {

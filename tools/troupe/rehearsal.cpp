@@ -154,14 +154,20 @@ std::vector<network> networks_of(const config::cluster& c) {
   return out;
 }
 
+const loss* only_network(const std::vector<loss>& all) {
+  if (std::ranges::count(all, lost_thing::network, &loss::kind) != 1) return nullptr;
+  return &*std::ranges::find(all, lost_thing::network, &loss::kind);
+}
+
 const loss* weakest(const std::vector<loss>& all) {
   auto weight = [](const loss& l) {
     return std::tuple(count_of(l, fate::down) > 0 && l.kind != lost_thing::pair, count_of(l, fate::down),
                       l.kind != lost_thing::pair, longest_away(l).is);
   };
   const loss* out = nullptr;
+  const auto* obvious = only_network(all);
   for (const auto& l : all)
-    if (!l.harmed.empty() && (out == nullptr || weight(l) > weight(*out))) out = &l;
+    if (&l != obvious && !l.harmed.empty() && (out == nullptr || weight(l) > weight(*out))) out = &l;
   return out;
 }
 

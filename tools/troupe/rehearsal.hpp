@@ -60,8 +60,11 @@ struct network {
 };
 std::vector<network> networks_of(const config::cluster& c);
 
-// Of what an operator should mend first; the pairs count only where every single loss is borne. None: nothing is
-// harmed.
+// None: there are several, or none.
+const loss* only_network(const std::vector<loss>& all);
+
+// Of what an operator should mend first; the pairs count only where every single loss is borne. The only network does
+// not count: it would always win, and is no news. None: nothing else is harmed.
 const loss* weakest(const std::vector<loss>& all);
 
 } // namespace troupe::cli

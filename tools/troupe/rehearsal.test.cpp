@@ -124,6 +124,22 @@ TEST_CASE("the weakest spot is a single loss that leaves most down; pairs come a
   CHECK(json["losses"][0]["services"][0]["fate"] == "down");
 }
 
+TEST_CASE("that the only network is needed everybody knows: it does not hide the weakest spot") {
+  auto c = three();
+  cli::agent_times times(c, {});
+  auto judged = [&](lost_thing kind, const char* name, const plan_answer& then) {
+    return cli::judge_loss(kind, name, c, calm, {{n1}, then}, times);
+  };
+  auto only = judged(lost_thing::network, "1", runs({}));
+  auto bad = judged(lost_thing::node, "n2", runs({at(cache, n1), at(db, n1)}));
+  CHECK(cli::rehearsal_text({bad, only})
+            .starts_with("weakest spot, but for the only network: the loss of node n2 leaves 1 service down\n"));
+  CHECK(cli::rehearsal_text({only}).starts_with("but for the only network, no loss interrupts a service\n"));
+  CHECK_FALSE(cli::bears_each_loss({only}));
+  auto second = judged(lost_thing::network, "2", calm); // that some nodes are not in
+  CHECK(cli::rehearsal_text({bad, only, second}).starts_with("weakest spot: the loss of network 1 leaves 3"));
+}
+
 TEST_CASE("a device is as good as what would wait without it; the n-th addresses are a network") {
   auto c = three();
   cli::agent_times times(c, {});

@@ -89,14 +89,18 @@ std::string called(const loss& l) {
 
 std::string weakest_text(const std::vector<loss>& all) {
   const auto* worst = weakest(all);
-  if (worst == nullptr) return "no loss interrupts a service\n";
+  const auto* network = only_network(all);
+  bool apart = network != nullptr && !network->harmed.empty();
+  std::string but = apart ? "but for the only network, " : "";
+  if (worst == nullptr) return but + "no loss interrupts a service\n";
   auto down = count_of(*worst, fate::down);
   if (down == 0)
-    return fmt::format("no loss leaves a service down; the longest pause is that of {}: {}\n", called(*worst),
+    return fmt::format("{}no loss leaves a service down; the longest pause is that of {}: {}\n", but, called(*worst),
                        time_text(longest_away(*worst)));
   auto what = fmt::format("the loss of {} leaves {} {} down", called(*worst), down, down == 1 ? "service" : "services");
-  return worst->kind == lost_thing::pair ? fmt::format("each single loss is borne; of two at once, {}\n", what)
-                                         : fmt::format("weakest spot: {}\n", what);
+  if (worst->kind == lost_thing::pair)
+    return fmt::format("{}each single loss is borne; of two at once, {}\n", but, what);
+  return fmt::format("weakest spot{}: {}\n", apart ? ", but for the only network" : "", what);
 }
 
 bool any_assumed(const std::vector<loss>& all) {

@@ -68,7 +68,7 @@ public:
 
 private:
   console::plan_answer plan(const std::optional<config::cluster>& c, std::vector<node_name> failing) {
-    return asked<console::plan_answer>(options_, console::ask_plan{c, std::move(failing), {}});
+    return asked<console::plan_answer>(options_, console::ask_plan{c, std::move(failing), {}, file_.has_value()});
   }
 
   loss without(lost_thing kind, std::string name, const std::vector<node_name>& nodes) {
@@ -151,7 +151,7 @@ void add_rehearse(CLI::App& troupe, work& chosen) {
       "seen of your agents. The exit status is 1 if the loss of one thing leaves a service down, or if in a\n"
       "simulated storm one runs twice or does not come back.");
   auto o = std::make_shared<rehearse_command::options>();
-  sub.add_option("FILE", o->file, "A cluster.toml, in the place of the present one");
+  sub.add_option("FILE", o->file, "A cluster.toml, as if it had been applied and all its nodes had joined");
   auto* simulate = sub.add_flag("--simulate", o->simulate, "Also run this configuration through simulated storms");
   sub.add_option("--storms", o->storms, "How many (100)")->check(CLI::Range(1, 10'000))->needs(simulate);
   add_no_agents(sub, *o);

@@ -88,7 +88,8 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
   out.version = s.version_of(cluster::configuration_key{});
   out.fencing = asked.configuration ? asked.configuration->fencing : before.fencing;
   if (asked.configuration) add_changes(out.changes, out.left_out, before, *asked.configuration);
-  auto made = supervisor::make_plan(s, {asked.configuration, asked.failing, asked.standby}, self);
+  auto made = supervisor::make_plan(
+      s, {asked.configuration, asked.failing, asked.standby, supervisor::max_plan_steps, asked.settled}, self);
   out.refused = cut(made.refused, max_shown);
   out.cut = made.cut;
   std::ranges::stable_sort(made.steps, {}, &supervisor::planned_step::wave);
