@@ -100,4 +100,8 @@ bool may_order(const command::body& what) {
          std::holds_alternative<command::attributes>(what);
 }
 
+bool is_bookkeeping(const command::attribute_item& a) {
+  return a.node.empty() && a.name.starts_with("alerts/");
+}
+
 } // namespace troupe::console

@@ -134,6 +134,9 @@ std::string lifting(command::directive_kind kind, const std::string& subject);
 // What operators may put into the log. All else is said by nodes, on grounds that nobody can type.
 bool may_order(const command::body& what);
 
+// How far an alert has come (actors/alerts/mark.hpp). It changes with every event, and means nothing to people.
+bool is_bookkeeping(const command::attribute_item& a);
+
 // --- answers ---
 struct failed { // there is no answer, or nothing was done; says what to do
   std::string why{};

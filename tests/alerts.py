@@ -102,6 +102,8 @@ def test_a_new_leader_tells_what_the_old_one_could_not(cluster):
     wanted = [f"node {first.name} lost", f"node {first.name} member", f"node {leader.name} lost"]
     cluster.wait("all is told, in order",
                  lambda: list(dict.fromkeys(boss.read_text().splitlines())) == wanted)
+    for question in (["history", "--last", 1000], ["attributes"]):  # how far it had come is no matter for people
+        assert "alerts/" not in first.troupe(*question).out, question
 
 
 def test_a_program_can_ask_for_the_name_of_the_cluster(cluster):

@@ -198,6 +198,11 @@ std::vector<log_index> all_causes(const command::command& c) {
 
 } // namespace told
 
+bool is_for_people(const command::command& c) {
+  const auto* noted = std::get_if<command::attributes>(&c.what);
+  return noted == nullptr || c.from.by.user || !std::ranges::all_of(noted->items, is_bookkeeping);
+}
+
 event event_of(log_index at, const command::command& c, refusal refused) {
   event e{at,
           c.from.at,

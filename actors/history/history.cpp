@@ -68,6 +68,7 @@ caf::behavior keeping(history_actor* self) {
       },
       [=](const note_command& n) {
         pass_on(self, n);
+        if (!is_for_people(n.what)) return;
         auto& s = self->state;
         auto lost = s.book.lost();
         if (s.book.note(event_of(n.at, n.what, n.refused))) write_history(self);
