@@ -11,7 +11,9 @@ std::string versions_text(const console::version_list& list) {
   std::string out;
   for (const auto& v : list.versions) {
     out += fmt::format("{}version {}{}", out.empty() ? "" : "\n", v.version.value, v.in_force ? ", in force" : "");
-    if (v.at)
+    if (v.version == log_index{})
+      out += ", from `troupe init`" + (v.at ? ", " + text_of(*v.at) : "");
+    else if (v.at)
       out += fmt::format(", applied {} by {}", text_of(*v.at), v.user.empty() ? v.node : v.user + " at " + v.node);
     out += (v.note.empty() ? "" : ": " + v.note) + "\n" + changes_text(v.changes);
   }

@@ -55,7 +55,7 @@ caf::behavior inquiry(inquiry_actor* self, const watching::directory_ptr& direct
       },
       [=](const inquire_versions& asked) {
         self->quit();
-        return worked_out{list_versions(*asked.whole)};
+        return worked_out{list_versions(*asked.whole, asked.formed)};
       },
       [=](const inquire_plan& asked) {
         self->quit();

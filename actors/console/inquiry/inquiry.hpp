@@ -37,6 +37,7 @@ struct inquire_faults { // answered with found_faults
 };
 struct inquire_versions { // answered with worked_out
   cluster::state_ptr whole;
+  std::optional<stamp> formed{}; // see formed_at()
 };
 struct found_faults {
   std::string why; // see new_faults

@@ -22,7 +22,12 @@ version_line line_of(const cluster::state& s, log_index version, const kept_vers
 
 using namespace version_lines;
 
-version_list list_versions(const cluster::state& s) {
+std::optional<stamp> formed_at(const std::vector<event>& history) {
+  if (history.empty() || history.front().index != log_index{1}) return std::nullopt;
+  return history.front().at;
+}
+
+version_list list_versions(const cluster::state& s, std::optional<stamp> formed) {
   version_list out;
   auto present = s.version_of(cluster::configuration_key{});
   const config::cluster* before = nullptr;
@@ -35,6 +40,7 @@ version_list list_versions(const cluster::state& s) {
     out.versions.insert(out.versions.begin(), std::move(line));
   }
   if (out.versions.empty()) out.versions.push_back({present, {}, {}, {}, {}, true, {}});
+  if (auto& oldest = out.versions.back(); oldest.version == log_index{} && !oldest.at) oldest.at = formed;
   return out;
 }
 

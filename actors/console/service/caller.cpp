@@ -339,7 +339,12 @@ void carry_out(caller_actor* self, const ask_plan& asked) {
 }
 
 void carry_out(caller_actor* self, const ask_versions&) {
-  with_state(self, [self](const cluster::state_ptr& s, const node::node_parts&) { inquire(self, inquire_versions{s}); });
+  with_state(self, [self](const cluster::state_ptr& s, const node::node_parts& parts) {
+    auto told = [self, s](std::optional<stamp> at) { inquire(self, inquire_versions{s, at}); };
+    self->request(parts.history, part_patience, history::ask_kept_events{})
+        .then([told](const history::kept_events& kept) { told(formed_at(*kept.events)); },
+              [told](const caf::error&) { told({}); });
+  });
 }
 
 void carry_out(caller_actor* self, const ask_config& asked) {
