@@ -41,6 +41,8 @@ test('console-screen', find_program('console_screen.py'), args: [built['troupe']
 test('changes-undone', find_program('changes_undone.py'), args: [built['troupe'], built['trouped']], is_parallel: false,
   timeout: 300)
 
+test('completion', find_program('completion.py'), args: [built['troupe'], built['trouped']], is_parallel: false, timeout: 300)
+
 test('alerts', find_program('alerts.py'), args: [built['troupe'], built['trouped']], is_parallel: false, timeout: 300)
 
 test('operator-orders', find_program('operator_orders.py'), args: [built['troupe'], built['trouped']], is_parallel: false,

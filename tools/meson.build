@@ -10,7 +10,7 @@ manual_sources = files('manual/command_line.cpp', 'manual/man_page.cpp')
 
 # The `troupe` command: a subcommand is a file here and an entry in troupe/commands.hpp.
 # What the answers look like, as texts and as JSON.
-cli_text_lib = static_library('cli_text', 'troupe/actors_text.cpp', 'troupe/agent_times.cpp', 'troupe/colours.cpp', 'troupe/config_text.cpp', 'troupe/danger_text.cpp', 'troupe/facts_text.cpp', 'troupe/failovers.cpp', 'troupe/plan_text.cpp', 'troupe/refusal_text.cpp', 'troupe/rehearsal.cpp', 'troupe/rehearsal_text.cpp', 'troupe/services_text.cpp', 'troupe/show.cpp', 'troupe/silence.cpp', 'troupe/status_findings.cpp', 'troupe/status_text.cpp', 'troupe/set_key.cpp', 'troupe/survival.cpp', 'troupe/versions_text.cpp', 'troupe/view.cpp', 'troupe/vouch_text.cpp', 'troupe/why_text.cpp',
+cli_text_lib = static_library('cli_text', 'troupe/actors_text.cpp', 'troupe/agent_times.cpp', 'troupe/colours.cpp', 'troupe/config_text.cpp', 'troupe/danger_text.cpp', 'troupe/facts_text.cpp', 'troupe/failovers.cpp', 'troupe/names.cpp', 'troupe/plan_text.cpp', 'troupe/refusal_text.cpp', 'troupe/rehearsal.cpp', 'troupe/rehearsal_text.cpp', 'troupe/services_text.cpp', 'troupe/show.cpp', 'troupe/silence.cpp', 'troupe/status_findings.cpp', 'troupe/status_text.cpp', 'troupe/set_key.cpp', 'troupe/survival.cpp', 'troupe/versions_text.cpp', 'troupe/view.cpp', 'troupe/vouch_text.cpp', 'troupe/why_text.cpp',
   include_directories: root_inc, dependencies: [exit_codes_dep, conf_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 cli_text_dep = declare_dependency(link_with: cli_text_lib, include_directories: root_inc,
   dependencies: [exit_codes_dep, conf_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])

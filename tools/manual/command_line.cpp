@@ -23,16 +23,33 @@ std::vector<std::string> choices_of(const std::string& type) {
   return out;
 }
 
-kind kind_of(const option& o) {
-  constexpr std::array<std::string_view, 4> named{"NODE", "RESOURCE", "SUBJECT", "WHAT"};
-  constexpr std::array<std::string_view, 5> asked{"--node", "--fail", "--standby", "--why", "--without"};
-  constexpr std::array<std::string_view, 7> texts{"--reason",   "--expires", "--wait", "--last",
-                                                  "--tolerate", "--version", "--now"};
-  if (o.word.empty()) return kind::nothing;
-  if (!o.choices.empty()) return kind::choice;
-  if (o.names.empty()) return std::ranges::count(named, o.word) != 0 ? kind::name : kind::file;
-  if (std::ranges::count(asked, o.names.back()) != 0) return kind::name;
-  return std::ranges::count(texts, o.names.back()) != 0 ? kind::nothing : kind::file;
+struct meaning {
+  std::string_view word;
+  kind is;
+  std::string_view named{};
+};
+constexpr std::array<meaning, 11> meanings{{{"FILE", kind::file},
+                                            {"SOCKET", kind::file},
+                                            {"FOLDER", kind::folder},
+                                            {"SUBJECT", kind::name},
+                                            {"NODE", kind::name, "nodes"},
+                                            {"RESOURCE", kind::name, "resources"},
+                                            {"ALERT", kind::name, "alerts"},
+                                            {"TICKET", kind::name, "tickets"},
+                                            {"SECRET", kind::name, "secrets"},
+                                            {"VERSION", kind::name, "versions"},
+                                            {"KEY", kind::name, "keys"}}};
+
+void set_kind(option& o, const std::string& type) {
+  if (!o.choices.empty()) {
+    o.value = kind::choice;
+    return;
+  }
+  const auto* found =
+      std::ranges::find_if(meanings, [&](const meaning& m) { return m.word == type || m.word == o.word; });
+  if (found == meanings.end()) return;
+  o.value = found->is;
+  o.named = found->named;
 }
 
 option read(const CLI::Option& from) {
@@ -45,10 +62,11 @@ option read(const CLI::Option& from) {
   auto type = from.get_type_name();
   if (from.get_items_expected_max() > 0) {
     out.choices = choices_of(type);
-    out.word = from.get_positional() ? from.get_name(true) : type.substr(0, type.find_first_of(": "));
+    auto plain = type.substr(0, type.find_first_of(": "));
+    out.word = from.get_positional() ? from.get_name(true) : plain;
     if (out.word.empty()) out.word = "VALUE";
+    set_kind(out, plain);
   }
-  out.value = kind_of(out);
   return out;
 }
 

@@ -9,14 +9,16 @@
 
 namespace troupe::manual {
 
-// What a shell may offer for a value.
-enum class kind { nothing, choice, file, name }; // name: of a node, a resource or a group
+// What a shell may offer for a value. It follows from the word that stands for the value in --help: FILE, FOLDER, NODE,
+// RESOURCE and so on (command_line.cpp has them all). That is its type_name(), or the name of its place.
+enum class kind { nothing, choice, file, folder, name }; // name: of something that the cluster has
 
 struct option {
   std::vector<std::string> names; // "-o", "--output"; none: it is told by its place
   std::string word;               // what stands for its value, "FILE"; none: it has none
   std::string what;
   kind value = kind::nothing;
+  std::string named; // of a name: "nodes"; empty: nodes, resources and groups
   std::vector<std::string> choices;
   bool required = false;
   bool repeated = false;

@@ -1,5 +1,5 @@
 // What shells need to complete a command line with subcommands. Names of nodes and resources are asked from the cluster
-// when they are needed: `PROGRAM completion names`.
+// when they are needed: `PROGRAM completion names [KIND]`.
 #pragma once
 
 #include "tools/manual/command_line.hpp"

@@ -90,7 +90,8 @@ void add_apply(CLI::App& troupe, work& chosen) {
       "`troupe check` does; what they do not take is refused.");
   auto o = std::make_shared<apply_detail::options>();
   sub.add_option("FILE", o->file, "The cluster.toml")->required();
-  sub.add_option("--version", o->version, "The version that it replaces")->check(CLI::NonNegativeNumber);
+  sub.add_option("--version", o->version, "The version that it replaces")
+      ->type_name("VERSION")->check(CLI::NonNegativeNumber);
   add_change_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return apply_detail::run(*o); }; });
 }

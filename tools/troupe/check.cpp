@@ -125,8 +125,10 @@ void add_check(CLI::App& troupe, work& chosen) {
   sub.add_option("FILE", o->file, "The file")->required();
   sub.add_option("--as", o->as, "Which file it is, if its keys do not tell")->check(CLI::IsMember({"node", "cluster"}));
   sub.add_option("--resource-agents", o->folders.resource, "Where resource agents are (`resource-agents` in node.toml)")
+      ->type_name("FOLDER")
       ->allow_extra_args(false);
   sub.add_option("--fence-agents", o->folders.fence, "Where fence agents are (`fence-agents` in node.toml)")
+      ->type_name("FOLDER")
       ->allow_extra_args(false);
   sub.add_flag("--no-agents", o->no_agents, "Do not ask the agents on this machine what parameters they take");
   sub.add_flag("--json", o->json, "Print one JSON object");

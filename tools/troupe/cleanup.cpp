@@ -20,7 +20,7 @@ void add_cleanup(CLI::App& troupe, work& chosen) {
                       "That of a group is that of each of its members.");
   auto o = std::make_shared<cleanup_detail::options>();
   sub.add_option("RESOURCE", o->resource, "The resource or group; without it: all");
-  sub.add_option("--node", o->node, "Only those on this node");
+  sub.add_option("--node", o->node, "Only those on this node")->type_name("NODE");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {

@@ -19,7 +19,8 @@ void add_config(CLI::App& troupe, work& chosen) {
       "It works on any node. The file says at its head which version it is, and `troupe apply` of it changes\n"
       "nothing. Comments of the file that was applied are not kept. Passwords are part of it, if root asks.");
   auto o = std::make_shared<config_options>();
-  sub.add_option("--version", o->version, "One that was in force; `troupe history --versions` shows which are kept");
+  sub.add_option("--version", o->version, "One that was in force; `troupe history --versions` shows which are kept")
+      ->type_name("VERSION");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {

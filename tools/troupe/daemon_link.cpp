@@ -13,6 +13,7 @@ namespace troupe::cli {
 void add_talk_options(CLI::App& sub, talk_options& o) {
   o.socket = conf::node_file{}.control;
   sub.add_option("--socket", o.socket, "Where the daemon listens (`control` in its node.toml)")
+      ->type_name("SOCKET")
       ->envname("TROUPE_SOCKET")
       ->capture_default_str();
   sub.add_option("--wait", o.wait, "Seconds to wait for the answer")->check(CLI::Range(1, 3600))->capture_default_str();

@@ -104,7 +104,7 @@ void add_diff(CLI::App& troupe, work& chosen) {
               "The exit status is 0 if they are the same, and 1 if not. `troupe history --versions` shows which are\n"
               "kept.");
   auto o = std::make_shared<diff_command::options>();
-  sub.add_option("WHAT", o->what, "Versions, or files")->expected(0, 2);
+  sub.add_option("WHAT", o->what, "Versions, or files")->type_name("FILE")->expected(0, 2);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return diff_command::run(*o); }; });
 }

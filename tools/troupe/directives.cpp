@@ -96,7 +96,7 @@ void add_maintenance(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::maintenance;
   sub.add_option("ON_OFF", o->on_off, "on or off")->required()->check(CLI::IsMember({"on", "off"}));
-  sub.add_option("WHAT", o->what.subject, "A node, a resource or a group");
+  sub.add_option("WHAT", o->what.subject, "A node, a resource or a group")->type_name("SUBJECT");
   directive_detail::finish(sub, o, chosen, [](auto given) {
     given.what.lifted = given.on_off == "off";
     auto where = given.what.subject.empty() ? "the whole cluster" : given.what.subject;

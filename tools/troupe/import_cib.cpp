@@ -22,8 +22,9 @@ void add_import_cib(CLI::App& troupe, work& chosen) {
   a->clock = [] { return env::posix_calendar().now(); };
   sub.add_option("FILE", a->cib, "The CIB: a file, or the output of cibadmin -Q")->required();
   sub.add_option("--corosync", a->corosync,
-                 "The cluster's corosync.conf: addresses, the longest silence that is borne, a quorum device");
-  sub.add_option("--output,-o", a->output, "Write there instead of standard output");
+                 "The cluster's corosync.conf: addresses, the longest silence that is borne, a quorum device")
+      ->type_name("FILE");
+  sub.add_option("--output,-o", a->output, "Write there instead of standard output")->type_name("FILE");
   pacemaker::simulate::add_now(sub, a->now, "Judge rules at this time (ISO 8601) instead of now");
   sub.add_flag("--all", a->all, "Write also what this version cannot carry out; `troupe check` will refuse that");
   sub.callback([a, &chosen] { chosen = [a] { return pacemaker::import_cib::import(*a); }; });

@@ -4,6 +4,7 @@
 #include "tools/manual/man_page.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/names.hpp"
 
 #include <cstdio>
 #include <cstdlib>
@@ -19,18 +20,17 @@ int say(const std::string& text) {
 }
 
 // For a shell that completes a line: without a daemon there is nothing to offer, and nothing to complain of.
-int say_names() {
+int say_names(const std::string& kind) {
   talk_options quickly;
   const auto* named = std::getenv("TROUPE_SOCKET");
   quickly.socket = named != nullptr ? named : conf::node_file{}.control;
   quickly.wait = 1;
-  auto heard = ask(quickly, console::ask_config{});
+  auto heard = kind == "versions" ? ask(quickly, console::ask_versions{}) : ask(quickly, console::ask_config{});
   const auto* told = std::get_if<console::answer>(&heard);
-  const auto* found = told == nullptr ? nullptr : std::get_if<console::config_answer>(told);
-  if (found == nullptr) return good;
-  for (const auto& node : found->configuration.nodes) std::printf("%s\n", node.name.text.c_str());
-  for (const auto& resource : found->configuration.resources) std::printf("%s\n", resource.name.text.c_str());
-  for (const auto& group : found->configuration.groups) std::printf("%s\n", group.name.text.c_str());
+  if (const auto* kept = std::get_if<console::version_list>(told))
+    for (const auto& v : kept->versions) say(std::to_string(v.version.value) + "\n");
+  if (const auto* found = std::get_if<console::config_answer>(told))
+    for (const auto& name : names_in(found->configuration, kind)) say(name + "\n");
   return good;
 }
 
@@ -60,9 +60,12 @@ void add_completion(CLI::App& troupe, work& chosen) {
                       "resources and groups that the daemon of this node knows; the shells ask for them.");
   auto what = std::make_shared<std::string>();
   sub.add_option("SHELL", *what, "For whom")->required()->check(CLI::IsMember({"bash", "zsh", "fish", "names"}));
-  sub.callback([&troupe, &chosen, what] {
-    chosen = [&troupe, what] {
-      if (*what == "names") return manual_detail::say_names();
+  auto kind = std::make_shared<std::string>();
+  sub.add_option("KIND", *kind, "Of `names`: only those of this kind")
+      ->check(CLI::IsMember({"nodes", "resources", "alerts", "tickets", "secrets", "versions", "keys"}));
+  sub.callback([&troupe, &chosen, what, kind] {
+    chosen = [&troupe, what, kind] {
+      if (*what == "names") return manual_detail::say_names(*kind);
       auto known = manual::read(troupe);
       if (*what == "bash") return manual_detail::say(manual::bash_completion(known));
       return manual_detail::say(*what == "zsh" ? manual::zsh_completion(known) : manual::fish_completion(known));

@@ -240,8 +240,8 @@ void add_recover(CLI::App& troupe, work& chosen) {
               "The third does so from a copy of any member's data folder.");
   auto o = std::make_shared<recover_detail::options>();
   sub.add_option("--gone", o->gone, "NODE=WHY: its data folder is wiped, or never returns");
-  sub.add_option("--config", o->config, "This node's file")->capture_default_str();
-  sub.add_option("--data", o->data, "A copy of a data folder, instead of this node's own");
+  sub.add_option("--config", o->config, "This node's file")->type_name("FILE")->capture_default_str();
+  sub.add_option("--data", o->data, "A copy of a data folder, instead of this node's own")->type_name("FOLDER");
   sub.add_flag("--json", o->json, "Print one JSON object");
   sub.callback([o, &chosen] { chosen = [o] { return recover_detail::run(*o); }; });
 }

@@ -228,7 +228,7 @@ void add_report(CLI::App& troupe, work& chosen) {
       "like passwords, wherever they stand. Look through it before you give it away: what else is secret, only\n"
       "you know.");
   auto o = std::make_shared<report_detail::options>();
-  sub.add_option("--output", o->output, "The file to make; - is standard output");
+  sub.add_option("--output", o->output, "The file to make; - is standard output")->type_name("FILE");
   sub.add_flag("--ssh", o->ssh,
                "Also run `troupe report` on the other nodes, which let you in by ssh without a question");
   add_talk_options(sub, *o);

@@ -17,6 +17,7 @@ void add_simulate(CLI::App& troupe, work& chosen) {
   auto arguments = std::make_shared<pacemaker::simulate::arguments>();
   arguments->clock = [] { return env::posix_calendar().now(); };
   pacemaker::simulate::add_options(sub, *arguments);
+  for (const char* name : {"--cib", "--config", "--status"}) sub.get_option(name)->type_name("FILE");
   sub.callback([arguments, &chosen] { chosen = [arguments] { return pacemaker::simulate::simulate(*arguments); }; });
 }
 

@@ -185,7 +185,7 @@ void add_ticket(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<ticket_detail::options>();
   sub.add_option("WHAT", o->what, "list, grant, standby or revoke")
       ->check(CLI::IsMember({"list", "grant", "standby", "revoke"}));
-  sub.add_option("NAME", o->name, "The ticket");
+  sub.add_option("NAME", o->name, "The ticket")->type_name("TICKET");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return ticket_detail::run(*o); }; });
 }

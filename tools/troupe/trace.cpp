@@ -60,7 +60,7 @@ void add_trace(CLI::App& troupe, work& chosen) {
   sub.add_option("AREA", o->area, "Whose decisions")
       ->required()
       ->check(CLI::IsMember(std::vector<std::string>(std::begin(watching::area::all), std::end(watching::area::all))));
-  sub.add_option("--node", o->node, "Of this node, and not of the one that is asked");
+  sub.add_option("--node", o->node, "Of this node, and not of the one that is asked")->type_name("NODE");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return trace_command::run(*o); }; });
 }
