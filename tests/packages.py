@@ -6,6 +6,7 @@ Closes with `N passed, N failed`.
 """
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -89,6 +90,16 @@ def test_every_program_has_its_page(_):
     for page in ("troupe", "trouped", "node.toml", "cluster.toml"):
         found = subprocess.run(["dpkg-query", "-S", f"*/{page}.[158].gz"], capture_output=True, text=True)
         assert found.returncode == 0, page
+
+
+def test_the_links_of_the_installed_pages_lead_somewhere(folder):
+    """Unpacked, as small systems tell dpkg to leave documents out."""
+    for deb in DEBS:
+        subprocess.run(["dpkg-deb", "--extract", deb, folder], check=True)
+    pages = list(pathlib.Path(folder).glob("usr/share/doc/troupe/*.md"))
+    dead = [(page.name, link) for page in pages for link in re.findall(r"\]\(([^)#:]+)[)#]", page.read_text())
+            if not (page.parent / link).exists()]
+    assert pages and not dead, dead
 
 
 def one(case):
