@@ -71,6 +71,7 @@ struct ask_plan { // what would be done; what if
   std::optional<config::cluster> configuration{};
   std::vector<node_name> failing{};
   std::vector<node_name> standby{};
+  bool settled = false; // the configuration has been applied, its new nodes have joined and all is done: what if then
   bool operator==(const ask_plan&) const = default;
 };
 struct ask_attribute { // from agents, through their commands
@@ -109,7 +110,9 @@ struct ask_node {
   bool operator==(const ask_node&) const = default;
 };
 // Answered again and again, whenever something has changed, until the caller asks something else or hangs up: the
-// cluster with node_status and event_list (what is new in the history), a question with its own answer.
+// cluster with node_status and event_list (what is new in the history), a question with its own answer. Who watches the
+// cluster also hears `noted` once in each `pulse`, so that he can tell a calm cluster from a daemon that hangs.
+inline constexpr duration pulse = std::chrono::seconds{1};
 struct watch {
   std::optional<ask_node> node{}; // unset: the cluster
   bool operator==(const watch&) const = default;
@@ -130,6 +133,9 @@ std::string lifting(command::directive_kind kind, const std::string& subject);
 
 // What operators may put into the log. All else is said by nodes, on grounds that nobody can type.
 bool may_order(const command::body& what);
+
+// How far an alert has come (actors/alerts/mark.hpp). It changes with every event, and means nothing to people.
+bool is_bookkeeping(const command::attribute_item& a);
 
 // --- answers ---
 struct failed { // there is no answer, or nothing was done; says what to do

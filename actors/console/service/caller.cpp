@@ -339,7 +339,12 @@ void carry_out(caller_actor* self, const ask_plan& asked) {
 }
 
 void carry_out(caller_actor* self, const ask_versions&) {
-  with_state(self, [self](const cluster::state_ptr& s, const node::node_parts&) { inquire(self, inquire_versions{s}); });
+  with_state(self, [self](const cluster::state_ptr& s, const node::node_parts& parts) {
+    auto told = [self, s](std::optional<stamp> at) { inquire(self, inquire_versions{s, at}); };
+    self->request(parts.history, part_patience, history::ask_kept_events{})
+        .then([told](const history::kept_events& kept) { told(formed_at(*kept.events)); },
+              [told](const caf::error&) { told({}); });
+  });
 }
 
 void carry_out(caller_actor* self, const ask_config& asked) {
@@ -380,7 +385,10 @@ void carry_out(caller_actor* self, const ask_attribute& asked) {
 }
 
 void carry_out(caller_actor* self, const ask_attributes&) {
-  ask_book<attribute_list>(self, attributes::list_attributes{}, [](attribute_list& told) { return std::move(told); });
+  ask_book<attribute_list>(self, attributes::list_attributes{}, [](attribute_list& told) {
+    std::erase_if(told.items, is_bookkeeping);
+    return std::move(told);
+  });
 }
 
 // What agents note goes to the log together, and in the name of the node. Who has a right to it is an operator.
