@@ -5,12 +5,14 @@ Usage: light_nodes.py BIN [CASE...]. Needs root; elsewhere it says why it skips 
 `N passed, N failed`.
 """
 import pathlib
+import select
+import subprocess
 import sys
 
 SOURCE = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(SOURCE / "tools"))
 from lab import cases, network  # noqa: E402
-from lab.cluster import FENCE_AGENTS, Cluster, toml  # noqa: E402
+from lab.cluster import DEADLINE, FENCE_AGENTS, Cluster, toml  # noqa: E402
 
 FULL = ["n1", "n2", "n3"]
 
@@ -48,7 +50,12 @@ def test_light_node_is_served_by_whoever_leads_and_is_fenced(c):
     runs(c, db="x1")
     c.wait("it keeps in touch with the full ones only", lambda: {k["peer"] for k in c["x1"].says()["links"]} == set(FULL))
     assert "light" in c["x2"].troupe("status").out
-    assert c["x1"].troupe("actors", "x2").status == 0  # and reaches the other one when it has to
+    with subprocess.Popen([c.bin / "troupe", "trace", "detector", "--node", "x2", "--socket", c["x1"].control],
+                          stdout=subprocess.PIPE, text=True) as far:  # and reaches the other one when it has to
+        try:
+            assert select.select([far.stdout], [], [], DEADLINE)[0] and "probes n" in far.stdout.readline()
+        finally:
+            far.kill()
 
     before = written(c["x1"]), written(c["n3"])
     for number in range(20):

@@ -51,23 +51,9 @@ void write_history(history_actor* self) {
   if (auto request = state.book.next_write()) ask_history_disk<history_written>(self, std::move(*request));
 }
 
-void pass_on(history_actor* self, const note_command& n) {
-  auto& state = self->state;
-  if (state.follower) self->send(state.follower, n);
-  if (std::holds_alternative<command::config_set>(n.what.what)) return;
-  state.recent.push_back(n);
-  if (state.recent.size() > max_recent) state.recent.pop_front();
-}
-
 caf::behavior keeping(history_actor* self) {
   return {
-      [=](const follow_commands& f) {
-        self->state.follower = f.who;
-        for (const auto& n : self->state.recent) self->send(f.who, n);
-        return following{};
-      },
       [=](const note_command& n) {
-        pass_on(self, n);
         if (!is_for_people(n.what)) return;
         auto& s = self->state;
         auto lost = s.book.lost();

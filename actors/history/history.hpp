@@ -7,16 +7,12 @@
 #include "actors/history/messages.hpp"
 #include "actors/watching/observed.hpp"
 
-#include <deque>
-
 namespace troupe::history {
 
 struct history_state {
   env::environment* env = nullptr;
   history_book book;
-  std::deque<note_command> recent;
-  caf::actor follower; // of commands; one, and none that it knows is asked twice
-  std::string failed;  // why nothing is written any more; empty: it is
+  std::string failed; // why nothing is written any more; empty: it is
 };
 using history_actor = caf::stateful_actor<history_state, watching::observed<caf::event_based_actor>>;
 

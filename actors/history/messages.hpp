@@ -17,13 +17,6 @@ struct note_command {
   refusal refused = refusal::none;
 };
 
-// From now on `who` is told of each command as well, and first of the newest ones; then it is answered with `following`.
-struct follow_commands {
-  caf::actor who;
-};
-struct following {};
-inline constexpr std::size_t max_recent = 1024; // commands; without configurations, which are large
-
 struct ask_kept_events {}; // answered with kept_events
 struct kept_events {
   std::shared_ptr<const std::vector<console::event>> events; // all that is in memory, oldest first
@@ -39,8 +32,6 @@ struct history_trouble {
 } // namespace troupe::history
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_command)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::follow_commands)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::following)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_kept_events)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::kept_events)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_history_trouble)
