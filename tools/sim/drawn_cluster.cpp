@@ -36,25 +36,6 @@ void sort_by_name(List& list) {
   std::sort(list.begin(), list.end(), [](auto& a, auto& b) { return a.name < b.name; });
 }
 
-config::resource draw_resource(const std::string& name, random_source& random) {
-  config::resource r;
-  r.name = resource_name{name};
-  r.agent = {"ocf", "troupe", "simulated"};
-  r.params["size"] = std::to_string(random.below(10));
-  for (auto* t : {&r.start_timeout, &r.stop_timeout, &r.promote_timeout, &r.demote_timeout}) *t = some(random, 4s, 10s);
-  config::monitor m; // always: nobody would notice that it died
-  m.interval = some(random, 2s, 8s);
-  m.timeout = some(random, 2s, 6s);
-  m.tolerate_failures = random.below(4) == 0 ? 1 : 0;
-  r.monitors.push_back(m);
-  if (random.below(2) == 0) r.failure_threshold = static_cast<std::uint32_t>(1 + random.below(3));
-  if (random.below(4) == 0) r.failure_timeout = some(random, 10s, 60s);
-  if (random.below(3) == 0) r.stickiness = score{static_cast<std::int64_t>(random.below(200))};
-  if (random.below(4) == 0) r.priority = static_cast<std::int32_t>(random.below(10));
-  r.accepts = {config::proof_kind::power, config::proof_kind::reboot, config::proof_kind::operator_word};
-  return r;
-}
-
 duration takes_of(const config::resource& r) {
   auto found = r.params.find("takes");
   return found == r.params.end() ? 0ms : std::chrono::milliseconds{std::stoll(found->second)};
@@ -361,6 +342,25 @@ bool added_by_operator(const config::resource& r) {
 
 } // namespace
 
+config::resource draw_resource(const std::string& name, random_source& random) {
+  config::resource r;
+  r.name = resource_name{name};
+  r.agent = {"ocf", "troupe", "simulated"};
+  r.params["size"] = std::to_string(random.below(10));
+  for (auto* t : {&r.start_timeout, &r.stop_timeout, &r.promote_timeout, &r.demote_timeout}) *t = some(random, 4s, 10s);
+  config::monitor m; // always: nobody would notice that it died
+  m.interval = some(random, 2s, 8s);
+  m.timeout = some(random, 2s, 6s);
+  m.tolerate_failures = random.below(4) == 0 ? 1 : 0;
+  r.monitors.push_back(m);
+  if (random.below(2) == 0) r.failure_threshold = static_cast<std::uint32_t>(1 + random.below(3));
+  if (random.below(4) == 0) r.failure_timeout = some(random, 10s, 60s);
+  if (random.below(3) == 0) r.stickiness = score{static_cast<std::int64_t>(random.below(200))};
+  if (random.below(4) == 0) r.priority = static_cast<std::int32_t>(random.below(10));
+  r.accepts = {config::proof_kind::power, config::proof_kind::reboot, config::proof_kind::operator_word};
+  return r;
+}
+
 std::vector<machine_identity> identities(const kernel& k) {
   std::vector<machine_identity> all;
   for (std::uint32_t i = 0; i < k.machine_count(); ++i) {
@@ -446,6 +446,8 @@ std::vector<std::string> describe(const config::cluster& c) {
       lines.push_back(fmt::format("{}: clone, max {}{}{}", r.name.text, r.clone->max.value_or(0),
                                   r.promotable ? fmt::format(", {} promoted", r.promotable->max) : "",
                                   r.clone->notify ? ", told" : ""));
+  for (auto& n : c.nodes)
+    for (auto& [kind, amount] : n.capacity) lines.push_back(fmt::format("{} has {} {}", n.name.text, amount, kind));
   for (auto& g : c.groups)
     lines.push_back(fmt::format("{}: group of {}{}", g.name.text, g.members.size(), g.clone ? ", clone" : ""));
   for (auto& o : c.orders)
@@ -464,6 +466,7 @@ std::vector<std::string> describe(const config::cluster& c) {
 
 config::cluster draw_change(config::cluster c, random_source& random) {
   auto& r = c.resources[random.below(c.resources.size())];
+  if (r.numbered) return c; // all numbers are alike
   switch (random.below(6)) {
   case 0: r.params["size"] = std::to_string(random.below(1000)); break;
   case 1:
@@ -481,6 +484,7 @@ config::cluster draw_change(config::cluster c, random_source& random) {
   default: {
     if (c.orders.empty()) break;
     auto& o = c.orders[random.below(c.orders.size())];
+    if (o.kind == config::order_kind::serial) break;
     o.kind = o.kind == config::order_kind::mandatory ? config::order_kind::optional : config::order_kind::mandatory;
   }
   }

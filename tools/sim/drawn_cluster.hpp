@@ -27,6 +27,9 @@ struct machine_identity {
 };
 std::vector<machine_identity> identities(const kernel& k);
 
+// One that runs once, and is tied to nothing.
+config::resource draw_resource(const std::string& name, random_source& random);
+
 config::cluster draw_cluster(const std::vector<machine_identity>& machines, random_source random,
                              const draws& drawn = {});
 

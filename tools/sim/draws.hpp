@@ -41,13 +41,15 @@ enum class draw : std::uint8_t {
   migration,      // what is in no group and no clone moves while it runs
   storage,        // shared disks, a device that shuts nodes out of them, and resources that take its word
   light,          // all nodes but the first three are light ones
+  guests,         // so they are, and the last one lives in a machine that the others run
+  capacity,       // nodes have little room; a serial order, a numbered clone, a resource that is not looked for
   count_,
 };
 inline constexpr std::array<std::string_view, static_cast<std::size_t>(draw::count_)> draw_names{
     "boot-starts",    "agent-missing", "odd-codes",     "stop-leaves", "fence-lies",  "power-and-plug", "two-supplies",
     "real-times",     "rare-cleanups", "agents-scores", "roles",       "high-scores", "even-voters",    "with-clones",
     "lasting-orders", "wrong-plans",   "everyday",      "deadlines",   "watchdogs",   "witness",        "upgrades",
-    "ping-daemons",   "alerts",        "migration",     "storage",     "light"};
+    "ping-daemons",   "alerts",        "migration",     "storage",     "light",       "guests",         "capacity"};
 
 // These two are no faults: each makes another cluster of a seed. Some seeds draw them; who asks for one has it in each.
 inline constexpr std::array held_back{draw::witness, draw::migration};
@@ -60,7 +62,8 @@ public:
   explicit draws(std::set<std::string> also)
     : also_(std::move(also)) {}
   [[nodiscard]] bool has(draw d) const {
-    if (d == draw::storage || d == draw::light) // no seed draws these, and they are not among "all"
+    if (d == draw::light && has(draw::guests)) return true;
+    if (d >= draw::storage) // no seed draws these, and they are not among "all"
       return also_.contains(std::string(draw_names[static_cast<std::size_t>(d)]));
     return std::find(held_back.begin(), held_back.end(), d) == held_back.end() || also_.contains("all") ||
            also_.contains(std::string(draw_names[static_cast<std::size_t>(d)]));

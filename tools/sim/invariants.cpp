@@ -73,6 +73,7 @@ invariant_registry standard_invariants() {
   all.add("I5", "what a node reports is heard", sound_words);
   all.add("I6", "nothing starts before, beside or where it must not, nor stops too soon", order_and_place);
   all.add("I6", "instances that come in turn do", in_turn);
+  all.add("I6", "no node gets more than it has, and what is serial is", scarcity_heeded);
   all.add("I6", "a witness runs nothing", idle_witness);
   all.add("I7", "what is asked when all is well is answered", progress);
   all.add("I7", "after the faults everything runs that has a place, and the cluster is at rest", recovery);

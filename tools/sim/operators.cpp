@@ -234,7 +234,7 @@ void operators::say_who_votes() {
   auto next = configuration_;
   std::vector<config::node*> all;
   for (auto& n : next.nodes) {
-    if (n.witness) continue;
+    if (n.witness || n.light) continue;
     n.voter.reset();
     all.push_back(&n);
   }

@@ -4,6 +4,7 @@
 #include "actors/env/caf.hpp"
 #include "actors/history/describe.hpp"
 #include "messages/types/assert.hpp"
+#include "tools/sim/drawn_cloud.hpp"
 #include "transport/endpoint.hpp"
 
 #include <fmt/format.h>
@@ -131,9 +132,18 @@ void world::let_operators_in() {
       restore_power(m);
     });
   }
+  auto cloud = kernel_.random_for("cloud");
+  if (options_.drawn.has(draw::guests)) add_guest(configuration, cloud);
+  if (options_.drawn.has(draw::capacity)) add_scarcity(configuration, cloud);
   if (options_.calm) configuration.tolerate = config::cluster{}.tolerate;
   if (options_.given) configuration = on_machines(*options_.given, identities_);
   for (auto& line : describe(configuration)) kernel_.record().aside(kernel_.now(), "cluster", line);
+  guests_ = std::make_unique<guest_machines>(
+      kernel_, configuration,
+      guest_machines::means{
+          [this](machine_index m) { power_on(m); },
+          [this](machine_index m, std::string why) { power_off(m, std::move(why)); },
+          [this](machine_index host, const std::string& slice) { processes(host).kill_service(slice, "died"); }});
   auto calm_from = options_.calm ? instant{} : instant{options_.plan.faults_for};
   auto switch_on = [this](machine_index m) { restore_power(m); };
   auto& drawn = options_.drawn;
@@ -247,7 +257,7 @@ duration world::boot_time() {
 }
 
 void world::power_on(machine_index m) {
-  if (kernel_.hardware(m).power != power::off) return;
+  if (kernel_.hardware(m).power != power::off || (guests_ && !guests_->may_have_power(m))) return;
   kernel_.effects().add(effect::booted);
   boot(m, boot_time());
 }

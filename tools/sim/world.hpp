@@ -7,6 +7,7 @@
 
 #include "tools/sim/calendars.hpp"
 #include "tools/sim/daemon.hpp"
+#include "tools/sim/guest_machines.hpp"
 #include "tools/sim/observer.hpp"
 #include "tools/sim/operators.hpp"
 #include "tools/sim/scenario.hpp"
@@ -109,6 +110,7 @@ private:
   power_grid grid_;
   std::vector<machine_identity> identities_;
   std::unique_ptr<sim::operators> operators_;
+  std::unique_ptr<guest_machines> guests_;
   std::unique_ptr<upgrades> upgrades_;
   std::unique_ptr<storage_keeper> storage_keeper_;
   std::unique_ptr<ping_daemons> ping_daemons_;

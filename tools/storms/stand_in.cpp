@@ -1,5 +1,7 @@
 #include "tools/storms/stand_in.hpp"
 
+#include "messages/node_kinds.hpp"
+
 #include <algorithm>
 
 namespace troupe::storms {
@@ -18,6 +20,7 @@ config::cluster stand_in(config::cluster real, const measured_times& times) {
     r.params = taking(start == times.starts.end() ? duration{} : start->second,
                       std::min({r.start_timeout, 2 * r.stop_timeout, 3 * r.promote_timeout, 3 * r.demote_timeout}));
     if (r.promotable && !r.promotable->score) r.params["notes"] = "scores"; // as the real agent must
+    if (config::guest_in(real, r.name) != nullptr) r.migrate = {};          // no simulated machine lives through that
   }
   for (auto& d : real.devices) {
     d.agent = "fence_sim";

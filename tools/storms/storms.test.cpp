@@ -1,4 +1,5 @@
 #include "conf/check.hpp"
+#include "tools/sim/world.hpp"
 #include "tools/storms/blows.hpp"
 #include "tools/storms/service_watch.hpp"
 #include "tools/storms/stand_in.hpp"
@@ -127,6 +128,18 @@ the worst was storm 2: db ran twice
     4s  n1 is cut off for 12s
    30s  a service dies on n2
 )");
+}
+
+TEST_CASE("what runs on a guest is away until its machine has booted elsewhere") {
+  auto guest =
+      fmt::format("[node.yew]\nkey = \"troupe-ed25519:{}A=\"\naddresses = [\"192.0.2.9:1\"]\nruns-in = \"vm\"\n",
+                  std::string(42, 'Z'));
+  auto vm = "[resource.vm]\nagent = \"ocf:heartbeat:VirtualDomain\"\nmonitor = { interval = \"5s\" }\n"
+            "[[location]]\nresource = \"site\"\nwhere = \"node != yew\"\nscore = \"-infinity\"\n";
+  auto storm = storm_of<sim::faults::power_loss>(trees(guest + power + site + vm));
+  CHECK(weathered({storm}));
+  CHECK(of(storm, "vm").away > 2s);
+  CHECK(of(storm, "site").away > of(storm, "vm").away + sim::boot_takes_least);
 }
 
 } // namespace troupe::storms_test

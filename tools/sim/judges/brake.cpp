@@ -1,5 +1,7 @@
 // I9 as well: however many machines fall silent at once, no more are given up than the brake lets [K8], unless the
-// configuration or an operator says so. Told by the losses in the log and the time that stands there.
+// configuration or an operator says so. Told by the losses in the log and the time that stands there. Guests are
+// counted apart, and not at all when their machine runs nowhere.
+#include "actors/cluster/guests.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 
@@ -18,11 +20,11 @@ class brake_observer final : public log_observer {
     auto* m = lost ? after.find(cluster::member_key{lost->node}) : nullptr;
     if (!m || !std::holds_alternative<cluster::lost>(m->value.here)) return;
     auto& c = *configuration();
-    if (config::is_witness(c, lost->node)) return; // nothing was there
+    if (config::is_witness(c, lost->node) || cluster::machine_is_off(after, lost->node)) return; // nothing was there
     std::erase_if(losses_, [&](auto& l) { return l.second + 10 * c.tolerate < after.now(); });
     std::set<node_name> others;
     for (auto& [node, when] : losses_)
-      if (node != lost->node) others.insert(node);
+      if (node != lost->node && cluster::is_guest(after, node) == cluster::is_guest(after, lost->node)) others.insert(node);
     losses_.emplace_back(lost->node, after.now());
     auto most = std::max<std::size_t>(2, c.nodes.size() / 4);
     if (others.size() < most || what.from.by.user || c.mass_loss == config::mass_loss_policy::fence) return;

@@ -42,6 +42,8 @@ std::unique_ptr<observer> no_needless_stops();
 std::unique_ptr<observer> loss_brake();
 // I6: the instances of an ordered clone start one after the other.
 std::unique_ptr<observer> in_turn();
+// I6: capacity, serial orders and `look = false`.
+std::unique_ptr<observer> scarcity_heeded();
 // I7: who can hear the others again reads soon what he has missed.
 std::unique_ptr<observer> following();
 // I7: a voter that has lost its journal votes again, with the new one.

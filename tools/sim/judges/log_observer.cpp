@@ -1,5 +1,7 @@
 #include "tools/sim/judges/log_observer.hpp"
 
+#include "messages/node_kinds.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -66,7 +68,9 @@ bool is_clone(const config::cluster& c, const std::string& slice) {
 
 bool stands_alone(const config::cluster& c, const std::string& slice) {
   auto names = [&](auto&... all) { return ((all == slice) || ...); };
-  return resource_of(c, slice) != nullptr && !is_clone(c, slice) && group_of(c, slice) == nullptr &&
+  const auto* r = resource_of(c, slice);
+  return r != nullptr && !is_clone(c, slice) && group_of(c, slice) == nullptr && r->uses.empty() &&
+         config::guest_in(c, r->name) == nullptr &&
          std::ranges::none_of(c.orders, [&](auto& o) { return names(o.first, o.then); }) &&
          std::ranges::none_of(c.colocations, [&](auto& k) { return names(k.what, k.with); }) &&
          std::ranges::none_of(c.locations, [&](auto& l) { return names(l.what); });

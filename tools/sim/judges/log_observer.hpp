@@ -50,7 +50,8 @@ std::vector<std::string> members_of(const config::cluster& c, const std::string&
 // The group it is in, or nullptr.
 const config::group* group_of(const config::cluster& c, const std::string& slice);
 bool is_clone(const config::cluster& c, const std::string& slice);
-// It runs once, in no group, and no constraint names it: it has a place wherever one node is well.
+// It runs once, in no group, needs no room, is no machine, and no constraint names it:
+// it has a place wherever one node is well.
 bool stands_alone(const config::cluster& c, const std::string& slice);
 
 } // namespace troupe::sim

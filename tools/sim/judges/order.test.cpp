@@ -185,4 +185,34 @@ TEST_CASE("I6: who is alone stops in order, too") {
   }
 }
 
+TEST_CASE("I6: more than a node has, out of turn, and where nobody is to look") {
+  auto c = cluster::test::three_nodes();
+  for (auto& r : c.resources) r.uses["cpu"] = 3;
+  for (auto& n : c.nodes) n.capacity["cpu"] = 5;
+  c.orders.push_back({.first = "redis", .then = "db", .kind = config::order_kind::serial});
+  court at(scarcity_heeded(), c);
+  SUBCASE("each has a node and a time of its own") {
+    at.start("redis", n1);
+    at.start("db", n2);
+    CHECK(at.verdict().empty());
+  }
+  SUBCASE("both are on one") {
+    at.truth(truth_kind::service_started, n1, "redis");
+    at.truth(truth_kind::service_started, n1, "db");
+    CHECK(at.verdict() == "I6 db starts on n1, which lacks 1 cpu");
+  }
+  SUBCASE("both at once") {
+    at.begins(n1, "redis", "20", "stop");
+    at.begins(n2, "db", "21", "start");
+    CHECK(at.verdict() == "I6 n2 begins to start db, and it is the turn of redis");
+  }
+  SUBCASE("a look too many") {
+    c.locations.push_back({.what = "db", .node = node_name{"n3"}, .weight = score::minus_infinity(), .look = false});
+    at.log.say(command::config_set{at.log.s.version_of(cluster::configuration_key{}), c});
+    at.tell();
+    at.begins(n3, "db", "probe", "monitor");
+    CHECK(at.verdict() == "I6 n3 calls monitor of db, and is not to look for it");
+  }
+}
+
 } // namespace troupe::sim::judges_test

@@ -167,7 +167,7 @@ private:
         for (auto& y : members_of(c, b)) each(x, y);
     };
     for (auto& g : c.groups)
-      for (std::size_t i = 1; i < g.members.size(); ++i)
+      for (std::size_t i = 1; !g.numbered && i < g.members.size(); ++i)
         order.insert({g.members[i - 1].text, g.members[i].text, true, true});
     for (auto& o : c.orders) {
       using config::action;

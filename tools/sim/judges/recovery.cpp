@@ -139,7 +139,7 @@ private:
         for (auto& y : members_of(c, b)) together(x, y, wanted);
     };
     for (auto& g : c.groups)
-      for (std::size_t i = 1; i < g.members.size(); ++i) together(g.members[0].text, g.members[i].text, true);
+      for (std::size_t i = 1; !g.numbered && i < g.members.size(); ++i) together(g.members[0].text, g.members[i].text, true);
     for (auto& k : c.colocations)
       if (k.with_role == config::role::promoted && k.weight.must())
         for (auto& [m, with] : runs_[k.what])

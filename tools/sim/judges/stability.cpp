@@ -4,7 +4,9 @@
 //
 // What a plan cannot foresee is no part of this: a service that fails, an operator, nodes that shoot each other, of
 // which a plan lets both hit; a node that could not be fenced, which may be of use again before the next attempt; and
-// which instance of a clone is up first, while others are: what needs one may go there.
+// which instance of a clone is up first, while others are: what needs one may go there. Nor is a guest that
+// is about to boot or to fall silent: only the plan that has started or stopped its machine knows that it will.
+#include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/scheduler/native/companions.hpp"
 #include "actors/supervisor/plan.hpp"
@@ -55,6 +57,7 @@ class stability_observer final : public log_observer {
     some.steps = 1 + newest().value / stride % whole.steps.size();
     auto part = supervisor::make_plan(after, some, *self);
     if (comes_up_one_by_one(after) || comes_up_one_by_one(part.after)) return;
+    if (guest_lags(after) || guest_lags(part.after)) return;
     auto then = supervisor::make_plan(part.after, {}, *self);
     auto expected = steps_from(whole, part.steps.size()), planned = steps_from(then, 0);
     if (planned == expected) return;
@@ -95,6 +98,13 @@ class stability_observer final : public log_observer {
         if (up > 0 && static_cast<std::size_t>(up) < places.size()) return true;
       }
     return false;
+  }
+
+  static bool guest_lags(const cluster::state& s) {
+    return std::ranges::any_of(s.config().value.nodes, [&](auto& n) {
+      auto& m = *cluster::member_of(s, n.name);
+      return !n.runs_in.empty() && (cluster::machine_is_off(s, n.name) ? cluster::is_present(m) : cluster::is_away(m));
+    });
   }
 
   static std::optional<node_name> somebody(const cluster::state& s) {
