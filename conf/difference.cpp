@@ -159,7 +159,7 @@ details of(const config::resource& a, const config::resource& b) {
 details of(const config::alert& a, const config::alert& b) {
   details out;
   value(out, "program", a.program, b.program);
-  value(out, "url", a.url, b.url);
+  other(out, "url", a.url, b.url); // it may hold a token
   other(out, "recipients", a.recipients, b.recipients);
   other(out, "events", a.events, b.events);
   parameters(out, a.params, b.params, false);

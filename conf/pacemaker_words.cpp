@@ -15,13 +15,13 @@ constexpr bool carried_out = true, not_carried_out = false;
 constexpr auto guarded =
     "a resource that takes a watchdog's word has \"watchdog\" in accepts, and its nodes [watchdog] in node.toml";
 constexpr auto majority = "only a majority fences, so that two nodes cannot shoot each other";
-constexpr auto health = "the health of nodes is not known; `troupe standby NODE` empties one";
+constexpr auto health = "health = { red = \"-infinity\", yellow = 0, green = 0, base = 0 } in [cluster]";
 constexpr auto bounded = "each node bounds by itself how much it does at once";
 constexpr auto kept = "`troupe history` tells what happened, and `troupe why` how it came about";
 constexpr auto derived = "tolerate in [cluster], from which all timers derive; see `troupe timers`";
-constexpr auto remote = "remote and guest nodes are not known; a [node.NAME] runs the daemon";
-constexpr auto utilization = "the number of resources counts, not what they need";
-constexpr auto alerts = "`troupe history` tells what happened, and `troupe status` has an exit status";
+constexpr auto remote = "a [node.NAME] with its addresses, and light = true or runs-in = \"MACHINE\"";
+constexpr auto utilization = "capacity = { cpu = 16 } in [node.NAME], uses = { cpu = 4 } in [resource.NAME]";
+constexpr auto alerts = "[alert.NAME]";
 constexpr auto agent = "agent = \"ocf:PROVIDER:TYPE\" in [resource.NAME]";
 constexpr auto operations = "monitor = { interval = \"10s\", timeout = \"20s\" } and start = { timeout = \"60s\" } in "
                             "[resource.NAME], and so stop, promote, demote";
@@ -55,16 +55,17 @@ constexpr pacemaker_word words[] = {
      "a node is allowed unless a [[location]] with score = \"-infinity\" forbids it"},
     {property, "start-failure-is-fatal", not_carried_out,
      "after a failed start the next one is tried where fewer have failed"},
-    {property, "placement-strategy", not_carried_out, "the number of resources counts, not what they need"},
-    {property, "node-health-strategy", not_carried_out, health},
-    {property, "node-health-base", not_carried_out, health},
-    {property, "node-health-green", not_carried_out, health},
-    {property, "node-health-yellow", not_carried_out, health},
-    {property, "node-health-red", not_carried_out, health},
+    {property, "placement-strategy", carried_out, "placement = \"spread\", \"balanced\" or \"packed\" in [cluster]"},
+    {property, "node-health-strategy", carried_out, health},
+    {property, "node-health-base", carried_out, health},
+    {property, "node-health-green", carried_out, health},
+    {property, "node-health-yellow", carried_out, health},
+    {property, "node-health-red", carried_out, health},
     {property, "shutdown-lock", not_carried_out, "services move when their node leaves, unless in maintenance"},
     {property, "shutdown-lock-limit", not_carried_out, "services move when their node leaves, unless in maintenance"},
     {property, "startup-fencing", not_carried_out, "a node that was never seen is not taken for dead"},
-    {property, "enable-startup-probes", not_carried_out, "every node looks for what runs on it"},
+    {property, "enable-startup-probes", not_carried_out,
+     "a node looks for all that no [[location]] with look = false forbids there"},
     {property, "concurrent-fencing", not_carried_out, "nodes are fenced side by side"},
     {property, "priority-fencing-delay", not_carried_out, majority},
     {property, "fence-reaction", not_carried_out,
@@ -109,16 +110,16 @@ constexpr pacemaker_word words[] = {
     {key, "record-pending", not_carried_out, "`troupe status` shows what is under way"},
     {key, "OCF-CHECK-LEVEL", carried_out, "monitor = { depth = N } in [resource.NAME]"},
     {key, "requires", not_carried_out, "accepts in [resource.NAME] says which proofs of a node's death it waits for"},
-    {key, "multiple-active", not_carried_out, "where it does not belong it is stopped"},
+    {key, "multiple-active", carried_out, "on-twice in [resource.NAME]"},
     {key, "allow-migrate", carried_out, "migrate = {} in [resource.NAME]"},
-    {key, "allow-unhealthy-nodes", not_carried_out, health},
+    {key, "allow-unhealthy-nodes", carried_out, "any-health = true in [resource.NAME]"},
     {key, "restart-type", not_carried_out, "what is ordered behind a restart is restarted too"},
-    {key, "critical", not_carried_out, "who is together with what moves goes with it"},
-    {key, "utilization", not_carried_out, utilization},
+    {key, "critical", carried_out, "critical = false in [resource.NAME]"},
+    {key, "utilization", carried_out, utilization},
     {key, "template", not_carried_out, "write each resource out"},
-    {key, "remote-node", not_carried_out, remote},
-    {key, "remote-addr", not_carried_out, remote},
-    {key, "remote-port", not_carried_out, remote},
+    {key, "remote-node", carried_out, remote},
+    {key, "remote-addr", carried_out, remote},
+    {key, "remote-port", carried_out, remote},
     {key, "bundle", carried_out, "agent = \"ocf:troupe:container\" in [resource.NAME]"},
     // --- of a clone ---
     {key, "clone-max", carried_out, "clone = { max = N }"},
@@ -133,8 +134,8 @@ constexpr pacemaker_word words[] = {
     {key, "master-max", carried_out, "promotable = { max = N }"},
     {key, "promoted-node-max", carried_out, "promotable = { node-max = N }"},
     {key, "master-node-max", carried_out, "promotable = { node-max = N }"},
-    {key, "globally-unique", not_carried_out, "the instances of a clone are alike"},
-    {key, "clone-min", not_carried_out, "what is ordered behind a clone waits for it"},
+    {key, "globally-unique", carried_out, "clone = { max = N, numbered = true }"},
+    {key, "clone-min", carried_out, "at-least = N in [[order]]"},
     // --- of constraints ---
     {key, "rsc", carried_out, "resource = \"NAME\""},
     {key, "with-rsc", carried_out, "with = \"NAME\" in [[colocation]]"},
@@ -147,10 +148,10 @@ constexpr pacemaker_word words[] = {
     {key, "rule", carried_out, "where = \"pingd > 0\" in [[location]]"},
     {key, "expression", carried_out, "where = \"pingd > 0\" in [[location]]"},
     {key, "score-attribute", carried_out, "score = { attribute = \"pingd\" } in [[location]]"},
-    {key, "resource-discovery", not_carried_out, "every node looks for what runs on it"},
-    {key, "node-attribute", not_carried_out, "together is on one node"},
-    {key, "influence", not_carried_out, "who is together with what moves goes with it"},
-    {key, "require-all", not_carried_out, "an [[order]] is of two, and each is waited for"},
+    {key, "resource-discovery", carried_out, "look = false in a [[location]] with score = \"-infinity\""},
+    {key, "node-attribute", carried_out, "by = \"NAME\" in [[colocation]]"},
+    {key, "influence", carried_out, "influence = false in [[colocation]]"},
+    {key, "require-all", carried_out, "or = [\"NAME\"] or at-least = N in [[order]]"},
     {key, "sequential", not_carried_out, "without a group: an [[order]] or a [[colocation]] of each two"},
     {key, "resource-set", not_carried_out, "an [[order]] or a [[colocation]] of each two"},
     {key, "tag", not_carried_out, "name each resource where it is meant"},
@@ -170,8 +171,8 @@ constexpr pacemaker_word words[] = {
     {key, "rsc-defaults", not_carried_out, "say it in each [resource.NAME]; stickiness, for all, in [cluster]"},
     {key, "op-defaults", not_carried_out, "say it in each [resource.NAME]"},
     {key, "acls", carried_out, "[access]"},
-    {key, "alerts", not_carried_out, alerts},
-    {key, "alert", not_carried_out, alerts},
+    {key, "alerts", carried_out, alerts},
+    {key, "alert", carried_out, alerts},
     // --- of a fence device ---
     {key, "pcmk-host-list", carried_out, "targets = [\"NODE\"] in [fence.NAME]"},
     {key, "pcmk-host-map", carried_out, "plugs = { NODE = \"PLUG\" } in [fence.NAME]"},

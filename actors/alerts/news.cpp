@@ -66,7 +66,10 @@ struct news::maker {
     add_node(c.node, "lost", with_note(c.node.text + " is lost", c.evidence));
   }
   void operator()(const command::fence_failed& c) { add_fencing(c.target, false, c.note); }
-  void operator()(const command::fence_proof& c) { add_fencing(c.target, true, c.note); }
+  void operator()(const command::fence_proof& c) {
+    if (c.kind != config::proof_kind::assumed) return add_fencing(c.target, true, c.note);
+    add_node(c.target, "lost", c.target.text + " is taken for dead, without a proof: fencing is off");
+  }
   void operator()(const command::attributes& c) {
     for (const auto& item : c.items)
       add(config::alert_event::attribute, item.node,

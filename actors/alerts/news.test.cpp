@@ -118,6 +118,18 @@ TEST_CASE("fencing, and not the machine that has booted anew") {
   CHECK(l.one().kind == node);
 }
 
+TEST_CASE("a death that is only assumed is told as no fencing") {
+  listener l;
+  auto unfenced = with_alerts();
+  unfenced.devices.clear();
+  unfenced.fencing = config::fencing_policy::off;
+  REQUIRE(l.say(command::config_set{l.s.version_of(cluster::configuration_key{}), unfenced}) == refusal::none);
+  l.lose("n3");
+  l.say(command::fence_proof{node_name{"n3"}, l.node("n3").boot, config::proof_kind::assumed, {}, ""});
+  CHECK(l.one().text == "n3 is taken for dead, without a proof: fencing is off");
+  CHECK(l.one().kind == node);
+}
+
 TEST_CASE("news stay until all who want them have told them") {
   listener l;
   l.run("db", "n1");

@@ -21,9 +21,9 @@ inline constexpr std::size_t max_plan_steps = 20'000;
 inline constexpr std::size_t max_waves = 2'000;
 
 struct plan_question { // what if; empty: what is still to be done
-  std::optional<config::cluster> configuration;
-  std::vector<node_name> failing; // lost all of a sudden
-  std::vector<node_name> standby;
+  std::optional<config::cluster> configuration{};
+  std::vector<node_name> failing{}; // lost all of a sudden
+  std::vector<node_name> standby{};
   std::size_t steps = max_plan_steps; // no more than these, or as many as the command has that reaches them
   // The losses and standbys come when the configuration has been applied, the nodes that it adds have joined, and all
   // that follows from it is done; the steps until then are not listed. Otherwise all comes at once.

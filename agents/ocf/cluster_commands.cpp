@@ -14,8 +14,8 @@ namespace commands_detail {
 constexpr std::array<std::string_view, 7> needed{"crm_attribute", "crm_master",    "crm_node",           "crm_mon",
                                                  "cibadmin",      "attrd_updater", "ocf_promotion_score"};
 
-constexpr std::string_view no_utilization = "what resources need and nodes can bear is not counted";
-constexpr std::string_view no_health = "the health of a node moves nothing; `troupe standby NODE` empties one";
+constexpr std::string_view no_utilization =
+    "agents do not set what nodes can bear and resources need: write capacity and uses in cluster.toml";
 
 struct unmet {
   std::string_view command, sign; // both in one line
@@ -26,7 +26,6 @@ constexpr std::array unmet_here{
     unmet{"crm_resource", " -z ", {"crm_resource -z", no_utilization}},
     unmet{"crm_resource", " --utilization ", {"crm_resource --utilization", no_utilization}},
     unmet{"crm_resource", " --fail ", {"crm_resource --fail", "that it has failed is found by its monitor"}},
-    unmet{"", "#health-", {"attrd_updater -n #health-NAME", no_health}},
     unmet{
         "=/usr/sbin/attrd_updater", "", {"/usr/sbin/attrd_updater", "the cluster's commands are not in that folder"}}};
 
@@ -82,6 +81,10 @@ std::vector<unmet_call> unmet_calls_of(const std::vector<std::string>& programs)
     return false;
   });
   return found;
+}
+
+bool reports_health(const std::vector<std::string>& programs) {
+  return commands_detail::any_line(programs, [](std::string_view line) { return line.find("#health") != line.npos; });
 }
 
 } // namespace troupe::agents::ocf

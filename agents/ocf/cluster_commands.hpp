@@ -29,5 +29,7 @@ struct unmet_call {
   std::string_view why;  // a sentence
 };
 std::vector<unmet_call> unmet_calls_of(const std::vector<std::string>& programs);
+// Whether it sets an attribute "#health...", which counts only where the cluster says what it is worth.
+bool reports_health(const std::vector<std::string>& programs);
 
 } // namespace troupe::agents::ocf

@@ -43,7 +43,13 @@ TEST_CASE("what an agent asks for in vain is told, once") {
   };
   CHECK(of("crm_attribute -N n1 -n cpu -G\n") == "");
   CHECK(of("crm_attribute -z -n cpu -G\n crm_attribute -z -n ram -G\n# crm_resource -z -g x\n") == "crm_attribute -z;");
-  CHECK(of("attrd_updater -n \"#health-disk\" -U red\n") == "attrd_updater -n #health-NAME;");
+  CHECK(of("attrd_updater -n \"#health-disk\" -U red\n") == "");
+}
+
+TEST_CASE("an agent that tells of its node's health is known by its text") {
+  folder f;
+  CHECK(reports_health({f.file("agent", "attrd_updater -n \"#health-disk\" -U red\n")}));
+  CHECK_FALSE(reports_health({f.file("agent", "#health is looked at elsewhere\nattrd_updater -n pingd -U 1\n")}));
 }
 
 TEST_CASE("a link whose program was not built is no command") {

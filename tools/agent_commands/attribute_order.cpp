@@ -175,7 +175,7 @@ result<attribute_order> of_node(const std::vector<given>& all, std::string name,
 result<attribute_order> read_crm_attribute(const std::vector<std::string>& words, const surroundings& from) {
   auto all = read_arguments(crm_attribute_options, words);
   if (!all) return tl::unexpected(all.error());
-  if (has(*all, 'z')) return failure("what nodes can bear is not counted here: utilization has no counterpart");
+  if (has(*all, 'z')) return failure("utilization is not set by agents here: write capacity in [node.NAME]");
   auto name = last_of(*all, 'n').value_or("");
   bool score = has(*all, 'p');
   if (score) {

@@ -46,7 +46,7 @@ result<order> read_node(const word_list& said, const surroundings&) {
 
 // What is configured stands in cluster.toml, and is changed there.
 std::string never_done(const std::vector<given>& all) {
-  if (has(all, 'z')) return "what resources need is not counted here: utilization has no counterpart";
+  if (has(all, 'z')) return "utilization is not set by agents here: write uses in [resource.NAME]";
   if (has(all, 'p') || has(all, 'd')) return "parameters are changed in cluster.toml, with `troupe apply`";
   if (has(all, 'F')) return "a monitor says that a resource has failed; when a process of it ends, that is at once";
   if (has(all, 'R')) return "a ban is of all roles here: leave out --promoted";

@@ -1,5 +1,6 @@
 #include "tools/agent_commands/resource_text.hpp"
 
+#include "messages/numbered.hpp"
 #include "messages/secret_reference.hpp"
 
 #include <algorithm>
@@ -38,7 +39,6 @@ std::optional<std::string> of_clone(const config::clone_options& k, std::size_t 
   if (name == "notify") return text(k.notify);
   if (name == "interleave") return text(k.interleave);
   if (name == "ordered") return text(k.ordered);
-  if (name == "globally-unique") return text(false);
   if (name == "clone-max") return std::to_string(k.max.value_or(static_cast<std::uint32_t>(nodes)));
   if (name == "clone-node-max") return std::to_string(k.node_max);
   return {};
@@ -51,8 +51,9 @@ std::optional<std::string> meta_of(const config::cluster& c, const std::string& 
   auto* r = find(c, resource);
   if (!r) return {};
   auto* group = group_of(c, *r);
-  auto clone = group ? group->clone : r->clone;
+  auto clone = group && !group->numbered ? group->clone : config::as_written(*r).clone;
   if (r->promotable && !clone) clone = config::clone_options{};
+  if (clone && name == "globally-unique") return text(r->numbered.has_value());
   if (name == "promotable") return text(r->promotable.has_value());
   if (r->promotable && (name == "promoted-max" || name == "master-max")) return std::to_string(r->promotable->max);
   if (r->promotable && (name == "promoted-node-max" || name == "master-node-max"))

@@ -63,7 +63,7 @@ void add_services(std::vector<row>& out, const std::vector<cli::service_row>& ro
   std::string group;
   for (const auto& s : rows) {
     if (!s.group.empty() && s.group != group)
-      out.push_back({{fit(line{{"   " + s.group + " (group)", look::strong}}, columns)}, "service/" + s.group});
+      out.push_back({{fit(line{{"   " + s.heading(), look::strong}}, columns)}, "service/" + s.group});
     group = s.group;
     auto name = (group.empty() ? "" : "  ") + s.name;
     auto id = s.folded > 0 ? "folded/" + s.runs_on : "service/" + s.name;

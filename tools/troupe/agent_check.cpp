@@ -211,13 +211,18 @@ std::optional<conf::finding> mute(const config::resource& r, const console::agen
 }
 
 // It runs without what it asks for in vain.
-void judge_calls(const config::resource& r, const console::agent_folders& folders, std::vector<conf::finding>& found) {
+void judge_calls(const config::cluster& c, const config::resource& r, const console::agent_folders& folders,
+                 std::vector<conf::finding>& found) {
   auto program = agents::ocf::find(resource_agents(folders), r.agent);
   if (!program) return;
   for (auto& u : agents::ocf::unmet_calls_of({*program}))
     found.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"},
                      conf::text_of(r.agent) + " calls " + std::string(u.call) + ", which is not supported",
                      std::string(u.why)});
+  if (!c.health && agents::ocf::reports_health({*program}))
+    found.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"},
+                     conf::text_of(r.agent) + " tells of its node's health, which moves nothing in this cluster",
+                     "write health = {} in [cluster]"});
 }
 
 } // namespace agent_detail
@@ -231,7 +236,7 @@ agent_check check_agents(const config::cluster& c, const console::agent_folders&
     if (r.agent.standard != "ocf" || r.agent.type.empty()) continue;
     if (auto found = folders.no_commands.empty() ? std::nullopt : agent_detail::mute(r, folders))
       all.out.found.push_back(std::move(*found));
-    agent_detail::judge_calls(r, folders, all.out.found);
+    agent_detail::judge_calls(c, r, folders, all.out.found);
     auto* m = all.metadata_of(r.agent, name, conf::key_path{"resource", r.name.text, "agent"});
     if (!m) continue;
     all.judge({*m, name, r.params, conf::key_path{"resource", r.name.text, "params"}, {}});

@@ -35,7 +35,7 @@ std::multimap<resource_name, resource_name> waits_for(const config::cluster& c) 
     return std::vector<resource_name>{resource_name{name}};
   };
   for (const auto& g : c.groups)
-    for (std::size_t i = 1; i < g.members.size(); ++i) out.emplace(g.members[i], g.members[i - 1]);
+    for (std::size_t i = 1; !g.numbered && i < g.members.size(); ++i) out.emplace(g.members[i], g.members[i - 1]);
   for (const auto& o : c.orders)
     if (auto first = members(o.first), then = members(o.then); !first.empty() && !then.empty())
       out.emplace(then.front(), first.back());

@@ -374,7 +374,7 @@ std::string services_text(const std::vector<service_row>& all, bool colours) {
   std::string group;
   for (auto& s : all) {
     if (!s.group.empty() && s.group != group) {
-      rows.push_back({s.group + " (group)"});
+      rows.push_back({s.heading()});
       states.push_back(health::good);
     }
     group = s.group;

@@ -28,6 +28,10 @@ struct service_row {
   std::vector<std::string> nodes{}; // where it runs, may run or belongs
   std::size_t folded = 0;           // how many this row stands for; 0: it is one service
   bool operator==(const service_row&) const = default;
+  // The line above the members of its group. Only instances of a numbered clone have a ':' in their names.
+  [[nodiscard]] std::string heading() const {
+    return group + (name.starts_with(group + ":") ? " (clone)" : " (group)");
+  }
 };
 
 struct held_row { // an instance that is on a node, or may be

@@ -8,19 +8,9 @@ struct veil {
   const conf::secrets& known;
 
   void hide(std::string& text) const { text = known.masked(text); }
-  // Of parameters they leave passwords out by themselves.
-  static void hide(std::vector<change_line>& changes) {
-    for (auto& c : changes)
-      for (auto& detail : c.details)
-        if (detail.starts_with("url: ")) detail = "url changed";
-  }
 
-  void operator()(plan_answer& a) const { hide(a.changes); }
-  void operator()(version_list& a) const {
-    for (auto& v : a.versions) {
-      hide(v.note);
-      hide(v.changes);
-    }
+  void operator()(version_list& a) const { // changes leave out passwords and addresses by themselves
+    for (auto& v : a.versions) hide(v.note);
   }
   void operator()(config_answer& a) const { a.configuration = conf::without_secrets(std::move(a.configuration)); }
   void operator()(node_facts& a) const {

@@ -31,16 +31,4 @@ TEST_CASE("who may only look sees no password, neither in the configuration nor 
   CHECK(std::get<event_list>(a).events[0].what == "fencing of n1 failed: (secret) is wrong");
 }
 
-TEST_CASE("nor the address of a web hook in what has changed, or would") {
-  const std::vector<change_line> told{
-      {change_kind::changed, "alert chat", {"url: https://a/t0ken -> https://b/", "timeout: 1s -> 2s"}, false}};
-  const std::vector<std::string> shown{"url changed", "timeout: 1s -> 2s"};
-  answer a = plan_answer{.changes = told};
-  hide_secrets(a, {});
-  CHECK(std::get<plan_answer>(a).changes[0].details == shown);
-  a = version_list{{{.changes = told}}};
-  hide_secrets(a, {});
-  CHECK(std::get<version_list>(a).versions[0].changes[0].details == shown);
-}
-
 } // namespace troupe::veil_test
