@@ -33,6 +33,13 @@ class Services:
     def __init__(self, folder):
         self.cluster = real_nodes.Cluster("/usr/bin/troupe", "/usr/sbin/trouped", folder)
         self.n1 = self.cluster["n1"]
+        try:
+            self.begin(folder)
+        except BaseException:
+            self.cluster.end()
+            raise
+
+    def begin(self, folder):
         self.cluster.form()
         path = self.cluster.config(fencing='"off"')
         text = path.read_text() + RESOURCE.format("first", folder)
