@@ -32,6 +32,18 @@ bool is_agent_part(std::string_view part) {
                      [](char c) { return is_word(c) || c == '-' || c == '_' || c == '.' || c == '@'; });
 }
 
+// An init script outside of /etc/init.d.
+result<config::agent_ref> script_at(std::string_view path) {
+  if (path.size() > config::max_name)
+    return failure("a path of at most " + std::to_string(config::max_name) + " bytes; link it into /etc/init.d");
+  for (auto rest = path; !rest.empty();) {
+    auto part = rest.substr(1, rest.find('/', 1) - 1);
+    if (!is_agent_part(part)) return failure("write a plain path, such as \"lsb:/opt/shop/init\"");
+    rest.remove_prefix(1 + part.size());
+  }
+  return config::agent_ref{"lsb", "", std::string(path)};
+}
+
 } // namespace units_detail
 
 result<duration> parse_duration(std::string_view text) {
@@ -86,6 +98,7 @@ bool is_wildcard(const config::address& a) {
 
 result<config::agent_ref> parse_agent(std::string_view text) {
   static constexpr auto how = "write STANDARD:PROVIDER:TYPE, such as \"ocf:heartbeat:IPaddr2\"";
+  if (text.starts_with("lsb:/")) return units_detail::script_at(text.substr(text.find('/')));
   std::vector<std::string> parts;
   for (std::size_t from = 0;;) {
     auto colon = text.find(':', from);

@@ -5,7 +5,7 @@
 namespace troupe::agents::lsb {
 
 std::string path_of(const std::string& script) {
-  return "/etc/init.d/" + script;
+  return script.starts_with('/') ? script : "/etc/init.d/" + script;
 }
 
 std::string word_for(const std::string& action) {

@@ -1,4 +1,5 @@
-// Init scripts as agents ("lsb:NAME"): /etc/init.d/NAME with start, stop and status, whose answers become OCF's.
+// Init scripts as agents ("lsb:NAME", "lsb:/PATH"): /etc/init.d/NAME with start, stop and status, whose answers become
+// OCF's.
 // Source: Linux Standard Base 5.0, Core, "Init Script Actions".
 #pragma once
 

@@ -33,4 +33,9 @@ TEST_CASE("an init script's answers in OCF's words") {
   CHECK(std::holds_alternative<not_started>(as_ocf(not_started{2, "x"}, "start")));
 }
 
+TEST_CASE("a script is in /etc/init.d, or where its path says") {
+  CHECK(path_of("exim4") == "/etc/init.d/exim4");
+  CHECK(path_of("/opt/shop/init") == "/opt/shop/init");
+}
+
 } // namespace troupe::agents::lsb_test

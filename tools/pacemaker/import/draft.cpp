@@ -38,7 +38,7 @@ std::string usable_name(std::string_view name) {
 }
 
 conf::abilities all_abilities(const cib::contents& from) {
-  conf::abilities can{.standards = {"ocf"}, .promotable = true, .notify = true, .many_on_a_node = true};
+  conf::abilities can{.standards = {"ocf", "systemd"}, .promotable = true, .notify = true, .many_on_a_node = true};
   auto visit = [&](auto& self, const cib::resource& r) -> void {
     std::string standard{r.standard};
     bool listed = std::find(can.standards.begin(), can.standards.end(), standard) != can.standards.end();
