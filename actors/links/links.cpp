@@ -76,7 +76,10 @@ links_status status_of(links_actor* self) {
   auto& board = *self->state.board;
   links_status out;
   for (auto& name : self->state.known)
-    if (auto* link = board.link(name)) out.links.push_back({name, link->state().datagrams, link->state().stream});
+    if (auto* link = board.link(name))
+      out.links.push_back({name, link->state().datagrams, link->state().stream});
+    else
+      out.on_demand.push_back(name);
   for (std::size_t i = 0; i < transport::refusal_kinds; ++i) {
     auto why = static_cast<transport::refusal>(i);
     auto& tally = board.refusals().of(why);

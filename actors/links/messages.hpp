@@ -72,6 +72,7 @@ struct links_status { // for people
     duration age; // of the last
   };
   std::vector<link> links;
+  std::vector<node_name> on_demand{};  // all other nodes: a link is made when there is something to say
   std::vector<refused> refused_so_far; // kinds that occurred
 };
 

@@ -186,6 +186,8 @@ void ask_others(peers_actor* self, const ask_node& asked, const links::links_sta
     else
       q.so_far.silent.push_back(l.peer); // is not waited for
   }
+  for (const auto& peer : known.on_demand)
+    if (peer != state.self && (asked.node.empty() || asked.node == peer)) q.missing.insert(peer);
   auto reached = q.missing;
   if (asked.node.empty()) q.missing.insert(state.self);
   bool none = q.missing.empty();
@@ -257,7 +259,7 @@ void answer_caller(peers_actor* self, const ask_node& asked, caf::response_promi
         self->request(self->state.parts.links, part_patience, links::ask_links{})
             .then(
                 [=](const links::links_status& s) {
-                  if (!asked.node.empty() &&
+                  if (!asked.node.empty() && std::ranges::count(s.on_demand, asked.node) == 0 &&
                       std::ranges::none_of(s.links, [&](auto& l) { return l.peer == asked.node; }))
                     return fail(caf::make_error(caf::sec::runtime_error, "there is no node " + asked.node.text +
                                                                              "; `troupe status` lists them"));
