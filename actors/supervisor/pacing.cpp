@@ -28,6 +28,7 @@ std::optional<stamp> pacing::paused_until(const step& s, const cluster::failures
 }
 
 void pacing::advised(std::vector<step> steps, const std::map<node_name, past_failures>& past, instant now) {
+  if (steps.empty() && on_its_way_.empty()) strange_ = 0; // the planner has come to see it as the kernel does
   std::map<command::cell, timed> next;
   for (auto& s : steps) {
     if (on_its_way_.contains(s.at)) continue; // its outcome brings new advice

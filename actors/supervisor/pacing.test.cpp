@@ -81,6 +81,8 @@ TEST_CASE("a refusal by stale grounds asks again at once, any other more and mor
     CHECK(p.ask_again(t0 + wait));
   }
   CHECK(p.strange() == 3);
+  p.advised({}, {}, t0); // as when a fence attempt was opened in the same moment: the next one is another race
+  CHECK(p.strange() == 0);
 }
 
 TEST_CASE("a step that the log had no room for is asked for again after a pause, and is nobody's bug") {
