@@ -224,8 +224,8 @@ TEST_CASE("what this version does not carry out is refused by name") {
                  "node-max = 2 }\npromotable = { node-max = 2 }\n"),
        "f:2:1: error: resource.a.agent: agents of the standard 'upstart' are not run by this version; it runs: ocf, "
        "systemd, lsb\n"
-       "f:4:11: error: resource.a.clone.node-max: more than one instance on a node; this version does not carry it "
-       "out; remove it\n"
+       "f:4:11: error: resource.a.clone.node-max: more than one instance on a node, and nothing to tell them by; "
+       "remove it; those of a single resource can have numbers: numbered = true\n"
        "f:5:16: error: resource.a.promotable.node-max: more than one promoted instance on a node; this version does "
        "not "
        "carry it out; remove it\n"},

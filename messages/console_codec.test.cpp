@@ -204,7 +204,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "49454bc527d40ff21fd83852bd424a3969b1e709579118a3f3529312fb0a28a0"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "3033a1728f1c62ba5400333e4d35704eaf304e7aceae53d54e88cf1b86d0384b"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);

@@ -530,9 +530,9 @@ TEST_CASE("who is not configured is forgotten, not heard, and not learnt from ot
 
 TEST_CASE("members are bounded") {
   fixture f(1);
-  for (unsigned i = 2; i < 200; ++i) f.hear(1, gossip::only_news{}, {word(i, standing::alive)});
-  CHECK(f.core.nodes() == 128);
-  CHECK(f.core.counts().strangers == 199 - 127);
+  for (unsigned i = 2; i < 1100; ++i) f.hear(1, gossip::only_news{}, {word(i, standing::alive)});
+  CHECK(f.core.nodes() == 1024);
+  CHECK(f.core.counts().strangers == 1099 - 1023);
 }
 
 TEST_CASE("push-pull: the whole state, faulty becomes a suspicion by who says so, and an answer when wanted") {

@@ -35,11 +35,11 @@ private:
     log_index index;
   };
 
-  // One of the others may be away, even the one that he had asked.
+  // One of the others may be away, even the one that he had asked; but not the only voter, for he asks no others.
   [[nodiscard]] bool can_read(machine_index who, instant at) const {
     auto troubled = outside().troubled(at, well_and_reading);
     return outside().network_calm(at, heard_again) && outside().disks_calm(at, well_and_reading) &&
-           (troubled.empty() || (troubled.size() == 1 && troubled.front() != who));
+           (troubled.empty() || (troubled.size() == 1 && troubled.front() != who && only_voter_ != troubled.front()));
   }
 
   void reached(machine_index who, log_index index) override { came_to_[who] = index; }
@@ -48,6 +48,8 @@ private:
   }
   void fact(instant at, const command::command&, const cluster::state& after) override {
     marks_.push_back({at, newest()});
+    auto& voters = after.constitution().voters;
+    only_voter_ = voters.size() == 1 ? std::optional(machine_of(voters.front().node)) : std::nullopt;
     members_.clear();
     for (auto& [key, m] : after.all<cluster::member_key>())
       if (std::holds_alternative<cluster::joined>(m.value.here)) members_.insert(machine_of(key.node));
@@ -55,6 +57,7 @@ private:
 
   std::deque<mark> marks_; // what was first applied when; of the last read_within
   log_index due_;
+  std::optional<machine_index> only_voter_;
   std::map<machine_index, log_index> came_to_;
   std::set<machine_index> members_;
 };

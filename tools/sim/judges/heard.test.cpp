@@ -70,7 +70,7 @@ TEST_CASE("I14: somebody is to be told of losses") {
     auto index = std::to_string(c.log.last.answer.index.value);
     c.judge->operation({c.now, n1, 1, "fence::alert::duty", "1-1", std::string(tells), "pager", 0, index});
   };
-  c.logged("ledger", "this node leads", n1); // what lies before nobody need know any more
+  c.logged("alerts", "3 events were never told to pager", n1); // the joins: what is dropped with a word is not owed
   c.lose("n3");
   SUBCASE("and is") {
     told();

@@ -18,11 +18,13 @@ namespace {
 // Later than that a node answers its agent whatever has become of the note.
 constexpr duration answered_by_the_log = std::chrono::milliseconds{900};
 // A node may have stood still or been cut off, and not have read the newest words yet.
-constexpr duration read_late = std::chrono::seconds{20};
+constexpr duration read_late = std::chrono::seconds{20}; // before it last read anything
+constexpr std::size_t max_words = 256;                   // of one attribute
 
 class kept_word_observer final : public observer {
 public:
-  void applied(instant at, machine_index, const node::applied_command& what) override {
+  void applied(instant at, machine_index who, const node::applied_command& what) override {
+    read_at_[name_of(who)] = at;
     if (what.index <= newest_) return;
     newest_ = what.index;
     moved_ = at;
@@ -32,7 +34,7 @@ public:
         auto& words = notes_[{item.node, item.lasts, item.name}];
         if (!words.empty()) words.back().until = at;
         words.push_back({item.value, at});
-        while (words.front().until && *words.front().until + read_late < at) words.pop_front();
+        if (words.size() > max_words) words.pop_front();
       }
     if (what.what->from.by.user) note_order(at, what);
   }
@@ -55,7 +57,8 @@ public:
     if (at - n.asked_at >= answered_by_the_log) return;
     auto found = notes_.find({n.what.node, n.what.lasts, n.what.name});
     auto good = [&](const word& w) {
-      return (w.value == n.what.value && (!w.until || *w.until + read_late >= at)) || w.since >= n.asked_at;
+      return (w.value == n.what.value && (!w.until || *w.until + read_late >= read_at_[n.what.node])) ||
+             w.since >= n.asked_at;
     };
     if (found == notes_.end() || std::ranges::none_of(found->second, good))
       report(at, "I2",
@@ -79,6 +82,7 @@ private:
 
   log_index newest_;
   instant moved_{};
+  std::map<node_name, instant> read_at_;
   std::map<log_index, std::string> orders_;
   std::set<std::string> void_;
   std::map<cluster::attribute_key, std::deque<word>> notes_; // what the log has said of late

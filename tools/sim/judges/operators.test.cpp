@@ -214,6 +214,9 @@ TEST_CASE("I2: what was told of orders") {
     CHECK(c.verdict().empty());
     c.now += 1min;
     c.judge->noted(c.now, {c.now, item});
+    CHECK(c.verdict().empty());
+    pass(c, 1s); // it is cut off no more
+    c.judge->noted(c.now, {c.now, item});
     CHECK(c.verdict() == "I2 an agent on n1 was told that master-db = 5 is noted, and the log has another word");
   }
 }
