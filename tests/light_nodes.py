@@ -42,10 +42,13 @@ def runs(c, **where):
 
 
 def written(node):
-    return {f.name: f.stat().st_size for f in (node.folder / "data").rglob("*") if "journal" in str(f) and f.is_file()}
+    return {f.name: f.read_bytes() for f in (node.folder / "data").rglob("*") if "journal" in str(f) and f.is_file()}
 
 
 def test_light_node_is_served_by_whoever_leads_and_is_fenced(c):
+    for light in ("x1", "x2"):  # a link to a seed lasts for a minute
+        path = c[light].folder / "node.toml"
+        path.write_text(path.read_text().split("[seed.x")[0])
     leader = c.form(config(c, service(c, "db", "x1"), {"x1": "light = true", "x2": "light = true"}))
     runs(c, db="x1")
     c.wait("it keeps in touch with the full ones only", lambda: {k["peer"] for k in c["x1"].says()["links"]} == set(FULL))
@@ -60,7 +63,8 @@ def test_light_node_is_served_by_whoever_leads_and_is_fenced(c):
     before = written(c["x1"]), written(c["n3"])
     for number in range(20):
         c["x1"].order("attribute", "set", "x1", "count", number)
-    assert before[0] and written(c["x1"]) == before[0] and written(c["n3"]) != before[1]
+    c.wait("a voter has written them", lambda: written(c["n3"]) != before[1])
+    assert before[0] and written(c["x1"]) == before[0]
 
     c["x1"].machine.restart_daemon()
     c.settled()
