@@ -51,7 +51,8 @@ def test_light_node_is_served_by_whoever_leads_and_is_fenced(c):
         path.write_text(path.read_text().split("[seed.x")[0])
     leader = c.form(config(c, service(c, "db", "x1"), {"x1": "light = true", "x2": "light = true"}))
     runs(c, db="x1")
-    c.wait("it keeps in touch with the full ones only", lambda: {k["peer"] for k in c["x1"].says()["links"]} == set(FULL))
+    c.wait("it keeps in touch with the full ones only",
+           lambda: {k["peer"] for k in c["x1"].says()["links"]} == set(FULL))
     assert "light" in c["x2"].troupe("status").out
     with subprocess.Popen([c.bin / "troupe", "trace", "detector", "--node", "x2", "--socket", c["x1"].control],
                           stdout=subprocess.PIPE, text=True) as far:  # and reaches the other one when it has to
@@ -81,7 +82,8 @@ def test_light_node_is_served_by_whoever_leads_and_is_fenced(c):
 
 def form_with_guest(c):
     machine = ('[resource.vm]\nagent = "ocf:troupe-test:machine"\nmonitor = { interval = "1s", timeout = "20s" }\n'
-               f'params = {{ plug = "x1", switch = {toml(c.power.path)}, fence_pid = {toml(FENCE_AGENTS / "fence_pid")} }}\n'
+               f'params = {{ plug = "x1", switch = {toml(c.power.path)}, '
+               f'fence_pid = {toml(FENCE_AGENTS / "fence_pid")} }}\n'
                '[[location]]\nresource = "vm"\nnode = "n2"\nscore = 100\n')
     path = config(c, machine + service(c, "db", "x1"), {"x1": 'runs-in = "vm"', "x2": "light = true"})
     for n in c:
@@ -119,7 +121,8 @@ def test_guest_that_is_heard_is_not_started_again(c):
     form_with_guest(c)
     runs(c, vm="n2", db="x1")
     c["n2"].machine.path("/run/machine.vm").unlink()
-    c.wait("status says what its machine waits for", lambda: "x1 is not known to be dead" in c["n3"].troupe("status").out)
+    c.wait("status says what its machine waits for",
+           lambda: "x1 is not known to be dead" in c["n3"].troupe("status").out)
     c.wait("db has left it", lambda: (c.holders(c["n3"]) or {}).get("db", ["x1"]) != ["x1"])
     assert c["x1"].machine.boots == 1 and c["x1"].machine.on()
     c["x1"].machine.crash()
@@ -141,7 +144,8 @@ def test_numbered_instances_share_a_node(c):
 
 
 def one(case):
-    with Cluster(sys.argv[1], switched=True, names=[*FULL, "x1", "x2"], resource_agents=[SOURCE / "tests/resource.d"]) as c:
+    with Cluster(sys.argv[1], switched=True, names=[*FULL, "x1", "x2"],
+                 resource_agents=[SOURCE / "tests/resource.d"]) as c:
         case(c)
         assert c.run_log.faults() == [], c.run_log.faults()
 

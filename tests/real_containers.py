@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""An agent inside of a real container sets its promotion score and is promoted: podman, and an image that has nothing but
-a static shell. By hand, as root: it needs Debian's podman, runc and busybox-static, and keeps its images to itself.
+"""An agent inside of a real container sets its promotion score and is promoted: podman, and an image that has nothing
+but a static shell. By hand, as root: it needs Debian's podman, runc and busybox-static, and keeps its images to itself.
 
 Usage: real_containers.py BIN. Closes with `N passed, N failed`.
 """
@@ -53,8 +53,8 @@ def test_it_is_promoted_by_its_own_score(c):
     path.write_text(path.read_text() + f"""
 [resource.db]
 agent = "ocf:troupe:container"
-params = {{ engine = "{engine}", image = "localhost/primary", inside = "ocf:test:primary", commands = true, name = "box", \
-network = "none", options = "--ulimit nofile=1024:1024 --ulimit nproc=1024:1024" }}
+params = {{ engine = "{engine}", image = "localhost/primary", inside = "ocf:test:primary", commands = true, \
+name = "box", network = "none", options = "--ulimit nofile=1024:1024 --ulimit nproc=1024:1024" }}
 monitor = {{ interval = "1s", role = "promoted" }}
 promotable = {{}}
 """)

@@ -12,6 +12,8 @@ import sys
 
 # Few, and always the same: fresh ones are for `tools/sweep`.
 SWEEPS = [(61, 130, "5"), (1001, 1032, "3")]  # (first, last, nodes)
+# What no seed draws by itself: (seed, nodes, draw).
+ASKED_FOR = [(str(seed), nodes, draw) for nodes, draw in (("5", "guests"), ("3", "capacity")) for seed in range(2, 6)]
 STRETCH = 70  # seeds of one process: so many that a fault which is seldom drawn is (a sweep fails for one without effect)
 # Seeds that once failed, the nodes, and the bug that they found.
 ONCE_FAILED = [
@@ -37,6 +39,9 @@ ONCE_FAILED = [
     ("5483", "3", "what was ordered behind a clone was restarted because an instance was demoted"),
     ("5849", "3", "what was written to a slow disk last was late after the fault, too (the judge's error)"),
     ("1027", "3", "a node whose disk was full took long to leave, and counted as a vote (the judge's error)"),
+    ("41000020", "3", "nobody reads the log while its only voter is dead (the judge's error)"),
+    ("41000129", "3", "races with a fence attempt, minutes apart, were taken for a bug of the planner"),
+    ("41000291", "3", "a start that was reported stuck had its turn for ever (the judge's error)"),
     ("1798229095", "2", "of two nodes in maintenance, who had fenced the other one by order waited for ever"),
     ("1798229082", "2", "a role that was lost before any monitor had seen it (the judge's error)"),
     ("1798229071", "2", "nobody is demoted while a shot may still land on his node (the judge's error)"),
@@ -153,6 +158,7 @@ os.nice(10)  # it keeps all processors busy, and real daemons may be tested besi
 with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
     sweeps = [(what, pool.submit(sweep, *what)) for what in stretches()]
     planted = [pool.submit(plant.find) for plant in catalogue]
+    asked = {what: pool.submit(without_plant, *what[:2], more=("--also", what[2])) for what in ASKED_FOR}
     singles = {what: pool.submit(without_plant, *what) for what in sorted(SINGLE - SWEPT)}
 
 clean = {}  # (seed, nodes): whether it is, and what was seen
@@ -163,6 +169,9 @@ for (first, last, nodes), done in sweeps:
 for what, done in singles.items():
     code, out = done.result()
     clean[what] = code == 0, out
+for (seed, nodes, draw), done in asked.items():
+    code, out = done.result()
+    check(f"seed {seed} with {nodes} nodes and {draw} is clean", code == 0, out)
 unknown = False, "its sweep did not come to it"
 for seed, nodes, bug in ONCE_FAILED:
     check(f"seed {seed}, which found: {bug}", *clean.get((seed, nodes), unknown))

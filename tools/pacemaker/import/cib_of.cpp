@@ -5,6 +5,7 @@
 #include "messages/ticket.hpp"
 #include "tools/pacemaker/cib/read.hpp"
 #include "tools/pacemaker/cib/rules.hpp"
+#include "tools/pacemaker/cib/values.hpp"
 #include "tools/pacemaker/import/conditions.hpp"
 #include "tools/pacemaker/import/containers.hpp"
 

@@ -24,7 +24,8 @@ class brake_observer final : public log_observer {
     std::erase_if(losses_, [&](auto& l) { return l.second + 10 * c.tolerate < after.now(); });
     std::set<node_name> others;
     for (auto& [node, when] : losses_)
-      if (node != lost->node && cluster::is_guest(after, node) == cluster::is_guest(after, lost->node)) others.insert(node);
+      if (node != lost->node && cluster::is_guest(after, node) == cluster::is_guest(after, lost->node))
+        others.insert(node);
     losses_.emplace_back(lost->node, after.now());
     auto most = std::max<std::size_t>(2, c.nodes.size() / 4);
     if (others.size() < most || what.from.by.user || c.mass_loss == config::mass_loss_policy::fence) return;

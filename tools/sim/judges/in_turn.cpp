@@ -33,7 +33,9 @@ private:
     if (event.kind != truth_kind::daemon_down && event.kind != truth_kind::power_off) return;
     for (auto& [what, on] : under_way_) on.erase(event.machine);
   }
-  void fact(instant at, const command::command&, const cluster::state&) override {
+  void fact(instant at, const command::command& what, const cluster::state&) override {
+    for (const auto& [slice, machine] : acts_ended_by(what))
+      for (const auto* action : {"start", "promote"}) under_way_[{slice, action}].erase(machine);
     if (configured_since() != at) return;
     for (auto& r : configuration()->resources)
       if (r.clone && r.clone->ordered)

@@ -18,13 +18,13 @@ namespace {
 // Later than that a node answers its agent whatever has become of the note.
 constexpr duration answered_by_the_log = std::chrono::milliseconds{900};
 // A node may have stood still or been cut off, and not have read the newest words yet.
-constexpr duration read_late = std::chrono::seconds{20}; // before it last read anything
+constexpr duration read_late = std::chrono::seconds{20}; // before the last one that it has read
 constexpr std::size_t max_words = 256;                   // of one attribute
 
 class kept_word_observer final : public observer {
 public:
   void applied(instant at, machine_index who, const node::applied_command& what) override {
-    read_at_[name_of(who)] = at;
+    read_at_[name_of(who)] = first_applied_.try_emplace(what.index, at).first->second;
     if (what.index <= newest_) return;
     newest_ = what.index;
     moved_ = at;
@@ -82,7 +82,8 @@ private:
 
   log_index newest_;
   instant moved_{};
-  std::map<node_name, instant> read_at_;
+  std::map<log_index, instant> first_applied_;
+  std::map<node_name, instant> read_at_; // of the last command that it has read
   std::map<log_index, std::string> orders_;
   std::set<std::string> void_;
   std::map<cluster::attribute_key, std::deque<word>> notes_; // what the log has said of late

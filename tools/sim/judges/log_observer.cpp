@@ -42,6 +42,14 @@ std::optional<log_index> act_number(const operation_event& op) {
   return all_of_it && op.target.empty() ? leading_number(op.scope) : std::nullopt;
 }
 
+std::vector<std::pair<std::string, machine_index>> acts_ended_by(const command::command& what) {
+  std::vector<std::pair<std::string, machine_index>> all;
+  if (auto* r = std::get_if<command::report>(&what.what))
+    for (auto& item : r->items)
+      if (auto* done = std::get_if<command::act_done>(&item)) all.emplace_back(done->resource.text, machine_of(r->node));
+  return all;
+}
+
 static const config::resource* resource_of(const config::cluster& c, const std::string& slice) {
   auto found = std::find_if(c.resources.begin(), c.resources.end(), [&](auto& r) { return r.name.text == slice; });
   return found == c.resources.end() ? nullptr : &*found;

@@ -40,6 +40,9 @@ node_name name_of(machine_index m);
 std::optional<log_index> act_number(const operation_event& op);
 std::optional<log_index> leading_number(const std::string& scope); // "17-off.3" is of attempt 17
 
+// Of which resources this command reports that an act is over, and where. Its agent may be stuck, and never end.
+std::vector<std::pair<std::string, machine_index>> acts_ended_by(const command::command& what);
+
 // --- questions about a configuration ---
 
 // How many machines may run it at once; 1 for what is not configured.

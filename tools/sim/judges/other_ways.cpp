@@ -1,6 +1,7 @@
 // I8 as well: who is to be proved dead is not tried in one way only. An attempt that has failed is followed by one on
 // another level, where there is one, and by another node, where one could do it: the device may be broken, and the way
 // to it as well.
+#include "messages/node_kinds.hpp"
 #include "messages/storage_fencing.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
@@ -49,7 +50,7 @@ class other_ways_observer final : public log_observer {
     for (auto& [key, m] : s.all<cluster::member_key>()) {
       auto* shot = s.find(cluster::attempt_key{key.node});
       bool could = std::holds_alternative<cluster::joined>(m.value.here) && m.value.acts_from <= s.now() &&
-                   !config::is_witness(s.config().value, key.node) &&
+                   !config::is_witness(s.config().value, key.node) && !config::is_light(s.config().value, key.node) &&
                    (shot == nullptr || shot->value.ended != cluster::attempt::end::open) && !stop_failed(s, key.node);
       could ? void(able_since_.try_emplace(key.node, at)) : void(able_since_.erase(key.node));
     }

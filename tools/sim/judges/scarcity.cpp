@@ -28,7 +28,8 @@ public:
   }
 
 private:
-  void fact(instant at, const command::command& /*what*/, const cluster::state& /*after*/) override {
+  void fact(instant at, const command::command& what, const cluster::state& /*after*/) override {
+    for (const auto& [slice, machine] : acts_ended_by(what)) at_work_[slice].erase(machine);
     if (configured_since() != at) return;
     for (const auto& n : configuration()->nodes)
       never_on_[machine_of(n.name)] = config::never_on(*configuration(), n.name);
