@@ -36,3 +36,16 @@ tests:
             exp_annotations:
               summary: Fence device power cannot be used from n1
               runbook: /usr/share/doc/troupe/OPERATING.md#fencing-fails
+  - interval: 1m
+    input_series: # nobody tells anything any more; the other target is none of ours
+      - {series: 'troupe_up{instance="a",job="shop"}', values: '1 1 stale'}
+      - {series: 'up{instance="a",job="shop"}', values: '1 1 0x60'}
+      - {series: 'up{instance="z",job="printers"}', values: '0x62'}
+    alert_rule_test:
+      - eval_time: 50m
+        alertname: TroupeExporterAway
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a, job: shop}
+            exp_annotations:
+              summary: "a gives no metrics: its machine or its troupe-metrics is down"
+              runbook: /usr/share/doc/troupe/OPERATING.md#prometheus

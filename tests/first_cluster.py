@@ -148,8 +148,10 @@ def upgrade_and_remove(machines):
     other = next(m for m in machines.values() if m is not server)
     processes = "systemctl show --value --property MainPID nginx trouped"
     before = server.run(processes).stdout.split()
+    server.run("systemctl enable --now troupe-web troupe-metrics")
     told = type_at(server, "apt install --reinstall ./troupe_*.deb ./troupe-server_*.deb")
     assert server.run(processes).stdout.split() == before, "an upgrade stops nothing"
+    assert server.run("systemctl is-active troupe-web troupe-metrics").stdout.split() == ["active", "active"]
     on, restart, off = re.findall(r"^ {4}(\S.*?)(?: {3}.*)?$", told.replace("NODE", server.name), re.MULTILINE)
     type_at(server, f"{on}\n{restart}")
     wait("it has joined", lambda: json.loads(server.run("troupe status --json").stdout).get("session"))
@@ -162,6 +164,8 @@ def upgrade_and_remove(machines):
     wait("another one serves", lambda: server_of(other) not in (server.name, [], False))
     wait("somebody is told", lambda: any(f"node {server.name}: lost" in m.run("cat /var/log/troupe-alerts").stdout
                                          for m in machines.values()))
+    told = type_at(other, "apt remove troupe-server")
+    assert f"WARNING: without {other.name} only 1 of 3 voters are left" in told, told
 
 
 def test_the_page_can_be_followed(machines):

@@ -12,6 +12,14 @@ groups:
         annotations:
           summary: "The daemon of {{ $labels.instance }} does not answer"
           runbook: "/usr/share/doc/troupe/OPERATING.md#a-node-does-not-join"
+      - alert: TroupeExporterAway
+        expr: >-
+          up == 0 and on (job, instance) count_over_time(troupe_up[7d])
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} gives no metrics: its machine or its troupe-metrics is down"
+          runbook: "/usr/share/doc/troupe/OPERATING.md#prometheus"
       - alert: TroupeNoLeader
         expr: >-
           ha_cluster_corosync_quorate == 0
