@@ -84,6 +84,10 @@ TEST_CASE("an operation is told with the words of its act") {
   l.start("redis", "n2");
   l.done("redis", "n2", act_end::not_run);
   CHECK(l.heard().empty());
+  l.start("redis", "n3"); // its agent has refused, and left nothing to stop
+  l.report("n3",
+           {command::act_done{resource_name{"redis"}, 0, l.open_act("redis", "n3"), act_end::not_run, 6, "no ip"}});
+  CHECK(l.one().text == "start of redis on n3: not configured: no ip");
   l.stop("db", "n1");
   l.done("db", "n1", act_end::stuck);
   CHECK(l.one().text == "stop of db on n1: Timed Out");

@@ -33,13 +33,13 @@ bool is_own(const command::attribute_item& i) {
          i.name.starts_with(config::secret_attribute) || i.name == config::storage_attribute;
 }
 
-// Leaves of a report the ends of acts that have run, and what monitors say.
+// Leaves of a report the ends of acts that were tried, and what monitors say.
 std::vector<config::action> sift(const state& s, command::report& r) {
   std::vector<config::action> actions;
   std::vector<command::report_item> kept;
   for (auto& item : r.items) {
     const auto* done = std::get_if<command::act_done>(&item);
-    bool has_run = done != nullptr && done->end != command::act_end::not_run;
+    bool has_run = done != nullptr && (done->end != command::act_end::not_run || done->exit_code != 0);
     if (has_run) // it is open, or the report was refused
       actions.push_back(
           s.find(holder_key{done->resource, done->ordinal, r.node, member_of(s, r.node)->boot})->value.open->action);

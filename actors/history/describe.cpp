@@ -141,6 +141,7 @@ struct teller {
   static event_part of(const command::act_done& d) {
     static constexpr std::string_view ends[] = {"done", "failed", "not run", "stuck"};
     auto end = ends[static_cast<std::size_t>(d.end)];
+    if (d.end == command::act_end::not_run && d.exit_code != 0) end = "failed, and left nothing";
     return {d.resource.text, d.act, with_note(fmt::format("{} act {} {}", d.resource.text, d.act.value, end), d.note)};
   }
   static event_part of(const command::probed& p) {
