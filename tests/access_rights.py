@@ -102,6 +102,8 @@ def test_a_viewer_sees_no_password_of_the_past(c):
                             (["config"], "127.0.0.1:1/(secret)")):
         told = as_nobody(c["n1"], *question).out.replace('fake = "hunter2"', "")
         assert shown in told and not any(word in told for word in ("hunter2", "Zx9", "Qq7")), told
+    tried = as_nobody(c["n1"], "alert", "test")
+    assert tried.status == 1 and "chat: not tried" in tried.out, tried
 
 
 def test_single_rights(c):

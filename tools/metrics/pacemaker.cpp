@@ -1,4 +1,5 @@
 #include "tools/metrics/collector.hpp"
+#include "tools/troupe/view.hpp"
 
 #include <algorithm>
 #include <array>
@@ -27,7 +28,7 @@ void add_nodes(const console::node_status& s, collector& to) {
     const auto& name = m.node.text;
     bool joined = m.here == presence::joined;
     bool standby = is_directed(c, command::directive_kind::standby, name);
-    bool unclean = m.here == presence::lost || m.here == presence::suspected;
+    bool unclean = (m.here == presence::lost || m.here == presence::suspected) && cli::is_waited_for(c, m.node);
     const std::array<std::pair<const char*, bool>, 9> all_states{{
         {"dc", s.replica.leader == m.node},
         {"expected_up", m.here != presence::left},

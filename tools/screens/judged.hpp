@@ -14,7 +14,7 @@ std::string age_text(duration d); // "0.3ms", "3s", "12min"
 std::string names_of(const std::vector<node_name>& nodes);
 
 // Of a node that none can fence.
-inline constexpr const char* no_device_text = "no device has it as a target: its loss waits for your word";
+inline constexpr const char* no_device_text = "no device has it as a target";
 
 struct device_row { // a fence device, as all nodes find it
   std::string name;

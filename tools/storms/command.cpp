@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <fstream>
 #include <unistd.h>
 
@@ -52,6 +53,12 @@ int run_storms(const arguments& a) {
   }
   show_progress("");
   fmt::print("{}", a.json ? verdict_json(all) : verdict_text(all));
+  bool twice = std::ranges::any_of(all, [](const storm_outcome& storm) {
+    return std::ranges::any_of(storm.services, [](const auto& each) { return each.second.twice; });
+  });
+  if (twice && !a.json && cluster->fencing == config::fencing_policy::off)
+    fmt::print("\nwith fencing = \"off\" what is only cut off is taken for dead, and runs twice; a fence device "
+               "prevents it\n");
   return weathered(all) ? 0 : 1;
 }
 

@@ -47,8 +47,7 @@ agent_times::agent_times(const config::cluster& c, const std::vector<console::ev
   }
   for (const auto& f : failovers_of({history.begin(), history.end()})) {
     const auto& proof = f.steps[1]; // after its silence
-    if (proof.end == failover_step::how::done)
-      proof_ = std::max(proof_.value_or(duration{}), duration{span(proof.from, proof.to)});
+    if (f.by_device) proof_ = std::max(proof_.value_or(duration{}), duration{span(proof.from, proof.to)});
   }
 }
 
@@ -65,7 +64,8 @@ length_of_time agent_times::proved() const {
 }
 
 length_of_time agent_times::of(config::action what, const resource_name& r) const {
-  if (auto found = acts_.find({what, r}); found != acts_.end()) return {found->second, false};
+  if (auto found = acts_.find({what, resource_name{r.text.substr(0, r.text.find(':'))}}); found != acts_.end())
+    return {found->second, false};
   auto defined = std::ranges::find(config_.resources, r, &config::resource::name);
   return {defined == config_.resources.end() ? duration{} : timeout_of(*defined, what), true};
 }

@@ -2,10 +2,12 @@
 #include "actors/env/posix_basics.hpp"
 #include "agents/alert/call.hpp"
 #include "agents/ocf/cluster_commands.hpp"
+#include "conf/secrets.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/run_briefly.hpp"
 
+#include <algorithm>
 #include <cstdio>
 
 namespace troupe::cli {
@@ -22,6 +24,12 @@ struct line {
   std::string alert, recipient, failure; // empty: it was told
 };
 
+// As the daemon shows it to who may only look.
+bool is_masked(const config::alert& a) {
+  return a.url.find(conf::mask) != std::string::npos ||
+         std::ranges::any_of(a.params, [](const auto& each) { return each.second == conf::mask; });
+}
+
 std::vector<line> tell_all(const config::cluster& c, const options& o) {
   std::vector<line> out;
   agents::alert::cluster_commands commands{agents::ocf::commands_beside_us(), o.talk.socket};
@@ -30,6 +38,10 @@ std::vector<line> tell_all(const config::cluster& c, const options& o) {
     if (!o.name.empty() && a.name.text != o.name) continue;
     auto recipients = a.recipients.empty() ? std::vector<std::string>{""} : a.recipients;
     for (const auto& whom : recipients) {
+      if (is_masked(a)) {
+        out.push_back({a.name.text, whom, "not tried: it has a password or a token that only root may see"});
+        continue;
+      }
       auto call = agents::alert::call_of(a, whom, agents::alert::trial(a, now), c.name, commands);
       auto told = run_briefly(call, a.timeout + call.grace);
       out.push_back({a.name.text, whom, told ? "" : told.error().text});

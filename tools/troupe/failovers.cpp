@@ -84,6 +84,8 @@ public:
     newest_ = std::max(newest_, e.at);
     if (proves_dead(e, out_.node)) {
       if (e.what.find("(assumed)") != std::string::npos) out_.steps[proof_].what = "it is taken for dead";
+      out_.by_device = out_.by_device || e.what.find("(power)") != std::string::npos ||
+                       e.what.find("(storage)") != std::string::npos;
       end(proof_, e.at, how::done);
     }
     for (auto cause : e.causes) {

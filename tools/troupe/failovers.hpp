@@ -30,6 +30,7 @@ struct failover {
   stamp from{}, to{};
   bool over = false;                // nothing of it is under way
   std::vector<failover_step> steps; // by their beginning
+  bool by_device = false;           // it was proved dead by a fence device
   bool operator==(const failover&) const = default;
 };
 

@@ -70,10 +70,23 @@ private:
   std::map<resource_name, length_of_time> known_;
 };
 
-bool goes_on(const service_places& before, const service_places& after) {
+// Where each service is stopped, and where it is demoted, on the way.
+std::map<resource_name, service_places> interrupted_by(const plan_answer& p) {
+  std::map<resource_name, service_places> out;
+  for (const auto& s : p.steps) {
+    auto act = s.kind == "act" ? act_in(s.what) : std::nullopt;
+    if (act && act->what == config::action::stop) out[s.resource].nodes.insert(s.node);
+    if (act && act->what == config::action::demote) out[s.resource].promoted.insert(s.node);
+  }
+  return out;
+}
+
+bool goes_on(const service_places& before, const service_places& after, const service_places& interrupted) {
   const auto& was = before.promoted.empty() ? before.nodes : before.promoted;
   const auto& is = before.promoted.empty() ? after.nodes : after.promoted;
-  return std::ranges::any_of(was, [&](const node_name& n) { return is.contains(n); });
+  return std::ranges::any_of(was, [&](const node_name& n) {
+    return is.contains(n) && !interrupted.nodes.contains(n) && !interrupted.promoted.contains(n);
+  });
 }
 
 } // namespace rehearsal_detail
@@ -82,6 +95,10 @@ using namespace rehearsal_detail;
 
 std::size_t count_of(const loss& l, fate f) {
   return static_cast<std::size_t>(std::ranges::count(l.harmed, f, &service_fate::is));
+}
+
+bool is_single(const loss& l) {
+  return l.kind == lost_thing::node || l.kind == lost_thing::network;
 }
 
 length_of_time longest_away(const loss& l) {
@@ -104,6 +121,7 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
   bool cut_off = planned.leaderless && kind == lost_thing::network;
   auto after = all_stop ? std::map<resource_name, service_places>{} : services_in(cut_off ? calm : planned);
   time_away takes(c, planned, times);
+  auto interrupted = interrupted_by(planned);
   for (const auto& each : services_in(calm)) {
     const auto& service = each.first;
     const auto& before = each.second;
@@ -111,11 +129,12 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
     std::vector<node_name> there(now.nodes.begin(), now.nodes.end());
     if (now.nodes.empty() || (!before.promoted.empty() && now.promoted.empty())) {
       out.harmed.push_back({service, fate::down});
-    } else if (!goes_on(before, now)) {
+    } else if (!goes_on(before, now, interrupted[service])) {
       if (!now.promoted.empty()) there.assign(now.promoted.begin(), now.promoted.end());
       auto died = std::ranges::any_of(then.lost, [&](const node_name& n) { return before.nodes.contains(n); });
       auto begins = died ? times.noticed() + times.proved() : length_of_time{}; // else it is only moved
-      out.harmed.push_back({service, fate::moves, there, begins + takes.of(service)});
+      out.harmed.push_back(
+          {service, goes_on(before, now, {}) ? fate::restarts : fate::moves, there, begins + takes.of(service)});
     } else if (now.nodes.size() < before.nodes.size()) {
       out.harmed.push_back({service, fate::reduced, there});
     } else {
@@ -161,8 +180,9 @@ const loss* only_network(const std::vector<loss>& all) {
 
 const loss* weakest(const std::vector<loss>& all) {
   auto weight = [](const loss& l) {
-    return std::tuple(count_of(l, fate::down) > 0 && l.kind != lost_thing::pair, count_of(l, fate::down),
-                      l.kind != lost_thing::pair, longest_away(l).is);
+    bool stops = count_of(l, fate::down) > 0;
+    return std::tuple(stops && is_single(l), stops && l.kind == lost_thing::device, count_of(l, fate::down),
+                      is_single(l), longest_away(l).is);
   };
   const loss* out = nullptr;
   const auto* obvious = only_network(all);

@@ -12,6 +12,7 @@ namespace troupe::cli {
 enum class fate : std::uint8_t { // of a service; the worst first
   down,                          // runs nowhere until what was lost is back, or somebody acts
   moves,                         // is away for a while
+  restarts,                      // so it is, and comes back where it was
   reduced,                       // goes on with fewer instances
 };
 
@@ -19,7 +20,7 @@ struct service_fate {
   resource_name service;
   fate is{};
   std::vector<node_name> to{}; // where it runs then
-  length_of_time away{};       // of one that moves
+  length_of_time away{};       // of one that moves or restarts
   bool operator==(const service_fate&) const = default;
 };
 
@@ -36,6 +37,7 @@ struct loss {
 };
 
 std::size_t count_of(const loss& l, fate f);
+bool is_single(const loss& l); // a device is missed only when a node is lost, too
 length_of_time longest_away(const loss& l);
 
 struct what_if {
@@ -63,8 +65,8 @@ std::vector<network> networks_of(const config::cluster& c);
 // None: there are several, or none.
 const loss* only_network(const std::vector<loss>& all);
 
-// Of what an operator should mend first; the pairs count only where every single loss is borne. The only network does
-// not count: it would always win, and is no news. None: nothing else is harmed.
+// Of what an operator should mend first; devices, and then pairs, count only where every single loss is borne. The only
+// network does not count: it would always win, and is no news. None: nothing else is harmed.
 const loss* weakest(const std::vector<loss>& all);
 
 } // namespace troupe::cli

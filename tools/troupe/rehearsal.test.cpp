@@ -82,6 +82,22 @@ TEST_CASE("how long a service is away: noticed, proved dead, and its start after
   CHECK(l.harmed[0] == cli::service_fate{site, fate::moves, {n2}, {noticed + 2s + 3s + 1s, false}});
   CHECK(l.harmed[1] == cli::service_fate{db, fate::moves, {n2}, {noticed + 2s + 3s, false}});
   CHECK(l.harmed[2] == cli::service_fate{cache, fate::reduced, {n2}, {}});
+  SUBCASE("a death that was assumed, or vouched for, says nothing of how long a device takes") {
+    auto unfenced = history();
+    auto& proof = unfenced.back().what;
+    proof.replace(proof.find("(power)"), 7, "(assumed)");
+    CHECK(cli::agent_times(c, unfenced).proved() == cli::length_of_time{20s, true});
+  }
+  SUBCASE("what stays, and is stopped because it comes after what moves, is away as well") {
+    auto apart = runs({at(db, n1), at(site, n2)});
+    auto then = runs({at(db, n3), at(site, n2)});
+    then.steps = {{1, "act", site, n2, "stop site on n2", ""},
+                  {2, "act", db, n3, "start db on n3", ""},
+                  {3, "act", site, n2, "start site on n2", ""}};
+    l = cli::judge_loss(lost_thing::node, "n1", c, apart, {{n1}, then}, seen);
+    CHECK(l.unharmed == 0);
+    CHECK(cli::rehearsal_text({l}).find("; restarts: site (4.0s)") != std::string::npos);
+  }
   SUBCASE("what nobody has measured is the most that is allowed, and said to be assumed") {
     l = cli::judge_loss(lost_thing::node, "n1", c, calm, {{n1}, without_n1()}, cli::agent_times(c, {}));
     CHECK(l.harmed[1].away == cli::length_of_time{noticed + 20s + 40s, true});
@@ -150,6 +166,10 @@ TEST_CASE("a device is as good as what would wait without it; the n-th addresses
   CHECK(cli::rehearsal_text({power}).find("without it db, site would wait for your word when n1 is lost") !=
         std::string::npos);
   CHECK(cli::judge_device(device_name{"power"}, {{n1, with, with}}).harmed.empty());
+  CHECK(cli::bears_each_loss({with, power})); // its loss alone stops nothing
+  CHECK(cli::rehearsal_text({with, power}).starts_with("each single loss is borne; without device power, "));
+  auto less = cli::judge_loss(lost_thing::node, "n2", c, calm, {{n2}, runs({at(cache, n1), at(db, n1)})}, times);
+  CHECK(cli::rehearsal_text({power, less}).starts_with("weakest spot: the loss of node n2 leaves 1 service down"));
 
   c.nodes[0].addresses.push_back({"10.1.0.1", 5410});
   auto networks = cli::networks_of(c);

@@ -59,6 +59,10 @@ std::string meaning_of(const loss& l) {
     add(out, "moves: " + named(moves, [](const service_fate& s) {
                return fmt::format("{} to {} ({})", s.service.text, names_of(s.to), time_text(s.away));
              }));
+  if (auto restarts = those(l, fate::restarts); !restarts.empty())
+    add(out, "restarts: " + named(restarts, [](const service_fate& s) {
+               return fmt::format("{} ({})", s.service.text, time_text(s.away));
+             }));
   if (auto reduced = those(l, fate::reduced); !reduced.empty())
     add(out, "goes on with fewer instances: " + named(reduced, [](const service_fate& s) { return s.service.text; }));
   return out.empty() ? "no service is interrupted" : out;
@@ -78,6 +82,7 @@ std::string_view name_of(fate f) {
   switch (f) {
   case fate::down: return "down";
   case fate::moves: return "moves";
+  case fate::restarts: return "restarts";
   case fate::reduced: return "reduced";
   }
   return "down";
@@ -98,6 +103,9 @@ std::string weakest_text(const std::vector<loss>& all) {
     return fmt::format("{}no loss leaves a service down; the longest pause is that of {}: {}\n", but, called(*worst),
                        time_text(longest_away(*worst)));
   auto what = fmt::format("the loss of {} leaves {} {} down", called(*worst), down, down == 1 ? "service" : "services");
+  if (worst->kind == lost_thing::device)
+    return fmt::format("{}each single loss is borne; without {}, that of a node may leave services down\n", but,
+                       called(*worst));
   if (worst->kind == lost_thing::pair)
     return fmt::format("{}each single loss is borne; of two at once, {}\n", but, what);
   return fmt::format("weakest spot{}: {}\n", apart ? ", but for the only network" : "", what);
@@ -112,9 +120,8 @@ bool any_assumed(const std::vector<loss>& all) {
 } // namespace rehearsal_detail
 
 bool bears_each_loss(const std::vector<loss>& all) {
-  return std::ranges::none_of(all, [](const loss& l) {
-    return l.kind != lost_thing::pair && (count_of(l, fate::down) > 0 || !l.not_rehearsed.empty());
-  });
+  return std::ranges::none_of(
+      all, [](const loss& l) { return is_single(l) && (count_of(l, fate::down) > 0 || !l.not_rehearsed.empty()); });
 }
 
 std::string rehearsal_text(const std::vector<loss>& all) {
@@ -145,11 +152,13 @@ nlohmann::ordered_json rehearsal_json(const std::vector<loss>& all) {
   for (const auto& l : all) {
     auto services = ordered_json::array();
     for (const auto& s : l.harmed)
-      services.push_back({{"resource", s.service.text},
-                          {"fate", name_of(s.is)},
-                          {"to", texts(s.to)},
-                          {"away_ms", s.is == fate::moves ? ordered_json(milliseconds(s.away.is)) : ordered_json()},
-                          {"assumed", s.away.assumed}});
+      services.push_back(
+          {{"resource", s.service.text},
+           {"fate", name_of(s.is)},
+           {"to", texts(s.to)},
+           {"away_ms",
+            s.is == fate::moves || s.is == fate::restarts ? ordered_json(milliseconds(s.away.is)) : ordered_json()},
+           {"assumed", s.away.assumed}});
     losses.push_back({{"kind", name_of(l.kind)},
                       {"name", l.name},
                       {"services", services},

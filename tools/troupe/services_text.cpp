@@ -77,7 +77,7 @@ std::string state_text(const console::cluster_status& c, const console::service_
   }
   case service_state::stopped: out = "stopped, as wanted"; break;
   case service_state::under_way: out = under_way(c, s); break;
-  case service_state::due: out = "the next step is due"; break;
+  case service_state::due: out = s.again ? "has failed, and is tried again" : "the next step is due"; break;
   case service_state::waits: out = "waits"; break;
   case service_state::left_alone: out = "not as it should be"; break;
   case service_state::nowhere: out = "no node may run it"; break;

@@ -3,6 +3,7 @@
 #include "messages/level.hpp"
 #include "tools/troupe/services_text.hpp"
 #include "tools/troupe/show.hpp"
+#include "tools/troupe/view.hpp"
 
 #include <fmt/format.h>
 
@@ -90,6 +91,11 @@ void add_member_concerns(const console::cluster_status& c, std::vector<finding>&
         out.push_back({fmt::format("the witness {} is lost ({}): no service hangs on it, but its vote is missing", name,
                                    m.evidence),
                        "start it, or mend the way to it"});
+        break;
+      }
+      if (!is_waited_for(c, m.node)) {
+        out.push_back(
+            {fmt::format("{} is lost ({}): nothing ran there", name, m.evidence), "start it, or mend the way to it"});
         break;
       }
       out.push_back({fmt::format("{} is lost ({}): what ran there waits for a proof of its death, or for its return",

@@ -5,6 +5,7 @@
 
 #include "messages/console.hpp"
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -33,6 +34,12 @@ struct service_row {
     return group + (name.starts_with(group + ":") ? " (clone)" : " (group)");
   }
 };
+
+// Something may still run on this node, or waits for a proof of its death.
+inline bool is_waited_for(const console::cluster_status& c, const node_name& node) {
+  return std::ranges::count(c.holders, node, &console::holder_line::node) > 0 ||
+         std::ranges::count(c.proofs, node, &console::proof_line::node) > 0;
+}
 
 struct held_row { // an instance that is on a node, or may be
   std::string service;
