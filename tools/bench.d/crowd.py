@@ -31,7 +31,7 @@ def keep_first_seeds(node: Node) -> None:
 
 def all_joined(node: Node) -> bool:
     told = node.status()
-    return bool(told and told["cluster"] and all(m["presence"] == "joined" for m in told["cluster"]["members"]))
+    return bool(told and told["cluster"] and all(m["state"] == "joined" for m in told["cluster"]["members"]))
 
 
 def main() -> None:
