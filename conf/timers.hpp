@@ -53,10 +53,10 @@ inline constexpr duration max_grace = std::chrono::hours{1};
 inline constexpr unsigned small_cluster = 7; // nodes up to which detection within tolerate is guaranteed
 
 struct timer_inputs { // what cluster.toml says; the rest is derived
-  duration tolerate = std::chrono::seconds{2};
-  duration restart_grace = std::chrono::seconds{5};
-  duration boot_grace = std::chrono::seconds{120};
-  duration late_margin = std::chrono::seconds{10};
+  duration tolerate = config::default_tolerate;
+  duration restart_grace = config::default_restart_grace;
+  duration boot_grace = config::default_boot_grace;
+  duration late_margin = config::default_late_margin;
 };
 
 struct timers {

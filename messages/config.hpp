@@ -285,12 +285,17 @@ struct health_scores {
   bool operator==(const health_scores&) const = default;
 };
 
+inline constexpr duration default_tolerate = std::chrono::seconds{2};
+inline constexpr duration default_restart_grace = std::chrono::seconds{5};
+inline constexpr duration default_boot_grace = std::chrono::seconds{120};
+inline constexpr duration default_late_margin = std::chrono::seconds{10};
+
 struct cluster {
   std::string name;
-  duration tolerate = std::chrono::seconds{2}; // the longest silence that costs no membership
-  duration restart_grace = std::chrono::seconds{5};
-  duration boot_grace = std::chrono::seconds{120};
-  duration late_margin = std::chrono::seconds{10}; // after a fence attempt closed, before its target gets acts
+  duration tolerate = default_tolerate; // the longest silence that costs no membership
+  duration restart_grace = default_restart_grace;
+  duration boot_grace = default_boot_grace;
+  duration late_margin = default_late_margin; // after a fence attempt closed, before its target gets acts
   no_quorum_policy no_quorum = no_quorum_policy::stop;
   mass_loss_policy mass_loss = mass_loss_policy::wait;
   fencing_policy fencing = fencing_policy::none;
