@@ -570,7 +570,7 @@ def test_short_partition(c):
         return {li["peer"]: li["datagrams"] for li in leader.says()["links"]}[follower.name]
 
     def stuck():  # whoever hears of the other first ends it
-        return any(f"{other.name} answers again, but the stream with it is stuck" in one.machine.log.read_text()
+        return any(f"{other.name} answers, but the stream with it is stuck" in one.machine.log.read_text()
                    for one, other in ((leader, follower), (follower, leader)))
 
     def caught_up():

@@ -48,6 +48,7 @@ struct close_stream {
 };
 struct end_if_stuck {
   stream_id stream;
+  unsigned retransmits = 1; // at least
 };
 struct message_received { // authenticated; the payload is not decoded yet
   node_name from;

@@ -74,9 +74,9 @@ public:
   virtual void write(stream_id stream, byte_buffer data) = 0;
   // What was written before still goes out, for a short while; nothing comes in any more.
   virtual void close(stream_id stream) = 0;
-  // Ends the stream, at once and with that reason, if what was written has been sent again and is still not
-  // acknowledged: for when the path is known to be back, and TCP's next attempt is far off.
-  virtual void end_if_stuck(stream_id stream) = 0;
+  // Ends the stream, at once and with that reason, if what was written has been sent again so many times and is still
+  // not acknowledged: for when the path is known to pass, and TCP's next attempt is far off.
+  virtual void end_if_stuck(stream_id stream, unsigned retransmits) = 0;
 };
 
 } // namespace troupe::transport

@@ -47,7 +47,8 @@ void peer_link::say_changes(instant now, effects& out) {
 }
 
 void peer_link::look_at_path(const moment& m, bool was_silent, effects& out) {
-  if (!was_silent || datagrams_.silent(m.now)) return;
+  if (datagrams_.silent(m.now)) return;
+  if (!was_silent) return stream_.path_passes(m, out);
   if (auto where = datagrams_.remote()) stream_.path_is_back(m, *where, out);
 }
 

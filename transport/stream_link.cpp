@@ -34,6 +34,7 @@ bool stream_link::holds(stream_id stream) const {
 }
 
 void stream_link::send(const moment& m, byte_buffer text, effects& out) {
+  watched_until_ = m.now + watched_for;
   if (open_) return out.push_back(write_stream{open_->stream, open_->sealer.seal(text, m.now)});
   waiting_bytes_ += text.size();
   waiting_.push_back(std::move(text));
@@ -242,6 +243,12 @@ void stream_link::path_is_back(const moment& m, const endpoint& where, effects& 
   abandon_dial(out);
   back_off_.reset();
   if (!addresses.empty()) start(m, out);
+}
+
+void stream_link::path_passes(const moment& m, effects& out) {
+  if (!open_ || m.now < next_look_ || m.now >= watched_until_) return;
+  next_look_ = m.now + look_every;
+  out.emplace_back(end_if_stuck{open_->stream, stalled_after});
 }
 
 void stream_link::stop(effects& out) {

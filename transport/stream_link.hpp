@@ -15,6 +15,9 @@
 // stream that is stuck, or that goes where they do not pass, is given up; and a dial that the dead path swallowed is
 // not waited for. Rejected: a short TCP_USER_TIMEOUT, which also ends streams that a loaded peer is late to answer, and
 // leaves the dial to back off in the same way.
+//
+// A path that loses much is never silent, and stalls a stream all the same. So while datagrams pass, a stream is looked
+// at now and then after something was written, and given up when TCP has come to wait for seconds.
 #pragma once
 
 #include "transport/back_off.hpp"
@@ -32,6 +35,9 @@ public:
   static constexpr std::size_t max_answers = 4; // streams of the peer that are not authenticated; then the oldest goes
   static constexpr std::size_t max_draining = 2;
   static constexpr duration drain_time = std::chrono::seconds(5);
+  static constexpr duration look_every = std::chrono::milliseconds(500);
+  static constexpr duration watched_for = std::chrono::seconds(10); // after a write
+  static constexpr unsigned stalled_after = 3; // retransmissions: 1.4 s have passed, and the next one is 1.6 s away
   static constexpr std::size_t frame_rate = std::size_t{512} << 10;
 
   // `context` outlives this.
@@ -43,6 +49,7 @@ public:
   [[nodiscard]] std::optional<instant> deadline() const;
   // The peer answers datagrams again, at `where`.
   void path_is_back(const moment& m, const endpoint& where, effects& out);
+  void path_passes(const moment& m, effects& out); // a datagram has come, as they did before
   // Ends everything, the open stream in good order.
   void stop(effects& out);
 
@@ -120,6 +127,7 @@ private:
   std::size_t address_ = 0;
   back_off back_off_;
   instant may_dial_{};
+  instant watched_until_{}, next_look_{};
 };
 
 } // namespace troupe::transport

@@ -223,7 +223,7 @@ void carry_out(effects& asked, network& net, switchboard& board, const std::func
     else if (auto* c = std::get_if<close_stream>(&e))
       net.close(c->stream);
     else if (auto* doubted = std::get_if<end_if_stuck>(&e))
-      net.end_if_stuck(doubted->stream);
+      net.end_if_stuck(doubted->stream, doubted->retransmits);
     else if (auto* call = std::get_if<dial>(&e))
       board.dialled(call->whom, net.connect(call->to));
     else

@@ -62,6 +62,21 @@ TEST_CASE("link: a stream that a dead path has stalled is dialled anew as soon a
   }
 }
 
+TEST_CASE("link: a stream that losses have stalled is dialled anew, although datagrams have passed all the time") {
+  two_nodes w;
+  w.boot_both();
+  REQUIRE(w.run_until([&] { return w.up(); }));
+  w.run_for(1s);
+  w.stall_streams(10s);
+  w.send("n1", "n2", route::stream, "stuck");
+  CHECK(w.run_until(
+      [&] {
+        w.send("n2", "n1", route::datagram, "here");
+        return w.at("n1").broken == 1;
+      },
+      3s));
+}
+
 TEST_CASE("link: a dial that a dead path swallowed does not delay the next one") {
   two_nodes w;
   w.boot_both();

@@ -23,9 +23,9 @@ struct test_world::wire final : network {
   stream_id connect(const endpoint& to) override { return world.connect(owner, to); }
   void write(stream_id stream, byte_buffer data) override { world.write(stream, std::move(data)); }
   void close(stream_id stream) override { world.close(stream); }
-  void end_if_stuck(stream_id stream) override {
+  void end_if_stuck(stream_id stream, unsigned retransmits) override {
     auto end = world.pipes_.find(stream);
-    if (end == world.pipes_.end() || end->second.free <= world.now + world.slowest) return;
+    if (end == world.pipes_.end() || end->second.free <= world.now + world.slowest + (retransmits - 1) * std::chrono::seconds{1}) return;
     world.pipes_.erase(end);
     world.at_time(world.now, [&w = world, name = owner.name, life = owner.life, stream] {
       w.stream_event(name, life, stream_closed{stream, close_reason::stuck});

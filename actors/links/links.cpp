@@ -26,7 +26,7 @@ void tell(links_actor* self, transport::effect&& e) {
     if (b->stuck)
       state.env->log.write(
           env::log_level::info, "links",
-          fmt::format("{} answers again, but the stream with it is stuck: dials it anew", b->peer.text));
+          fmt::format("{} answers, but the stream with it is stuck: dials it anew", b->peer.text));
     for (auto& w : state.stream_watchers) self->send(w, stream_lost{b->peer});
   } else if (auto* h = std::get_if<transport::host_answered>(&e)) {
     for (auto& w : state.watchers) self->send(w, host_is_up{h->peer});

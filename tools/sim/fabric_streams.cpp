@@ -8,14 +8,19 @@ namespace troupe::sim {
 using namespace transport;
 
 // Loss on the link costs a stream time, not bytes.
-duration fabric::stream_latency(machine_index from, machine_index to) {
-  auto takes = latency(from, to);
+duration fabric::time_lost(machine_index from, machine_index to) {
+  duration takes{};
   const auto& link = kernel_.faults().link(from, to);
   for (auto again = retransmit_first; random_.chance(link.loss.ppm) && again < give_up; again *= 2) {
     kernel_.effects().add(effect::packet_lost);
     takes += again;
   }
   return takes;
+}
+
+duration fabric::stream_latency(machine_index from, machine_index to) {
+  auto way = latency(from, to);
+  return way + time_lost(from, to);
 }
 
 void fabric::connect(network_card& from, stream_id stream, const endpoint& to) {
@@ -110,14 +115,17 @@ void fabric::close(network_card& from, stream_id stream) {
   move(id, me);
 }
 
-void fabric::end_if_stuck(network_card& from, stream_id stream) {
+void fabric::end_if_stuck(network_card& from, stream_id stream, unsigned retransmits) {
   auto known = from.streams_.find(stream);
   if (known == from.streams_.end()) return;
   auto id = known->second;
   auto& c = connections_.at(id);
   int me = c.sides[0].card == &from && c.sides[0].stream == stream ? 0 : 1;
   auto& mine = c.sides[static_cast<std::size_t>(me)];
-  if (mine.backoff == duration{}) return;
+  auto stalled = mine.backoff != duration{} && mine.backoff >= retransmit_first * (2 << (retransmits - 1));
+  auto lossy = !mine.sent.empty() && kernel_.now() < mine.lossy_until &&
+               kernel_.now() - mine.sent.front().written >= retransmit_first * ((1 << retransmits) - 1);
+  if (!stalled && !lossy) return;
   auto other = c.sides[static_cast<std::size_t>(1 - me)].machine;
   kernel_.after({}, kernel_.life_of(mine.machine), [this, id, me] { break_side(id, me, close_reason::stuck); });
   if (!passes(mine.machine, other)) return; // the reset is lost
@@ -133,7 +141,9 @@ void fabric::move(connection_id id, int from) {
   if (mine.moving || mine.sent.empty()) return;
   mine.moving = true;
   auto to = found->second.sides[static_cast<std::size_t>(1 - from)].machine;
-  auto arrives = std::max(kernel_.now(), mine.sent.front().written + stream_latency(mine.machine, to));
+  auto way = latency(mine.machine, to), lost = time_lost(mine.machine, to);
+  mine.lossy_until = mine.sent.front().written + lost;
+  auto arrives = std::max(kernel_.now(), mine.lossy_until + way);
   kernel_.after(arrives - kernel_.now(), kernel_.world(), [this, id, from] { move_head(id, from); });
 }
 

@@ -45,7 +45,7 @@ public:
   transport::stream_id connect(const transport::endpoint& to) override;
   void write(transport::stream_id stream, byte_buffer data) override;
   void close(transport::stream_id stream) override;
-  void end_if_stuck(transport::stream_id stream) override;
+  void end_if_stuck(transport::stream_id stream, unsigned retransmits) override;
 
   // The daemon is gone: nothing goes out or comes in any more, and its callbacks are let go.
   void shut();
@@ -90,6 +90,7 @@ private:
     bool moving = false;      // an event for the head of `sent` is under way
     duration backoff{};
     instant stalled_since{};
+    instant lossy_until{}; // the head of `sent` is lost again and again
   };
   struct connection {
     std::array<side, 2> sides; // [0] connected, [1] accepted
@@ -108,7 +109,7 @@ private:
   void refuse(connection_id id, transport::close_reason why);
   void write(network_card& from, transport::stream_id stream, segment what);
   void close(network_card& from, transport::stream_id stream);
-  void end_if_stuck(network_card& from, transport::stream_id stream);
+  void end_if_stuck(network_card& from, transport::stream_id stream, unsigned retransmits);
   void move(connection_id id, int from);
   void move_head(connection_id id, int from);
   void stall(connection_id id, int from);
@@ -116,6 +117,7 @@ private:
   void forget_if_left(connection_id id);
   [[nodiscard]] bool passes(machine_index from, machine_index to) const;
   [[nodiscard]] duration latency(machine_index from, machine_index to);
+  [[nodiscard]] duration time_lost(machine_index from, machine_index to);
   [[nodiscard]] duration stream_latency(machine_index from, machine_index to);
 
   kernel& kernel_;

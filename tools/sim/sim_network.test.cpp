@@ -310,11 +310,11 @@ TEST_CASE("a partition stalls a stream; it goes on when healed in time, and is g
   }
   SUBCASE("healed, and asked whether it is stuck") {
     w.k.faults().clear();
-    w.card(n2).end_if_stuck(w.accepted[1]); // it has written nothing
+    w.card(n2).end_if_stuck(w.accepted[1], 1); // it has written nothing
     w.run(10ms);
     CHECK(w.at(n2) == "accepted ");
     CHECK(w.at(n1) == "connected ");
-    w.card(n1).end_if_stuck(s);
+    w.card(n1).end_if_stuck(s, 1);
     w.run(10ms);
     CHECK(w.at(n1) == "connected closed:stuck ");
     CHECK(w.at(n2) == "accepted closed:by_peer "); // a reset

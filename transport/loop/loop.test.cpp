@@ -271,8 +271,8 @@ TEST_CASE("network: a stream that is not stuck is not ended for it") { // one th
   open_network a(loop, "127.0.0.1"), b(loop, "127.0.0.1");
   auto out = a.net->connect(b.at);
   REQUIRE(a.events.wait<stream_connected>(1));
-  a.net->end_if_stuck(out);
-  a.net->end_if_stuck(stream_id{99});
+  a.net->end_if_stuck(out, 1);
+  a.net->end_if_stuck(stream_id{99}, 1);
   a.net->write(out, bytes("goes on"));
   std::vector<stream_data> got;
   REQUIRE(b.events.wait<stream_data>(1, &got));
