@@ -30,7 +30,8 @@ std::optional<catch_up::question> catch_up::ask(slot_number chosen, const electo
   if (awaited_ && now < *awaited_) return std::nullopt;
   if (awaited_) {
     patience_ = std::min(2 * patience_, limits_.resend_most);
-    if (++unanswered_ == tries) turn_to_another(voters);
+    // Who was asked may be dead, and another one has spoken since. Half a snapshot is worth more tries.
+    if (++unanswered_ == tries || (!parts_ && informant_ != source_)) turn_to_another(voters);
   }
   awaited_ = now + patience_;
   if (parts_ && parts_->slot > chosen) return question{source_, snapshot_ask{parts_->slot, parts_->data.size()}};

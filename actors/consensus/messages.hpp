@@ -60,6 +60,10 @@ struct watch_vouched {
 struct watch_candidates {
   caf::actor who;
 };
+// By the root, before the daemon ends: answered with written_down when the journal has all that was applied, or cannot
+// take it (replica::write_progress).
+struct write_down {};
+struct written_down {};
 struct ask_status {}; // answered with replica_status
 struct ask_contacts {}; // answered with contact_list
 
@@ -131,6 +135,8 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::watch_vouched)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::vouched_are)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::watch_candidates)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::candidates_are)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::write_down)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::written_down)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::ask_status)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::replica_status)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::ask_contacts)

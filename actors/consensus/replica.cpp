@@ -93,6 +93,18 @@ void replica::durable(sync_token token, instant now, effects& out) {
   finish(now, out);
 }
 
+void replica::record_progress() {
+  if (log_.chosen() <= recorded_chosen_) return;
+  recorded_chosen_ = log_.chosen();
+  gate_.record(chosen_record(recorded_chosen_));
+}
+
+sync_token replica::write_progress(effects& out) {
+  record_progress();
+  gate_.flush(out);
+  return gate_.issued();
+}
+
 void replica::lose_journal(journal_id stand_in, instant now, effects& out) {
   if (!std::holds_alternative<following>(state_)) stand_down(now, limits_.leader_silence, out);
   journal_ = stand_in;
@@ -167,10 +179,7 @@ void replica::finish(instant now, effects& out) {
   }
   if (auto* l = std::get_if<leading_state>(&state_)) tell_progress(*l, now, out);
   if (auto q = catch_up_.ask(log_.chosen(), voters_, now)) say(q->to, std::move(q->body), out);
-  if (gate_.has_records() && log_.chosen() > recorded_chosen_) { // it rides along: no sync of its own
-    recorded_chosen_ = log_.chosen();
-    gate_.record(chosen_record(recorded_chosen_));
-  }
+  if (gate_.has_records()) record_progress(); // it rides along: no sync of its own
   gate_.flush(out);
   bool much = log_.chosen().since(log_.snapshot_slot()) >= limits_.snapshot_after ||
               log_.beyond_snapshot_bytes() >= limits_.snapshot_after_bytes;

@@ -79,6 +79,9 @@ public:
   void time_reached(instant now, effects& out);
   [[nodiscard]] instant next_deadline() const;
   void durable(sync_token token, instant now, effects& out);
+  // How far the log is chosen usually rides along with other records. This writes it now: when the token is durable, the
+  // next life applies all that this one has, also if it hears no leader.
+  sync_token write_progress(effects& out);
 
   // The journal takes no more; nothing is durable() from here on. What it holds binds the next life. This one goes on
   // as a learner, under an id that nobody counts, so that its node can leave in order.
@@ -157,6 +160,7 @@ private:
   void handle(const node_name& from, const message& m, instant now, effects& out);
   void finish(instant now, effects& out);
   void choose_next(effects& out);
+  void record_progress();
   // Whether what is chosen in this ballot is the decision of the next slot: an election may lie before it.
   [[nodiscard]] bool decides(ballot number) const {
     return number.era == voters_.era() || planted_.has(plant::choose_past_election);

@@ -179,6 +179,17 @@ void stop_writing_if_light(replica_actor* self) {
   state.core->lose_journal(journal_id{state.env->entropy.number() | 1}, env::now_of(self), state.effects);
 }
 
+void tell_if_written_down(replica_actor* self) {
+  auto& state = self->state;
+  if (!state.last_write) return;
+  auto& [token, who] = *state.last_write;
+  bool not_yet = state.under_way.empty() ? !state.waiting.empty() && state.waiting.front().token <= token
+                                         : state.under_way.front() <= token;
+  if (not_yet && !state.disk_lost) return;
+  who.deliver(written_down{});
+  state.last_write.reset();
+}
+
 // Everything that one input led to, and the alarm for the next.
 void carry_out(replica_actor* self) {
   auto& state = self->state;
@@ -187,6 +198,7 @@ void carry_out(replica_actor* self) {
   stop_writing_if_light(self);
   for (auto& e : std::exchange(state.effects, {})) std::visit([self](auto& one) { carry_out_one(self, one); }, e);
   post_what_was_said(self);
+  tell_if_written_down(self);
   auto next = state.core->next_deadline();
   if (state.settle_at && !state.disk_busy && !state.disk_lost) next = std::min(next, *state.settle_at);
   state.alarm.move(self, next);
@@ -292,6 +304,11 @@ caf::behavior running(replica_actor* self) {
         self->send(w.who, candidates_are{self->state.candidates_known});
         self->monitor(w.who);
         self->state.candidates_watcher = std::move(w.who);
+      },
+      [=](write_down) {
+        auto& s = self->state;
+        s.last_write.emplace(s.core->write_progress(s.effects), self->make_response_promise());
+        carry_out(self);
       },
       [=](ask_contacts) {
         auto& s = self->state;

@@ -60,6 +60,7 @@ struct replica_actor_state {
   std::vector<node_name> said_to; // it goes to all of these: ticks and accepts are encoded once
   std::vector<persist> waiting;   // for the disk
   std::vector<sync_token> under_way;
+  std::optional<std::pair<sync_token, caf::response_promise>> last_write; // see write_down
   bool disk_busy = false;
   bool disk_lost = false;
   bool keeps_no_log = false; // see members_are

@@ -27,6 +27,7 @@ public:
   [[nodiscard]] bool passes(const node_name& to, const message_body& body);
 
   void flush(effects& out); // this step's records, if there are any
+  [[nodiscard]] sync_token issued() const { return issued_; } // of the last flush
 
   // What is recorded from now on is written only when all before it is durable. Of one write that is torn a promise may
   // be left alone (see journal/recovery.hpp): one of an era that the log does not know would bind its node for good.

@@ -25,6 +25,7 @@ namespace troupe::node {
 namespace {
 
 constexpr duration farewell = std::chrono::seconds{5}; // at most, for the last words
+constexpr duration last_write_limit = std::chrono::seconds{30};
 
 bool is_to_go(const root_actor* self) {
   auto& s = self->state;
@@ -119,15 +120,24 @@ bool is_reckoned_with(const root_actor* self) {
   return state.self && !cluster::is_away(*state.self);
 }
 
-void wave(root_actor* self) {
-  auto& state = self->state;
-  state.leaving = leaving_step::waving;
-  if (auto guard = find_service(self, service::watchdog)) self->send(guard, watchdog::let_go{});
+void say_goodbye(root_actor* self) {
   auto whom = find_service(self, service::detector);
   auto ended = [self] { end(self, caf::exit_reason::user_shutdown); };
   if (!whom) return ended();
   self->request(whom, farewell, detector::leave{})
       .then([ended](const detector::departed&) { ended(); }, [ended](const caf::error&) { ended(); });
+}
+
+// The next daemon may hear no leader. It has to know what this one knew, or it stops what is in maintenance.
+void write_down(root_actor* self, void (*then)(root_actor*)) {
+  self->state.leaving = leaving_step::waving;
+  self->request(self->state.replica, last_write_limit, consensus::write_down{})
+      .then([=](consensus::written_down) { then(self); }, [=](const caf::error&) { then(self); });
+}
+
+void wave(root_actor* self) {
+  if (auto guard = find_service(self, service::watchdog)) self->send(guard, watchdog::let_go{});
+  write_down(self, say_goodbye);
 }
 
 void go(root_actor* self, command::body last_word) {
@@ -220,10 +230,11 @@ void on_state(root_actor* self, const cluster::state_changed& s) {
 
 static void go_as_it_is(root_actor* self, const std::string& why) {
   auto& state = self->state;
+  if (state.leaving == leaving_step::waving) return; // it ends in a moment
   bool nothing = state.seen && !cluster::holds_anything(state.seen->now(), state.options.name);
   say(self, nothing ? env::log_level::info : env::log_level::warning,
       fmt::format("could not leave in order: {}; {}", why, nothing ? "nothing runs here" : "what runs here goes on"));
-  end(self, caf::exit_reason::user_shutdown);
+  write_down(self, [](root_actor* it) { end(it, caf::exit_reason::user_shutdown); });
 }
 
 // The node is found as it goes when it comes back.
@@ -231,6 +242,10 @@ void on_leaving_time(root_actor* self) {
   auto& state = self->state;
   auto now = env::now_of(self);
   if (!state.leaving) return;
+  if (state.leaving == leaving_step::waving) { // what it waits for has limits of its own
+    state.leaving_ends = state.leaving_look = now + last_write_limit;
+    return;
+  }
   if (now >= state.leaving_ends) return go_as_it_is(self, "it takes too long");
   if (now < state.leaving_look) return;
   state.leaving_look = now + look_for_leader;
