@@ -3,6 +3,7 @@
 
 Usage: real_cluster.py TROUPE TROUPED. Closes with `N passed, N failed`.
 """
+import concurrent.futures
 import pathlib
 import shutil
 import socket
@@ -54,6 +55,18 @@ def test_form_and_agree(c):
     again = c["n2"].troupe("init", c.folder / "cluster.toml")
     equal(again.status, 1)
     assert "belongs to a cluster already" in again.err, again
+
+
+def test_init_on_all_nodes_at_once_forms_one_cluster(c):
+    for n in c:
+        n.start()
+    file = c.config()
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        answers = list(pool.map(lambda n: n.troupe("init", file), c))
+    equal(sorted(a.status for a in answers), [0, 1, 1])
+    assert all(a.status == 0 or "belongs to a cluster already" in a.err for a in answers), answers
+    c.settled()
+    equal(len({n.status()["cluster"]["lineage"] for n in c}), 1)
 
 
 def test_apply_from_any_node(c):

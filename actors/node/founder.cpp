@@ -28,8 +28,9 @@ founder::founder(config::cluster c, lineage_id lineage, std::uint64_t round, sta
 void founder::fail(std::string why) { outcome_ = failed{std::move(why)}; }
 
 void founder::ask_missing(instant now) {
+  bool asks_all = reserved_.contains(voters_.front()) || now + options_.patience / 2 >= give_up_; // to name who is away
   for (auto& v : voters_) {
-    if (!fixed_ && !reserved_.contains(v)) orders_.push_back({v, formation::reserve{round_}});
+    if (!fixed_ && (asks_all || v == voters_.front())) orders_.push_back({v, formation::reserve{round_}});
     if (fixed_ && !formed_.contains(v)) orders_.push_back({v, formation::form{genesis_}});
   }
   ask_again_ = now + options_.retry;
@@ -45,8 +46,11 @@ void founder::fix_genesis(instant now) {
 void founder::receive(const node_name& from, const formation::message& m, instant now) {
   if (outcome_ || std::find(voters_.begin(), voters_.end(), from) == voters_.end()) return;
   if (auto* r = std::get_if<formation::reserved>(&m); r && r->round == round_ && !fixed_) {
-    reserved_[from] = r->journal;
-    if (reserved_.size() == voters_.size()) fix_genesis(now);
+    bool news = reserved_.insert_or_assign(from, r->journal).second;
+    if (reserved_.size() == voters_.size())
+      fix_genesis(now);
+    else if (news && from == voters_.front())
+      ask_missing(now);
   } else if (auto* t = std::get_if<formation::taken>(&m); t && t->round == round_ && !fixed_) {
     fail(from.text + " belongs to a cluster already; to form a new one there, empty its data folder first");
   } else if (auto* f = std::get_if<formation::formed>(&m); f && fixed_ && f->lineage == genesis_.lineage) {

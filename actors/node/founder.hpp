@@ -5,6 +5,10 @@
 // one has made it durable: who did not hear of it fetches it from any other (`seek`), with the same journal, so that a
 // crash in the middle leaves one cluster, never two. Rejected: a cluster of one that others join, which makes the first
 // node's disk decide alone while the others are still being added.
+//
+// Whoever sets machines up by a script says `init` on all of them at once. So a voter answers one founder at a time
+// (`engagement`), and each founder asks the first voter first: who has that one gets the others, and the rest is told
+// that there is a cluster already.
 #pragma once
 
 #include "messages/genesis.hpp"
@@ -22,6 +26,24 @@ namespace troupe::node {
 struct founding_options {
   duration retry = std::chrono::milliseconds{200};
   duration patience = std::chrono::seconds{10}; // for all answers of one kind
+};
+
+// Whom a voter has answered last. A founder asks again and again until its genesis is fixed, and then says that at once.
+class engagement {
+public:
+  static constexpr duration lasts = std::chrono::seconds{3};
+
+  // False: another one is at it.
+  bool take(const node_name& founder, instant now) {
+    if (founder != with_ && now < until_) return false;
+    with_ = founder;
+    until_ = now + lasts;
+    return true;
+  }
+
+private:
+  node_name with_;
+  instant until_{};
 };
 
 class founder {

@@ -56,8 +56,9 @@ TEST_CASE("voters: those named, else an odd number of those that may") {
 
 TEST_CASE("all voters are asked, then told, with the journals they named") {
   auto f = three();
-  CHECK(asked(f, reserve) == std::vector<std::string>{"n1", "n2", "n3"});
+  CHECK(asked(f, reserve) == std::vector<std::string>{"n1"});
   f.receive(node_name{"n1"}, formation::reserved{5, journal_id{11}}, start);
+  CHECK(asked(f, reserve) == std::vector<std::string>{"n1", "n2", "n3"});
   f.receive(node_name{"n2"}, formation::reserved{5, journal_id{12}}, start);
   CHECK(asked(f, form).empty()); // not before the last one
   f.receive(node_name{"n3"}, formation::reserved{5, journal_id{13}}, start);
@@ -87,6 +88,15 @@ TEST_CASE("answers to another round, of strangers and of another lineage do not 
   CHECK_FALSE(f.ended());
 }
 
+TEST_CASE("a voter answers one founder at a time, for as long as that one asks") {
+  engagement e;
+  CHECK(e.take(node_name{"n1"}, start));
+  CHECK_FALSE(e.take(node_name{"n2"}, start + 1s));
+  CHECK(e.take(node_name{"n1"}, start + 2s));
+  CHECK_FALSE(e.take(node_name{"n2"}, start + 4s));
+  CHECK(e.take(node_name{"n2"}, start + 5s));
+}
+
 TEST_CASE("who is silent is asked again, and named in the end") {
   auto f = three();
   f.take_orders();
@@ -95,7 +105,9 @@ TEST_CASE("who is silent is asked again, and named in the end") {
   f.on_time(start + 199ms);
   CHECK(asked(f, reserve).empty());
   f.on_time(start + 200ms);
-  CHECK(asked(f, reserve) == std::vector<std::string>{"n1", "n3"});
+  CHECK(asked(f, reserve) == std::vector<std::string>{"n1"});
+  f.on_time(start + 5s);
+  CHECK(asked(f, reserve) == std::vector<std::string>{"n1", "n2", "n3"});
   f.on_time(start + 10s);
   CHECK(std::get<founder::failed>(*f.ended()).why ==
         "no answer from n1, n3; nothing was formed. Start trouped there and try again");

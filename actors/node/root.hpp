@@ -71,6 +71,7 @@ struct root_state {
   bool genesis_durable = false;
   std::optional<journal_id> reserved;
   bool reservation_durable = false;
+  engagement engaged;
   std::vector<std::pair<node_name, std::uint64_t>> waiting_reserve; // (who, round), until the reservation is durable
   std::vector<node_name> waiting_formed;                            // who, until the genesis is durable
   std::unique_ptr<founder> founding;

@@ -58,6 +58,7 @@ void take(root_actor* self, const node_name& from, const formation::reserve& r) 
   auto& state = self->state;
   if (state.old) return send_formation(self, from, formation::taken{r.round, state.old->lineage});
   if (state.formed) return send_formation(self, from, formation::taken{r.round, state.formed->lineage});
+  if (!state.engaged.take(from, env::now_of(self))) return; // it asks again
   if (state.reservation_durable) return send_formation(self, from, formation::reserved{r.round, *state.reserved});
   state.waiting_reserve.emplace_back(from, r.round);
   if (state.reserved) return;
