@@ -33,7 +33,8 @@ namespace troupe::fencing {
 
 inline constexpr duration check_every = std::chrono::hours{1};
 inline constexpr duration check_again = std::chrono::minutes{5};
-inline constexpr duration call_grace = std::chrono::seconds{5}; // between TERM and KILL
+// Between TERM and KILL. Short: an `off` that lives on may still shoot, and the gate counts from its `timeout` [K7].
+inline constexpr duration call_grace = std::chrono::milliseconds{200};
 inline constexpr std::size_t max_jobs = 2 * config::max_nodes;  // waiting: one off and one on a target
 
 using agents::fence::aim;
