@@ -97,6 +97,10 @@ void go_on_alone(executor_actor* self, alone& a) {
   if (state.view->here() == standing::dead && !std::exchange(a.for_ever, true)) state.view->forget_taken();
   bool heard = !a.for_ever && state.contact->fresh(env::now_of(self));
   if (heard) a.plan.no_more();
+  if (!heard && a.plan.has_spared() && a.plan.finished() && state.contact->alone()) { // it is gone again
+    be_alone(self, std::string(a.why), a.for_ever);
+    return stop_what_may_go(self, std::get<alone>(state.mode));
+  }
   stop_what_may_go(self, a);
   if (!a.plan.finished() || !everything_rests(self) || !(heard || a.for_ever)) return;
   state.stopped_as_dead = a.for_ever;

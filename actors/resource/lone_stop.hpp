@@ -19,10 +19,16 @@ public:
 
   std::vector<holding> next();         // to be stopped now
   void ended(const instance& what);    // stopped, or not to be stopped
-  void no_more() { waiting_.clear(); } // a leader is heard again: what was not begun goes on running
+  // A leader is heard again: what was not begun goes on running.
+  void no_more() {
+    spared_ = spared_ || !waiting_.empty();
+    waiting_.clear();
+  }
+  [[nodiscard]] bool has_spared() const { return spared_; }
   [[nodiscard]] bool finished() const { return waiting_.empty() && under_way_.empty(); }
 
 private:
+  bool spared_ = false;
   [[nodiscard]] bool may_go(const instance& what) const;
 
   std::map<instance, blueprint> waiting_;

@@ -218,6 +218,26 @@ TEST_CASE("a leader is back before all is stopped: the rest runs on") {
   CHECK(t.root_told.size() == 2);
 }
 
+TEST_CASE("a leader is back and gone again while a stop takes long: the rest is stopped after all") {
+  settled t;
+  t.run_service("db");
+  t.run_service("redis");
+  t.follow_leader = false;
+  t.leader_heard = t.now;
+  t.advance(4100ms);
+  t.follow_leader = true;
+  t.advance(1s);
+  t.follow_leader = false;
+  t.leader_heard = t.now;
+  t.advance(6s);
+  for (int twice = 0; twice < 2; ++twice) { // the state does not know that it was stopped
+    CHECK(t.under_way() == "redis/alone stop");
+    t.end("redis/alone stop");
+    t.end("empty redis");
+  }
+  CHECK(t.under_way() == "db/alone stop");
+}
+
 TEST_CASE("alone under the policy freeze: everything runs on, monitored") {
   settled t(no_quorum_policy::freeze);
   t.run_service("db");
