@@ -308,6 +308,22 @@ TEST_CASE("fencing: proofs name who is there, and their own boot") {
   CHECK(std::holds_alternative<down>(c.node("n1").here));
 }
 
+TEST_CASE("membership: who has said that he will be away is not lost for the silence before that") {
+  script c;
+  c.assemble();
+  auto n2 = node_name{"n2"};
+  CHECK(c.say(command::detach{n2, c.session("n2"), c.s.now() + 1min}, "n2") == refusal::none);
+  command::command verdict;
+  verdict.from.why = reason::node_silent;
+  verdict.from.by.node = node_name{"n1"};
+  verdict.from.level = known_level;
+  verdict.what = command::node_lost{n2, c.session("n2"), "silent"};
+  verdict.from.at = c.s.now();
+  CHECK(apply(c.s, c.s.index().next(), verdict).answer.refused == refusal::stale_if);
+  verdict.from.at += 2min;
+  CHECK(apply(c.s, c.s.index().next(), verdict).answer.refused == refusal::none);
+}
+
 TEST_CASE("membership: who leaves, detaches, is suspected or lost is there, in that session") {
   script c;
   c.assemble();

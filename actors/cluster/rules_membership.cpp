@@ -124,6 +124,7 @@ void effect(transaction& t, const provenance&, const command::node_joined& c) {
     m.max_level = c.max_level;
   });
   put_inventory(t, c.node, boot, everything_to_probe(t.now(), c.node));
+  if (same_boot && t.now().constitution().level >= level_of_kinds) ask_anew(t, c.node);
   end_shutdown(t);
 }
 
@@ -170,10 +171,16 @@ void effect(transaction& t, const provenance&, const command::suspected& c) {
   });
 }
 
-refusal check(const state& s, const provenance&, const command::node_lost& c) {
+refusal check(const state& s, const provenance& from, const command::node_lost& c) {
   auto* m = member_of(s, c.node);
   if (auto bad = check_session(m, c.session); bad != refusal::none) return bad;
   if (c.evidence.size() > command::max_note) return refusal::too_large;
+  // Its word that it will be away has overtaken the verdict on its silence.
+  auto* away = std::get_if<detached>(&m->here);
+  bool by_silence = from.why == reason::node_silent || from.why == reason::daemon_away;
+  if (away && by_silence && s.constitution().level >= level_of_kinds && from.at < away->until &&
+      holds_only_what_is_left_alone(s, c.node))
+    return refusal::stale_if;
   return is_written_off(*m) ? refusal::not_joined : refusal::none;
 }
 

@@ -2,7 +2,8 @@
 // granted all the same, its neighbours have then just not been told.
 //
 // Told are the instances that run when a stage begins, each on the session that it has then. Who is lost meanwhile is
-// not waited for: that is ready()'s to see. Time ends no stage: a node reports when its agent ends or is ended.
+// not waited for: that is ready()'s to see; a daemon that is back before the stage is over is asked anew (level 8).
+// Time ends no stage: a node reports when its agent ends or is ended.
 // Told is also one that a probe has found failed (level 8): after a loss of power PostgreSQL's pgsqlms recovers the
 // database in the notice before its stop, which fails without that.
 //
@@ -60,6 +61,14 @@ bool notifies(const config::cluster& c, const resource_name& resource) {
     if (std::ranges::find(g.members, resource) != g.members.end()) return g.clone && g.clone->notify;
   auto r = std::ranges::find(c.resources, resource, &config::resource::name);
   return r != c.resources.end() && r->clone && r->clone->notify;
+}
+
+void ask_anew(transaction& t, const node_name& node) {
+  std::vector<notices_key> open;
+  for (auto& [key, round] : t.now().all<notices_key>())
+    if (round.value.asked.contains(node)) open.push_back(key);
+  auto session = member_of(t.now(), node)->session;
+  for (auto& key : open) t.update(key, [&](notices& n) { n.asked[node] = session; });
 }
 
 void note_untold(transaction& t, const resource_name& resource, const node_name& gone) {

@@ -17,13 +17,21 @@ static bool takes_part(const cluster::state& s, const node_name& node) {
   return m && m->configured && cluster::is_trusted(*m);
 }
 
+static bool is_detached(const cluster::state& s, const node_name& node) {
+  auto* m = cluster::member_of(s, node);
+  return m && std::holds_alternative<cluster::detached>(m->here);
+}
+
 // Of an even number one may go and no fewer losses can be borne afterwards: who leaves takes that vote along, and the
 // others can do without it, whatever becomes of them. Of several who leave only one: first who has no vote any more.
 static void let_one_go(const cluster::state& s, const std::vector<voter>& present, std::vector<voter>& next) {
   if (next.size() % 2 != 0) return;
   auto gone = next.end();
-  for (auto v = next.begin(); v != next.end(); ++v)
-    if (cluster::leaves_alone(s, v->node) && (gone == next.end() || find(present, v->node) == nullptr)) gone = v;
+  for (auto v = next.begin(); v != next.end(); ++v) {
+    // Its standby may have been lifted in its last moment.
+    bool leaves = cluster::leaves_alone(s, v->node) || is_detached(s, v->node);
+    if (leaves && (gone == next.end() || find(present, v->node) == nullptr)) gone = v;
+  }
   if (gone != next.end()) next.erase(gone);
 }
 

@@ -190,6 +190,15 @@ TEST_CASE("who leaves in order gives up his vote first, where the others bear no
   CHECK(wanted_voters(d.s, {}) == formed);
 }
 
+TEST_CASE("who is away for a planned restart is not elected, although its standby was lifted") {
+  auto c = two_nodes();
+  REQUIRE(c.operator_says(command::voters_elected{{v("n1", 1)}}) == refusal::none);
+  std::array second{v("n2", 2)};
+  CHECK(wanted_voters(c.s, second) == voters{v("n1", 1), v("n2", 2)});
+  REQUIRE(c.say(command::detach{node_name{"n2"}, c.session("n2"), c.s.now() + 1min}, "n2") == refusal::none);
+  CHECK(wanted_voters(c.s, second) == voters{v("n1", 1)});
+}
+
 TEST_CASE("an operator's standby takes no vote") {
   auto c = two_nodes();
   REQUIRE(c.operator_says(command::voters_elected{{v("n1", 1), v("n2", 2)}}) == refusal::none);

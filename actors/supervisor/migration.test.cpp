@@ -72,6 +72,17 @@ TEST_CASE("a migration: only to where all that it needs is up") {
   CHECK(steps == lines{"stop vm n1", "stop disk n1", "start disk n2", "start vm n2"});
 }
 
+TEST_CASE("a migration: it waits as well for what is only about to start there") {
+  auto two = of({guest(), plain("disk")});
+  two.orders = {ordered("disk", "vm")};
+  two.orders[0].kind = config::order_kind::optional;
+  planned c(two);
+  c.assign("vm", {"n1"});
+  c.settle();
+  for (auto* r : {"disk", "vm"}) c.assign(r, {"n2"});
+  CHECK(c.go() == lines{"start disk n2"});
+}
+
 TEST_CASE("a migration: it waits for what is just starting there, and is not stopped for it") {
   auto two = of({guest(), plain("disk")});
   two.orders = {ordered("disk", "vm")};
@@ -86,6 +97,24 @@ TEST_CASE("a migration: it waits for what is just starting there, and is not sto
   c.end("disk", "n2");
   CHECK(c.go() == lines{"stop vm n1"});
   CHECK(cluster::arrival_of(c.s, resource_name{"vm"})->node == node_name{"n2"});
+}
+
+TEST_CASE(
+    "a migration: of two that must be apart and change places one is stopped, and the other moves while it runs") {
+  auto second = guest();
+  second.name = resource_name{"vm2"};
+  auto two = of({guest(), second});
+  two.colocations = {{"vm", {}, "vm2", {}, score::minus_infinity()}};
+  planned c(two);
+  c.assign("vm", {"n1"});
+  c.assign("vm2", {"n2"});
+  c.settle();
+  c.assign("vm", {"n2"});
+  c.assign("vm2", {"n1"});
+  CHECK(c.go() == lines{"stop vm n1"});
+  c.end("vm", "n1");
+  CHECK(c.go() == lines{"stop vm2 n2"});
+  CHECK(cluster::arrival_of(c.s, resource_name{"vm2"})->node == node_name{"n1"});
 }
 
 } // namespace troupe::supervisor::ready_test

@@ -67,7 +67,7 @@ private:
     all.stopping.clear();
     for (auto& n : waits.gone) all.stopping.push_back({n});
     hold_back([](const command::act&) { return true; });
-    if (!any_open()) say(command::notice_begun{r_, action::stop, std::move(all)}, {since});
+    if (!any_open() && !any_unseen()) say(command::notice_begun{r_, action::stop, std::move(all)}, {since});
   }
 
   [[nodiscard]] std::optional<action> first_due() const {
@@ -164,6 +164,13 @@ private:
   // A start that waits, because it has failed again and again.
   [[nodiscard]] bool retried(const command::act& a) const {
     return a.action == action::start && pacing::pause_after(sees_.failures(r_, a.at.node)) > duration{};
+  }
+
+  // A daemon has joined anew, and has yet to say whether its instance runs: that would be passed over.
+  [[nodiscard]] bool any_unseen() const {
+    return std::ranges::any_of(sees_.held_on(r_), [&](auto& n) {
+      return cluster::acting_session(s_, n) && cluster::not_inventoried(s_, r_, n);
+    });
   }
 
   [[nodiscard]] bool any_open() const {

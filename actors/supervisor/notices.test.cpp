@@ -188,6 +188,19 @@ TEST_CASE("a promotion that is due does not wait for the start of another instan
                             "turn before", "start n3", "turn acting", "turn after"});
 }
 
+TEST_CASE("a daemon that is back before it has told its instance is asked anew") {
+  stage c;
+  c.assign({"n1", "n2"});
+  c.settle();
+  c.assign({"n1", "n2"}, "n2");
+  c.go();
+  c.told("n2");
+  c.join("n1");
+  c.note();
+  CHECK(c.go().empty());
+  CHECK(c.open()->asked.at(node_name{"n1"}) == c.session("n1"));
+}
+
 TEST_CASE("who is lost is not waited for") {
   stage c;
   c.assign({"n1", "n2"});

@@ -31,7 +31,9 @@ void pacing::advised(std::vector<step> steps, const std::map<node_name, past_fai
   if (steps.empty() && on_its_way_.empty()) strange_ = 0; // the planner has come to see it as the kernel does
   std::map<command::cell, timed> next;
   for (auto& s : steps) {
-    if (on_its_way_.contains(s.at)) continue; // its outcome brings new advice
+    auto crosses = [&](auto& sent) { return sent.first.node.empty() != s.at.node.empty(); };
+    // Its outcome brings new advice. An act and a turn of its round of notices were each advised without the other.
+    if (on_its_way_.contains(s.at) || std::ranges::any_of(on_its_way_, crosses)) continue;
     auto due = now;
     if (auto failed = past.find(s.at.node); is_start(s) && failed != past.end()) {
       due = std::max(now, failed->second.last + pause_after(failed->second.count));

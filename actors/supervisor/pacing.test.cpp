@@ -19,6 +19,20 @@ std::map<node_name, past_failures> failed(const char* node, std::uint32_t times,
   return {{node_name{node}, {times, last}}};
 }
 
+TEST_CASE("no act goes out while a turn of its round of notices is on its way") {
+  step turn{{resource_name{"db"}, 0, {}}, command::notice_turned{}, reason::placement, {}};
+  pacing p;
+  p.advised({turn}, {}, t0);
+  CHECK(p.due(t0).size() == 1);
+  p.advised({start_on("n1")}, {}, t0);
+  CHECK(p.due(t0).empty());
+  p.told(turn.at, refusal::none, t0);
+  p.advised({start_on("n1")}, {}, t0);
+  CHECK(p.due(t0).size() == 1);
+  p.advised({turn}, {}, t0);
+  CHECK(p.due(t0).empty());
+}
+
 TEST_CASE("a start waits longer with each failure on its node, the first retry comes at once") {
   CHECK(pacing::pause_after(0) == 0s);
   CHECK(pacing::pause_after(1) == 0s);

@@ -91,6 +91,7 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
           machines_.contains(h->key.resource) || !s.find(cluster::assignment_key{h->key.resource}))
         dirty(h->now ? h->now->version : changed.at);
     } else if (auto* to = std::get_if<cluster::row_change<cluster::assignment_key>>(&one)) {
+      (void)promotion_waited(s, to->key.resource); // one that takes the promotion away makes the next one a first
       // Somebody else's, which what is under way has not seen; or one that says whether a guest is to be emptied.
       if (running_ || machines_.contains(to->key.resource)) dirty(changed.at);
     } else if (auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&one)) {
@@ -144,6 +145,16 @@ std::vector<command::assignment> placing::changes(const cluster::state& s,
     if (!cluster::standing_of(s, a.resource) || !cluster::is_news(s, a)) return true;
     bool first = s.find(cluster::assignment_key{a.resource}) == nullptr;
     return first && !looked_for_everywhere(s, a.resource);
+  });
+  // Whether a guest stays is known when its machine has its new place, and all is placed again. Until then nothing is sent
+  // there, but for what frees capacity that others were given.
+  std::set<node_name> unsure;
+  for (auto& a : answer)
+    if (auto* guest = machines_.contains(a.resource) ? config::guest_in(s.config().value, a.resource) : nullptr)
+      unsure.insert(*guest);
+  std::erase_if(answer, [&](const command::assignment& a) {
+    return std::ranges::any_of(a.places, [&](auto& p) { return unsure.contains(p.node); }) &&
+           cluster::definition_of(s, a.resource, {})->uses.empty();
   });
   return answer;
 }

@@ -76,6 +76,23 @@ TEST_CASE("the first promotion is looked for when the last start has ended") {
   CHECK(c.due() == indices{c.s.index()});
 }
 
+TEST_CASE("a promotion that is taken away during the start is looked for again when that has ended") {
+  followed c;
+  auto of = c.s.config().value;
+  of.resources[0].promotable = config::promotable_options{};
+  c.assemble();
+  REQUIRE(c.say(command::config_set{c.s.version_of(cluster::configuration_key{}), of}) == refusal::none);
+  auto r = of.resources[0].name;
+  REQUIRE(c.say(command::assigned{{{r, {{node_name{"n1"}, 0, config::role::promoted}}}}}) == refusal::none);
+  REQUIRE(c.start(r.text.c_str(), "n1") == refusal::none);
+  c.places.begin(c.s);
+  (void)c.due();
+  REQUIRE(c.say(command::assigned{{{r, {{node_name{"n1"}}}}}}) == refusal::none);
+  c.places.note(c.s, {c.s.index(), c.s.now(), changes_of(c.s, c.last.touched), {}});
+  c.tell(&script::done, r.text.c_str(), "n1", command::act_end::ok, 0);
+  CHECK(c.due() == indices{c.s.index()});
+}
+
 TEST_CASE("what is not placed yet waits until every joined node has looked for it") {
   assembled c;
   CHECK(c.places.changes(c.s, {to("db", "n1")}).size() == 1);

@@ -212,6 +212,7 @@ private:
     look();
     starts_in_ = numbered_ + 1; // they may wait for these; what is placed or stopped does not
     place();
+    place(); // once more if a guest's machine has got another place
     act();
     return moved_;
   }
@@ -269,6 +270,11 @@ private:
         report(key.node,
                {items.begin() + static_cast<std::ptrdiff_t>(at), items.begin() + static_cast<std::ptrdiff_t>(end)});
       }
+      // What is found, or not, may be the reason to fence that was missing.
+      auto ours = std::exchange(wave_, numbered_ + 1);
+      follow_machines();
+      fence();
+      wave_ = ours;
     }
   }
 

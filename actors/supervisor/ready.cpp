@@ -84,7 +84,7 @@ private:
   // How it can go to another node while it runs. Neither: it is stopped, and started there.
   struct passage {
     std::optional<node_name> to;
-    std::optional<wait> soon; // what it needs there is just starting: it is worth the wait, and runs until then
+    std::optional<wait> soon; // what it needs there is coming up: it is worth the wait, and runs until then
   };
   [[nodiscard]] passage live(const cell& at) const {
     auto& places = sees_.places(r_);
@@ -94,7 +94,7 @@ private:
     if (!cluster::can_migrate(s_, {r_, 0, at.node, cluster::member_of(s_, at.node)->boot})) return {};
     auto w = sees_.arrival_waits(r_, places[0].node);
     if (!w) return {places[0].node, {}};
-    return w->why == hold::predecessor && sees_.is_starting(w->resource) ? passage{{}, w} : passage{};
+    return sees_.passes_soon(*w) ? passage{{}, w} : passage{};
   }
 
   // An act that is on its way. A start that is not wanted any more is taken back if it has not begun.
@@ -176,6 +176,9 @@ private:
         if (matters) rely_on_cells(ifs, e.other, p.node);
       }
     }
+    if (what == action::start) // one that was assigned there before, and has not been placed anew yet
+      for (auto& other : sees_.known().apart(r_))
+        if (sees_.place(other, at.node)) rely_on_cells(ifs, other, at.node);
     rely_on_turns(ifs, at, what);
     for (auto& with : sees_.known().serial(r_)) { // an act for it may be on its way to the log
       for (auto& p : sees_.places(with.other)) rely_on_cells(ifs, with.other, p.node);

@@ -215,6 +215,16 @@ config::cluster db_and_web_apart() {
   return c;
 }
 
+TEST_CASE("of two that must be apart, and are assigned to one node for a moment, the kernel lets one start") {
+  planned c(db_and_web_apart());
+  c.assign("db", {"n1"});
+  c.assign("web", {"n1"});
+  ordering known(c.s.config().value);
+  auto db = advise(c.s, known, resource_name{"db"}), web = advise(c.s, known, resource_name{"web"});
+  CHECK(c.say(db.steps.at(0).what) == refusal::none);
+  CHECK(c.say(web.steps.at(0).what) == refusal::stale_if);
+}
+
 TEST_CASE("what must be apart waits until the other one has gone") {
   planned c(db_and_web_apart());
   c.assign("db", {"n1"});

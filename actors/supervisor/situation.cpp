@@ -279,12 +279,42 @@ std::optional<wait> situation::arrival_waits(const resource_name& r, const node_
   return order_waits(at, action::start);
 }
 
-bool situation::is_starting(const resource_name& r) const {
-  return std::ranges::any_of(held_on(r), [&](auto& n) {
-    auto* h = holder(r, n);
-    bool up = h && h->open && (h->open->action == action::start || h->open->action == action::promote);
-    return up && !h->open->withdrawn && cluster::acting_session(s_, n);
-  });
+// Of two that change places, and could each move while they run, the first by name is stopped: else both would wait.
+bool situation::makes_way(const resource_name& r, const node_name& n, const resource_name& to) {
+  if (!goes_now(r, n) || place(r, n)) return false;
+  auto may_go_there = [&](auto& p) { return !arrival_waits(r, p.node); };
+  bool migrates = cluster::can_migrate(s_, {r, 0, n, cluster::member_of(s_, n)->boot});
+  return holder(r, n)->open || !migrates || r < to || std::ranges::all_of(places(r), may_go_there);
+}
+
+bool situation::passes_soon(const wait& first) {
+  std::set<resource_name> seen;
+  std::vector<wait> open{first};
+  while (!open.empty()) {
+    auto w = std::move(open.back());
+    open.pop_back();
+    if (w.why == hold::not_probed) return true;
+    bool in_the_way = w.why == hold::kept_apart || w.why == hold::no_room;
+    if (in_the_way && makes_way(w.resource, w.at.node, first.at.resource)) return true;
+    if (w.why == hold::active_elsewhere && makes_way(w.at.resource, w.other, first.at.resource)) return true;
+    if (w.why != hold::predecessor || !seen.insert(w.resource).second) continue;
+    for (auto& p : places(w.resource)) {
+      auto* h = holder(w.resource, p.node);
+      if (!cluster::acting_session(s_, p.node) || !managed(w.resource, p.node)) continue;
+      if (h && h->open) {
+        bool up = h->open->action == action::start || h->open->action == action::promote;
+        if (up && !h->open->withdrawn) return true;
+        continue;
+      }
+      if (h && cluster::arrives(*h)) return true;
+      bool rises = h && p.role == role::promoted && h->role != role::promoted && stays(w.resource, p.node);
+      if ((h && !rises) || failures(w.resource, p.node) > 0) continue;
+      auto next = rises ? promote_waits(w.resource, p.node) : start_waits(w.resource, p.node);
+      if (!next) return true;
+      open.push_back(*next);
+    }
+  }
+  return false;
 }
 
 template <class Ask>

@@ -41,7 +41,8 @@ public:
   [[nodiscard]] std::optional<wait> start_waits(const resource_name& r, const node_name& n);
   // Why it could not run there beside where it runs now, from where it would come; nullopt: it could.
   [[nodiscard]] std::optional<wait> arrival_waits(const resource_name& r, const node_name& n);
-  [[nodiscard]] bool is_starting(const resource_name& r) const; // an act that brings it up has gone out, somewhere
+  // It ends with what is under way or due, and does not hang on the stop of who waits.
+  [[nodiscard]] bool passes_soon(const wait& w);
   [[nodiscard]] std::optional<wait> promote_waits(const resource_name& r, const node_name& n);
   // What has to stop or be demoted before; nullopt: nothing. On a stray instance nothing hangs but what is beside it.
   [[nodiscard]] std::optional<wait> stop_waits(const resource_name& r, const node_name& n, bool only_demote,
@@ -87,6 +88,7 @@ private:
   };
   [[nodiscard]] std::optional<wait> later_one_waits(const command::cell& at);
   [[nodiscard]] const turn& turn_of(const std::vector<resource_name>& instance);
+  [[nodiscard]] bool makes_way(const resource_name& r, const node_name& n, const resource_name& to);
   [[nodiscard]] bool goes_now(const resource_name& r, const node_name& n);
   [[nodiscard]] bool comes_now(const resource_name& r, const node_name& n);
   [[nodiscard]] bool rises_now(const resource_name& r, const node_name& n);
