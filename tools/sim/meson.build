@@ -15,7 +15,7 @@ sim_lib = static_library('sim',
   'judges/needless_fencing.cpp', 'judges/needless_stops.cpp', 'judges/order_and_place.cpp', 'judges/other_ways.cpp', 'judges/ranks.cpp', 'judges/recovery.cpp', 'judges/resets.cpp', 'judges/retries.cpp', 'judges/single_active.cpp',
   'judges/sound_nodes.cpp', 'judges/sound_words.cpp', 'judges/stability.cpp', 'judges/stale_acts.cpp', 'judges/switched_on.cpp', 'judges/told_after.cpp', 'judges/votes.cpp', 'judges/weather.cpp', 'judges/witness.cpp',
   'load.cpp', 'log_invariants.cpp', 'operators.cpp', 'ping_daemons.cpp', 'run.cpp', 'scheduler.cpp', 'sweep.cpp', 'upgrades.cpp', 'world.cpp', 'world_faults.cpp', 'wrong_plans.cpp',
-  'judges/keys.cpp', 'shared_storage.cpp', 'drawn_cloud.cpp', 'guest_machines.cpp', 'judges/scarcity.cpp',
+  'judges/keys.cpp', 'shared_storage.cpp', 'drawn_cloud.cpp', 'guest_machines.cpp', 'judges/scarcity.cpp', 'judges/lost_majority.cpp',
   include_directories: root_inc, dependencies: [sim_core_dep, actors_dep, supervisor_core_dep, one_thread_dep])
 sim_dep = declare_dependency(link_with: sim_lib, include_directories: root_inc,
   dependencies: [sim_core_dep, actors_dep, one_thread_dep])

@@ -67,7 +67,9 @@ void operators::form() {
               [this](const node::formed_cluster&) {
                 if (!std::exchange(formed_, true)) speak();
               },
-              [](const caf::error&) {});
+              [this](const caf::error&) { // or that it is there already: the first answer went with its machine
+                if (newest_ != log_index{} && !std::exchange(formed_, true)) speak();
+              });
     };
     root->home_system().spawn(ask, root);
   }

@@ -1,5 +1,6 @@
 #include "tools/sim/run.hpp"
 
+#include "tools/sim/judges/lost_majority.hpp"
 #include "tools/sim/load.hpp"
 
 #include <algorithm>
@@ -68,11 +69,13 @@ run_report run_seed(world_options options, const invariant_registry& invariants)
   w.watch(load);
   absence_meter away;
   w.watch(away);
+  lost_majority majority;
+  w.watch(majority);
   bool whole = to_the_end(w, end, judges);
   auto settled = [&] { return std::ranges::all_of(judges, [&](auto& judge) { return judge->settled(end); }); };
   for (int times = 1; whole && times < most_quiet_times && !settled(); ++times)
     whole = to_the_end(w, end += quiet, judges);
-  if (whole)
+  if (whole && !majority.for_good())
     for (auto& judge : judges) judge->at_end(end);
   keeper.at_end(end);
   for (auto& judge : judges)

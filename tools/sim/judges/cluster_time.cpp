@@ -13,6 +13,7 @@ namespace {
 // The first command may have been long on its way, and clocks drift by a hundredth.
 constexpr duration on_its_way = std::chrono::seconds{10};
 constexpr int drift = 50;
+constexpr duration late_alike = std::chrono::seconds{1}, late_for = std::chrono::seconds{3};
 
 std::string whole_seconds(duration d) {
   return fmt::format("{}s", std::chrono::floor<std::chrono::seconds>(d).count());
@@ -25,8 +26,11 @@ class cluster_time_observer final : public log_observer {
     auto inside = after.now() - first_->shown; // in milliseconds: it may be a century
     auto most = std::chrono::ceil<stamp::duration>(outside + on_its_way + outside / drift);
     // What nobody has counted stays uncounted: it is not made up for by who has counted it, and leads now.
-    latest_ = std::max(latest_, outside - inside);
-    auto made_up = latest_ - (outside - inside);
+    // One command may have lain on a paused machine: the cluster is late when it has been so for a while.
+    auto late = outside - inside;
+    if (!steady_ || std::chrono::abs(late - steady_->late) > late_alike) steady_ = stretch{at, late};
+    if (at - steady_->since >= late_for) latest_ = std::max(latest_, late);
+    auto made_up = latest_ - late;
     if (made_up > on_its_way + outside / drift)
       report(at, "I13",
              fmt::format("the cluster was {} late, and has made up for {}", whole_seconds(latest_),
@@ -41,7 +45,12 @@ class cluster_time_observer final : public log_observer {
     instant at;
     stamp shown;
   };
+  struct stretch {
+    instant since;
+    duration late;
+  };
   std::optional<mark> first_;
+  std::optional<stretch> steady_;
   duration latest_{};
 };
 

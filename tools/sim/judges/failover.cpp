@@ -17,7 +17,8 @@ namespace troupe::sim {
 namespace {
 
 constexpr duration long_calm = std::chrono::seconds{35}; // longer than the brake and the gate after a fencing look back
-constexpr duration calm_to_notice = std::chrono::seconds{12};       // whoever leads knows the others by then
+constexpr duration calm_to_notice = std::chrono::seconds{12}; // whoever leads knows the others by then
+constexpr duration heard_within = std::chrono::seconds{2};
 constexpr duration noticed_within = std::chrono::milliseconds{500}; // beyond twice what is tolerated
 constexpr duration proved_within =
     std::chrono::seconds{15}; // where half of the voters is left, and the other shoots first
@@ -43,7 +44,8 @@ public:
 
   void see(const truth_event& event) override {
     if (event.kind == truth_kind::daemon_up) without_vote_.erase(event.machine);
-    bool calm = may_notice(event.machine, event.at);
+    // Who has not been heard since all were off has `boot-grace`.
+    bool calm = may_notice(event.machine, event.at) && weather_.troubled(event.at, heard_within).empty();
     weather_.see(event);
     judge_due(event.at);
     // Who is half of the voters, and cannot ask his device, has to wait for the other one.
@@ -118,7 +120,7 @@ private:
 
   void judge_due(instant now) {
     std::erase_if(silent_, [&](auto& s) {
-      if (!may_notice(s.first, now)) return true;
+      if (!may_notice(s.first, now) || (is_half(s.first) && devices_until_ > s.second.at)) return true;
       if (now < s.second.due) return false;
       report(
           now, "I8",

@@ -20,6 +20,7 @@ class guard_observer final : public weather_observer {
     if (at < next_look_) return;
     next_look_ = at + looks_for_leases;
     if (!all_well(at, well_and_guarded)) return bare_since_.clear();
+    std::erase_if(bare_since_, [&](auto& b) { return after.find(b.first) == nullptr; });
     for (auto& [key, h] : after.all<cluster::holder_key>()) {
       if (!trusts_watchdogs(after, key, h.value) || is_guarded(after, key, h.version)) {
         bare_since_.erase(key);

@@ -33,6 +33,9 @@ void reads_all(court& c, machine_index m) {
 
 TEST_CASE("I7: who hears the others, and does not read what he has missed") {
   court c(following());
+  c.logged("ledger", "this node leads", n1);
+  time_passes(c, 1s);
+  c.judge->actors(c.now, n1, {});
   time_passes(c, 10s);
   reads_all(c, n2);
   c.judge->actors(c.now, n2, {});
@@ -260,6 +263,17 @@ TEST_CASE("I14: another instance than the best is promoted") {
     CHECK(c.verdict().find("redis is promoted on n1, of which is said 5, and on n2 it would do 9") !=
           std::string::npos);
   }
+}
+
+TEST_CASE("I13: a command that was long on its way does not make the cluster late") {
+  court c(cluster_time());
+  time_passes(c, 20s);
+  c.now += 30s;
+  c.log.say(command::tick{});
+  c.tell();
+  c.log.clock += 30s;
+  time_passes(c, 5s);
+  CHECK(c.verdict().empty());
 }
 
 TEST_CASE("I13: what was late is not made up for") {

@@ -17,6 +17,7 @@ TEST_CASE("I14: the last word of an agent") {
     c.tell(command::attributes{{item(value)}});
   };
   says("100");
+  c.now += 1ms;
   says("300");
   writes("100");
   SUBCASE("is written after the first") {

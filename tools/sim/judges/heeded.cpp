@@ -31,11 +31,12 @@ public:
   void see(const truth_event& event) override { weather_.see(event); }
 
 private:
-  void fact(instant at, const command::command&, const cluster::state& after) override {
+  void fact(instant at, const command::command& what, const cluster::state& after) override {
     // Who leads plans on while another one is away.
     bool calm = configured_since() + calm_for_plans <= at && weather_.network_calm(at, calm_for_plans) &&
                 weather_.disks_calm(at, calm_for_plans) && weather_.troubled(at, calm_for_plans).size() <= 1;
-    if (at < next_look_) return;
+    // What was right in between is wrong anew.
+    if (at < next_look_ && (wrong_since_.empty() || !std::holds_alternative<command::assigned>(what.what))) return;
     next_look_ = at + looks_again_after;
     if (!calm) return wrong_since_.clear();
     look(after);

@@ -2,6 +2,7 @@
 // bound: its monitor's interval and time-out as often as failures are tolerated, and a moment for everybody else.
 // Judged only where nothing global is wrong: agents of other services may be as slow as they like.
 #include "tools/sim/judges/judges.hpp"
+#include "tools/sim/judges/plans.hpp"
 #include "tools/sim/judges/weather.hpp"
 #include "tools/sim/process_table.hpp"
 
@@ -27,13 +28,14 @@ public:
   void see(const truth_event& event) override {
     weather_.see(event);
     judge_due(event.at);
+    if (event.kind == truth_kind::daemon_up) std::erase_if(busy_, [&](auto& b) { return b.first.second == event.machine; });
     bool died = event.kind == truth_kind::service_stopped && event.detail == "died";
     bool lost_role = event.kind == truth_kind::demoted && event.detail == by_itself;
     if ((!died && !lost_role) || !configuration()) return;
     auto& c = *configuration();
     auto r = std::find_if(c.resources.begin(), c.resources.end(), [&](auto& x) { return x.name.text == event.slice; });
     if (r == c.resources.end() || r->monitors.empty() || disturbed(event.slice, event.machine, event.at) ||
-        busy_.contains(event.slice))
+        std::ranges::any_of(busy_, [&](auto& b) { return b.first.first == event.slice; }))
       return;
     duration bound{};
     for (auto& m : r->monitors) {
@@ -53,8 +55,8 @@ public:
       unseen_.erase(died);
     bool act = op.scope.find_first_not_of("0123456789") == std::string::npos;
     if (!act) return;
-    if (!op.began()) return void(busy_.erase(op.slice));
-    busy_[op.slice] = op.at;
+    if (!op.began()) return void(busy_.erase({op.slice, op.machine}));
+    busy_[{op.slice, op.machine}] = op.at;
     std::erase_if(waiting_, [&](auto& w) { return w.first == op.slice || comes_after(w.first, op.slice); });
   }
 
@@ -67,7 +69,17 @@ private:
     std::string_view how;
   };
 
-  void fact(instant at, const command::command&, const cluster::state& after) override {
+  void fact(instant at, const command::command& what, const cluster::state& after) override {
+    if (std::holds_alternative<command::report>(what.what) || std::holds_alternative<command::assigned>(what.what)) {
+      given_up_.clear();
+      for (auto& [key, h] : after.all<cluster::holder_key>()) {
+        auto* configured = cluster::standing_of(after, key.resource);
+        bool leaves = configured && configured->may.promoted_max > 0 &&
+                      after.find(cluster::assignment_key{key.resource}) && !belongs_on(after, key.resource.text, key.node);
+        if (leaves || std::holds_alternative<cluster::stop_failed>(h.value.now))
+          given_up_.insert({key.resource.text, machine_of(key.node)});
+      }
+    }
     directed_.clear();
     for (auto& [key, directive] : after.all<cluster::directive_key>()) directed_.insert(key.subject);
     judge_due(at);
@@ -80,7 +92,7 @@ private:
            (g && directed_.contains(g->name.text));
   }
   [[nodiscard]] bool disturbed(const std::string& slice, machine_index where, instant now) const {
-    return directed(slice, where) || !weather_.network_calm(now, calm_before) ||
+    return directed(slice, where) || given_up_.contains({slice, where}) || !weather_.network_calm(now, calm_before) ||
            !weather_.disks_calm(now, calm_before) || !weather_.others_well(std::nullopt, now, calm_before) ||
            !weather_.agents_calm(slice, now, calm_before);
   }
@@ -98,7 +110,7 @@ private:
     });
     for (auto& w : waiting_) { // agents may take long, and orders are orders
       auto in_the_way = [&](auto& b) {
-        return b.second + longest_act > now && (b.first == w.first || related(w.first, b.first));
+        return b.second + longest_act > now && (b.first.first == w.first || related(w.first, b.first.first));
       };
       if (std::ranges::any_of(busy_, in_the_way)) w.second.due = std::max(w.second.due, now + a_moment);
     }
@@ -137,7 +149,9 @@ private:
 
   weather weather_;
   std::set<std::string> directed_;      // whom a directive is for
-  std::map<std::string, instant> busy_; // an act of it is under way
+  using instance = std::pair<std::string, machine_index>;
+  std::set<instance> given_up_;      // no monitor looks: it could not be stopped, or may be demoted for its stop
+  std::map<instance, instant> busy_; // an act of it is under way
   std::map<std::string, death> waiting_, unseen_;
   std::map<std::string, instant> ended_; // last
 };

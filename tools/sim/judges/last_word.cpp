@@ -18,6 +18,7 @@ public:
   void noted(instant at, const noted_attribute& n) override {
     auto& known = said_[{n.what.node, n.what.lasts, n.what.name}];
     if (n.asked_at < known.asked_at) return; // an answer that was overtaken
+    known.in_doubt = n.asked_at == known.asked_at && n.what.value != known.value;
     known.asked_at = n.asked_at;
     known.answered_at = at;
     known.value = n.what.value;
@@ -33,7 +34,7 @@ public:
         return false; // whose answer may still come
       bool earlier =
           written != written_.end() && written->second.at >= last.asked_at && written->second.value != last.value;
-      if (earlier)
+      if (earlier && !last.in_doubt)
         report(at, "I14",
                fmt::format("an agent on {} has said {} = {} last, and the log has {}, which it had said before",
                            key.node.text, key.name, last.value.value_or("nothing"),
@@ -46,6 +47,7 @@ private:
   struct word {
     std::optional<std::string> value;
     instant asked_at{}, answered_at{};
+    bool in_doubt = false; // two were said in one moment: neither is the last
   };
   struct line { // of the log, by the node itself
     std::optional<std::string> value;

@@ -44,7 +44,7 @@ private:
       if (at < since + soon) return false;
       auto span = at - since;
       if (weather_.network_calm(at, span) && weather_.disks_calm(at, span) &&
-          weather_.others_well(std::nullopt, at, span))
+          weather_.others_well(std::nullopt, at, span) && weather_.agents_calm(here.second, at, span))
         report(at, "I3",
                fmt::format("the system of n{} has started {}, and nobody looks for it there", here.first.value + 1,
                            here.second));

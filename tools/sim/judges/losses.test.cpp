@@ -1,5 +1,6 @@
 // I8 and I9: who is given up and when, who stops by itself, and who is left alone.
 #include "tools/sim/judges/court.hpp"
+#include "tools/sim/judges/lost_majority.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -231,6 +232,16 @@ TEST_CASE("I9: who leads, while all are well") {
     leads(n2);
     CHECK(c.verdict() == "I9 n2 leads after n1, and all machines have been well");
   }
+}
+
+TEST_CASE("a majority is lost for good with its journals, and not before") {
+  court c(std::make_unique<lost_majority>());
+  auto& majority = static_cast<lost_majority&>(*c.judge);
+  c.logged("replica", "the journal cannot be trusted", n1);
+  c.truth(truth_kind::power_off, n2);
+  CHECK_FALSE(majority.for_good());
+  c.logged("replica", "the journal cannot be trusted", n3);
+  CHECK(majority.for_good());
 }
 
 } // namespace troupe::sim::judges_test

@@ -1,5 +1,6 @@
 // I14 as well: nobody touches what is in maintenance, and what ends there is noticed all the same: its monitors go on.
 #include "tools/sim/judges/judges.hpp"
+#include "tools/sim/judges/last_read.hpp"
 #include "tools/sim/judges/weather.hpp"
 #include "tools/sim/process_table.hpp"
 
@@ -24,6 +25,7 @@ public:
 
   void see(const truth_event& event) override {
     weather_.see(event);
+    read_.see(event);
     if (event.kind == truth_kind::service_started) ended_.erase(event.slice);
     if (event.kind != truth_kind::service_stopped || event.detail != by_hand || !configuration()) return;
     auto& c = *configuration();
@@ -38,6 +40,7 @@ public:
     if (line.where != "executor" || line.text.find("by itself: ") == std::string_view::npos) return;
     bool dead = line.text.find("declared this boot dead") != std::string_view::npos;
     dead ? void(taken_for_dead_.insert(line.machine)) : void(taken_for_dead_.erase(line.machine));
+    read_.logged(line);
   }
 
   void operation(const operation_event& op) override {
@@ -46,10 +49,10 @@ public:
     auto& all = configuration()->resources;
     auto r = std::ranges::find(all, resource_name{op.slice}, &config::resource::name);
     auto since = r == all.end() || dies_by_time(*r) ? std::nullopt : maintained(op.slice, name_of(op.machine));
-    if (since && *since + decided_before < op.at)
+    if (since && since->at + decided_before < op.at && read_.knew(op.machine, since->index))
       report(op.at, "I14",
              fmt::format("n{} is alone and stops {}, which has been in maintenance since {}", op.machine.value + 1,
-                         op.slice, show_time(*since)));
+                         op.slice, show_time(since->at)));
   }
 
 private:
@@ -63,10 +66,18 @@ private:
     machine_index on;
   };
 
+  struct beginning {
+    instant at;
+    log_index index;
+    auto operator<=>(const beginning&) const = default;
+  };
+
+  void reached(machine_index who, log_index index) override { read_.reached(who, index); }
+
   // Since when, at the longest; nullopt: it is not.
-  [[nodiscard]] std::optional<instant> maintained(const std::string& slice, const node_name& node) const {
+  [[nodiscard]] std::optional<beginning> maintained(const std::string& slice, const node_name& node) const {
     auto* g = group_of(*configuration(), slice);
-    std::optional<instant> first;
+    std::optional<beginning> first;
     for (auto& subject : std::array{std::string{}, node.text, slice, g ? g->name.text : slice})
       if (auto found = since_.find(subject); found != since_.end())
         first = std::min(first.value_or(found->second), found->second);
@@ -78,20 +89,20 @@ private:
     for (auto& [key, d] : after.all<cluster::directive_key>())
       if (key.kind == command::directive_kind::maintenance) now.insert(key.subject);
     std::erase_if(since_, [&](auto& s) { return !now.contains(s.first); });
-    for (auto& subject : now) since_.try_emplace(subject, at);
+    for (auto& subject : now) since_.try_emplace(subject, beginning{at, newest()});
     if (auto* a = std::get_if<command::act>(&what.what)) {
       auto since = maintained(a->at.resource.text, a->at.node);
-      if (since && *since + decided_before < at)
+      if (since && since->at + decided_before < at)
         report(at, "I14",
                fmt::format("{} on {} is told to {}, and has been in maintenance since {}", a->at.resource.text,
-                           a->at.node.text, name_of(a->action), show_time(*since)));
+                           a->at.node.text, name_of(a->action), show_time(since->at)));
     }
     std::erase_if(ended_, [&](auto& e) { return is_settled(at, e.first, e.second, after); });
   }
 
   bool is_settled(instant at, const std::string& slice, const ending& e, const cluster::state& after) {
     auto since = maintained(slice, name_of(e.on));
-    bool judged = since && *since <= e.at && weather_.network_calm(at, calm_for_maintenance) &&
+    bool judged = since && since->at <= e.at && weather_.network_calm(at, calm_for_maintenance) &&
                   weather_.disks_calm(at, calm_for_maintenance) &&
                   weather_.others_well(std::nullopt, at, calm_for_maintenance) &&
                   weather_.agents_calm(slice, at, calm_for_maintenance);
@@ -109,7 +120,8 @@ private:
   }
 
   weather weather_;
-  std::map<std::string, instant> since_; // by subject
+  std::map<std::string, beginning> since_; // by subject
+  last_read read_;
   std::map<std::string, ending> ended_;
   std::set<machine_index> taken_for_dead_; // who stops all, as others may run it
 };

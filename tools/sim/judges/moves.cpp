@@ -1,5 +1,6 @@
 // I9 and I14 as well: each plan against the one before it. What is well is not moved for nothing, and nothing is given
 // to a node that may not act yet [K7] while another may. Judged by services that nothing ties to others.
+#include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/plans.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
 
@@ -47,6 +48,9 @@ class move_observer final : public weather_observer {
       auto& to = now.front().node;
       auto* m = s.find(cluster::member_key{to});
       if (!m || m->value.acts_from <= s.now() || !has_been(false, to, at)) continue;
+      if (!cluster::acting_session(s, to)) continue; // who is only suspected keeps what it may hold
+      if (auto* there = s.find(cluster::holder_key{r.name, 0, to, m->value.boot}); there && there->value.found)
+        continue;
       auto other = std::ranges::find_if(c.nodes, [&](auto& n) {
         return has_been(true, n.name, at) && !n.witness && !s.find(cluster::failure_key{r.name, n.name});
       });

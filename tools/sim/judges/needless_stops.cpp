@@ -50,6 +50,8 @@ public:
     auto stops_after = conf::derive({.tolerate = tolerate})->no_contact_stop;
     auto calm = stops_after + tolerate / 2;
     if (line.at < retimed_at_ + 2 * retimed_from_) return;
+    // The second of two voters may be elected some slots behind, and with small files that is a snapshot.
+    if (voters_.size() > 1 && voters_.back().second.size() == 2 && line.at < voters_.back().first + calm) return;
     auto cut = cut_within(line.at, calm);
     if (voter_lost_ || !weather_.disks_calm(line.at, calm) || cut > tolerate) return; // the rest is for an election
     auto troubled = weather_.troubled(line.at, calm);

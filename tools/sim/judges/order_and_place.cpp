@@ -8,6 +8,7 @@
 // because it is alone, is judged when it begins.
 #include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/judges.hpp"
+#include "tools/sim/judges/last_read.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 #include "tools/sim/process_table.hpp"
 
@@ -43,12 +44,15 @@ public:
       state_of(promotion_of(op.slice), op.machine) = up::no;
   }
 
-  void logged(const log_line& line) override { // its agent is missing: nothing began
+  void logged(const log_line& line) override {
+    read_.logged(line);
+    // Its agent is missing: nothing began.
     if (auto at = line.text.find(" could not be stopped"); line.where == "executor" && at != std::string_view::npos)
       tried_.insert({std::string(line.text.substr(0, at)), line.machine});
   }
 
   void see(const truth_event& event) override {
+    read_.see(event);
     if (event.kind == truth_kind::power_off) // what starts there from now on has no act yet
       std::erase_if(starting_, [&](auto& s) { return s.first.second == event.machine; });
     if (event.kind == truth_kind::service_stopped) {
@@ -61,7 +65,10 @@ public:
     if (event.kind == truth_kind::demoted)
       state_of(promotion_of(event.slice), event.machine) = event.detail == by_itself ? up::ended_by_itself : up::no;
     if (event.kind != truth_kind::service_started) return;
-    tried_.erase({event.slice, event.machine});
+    if (event.detail == system_started) // its node may not have looked yet, and cannot wait for it then
+      tried_.insert({event.slice, event.machine});
+    else
+      tried_.erase({event.slice, event.machine});
     judge(event);
     state_of(event.slice, event.machine) = up::yes;
   }
@@ -72,12 +79,16 @@ private:
 
   up& state_of(const std::string& slice, machine_index m) { return up_[{slice, m}]; }
 
+  void reached(machine_index who, log_index index) override { read_.reached(who, index); }
+
   void fact(instant at, const command::command& what, const cluster::state& after) override {
+    for (auto& [subject, last] : maintenance_) // commands that were refused are no facts
+      if (last == last_fact_) last = log_index{newest().value - 1};
+    last_fact_ = newest();
     if (configured_since() == at && configuration()) constrain(at, *configuration());
     if (!after.all<cluster::directive_key>().empty()) directed_at_ = at;
-    maintenance_.clear();
     for (auto& [key, d] : after.all<cluster::directive_key>())
-      if (key.kind == command::directive_kind::maintenance) maintenance_.insert(key.subject);
+      if (key.kind == command::directive_kind::maintenance) maintenance_[key.subject] = newest();
     auto* a = std::get_if<command::act>(&what.what);
     if (a && (a->action == config::action::stop || a->action == config::action::demote)) judge_end(at, *a, after);
     if (a && a->action == config::action::start) {
@@ -125,8 +136,11 @@ private:
   // It goes on there, whatever becomes of what it needs.
   [[nodiscard]] bool maintained(const std::string& slice, machine_index on) const {
     auto* group = group_of(*configuration(), slice);
-    return cluster::in_maintenance([&](const std::string& of) { return maintenance_.contains(of); },
-                                   resource_name{slice}, name_of(on), group ? group->name.text : std::string{});
+    auto stands = [&](const std::string& of) {
+      auto last = maintenance_.find(of);
+      return last != maintenance_.end() && (last->second == last_fact_ || !read_.knew(on, last->second.next()));
+    };
+    return cluster::in_maintenance(stands, resource_name{slice}, name_of(on), group ? group->name.text : std::string{});
   }
   // Orders of what is in a circle bind nobody.
   [[nodiscard]] bool in_circle(const std::string& from, const std::string& to) const {
@@ -278,11 +292,13 @@ private:
     return found == granted_.end() ? std::nullopt : std::optional(found->second);
   }
 
-  std::set<std::string> maintenance_;       // subjects
+  std::map<std::string, log_index> maintenance_; // by subject: the last command after which it stood
+  log_index last_fact_;
+  last_read read_;
   instant directed_at_{-directive_lingers}; // some directive was in force
   std::map<place, up> up_;
   std::map<place, std::string> starting_; // the scope of the last start
-  std::set<place> tried_;                 // to be stopped by a node that was alone
+  std::set<place> tried_;                 // to be stopped by a node that was alone, or unknown to it
   std::map<log_index, grant> granted_;
   in_force_since<before> order_;
   in_force_since<std::pair<std::string, std::string>> apart_;

@@ -1,6 +1,7 @@
 // What the log says of places, and of who may act: for judges of plans.
 #pragma once
 
+#include "actors/cluster/guests.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 
@@ -25,8 +26,9 @@ inline bool has_its_disks(const cluster::state& s, const node_name& n) {
 }
 inline bool may_act(const cluster::state& s, const node_name& n) {
   auto* m = s.find(cluster::member_key{n});
-  return m && std::holds_alternative<cluster::joined>(m->value.here) && m->value.acts_from <= s.now() &&
-         !in_standby(s, n) && !is_condemned(s, n) && has_its_disks(s, n);
+  return m && m->value.configured && std::holds_alternative<cluster::joined>(m->value.here) &&
+         m->value.acts_from <= s.now() && !in_standby(s, n) && !is_condemned(s, n) && has_its_disks(s, n) &&
+         !cluster::is_to_be_emptied(s, *config::find_node(s.config().value, n));
 }
 
 inline const std::vector<command::placement>& places(const cluster::state& s, const std::string& r) {

@@ -21,7 +21,10 @@ public:
 
   void see(const truth_event& event) override {
     weather_.see(event);
-    if (event.kind == truth_kind::service_stopped) up_since_[event.slice].erase(event.machine);
+    if (event.kind == truth_kind::service_started) died_.erase({event.slice, event.machine});
+    if (event.kind != truth_kind::service_stopped) return;
+    up_since_[event.slice].erase(event.machine);
+    died_.insert({event.slice, event.machine}); // perhaps before its start has ended
   }
 
   void operation(const operation_event& op) override {
@@ -29,7 +32,7 @@ public:
     if (!act_number(op)) return;
     if (op.began())
       judge(op);
-    else if (op.action == "start" && op.status == 0)
+    else if (op.action == "start" && op.status == 0 && !died_.contains({op.slice, op.machine}))
       up_since_[op.slice][op.machine] = op.at;
     else if (op.action == "stop" || (op.action != "monitor" && op.status != 0))
       up_since_[op.slice].erase(op.machine); // it is gone, or has failed and is to be stopped: nobody speaks to it
@@ -80,6 +83,7 @@ private:
   bool directed_ = false;
   std::map<std::string, instant> asked_since_; // for notices
   std::map<std::string, instant> round_began_;
+  std::set<std::pair<std::string, machine_index>> died_;
   std::map<std::string, std::map<machine_index, instant>> up_since_;
   std::map<std::string, std::map<std::string, std::set<machine_index>>> told_; // by slice and action
 };

@@ -48,6 +48,7 @@ class rank_observer final : public weather_observer {
   // "" if there is none.
   [[nodiscard]] std::string better_than_promoted(const config::resource& r, const cluster::state& s) const {
     if (!r.promotable || r.promotable->max != 1 || is_named(r.name.text)) return {};
+    if (s.find(cluster::notices_key{r.name})) return {}; // a change is under way, and agents may be slow to hear of it
     std::map<node_name, score> said;
     std::optional<node_name> promoted;
     for (auto& [key, h] : s.all<cluster::holder_key>()) {

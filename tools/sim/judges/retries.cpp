@@ -61,7 +61,8 @@ public:
   void operation(const operation_event& op) override {
     if (op.began() || !op.scope.starts_with("monitor-")) return;
     auto& m = seen_[{op.slice, name_of(op.machine)}];
-    bool good = op.status == 0 || op.status == 8; // whether it is the right role the log has to say
+    // Whether it is the right role the log has to say.
+    bool good = op.status == 0 || (op.status == 8 && most_promoted(*configuration(), op.slice) > 0);
     m.in_a_row = good ? 0 : m.in_a_row + 1;
     m.most = std::max(m.most, m.in_a_row);
     m.role_changed |= std::exchange(m.last_good, good ? *op.status : m.last_good) != m.last_good;

@@ -46,6 +46,12 @@ std::string text_of_difference(const std::vector<step>& all, const std::vector<s
   return out.empty() ? "nothing" : out;
 }
 
+std::string text_of(const supervisor::plan& p) {
+  std::string out;
+  for (auto& each : p.steps) out += (out.empty() ? "" : "; ") + each.text;
+  return out;
+}
+
 class stability_observer final : public log_observer {
   void fact(instant at, const command::command&, const cluster::state& after) override {
     if (newest().value % one_in != 0 || fencing_is_open(after)) return;
@@ -57,14 +63,16 @@ class stability_observer final : public log_observer {
     some.steps = 1 + newest().value / stride % whole.steps.size();
     auto part = supervisor::make_plan(after, some, *self);
     if (comes_up_one_by_one(after) || comes_up_one_by_one(part.after)) return;
+    if (mends_a_failure(whole, after)) return;
     if (guest_lags(after) || guest_lags(part.after)) return;
     auto then = supervisor::make_plan(part.after, {}, *self);
     auto expected = steps_from(whole, part.steps.size()), planned = steps_from(then, 0);
     if (planned == expected) return;
     report(at, "I12",
-           fmt::format("after {} of {} steps of the plan at index {} the plan is another: no longer {}; but now {}",
+           fmt::format("after {} of {} steps of the plan at index {} the plan is another: no longer {}; but now {}. "
+                       "It was: {}",
                        part.steps.size(), whole.steps.size(), newest().value, text_of_difference(expected, planned),
-                       text_of_difference(planned, expected)));
+                       text_of_difference(planned, expected), text_of(whole)));
   }
 
   static bool fencing_is_open(const cluster::state& s) {
@@ -98,6 +106,14 @@ class stability_observer final : public log_observer {
         if (up > 0 && static_cast<std::size_t>(up) < places.size()) return true;
       }
     return false;
+  }
+
+  // A start that succeeds where some have failed makes that node as good as others again.
+  static bool mends_a_failure(const supervisor::plan& p, const cluster::state& s) {
+    return std::ranges::any_of(p.steps, [&](auto& one) {
+      auto* past = s.find(cluster::failure_key{one.resource, one.node});
+      return past && past->value.failed_starts > 0 && one.action == config::action::start;
+    });
   }
 
   static bool guest_lags(const cluster::state& s) {

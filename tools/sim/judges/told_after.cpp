@@ -82,7 +82,10 @@ private:
     }
     if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::power_off) rounds_.clear();
   }
-  void fact(instant, const command::command&, const cluster::state& after) override {
+  void fact(instant at, const command::command& what, const cluster::state& after) override {
+    if (auto* begun = std::get_if<command::notice_begun>(&what.what)) // none waits for who is lost just then
+      for (auto& n : configuration()->nodes)
+        if (!cluster::acting_session(after, n.name)) told_of_stop_[{begun->resource.text, machine_of(n.name)}] = at;
     note_healthy(after);
     directed_ = !after.all<cluster::directive_key>().empty();
     failed_.clear();

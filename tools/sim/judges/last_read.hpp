@@ -1,0 +1,34 @@
+// How far a node had read the log when it began to stop by itself what it holds. It cannot heed what came later.
+#pragma once
+
+#include "tools/sim/observer.hpp"
+
+#include <algorithm>
+#include <map>
+
+namespace troupe::sim {
+
+class last_read {
+public:
+  void reached(machine_index who, log_index index) { read_[who] = std::max(read_[who], index); }
+
+  // A daemon that ends in order has written down what it has read. Another one reads again what its journal has.
+  void see(const truth_event& event) {
+    if (event.kind == truth_kind::daemon_down && event.detail != "left") read_.erase(event.machine);
+  }
+
+  void logged(const log_line& line) {
+    if (line.where == "executor" && line.text.find("by itself: ") != std::string_view::npos)
+      when_alone_[line.machine] = read_[line.machine];
+  }
+
+  [[nodiscard]] bool knew(machine_index who, log_index index) const {
+    auto found = when_alone_.find(who);
+    return found == when_alone_.end() || index <= found->second;
+  }
+
+private:
+  std::map<machine_index, log_index> read_, when_alone_;
+};
+
+} // namespace troupe::sim
