@@ -80,8 +80,11 @@ def own_devices(disks: list[str]) -> None:
 def start(name: str, disks: list[str]) -> None:
     """Until the daemon watches the disks, or has given up. It goes on as a child of process 1. Triggers are hidden."""
     named = [word for disk in disks for word in ("-d", disk)]
+    # With -Z the daemon ends at the time of its warning (-5), not of its watchdog. That is 3 s unless it is told,
+    # and its first look at a disk on which it has no slot yet takes as long.
     subprocess.run(["setpriv", "--bounding-set=-sys_boot", "sbd", *named, "-n", name, "-p", str(PID), "-R", "-Z", "-Z",
-                    "-W", "-w", "/dev/watchdog", "-T", "watch"], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
+                    "-5", str(WATCHDOG), "-W", "-w", "/dev/watchdog", "-T", "watch"],
+                   stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
                    env={**os.environ, "SBD_PACEMAKER": "no", "SBD_SYNC_RESOURCE_STARTUP": "no"}, check=False)
 
 
