@@ -91,4 +91,26 @@ TEST_CASE("what was started by hand in maintenance is looked for when that ends,
   }
 }
 
+TEST_CASE("an act that was planned before the maintenance, and comes after it, is refused") {
+  for (auto subject : {"", "db", "n1"}) {
+    CAPTURE(subject);
+    command::directive d{.kind = command::directive_kind::maintenance, .subject = subject};
+    script c;
+    c.assemble();
+    c.run("db", "n1");
+    c.operator_says(d);
+    CHECK(c.stop("db", "n1") == refusal::stale_if);
+
+    script released(three_nodes(), 5); // its logs have such acts
+    released.assemble();
+    released.run("db", "n1");
+    released.operator_says(d);
+    CHECK(released.stop("db", "n1") == refusal::none);
+
+    d.lifted = true;
+    c.operator_says(d);
+    CHECK(c.stop("db", "n1") == refusal::none);
+  }
+}
+
 } // namespace troupe::cluster::maintenance_test

@@ -85,6 +85,15 @@ refusal check_stop(const state& s, const command::act& c, const holder* here) {
   return may_be_active(s, c.at.resource).active == 1 ? refusal::none : refusal::would_run_twice;
 }
 
+// An act may be long on its way: its leader was deposed, and the next one proposes it again. Who has said "maintenance"
+// meanwhile, or "not managed", may be at work already.
+bool is_overtaken_by_maintenance(const state& s, const command::act& c) {
+  if (s.constitution().level < level_of_kinds) return false;
+  auto group = s.all<directive_key>().empty() ? std::string{} : group_of(s, c.at.resource);
+  auto to = c.action == config::action::stop ? destination_of(c) : std::nullopt;
+  return left_alone(s, c.at.resource, c.at.node, group) || (to && left_alone(s, c.at.resource, *to, group));
+}
+
 refusal check_demote(const holder* here) {
   if (!here) return refusal::not_held;
   bool up = std::holds_alternative<running>(here->now) || std::holds_alternative<failed>(here->now);
@@ -101,6 +110,7 @@ refusal check(const state& s, const provenance&, const command::act& c) {
   // Before the safety rules, so that a plan overtaken by events is told from a wrong one.
   for (auto& relied : c.ifs)
     if (version_of(s, relied) != relied.version) return refusal::stale_if;
+  if (is_overtaken_by_maintenance(s, c)) return refusal::stale_if;
   bool up = c.action == config::action::start || c.action == config::action::promote;
   if (up && waits_for_storage(s, c.at.resource, c.at.node)) return refusal::gated;
   switch (c.action) {

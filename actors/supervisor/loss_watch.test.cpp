@@ -296,10 +296,10 @@ TEST_CASE("detached: its silence begins at `until`") {
 
 TEST_CASE("detached with what is in maintenance: its silence begins when that ends, or at `until`") {
   bench b;
-  command::directive maintenance{.kind = command::directive_kind::maintenance};
-  REQUIRE(b.world.operator_says(maintenance) == refusal::none);
   b.run_for(10s);
   b.world.run("db", "n3");
+  command::directive maintenance{.kind = command::directive_kind::maintenance};
+  REQUIRE(b.world.operator_says(maintenance) == refusal::none);
   REQUIRE(b.world.say(command::detach{n3, b.world.session("n3"), b.world.clock + 60s}, "n3") == refusal::none);
   b.dies(n3);
   auto more = b.world.s.config().value; // what is new there nobody looks for now
