@@ -1,5 +1,6 @@
 // I14 as well: who is to be told what becomes of nodes is told each time, whoever leads by then, and not once more what
 // the log knows him to have been told.
+#include "actors/alerts/mailroom.hpp"
 #include "actors/alerts/mark.hpp"
 #include "actors/alerts/news.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
@@ -20,7 +21,11 @@ constexpr duration alerted_within = std::chrono::seconds{15};
 class alert_observer final : public weather_observer {
 public:
   void operation(const operation_event& op) override {
-    if (op.action != tells || op.began() || op.status != 0) return;
+    if (op.action != tells || op.began()) return;
+    auto& pause = pauses_[op.target];
+    pause.lasts = op.status == 0 ? duration{} : std::max(alerts::first_pause, 2 * pause.lasts);
+    pause.ends = op.status == 0 ? pause.ends : op.at + pause.lasts;
+    if (op.status != 0) return;
     auto index = leading_number(op.notice);
     if (!index) return;
     owed_[op.target].erase(*index);
@@ -38,13 +43,17 @@ public:
     if (!all_well(at, well_and_alerted)) return;
     for (auto& [recipient, events] : owed_)
       std::erase_if(events, [&, &to = recipient](auto& e) {
-        if (e.second.at + alerted_within > at) return false;
+        if (std::max(e.second.at, pauses_[to].ends) + alerted_within > at) return false;
         report(at, "I14", fmt::format("{} was not told that {} (command {})", to, e.second.what, e.first.value));
         return true;
       });
   }
 
 private:
+  struct pause_after_failure {
+    duration lasts{};
+    instant ends{};
+  };
   struct news {
     std::string what;
     instant at;
@@ -72,6 +81,7 @@ private:
   }
 
   std::map<std::string, std::map<log_index, news>> owed_; // by recipient
+  std::map<std::string, pause_after_failure> pauses_;
   std::optional<alerts::mark> noted_, known_; // in the log: how far they have been told; and so long ago that all know
   instant noted_at_{};
 };

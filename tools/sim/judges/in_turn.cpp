@@ -36,6 +36,8 @@ private:
   void fact(instant at, const command::command& what, const cluster::state&) override {
     for (const auto& [slice, machine] : acts_ended_by(what))
       for (const auto* action : {"start", "promote"}) under_way_[{slice, action}].erase(machine);
+    if (const auto* d = std::get_if<command::detach>(&what.what)) // its next daemon ends what is under way
+      for (auto& [which, on] : under_way_) on.erase(machine_of(d->node));
     if (configured_since() != at) return;
     for (auto& r : configuration()->resources)
       if (r.clone && r.clone->ordered)

@@ -200,7 +200,7 @@ TEST_CASE("I7: what does not run at the end, what is open, and what does not com
   auto scope = c.act(config::action::start, "redis", "n3");
   c.judge->at_end(instant{180s});
   CHECK(c.verdict() == "I7 an act of redis on n3 is open; I7 db runs on 0 machines instead of 1; "
-                       "I7 redis runs on 2 machines instead of 3; "
+                       "I7 redis runs on 2 machines instead of 3; a step of redis is due; "
                        "I7 3 acts and assignments in the last 8s: the cluster does not come to rest");
 }
 

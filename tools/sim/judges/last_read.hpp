@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace troupe::sim {
 
@@ -18,8 +19,12 @@ public:
   }
 
   void logged(const log_line& line) {
-    if (line.where == "executor" && line.text.find("by itself: ") != std::string_view::npos)
-      when_alone_[line.machine] = read_[line.machine];
+    auto says = [&](std::string_view what) { return line.text.find(what) != std::string_view::npos; };
+    // Without its journal it reads the log from the beginning, and its executor may be anywhere in that.
+    if (says("the journal cannot be trusted")) begins_anew_.insert(line.machine);
+    if (says("joined in session")) begins_anew_.erase(line.machine);
+    if (line.where == "executor" && says("by itself: "))
+      when_alone_[line.machine] = begins_anew_.contains(line.machine) ? log_index{} : read_[line.machine];
   }
 
   [[nodiscard]] bool knew(machine_index who, log_index index) const {
@@ -29,6 +34,7 @@ public:
 
 private:
   std::map<machine_index, log_index> read_, when_alone_;
+  std::set<machine_index> begins_anew_;
 };
 
 } // namespace troupe::sim

@@ -93,7 +93,9 @@ private:
     if (a && (a->action == config::action::stop || a->action == config::action::demote)) judge_end(at, *a, after);
     if (a && a->action == config::action::start) {
       std::erase_if(granted_, [&](auto& g) { return g.second.at + longest_start < at; });
-      granted_[newest()] = {at, missing_for(a->at.resource.text, machine_of(a->at.node), at)};
+      place where{a->at.resource.text, machine_of(a->at.node)};
+      granted_[newest()] = {at, missing_for(where.first, where.second, at), held_apart(where, after)};
+      last_grant_[where] = newest();
     }
     // What the log says is not up any more.
     if (auto* r = std::get_if<command::report>(&what.what))
@@ -129,7 +131,8 @@ private:
     if (op.action != "stop") return;
     for (auto& [o, since] : order_)
       if (o.first == op.slice && o.both_ways && in_force(since, op.at) && state_of(o.then, op.machine) == up::yes &&
-          !tried_.contains({o.then, op.machine}) && !in_circle(o.then, o.first) && !maintained(o.then, op.machine))
+          !tried_.contains({o.then, op.machine}) && !in_circle(o.then, o.first) && !maintained(o.then, op.machine) &&
+          read_.knew(op.machine, last_grant_[{o.then, op.machine}])) // not so, after its journal was lost
         report(op.at, "I6",
                fmt::format("n{} is alone and stops {} while {} runs there", op.machine.value + 1, op.slice, o.then));
   }
@@ -219,6 +222,13 @@ private:
     return all;
   }
 
+  [[nodiscard]] std::set<std::string> held_apart(const place& from, const cluster::state& after) const {
+    std::set<std::string> all;
+    for (auto& [pair, since] : apart_)
+      if (pair.first == from.first && is_known(pair.second, from.second, after)) all.insert(pair.second);
+    return all;
+  }
+
   // Where there are several of the first one, another may do. In maintenance nobody is waited for.
   void judge_end(instant at, const command::act& a, const cluster::state& after) {
     auto slice = a.at.resource.text;
@@ -267,7 +277,8 @@ private:
     };
     for (auto& what : granted->missing) wrong(what);
     for (auto& [pair, since] : apart_)
-      if (pair.first == event.slice && in_force(since, granted->at) && state_of(pair.second, event.machine) == up::yes)
+      if (pair.first == event.slice && in_force(since, granted->at) && state_of(pair.second, event.machine) == up::yes &&
+          (!tried_.contains({pair.second, event.machine}) || granted->beside.contains(pair.second)))
         wrong(fmt::format("beside {}", pair.second));
     for (auto& [pair, since] : never_)
       if (pair.first == event.slice && pair.second == name_of(event.machine) && in_force(since, granted->at))
@@ -282,6 +293,7 @@ private:
   struct grant {
     instant at;
     std::vector<std::string> missing; // of what had to be up
+    std::set<std::string> beside;     // what had to be away, and the log had there
   };
   [[nodiscard]] std::optional<grant> grant_of(const truth_event& event) const {
     auto op = starting_.find({event.slice, event.machine});
@@ -300,6 +312,7 @@ private:
   std::map<place, std::string> starting_; // the scope of the last start
   std::set<place> tried_;                 // to be stopped by a node that was alone, or unknown to it
   std::map<log_index, grant> granted_;
+  std::map<place, log_index> last_grant_;
   in_force_since<before> order_;
   in_force_since<std::pair<std::string, std::string>> apart_;
   in_force_since<std::pair<std::string, node_name>> never_;

@@ -4,6 +4,7 @@
 // nothing may be open, and nothing may still be on the move. Failed stops and lost disks can make a cluster fence one
 // node after the other, each time without a quorum until that one is back: who was down late in the quiet time has as
 // much again, and so has who is still at work with agents that take long.
+#include "actors/supervisor/ready.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 #include "tools/sim/process_table.hpp"
@@ -106,7 +107,8 @@ private:
       auto& on = runs_[r.name.text];
       auto wanted = r.target == config::role::stopped ? 0 : most_instances(c, r.name.text);
       if (on.size() != wanted)
-        report(end, "I7", fmt::format("{} runs on {} machines instead of {}", r.name.text, on.size(), wanted));
+        report(end, "I7",
+               fmt::format("{} runs on {} machines instead of {}{}", r.name.text, on.size(), wanted, why_not(r.name)));
       auto ranked = r.target == config::role::promoted ? most_promoted(c, r.name.text) : 0;
       if (promoted_[r.name.text].size() != ranked)
         report(end, "I7",
@@ -124,6 +126,20 @@ private:
       if (!on.empty() && std::none_of(c.resources.begin(), c.resources.end(), same))
         report(end, "I7", fmt::format("{} was removed from the configuration and runs on", slice));
     }
+  }
+
+  // What ready() says of it if it looks anew, and of what it waits for.
+  [[nodiscard]] std::string why_not(resource_name r) const {
+    supervisor::ordering known(last_->config().value);
+    std::string text;
+    for (std::set<resource_name> seen; !r.empty() && seen.insert(r).second;) {
+      auto due = supervisor::advise(*last_, known, r);
+      if (!due.steps.empty()) return text + "; a step of " + r.text + " is due";
+      if (due.waits.empty()) break;
+      text += "; " + supervisor::text_of(due.waits.front());
+      r = due.waits.front().resource;
+    }
+    return text;
   }
 
   // Plain resources only: of a clone, any instance will do.
