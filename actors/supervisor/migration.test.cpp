@@ -99,6 +99,38 @@ TEST_CASE("a migration: it waits for what is just starting there, and is not sto
   CHECK(cluster::arrival_of(c.s, resource_name{"vm"})->node == node_name{"n2"});
 }
 
+TEST_CASE("a migration: it waits for what moves there, too, and has to let another one stop first") {
+  auto three = of({guest(), plain("disk"), plain("share")});
+  three.orders = {ordered("disk", "vm"), ordered("disk", "share")};
+  three.orders[0].symmetrical = false;
+  planned c(three);
+  for (auto* r : {"disk", "vm", "share"}) c.assign(r, {"n1"});
+  c.settle();
+  for (auto* r : {"disk", "vm", "share"}) c.assign(r, {"n2"});
+  CHECK(c.go() == lines{"stop share n1"});
+  c.end("share", "n1");
+  CHECK(c.go() == lines{"stop disk n1"});
+  c.end("disk", "n1");
+  CHECK(c.go() == lines{"start disk n2"});
+  c.end("disk", "n2");
+  c.go();
+  CHECK(cluster::arrival_of(c.s, resource_name{"vm"}).has_value());
+}
+
+TEST_CASE("a migration: who waits for it sees when that has become vain, whatever it was that changed") {
+  auto three = of({guest(), plain("disk"), plain("share")});
+  three.orders = {ordered("disk", "vm"), ordered("disk", "share")};
+  three.orders[0].symmetrical = false;
+  planned c(three);
+  for (auto* r : {"disk", "vm", "share"}) c.assign(r, {"n1"});
+  c.settle();
+  for (auto* r : {"disk", "vm", "share"}) c.assign(r, {"n2"});
+  CHECK(c.go() == lines{"stop share n1"});
+  CHECK(c.go().empty());
+  c.end("share", "n1", command::act_end::failed, 1);
+  CHECK(c.go() == lines{"stop vm n1"});
+}
+
 TEST_CASE(
     "a migration: of two that must be apart and change places one is stopped, and the other moves while it runs") {
   auto second = guest();

@@ -153,6 +153,10 @@ ordering::ordering(const config::cluster& c) {
         link(first, then, kind);
       }
   }
+  for (auto& [name, its] : links_)
+    for (auto& e : its.before)
+      if (!brings_up(e.then_action) && (brings_up(e.first_action) || !goes_before(name, e.other)))
+        its.before_going.push_back(e);
   for (auto& n : c.nodes)
     if (!n.runs_in.empty()) links_[n.runs_in].guest = n.name;
   for (auto& k : c.colocations) {
@@ -164,6 +168,23 @@ ordering::ordering(const config::cluster& c) {
         links_[b].apart.push_back(a);
       }
   }
+}
+
+// Its stop or demotion comes before that of the other one, by some way along the orders.
+bool ordering::goes_before(const resource_name& first, const resource_name& then) const {
+  std::set<resource_name> seen{first};
+  std::vector<resource_name> open{first};
+  while (!open.empty()) {
+    auto& its = at(open.back());
+    open.pop_back();
+    for (auto& e : its.before)
+      if (brings_up(e.first_action) && brings_up(e.then_action) && e.symmetrical && seen.insert(e.other).second)
+        open.push_back(e.other);
+    for (auto& e : its.after)
+      if (!brings_up(e.first_action) && !brings_up(e.then_action) && seen.insert(e.other).second)
+        open.push_back(e.other);
+  }
+  return seen.contains(then);
 }
 
 const ordering::links& ordering::at(const resource_name& of) const {

@@ -35,6 +35,8 @@ public:
 
   [[nodiscard]] const std::vector<edge>& predecessors(const resource_name& of) const { return at(of).before; }
   [[nodiscard]] const std::vector<edge>& successors(const resource_name& of) const { return at(of).after; }
+  // Of its predecessors those that its stop or demotion waits for. None that would close a circle: a stop must come.
+  [[nodiscard]] const std::vector<edge>& before_going(const resource_name& of) const { return at(of).before_going; }
   // What must never be on the same node.
   [[nodiscard]] const std::vector<resource_name>& apart(const resource_name& of) const { return at(of).apart; }
   // What is never started or stopped at the same time: `goes_first` where both are due.
@@ -62,7 +64,7 @@ public:
 
 private:
   struct links {
-    std::vector<edge> before, after;
+    std::vector<edge> before, after, before_going;
     std::vector<resource_name> apart;
     std::vector<serial_with> serial;
     node_name guest;
@@ -70,6 +72,7 @@ private:
     bool notifies = false;
     std::shared_ptr<const std::vector<resource_name>> in_turn; // one for all members of a group
   };
+  [[nodiscard]] bool goes_before(const resource_name& first, const resource_name& then) const;
   [[nodiscard]] const links& at(const resource_name& of) const;
 
   std::map<resource_name, links> links_;

@@ -39,6 +39,50 @@ TEST_CASE("who comes after a promotion stops before the demotion") {
   CHECK(c.settle() == lines{"promote db n1", "start site n2"});
 }
 
+TEST_CASE("a stop that is ordered after something else waits for that, if both are due") {
+  auto db = plain("db");
+  db.clone = config::clone_options{};
+  db.promotable = config::promotable_options{};
+  auto config = of({plain("address"), db});
+  config.orders = {ordered("db", "address")};
+  auto& order = config.orders[0];
+  order.then_action = action::stop;
+  auto moved = [&](std::vector<const char*> db_to) {
+    planned c(config);
+    c.assign("db", {"n1"}, role::promoted);
+    c.assign("address", {"n1"});
+    c.settle();
+    c.assign("address", {});
+    c.assign("db", std::move(db_to));
+    lines steps; // of which no two begin at once
+    for (lines now; !(now = c.go()).empty();) {
+      steps.push_back(now.front() + (now.size() > 1 ? ", and more" : ""));
+      for (auto* r : {"address", "db"})
+        for (auto* n : {"n1", "n2"})
+          if (auto* h = c.held(r, n); h && h->open) c.end(r, n);
+    }
+    return steps;
+  };
+  SUBCASE("a demotion") {
+    order.first_action = action::demote;
+    CHECK(moved({"n1"}) == lines{"demote db n1", "stop address n1"});
+  }
+  SUBCASE("a stop") {
+    order.first_action = action::stop;
+    CHECK(moved({}) == lines{"demote db n1", "stop db n1", "stop address n1"});
+    CHECK(moved({"n1"}) == lines{"stop address n1, and more"});
+  }
+  SUBCASE("a start") {
+    order.first_action = action::start;
+    CHECK(moved({"n1", "n2"}).back() == "stop address n1");
+  }
+  SUBCASE("not where another order says the opposite") {
+    order.first_action = action::stop;
+    config.orders.push_back(ordered("db", "address"));
+    CHECK(moved({}) == lines{"stop address n1", "demote db n1", "stop db n1"});
+  }
+}
+
 TEST_CASE("a promotion after a promotion: both start at once") {
   auto c = behind_a_promotion(action::promote);
   c.assign("db", {"n1"}, role::promoted);

@@ -279,12 +279,33 @@ std::optional<wait> situation::arrival_waits(const resource_name& r, const node_
   return order_waits(at, action::start);
 }
 
+// With whose stop its going begins: its own, or that of one that must stop before it. None: nothing happens soon, or
+// nothing before `to` is stopped.
+std::optional<cell> situation::first_to_go(cell at, const resource_name& to) {
+  std::set<resource_name> seen{to};
+  while (!goes_now(at.resource, at.node)) {
+    auto* h = holder(at.resource, at.node);
+    if (!h || stays(at.resource, at.node) || !managed(at.resource, at.node) || node_waits(at)) return std::nullopt;
+    if (h->open) return at; // a start, which ends first
+    auto w = stop_waits(at.resource, at.node, false);
+    if (!w || w->why != hold::ordered_stop || !seen.insert(w->resource).second) return std::nullopt;
+    auto nodes = held_on(w->resource);
+    auto goes = std::ranges::find_if(nodes, [&](auto& n) { return !stays(w->resource, n); });
+    if (goes == nodes.end()) return std::nullopt;
+    at = {w->resource, 0, *goes};
+  }
+  return at;
+}
+
 // Of two that change places, and could each move while they run, the first by name is stopped: else both would wait.
 bool situation::makes_way(const resource_name& r, const node_name& n, const resource_name& to) {
-  if (!goes_now(r, n) || place(r, n)) return false;
-  auto may_go_there = [&](auto& p) { return !arrival_waits(r, p.node); };
-  bool migrates = cluster::can_migrate(s_, {r, 0, n, cluster::member_of(s_, n)->boot});
-  return holder(r, n)->open || !migrates || r < to || std::ranges::all_of(places(r), may_go_there);
+  auto first = place(r, n) ? std::nullopt : first_to_go({r, 0, n}, to);
+  if (!first) return false;
+  auto& goes = first->resource;
+  auto& from = first->node;
+  auto may_go_there = [&](auto& p) { return !arrival_waits(goes, p.node); };
+  bool migrates = cluster::can_migrate(s_, {goes, 0, from, cluster::member_of(s_, from)->boot});
+  return holder(goes, from)->open || !migrates || goes < to || std::ranges::all_of(places(goes), may_go_there);
 }
 
 bool situation::passes_soon(const wait& first) {
@@ -363,6 +384,17 @@ std::optional<wait> situation::stop_waits(const resource_name& r, const node_nam
       bool in_the_way = e.then_action == action::start || (h && h->role == role::promoted);
       if (in_the_way && (e.mandatory || !stays(e.other, on))) return wait{at, hold::ordered_stop, e.other, {}};
     }
+  }
+  return stray ? std::nullopt : going_waits(at, only_demote);
+}
+
+// Orders whose second one is a stop or a demotion. They say in which order things happen that are due anyway.
+std::optional<wait> situation::going_waits(const cell& at, bool only_demote) {
+  auto* h = holder(at.resource, at.node);
+  for (auto& e : known_.before_going(at.resource)) {
+    bool meant = e.then_action == action::stop ? !only_demote : h && h->role == role::promoted;
+    if (meant && on_its_way(e, at.node))
+      return wait{at, waits_for_going(e) ? hold::ordered_stop : hold::predecessor, e.other, {}};
   }
   return std::nullopt;
 }

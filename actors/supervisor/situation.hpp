@@ -88,6 +88,8 @@ private:
   };
   [[nodiscard]] std::optional<wait> later_one_waits(const command::cell& at);
   [[nodiscard]] const turn& turn_of(const std::vector<resource_name>& instance);
+  [[nodiscard]] std::optional<wait> going_waits(const command::cell& at, bool only_demote);
+  [[nodiscard]] std::optional<command::cell> first_to_go(command::cell at, const resource_name& to);
   [[nodiscard]] bool makes_way(const resource_name& r, const node_name& n, const resource_name& to);
   [[nodiscard]] bool goes_now(const resource_name& r, const node_name& n);
   [[nodiscard]] bool comes_now(const resource_name& r, const node_name& n);
