@@ -36,6 +36,46 @@ TEST_CASE("attributes are noted, changed and erased; an equal value leaves the r
   CHECK_FALSE(said(c, "n1", lifetime::reboot, "a"));
 }
 
+TEST_CASE("an instance that a primary has outlived loses the lasting score that its agent gave it") {
+  script c;
+  c.assemble();
+  auto give = [&](const char* node, const char* value, reason why) {
+    command::command word;
+    word.from.at = c.clock;
+    word.from.level = c.s.constitution().level;
+    word.from.by.node = node_name{"n1"};
+    word.from.why = why;
+    word.what = command::attributes{{{node_name{node}, lifetime::forever, "master-redis", value}}};
+    REQUIRE(apply(c.s, c.s.index().next(), word).answer.refused == refusal::none);
+  };
+  auto dies = [&](const char* node) {
+    c.lose(node);
+    c.attempt(node, "n3");
+    REQUIRE(c.prove(node, "n3") == refusal::none);
+  };
+  for (auto* n : {"n1", "n2"}) c.run("redis", n), give(n, "1000", reason::result);
+  REQUIRE(c.act(config::action::promote, "redis", "n1") == refusal::none);
+  c.done("redis", "n1");
+  SUBCASE("a replica") {
+    dies("n2");
+    CHECK_FALSE(redis_on(c, "n2"));
+  }
+  SUBCASE("not the last primary") {
+    dies("n1");
+    CHECK(redis_on(c, "n1"));
+  }
+  SUBCASE("not an operator's") {
+    give("n2", "10", reason::operator_request);
+    dies("n2");
+    CHECK(redis_on(c, "n2"));
+  }
+  SUBCASE("not one that forbids") {
+    give("n2", "-1000", reason::result);
+    dies("n2");
+    CHECK(redis_on(c, "n2"));
+  }
+}
+
 TEST_CASE("what may not be noted is refused") {
   script c;
   c.assemble();

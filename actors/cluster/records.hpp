@@ -282,6 +282,17 @@ struct untold {
   bool operator==(const untold&) const = default;
 };
 
+// --- a primary was demoted for a promotion that is still to come (level 8). The notices of that promotion name it as the
+// primary that was: by this an agent tells a recovery in place, or a planned move, from the loss of a primary ---
+struct succession_key {
+  resource_name resource;
+  auto operator<=>(const succession_key&) const = default;
+};
+struct succession {
+  command::planned what{}; // as the round of the demotion had it
+  bool operator==(const succession&) const = default;
+};
+
 // --- what people's clocks show, as a leader last found them (level 6); no record: cluster time is theirs ---
 struct calendars_key {
   auto operator<=>(const calendars_key&) const = default;
@@ -354,7 +365,8 @@ struct charter { // what makes it this cluster
   each(inventory_key, inventory) each(holder_key, holder) each(assignment_key, assignment) each(attempt_key, attempt)  \
   each(failure_key, failures) each(directive_key, directive) each(client_key, last_answer) each(charter_key, charter)  \
   each(attribute_key, attribute) each(notices_key, notices) each(calendars_key, calendars) each(lease_key, lease)      \
-  each(untold_key, untold) each(kept_version_key, kept_version) each(news_key, kept_news)
+  each(untold_key, untold) each(kept_version_key, kept_version) each(news_key, kept_news) \
+  each(succession_key, succession)
 
 template <class Key>
 struct record_of;

@@ -69,6 +69,19 @@ void forget_transient(transaction& t, const node_name& node) {
   forget(t, node, [](const attribute_key& key) { return key.lasts == command::lifetime::reboot; });
 }
 
+// A primary has outlived this instance, and may have taken writes that it lacks. Its agent would take its score back at
+// the next look, but all may be off by then. An operator's score is no word about data, and stays.
+void forget_outdated_score(transaction& t, const resource_name& resource, const node_name& dead) {
+  attribute_key key{dead, command::lifetime::forever, promotion_attribute(resource)};
+  auto* noted = t.now().find(key);
+  if (!noted || noted->origin.why != reason::result || score_of(noted->value.value).value_or(score{}) <= score{}) return;
+  bool outlived = false;
+  for_each_holder_of(t.now(), resource, [&](const holder_key& at, const holder& h) {
+    outlived = outlived || (at.node != dead && h.role == config::role::promoted && std::holds_alternative<running>(h.now));
+  });
+  if (outlived) t.erase(key);
+}
+
 void forget_attributes(transaction& t, const node_name& node) {
   if (!node.empty()) forget(t, node, [](const attribute_key&) { return true; });
 }

@@ -134,6 +134,8 @@ void install_resources(transaction& t, const config::cluster& next) {
   t.put(configuration_key{}, record);
   for (auto& [key, waits] : std::map(t.now().all<untold_key>()))
     if (!notifies(next, key.resource)) t.erase(key);
+  for (auto& [key, waits] : std::map(t.now().all<succession_key>()))
+    if (!notifies(next, key.resource)) t.erase(key);
   for (auto& [name, was] : old) {
     forget_definition(t, name, was.defined_at);
     if (record.resources.contains(name)) continue;

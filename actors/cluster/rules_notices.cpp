@@ -10,6 +10,9 @@
 // An instance that went with its node was never stopped by anybody, and for the others that is a stop all the same: some
 // have to forget it, or it counts for ever. So the proof of its node's death notes whom nobody has told of, and a round
 // about just these begins after the act, which is done.
+//
+// Agents expect a demotion and the promotion that follows it to be told as one change. So the round of a promotion that a
+// demotion has announced goes back to before that one (`succession`).
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
 #include "messages/level.hpp"
@@ -54,6 +57,42 @@ bool tells_of_the_gone(const state& s, const command::notice_begun& c) {
          std::ranges::equal(c.what.stopping, waits->value.gone, {}, &command::placement::node);
 }
 
+// The only primary was demoted, as the round said. Not one that had failed to become it: that has never led.
+bool has_stepped_down(const state& s, const resource_name& resource, const notices& round) {
+  if (round.operation != config::action::demote || round.what.demoting.size() != 1 || round.what.promoting.empty())
+    return false;
+  auto& was = round.what.demoting.front();
+  auto* m = member_of(s, was.node);
+  auto* h = m ? s.find(holder_key{resource, was.ordinal, was.node, m->boot}) : nullptr;
+  auto* past = s.find(failure_key{resource, was.node});
+  return h && h->value.role != config::role::promoted && !(past && past->value.failed_promotes > 0);
+}
+
+// Nobody was demoted, so there is nothing to tell; and Redis's replicas would pause for it, before the primary is stopped.
+bool has_demoted_in_vain(const state& s, const resource_name& resource, const notices& round) {
+  return round.operation == config::action::demote && std::ranges::all_of(round.what.demoting, [&](auto& p) {
+           auto* m = member_of(s, p.node);
+           auto* h = m ? s.find(holder_key{resource, p.ordinal, p.node, m->boot}) : nullptr;
+           auto* down = h ? std::get_if<failed>(&h->value.now) : nullptr;
+           return down && down->demote;
+         });
+}
+
+void go_back_to(const succession& before, notices& round) {
+  auto was = before.what.demoting.front();
+  auto is_it = [&](auto& p) { return p.node == was.node && p.ordinal == was.ordinal; };
+  auto add_to = [&](auto& list) {
+    if (std::ranges::none_of(list, is_it)) list.push_back(was);
+  };
+  bool is_active = std::ranges::any_of(round.active, is_it);
+  bool has_stopped = std::ranges::any_of(before.what.stopping, is_it) && std::ranges::none_of(round.what.stopping, is_it);
+  if (has_stopped && is_active) add_to(round.what.starting);
+  if (has_stopped || !is_active) add_to(round.what.stopping);
+  add_to(round.what.demoting);
+  add_to(round.active);
+  std::ranges::find_if(round.active, is_it)->role = config::role::promoted;
+}
+
 } // namespace
 
 bool notifies(const config::cluster& c, const resource_name& resource) {
@@ -94,8 +133,13 @@ void effect(transaction& t, const provenance&, const command::notice_begun& c) {
     if (told.empty()) return; // there is nobody to tell
     stage = command::notice_stage::after;
   }
-  t.put(notices_key{c.resource},
-        {t.at(), c.operation, c.what, active_places(t.now(), c.resource), stage, std::move(told)});
+  notices round{t.at(), c.operation, c.what, active_places(t.now(), c.resource), stage, std::move(told)};
+  bool promotes = c.operation == config::action::promote;
+  if (auto* before = t.now().find(succession_key{c.resource}); before && (promotes || c.operation == config::action::demote)) {
+    if (promotes && before->value.what.promoting == c.what.promoting) go_back_to(before->value, round);
+    t.erase(succession_key{c.resource});
+  }
+  t.put(notices_key{c.resource}, std::move(round));
 }
 
 refusal check(const state& s, const provenance&, const command::notice_turned& c) {
@@ -109,6 +153,11 @@ void effect(transaction& t, const provenance&, const command::notice_turned& c) 
   auto told = to_be_told(t.now(), c.resource);
   if (c.from == command::notice_stage::before)
     return t.update(key, [](notices& n) { n.stage = command::notice_stage::acting, n.asked.clear(); });
+  if (c.from == command::notice_stage::acting && t.now().constitution().level >= level_of_kinds) {
+    auto round = t.now().find(key)->value;
+    if (has_demoted_in_vain(t.now(), c.resource, round)) return t.erase(key);
+    if (has_stepped_down(t.now(), c.resource, round)) t.put(succession_key{c.resource}, {std::move(round.what)});
+  }
   if (c.from == command::notice_stage::after || told.empty()) return t.erase(key);
   t.update(key, [&](notices& n) { n.stage = command::notice_stage::after, n.asked = std::move(told); });
 }

@@ -205,6 +205,12 @@ void fill(wire_entry::Builder e, const lease_key& key, const lease& l) {
   w.setLasts(static_cast<std::uint32_t>(l.lasts.count()));
 }
 
+void fill(wire_entry::Builder e, const succession_key& key, const succession& s) {
+  auto w = e.initSuccession();
+  w.setResource(key.resource.text);
+  fill_planned(w.initWhat(), s.what);
+}
+
 void fill(wire_entry::Builder e, const untold_key& key, const untold& u) {
   auto w = e.initUntold();
   w.setResource(key.resource.text);
@@ -451,6 +457,9 @@ void read_entry(wire_entry::Reader e, stamp now, Put put) {
                lease{session_id{l.getSession()}, log_index{l.getSeen()}, stamp_from(l.getRenewed()),
                      std::chrono::milliseconds{l.getLasts()}});
   }
+  case wire_entry::SUCCESSION:
+    return put(succession_key{resource_from(e.getSuccession().getResource())},
+               succession{planned_from(e.getSuccession().getWhat())});
   case wire_entry::UNTOLD:
     return put(untold_key{resource_from(e.getUntold().getResource())}, untold_from(e.getUntold()));
   }

@@ -58,6 +58,8 @@ private:
     auto all = everything_planned();
     for (auto& s : due_.steps)
       if (auto* a = act_of(s)) add(list_of(all, a->action), s.at);
+    // Who is named as starting takes part in the promotion, as agents see it: pgsqlms would wait for its vote.
+    if (*what == action::promote) all.starting.clear();
     hold_back([](const command::act&) { return true; });
     if (!any_open()) say(command::notice_begun{r_, *what, std::move(all)}, std::move(causes));
   }

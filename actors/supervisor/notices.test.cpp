@@ -152,6 +152,79 @@ TEST_CASE("what is to be done is told of: this round's part and the later ones'"
                             "turn after"});
 }
 
+TEST_CASE("the notices of a promotion go back to before the demotion that announced it") {
+  stage c;
+  c.assign({"n1", "n2"}, "n1");
+  c.settle();
+  auto until_promotion = [&] {
+    for (int i = 0; i < 60 && !(c.open() && c.open()->operation == action::promote); ++i) {
+      c.told_all();
+      for (auto n : {"n1", "n2", "n3"})
+        if (auto* h = c.held("redis", n); h && h->open) c.end(n);
+      c.go();
+    }
+    REQUIRE(c.open());
+  };
+  auto primaries = [&] {
+    auto all = c.open()->active;
+    std::erase_if(all, [](auto& p) { return p.role != role::promoted; });
+    return nodes_of(all);
+  };
+  auto dies = [&] {
+    c.report("n1", {command::monitored{redis, 0, false, 9, "crashed"}});
+    c.note();
+  };
+  SUBCASE("a primary that is recovered in place") {
+    dies();
+    until_promotion();
+    CHECK(primaries() == lines{"n1"});
+    auto& what = c.open()->what;
+    for (auto& list : {what.demoting, what.stopping, what.starting, what.promoting}) CHECK(nodes_of(list) == lines{"n1"});
+  }
+  SUBCASE("a planned move, beside a start that comes later") {
+    c.assign({"n1", "n2", "n3"}, "n2");
+    until_promotion();
+    CHECK(primaries() == lines{"n1"});
+    CHECK(nodes_of(c.open()->what.demoting) == lines{"n1"});
+    CHECK(c.open()->what.stopping.empty());
+    CHECK(c.open()->what.starting.empty());
+  }
+  SUBCASE("not if another one is promoted than was announced") {
+    dies();
+    CHECK(c.go() == lines{"begin demote"});
+    c.assign({"n1", "n2"}, "n2");
+    until_promotion();
+    CHECK(primaries().empty());
+  }
+  SUBCASE("not to a promotion that had failed") {
+    c.assign({"n1", "n2"}, "n2");
+    until_promotion();
+    c.told_all();
+    c.go();
+    REQUIRE(c.go() == lines{"promote n2"});
+    c.end("n2", command::act_end::failed);
+    while (c.open()) c.told_all(), c.go();
+    until_promotion();
+    CHECK(primaries().empty());
+  }
+  c.settle();
+  CHECK(c.s.all<cluster::succession_key>().empty());
+}
+
+TEST_CASE("nobody is told after a demotion that has failed: the stop comes at once") {
+  stage c;
+  c.assign({"n1", "n2"}, "n1");
+  c.settle();
+  c.assign({"n1", "n2"}, "n2");
+  CHECK(c.go() == lines{"begin demote"});
+  c.told_all();
+  CHECK(c.go() == lines{"turn before"});
+  CHECK(c.go() == lines{"demote n1"});
+  c.end("n1", command::act_end::failed);
+  CHECK(c.go() == lines{"turn acting"});
+  CHECK(c.go() == lines{"begin stop"});
+}
+
 TEST_CASE("a round stays open while what all were told of has to wait again, but not if something else is due") {
   stage c;
   c.assign({"n1", "n2"});

@@ -31,6 +31,7 @@ struct Entry {
     untold @18 :Untold;
     keptVersion @19 :KeptVersion;
     news @20 :News;
+    succession @21 :Succession;
   }
 }
 
@@ -209,6 +210,11 @@ struct Notices {
   active @4 :List(Command.Placement);
   stage @5 :UInt8;
   asked @6 :List(Asked);
+}
+
+struct Succession {
+  resource @0 :Text;
+  what @1 :Command.Planned;
 }
 
 struct Untold {

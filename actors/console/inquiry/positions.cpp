@@ -29,11 +29,13 @@ std::map<node_name, std::vector<std::string>> noted_of(const cluster::state& s, 
   return out;
 }
 
-// Galera's agent promotes only who joins others, or is told to begin.
+// Galera's agent promotes only who joins others, or is told to begin. The scores of pgsqlms last, and one that lasts
+// until a reboot would hide them.
 std::string choice(const config::resource& r) {
   auto set = [](const std::string& name, const char* value) {
     return fmt::format("`troupe attribute set NODE {} {} --until-reboot`", name, value);
   };
+  if (r.agent.type == "pgsqlms") return fmt::format("`troupe attribute set NODE {} 1001`", promotion_attribute(r.name));
   auto score = set(promotion_attribute(r.name), "100");
   return r.agent.type == "galera" ? set(r.name.text + "-bootstrap", "true") + ", then " + score : score;
 }
