@@ -85,7 +85,7 @@ test('promotion', find_program('promotion.py'), args: [meson.project_build_root(
   depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], priority: 5, timeout: 900, suite: ['slow'])
 # Needs root. An address with a real proxy; the other services and faults of that program are run by hand.
 test('services', find_program('../tools/test-services'),
-  args: ['web', 'power', 'kill', 'hang', '--no-install', '--programs', meson.project_build_root() / 'bin'],
+  args: ['web', 'power', 'kill', 'hang', '--alone', '--no-install', '--programs', meson.project_build_root() / 'bin'],
   depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], priority: 4, timeout: 900, suite: ['slow'])
 # Needs root. A real systemd as process 1 of a machine.
 test('systemd-units', find_program('systemd_units.py'), args: [meson.project_build_root() / 'bin'],

@@ -12,7 +12,7 @@ from typing import Any, Callable, NamedTuple
 
 from lab import network
 
-from . import machines, postgres, rabbit, rabbitmq_mirrored, redis, trial, web
+from . import machines, manager, postgres, rabbit, rabbitmq_mirrored, redis, trial, web
 
 FOLDER = pathlib.Path(__file__).resolve().parents[2] / "conf/examples"
 FASTER = 5  # monitors than the file has them
@@ -95,7 +95,7 @@ def try_one(example: Example, programs: pathlib.Path, agents: pathlib.Path) -> l
     with trial.lab(programs, [str(agents)]) as c:
         machines.install(c, example.folders)
         example.prepare(c)
-        trial.form(c, text)
+        manager.Troupe(c).form(text)
 
         def all_have_looked() -> bool:
             failures = c["n1"].says()["cluster"]["failures"]

@@ -48,10 +48,10 @@ def hang(t: Trial, node: Any) -> float:
 def standby(t: Trial, node: Any) -> float:
     """standby"""
     since = time.monotonic()
-    node.order("standby", node.name)
+    t.manager.standby(node, True)
     wait("the others serve", lambda: t.is_at_rest([n for n in t.c if n is not node]))
     t.writes()
-    node.order("unstandby", node.name)
+    t.manager.standby(node, False)
     return since
 
 

@@ -4,7 +4,7 @@ import subprocess
 import tempfile
 from typing import Any
 
-from . import machines
+from . import advice, machines
 from .postgres import BIN, HOME, Postgres
 
 INSTALLED = pathlib.Path("/usr/lib/ocf/resource.d/heartbeat/pgsqlms")
@@ -33,7 +33,16 @@ class Paf(Postgres):
             machines.disk(n, f"{HOME}/node.conf").write_text(self.files[1].replace("name=n1", f"name={n.name}"))
 
     def begin(self, c: Any) -> None:
-        c["n1"].order(*self.files[2].split()[1:])
+        node, name, value = self.files[2].removeprefix("troupe attribute set ").split()
+        self.manager.set_attribute(c[node], name, value)
+
+    def go_on_without(self, c: Any, status: str, newest: Any, behind: Any) -> str | None:
+        """The agent notes no position: the servers are asked."""
+        places = [self.ask(n, "SELECT pg_last_wal_replay_lsn() - '0/0'") for n in (newest, behind)]
+        if "is promoted nowhere" not in status or not (places[0] and places[1]):
+            return None
+        assert int(places[0][0]) > int(places[1][0]), places
+        return advice.follow(status, newest)
 
     def before_boot(self, c: Any, node: Any) -> str | None:
         """Who died as the primary must not meet the cluster as that."""

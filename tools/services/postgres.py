@@ -30,7 +30,8 @@ class Postgres(Service):
         first, *others = (machines.disk(n, f"{HOME}/data") for n in c)
         machines.say(*AS_OWNER, f"{BIN}/initdb", "--no-sync", "--locale=C", "--wal-segsize=1", str(first))
         machines.say(*AS_OWNER, f"{BIN}/postgres", "--single", "-D", str(first), "postgres",
-                     text="CREATE TABLE written (number bigint PRIMARY KEY);\n")
+                     text="CREATE USER client;\nCREATE TABLE written (number bigint PRIMARY KEY);\n"
+                          "GRANT INSERT ON written TO client;\n")
         (first / "pg_hba.conf").write_text(TRUST)
         (first / "postgresql.conf").write_text(self.files[0] + SMALL)
         for other in others:
@@ -50,7 +51,7 @@ class Postgres(Service):
         return True
 
     def write(self, number: int) -> bool:
-        where = f"host={ADDRESS} user=postgres sslmode=disable gssencmode=disable tcp_user_timeout=1000"
+        where = f"host={ADDRESS} user=client dbname=postgres sslmode=disable gssencmode=disable tcp_user_timeout=1000"
         return machines.answer(*PSQL, where, f"--command=INSERT INTO written VALUES ({number})",
                                patience=writer.PATIENCE) is not None
 
@@ -71,9 +72,8 @@ class Postgres(Service):
         timeline = self.ask(primaries[0], TIMELINE)
         if any(self.ask(n, FOLLOWED) != timeline for n in nodes if n not in primaries):
             return False
-        noted = primaries[0].troupe("attributes", "--json")
-        ready = {a["node"] for a in (noted.json["attributes"] if noted.status == 0 else [])
-                 if a["name"] == f"master-{self.resource}" and a["value"].isdigit()}
+        scores = self.manager.attribute(primaries[0], f"master-{self.resource}")
+        ready = {node for node, score in scores.items() if score.isdigit()}
         waited_for = {name for name, how in rows if how in ("sync", "quorum")}
         return len(rows) == len(nodes) - 1 and bool(waited_for) and waited_for <= ready
 

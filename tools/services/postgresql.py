@@ -23,7 +23,7 @@ class Postgresql(Postgres):
             serves = any(machines.has_address(n, ADDRESS) for n in c if n.name != name)
             if lock.exists() and serves and self.copy_anew(c[name]):
                 lock.unlink()
-                c[name].order("cleanup", self.resource)
+                self.manager.cleanup(c[name], self.resource)
                 return "copy the old primary anew"
         return next((self.take_back(n) for n in c.up() if self.is_ahead(n)), None)
 
@@ -33,8 +33,8 @@ class Postgresql(Postgres):
         return any("forked off current database system timeline" in machines.read(str(log)) for log in logs)
 
     def take_back(self, node: Any) -> str:
-        node.order("standby", node.name)
+        self.manager.standby(node, True)
         wait("its server has ended", lambda: not machines.processes(node, self.program))
         wait("it has a new copy", lambda: self.copy_anew(node))
-        node.order("unstandby", node.name)
+        self.manager.standby(node, False)
         return "copy a replica anew"

@@ -5,6 +5,7 @@ from typing import Any
 from lab import network
 
 from . import manual
+from .manager import Manager
 
 ADDRESS = network.Switch.PREFIX + "200"  # where its clients find it
 
@@ -16,6 +17,7 @@ class Service(abc.ABC):
     needs: list[str]                   # files of its packages
     folders: dict[str, str]            # that each machine has of its own, with their owners
     left_out: dict[str, str] = {}      # faults that are not tried, and why
+    manager: Manager                   # once its machines are there
 
     def __init__(self) -> None:
         self.resources, *self.files = manual.blocks(self.heading)

@@ -8,6 +8,7 @@ from typing import Any, BinaryIO, Callable, Iterator
 from lab import cluster, network
 
 from . import machines
+from .manager import Manager
 from .service import ADDRESS, Service
 from .watch import Watch
 from .writer import Writer
@@ -27,14 +28,14 @@ def wait(what: str, so: Callable[[], Any]) -> Any:
 
 class Trial:
     def __init__(self, c: Any, service: Service) -> None:
-        self.c, self.service = c, service
+        self.c, self.service, self.manager = c, service, service.manager
         self.client = Writer(service.write)
         self.address = Watch(c, lambda n: machines.has_address(n, ADDRESS), 0.05)
         self.primary = Watch(c, service.is_only_primary, 1.0)
         self.by_hand: list[str] = []
 
     def status(self) -> str:
-        return str(self.c.up()[0].troupe("status").out) if self.c.up() else ""
+        return self.manager.status(self.c.up()[0]) if self.c.up() else ""
 
     def did(self, step: str | None) -> None:
         if step:
@@ -58,8 +59,8 @@ class Trial:
         return self.service.mend(self.c, self.status())
 
     def is_at_rest(self, nodes: list[Any]) -> bool:
-        """Troupe has nothing more to do, and the service agrees."""
-        held = self.c.holders(nodes[0]) or {}
+        """The manager has nothing more to do, and the service agrees."""
+        held = self.manager.holders(nodes[0])
         return (held.get(self.service.resource) == [n.name for n in nodes] and len(held.get("address", [])) == 1
                 and self.service.is_whole(nodes))
 
@@ -102,19 +103,13 @@ def lab(programs: pathlib.Path, agents: list[str]) -> Iterator[Any]:
                 enter(ours)
 
 
-def form(c: Any, resources: str) -> None:
-    """What is fenced stays off: a real machine is not back within a second either."""
-    fencing = (f'[fence.power]\nagent = "fence_pid"\ntargets = {cluster.toml(list(c.nodes))}\naction = "off"\n'
-               f'params = {{ switch = {cluster.toml(c.power.path)} }}\n')
-    c.form(c.config(resources, fencing=fencing, late_margin="1s"))
-
-
 @contextlib.contextmanager
-def of(service: Service, programs: pathlib.Path) -> Iterator[Trial]:
+def of(service: Service, kind: type[Manager], programs: pathlib.Path) -> Iterator[Trial]:
     with lab(programs, service.agents()) as c:
-        machines.install(c, service.folders)
+        service.manager = kind(c)
+        machines.install(c, {**service.folders, **kind.folders})
         service.prepare(c)
-        form(c, service.resources)
+        service.manager.form(service.resources)
         service.begin(c)
         with contextlib.closing(Trial(c, service)) as t:
             t.become_whole()

@@ -1,0 +1,76 @@
+"""What the lab asks of a cluster manager, and how Troupe answers."""
+import abc
+from typing import Any
+
+from lab import cluster
+
+
+class Manager(abc.ABC):
+    name: str
+    folders: dict[str, str] = {}  # that each machine has of its own, with their owners
+
+    def __init__(self, c: Any) -> None:
+        self.c = c
+
+    @abc.abstractmethod
+    def form(self, resources: str) -> None:
+        """Switches the machines on. `resources` is their part of cluster.toml. What is fenced stays off: a real machine
+        is not back within a second either."""
+
+    @abc.abstractmethod
+    def holders(self, node: Any) -> dict[str, list[str]]:
+        """Where each resource runs, by this node's word. Nothing, while something is under way."""
+
+    @abc.abstractmethod
+    def status(self, node: Any) -> str:
+        """What an operator reads."""
+
+    @abc.abstractmethod
+    def standby(self, node: Any, on: bool) -> None: ...
+
+    @abc.abstractmethod
+    def cleanup(self, node: Any, resource: str) -> None: ...
+
+    @abc.abstractmethod
+    def set_attribute(self, node: Any, name: str, value: str) -> None: ...
+
+    @abc.abstractmethod
+    def attribute(self, asked: Any, name: str) -> dict[str, str]:
+        """By node."""
+
+    @abc.abstractmethod
+    def story(self) -> str:
+        """For whoever has to find out what went wrong."""
+
+
+class Troupe(Manager):
+    name = "Troupe"
+
+    def form(self, resources: str) -> None:
+        c = self.c
+        fencing = (f'[fence.power]\nagent = "fence_pid"\ntargets = {cluster.toml(list(c.nodes))}\naction = "off"\n'
+                   f'params = {{ switch = {cluster.toml(c.power.path)} }}\n')
+        c.form(c.config(resources, fencing=fencing, late_margin="1s"))
+
+    def holders(self, node: Any) -> dict[str, list[str]]:
+        return self.c.holders(node) or {}
+
+    def status(self, node: Any) -> str:
+        return str(node.troupe("status").out)
+
+    def standby(self, node: Any, on: bool) -> None:
+        node.order("standby" if on else "unstandby", node.name)
+
+    def cleanup(self, node: Any, resource: str) -> None:
+        node.order("cleanup", resource)
+
+    def set_attribute(self, node: Any, name: str, value: str) -> None:
+        node.order("attribute", "set", node.name, name, value)
+
+    def attribute(self, asked: Any, name: str) -> dict[str, str]:
+        noted = asked.troupe("attributes", "--json")
+        every = noted.json["attributes"] if noted.status == 0 else []
+        return {a["node"]: a["value"] for a in every if a["name"] == name}
+
+    def story(self) -> str:
+        return str(self.c.story())
