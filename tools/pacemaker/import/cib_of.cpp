@@ -282,11 +282,13 @@ private:
 
   void order(pugi::xml_node to, const std::string& id, const config::order& o) const {
     bool serial = o.kind == config::order_kind::serial;
+    auto up = [](config::action a) { return a == config::action::start || a == config::action::promote; };
+    bool reverse = o.symmetrical && !serial && up(o.first_action) && up(o.then_action);
     named_values said{{"id", id},
                       {"kind", serial                                    ? "Serialize"
                                : o.kind == config::order_kind::mandatory ? "Mandatory"
                                                                          : "Optional"},
-                      {"symmetrical", o.symmetrical && !serial ? "true" : "false"}};
+                      {"symmetrical", reverse ? "true" : "false"}};
     std::string first_action{name_of(o.first_action)}, then_action{name_of(o.then_action)};
     if (o.or_first.empty()) {
       said.insert(said.end(), {{"first", outer(o.first)},

@@ -120,11 +120,37 @@ std::optional<config::action> action_of(sched::task t) {
   }
 }
 
+// Here only an order of starts and promotions has a reverse. Of another one it is written out.
+std::vector<config::order> both_ways(config::order o) {
+  using enum config::action;
+  auto up = [](config::action a) { return a == start || a == promote; };
+  auto undone = [](config::action a) {
+    return a == start ? stop : a == stop ? start : a == promote ? demote : promote;
+  };
+  if (!o.symmetrical || o.kind == config::order_kind::serial || (up(o.first_action) && up(o.then_action))) return {o};
+  config::order reverse{o.then, undone(o.then_action), o.first, undone(o.first_action), o.kind, true};
+  if (!up(o.first_action) && !up(o.then_action)) return {reverse};
+  o.symmetrical = reverse.symmetrical = false;
+  return {o, reverse};
+}
+
 } // namespace
 
 void drafter::orders() {
   std::map<std::tuple<std::string, config::action, std::string, config::action>, std::size_t> known;
   auto& list = out_.cluster.orders;
+  auto add = [&](const config::order& to, const std::string& id) {
+    auto [at, fresh] = known.emplace(std::tuple{to.first, to.first_action, to.then, to.then_action}, list.size());
+    if (fresh)
+      list.push_back(to);
+    else if (list[at->second] == to)
+      remark("order twice", fmt::format("{}: said before; left out", id));
+    else if (to.kind == config::order_kind::mandatory && list[at->second].kind != to.kind) {
+      list[at->second] = to;
+      remark("order twice", fmt::format("{}: said before as optional; that is left out", id));
+    } else
+      remark("order twice", fmt::format("{}: said before in another way; left out", id));
+  };
   for (auto& o : in_.orders) {
     auto& id = in_.constraint_names[o.origin.at()];
     auto first = named(o.first, id), then = named(o.then, id);
@@ -159,16 +185,7 @@ void drafter::orders() {
       to.at_least = std::min(o.minimum, config::max_instances);
     else if (o.minimum > 0)
       differs("require-all", fmt::format("{}: only a mandatory order after a start counts instances", id));
-    auto [at, fresh] = known.emplace(std::tuple{first, *a, then, *b}, list.size());
-    if (fresh)
-      list.push_back(to);
-    else if (list[at->second] == to)
-      remark("order twice", fmt::format("{}: said before; left out", id));
-    else if (to.kind == config::order_kind::mandatory && list[at->second].kind != to.kind) {
-      list[at->second] = to;
-      remark("order twice", fmt::format("{}: said before as optional; that is left out", id));
-    } else
-      remark("order twice", fmt::format("{}: said before in another way; left out", id));
+    for (auto& each : both_ways(to)) add(each, id);
   }
 }
 

@@ -59,6 +59,22 @@ TEST_CASE("orders that count, or only keep apart in time; and what is not looked
   CHECK_FALSE(d.cluster.locations.at(0).look);
 }
 
+TEST_CASE("the reverse of an order of stops is written out") {
+  auto orders = [](const std::string& actions) {
+    std::vector<std::string> all;
+    auto order = R"(<rsc_order id="o" first="a" then="b" )" + actions + "/>";
+    auto d = drafted(cib_with(dummy("a") + dummy("b"), order));
+    for (auto& o : d.cluster.orders)
+      all.push_back(std::string(name_of(o.first_action)) + " " + o.first + ", " + std::string(name_of(o.then_action)) +
+                    " " + o.then + (o.symmetrical ? ", and back" : ""));
+    return all;
+  };
+  using lines = std::vector<std::string>;
+  CHECK(orders(R"(first-action="stop" then-action="stop")") == lines{"start b, start a, and back"});
+  CHECK(orders(R"(first-action="stop" then-action="stop" symmetrical="false")") == lines{"stop a, stop b"});
+  CHECK(orders(R"(first-action="stop" then-action="start")") == lines{"stop a, start b", "stop b, start a"});
+}
+
 TEST_CASE("a recipient with options of his own has an alert of his own") {
   auto d = drafted(cib_with(db, {}, {}, {},
                             R"(<alerts><alert id="mail" path="/m"><recipient id="r" value="boss">
