@@ -85,7 +85,35 @@ TEST_CASE("nothing is killed that is not known to hang") {
   }
   primary b(m, maintained);
   for (auto& o : monitors) b.monitor_ends(o);
-  CHECK(b.demotion_begins() == "run 21 demote");
+  auto next = b.demotion_begins();
+  if (next.starts_with("run pulse-")) b.ends(exit_of(8)), next = b.turn();
+  CHECK(next == "run 21 demote");
+}
+
+TEST_CASE("what has begun to hang since its last monitor is found before a notice or an act waits for it") {
+  primary b(bearing(0));
+  b.monitor_ends(exit_of(8));
+  SUBCASE("an act") {
+    CHECK(b.demotion_begins() == "run pulse-7.1.2 monitor");
+    CHECK(b.ends(timed_out()) == "turn back; turn? act");
+    CHECK(b.turn() == "kill db");
+    b.ends(exit_of(0));
+    CHECK(b.turn() == "run 21 demote");
+  }
+  SUBCASE("a notice") {
+    b.round(20, command::notice_stage::before, action::stop);
+    CHECK(b.turn(urgency::probe) == "run pulse-7.1.2 monitor");
+    b.ends(timed_out());
+    CHECK(b.turn(urgency::probe) == "kill db");
+  }
+  SUBCASE("whatever it answers is told to nobody, and is enough for what follows") {
+    b.round(20, command::notice_stage::before, action::demote);
+    b.turn(urgency::probe);
+    CHECK(b.ends(exit_of(1)) == "turn back; turn? probe");
+    CHECK(b.turn(urgency::probe) == "run notice-7.1.3 notify");
+    b.ends(exit_of(0));
+    CHECK(b.demotion_begins() == "run 21 demote");
+  }
 }
 
 } // namespace troupe::resource_hang_test

@@ -24,6 +24,7 @@ void lifecycle::want(wanted now_wanted, instant now, effects& out) {
     lone_.reset();
     hangs_ = false;
   }
+  if (other_session || !wanted_.held) pulse_.forget();
   if (!wanted_.held) not_started_ = false;
   if (!wanted_.probe) probed_.reset(); // the next one is another, though nothing else may have changed
   if (!wanted_.glance || other_session) glanced_ = false;
@@ -47,6 +48,7 @@ void lifecycle::watch_again(instant now) {
                    checks_.role() == wanted_.watch->role && checks_.maintained() == wanted_.watch->maintained;
   if (as_before) return;
   checks_.begin(wanted_.how->definition, *wanted_.watch, now);
+  pulse_.watched(*wanted_.how->definition, *wanted_.watch);
   listens_ = hangs_ = false;
 }
 
@@ -185,6 +187,7 @@ agents::scope_name lifecycle::scope_of(const job& j) {
   auto kind = std::holds_alternative<probe_job>(j)     ? "probe"
               : std::holds_alternative<glance_job>(j)  ? "glance"
               : std::holds_alternative<notice_job>(j)  ? "notice"
+              : std::holds_alternative<pulse_job>(j)   ? "pulse"
               : std::holds_alternative<monitor_job>(j) ? "monitor"
                                                        : "alone";
   return {slice_of(what_), fmt::format("{}-{}.{}.{}", kind, wanted_.session.value, series_, ++last_scope_)};
@@ -196,9 +199,12 @@ void lifecycle::begin(const job& j, instant now, effects& out) {
   if (!wanted_.how && std::holds_alternative<probe_job>(j)) return empty(j, 0, out);
   bool waits_for_it = std::holds_alternative<notice_job>(j) || std::holds_alternative<act_job>(j);
   if (waits_for_it && std::exchange(hangs_, false)) {
+    pulse_.forget();
     state_ = dropping{};
     return out.push_back(end_slice{next_call(), slice_of(what_), true});
   }
+  if (waits_for_it && pulse_.is_due(now)) return begin(pulse_job{}, now, out);
+  if (std::holds_alternative<act_job>(j)) pulse_.forget();
   calling c{j, scope_of(j), {}, 0};
   if (auto* lone = std::get_if<lone_job>(&j)) {
     c.call = call_for(here_, what_, *lone_, lone->demotes ? config::action::demote : config::action::stop);
@@ -212,6 +218,8 @@ void lifecycle::begin(const job& j, instant now, effects& out) {
     c.call = notice_of(here_, what_, *wanted_.how, *wanted_.round, n->what.stage);
   } else if (auto* m = std::get_if<monitor_job>(&j)) {
     c.call = monitor_of(here_, what_, *wanted_.how, wanted_.how->definition->monitors[m->index]);
+  } else if (std::holds_alternative<pulse_job>(j)) {
+    c.call = monitor_of(here_, what_, *wanted_.how, pulse_.monitor());
   } else {
     c.call = probe_of(here_, what_, *wanted_.how);
   }
@@ -306,6 +314,7 @@ std::string lifecycle::name_of(const job& j) const {
   if (std::holds_alternative<probe_job>(j)) return "probe";
   if (std::holds_alternative<glance_job>(j)) return "glance";
   if (std::holds_alternative<notice_job>(j)) return "notice";
+  if (std::holds_alternative<pulse_job>(j)) return "monitor: does it hang?";
   return std::holds_alternative<monitor_job>(j) ? "monitor" : "stop, because this node is alone";
 }
 

@@ -21,6 +21,8 @@
 //   decides as always: an agent may know that the service is well without it.
 // - What hangs (checks) is killed before its agent is called for a notice or an act: each of these would wait for it until
 //   its time is over, and a primary's successor for all of them. The agent then finds a service that has crashed.
+//   It may have begun to hang since its last monitor, so its pulse is taken first: a monitor of which only counts whether it
+//   ends in time. Once is enough for notices and acts that follow each other closely.
 // - A turn bounds what the node does at once (turnstile). It is given to the instance, which decides only then what to
 //   do with it; an act needs a turn given for acts, because that one is not given without contact to a leader.
 //
@@ -38,6 +40,7 @@
 
 #include "actors/resource/calls.hpp"
 #include "actors/resource/checks.hpp"
+#include "actors/resource/pulse.hpp"
 
 #include <string>
 #include <variant>
@@ -142,7 +145,10 @@ private:
     telling what;
     bool operator==(const notice_job&) const = default;
   };
-  using job = std::variant<probe_job, glance_job, act_job, monitor_job, lone_job, notice_job>;
+  struct pulse_job {
+    bool operator==(const pulse_job&) const = default;
+  };
+  using job = std::variant<probe_job, glance_job, act_job, monitor_job, lone_job, notice_job, pulse_job>;
 
   struct resting {};
   struct calling {
@@ -194,6 +200,7 @@ private:
   void judge(const calling& c, const monitor_job& j, const agents::outcome& how, instant now, effects& out);
   void judge(const calling& c, const notice_job& j, const agents::outcome& how, instant now, effects& out);
   void judge(const calling& c, const lone_job& j, const agents::outcome& how, instant now, effects& out);
+  void judge(const calling& c, const pulse_job& j, const agents::outcome& how, instant now, effects& out);
   void emptied(const emptying& e, const agents::outcome& how, effects& out);
   void started_nothing(const act_job& j, const verdict& v, effects& out);
   void act_is_done(const act_job& j, command::act_end end, const verdict& v, effects& out);
@@ -219,6 +226,7 @@ private:
   bool listens_ = false;         // it has not been answered, and still matters
   std::vector<std::string> units_; // cgroups of systemd in which it runs
   bool hangs_ = false;             // and has not been killed for it yet
+  pulse pulse_;
   log_index done_up_to_;                                   // of acts
   bool not_started_ = false;                               // the agent would not do it
   std::optional<std::pair<session_id, log_index>> probed_; // in which session, under which definition

@@ -20,6 +20,11 @@ static bool finds_nothing(const agent_call& call, const agents::outcome& how) {
   return lacks_agent(call, how) || (said && agents::ocf::cannot_run(*said));
 }
 
+static bool is_late(const agents::outcome& how) {
+  auto* end = std::get_if<agents::exited>(&how);
+  return end && end->timed_out;
+}
+
 // It can do nothing here, whatever it is asked.
 static bool refuses(const agent_call& call, const agents::outcome& how) {
   auto said = answer(how);
@@ -41,7 +46,8 @@ void lifecycle::judge(const calling&, const glance_job&, const agents::outcome& 
     out.push_back(tell{command::probed{what_.resource, what_.ordinal, v.found, v.exit_code}});
 }
 
-void lifecycle::judge(const calling& c, const act_job& j, const agents::outcome& how, instant, effects& out) {
+void lifecycle::judge(const calling& c, const act_job& j, const agents::outcome& how, instant now, effects& out) {
+  if (!is_late(how)) pulse_.felt(now);
   auto v = of_action(how, c.call.agent, c.call.call.timeout);
   if (std::holds_alternative<agents::stuck>(how)) return act_is_done(j, act_end::stuck, v, out);
   bool stop = j.action == config::action::stop;
@@ -63,11 +69,23 @@ void lifecycle::judge(const calling& c, const monitor_job& j, const agents::outc
   if (auto told = checks_.answered(j.index, v, now))
     out.push_back(tell{command::monitored{what_.resource, what_.ordinal, told->good, told->exit_code, told->note,
                                           checks_.definition()->monitors[j.index].on_fail}});
-  auto* end = std::get_if<agents::exited>(&how);
-  hangs_ = checks_.hangs() && !c.call.unit && (hangs_ || (end && end->timed_out));
+  hangs_ = checks_.hangs() && !c.call.unit && (hangs_ || is_late(how));
+  if (is_late(how))
+    pulse_.missed();
+  else
+    v.good ? pulse_.answers() : pulse_.felt(now);
 }
 
-void lifecycle::judge(const calling&, const notice_job& j, const agents::outcome&, instant, effects& out) {
+// A unit of systemd is not killed.
+void lifecycle::judge(const calling& c, const pulse_job&, const agents::outcome& how, instant now, effects&) {
+  if (is_late(how) && !c.call.unit)
+    hangs_ = pulse_.missed();
+  else
+    pulse_.felt(now);
+}
+
+void lifecycle::judge(const calling&, const notice_job& j, const agents::outcome& how, instant now, effects& out) {
+  if (!is_late(how)) pulse_.felt(now);
   told_ = j.what;
   if (wanted_.tell == j.what)
     out.push_back(tell{command::notified{what_.resource, what_.ordinal, j.what.round, j.what.stage}});
