@@ -214,6 +214,9 @@ TEST_CASE("agents find the promoted instance, and the nodes, with grep") {
   CHECK(where_is(s, "redis") ==
         std::vector<std::string>{"resource redis is running on: n1 Master Promoted",
                                  "resource redis is running on: n2"});
+  CHECK_FALSE(where_is(s, "nobody"));
+  s.cluster->services.back().group = "stack";
+  CHECK(where_is(s, "stack", true) == std::vector<std::string>{"n1", "n2"});
   CHECK(operations_of(s, "", "n1") ==
         std::vector<std::string>{"redis: Promoted: redis_start_0 (node=n1, rc=0): complete"});
   CHECK(operations_of(s, "", "n2").front().ends_with("redis_promote_0 (node=n2, rc=0): pending"));

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
+#include <set>
 
 namespace troupe::agent_commands {
 
@@ -129,12 +131,19 @@ result<std::vector<numbered>> numbers_of(const console::node_status& s) {
   return out;
 }
 
-std::vector<std::string> where_is(const console::node_status& s, const std::string& resource) {
+std::optional<std::vector<std::string>> where_is(const console::node_status& s, const std::string& resource, bool quiet) {
   std::vector<std::string> out;
+  if (!s.cluster) return out;
+  std::set<resource_name> meant;
+  for (auto& service : s.cluster->services)
+    if (service.resource.text == resource || service.group == resource) meant.insert(service.resource);
+  if (meant.empty() && s.cluster->left_out == 0) return std::nullopt;
+  std::map<node_name, bool> promoted;
   for (auto& h : holders_of(s))
-    if (h.resource.text == resource)
-      out.push_back(fmt::format("resource {} is running on: {}{}", resource, h.node.text,
-                                is_promoted(h) ? " Master Promoted" : ""));
+    if (h.resource.text == resource || meant.contains(h.resource)) promoted[h.node] |= is_promoted(h);
+  for (auto& [node, is] : promoted)
+    out.push_back(quiet ? node.text
+                        : fmt::format("resource {} is running on: {}{}", resource, node.text, is ? " Master Promoted" : ""));
   return out;
 }
 

@@ -27,7 +27,9 @@ struct numbered {                                                     // crm_nod
 result<std::vector<numbered>> numbers_of(const console::node_status& s);
 
 // crm_resource --locate: a line a node. Agents look for "Master", the older word, others for "Promoted": both are said.
-std::vector<std::string> where_is(const console::node_status& s, const std::string& resource);
+// `quiet`: the nodes' names alone. Nothing: there is no such resource or group.
+std::optional<std::vector<std::string>> where_is(const console::node_status& s, const std::string& resource,
+                                                 bool quiet = false);
 // crm_resource --list-operations, on a node ("": all): a line an instance; what is under way ends in "pending".
 std::vector<std::string> operations_of(const console::node_status& s, const std::string& resource,
                                        const std::string& node);

@@ -158,8 +158,11 @@ int do_it(const resource_order& o, const surroundings&) {
   }
   auto s = asked<console::node_status>(console::ask_status{}, code);
   if (!s) return code;
-  for (auto& line : o.wanted == what::locate ? where_is(*s, o.resource) : operations_of(*s, o.resource, o.node))
-    print(line + "\n");
+  auto lines = o.wanted == what::operations ? operations_of(*s, o.resource, o.node)
+                                            : where_is(*s, o.resource, o.wanted == what::nodes);
+  if (!lines) return say_why("there is no resource or group " + o.resource, no_such);
+  if (lines->empty() && o.wanted == what::locate) return say_why("resource " + o.resource + " is NOT running", ok);
+  for (auto& line : *lines) print(line + "\n");
   return ok;
 }
 

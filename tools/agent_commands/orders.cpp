@@ -96,7 +96,7 @@ result<order> read_resource(const word_list& said, const surroundings& from) {
     return of(asks::ban);
   }
   if (auto name = last_of(*all, 'g')) return of(has(*all, 'm') ? asks::meta : asks::parameter, *name);
-  if (has(*all, 'W')) return of(asks::locate);
+  if (has(*all, 'W')) return of(has(*all, 'Q') || has(*all, 'q') ? asks::nodes : asks::locate);
   return failure("what is asked? --locate, --get-parameter, --ban, --cleanup, --list-operations or --wait");
 }
 

@@ -16,7 +16,7 @@ struct node_question { // crm_node
 };
 
 struct resource_order { // crm_resource
-  enum class what : std::uint8_t { locate, cleanup, ban, settle, meta, parameter, operations };
+  enum class what : std::uint8_t { locate, nodes, cleanup, ban, settle, meta, parameter, operations };
   what wanted{};
   std::string resource{}; // empty: all
   std::string node{};     // cleanup, ban, operations
