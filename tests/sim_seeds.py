@@ -55,6 +55,8 @@ ONCE_FAILED = [
     ("58001294", "4", "two that must be apart were started on one node at once"),
     ("58001318", "3", "nobody was promoted after a start during which the promotion had been taken away"),
     ("59000467", "2", "a daemon that ended without a leader had not written down what it had read"),
+    ("61000481", "2", "an act was chosen long after it was planned, in a maintenance that had begun since"),
+    ("63000063", "2", "who waited to migrate was not looked at again when that had become vain"),
     ("1798229095", "2", "of two nodes in maintenance, who had fenced the other one by order waited for ever"),
     ("1798229082", "2", "a role that was lost before any monitor had seen it (the judge's error)"),
     ("1798229071", "2", "nobody is demoted while a shot may still land on his node (the judge's error)"),

@@ -63,6 +63,15 @@ TEST_CASE("an instance that a primary has outlived loses the lasting score that 
   SUBCASE("not the last primary") {
     dies("n1");
     CHECK(redis_on(c, "n1"));
+    REQUIRE(c.act(config::action::promote, "redis", "n2") == refusal::none);
+    c.done("redis", "n2");
+    CHECK_FALSE(redis_on(c, "n1")); // it is the last one no more
+    CHECK(redis_on(c, "n2"));
+  }
+  SUBCASE("one that is stopped in order") {
+    c.stop("redis", "n2");
+    c.done("redis", "n2");
+    CHECK_FALSE(redis_on(c, "n2"));
   }
   SUBCASE("not an operator's") {
     give("n2", "10", reason::operator_request);

@@ -1,5 +1,6 @@
 // What follows when something fails, as its definition says (on-fail).
 #include "actors/cluster/script.hpp"
+#include "actors/cluster/state_codec.hpp"
 
 #include <doctest/doctest.h>
 
@@ -24,6 +25,44 @@ static consequence instead(const script& c) {
   auto* held = c.held("db", "n1");
   auto* stuck = held ? std::get_if<stop_failed>(&held->now) : nullptr;
   return stuck ? stuck->instead : consequence::usual;
+}
+
+TEST_CASE("failures are in a row until it has been well for a while") {
+  script c;
+  c.assemble();
+  auto past = [&] { return c.s.find(failure_key{resource_name{"db"}, node_name{"n1"}})->value; };
+  auto dies_after = [&](std::chrono::seconds lived) {
+    c.run("db", "n1");
+    c.clock += lived;
+    monitor_fails(c, consequence::usual);
+    c.stop("db", "n1");
+    c.done("db", "n1");
+  };
+  for (int i = 0; i < 8; ++i) dies_after(1s);
+  CHECK(past().in_a_row() == 8);
+  SUBCASE("its pause does not count") {
+    dies_after(35s);
+    CHECK(past().in_a_row() == 9);
+  }
+  SUBCASE("then the next is a first one") {
+    dies_after(40s);
+    CHECK(past().count == 9);
+    CHECK(past().in_a_row() == 1);
+    auto back = decode_snapshot(encode_snapshot(c.s));
+    REQUIRE(back);
+    CHECK(back->find(failure_key{resource_name{"db"}, node_name{"n1"}})->value == past());
+  }
+  SUBCASE("starts that take long to fail are in a row") {
+    dies_after(40s);
+    for (int i = 0; i < 3; ++i) {
+      c.start("db", "n1");
+      c.clock += 60s;
+      c.done("db", "n1", command::act_end::failed, 1);
+      c.stop("db", "n1");
+      c.done("db", "n1");
+    }
+    CHECK(past().in_a_row() == 3);
+  }
 }
 
 TEST_CASE("a monitor fails: as usual, fence, block") {

@@ -227,6 +227,8 @@ struct failures {
   // it did not, or it has started there since.
   std::optional<std::chrono::sys_seconds> died_with_it{};
   std::uint32_t failed_promotes = 0; // since the last one that succeeded here; also after a start that did
+  std::uint32_t bygone = 0;          // of `count`: it has been well for a while after these (level 8)
+  [[nodiscard]] std::uint32_t in_a_row() const { return count - bygone; }
   bool operator==(const failures&) const = default;
 };
 

@@ -64,7 +64,7 @@ void answer_twice(transaction& t, const resource_name& resource); // a look has 
 // rules_attributes.cpp
 refusal check(const state& s, const provenance& from, const command::attributes& c);
 void effect(transaction& t, const provenance& from, const command::attributes& c);
-void forget_outdated_score(transaction& t, const resource_name& resource, const node_name& dead);
+void forget_outdated_scores(transaction& t, const resource_name& resource); // of nodes on which it is not
 void forget_transient(transaction& t, const node_name& node); // what was noted of it until it starts anew
 void forget_attributes(transaction& t, const node_name& node); // all of it
 

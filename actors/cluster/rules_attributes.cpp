@@ -69,17 +69,23 @@ void forget_transient(transaction& t, const node_name& node) {
   forget(t, node, [](const attribute_key& key) { return key.lasts == command::lifetime::reboot; });
 }
 
-// A primary has outlived this instance, and may have taken writes that it lacks. Its agent would take its score back at
-// the next look, but all may be off by then. An operator's score is no word about data, and stays.
-void forget_outdated_score(transaction& t, const resource_name& resource, const node_name& dead) {
-  attribute_key key{dead, command::lifetime::forever, promotion_attribute(resource)};
-  auto* noted = t.now().find(key);
-  if (!noted || noted->origin.why != reason::result || score_of(noted->value.value).value_or(score{}) <= score{}) return;
-  bool outlived = false;
+// While there is a primary, who is not there misses its writes. Agents take such a score back at their next look, if at all,
+// and all may be off by then. An operator's score is no word about data, and stays.
+void forget_outdated_scores(transaction& t, const resource_name& resource) {
+  if (t.now().constitution().level < level_of_kinds) return;
+  std::set<node_name> there;
+  bool led = false;
   for_each_holder_of(t.now(), resource, [&](const holder_key& at, const holder& h) {
-    outlived = outlived || (at.node != dead && h.role == config::role::promoted && std::holds_alternative<running>(h.now));
+    there.insert(at.node);
+    led = led || (h.role == config::role::promoted && std::holds_alternative<running>(h.now) && !h.open);
   });
-  if (outlived) t.erase(key);
+  if (!led) return;
+  for (auto& n : t.now().config().value.nodes) {
+    attribute_key key{n.name, command::lifetime::forever, promotion_attribute(resource)};
+    auto* noted = there.contains(n.name) ? nullptr : t.now().find(key);
+    if (noted && noted->origin.why == reason::result && score_of(noted->value.value).value_or(score{}) > score{})
+      t.erase(key);
+  }
 }
 
 void forget_attributes(transaction& t, const node_name& node) {

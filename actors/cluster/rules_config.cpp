@@ -192,6 +192,7 @@ void free_holder(transaction& t, const holder_key& key) {
   auto defined_at = found->value.definition;
   t.erase(key);
   forget_definition(t, key.resource, defined_at);
+  forget_outdated_scores(t, key.resource);
 }
 
 void install_configuration(transaction& t, const config::cluster& next) {

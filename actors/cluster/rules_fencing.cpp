@@ -91,9 +91,7 @@ void prove_dead(transaction& t, const node_name& node, log_index boot, config::p
   }
   for (auto& key : freed) {
     free_holder(t, key);
-    if (t.now().constitution().level < level_of_kinds) continue;
-    note_untold(t, key.resource, node);
-    forget_outdated_score(t, key.resource, node);
+    if (t.now().constitution().level >= level_of_kinds) note_untold(t, key.resource, node);
   }
 
   if (auto* open = t.now().find(inventory_key{node}); open && open->value.boot <= boot) {

@@ -68,14 +68,18 @@ bool has_stepped_down(const state& s, const resource_name& resource, const notic
   return h && h->value.role != config::role::promoted && !(past && past->value.failed_promotes > 0);
 }
 
-// Nobody was demoted, so there is nothing to tell; and Redis's replicas would pause for it, before the primary is stopped.
-bool has_demoted_in_vain(const state& s, const resource_name& resource, const notices& round) {
-  return round.operation == config::action::demote && std::ranges::all_of(round.what.demoting, [&](auto& p) {
-           auto* m = member_of(s, p.node);
-           auto* h = m ? s.find(holder_key{resource, p.ordinal, p.node, m->boot}) : nullptr;
-           auto* down = h ? std::get_if<failed>(&h->value.now) : nullptr;
-           return down && down->demote;
-         });
+// Nobody has changed his role, so there is nothing to tell. Replicas would turn to a primary that is none, or, Redis's, pause
+// before the old one is stopped.
+bool was_in_vain(const state& s, const resource_name& resource, const notices& round) {
+  bool promotes = round.operation == config::action::promote;
+  if (!promotes && round.operation != config::action::demote) return false;
+  return std::ranges::all_of(promotes ? round.what.promoting : round.what.demoting, [&](auto& p) {
+    auto* m = member_of(s, p.node);
+    auto* h = m ? s.find(holder_key{resource, p.ordinal, p.node, m->boot}) : nullptr;
+    if (!h || h->value.open) return true; // its node was lost meanwhile
+    auto* down = std::get_if<failed>(&h->value.now);
+    return down && (promotes || down->demote);
+  });
 }
 
 void go_back_to(const succession& before, notices& round) {
@@ -155,7 +159,7 @@ void effect(transaction& t, const provenance&, const command::notice_turned& c) 
     return t.update(key, [](notices& n) { n.stage = command::notice_stage::acting, n.asked.clear(); });
   if (c.from == command::notice_stage::acting && t.now().constitution().level >= level_of_kinds) {
     auto round = t.now().find(key)->value;
-    if (has_demoted_in_vain(t.now(), c.resource, round)) return t.erase(key);
+    if (was_in_vain(t.now(), c.resource, round)) return t.erase(key);
     if (has_stepped_down(t.now(), c.resource, round)) t.put(succession_key{c.resource}, {std::move(round.what)});
   }
   if (c.from == command::notice_stage::after || told.empty()) return t.erase(key);

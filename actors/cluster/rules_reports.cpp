@@ -2,6 +2,7 @@
 // session, frees a holder: a monitor that finds nothing frees nothing.
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/restart_pauses.hpp"
 #include "actors/cluster/rules.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/node_kinds.hpp"
@@ -42,9 +43,10 @@ void count_failure(transaction& t, const resource_name& resource, const node_nam
                    const std::string& note, failed_act of = {}) {
   auto* found = t.now().find(failure_key{resource, node});
   auto before = found ? found->value : failures{};
+  bool anew = t.now().constitution().level >= level_of_kinds && has_been_well(before, t.now().now());
   t.put(failure_key{resource, node},
         {before.count + 1, t.now().now(), exit_code, note, up_one(before.failed_starts, of.start), before.died_with_it,
-         up_one(before.failed_promotes, of.promote)});
+         up_one(before.failed_promotes, of.promote), anew ? before.count : before.bygone});
 }
 
 bool counts_promotes(const state& s) {
@@ -153,6 +155,7 @@ void item(reading& in, const command::act_done& done) {
                    (done.end == act_end::not_run && action == action::promote);
     if (started) h.role = config::role::started;
   });
+  if (done.end == act_end::ok && action == action::promote) forget_outdated_scores(t, done.resource);
   if (done.end == act_end::failed && action != action::stop) answer_failure(t, key, then, done.exit_code);
 }
 

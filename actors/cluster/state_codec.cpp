@@ -119,7 +119,8 @@ void fill(wire_entry::Builder e, const attempt_key& key, const attempt& a) {
 }
 
 void fill(wire_entry::Builder e, const failure_key& key, const failures& f) {
-  auto w = e.initFailures();
+  auto w = f.bygone == 0 ? e.initFailures() : e.initFailuresWithPast().initAll();
+  if (f.bygone != 0) e.getFailuresWithPast().setBygone(f.bygone);
   w.setResource(key.resource.text);
   w.setNode(key.node.text);
   w.setCount(f.count);
@@ -415,14 +416,17 @@ void read_entry(wire_entry::Reader e, stamp now, Put put) {
     return put(assignment_key{resource_from(e.getAssignment().getResource())},
                assignment{places_from(e.getAssignment().getPlaces())});
   case wire_entry::ATTEMPT: return put(attempt_key{node_from(e.getAttempt().getTarget())}, attempt_from(e.getAttempt()));
-  case wire_entry::FAILURES: {
-    auto f = e.getFailures();
+  case wire_entry::FAILURES:
+  case wire_entry::FAILURES_WITH_PAST: {
+    auto f = e.isFailures() ? e.getFailures() : e.getFailuresWithPast().getAll();
+    auto bygone = e.isFailures() ? 0 : e.getFailuresWithPast().getBygone();
+    if (bygone > f.getCount()) throw malformed{"more failures are bygone than there were"};
     std::optional<std::chrono::sys_seconds> died;
     if (auto at = f.getDiedWithIt(); at != 0) died = moment_from(at, now);
     return put(failure_key{resource_from(f.getResource()), node_from(f.getNode())},
                failures{f.getCount(), stamp_from(f.getLast()), f.getExitCode(),
                         text_from(f.getNote(), command::max_note, "note"), f.getFailedStarts(), died,
-                        f.getFailedPromotes()});
+                        f.getFailedPromotes(), bygone});
   }
   case wire_entry::DIRECTIVE: {
     auto d = e.getDirective();

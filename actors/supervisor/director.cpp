@@ -149,7 +149,7 @@ void advise_all(director_actor* self) {
     std::map<node_name, past_failures> past;
     for (auto& s : a.steps)
       if (auto* f = seen(self).find(cluster::failure_key{a.resource, s.at.node}))
-        past[s.at.node] = {f->value.count, happened_at(self, f->value.last)};
+        past[s.at.node] = {f->value.in_a_row(), happened_at(self, f->value.last)};
     self->send(supervisor_of(self, a.resource), advised{std::move(a.steps), std::move(past)});
   }
 }

@@ -116,8 +116,9 @@ private:
 
   void go_on(const cluster::notices& round) {
     if (round.stage != notice_stage::acting) {
-      hold_back([](const command::act&) { return true; });
-      if (all_told(round)) turn(round);
+      auto slow = not_told(round);
+      hold_back([](const command::act&) { return true; }, slow);
+      if (slow.empty()) turn(round);
       return;
     }
     auto cells = round.what;
@@ -158,14 +159,16 @@ private:
   }
 
   // Whoever is lost, or has found that nothing runs there after all, will not say so.
-  [[nodiscard]] bool all_told(const cluster::notices& round) const {
-    return std::none_of(round.asked.begin(), round.asked.end(), [&](auto& asked) {
+  [[nodiscard]] node_name not_told(const cluster::notices& round) const {
+    auto first = std::ranges::find_if(round.asked, [&](auto& asked) {
       return sees_.holder(r_, asked.first) && cluster::acting_session(s_, asked.first) == asked.second;
     });
+    return first == round.asked.end() ? node_name{} : first->first;
   }
   // A start that waits, because it has failed again and again.
   [[nodiscard]] bool retried(const command::act& a) const {
-    return a.action == action::start && pacing::pause_after(sees_.failures(r_, a.at.node)) > duration{};
+    auto* past = s_.find(cluster::failure_key{r_, a.at.node});
+    return a.action == action::start && past && pacing::pause_after(past->value.in_a_row()) > duration{};
   }
 
   // A daemon has joined anew, and has yet to say whether its instance runs: that would be passed over.
@@ -187,11 +190,11 @@ private:
   // --- what comes of it ---
 
   template <class Which>
-  void hold_back(Which which) {
+  void hold_back(Which which, const node_name& for_whom = {}) {
     std::erase_if(due_.steps, [&](const step& s) {
       auto* a = act_of(s);
       if (!a || !which(*a)) return false;
-      due_.waits.push_back({s.at, hold::notices, {}, {}});
+      due_.waits.push_back({s.at, hold::notices, {}, for_whom});
       return true;
     });
   }

@@ -118,7 +118,8 @@ TEST_CASE("a promotion waits until all have been told, and the round until it is
   CHECK(c.go().empty());
   CHECK(c.ready.waiting().at(redis).front().why == hold::notices);
   c.told("n1");
-  CHECK(c.go().empty()); // n2 has not been told
+  CHECK(c.go().empty());
+  CHECK(text_of(c.ready.waiting().at(redis).front()).ends_with("are told first; the one on n2 has not answered yet"));
   c.told("n2");
   CHECK(c.go() == lines{"turn before"});
   CHECK(c.go() == lines{"promote n2"});
@@ -203,7 +204,7 @@ TEST_CASE("the notices of a promotion go back to before the demotion that announ
     c.go();
     REQUIRE(c.go() == lines{"promote n2"});
     c.end("n2", command::act_end::failed);
-    while (c.open()) c.told_all(), c.go();
+    c.go();
     until_promotion();
     CHECK(primaries().empty());
   }
@@ -223,6 +224,26 @@ TEST_CASE("nobody is told after a demotion that has failed: the stop comes at on
   c.end("n1", command::act_end::failed);
   CHECK(c.go() == lines{"turn acting"});
   CHECK(c.go() == lines{"begin stop"});
+}
+
+TEST_CASE("nobody is told after a promotion that has failed, or whose node was lost") {
+  stage c;
+  c.assign({"n1", "n2"});
+  c.settle();
+  c.assign({"n1", "n2"}, "n2");
+  c.go();
+  c.told_all();
+  c.go();
+  CHECK(c.go() == lines{"promote n2"});
+  SUBCASE("failed") {
+    c.end("n2", command::act_end::failed);
+  }
+  SUBCASE("lost") {
+    c.lose("n2");
+    c.note();
+  }
+  CHECK(c.go() == lines{"turn acting"});
+  CHECK_FALSE(c.open());
 }
 
 TEST_CASE("a round stays open while what all were told of has to wait again, but not if something else is due") {

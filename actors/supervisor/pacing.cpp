@@ -19,11 +19,11 @@ duration doubled(duration first, std::uint32_t times, duration most) {
 } // namespace
 
 duration pacing::pause_after(std::uint32_t failures) {
-  return failures < 2 ? duration{} : doubled(first_pause, failures - 2, longest);
+  return cluster::restart_pause(failures);
 }
 
 std::optional<stamp> pacing::paused_until(const step& s, const cluster::failures& past, stamp now) {
-  auto until = past.last + std::chrono::ceil<stamp::duration>(pause_after(past.count));
+  auto until = past.last + std::chrono::ceil<stamp::duration>(pause_after(past.in_a_row()));
   return is_start(s) && now < until ? std::optional(until) : std::nullopt;
 }
 

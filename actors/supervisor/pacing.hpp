@@ -1,6 +1,6 @@
 // When the steps that are due for one resource go out: at once, but for a service that fails again and again.
 //
-// A start waits until first_pause * 2^(k-2), at most `longest`, after the last of k failures on its node; the first
+// A start waits until first_pause * 2^(k-2), at most `longest`, after the last of k failures in a row on its node; the first
 // retry comes at once, because most failures are singular and every second without the service counts. So who has
 // failed a hundred times and been well since is moved, or failed over to, without a pause. Steps that are on their way
 // to the log are not sent twice; one that is refused is asked for again, at once if its grounds had changed [K5], else
@@ -9,6 +9,7 @@
 // second makes a retry wait for minutes.
 #pragma once
 
+#include "actors/cluster/restart_pauses.hpp"
 #include "actors/supervisor/ready.hpp"
 #include "messages/types/time.hpp"
 
@@ -25,10 +26,10 @@ struct past_failures {
 
 class pacing {
 public:
-  static constexpr duration first_pause = std::chrono::milliseconds{500};
-  static constexpr duration longest = std::chrono::seconds{30};
+  static constexpr duration first_pause = cluster::first_restart_pause;
+  static constexpr duration longest = cluster::longest_restart_pause;
 
-  // How long a start waits after so many failures on its node.
+  // How long a start waits after so many failures in a row on its node.
   static duration pause_after(std::uint32_t failures);
 
   // The same as a time of the calendar, if the step is a start and that lies ahead; for people.

@@ -116,13 +116,15 @@ private:
     bool beyond_demotion = (failed && failed->demote) || std::holds_alternative<cluster::stop_failed>(h.now);
     bool demote = h.role == role::promoted && !beyond_demotion;
     if (auto w = destination_waits(at, h); w && !stray) return out_.waits.push_back(*w);
-    if (auto w = sees_.stop_waits(r_, at.node, demote && sees_.stays(r_, at.node), stray))
+    if (auto w = sees_.stop_waits(r_, at.node, demote && sees_.stays(r_, at.node), stray)) {
+      out_.waits_for_what_comes |= w->why == hold::predecessor;
       return out_.waits.push_back(*w);
+    }
     if (auto w = sees_.turn_waits(at, action::stop); w && !demote && !stray) return out_.waits.push_back(*w);
     if (auto w = sees_.guest_waits(at); w && !stray) return out_.waits.push_back(*w);
     if (auto w = sees_.serial_waits(at); w && !demote && !stray) return out_.waits.push_back(*w);
     auto way = demote || stray ? passage{} : live(at);
-    out_.waits_to_migrate = way.soon.has_value();
+    out_.waits_for_what_comes |= way.soon.has_value();
     if (way.soon) return out_.waits.push_back(*way.soon);
     act(at, demote ? action::demote : action::stop, why_down(at, h), way.to);
   }
@@ -351,13 +353,13 @@ std::vector<advice> readiness::take(const cluster::state& s) {
   if (!changed_.empty())
     for (auto& [name, waits] : waiting_)
       if (std::ranges::any_of(waits, aside)) dirty_.insert(name);
-  if (!changed_.empty() || !dirty_.empty()) dirty_.merge(std::exchange(to_migrate_, {}));
+  if (!changed_.empty() || !dirty_.empty()) dirty_.merge(std::exchange(hopeful_, {}));
   for (auto& name : known_->concerned(std::exchange(changed_, {}))) dirty_.insert(name);
   situation sees(s, *known_);
   for (auto& name : std::exchange(dirty_, {})) {
     auto one = adviser(sees, name).run();
     if (auto before = waiting_.find(name); before != waiting_.end()) add_what_freed_it(s, one, before->second);
-    if (one.waits_to_migrate) to_migrate_.insert(name);
+    if (one.waits_for_what_comes) hopeful_.insert(name);
     if (one.waits.empty())
       waiting_.erase(name);
     else

@@ -37,7 +37,7 @@ struct advice {
   resource_name resource;
   std::vector<step> steps;
   std::vector<wait> waits;
-  bool waits_to_migrate = false; // whether that is worth it may depend on any other resource
+  bool waits_for_what_comes = false; // a stop or migration does: whether that is worth it may depend on any other resource
 };
 
 // What is due for one resource; `known` is the ordering of the state's configuration.
@@ -81,7 +81,7 @@ private:
   std::map<node_name, std::vector<resource_name>> unprobed_;
   std::set<resource_name> changed_; // it, and whatever it concerns, is to be looked at
   std::set<resource_name> dirty_;
-  std::set<resource_name> to_migrate_;
+  std::set<resource_name> hopeful_; // that wait for what comes
   std::map<resource_name, std::vector<wait>> waiting_;
 };
 

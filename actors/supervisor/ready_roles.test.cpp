@@ -76,6 +76,41 @@ TEST_CASE("a stop that is ordered after something else waits for that, if both a
     order.first_action = action::start;
     CHECK(moved({"n1", "n2"}).back() == "stop address n1");
   }
+  SUBCASE("a start that has to wait for a stop itself") {
+    config.resources[1].clone.reset(), config.resources[1].promotable.reset();
+    planned c(config);
+    for (auto* r : {"address", "db"}) c.assign(r, {"n1"});
+    c.settle();
+    for (auto* r : {"address", "db"}) c.assign(r, {"n2"});
+    CHECK(c.settle() == lines{"stop db n1", "start db n2", "stop address n1", "start address n2"});
+  }
+  SUBCASE("not a start that needs this very stop") {
+    config.resources[1].clone.reset(), config.resources[1].promotable.reset();
+    config.colocations = {{"address", {}, "db", {}, score::minus_infinity()}};
+    planned c(config);
+    c.assign("address", {"n1"});
+    c.settle();
+    c.assign("address", {});
+    c.assign("db", {"n1"});
+    CHECK(c.settle() == lines{"stop address n1", "start db n1"});
+  }
+  SUBCASE("a promotion that comes after a demotion") {
+    order.first_action = action::promote;
+    planned c(config);
+    auto promote = [&](const char* node) {
+      command::assignment a{resource_name{"db"}, {}};
+      for (std::string n : {"n1", "n2"})
+        a.places.push_back({node_name{n}, 0, n == node ? role::promoted : role::started});
+      c.say(command::assigned{{a}});
+      c.note();
+    };
+    promote("n1");
+    c.assign("address", {"n1"});
+    c.settle();
+    promote("n2");
+    c.assign("address", {});
+    CHECK(c.settle() == lines{"demote db n1", "promote db n2", "stop address n1"});
+  }
   SUBCASE("not where another order says the opposite") {
     order.first_action = action::stop;
     config.orders.push_back(ordered("db", "address"));

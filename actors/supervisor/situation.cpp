@@ -308,6 +308,14 @@ bool situation::makes_way(const resource_name& r, const node_name& n, const reso
   return holder(goes, from)->open || !migrates || goes < to || std::ranges::all_of(places(goes), may_go_there);
 }
 
+// It stays, and is being demoted, or could be at once.
+bool situation::steps_down(const resource_name& r, const node_name& n) {
+  auto* h = holder(r, n);
+  auto* p = place(r, n);
+  if (!h || h->role != role::promoted || !p || p->role == role::promoted || !stays(r, n)) return false;
+  return managed(r, n) && !node_waits({r, 0, n}) && (h->open || !stop_waits(r, n, true));
+}
+
 bool situation::passes_soon(const wait& first) {
   std::set<resource_name> seen;
   std::vector<wait> open{first};
@@ -318,6 +326,7 @@ bool situation::passes_soon(const wait& first) {
     bool in_the_way = w.why == hold::kept_apart || w.why == hold::no_room;
     if (in_the_way && makes_way(w.resource, w.at.node, first.at.resource)) return true;
     if (w.why == hold::active_elsewhere && makes_way(w.at.resource, w.other, first.at.resource)) return true;
+    if (w.why == hold::active_elsewhere && steps_down(w.at.resource, w.other)) return true;
     if (w.why != hold::predecessor || !seen.insert(w.resource).second) continue;
     for (auto& p : places(w.resource)) {
       auto* h = holder(w.resource, p.node);
@@ -388,13 +397,21 @@ std::optional<wait> situation::stop_waits(const resource_name& r, const node_nam
   return stray ? std::nullopt : going_waits(at, only_demote);
 }
 
-// Orders whose second one is a stop or a demotion. They say in which order things happen that are due anyway.
+// Orders whose second one is a stop or a demotion. They say in which order things happen that are due anyway. A start or
+// promotion is waited for if it comes soon, and needs no stop of this kind for that: so no two wait for each other.
 std::optional<wait> situation::going_waits(const cell& at, bool only_demote) {
   auto* h = holder(at.resource, at.node);
   for (auto& e : known_.before_going(at.resource)) {
-    bool meant = e.then_action == action::stop ? !only_demote : h && h->role == role::promoted;
-    if (meant && on_its_way(e, at.node))
-      return wait{at, waits_for_going(e) ? hold::ordered_stop : hold::predecessor, e.other, {}};
+    if (e.then_action == action::stop ? only_demote : !h || h->role != role::promoted) continue;
+    if (waits_for_going(e)) {
+      if (going_down(e)) return wait{at, hold::ordered_stop, e.other, {}};
+      continue;
+    }
+    wait w{at, hold::predecessor, e.other, {}};
+    if (std::exchange(asks_what_comes_, true)) return w;
+    bool soon = passes_soon(w);
+    asks_what_comes_ = false;
+    if (soon) return w;
   }
   return std::nullopt;
 }

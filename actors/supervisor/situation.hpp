@@ -90,6 +90,7 @@ private:
   [[nodiscard]] const turn& turn_of(const std::vector<resource_name>& instance);
   [[nodiscard]] std::optional<wait> going_waits(const command::cell& at, bool only_demote);
   [[nodiscard]] std::optional<command::cell> first_to_go(command::cell at, const resource_name& to);
+  [[nodiscard]] bool steps_down(const resource_name& r, const node_name& n);
   [[nodiscard]] bool makes_way(const resource_name& r, const node_name& n, const resource_name& to);
   [[nodiscard]] bool goes_now(const resource_name& r, const node_name& n);
   [[nodiscard]] bool comes_now(const resource_name& r, const node_name& n);
@@ -110,6 +111,7 @@ private:
   answers<bool> stays_;
   answers<delay> starts_;
   std::map<resource_name, turn> turns_; // by the first part of an instance
+  bool asks_what_comes_ = false; // going_waits() does, further up
 };
 
 } // namespace troupe::supervisor

@@ -59,7 +59,9 @@ std::string text_of(const wait& w) {
     return subject + " failed, and nobody touches it (on-fail): it waits for a proof that the node is dead, or for "
                      "`troupe cleanup`";
   case hold::turn: return subject + " waits for its turn: " + w.other.text + " is first";
-  case hold::notices: return subject + " waits: its other instances are told first";
+  case hold::notices:
+    return subject + " waits: its other instances are told first" +
+           (w.other.empty() ? "" : "; the one on " + w.other.text + " has not answered yet");
   case hold::unmanaged: return subject + " is left alone: maintenance, or managed = false";
   case hold::not_let_in: return subject + " waits: " + w.other.text + " has yet to be let in to the storage";
   case hold::no_room: return subject + " waits for capacity: " + w.resource.text + " must leave first";

@@ -32,6 +32,7 @@ struct Entry {
     keptVersion @19 :KeptVersion;
     news @20 :News;
     succession @21 :Succession;
+    failuresWithPast @22 :FailuresWithPast;
   }
 }
 
@@ -127,6 +128,11 @@ struct Failures {
   failedStarts @6 :UInt16; # at most 65535
   diedWithIt @7 :UInt32; # seconds; 0: it did not
   failedPromotes @8 :UInt16; # lies where the upper half of failedStarts was until level 3: 0, like its
+}
+
+struct FailuresWithPast { # where some are bygone; Failures has no room left, and its bytes are digested
+  all @0 :Failures;
+  bygone @1 :UInt32;
 }
 
 struct StoredDirective {

@@ -49,8 +49,7 @@ class move_observer final : public weather_observer {
       auto* m = s.find(cluster::member_key{to});
       if (!m || m->value.acts_from <= s.now() || !has_been(false, to, at)) continue;
       if (!cluster::acting_session(s, to)) continue; // who is only suspected keeps what it may hold
-      if (auto* there = s.find(cluster::holder_key{r.name, 0, to, m->value.boot}); there && there->value.found)
-        continue;
+      if (s.find(cluster::holder_key{r.name, 0, to, m->value.boot})) continue; // it is there already
       auto other = std::ranges::find_if(c.nodes, [&](auto& n) {
         return has_been(true, n.name, at) && !n.witness && !s.find(cluster::failure_key{r.name, n.name});
       });

@@ -29,7 +29,7 @@ class retry_observer final : public log_observer {
 
   void judge_start(instant at, const command::act& a, const cluster::state& s) {
     auto* past = s.find(cluster::failure_key{a.at.resource, a.at.node});
-    if (!past || past->value.count < often ||
+    if (!past || past->value.in_a_row() < often ||
         s.now() >= past->value.last + std::chrono::floor<stamp::duration>(least_pause))
       return;
     report(at, "I14",

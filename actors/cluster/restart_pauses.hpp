@@ -1,0 +1,26 @@
+// How long a start waits after failures in a row on its node, and when such a row is over.
+#pragma once
+
+#include "actors/cluster/records.hpp"
+
+#include <algorithm>
+
+namespace troupe::cluster {
+
+inline constexpr duration first_restart_pause = std::chrono::milliseconds{500};
+inline constexpr duration longest_restart_pause = std::chrono::seconds{30};
+inline constexpr duration proves_well = std::chrono::seconds{10}; // without a failure, after its pause
+
+inline duration restart_pause(std::uint32_t in_a_row) {
+  constexpr std::uint32_t enough_doublings = 16;
+  if (in_a_row < 2) return {};
+  return std::min<duration>(first_restart_pause * (1U << std::min(in_a_row - 2, enough_doublings)),
+                            longest_restart_pause);
+}
+
+// So who dies once a month is back at once each time. A start or promotion that fails, however slowly, ends no row.
+inline bool has_been_well(const failures& f, stamp now) {
+  return f.failed_starts == 0 && f.failed_promotes == 0 && now >= f.last + restart_pause(f.in_a_row()) + proves_well;
+}
+
+} // namespace troupe::cluster
