@@ -41,6 +41,13 @@ def is_installed() -> bool:
     return all(map(os.path.exists, NEEDS))
 
 
+def why_not(resources: str) -> str:
+    """Why it cannot run these; empty: it can."""
+    if '"ocf:heartbeat:pgsql"' in resources and " 2.1.5" in machines.say(NEEDS[0], "--version"):
+        return "the agent's start never ends, because crm_attribute 2.1.5 takes `-v -INFINITY` for options"
+    return ""
+
+
 class Pacemaker(Manager):
     name = "Pacemaker"
     folders = {"/etc/corosync": "root", "/var/lib/corosync": "root", HOME: "hacluster"}
