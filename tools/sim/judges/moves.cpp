@@ -49,7 +49,8 @@ class move_observer final : public weather_observer {
       auto* m = s.find(cluster::member_key{to});
       if (!m || m->value.acts_from <= s.now() || !has_been(false, to, at)) continue;
       if (!cluster::acting_session(s, to)) continue; // who is only suspected keeps what it may hold
-      if (s.find(cluster::holder_key{r.name, 0, to, m->value.boot})) continue; // it is there already
+      auto* there = s.find(cluster::holder_key{r.name, 0, to, m->value.boot});
+      if (there && (there->value.found || !cluster::not_inventoried(s, r.name, to))) continue; // it is seen there
       auto other = std::ranges::find_if(c.nodes, [&](auto& n) {
         return has_been(true, n.name, at) && !n.witness && !s.find(cluster::failure_key{r.name, n.name});
       });
