@@ -1,6 +1,5 @@
 """MariaDB with one primary and two replicas."""
 import re
-import time
 from typing import Any
 
 from . import advice
@@ -15,9 +14,6 @@ class Mariadb(Mysql):
 
     def prepare(self, c: Any) -> None:
         self.install(c, self.files[1] + FIRST_POSITION)
-
-    def write_alone(self, node: Any) -> None:
-        self.ask(node, f"INSERT INTO app.written VALUES (-{time.time_ns()})", patience=1.0)
 
     def is_only_primary(self, node: Any) -> bool:
         return self.ask(node, "SELECT @@read_only", patience=1.0) == ["0"]

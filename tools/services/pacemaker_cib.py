@@ -1,4 +1,7 @@
-"""The configurations of docs/SERVICES.md as Pacemaker reads them. What that page does not use is refused."""
+"""The configurations of docs/SERVICES.md as Pacemaker reads them.
+
+What that page does not use is refused. A monitor's `tolerate-timeouts` and `tolerate-failures` have no counterpart.
+"""
 import tomllib
 import xml.etree.ElementTree as tree
 from typing import Any
