@@ -59,6 +59,7 @@ def link(t: Trial, node: Any) -> float:
     """link cut"""
     since = time.monotonic()
     node.cable.cut()  # the next boot has its cable again
+    t.service.write_alone(node)
     wait("it is fenced", lambda: not node.machine.on())
     t.writes()
     return since

@@ -1,4 +1,5 @@
 """What Galera and MariaDB with replicas have in common: the server, its table, and its client."""
+import pathlib
 import shutil
 from typing import Any
 
@@ -14,6 +15,7 @@ CREATE TABLE app.written (number BIGINT PRIMARY KEY) ENGINE=InnoDB;
 CREATE USER app@'%' IDENTIFIED BY 'app';
 GRANT ALL ON app.* TO app@'%';
 """
+SOCKET = "/run/mysqld/mysqld.sock"
 CLIENT = ["mariadb", "--no-defaults", "--skip-ssl", "--skip-column-names"]
 
 
@@ -22,11 +24,14 @@ class Mysql(Service):
     needs = ["/usr/sbin/mariadbd"]
     folders = {"/var/lib/mysql": "mysql", "/etc/mysql": "root", "/var/log": "root"}
 
+    def make_data(self, folder: pathlib.Path, words: str) -> None:
+        options = ["--no-defaults", f"--datadir={folder}", "--user=mysql", "--innodb-log-file-size=16M"]
+        machines.say("mariadb-install-db", *options, "--skip-test-db", "--auth-root-authentication-method=socket")
+        machines.say("/usr/sbin/mariadbd", *options, "--bootstrap", text=FIRST_WORDS + words)
+
     def install(self, c: Any, grants: str = "") -> None:
         first = c.folder / "first"
-        options = ["--no-defaults", f"--datadir={first}", "--user=mysql", "--innodb-log-file-size=16M"]
-        machines.say("mariadb-install-db", *options, "--skip-test-db", "--auth-root-authentication-method=socket")
-        machines.say("/usr/sbin/mariadbd", *options, "--bootstrap", text=FIRST_WORDS + grants)
+        self.make_data(first, grants)
         for number, n in enumerate(c, 1):
             machines.say("cp", "-a", f"{first}/.", str(machines.disk(n, "/var/lib/mysql")))
             machines.disk(n, "/var/log/mysql").mkdir()
@@ -42,7 +47,7 @@ class Mysql(Service):
                                patience=writer.PATIENCE) is not None
 
     def ask(self, node: Any, question: str, patience: float = 10.0) -> list[str] | None:
-        socket = node.machine.path("/run/mysqld/mysqld.sock")
+        socket = node.machine.path(SOCKET)
         return machines.answer(*CLIENT, f"--socket={socket}", "--user=root", f"--execute={question}", patience=patience)
 
     def lost(self, nodes: list[Any], acknowledged: set[int]) -> set[int]:

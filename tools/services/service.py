@@ -37,6 +37,9 @@ class Service(abc.ABC):
     def write(self, number: int) -> bool:
         """Through the address. True: the service has acknowledged it."""
 
+    def write_alone(self, node: Any) -> None:
+        """One that is cut off gets a write which nobody else hears of, as by chance it may."""
+
     @abc.abstractmethod
     def is_whole(self, nodes: list[Any]) -> bool:
         """These work together, by the service's own word, and are ready for the next fault."""
