@@ -10,7 +10,8 @@ class Galera(Mysql):
     heading, resource = "MariaDB with Galera", "galera"
 
     def prepare(self, c: Any) -> None:
-        self.files[0] = self.files[0].replace('wsrep_provider_options = "', 'wsrep_provider_options = "gcache.size=32M;')
+        options = 'wsrep_provider_options = "'
+        self.files[0] = self.files[0].replace(options, f"{options}gcache.size=32M;")
         self.install(c)
 
     def is_whole(self, nodes: list[Any]) -> bool:
