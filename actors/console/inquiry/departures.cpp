@@ -35,6 +35,9 @@ std::string cost_behind_others(const cluster::state& s, const node_name& self) {
     if (s.constitution().level >= level_of_halves && voters.size() % 2 == 0) std::erase(voters, node);
   };
   std::string before;
+  // Who is gone already has taken its mark along, and may have been here when our caller looked.
+  for (const auto& [key, m] : s.all<cluster::member_key>())
+    if (std::holds_alternative<cluster::left>(m.value.here)) before += (before.empty() ? "" : ", ") + key.node.text;
   for (const auto& [at, node] : marked(s)) {
     if (node == self) break;
     before += (before.empty() ? "" : ", ") + node.text;

@@ -22,7 +22,11 @@ TEST_CASE("of two voters of three that leave at once, the one that the log has f
     c.say(command::attributes{{leaving_mark(node_name{"n3"}, {})}}, "n3");
     CHECK(c.cost("n1").empty());
   }
-  SUBCASE("nor is who has come back") {
+  SUBCASE("who is gone already still is") {
+    REQUIRE(c.say(command::node_left{node_name{"n3"}, c.session("n3")}, "n3") == refusal::none);
+    CHECK(c.cost("n1").starts_with("n3 was told to leave just before; without n1 only 1 of 3 voters are left"));
+  }
+  SUBCASE("who has come back is not") {
     c.join("n3");
     CHECK(c.cost("n1").empty());
   }
