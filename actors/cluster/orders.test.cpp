@@ -91,6 +91,22 @@ TEST_CASE("an order is taken back, and the attempt with it that nothing else wai
   CHECK(c.s.find(attempt_key{node_name{"n2"}})->value.ended == attempt::end::open); // it is lost, and may run db
 }
 
+TEST_CASE("an attempt that comes after its order was taken back does not pass for a revival") {
+  auto switched = three_nodes();
+  auto& device = switched.devices.emplace_back();
+  device.name = device_name{"power"};
+  device.targets = {node_name{"n3"}};
+  orders c(switched);
+  c.assemble();
+  c.lose("n3");
+  REQUIRE(may_be_revived(c.s, node_name{"n3"}));
+  command::command late;
+  late.from = {.level = c.s.constitution().level, .at = c.clock, .why = reason::operator_request};
+  late.what = command::fence_attempt{node_name{"n3"}, c.node("n3").boot, node_name{"n2"}, c.session("n2"), 1};
+  CHECK(apply(c.s, c.s.index().next(), late).answer.refused == refusal::no_need);
+  CHECK(c.attempt("n3") == refusal::none);
+}
+
 TEST_CASE("a shutdown puts all who are here on a standby of their own, at once, and ends when they have gone") {
   orders c;
   c.assemble();

@@ -134,7 +134,10 @@ refusal check(const state& s, const provenance& from, const command::fence_attem
   if (c.executor == c.target) return refusal::not_its_own;
   if (open_attempt(s, c.target)) return refusal::attempt_open;
   if (c.boot != target->boot || is_dead(*target, c.boot)) return refusal::boot_gone;
-  bool wanted = needs_proof(s, c.target) || may_be_revived(s, c.target) || fencing_ordered(s, c.target) || from.by.user;
+  // One that was proposed for an order which has been taken back since: nothing would end it any more.
+  bool outdated = from.why == reason::operator_request && s.constitution().level >= level_of_kinds;
+  bool revives = may_be_revived(s, c.target) && !outdated;
+  bool wanted = needs_proof(s, c.target) || revives || fencing_ordered(s, c.target) || from.by.user;
   return wanted ? refusal::none : refusal::no_need;
 }
 
