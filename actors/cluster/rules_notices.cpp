@@ -68,8 +68,11 @@ bool has_stepped_down(const state& s, const resource_name& resource, const notic
   return h && h->value.role != config::role::promoted && !(past && past->value.failed_promotes > 0);
 }
 
+constexpr std::int32_t exit_not_running = 7; // OCF
+
 // Nobody has changed his role, so there is nothing to tell. Replicas would turn to a primary that is none, or, Redis's, pause
-// before the old one is stopped.
+// before the old one is stopped. A demotion that finds nothing running has its effect, though: MariaDB's replicas let go of
+// a dead primary in that notice, and else fail with it.
 bool was_in_vain(const state& s, const resource_name& resource, const notices& round) {
   bool promotes = round.operation == config::action::promote;
   if (!promotes && round.operation != config::action::demote) return false;
@@ -78,7 +81,7 @@ bool was_in_vain(const state& s, const resource_name& resource, const notices& r
     auto* h = m ? s.find(holder_key{resource, p.ordinal, p.node, m->boot}) : nullptr;
     if (!h || h->value.open) return true; // its node was lost meanwhile
     auto* down = std::get_if<failed>(&h->value.now);
-    return down && (promotes || down->demote);
+    return down && (promotes || (down->demote && down->exit_code != exit_not_running));
   });
 }
 

@@ -74,8 +74,8 @@ struct stage : script {
     for (auto n : {"n1", "n2", "n3"})
       if (open() && open()->asked.contains(node_name{n})) told(n);
   }
-  void end(const char* n, command::act_end how = command::act_end::ok) {
-    CHECK(done("redis", n, how) == refusal::none);
+  void end(const char* n, command::act_end how = command::act_end::ok, int code = 0) {
+    CHECK(done("redis", n, how, code) == refusal::none);
     note();
   }
   // Everybody does as told, until nothing is due.
@@ -212,7 +212,7 @@ TEST_CASE("the notices of a promotion go back to before the demotion that announ
   CHECK(c.s.all<cluster::succession_key>().empty());
 }
 
-TEST_CASE("nobody is told after a demotion that has failed: the stop comes at once") {
+TEST_CASE("nobody is told after a demotion that has failed, unless it found nothing running") {
   stage c;
   c.assign({"n1", "n2"}, "n1");
   c.settle();
@@ -221,8 +221,17 @@ TEST_CASE("nobody is told after a demotion that has failed: the stop comes at on
   c.told_all();
   CHECK(c.go() == lines{"turn before"});
   CHECK(c.go() == lines{"demote n1"});
-  c.end("n1", command::act_end::failed);
-  CHECK(c.go() == lines{"turn acting"});
+  SUBCASE("it may still be promoted") {
+    c.end("n1", command::act_end::failed, 1);
+    CHECK(c.go() == lines{"turn acting"});
+  }
+  SUBCASE("it is dead") {
+    c.end("n1", command::act_end::failed, 7);
+    CHECK(c.go() == lines{"turn acting"});
+    REQUIRE(c.open());
+    c.told_all();
+    CHECK(c.go() == lines{"turn after"});
+  }
   CHECK(c.go() == lines{"begin stop"});
 }
 
