@@ -23,9 +23,8 @@ class Rabbitmq(Rabbit):
 
     def go_on_without(self, c: Any, status: str, newest: Any, behind: Any) -> str | None:
         """The file is what `rabbitmqctl force_boot` leaves for the next start."""
-        log = machines.read(str(machines.disk(newest, f"/var/log/rabbitmq/rabbit@{newest.name}.log")))
         word = machines.disk(newest, f"/var/lib/rabbitmq/mnesia/rabbit@{newest.name}/force_load")
-        if word.exists() or "Error while waiting for Mnesia tables" not in log.rpartition("Starting RabbitMQ")[2]:
+        if word.exists() or "`rabbitmqctl force_boot`" not in status:
             return None
         word.touch()
         for pid in machines.processes(newest, self.program):

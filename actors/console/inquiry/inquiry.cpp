@@ -24,7 +24,7 @@ cluster_status status(const inquire_status& asked) {
   add_stopped(out, asked.known);
   cluster::show_dates(out, *s, now);
   add_weaknesses(out, *s, now);
-  add_positions(out, *s);
+  add_positions(out, *s, now);
   add_unreadable_secrets(out, *s);
   add_ordered_fencings(out, *s);
   return out;

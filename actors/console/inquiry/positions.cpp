@@ -40,15 +40,22 @@ std::string choice(const config::resource& r) {
   return r.agent.type == "galera" ? set(r.name.text + "-bootstrap", "true") + ", then " + score : score;
 }
 
+std::vector<std::string> who_is_away(const cluster::state& s) {
+  std::vector<std::string> away;
+  for (const auto& n : s.config().value.nodes) {
+    const auto* m = cluster::member_of(s, n.name);
+    if (!n.witness && (m == nullptr || !cluster::is_present(*m))) away.push_back(n.name.text);
+  }
+  return away;
+}
+
 finding positions(const cluster::state& s, const config::resource& r) {
   auto noted = noted_of(s, r.name);
   std::vector<std::string> told;
-  std::vector<std::string> away;
+  auto away = who_is_away(s);
   for (const auto& n : s.config().value.nodes) {
     if (n.witness) continue;
-    const auto* m = cluster::member_of(s, n.name);
-    bool here = m != nullptr && cluster::is_present(*m);
-    if (!here) away.push_back(n.name.text);
+    bool here = std::ranges::find(away, n.name.text) == away.end();
     const auto& its = noted[n.name];
     told.push_back(fmt::format("{}{}: {}", n.name.text, here ? "" : " (away)",
                                its.empty() ? "nothing" : fmt::to_string(fmt::join(its, ", "))));
@@ -60,14 +67,45 @@ finding positions(const cluster::state& s, const config::resource& r) {
           fmt::format("{}, choose the most advanced NODE: {}", when, choice(r))};
 }
 
+// None of its instances has come up, and one has been starting for long.
+bool starts_in_vain(const cluster::state& s, const resource_name& r, stamp now) {
+  bool up = false;
+  bool slow = false;
+  cluster::for_each_holder_of(s, r, [&](const cluster::holder_key&, const cluster::holder& h) {
+    up = up || std::holds_alternative<cluster::running>(h.now);
+    slow = slow || (h.open && h.open->action == config::action::start && now >= h.open->since + long_start);
+  });
+  return slow && !up;
+}
+
+bool is_rabbitmq(const config::resource& r) {
+  auto names_it = [](const std::string& text) { return text.find("rabbitmq") != std::string::npos; };
+  return names_it(r.agent.type) || std::ranges::any_of(r.params, [&](const auto& p) { return names_it(p.second); });
+}
+
+finding waiting_for(const std::vector<std::string>& away, const config::resource& r) {
+  return {fmt::format("no instance of {} has come up yet: it may wait for {}", r.name.text, fmt::join(away, ", ")),
+          fmt::format("bring back {}; or, if what is only there may be lost, {}", fmt::join(away, ", "),
+                      is_rabbitmq(r) ? "say `rabbitmqctl force_boot` where it ran last, and end that broker"
+                                     : "tell the service to go on without")};
+}
+
 } // namespace positions_detail
 
-void add_positions(cluster_status& out, const cluster::state& s) {
+void add_positions(cluster_status& out, const cluster::state& s, stamp now) {
+  using namespace positions_detail;
+  const auto& all = s.config().value.resources;
+  auto away = who_is_away(s);
   for (const auto& line : out.services) {
-    if (line.now != service_state::not_promoted || out.findings.size() >= max_findings) continue;
-    const auto& all = s.config().value.resources;
+    bool undecided = line.now == service_state::not_promoted;
+    bool waits = line.cloned && !away.empty() && starts_in_vain(s, line.resource, now);
+    if ((!undecided && !waits) || out.findings.size() >= max_findings) continue;
     auto r = std::ranges::find(all, line.resource, &config::resource::name);
-    if (r != all.end() && r->promotable) add(out.findings, positions_detail::positions(s, *r));
+    if (r == all.end()) continue;
+    if (waits)
+      add(out.findings, waiting_for(away, *r));
+    else if (r->promotable)
+      add(out.findings, positions(s, *r));
   }
 }
 

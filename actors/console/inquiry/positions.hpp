@@ -10,7 +10,10 @@
 
 namespace troupe::console {
 
-// Appends to the findings, for the services that `out` has as promoted nowhere.
-void add_positions(cluster_status& out, const cluster::state& s);
+// Other services wait for who is away while they start, and tell only their own logs. After so long that is suspected.
+inline constexpr std::chrono::seconds long_start{30};
+
+// Appends to the findings, for the services that `out` has as promoted nowhere, and the clones that do not come up.
+void add_positions(cluster_status& out, const cluster::state& s, stamp now);
 
 } // namespace troupe::console

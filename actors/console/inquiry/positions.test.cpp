@@ -24,7 +24,8 @@ struct replicas : cluster::test::script {
     cluster_status out;
     out.services.emplace_back().resource = resource_name{"redis"};
     out.services.back().now = now;
-    add_positions(out, s);
+    out.services.back().cloned = true;
+    add_positions(out, s, clock);
     return out.findings.empty() ? std::string() : text_of(out.findings[0]);
   }
 };
@@ -52,6 +53,22 @@ TEST_CASE("who is away may be the most advanced; Galera must be told to begin") 
                     "or, if what is only there may be lost, choose the most advanced NODE: "
                     "`troupe attribute set NODE redis-bootstrap true --until-reboot`, then "
                     "`troupe attribute set NODE master-redis 100 --until-reboot`");
+}
+
+TEST_CASE("a clone that does not come up while a node is away may wait for that") {
+  replicas c("rabbitmq-server");
+  c.assemble();
+  REQUIRE(c.start("redis", "n1") == refusal::none);
+  c.lose("n3");
+  CHECK(c.told(service_state::under_way).empty());
+  c.clock += long_start;
+  CHECK(c.told(service_state::under_way) ==
+        "no instance of redis has come up yet: it may wait for n3; bring back n3; or, if what is only there may be "
+        "lost, say `rabbitmqctl force_boot` where it ran last, and end that broker");
+  c.done("redis", "n1");
+  c.start("redis", "n2");
+  c.clock += long_start;
+  CHECK(c.told(service_state::under_way).empty());
 }
 
 } // namespace troupe::positions_test
