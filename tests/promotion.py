@@ -124,6 +124,13 @@ def test_one_is_promoted(c):
               "10" if n == one else "5")
     equal({a["node"]: a["value"] for a in c[one].troupe("attributes", "--json").json["attributes"]
            if (a["lasts"], a["name"]) == ("reboot", "master-db")}, {n: "10" if n == one else "5" for n in NODES})
+    def updater(*words):
+        return inside(c, one, "env", "TROUPE_CONTROL=/run/troupe/control.sock", f"OCF_RESKEY_CRM_meta_on_node={one}",
+                      str(c.bin / "agent-commands/attrd_updater"), *words)
+
+    for node, value in [("n1", "value++"), ("n1", "value+=4"), ("n3", "value++")]:
+        updater("-n", "tries", "-N", node, "-U", value)
+    equal(updater("-n", "tries", "-Q", "-A"), 'name="tries" host="n1" value="5"\nname="tries" host="n3" value="1"')
     members = inside(c, one, "env", "TROUPE_CONTROL=/run/troupe/control.sock", str(c.bin / "agent-commands/cibadmin"),
                      "-Q", "--xpath", "//node_state[@crmd='online']//nvpair[@name='master-db']")
     equal([line.strip() for line in members.splitlines()], [

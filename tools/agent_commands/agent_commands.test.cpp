@@ -163,6 +163,15 @@ TEST_CASE("such an attribute can be asked for: agents do; and a name that only r
   CHECK(updater("-n #health-cpu -U red -d 30s") == "set n1 reboot #health-cpu=red");
 }
 
+TEST_CASE("an update may count up") {
+  CHECK(read_crm_attribute(words_of("-n a -v value++"), on_n1)->adds == 1);
+  CHECK(read_attrd_updater(words_of("-n a -U value+=5"), on_n1)->adds == 5);
+  CHECK_FALSE(read_attrd_updater(words_of("-n a -U value"), on_n1)->adds);
+  CHECK(increased({}, 1) == "1");
+  CHECK(increased("41", 1) == "42");
+  CHECK(increased("red", 5) == "5");
+}
+
 TEST_CASE("a query's answer, as each command prints it") {
   CHECK(text_of(*read_crm_master(words_of("-G -q"), on_n1), "5") == "5\n");
   CHECK(text_of(*read_crm_attribute(words_of("-p -G"), on_n1), "5") == "scope=status  name=master-redis value=5\n");

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <charconv>
 
 namespace troupe::agent_commands {
 
@@ -58,6 +59,7 @@ const std::vector<option> attrd_updater_options{{'n', "name", takes::value},
                                                 {'Y', "update-delay"},
                                                 {'l', "lifetime", takes::value},
                                                 {'Q', "query"},
+                                                {'A', "all"},
                                                 {'D', "delete"},
                                                 {'N', "node", takes::value},
                                                 {'d', "delay", takes::value},
@@ -145,11 +147,24 @@ std::string other_way(attribute_order& o, const surroundings& from) {
          (word->carried_out ? " does nothing as an attribute here: " : " is not carried out by this version: ") + way;
 }
 
+std::int32_t number_in(std::string_view text) {
+  std::int32_t number = 0;
+  std::from_chars(text.data(), text.data() + text.size(), number);
+  return number;
+}
+
+std::optional<std::int32_t> increase_in(std::string_view value) {
+  constexpr std::string_view by = "value+=";
+  if (value == "value++") return 1;
+  return value.starts_with(by) ? std::optional(number_in(value.substr(by.size()))) : std::nullopt;
+}
+
 result<attribute_order> finished(attribute_order out, const std::vector<given>& all, std::string_view updates,
                                  const surroundings& from) {
   if (out.item.name.empty()) return failure("which attribute? --name");
   if (out.item.name.size() > command::max_attribute_name) return failure("the name is too long");
   if (out.wanted == what::update) out.item.value = first_of(all, updates).value_or("");
+  out.adds = increase_in(out.item.value.value_or(""));
   if (out.item.value && out.item.value->size() > command::max_attribute_value) return failure("the value is too long");
   if (auto way = other_way(out, from); !way.empty()) return failure(way);
   return out;
@@ -219,7 +234,12 @@ result<attribute_order> read_attrd_updater(const std::vector<std::string>& words
               {}};
   out.wanted = wanted_by(*all, "UvB", 'D', 'Q');
   out.how = show::attrd;
+  out.of_all = has(*all, 'A');
   return finished(std::move(out), *all, "UvB", from);
+}
+
+std::string increased(const std::optional<std::string>& value, std::int32_t by) {
+  return std::to_string((score{number_in(value.value_or(""))} + score{by}).value());
 }
 
 std::string text_of(const attribute_order& asked, const std::string& value) {

@@ -24,6 +24,8 @@ struct attribute_order {
   std::optional<std::string> otherwise{}; // what a query says where there is no value
   enum class show : std::uint8_t { value, sentence, attrd };
   show how{};
+  bool of_all = false;                // a query is about every node
+  std::optional<std::int32_t> adds{}; // an update says "value++" or "value+=N"
   // Pacemaker does something when this one is set: it is ordered here, and no attribute.
   std::optional<console::request> instead{};
 };
@@ -31,6 +33,9 @@ struct attribute_order {
 result<attribute_order> read_crm_attribute(const std::vector<std::string>& words, const surroundings& from);
 result<attribute_order> read_crm_master(const std::vector<std::string>& words, const surroundings& from);
 result<attribute_order> read_attrd_updater(const std::vector<std::string>& words, const surroundings& from);
+
+// The number that stands there, with so much more; what is none counts as 0.
+std::string increased(const std::optional<std::string>& value, std::int32_t by);
 
 // What a query prints, with its end of line.
 std::string text_of(const attribute_order& asked, const std::string& value);

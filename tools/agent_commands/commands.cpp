@@ -68,6 +68,19 @@ result<node_name> meant(const node_name& named, const surroundings& from, int& c
   return another ? named : node_name{from.node};
 }
 
+int query_all(attribute_order o) {
+  int code = ok;
+  auto all = asked<console::attribute_list>(console::ask_attributes{}, code);
+  if (!all) return code;
+  if (all->left_out > 0) return say_why("the cluster has more attributes than fit into an answer", error);
+  std::erase_if(all->items, [&](auto& i) { return i.name != o.item.name || i.lasts != o.item.lasts; });
+  for (auto& item : all->items) {
+    o.item.node = item.node;
+    print(text_of(o, item.value.value_or("")));
+  }
+  return all->items.empty() ? no_such : ok;
+}
+
 int do_it(attribute_order o, const surroundings& from) {
   if (o.wanted == attribute_order::what::nothing) return ok;
   if (o.instead) return give(*o.instead);
@@ -75,6 +88,12 @@ int do_it(attribute_order o, const surroundings& from) {
   auto node = meant(o.item.node, from, code);
   if (!node) return code;
   o.item.node = *node;
+  if (o.wanted == attribute_order::what::query && o.of_all) return query_all(std::move(o));
+  if (o.adds) {
+    auto was = asked<console::attribute_value>(console::ask_attribute{o.item.node, o.item.lasts, o.item.name}, code);
+    if (!was) return code;
+    o.item.value = increased(was->value, *o.adds);
+  }
   if (o.wanted != attribute_order::what::query) {
     (void)asked<console::noted>(console::note_attribute{o.item}, code);
     return code;
