@@ -46,6 +46,8 @@ public:
       machines_[line.machine].seeks = true;
     else if (line.text.find("cannot be proved dead") != std::string_view::npos)
       machines_[line.machine].seeks = false, machines_[line.machine].since = line.at;
+    if (line.text.find(" could not be stopped: ") != std::string_view::npos) // without its agent no call begins
+      machines_[line.machine].stopped_at = line.at;
     if (line.text.find("by itself: no leader was heard") == std::string_view::npos || !configuration()) return;
     if (configuration()->no_quorum == config::no_quorum_policy::freeze && configured_since() + settled_in < line.at)
       report(line.at, "I15",
