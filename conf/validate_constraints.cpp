@@ -1,4 +1,5 @@
 #include "conf/validation.hpp"
+#include "messages/actions.hpp"
 #include "messages/condition.hpp"
 #include "messages/node_kinds.hpp"
 #include "messages/ticket.hpp"
@@ -106,8 +107,7 @@ static void check_choice(subject& s, const key_path& at, const config::order& o)
   }
   if (o.or_first.empty() && o.at_least == 0) return;
   auto key = at / (o.or_first.empty() ? "at-least" : "or");
-  bool up = o.first_action == config::action::start || o.first_action == config::action::promote;
-  if (!up || o.kind != config::order_kind::mandatory)
+  if (!brings_up(o.first_action) || o.kind != config::order_kind::mandatory)
     s.error(key, "only a mandatory order after a start or a promotion counts what is up", "remove it");
   named.erase(o.then);
   bool clones = std::ranges::any_of(named, [&](auto& name) { return !s.find(name) || s.many(*s.find(name)); });

@@ -1,4 +1,5 @@
 #include "actors/resource/lone_stop.hpp"
+#include "messages/actions.hpp"
 
 #include <algorithm>
 
@@ -20,10 +21,6 @@ void all_before(pairs& out, const std::vector<resource_name>& first, const std::
   for (auto& f : first)
     for (auto& s : second)
       if (f != s) out.insert({f, s});
-}
-
-bool brings_up(action a) {
-  return a == action::start || a == action::promote;
 }
 
 void read_orders(pairs& out, const config::cluster& c) {

@@ -168,7 +168,7 @@ private:
   // A start that waits, because it has failed again and again.
   [[nodiscard]] bool retried(const command::act& a) const {
     auto* past = s_.find(cluster::failure_key{r_, a.at.node});
-    return a.action == action::start && past && pacing::pause_after(past->value.in_a_row()) > duration{};
+    return a.action == action::start && past && cluster::restart_pause(past->value.in_a_row()) > duration{};
   }
 
   // A daemon has joined anew, and has yet to say whether its instance runs: that would be passed over.

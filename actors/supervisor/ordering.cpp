@@ -1,6 +1,7 @@
 #include "actors/supervisor/ordering.hpp"
 
 #include "actors/scheduler/native/companions.hpp"
+#include "messages/actions.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -56,14 +57,6 @@ private:
   std::map<resource_name, instances> kinds_;
 };
 
-bool of_a_role(config::action a) {
-  return a == config::action::promote || a == config::action::demote;
-}
-
-bool brings_up(config::action a) {
-  return a == config::action::start || a == config::action::promote;
-}
-
 } // namespace
 
 ordering::ordering(const config::cluster& c) {
@@ -116,7 +109,7 @@ ordering::ordering(const config::cluster& c) {
     names.insert(names.begin(), o.first);
     bool tied = false;
     for (auto& then : named.members_of(o.then)) {
-      if (of_a_role(o.then_action) && !named.instances_of(then).promotable) continue;
+      if (changes_role(o.then_action) && !named.instances_of(then).promotable) continue;
       for (auto& name : names)
         for (auto& first : named.counted_of(name, o.first_action)) {
           link(first, then, kind);
@@ -138,7 +131,7 @@ ordering::ordering(const config::cluster& c) {
         // Of a group whose others have roles one may have none: of it the start counts, and nothing is done to it.
         auto first_action = o.first_action;
         if (first_action == config::action::promote && !one.promotable) first_action = config::action::start;
-        if ((of_a_role(first_action) && !one.promotable) || (of_a_role(o.then_action) && !two.promotable)) continue;
+        if ((changes_role(first_action) && !one.promotable) || (changes_role(o.then_action) && !two.promotable)) continue;
         bool mandatory = o.kind == config::order_kind::mandatory;
         edge kind{{}, first_action, o.then_action, mandatory, o.symmetrical, one.many && two.many && two.interleave};
         if (one.many && brings_up(first_action) && brings_up(o.then_action)) {

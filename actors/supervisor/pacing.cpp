@@ -18,12 +18,8 @@ duration doubled(duration first, std::uint32_t times, duration most) {
 
 } // namespace
 
-duration pacing::pause_after(std::uint32_t failures) {
-  return cluster::restart_pause(failures);
-}
-
 std::optional<stamp> pacing::paused_until(const step& s, const cluster::failures& past, stamp now) {
-  auto until = past.last + std::chrono::ceil<stamp::duration>(pause_after(past.in_a_row()));
+  auto until = past.last + std::chrono::ceil<stamp::duration>(cluster::restart_pause(past.in_a_row()));
   return is_start(s) && now < until ? std::optional(until) : std::nullopt;
 }
 
@@ -36,7 +32,7 @@ void pacing::advised(std::vector<step> steps, const std::map<node_name, past_fai
     if (on_its_way_.contains(s.at) || std::ranges::any_of(on_its_way_, crosses)) continue;
     auto due = now;
     if (auto failed = past.find(s.at.node); is_start(s) && failed != past.end()) {
-      due = std::max(now, failed->second.last + pause_after(failed->second.count));
+      due = std::max(now, failed->second.last + cluster::restart_pause(failed->second.count));
       // When the calendar was set back the failure seems to be as young as before.
       auto before = waiting_.find(s.at);
       if (before != waiting_.end() && is_start(before->second.what)) due = std::min(due, before->second.at);

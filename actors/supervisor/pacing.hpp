@@ -29,9 +29,6 @@ public:
   static constexpr duration first_pause = cluster::first_restart_pause;
   static constexpr duration longest = cluster::longest_restart_pause;
 
-  // How long a start waits after so many failures in a row on its node.
-  static duration pause_after(std::uint32_t failures);
-
   // The same as a time of the calendar, if the step is a start and that lies ahead; for people.
   static std::optional<stamp> paused_until(const step& s, const cluster::failures& past, stamp now);
 

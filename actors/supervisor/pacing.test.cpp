@@ -34,11 +34,11 @@ TEST_CASE("no act goes out while a turn of its round of notices is on its way") 
 }
 
 TEST_CASE("a start waits longer with each failure on its node, the first retry comes at once") {
-  CHECK(pacing::pause_after(0) == 0s);
-  CHECK(pacing::pause_after(1) == 0s);
-  CHECK(pacing::pause_after(2) == 500ms);
-  CHECK(pacing::pause_after(4) == 2s);
-  CHECK(pacing::pause_after(1000) == 30s);
+  CHECK(cluster::restart_pause(0) == 0s);
+  CHECK(cluster::restart_pause(1) == 0s);
+  CHECK(cluster::restart_pause(2) == 500ms);
+  CHECK(cluster::restart_pause(4) == 2s);
+  CHECK(cluster::restart_pause(1000) == 30s);
   pacing p;
   p.advised({start_on("n1"), start_on("n2")}, failed("n1", 3), t0);
   CHECK(p.due(t0).size() == 1);

@@ -19,7 +19,7 @@ using config::action;
 // Its next start is not to be before a while after the last failure.
 bool situation::pauses(const resource_name& r, const node_name& n) const {
   auto* past = s_.find(cluster::failure_key{r, n});
-  return past && s_.now() < past->value.last + pacing::pause_after(past->value.in_a_row());
+  return past && s_.now() < past->value.last + cluster::restart_pause(past->value.in_a_row());
 }
 
 // It is being stopped, or could be at once; promoted ones are demoted for that.

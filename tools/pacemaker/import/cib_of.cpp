@@ -1,5 +1,6 @@
 #include "tools/pacemaker/import/cib_of.hpp"
 
+#include "messages/actions.hpp"
 #include "messages/node_kinds.hpp"
 #include "messages/numbered.hpp"
 #include "messages/ticket.hpp"
@@ -282,8 +283,7 @@ private:
 
   void order(pugi::xml_node to, const std::string& id, const config::order& o) const {
     bool serial = o.kind == config::order_kind::serial;
-    auto up = [](config::action a) { return a == config::action::start || a == config::action::promote; };
-    bool reverse = o.symmetrical && !serial && up(o.first_action) && up(o.then_action);
+    bool reverse = o.symmetrical && !serial && brings_up(o.first_action) && brings_up(o.then_action);
     named_values said{{"id", id},
                       {"kind", serial                                    ? "Serialize"
                                : o.kind == config::order_kind::mandatory ? "Mandatory"

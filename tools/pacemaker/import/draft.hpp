@@ -18,6 +18,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 namespace troupe::pacemaker::import_cib {
@@ -127,6 +128,8 @@ private:
   [[nodiscard]] bool is_promotable(const std::string& name) const;
   void colocations();
   void orders();
+  void add_order(config::order to, const std::string& id);
+  void containers();
   void choices();
   bool is_of_connection(sched::resource_id r) const;
   void tickets();
@@ -150,8 +153,10 @@ private:
   draft out_;
   std::map<std::string, sched::resource_id, std::less<>> ids_;
   std::map<std::string, std::string, std::less<>> name_of_; // id of what constraints may name -> our name
-  std::set<std::string, std::less<>> left_out_, met_;       // ids
-  std::set<std::string> names_, device_names_;              // ours; resources and groups share theirs
+  // Where an order stands in the list, by its two actions.
+  std::map<std::tuple<std::string, config::action, std::string, config::action>, std::size_t> orders_;
+  std::set<std::string, std::less<>> left_out_, met_; // ids
+  std::set<std::string> names_, device_names_;        // ours; resources and groups share theirs
   std::vector<met_device> devices_;
   bool by_watchdog_ = false;                          // a watchdog resets who is cut off, and that is relied on
   std::set<std::string, std::less<>> proves_nothing_; // ids of devices

@@ -1,4 +1,5 @@
 // Colocations and orders: pairs of names, as the scheduler's input has them.
+#include "messages/actions.hpp"
 #include "messages/ticket.hpp"
 #include "tools/pacemaker/import/draft.hpp"
 
@@ -15,6 +16,7 @@ void drafter::constraints() {
   orders();
   choices();
   tickets();
+  containers();
 }
 
 bool drafter::is_of_connection(sched::resource_id r) const {
@@ -120,37 +122,40 @@ std::optional<config::action> action_of(sched::task t) {
   }
 }
 
+// The same two, the other way round; it has no reverse itself.
+config::order reverse_of(const config::order& o) {
+  return {o.then, undoing(o.then_action), o.first, undoing(o.first_action), o.kind, false};
+}
+
 // Here only an order of starts and promotions has a reverse. Of another one it is written out.
 std::vector<config::order> both_ways(config::order o) {
-  using enum config::action;
-  auto up = [](config::action a) { return a == start || a == promote; };
-  auto undone = [](config::action a) {
-    return a == start ? stop : a == stop ? start : a == promote ? demote : promote;
-  };
-  if (!o.symmetrical || o.kind == config::order_kind::serial || (up(o.first_action) && up(o.then_action))) return {o};
-  config::order reverse{o.then, undone(o.then_action), o.first, undone(o.first_action), o.kind, true};
-  if (!up(o.first_action) && !up(o.then_action)) return {reverse};
-  o.symmetrical = reverse.symmetrical = false;
+  auto up = (brings_up(o.first_action) ? 1 : 0) + (brings_up(o.then_action) ? 1 : 0);
+  if (!o.symmetrical || o.kind == config::order_kind::serial || up == 2) return {o};
+  auto reverse = reverse_of(o);
+  if (up == 0) return reverse.symmetrical = true, std::vector{reverse};
+  o.symmetrical = false;
   return {o, reverse};
 }
 
 } // namespace
 
-void drafter::orders() {
-  std::map<std::tuple<std::string, config::action, std::string, config::action>, std::size_t> known;
+// Of two orders of the same actions the stronger one stays, and of the other what it says of the way back.
+void drafter::add_order(config::order to, const std::string& id) {
   auto& list = out_.cluster.orders;
-  auto add = [&](const config::order& to, const std::string& id) {
-    auto [at, fresh] = known.emplace(std::tuple{to.first, to.first_action, to.then, to.then_action}, list.size());
-    if (fresh)
-      list.push_back(to);
-    else if (list[at->second] == to)
-      remark("order twice", fmt::format("{}: said before; left out", id));
-    else if (to.kind == config::order_kind::mandatory && list[at->second].kind != to.kind) {
-      list[at->second] = to;
-      remark("order twice", fmt::format("{}: said before as optional; that is left out", id));
-    } else
-      remark("order twice", fmt::format("{}: said before in another way; left out", id));
-  };
+  auto [at, fresh] = orders_.emplace(std::tuple{to.first, to.first_action, to.then, to.then_action}, list.size());
+  if (fresh) return list.push_back(std::move(to));
+  auto& kept = list[at->second];
+  if (kept == to) return remark("order twice", fmt::format("{}: said before; left out", id));
+  remark("order twice", fmt::format("{}: said before in another way; they are written as one", id));
+  if (to.kind == config::order_kind::mandatory && kept.kind != to.kind) std::swap(kept, to);
+  if (kept.kind == to.kind) {
+    kept.symmetrical = kept.symmetrical || to.symmetrical;
+    kept.at_least = kept.at_least == 0 || to.at_least == 0 ? 0 : std::max(kept.at_least, to.at_least);
+  } else if (to.symmetrical && !kept.symmetrical)
+    add_order(reverse_of(to), id);
+}
+
+void drafter::orders() {
   for (auto& o : in_.orders) {
     auto& id = in_.constraint_names[o.origin.at()];
     auto first = named(o.first, id), then = named(o.then, id);
@@ -166,10 +171,7 @@ void drafter::orders() {
       differs("order action", fmt::format("{}: of an action that has no counterpart; left out", id));
       continue;
     }
-    auto by_role = [](config::action does) {
-      return does == config::action::promote || does == config::action::demote;
-    };
-    if ((by_role(*a) && !is_promotable(first)) || (by_role(*b) && !is_promotable(then))) {
+    if ((changes_role(*a) && !is_promotable(first)) || (changes_role(*b) && !is_promotable(then))) {
       remark("order", fmt::format("{}: of a promotion that never comes about; left out", id));
       continue;
     }
@@ -181,11 +183,24 @@ void drafter::orders() {
                                                             : config::order_kind::optional,
                      o.symmetrical};
     if (o.kind == sched::order_kind::serialize) to.kind = config::order_kind::serial, to.symmetrical = true;
-    if (to.kind == config::order_kind::mandatory && (*a == config::action::start || *a == config::action::promote))
+    if (to.kind == config::order_kind::mandatory && brings_up(*a))
       to.at_least = std::min(o.minimum, config::max_instances);
     else if (o.minimum > 0)
       differs("require-all", fmt::format("{}: only a mandatory order after a start counts instances", id));
-    for (auto& each : both_ways(to)) add(each, id);
+    for (auto& each : both_ways(to)) add_order(each, id);
+  }
+}
+
+// The meta attribute `container`, where that is no guest: it is where the other one is, and comes after it.
+void drafter::containers() {
+  for (auto r : ids_of(in_.resources)) {
+    auto& inside = in_.resources[r];
+    if (!inside.container.valid() || inside.remote_connection) continue;
+    auto what = name_of_.find(inside.name), with = name_of_.find(in_.resources[inside.container].name);
+    auto is_its_machine = [&](auto& n) { return n.container == inside.container; };
+    if (what == name_of_.end() || with == name_of_.end() || std::ranges::any_of(in_.nodes, is_its_machine)) continue;
+    out_.cluster.colocations.push_back({what->second, {}, with->second, {}});
+    add_order({.first = with->second, .then = what->second}, inside.name);
   }
 }
 

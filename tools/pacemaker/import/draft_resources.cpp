@@ -344,10 +344,10 @@ void drafter::promotable(const cib::resource& clone, const cib::resource& inner,
   to.promotable = config::promotable_options{std::max(1u, std::min(r.promoted_max, config::max_instances)),
                                              std::max(1u, std::min(r.promoted_node_max, config::max_instances))};
   auto target = to.target == config::role::stopped ? sched::role::stopped : known(inner.id).target;
+  if (r.promoted_max == 0 && target != sched::role::stopped) target = sched::role::unpromoted;
   to.target = target == sched::role::stopped      ? config::role::stopped
               : target == sched::role::unpromoted ? config::role::started
                                                   : config::role::promoted;
-  if (r.promoted_max == 0) differs("promoted-max", fmt::format("{}: promoted-max=0", clone.id));
 }
 
 bool drafter::can_be_numbered(const cib::resource& clone) const {
@@ -379,7 +379,6 @@ void drafter::clone(const cib::resource& from) {
   if (from.children.empty()) return leave_out(from, "clone", "it has no member");
   auto& inner = from.children.front();
   if (inner.standard == "stonith") return device(inner); // it needs no place, and so no second one
-  if (r.clone_max == 0u) return leave_out(from, "clone-max", "clone-max=0");
   if (r.promotable && !can_.promotable)
     return leave_out(from, "promotable", "promotable resources are not carried out by this version");
   bool of_units = takes_no_more_than_a_name(inner.standard) ||
@@ -388,7 +387,12 @@ void drafter::clone(const cib::resource& from) {
     return leave_out(from, "promotable unit", "a unit or an init script cannot be promoted");
   if (!ids_.contains(inner.id)) return leave_out(from, "clone", "its member cannot be used");
   config::clone_options c;
-  if (r.clone_max) c.max = std::min(*r.clone_max, config::max_instances);
+  // None at all is a way to stop it. Left out, it would no longer hold back what needs it.
+  bool none = r.clone_max == 0u;
+  if (none) remark("clone-max", fmt::format("{}: clone-max=0 is target = \"stopped\" here", from.id));
+  if (r.promotable && r.promoted_max == 0)
+    remark("promoted-max", fmt::format("{}: promoted-max=0 is target = \"started\" here", from.id));
+  if (r.clone_max && !none) c.max = std::min(*r.clone_max, config::max_instances);
   c.interleave = r.interleave;
   c.ordered = r.ordered;
   c.notify = r.notify && !takes_no_more_than_a_name(inner.standard); // whose agent has nothing that could be told
@@ -412,6 +416,8 @@ void drafter::clone(const cib::resource& from) {
     if (!r.promotable || c != config::clone_options{}) to.clone = c; // a promotable one is a clone anyhow
     out_.sections.push_back({conf::named_kind::resource, to.name.text});
   }
+  for (auto i = written; none && i < out_.cluster.resources.size(); ++i)
+    out_.cluster.resources[i].target = config::role::stopped;
   for (auto i = written; r.promotable && i < out_.cluster.resources.size(); ++i)
     promotable(from, inner, out_.cluster.resources[i]);
   for (auto i = written; i < out_.cluster.resources.size(); ++i)

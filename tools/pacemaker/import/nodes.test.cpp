@@ -59,17 +59,56 @@ TEST_CASE("orders that count, or only keep apart in time; and what is not looked
   CHECK_FALSE(d.cluster.locations.at(0).look);
 }
 
+using lines = std::vector<std::string>;
+
+lines orders_of(const draft& d) {
+  lines all;
+  for (auto& o : d.cluster.orders)
+    all.push_back(std::string(name_of(o.first_action)) + " " + o.first + ", " + std::string(name_of(o.then_action)) +
+                  " " + o.then + (o.symmetrical ? ", and back" : "") +
+                  (o.kind == config::order_kind::mandatory ? "" : ": " + std::string(name_of(o.kind))));
+  return all;
+}
+
+TEST_CASE("of two orders of the same two nothing is lost") {
+  auto orders = [](const std::string& one, const std::string& other) {
+    auto both = R"(<rsc_order id="o" first="a" then="b" )" + one + R"(/><rsc_order id="p" )" + other + "/>";
+    return orders_of(drafted(cib_with(dummy("a") + dummy("b"), both)));
+  };
+  std::string one_way = R"(symmetrical="false")";
+  CHECK(orders(one_way, R"(first="b" then="a" first-action="stop")") == lines{"start a, start b, and back"});
+  CHECK(orders(one_way, R"(first="a" then="b" kind="Optional")") ==
+        lines{"start a, start b", "stop b, stop a: optional"});
+  CHECK(orders(R"(kind="Optional")", R"(first="a" then="b" )" + one_way) ==
+        lines{"start a, start b", "stop b, stop a: optional"});
+  CHECK(orders(R"(kind="Serialize")", R"(first="a" then="b")") == lines{"start a, start b, and back"});
+}
+
+TEST_CASE("what is in a container that is no guest is with it, and comes after it") {
+  auto inside = R"(<primitive id="b" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="m">)" +
+                option("container", "a") + "</meta_attributes></primitive>";
+  auto d = drafted(cib_with(dummy("a") + inside));
+  CHECK(orders_of(d) == lines{"start a, start b, and back"});
+  CHECK(d.cluster.colocations == std::vector<config::colocation>{{"b", {}, "a", {}}});
+}
+
+TEST_CASE("a clone of no instances still holds back what needs it, and with no promoted one it is not promoted") {
+  auto clone = [](const std::string& meta) {
+    auto text = R"(<clone id="c"><meta_attributes id="m">)" + meta + "</meta_attributes>" + dummy("a") + "</clone>";
+    return drafted(cib_with(text + dummy("b"), R"(<rsc_order id="o" first="c" then="b"/>)"));
+  };
+  auto none = clone(option("clone-max", "0"));
+  CHECK(none.cluster.resources.at(0).target == config::role::stopped);
+  CHECK(orders_of(none) == lines{"start a, start b, and back"});
+  auto replicas = clone(option("promotable", "true") + option("promoted-max", "0"));
+  CHECK(replicas.cluster.resources.at(0).target == config::role::started);
+}
+
 TEST_CASE("the reverse of an order of stops is written out") {
   auto orders = [](const std::string& actions) {
-    std::vector<std::string> all;
     auto order = R"(<rsc_order id="o" first="a" then="b" )" + actions + "/>";
-    auto d = drafted(cib_with(dummy("a") + dummy("b"), order));
-    for (auto& o : d.cluster.orders)
-      all.push_back(std::string(name_of(o.first_action)) + " " + o.first + ", " + std::string(name_of(o.then_action)) +
-                    " " + o.then + (o.symmetrical ? ", and back" : ""));
-    return all;
+    return orders_of(drafted(cib_with(dummy("a") + dummy("b"), order)));
   };
-  using lines = std::vector<std::string>;
   CHECK(orders(R"(first-action="stop" then-action="stop")") == lines{"start b, start a, and back"});
   CHECK(orders(R"(first-action="stop" then-action="stop" symmetrical="false")") == lines{"stop a, stop b"});
   CHECK(orders(R"(first-action="stop" then-action="start")") == lines{"stop a, start b", "stop b, start a"});
