@@ -171,9 +171,10 @@ private:
     return a.action == action::start && past && cluster::restart_pause(past->value.in_a_row()) > duration{};
   }
 
-  // A daemon has joined anew, and has yet to say whether its instance runs: that would be passed over.
+  // A daemon has joined anew, and has yet to say whether an instance runs there: that would be passed over.
   [[nodiscard]] bool any_unseen() const {
-    return std::ranges::any_of(sees_.held_on(r_), [&](auto& n) {
+    return std::ranges::any_of(s_.all<cluster::inventory_key>(), [&](auto& open) {
+      auto& n = open.first.node;
       return cluster::acting_session(s_, n) && cluster::not_inventoried(s_, r_, n);
     });
   }

@@ -342,6 +342,22 @@ TEST_CASE("the others are told of who went with its node, before anything is sta
   CHECK(c.settle() == lines{"turn after", "begin start", "turn before", "start n1", "turn acting", "turn after"});
 }
 
+TEST_CASE("of who went with its node nobody is told before all have looked: a system may have started one") {
+  stage c;
+  c.assign({"n1"});
+  c.settle();
+  c.join("n2", 2);
+  c.join("n1", 2);
+  c.probe("n1", "redis");
+  c.note();
+  CHECK(c.go().empty());
+  c.probe("n2", "redis", command::finding::started);
+  c.note();
+  CHECK(c.go() == lines{"begin stop"});
+  REQUIRE(c.open());
+  CHECK(c.open()->asked.contains(node_name{"n2"}));
+}
+
 TEST_CASE("who is found failed after a boot is told of its own stop, and that it will be started again") {
   stage c;
   c.assign({"n1"});
