@@ -13,6 +13,7 @@
 //
 // Agents expect a demotion and the promotion that follows it to be told as one change. So the round of a promotion that a
 // demotion has announced goes back to before that one (`succession`).
+#include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
 #include "messages/level.hpp"
@@ -70,9 +71,15 @@ bool has_stepped_down(const state& s, const resource_name& resource, const notic
 
 constexpr std::int32_t exit_not_running = 7; // OCF
 
+bool has_successor(const state& s, const resource_name& resource, const notices& round) {
+  return std::ranges::any_of(round.active, [&](auto& p) {
+    return p.role != config::role::promoted && promotion_score(s, resource, p.node).value_or(score{}) > score{};
+  });
+}
+
 // Nobody has changed his role, so there is nothing to tell. Replicas would turn to a primary that is none, or, Redis's, pause
-// before the old one is stopped. A demotion that finds nothing running has its effect, though: MariaDB's replicas let go of
-// a dead primary in that notice, and else fail with it.
+// before the old one is stopped. But that the demotion found nothing running is told where no promotion is in sight:
+// MariaDB's replicas let go of a dead primary in that notice, and only then elect another.
 bool was_in_vain(const state& s, const resource_name& resource, const notices& round) {
   bool promotes = round.operation == config::action::promote;
   if (!promotes && round.operation != config::action::demote) return false;
@@ -81,7 +88,8 @@ bool was_in_vain(const state& s, const resource_name& resource, const notices& r
     auto* h = m ? s.find(holder_key{resource, p.ordinal, p.node, m->boot}) : nullptr;
     if (!h || h->value.open) return true; // its node was lost meanwhile
     auto* down = std::get_if<failed>(&h->value.now);
-    return down && (promotes || (down->demote && down->exit_code != exit_not_running));
+    if (!down || promotes) return down != nullptr;
+    return down->demote && (down->exit_code != exit_not_running || has_successor(s, resource, round));
   });
 }
 

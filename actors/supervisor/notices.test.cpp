@@ -212,7 +212,7 @@ TEST_CASE("the notices of a promotion go back to before the demotion that announ
   CHECK(c.s.all<cluster::succession_key>().empty());
 }
 
-TEST_CASE("nobody is told after a demotion that has failed, unless it found nothing running") {
+TEST_CASE("nobody is told after a demotion that has failed, unless it found nothing running and none offers to follow") {
   stage c;
   c.assign({"n1", "n2"}, "n1");
   c.settle();
@@ -223,6 +223,11 @@ TEST_CASE("nobody is told after a demotion that has failed, unless it found noth
   CHECK(c.go() == lines{"demote n1"});
   SUBCASE("it may still be promoted") {
     c.end("n1", command::act_end::failed, 1);
+    CHECK(c.go() == lines{"turn acting"});
+  }
+  SUBCASE("it is dead, and the other one has a score") {
+    c.say(command::attributes{{{node_name{"n2"}, command::lifetime::reboot, "master-redis", "1"}}}, "n2");
+    c.end("n1", command::act_end::failed, 7);
     CHECK(c.go() == lines{"turn acting"});
   }
   SUBCASE("it is dead") {
