@@ -98,6 +98,7 @@ guard::outputs guard::consider(instant now) {
 guard::outputs guard::armed(instant now, std::optional<std::chrono::seconds> timeout) {
   device_ = timeout ? device::armed : device::idle;
   timeout_ = timeout.value_or(std::chrono::seconds{});
+  pace_ = timers_.lease_fresh;
   if (!timeout) arm_at_ = now + arm_again;
   renew_at_ = now;
   return consider(now);
@@ -110,7 +111,8 @@ guard::outputs guard::renewed(instant now, bool taken) {
   bool in_time = taken && now <= since + fresh_;
   if (device_ == device::armed && in_time) out.emplace_back(feed{});
   // A refusal means that another session is about to come.
-  renew_at_ = in_time ? since + fresh_ : now + (taken ? duration{} : fresh_ / 2);
+  auto pace = std::min(fresh_, pace_);
+  renew_at_ = in_time ? since + pace : now + (taken ? duration{} : pace / 2);
   auto more = consider(now);
   out.insert(out.end(), more.begin(), more.end());
   return out;

@@ -14,7 +14,7 @@
 // Arming feeds as well. So it is done in a new session only, with which the lease of the one before has ended, or when
 // this node has let go of it: then no lease answers for what is held now (rules_leases.cpp).
 //
-// Another `tolerate` counts for the device when it is armed next.
+// Another `tolerate` counts for the device when it is armed next. Until then it is fed as often as before.
 //
 // Rejected: feeding as long as a leader is heard. Its ticks may still come when nobody hears this node any more.
 #pragma once
@@ -98,6 +98,7 @@ private:
   std::optional<instant> asked_{}; // a lease is on its way since
   instant last_asked_{};
   duration fresh_{};  // as it was when that lease was asked for: it says how long it lasts
+  duration pace_{};   // as it was when the device was armed: so often that must be fed
   bool news_ = false; // since the last lease was asked for
 };
 

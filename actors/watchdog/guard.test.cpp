@@ -61,6 +61,24 @@ TEST_CASE("the log feeds it, and only in time") {
   CHECK(c.core.is_armed());
 }
 
+TEST_CASE("after tolerate was raised beyond the device's time, it is fed as often as before") {
+  scene c;
+  c.arm();
+  auto patient = c.s.s.config().value;
+  patient.tolerate = 10s;
+  patient.restart_grace = 30s;
+  patient.late_margin = 60s;
+  REQUIRE(c.s.operator_says(command::config_set{c.s.s.version_of(cluster::configuration_key{}), patient}) ==
+          refusal::none);
+  c.look();
+  for (int i = 0; i < 3; ++i) {
+    CHECK(c.core.renewed(c.now, true) == guard::outputs{guard::feed{}});
+    auto next = c.core.next_deadline().value_or(instant{});
+    CHECK(next <= c.now + 2s);
+    CHECK(c.core.tick(c.now = next).size() == 1);
+  }
+}
+
 TEST_CASE("cut off, it is let go when all that it guards is stopped") {
   scene c;
   c.arm();
