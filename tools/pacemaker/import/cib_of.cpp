@@ -362,6 +362,7 @@ void take_ways_in(std::vector<resource>& all, const std::vector<resource>& there
     take_ways_in(all, theirs.children, connections);
     auto* ours = find(all, theirs.id);
     if (!ours) continue;
+    if (theirs.standard == "service" && ours->standard == "systemd") ours->standard = theirs.standard; // the same unit
     if (theirs.bundle && ours->bundle) ours->bundle->control_port = theirs.bundle->control_port;
     for (auto set : theirs.meta) {
       std::erase_if(set.values,

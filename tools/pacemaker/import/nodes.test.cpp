@@ -1,4 +1,5 @@
 // What a CIB says of its nodes beside their names, and of what goes with that.
+#include "tools/pacemaker/import/cib_of.hpp"
 #include "tools/pacemaker/import/drafted.hpp"
 
 namespace troupe::pacemaker::import_cib::import_test {
@@ -124,6 +125,13 @@ TEST_CASE("a recipient with options of his own has an alert of his own") {
   CHECK(d.cluster.alerts.at(0).recipients == std::vector<std::string>{"me"});
   CHECK(d.cluster.alerts.at(1).recipients == std::vector<std::string>{"boss"});
   CHECK(d.cluster.alerts.at(1).timeout == std::chrono::seconds{5});
+}
+
+TEST_CASE("what was of the class service is not taken for another agent when it is compared") {
+  auto from = cib_with(R"(<primitive id="a" class="service" type="nginx"/>)");
+  auto d = drafted(from);
+  CHECK(d.cluster.resources.at(0).agent.standard == "systemd");
+  CHECK(cib::cib_of(d.cluster, {}, &from).resources.at(0).standard == "service");
 }
 
 } // namespace troupe::pacemaker::import_cib::import_test
