@@ -112,6 +112,17 @@ bool is_held(const state& s, const resource_name& resource) {
   return at != s.all<holder_key>().end() && at->first.resource == resource;
 }
 
+static bool is_promoted_beyond(const state& s, const holder_key& key, std::uint32_t most) {
+  auto leads = [](const holder& h) { return h.role == config::role::promoted && std::holds_alternative<running>(h.now); };
+  auto* assigned = s.find(assignment_key{key.resource});
+  if (s.constitution().level < level_of_kinds || most == 0 || !assigned || !leads(s.find(key)->value)) return false;
+  std::uint32_t all = 0;
+  for_each_holder_of(s, key.resource, [&](const holder_key&, const holder& h) { all += leads(h); });
+  return all > most && std::ranges::none_of(assigned->value.places, [&](auto& p) {
+           return p.node == key.node && p.role == config::role::promoted;
+         });
+}
+
 bool is_stray(const state& s, const holder_key& key) {
   auto* here = s.find(key);
   auto* configured = standing_of(s, key.resource);
@@ -121,7 +132,7 @@ bool is_stray(const state& s, const holder_key& key) {
     ++all;
     if (!h.found) ++started;
   });
-  if (all <= configured->may.max) return false;
+  if (all <= configured->may.max) return is_promoted_beyond(s, key, configured->may.promoted_max);
   if (started >= configured->may.max) return true;
   auto* assigned = s.find(assignment_key{key.resource});
   return assigned && std::ranges::find(assigned->value.places, key.node, &command::placement::node) ==

@@ -161,6 +161,23 @@ TEST_CASE("K7: what the cluster did not start, and runs elsewhere, is stopped be
   }
 }
 
+TEST_CASE("K7: a second primary that the cluster did not make is demoted before late-margin is over") {
+  script c;
+  c.assemble();
+  c.say(command::assigned{{{resource_name{"redis"}, {{node_name{"n1"}, 0, config::role::promoted}}}}});
+  c.run("redis", "n1");
+  c.act(action::promote, "redis", "n1");
+  c.done("redis", "n1");
+  c.lose("n3");
+  c.operator_says(command::fence_attempt{node_name{"n3"}, c.node("n3").boot, node_name{"n2"}, c.session("n2"), 1});
+  REQUIRE(c.prove("n3") == refusal::none);
+  c.join("n3", 2);
+  c.probe("n3", "redis", finding::promoted);
+  REQUIRE(c.act(action::demote, "redis", "n3") == refusal::none);
+  c.done("redis", "n3");
+  CHECK(c.stop("redis", "n3") == refusal::gated); // as a replica it is none too many
+}
+
 TEST_CASE("K7: the gate stays shut for every other stop") {
   returned c;
   SUBCASE("the only one, though the cluster did not start it") {

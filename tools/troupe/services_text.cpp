@@ -60,6 +60,7 @@ std::string under_way(const console::cluster_status& c, const service_line& s) {
 }
 
 std::string too_often(const service_line& s) {
+  if (s.promotable) return "runs or is promoted more often than it may";
   return s.cloned ? "runs more often than it may" : "runs twice";
 }
 

@@ -41,14 +41,16 @@ bool any_held(const cluster::state& s, const resource_name& r) {
 // could not be stopped runs on.
 bool runs_too_often(const cluster::state& s, const resource_name& r) {
   auto* configured = cluster::standing_of(s, r);
-  std::uint32_t running = 0;
+  std::uint32_t running = 0, promoted = 0;
   cluster::for_each_holder_of(s, r, [&](const holder_key& key, const holder& h) {
     auto* m = cluster::member_of(s, key.node);
     bool here = m && m->boot == key.boot && !cluster::is_lost_or_dead(*m);
     bool unstopped = std::holds_alternative<cluster::stop_failed>(h.now) && !h.doubtful;
     running += here && (unstopped || std::holds_alternative<cluster::running>(h.now));
+    promoted += here && h.role == config::role::promoted && std::holds_alternative<cluster::running>(h.now);
   });
-  return configured && running > configured->may.max;
+  if (!configured) return false;
+  return running > configured->may.max || (configured->may.promoted_max > 0 && promoted > configured->may.promoted_max);
 }
 
 service_state state_of(const cluster::state& s, const service_line& line, const supervisor::advice& said) {

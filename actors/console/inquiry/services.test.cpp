@@ -160,6 +160,17 @@ TEST_CASE("what runs more often than it may says so, also where nobody may end i
   CHECK_FALSE(c.status().services[0].too_many); // nobody knows
 }
 
+TEST_CASE("so does what is promoted more often than it may be") {
+  shop c;
+  auto too_many = [&] { return std::ranges::any_of(c.status().services, &service_line::too_many); };
+  c.join("n1", 2);
+  c.probe("n1", "redis", command::finding::promoted);
+  CHECK_FALSE(too_many());
+  c.join("n3", 2);
+  c.probe("n3", "redis", command::finding::promoted);
+  CHECK(too_many());
+}
+
 TEST_CASE("an act that takes longer than it may") {
   shop c;
   c.place("db", {"n1"});
