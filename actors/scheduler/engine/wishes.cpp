@@ -82,7 +82,8 @@ void placer::begin_wishes() {
 
 // Adds to `target` what `from` would like, and all that is colocated toward it, once for each way there. The first step
 // is attenuated by `factor`, each further one by its own weight alone: of what is before it on the way only the sign is
-// passed on. A step that leaves no node is taken back, if the first one is not binding.
+// passed on. Where wishes forbid nothing, all of it is: who is behind a mere wish has no more say than that.
+// A step that leaves no node is taken back, if the first one is not binding.
 void placer::add_wishes(unit_id from, score_row& target, const unit_colocation& why, double factor, wish_rules rules) {
   if (wish_steps_ == 0) return;
   --wish_steps_;
@@ -107,11 +108,12 @@ void placer::add_wishes(unit_id from, score_row& target, const unit_colocation& 
     hand_down(from);
     auto further = rules;
     further.binding = false;
+    auto passed_on = !f_.how.wishes_may_forbid ? factor : factor < 0 ? -1.0 : 1.0;
     auto list = rules.toward_primaries ? with_others(from) : others_with(from);
     for (auto& c : list) {
       if (!rules.toward_primaries && !influences(c, c.primary)) continue;
-      add_wishes(rules.toward_primaries ? c.primary : c.dependent, work, c,
-                 (factor < 0 ? -1.0 : 1.0) * c.weight / score::limit, further);
+      add_wishes(rules.toward_primaries ? c.primary : c.dependent, work, c, passed_on * c.weight / score::limit,
+                 further);
     }
   } else if (!rules.binding || !f_.how.wishes_may_forbid) {
     merging_[from.at()] = false;

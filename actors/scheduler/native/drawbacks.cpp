@@ -59,7 +59,8 @@ private:
       auto* m = cluster::member_of(state_, key.node);
       if (!n || !m || m->boot != key.boot || !cluster::is_present(*m)) return;
       bool alone = cluster::left_alone(state_, name, key.node, group ? group->name.text : std::string{});
-      all[*n] = alone ? condition::up : condition_of(h, need.promoted); // nobody stops what needs it
+      auto is = condition_of(h, need.promoted);
+      all[*n] = alone && is != condition::unwell ? condition::up : is; // nobody stops what needs it, unless it has died
     });
     return all;
   }

@@ -498,6 +498,18 @@ TEST_CASE("an address goes at once to where its clone runs, and waits in place i
   CHECK(w.at("address") == "n1"); // it runs nowhere now
 }
 
+TEST_CASE("an address leaves an instance that has died in maintenance: it has to stop there anyway") {
+  auto c = brokers();
+  c.locations = {prefers("address", "n1", 100), prefers("address", "n2", 50)};
+  world w(c);
+  w.commit();
+  for (auto n : {"n1", "n2", "n3"}) w.log.run("broker", n);
+  w.log.operator_says(command::directive{.kind = command::directive_kind::maintenance, .subject = "broker"});
+  CHECK(w.at("address") == "n1");
+  w.log.report("n1", {command::monitored{resource_name{"broker"}, 0, false, 7, ""}});
+  CHECK(w.at("address") == "n2");
+}
+
 TEST_CASE(
     "what could go on is not dragged along for an instance that may be back soon, but for one that cannot start") {
   auto c = brokers({plain("db"), plain("web")});
@@ -542,6 +554,14 @@ TEST_CASE("a mere wish forbids no node") {
     c.colocations[0].weight = score{-20};
     world v(c);
     CHECK(v.places("top a") == "n1, n1");
+  }
+  SUBCASE("of what is wished for, by who must be with the wisher") {
+    auto c = cluster_of(3, {plain("db"), plain("x"), plain("top")});
+    c.colocations = {with("x", "db", 2), with("top", "x")};
+    c.locations = {prefers("db", "n3", 100), prefers("top", "n3", -score::limit)};
+    world w(c);
+    CHECK(w.at("db") == "n3");
+    CHECK(w.at("top") != "-");
   }
   SUBCASE("it still counts") {
     auto c = cluster_of(3, {plain("a"), plain("b")});
