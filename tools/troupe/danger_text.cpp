@@ -25,6 +25,12 @@ std::set<std::string> running(const console::cluster_status& c, const node_name*
   return out;
 }
 
+bool is_left_alone(const console::cluster_status& c, const resource_name& r, const node_name& on) {
+  auto of_the_node = [&](auto& d) { return d.kind == command::directive_kind::maintenance && d.subject == on.text; };
+  return std::ranges::any_of(c.services, [&](auto& s) { return s.resource == r && !s.managed; }) ||
+         std::ranges::any_of(c.directives, of_the_node);
+}
+
 std::string seconds(duration d) {
   return fmt::format("{} s", std::chrono::ceil<std::chrono::seconds>(d).count());
 }
@@ -88,9 +94,16 @@ std::string shutdown_text(const console::node_status& s) {
   std::set<std::string> away;
   for (auto& m : c.members)
     if (m.configured && m.here != console::presence::joined) away.insert(m.node.text);
-  auto services = running(c);
-  std::string out =
-      fmt::format("All of cluster {} stops: {}.\n", c.name, services.empty() ? "no service runs" : joined(services));
+  std::set<std::string> services, kept;
+  for (auto& h : c.holders)
+    if (h.now == console::phase::running)
+      (is_left_alone(c, h.resource, h.node) ? kept : services).insert(h.resource.text);
+  std::string out = fmt::format("All of cluster {} stops: {}.\n", c.name,
+                                !services.empty() ? joined(services)
+                                : kept.empty()    ? "no service runs"
+                                                  : "only its daemons");
+  if (!kept.empty())
+    out += "Left alone (maintenance, or managed = false), and so runs on unwatched: " + joined(kept) + ".\n";
   if (!away.empty()) out += joined(away) + " cannot be told: not joined now.\n";
   return out;
 }

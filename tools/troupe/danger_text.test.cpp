@@ -69,6 +69,14 @@ TEST_CASE("what ends with a shutdown, and who cannot be told") {
   CHECK(heard_by(s) == std::vector{n1}); // n2 goes as soon as its services have moved
 }
 
+TEST_CASE("what is left alone outlives a shutdown, and that is said") {
+  auto s = three();
+  s.cluster->services.push_back({.resource = resource_name{"db"}, .managed = false});
+  CHECK(shutdown_text(s) == "All of cluster shop stops: web.\n"
+                            "Left alone (maintenance, or managed = false), and so runs on unwatched: db.\n"
+                            "n3 cannot be told: not joined now.\n");
+}
+
 TEST_CASE("without a leader a refusal says what is known, and how old that is") {
   auto s = three();
   s.unled = 12s;

@@ -23,7 +23,7 @@ int run(const options& o) {
     if (!o.force && !typed(text + "If that is what you want, type the cluster's name: ", name))
       return fail(o, "not confirmed; nothing was done");
     return give_order(o, command::directive{.kind = command::directive_kind::shutdown, .note = o.reason},
-                      "all services stop, then every trouped of " + name + " ends");
+                      "all managed services stop, then every trouped of " + name + " ends");
   });
 }
 
