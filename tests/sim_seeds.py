@@ -71,7 +71,7 @@ PLANTED = {
     "answer-before-sync": "30",
     "count-minority": "5",
     "skip-phase-one-values": "8",
-    "let-refetched-voter-vote": "150",
+    "let-refetched-voter-vote": "99",
     "choose-any-ballot": "8",
     "ignore-failed-sync": "5",
     "own-clock-in-apply": "1",

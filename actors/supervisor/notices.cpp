@@ -133,8 +133,9 @@ private:
     bool left =
         std::any_of(due_.steps.begin(), due_.steps.end(), [&](auto& s) { return act_of(s) && is_ours(*act_of(s)); });
     bool waits = !left && !others && !any_done(ours, round.operation) && any_waits(ours);
-    bool over = !any_open() && !waits && (!left || (others && !at_once));
-    hold_back([&](const command::act& a) { return over || !is_ours(a); });
+    bool overtaken = round.operation == action::start && s_.find(cluster::untold_key{r_}); // one of them may be the gone
+    bool over = !any_open() && (overtaken || (!waits && (!left || (others && !at_once))));
+    hold_back([&](const command::act& a) { return over || overtaken || !is_ours(a); });
     if (over) turn(round);
   }
 

@@ -347,6 +347,26 @@ TEST_CASE("the others are told of who went with its node, before anything is sta
   CHECK(c.settle() == lines{"turn after", "begin start", "turn before", "start n1", "turn acting", "turn after"});
 }
 
+TEST_CASE("a round of starts ends early when one has gone with its node: that is told before it starts again") {
+  stage c;
+  c.assign({"n1"});
+  c.settle();
+  c.assign({"n1", "n2", "n3"});
+  CHECK(c.go() == lines{"begin start"});
+  c.told_all();
+  CHECK(c.go() == lines{"turn before"});
+  CHECK(c.go() == lines{"start n2", "start n3"});
+  c.end("n2");
+  c.end("n3");
+  c.join("n2", 2);
+  c.probe("n2", "redis");
+  c.note();
+  CHECK(c.go() == lines{"turn acting"});
+  c.told_all();
+  CHECK(c.go() == lines{"turn after"});
+  CHECK(c.go() == lines{"begin stop"});
+}
+
 TEST_CASE("of who went with its node nobody is told before all have looked: a system may have started one") {
   stage c;
   c.assign({"n1"});
