@@ -60,6 +60,12 @@ ONCE_FAILED = [
     ("1798229095", "2", "of two nodes in maintenance, who had fenced the other one by order waited for ever"),
     ("1798229082", "2", "a role that was lost before any monitor had seen it (the judge's error)"),
     ("1798229071", "2", "nobody is demoted while a shot may still land on his node (the judge's error)"),
+    ("64000975", "4", "a fencing whose order had been taken back passed for a revival, and nothing ended it"),
+    ("64001429", "4", "a lone node's agent was missing, so no stop began (the judge's error)"),
+    ("64001668", "2", "an instance that a system had started was found just after all were told of the gone"),
+    ("64100763", "5", "after tolerate was raised a watchdog was fed too seldom"),
+    ("64400128", "5", "a fenced instance started again in an old round, before the others were told that it had gone"),
+    ("64500088", "5", "a stray group's first member was stopped just as the second one was found"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.

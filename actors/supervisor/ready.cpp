@@ -174,6 +174,8 @@ private:
     bool up = what == action::start || what == action::promote;
     for (auto& e : up ? sees_.known().predecessors(r_) : sees_.known().successors(r_)) {
       if (!e.mandatory) continue;
+      bool absent = !sees_.place(e.other, at.node) && !sees_.holder(e.other, at.node);
+      if (!up && absent) rely_on_cells(ifs, e.other, at.node); // its system may have started it there as well
       for (auto& p : sees_.places(e.other)) {
         bool matters = (!e.same_node || p.node == at.node) && (!up || sees_.stays(e.other, p.node));
         if (matters) rely_on_cells(ifs, e.other, p.node);

@@ -225,6 +225,19 @@ TEST_CASE("of two that must be apart, and are assigned to one node for a moment,
   CHECK(c.say(web.steps.at(0).what) == refusal::stale_if);
 }
 
+TEST_CASE("a stop is void when somebody who needs it is found beside it meanwhile") {
+  auto config = of({plain("db"), plain("web")});
+  config.orders = {ordered("db", "web")};
+  planned c(config);
+  c.assign("db", {"n1"});
+  c.assign("web", {"n1"});
+  c.settle();
+  c.probe("n3", "db", finding::started);
+  auto stop = advise(c.s, ordering(c.s.config().value), resource_name{"db"}).steps.at(0).what;
+  c.probe("n3", "web", finding::started);
+  CHECK(c.say(stop) == refusal::stale_if);
+}
+
 TEST_CASE("what must be apart waits until the other one has gone") {
   planned c(db_and_web_apart());
   c.assign("db", {"n1"});
