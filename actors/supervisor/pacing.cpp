@@ -24,7 +24,7 @@ std::optional<stamp> pacing::paused_until(const step& s, const cluster::failures
 }
 
 void pacing::advised(std::vector<step> steps, const std::map<node_name, past_failures>& past, instant now) {
-  if (steps.empty() && on_its_way_.empty()) strange_ = 0; // the planner has come to see it as the kernel does
+  if (steps.empty() && on_its_way_.empty()) strange_ = strange_tries_ = 0; // the planner has come to see it as the kernel does
   std::map<command::cell, timed> next;
   for (auto& s : steps) {
     auto crosses = [&](auto& sent) { return sent.first.node.empty() != s.at.node.empty(); };
@@ -61,9 +61,11 @@ std::vector<step> pacing::due(instant now) {
 bool pacing::told(const command::cell& at, std::optional<refusal> how, instant now) {
   on_its_way_.erase(at);
   if (how == refusal::none) {
-    strange_ = 0;
+    strange_ = strange_tries_ = 0;
     return false;
   }
+  bool pauses = again_at_ && now < *again_at_;
+  if (how && !is_ordinary(*how) && !pauses) ++strange_tries_;
   if (!how)
     again_at_ = now + first_pause;
   else if (!is_ordinary(*how))

@@ -39,9 +39,10 @@ public:
   // The outcome of one that went out; nullopt: the log had no room for it. True: its grounds have changed or are in
   // doubt, ask for advice again (at next_deadline, if that is later).
   bool told(const command::cell& at, std::optional<refusal> how, instant now);
-  // Refusals in a row that were not of its grounds. A single one may be a race with what `if` does not name (a member
+  // Tries in a row that were refused, and not for their grounds; steps that went out together are one.
+  // A single one may be a race with what `if` does not name (a member
   // that joined and was not looked at yet counts as a holder [K1]); one that comes again and again is a bug.
-  [[nodiscard]] std::uint32_t strange() const { return strange_; }
+  [[nodiscard]] std::uint32_t strange() const { return strange_tries_; }
   [[nodiscard]] std::optional<instant> next_deadline() const;
   // It is time to ask for advice again after a refusal.
   bool ask_again(instant now);
@@ -55,6 +56,7 @@ private:
   std::map<command::cell, timed> waiting_;
   std::map<command::cell, std::size_t> on_its_way_; // with the kind of command
   std::uint32_t strange_ = 0;                       // refusals in a row that should not have been
+  std::uint32_t strange_tries_ = 0;
   std::optional<instant> again_at_;
 };
 

@@ -99,6 +99,14 @@ TEST_CASE("a refusal by stale grounds asks again at once, any other more and mor
   CHECK(p.strange() == 0);
 }
 
+TEST_CASE("steps that are refused together have lost one race") {
+  pacing p;
+  p.advised({start_on("n1"), start_on("n2"), start_on("n3")}, {}, t0);
+  CHECK(p.due(t0).size() == 3);
+  for (auto n : {"n1", "n2", "n3"}) p.told(start_on(n).at, refusal::stale_session, t0);
+  CHECK(p.strange() == 1);
+}
+
 TEST_CASE("a step that the log had no room for is asked for again after a pause, and is nobody's bug") {
   pacing p;
   p.advised({start_on("n1")}, {}, t0);
