@@ -16,6 +16,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
+#include "agents/ocf/exit_codes.hpp"
 #include "messages/level.hpp"
 
 #include <algorithm>
@@ -69,7 +70,7 @@ bool has_stepped_down(const state& s, const resource_name& resource, const notic
   return h && h->value.role != config::role::promoted && !(past && past->value.failed_promotes > 0);
 }
 
-constexpr std::int32_t exit_not_running = 7; // OCF
+constexpr auto exit_not_running = static_cast<std::int32_t>(agents::ocf::code::not_running);
 
 bool has_successor(const state& s, const resource_name& resource, const notices& round) {
   return std::ranges::any_of(round.active, [&](auto& p) {
