@@ -116,10 +116,11 @@ struct cleanup { // forgets failures; an empty name means all
   bool operator==(const cleanup&) const = default;
 };
 
-// What a user asked for who has no right to it (level 8): it changes nothing, and is for the history. A daemon that says
-// it has refused the order itself, and passes it on as a text only, so that no mistake here can carry it out.
+// An order that its daemon has refused itself (level 8): it changes nothing, and is for the history. It is passed on as a
+// text only, so that no mistake here can carry it out.
 struct denied {
-  std::string what{}; // "standby n1"
+  std::string what{};  // "standby n1"
+  bool lapsed = false; // its author waited no longer; else he had no right to it
   bool operator==(const denied&) const = default;
 };
 

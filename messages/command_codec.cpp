@@ -199,7 +199,7 @@ void fill(wire_command::Builder b, const voters_elected& c) {
   }
 }
 void fill(wire_command::Builder b, const tick&) { b.setTick(); }
-void fill(wire_command::Builder b, const denied& c) { b.setDenied(c.what); }
+void fill(wire_command::Builder b, const denied& c) { c.lapsed ? b.setLapsed(c.what) : b.setDenied(c.what); }
 
 // Of a Provenance, or of what begins like one.
 template <class Builder>
@@ -425,6 +425,7 @@ body body_from(wire_command::Reader r) {
   case wire_command::CALENDARS: return calendars_from(r.getCalendars());
   case wire_command::LEASE: return lease_from(r.getLease());
   case wire_command::DENIED: return denied{text_from(r.getDenied(), max_note, "order")};
+  case wire_command::LAPSED: return denied{text_from(r.getLapsed(), max_note, "order"), true};
   }
   throw malformed{"unknown command; this cluster has a newer level"};
 }

@@ -15,6 +15,7 @@
 // 8: witnesses; a node that was lost too often rests; proofs that free only what accepts them; notices of who died.
 //    A good start takes back what the agent had against the node. Conditions of locations, what follows a failure, and
 //    what moves while it runs. Light nodes and guests; capacity and health; numbered clones; what is not looked for.
+//    Alerts, kept versions, orders that were denied or have lapsed; a look after maintenance; a stray primary is demoted.
 #pragma once
 
 #include <cstdint>

@@ -51,8 +51,9 @@ enum class refusal : std::uint8_t {
   few_voters = 37,          // of those who vote no majority would be left to elect others
   broken = 38,              // from level 6 on: it breaks an assertion, which is a bug of ours
   not_allowed = 39,         // a user asked for what he has no right to (command::denied)
+  lapsed = 40,              // nobody waited for the order any more (command::denied)
 };
-inline constexpr refusal last_refusal = refusal::not_allowed;
+inline constexpr refusal last_refusal = refusal::lapsed;
 std::string_view name_of(refusal r);
 // True for refusals that two planners racing produce in the ordinary course; any other is a bug of the planner.
 constexpr bool is_ordinary(refusal r) {

@@ -108,6 +108,9 @@ def test_orders_without_a_leader(c):
     equal(n3.troupe("maintenance", "on").status, 0)  # so far the log has come
     kept = {(d["kind"], d["subject"]) for d in n3.status()["cluster"]["directives"]}
     equal(kept, {("maintenance", "")})
+    told = c.wait("each history says what became of it",
+                  lambda: [line for line in c["n1"].troupe("history").out.split("\n") if "standby n3" in line])
+    assert len(told) == 1 and "void: its author had stopped waiting" in told[0], told
 
 
 def test_leave(c):

@@ -24,13 +24,37 @@ std::optional<ticket> front_desk::submit(const std::string& name, command::comma
   return last_;
 }
 
-// What comes after it in the lane has the next number: a copy of this one that arrives later is refused.
-front_desk::given_up front_desk::drop(lane& from, std::size_t at) {
-  auto found = from.items.begin() + static_cast<std::ptrdiff_t>(at);
-  given_up out{found->number, std::move(found->what), at == 0 && from.sent.has_value()};
-  from.items.erase(found);
-  if (at == 0) from.sent.reset();
-  return out;
+bool front_desk::has_lapsed(const item& i) {
+  auto* word = std::get_if<command::denied>(&i.what.what);
+  return word != nullptr && word->lapsed;
+}
+
+std::size_t front_desk::lapsed() const {
+  std::size_t sum = 0;
+  for (auto& [name, l] : lanes_) sum += static_cast<std::size_t>(std::ranges::count_if(l.items, has_lapsed));
+  return sum;
+}
+
+// All in the lane, or what is waited for until `due_by` and no longer. What comes after it in the lane has the next
+// number: a copy that arrives later is refused.
+void front_desk::give_up(lane& from, std::optional<instant> due_by, const naming& name, std::vector<given_up>& out) {
+  for (auto at = from.items.begin(); at != from.items.end();) {
+    if (has_lapsed(*at) || (due_by && (!at->until || *at->until > *due_by))) {
+      ++at;
+      continue;
+    }
+    bool in_flight = at == from.items.begin() && from.sent;
+    out.push_back({at->number, at->what, in_flight});
+    auto called = name && at->what.from.by.user && lapsed() < max_lapsed ? name(at->what.what) : std::string{};
+    if (called.empty()) {
+      if (in_flight) from.sent.reset();
+      at = from.items.erase(at);
+      continue;
+    }
+    at->what.what = command::denied{std::move(called), true};
+    at->until.reset();
+    if (in_flight) from.sent = may_be_lost;
+  }
 }
 
 // Whoever comes again is a new client.
@@ -41,28 +65,23 @@ void front_desk::erase_if_empty(const std::string& name) {
   lanes_.erase(at);
 }
 
-std::vector<front_desk::given_up> front_desk::close(const std::string& name) {
+std::vector<front_desk::given_up> front_desk::close(const std::string& lane_name, const naming& name) {
   std::vector<given_up> out;
-  auto found = lanes_.find(name);
+  auto found = lanes_.find(lane_name);
   if (found == lanes_.end()) return out;
-  while (!found->second.items.empty()) out.push_back(drop(found->second, 0));
-  erase_if_empty(name);
+  give_up(found->second, {}, name, out);
+  erase_if_empty(lane_name);
   return out;
 }
 
-std::vector<front_desk::given_up> front_desk::expire(instant now) {
+std::vector<front_desk::given_up> front_desk::expire(instant now, const naming& name) {
   std::vector<given_up> out;
   std::vector<std::string> touched;
-  for (auto& [name, l] : lanes_) {
-    auto before = out.size();
-    for (std::size_t i = 0; i < l.items.size();)
-      if (auto until = l.items[i].until; until && *until <= now)
-        out.push_back(drop(l, i));
-      else
-        ++i;
-    if (out.size() > before) touched.push_back(name);
+  for (auto& [lane_name, l] : lanes_) {
+    give_up(l, now, name, out);
+    if (l.items.empty()) touched.push_back(lane_name);
   }
-  for (auto& name : touched) erase_if_empty(name);
+  for (auto& lane_name : touched) erase_if_empty(lane_name);
   return out;
 }
 

@@ -5,6 +5,9 @@
 // dropped then, also if it was taken to the leader and is not decided yet; the leader proposes none that is not brought
 // once more (wishes.hpp). Whoever said "no answer" to somebody must not surprise him an hour later.
 //
+// The word that it has lapsed takes its place, for the history. That has the order's own number: the kernel applies one of
+// the two, so no history says both.
+//
 // Commands wait in lanes. A lane is a client of the log: one command at a time, numbered; a retry carries the same number
 // and the kernel answers it instead of applying it twice. Commands of different lanes do not wait for each other. A lane
 // ends when all in it is answered.
@@ -18,6 +21,7 @@
 #include "messages/types/time.hpp"
 
 #include <deque>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -31,6 +35,7 @@ class front_desk {
 public:
   static constexpr std::size_t max_lanes = 128;
   static constexpr std::size_t max_waiting = 256; // in one lane
+  static constexpr std::size_t max_lapsed = 32;   // words that wait for a leader: they must leave lanes to the node
   // A command without an outcome is taken to the leader again after `retry`, then after twice the time, up to
   // longest_wait of them: it may wait in a long queue, and the more often it is brought the longer the queue. A new
   // leader, or a stream to it that broke, is a reason to bring it at once.
@@ -50,8 +55,10 @@ public:
     command::command what;
     bool was_sent = false; // to a leader, which may have decided it all the same
   };
-  std::vector<given_up> close(const std::string& lane); // all of it: a console connection closed
-  std::vector<given_up> expire(instant now);
+  // How the history is to call an order that has lapsed; empty: it is not told.
+  using naming = std::function<std::string(const command::body&)>;
+  std::vector<given_up> close(const std::string& lane, const naming& name = {}); // all of it: a connection closed
+  std::vector<given_up> expire(instant now, const naming& name = {});
 
   // Whoever leads now; empty: nobody known. Everything in flight is taken there at once.
   void leader_is(const node_name& leader);
@@ -90,7 +97,9 @@ private:
     duration wait{}; // for the outcome, then it is sent again
   };
   void send_again();
-  static given_up drop(lane& from, std::size_t at);
+  static bool has_lapsed(const item& i);
+  [[nodiscard]] std::size_t lapsed() const;
+  void give_up(lane& from, std::optional<instant> due_by, const naming& name, std::vector<given_up>& out);
   void erase_if_empty(const std::string& name);
 
   duration retry_;

@@ -194,4 +194,44 @@ TEST_CASE("however many proofs follow one another, an order is not brought for e
   CHECK(at == std::vector<duration>{0ms, 1ms, 14ms, 39ms, 89ms, 139ms, 189ms, 239ms, 289ms, 339ms, 389ms});
 }
 
+command::command order_of_root(const char* node) {
+  auto c = standby(node);
+  c.from.by.user = "root";
+  return c;
+}
+const front_desk::naming by_subject = [](const command::body& what) {
+  return "standby " + std::get<command::directive>(what).subject;
+};
+
+TEST_CASE("the word that an order has lapsed takes its place and its number, and waits as long as it takes") {
+  front_desk desk{100ms};
+  desk.leader_is(n1);
+  desk.submit("a", order_of_root("x"), client_id{7}, start + 50ms);
+  desk.submit("a", order_of_root("y"), client_id{7}, start + 1h);
+  desk.submit("a", standby("of the node itself"), client_id{7});
+  REQUIRE(desk.due(start).size() == 1);
+  CHECK(desk.expire(start + 50ms, by_subject).size() == 1);
+  auto word = desk.due(start + 50ms);
+  REQUIRE(word.size() == 1);
+  CHECK(word[0].what.what == command::body{command::denied{"standby x", true}});
+  CHECK((word[0].what.from.sequence == 1 && word[0].what.from.by.user == "root"));
+  CHECK(desk.close("a", by_subject).size() == 2);
+  CHECK(desk.expire(start + 2h, by_subject).empty());
+  CHECK(desk.answered(client_id{7}, 1));
+  word = desk.due(start + 2h);
+  REQUIRE(word.size() == 1);
+  CHECK(word[0].what.what == command::body{command::denied{"standby y", true}});
+  CHECK(desk.answered(client_id{7}, 2));
+  CHECK(desk.waiting() == 0);
+}
+
+TEST_CASE("a script that gives orders in vain for hours leaves lanes to the node") {
+  front_desk desk{100ms};
+  for (std::uint64_t i = 1; i <= 2 * front_desk::max_lanes; ++i) {
+    REQUIRE(desk.submit(std::to_string(i), order_of_root("x"), client_id{i}));
+    CHECK(desk.close(std::to_string(i), by_subject).size() == 1);
+  }
+  CHECK(desk.waiting() == front_desk::max_lapsed);
+}
+
 } // namespace troupe::cluster::front_desk_test

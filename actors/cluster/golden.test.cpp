@@ -163,6 +163,9 @@ TEST_CASE("the golden log of what a user had no right to") {
   CHECK(apply(c.s, c.s.index().next(), denied).answer.refused == refusal::not_allowed);
   CHECK(to_hex(byte_view(digest_of({bytes})).first(4)) == "0b1b7296");
   CHECK(to_hex(byte_view(c.s.content()).first(4)) == "d01d55fe");
+  denied.what = command::denied{"standby n2", true};
+  CHECK(*command::decode(command::encode(denied)) == denied);
+  CHECK(apply(c.s, c.s.index().next(), denied).answer.refused == refusal::lapsed);
 }
 
 TEST_CASE("what is no command is refused, whatever was changed in one that is") {

@@ -41,7 +41,7 @@ static void deliver_due(ledger_actor* self) {
 void go_on(ledger_actor* self) {
   auto& state = self->state;
   state.alarm.set(self, watch_calendars(self));
-  void_orders(self, state.desk->expire(env::now_of(self)));
+  void_orders(self, state.desk->expire(env::now_of(self), name_when_lapsed(state.content)));
   propose_what_is_due(self);
   deliver_due(self);
   propose_proof(self);
@@ -101,7 +101,10 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
         then();
         return caf::delegated<told_outcome>{};
       },
-      [=](const close_lane& c) { void_orders(self, self->state.desk->close(c.lane)); },
+      [=](const close_lane& c) {
+        void_orders(self, self->state.desk->close(c.lane, name_when_lapsed(self->state.content)));
+        then();
+      },
       [=](ask_cluster) {
         auto told = status_of(self->state.content);
         told.halted = console::cut(self->state.halted, console::max_shown);

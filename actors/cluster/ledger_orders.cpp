@@ -32,6 +32,7 @@ bool may_propose(ledger_actor* self, const command::command& c) {
   auto& from = c.from;
   if (!from.by.user) return true;
   if (state.to_log->knows(from.client, from.sequence)) return false; // it is proposed already
+  if (std::holds_alternative<command::denied>(c.what)) return true;  // it does nothing, however late
   return state.wanted.brought({from.client, from.sequence, from.patience, from.read_to}, env::now_of(self));
 }
 
@@ -62,6 +63,15 @@ void note_order(ledger_actor* self, log_index at, const command::command& c) {
   if (from.why != reason::operator_request || !std::holds_alternative<command::tick>(c.what)) return;
   state.proof_read = true;
   if (state.leads && from.client == state.prover) state.wanted.proof_chosen(from.sequence, at);
+}
+
+// A tick is no order of anybody, and a refusal is only a word itself.
+front_desk::naming name_when_lapsed(const state& s) {
+  if (s.constitution().level < level_of_kinds) return {};
+  return [](const command::body& what) {
+    bool order = !std::holds_alternative<command::tick>(what) && !std::holds_alternative<command::denied>(what);
+    return order ? console::cut(history::describe(what), command::max_note) : std::string{};
+  };
 }
 
 void void_orders(ledger_actor* self, std::vector<front_desk::given_up> orders) {

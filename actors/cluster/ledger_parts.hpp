@@ -34,6 +34,7 @@ bool may_propose(ledger_actor* self, const command::command& c); // not if it is
 void propose_proof(ledger_actor* self);
 void forget_wishes(ledger_actor* self);
 void note_order(ledger_actor* self, log_index at, const command::command& c); // whether it was one, or a proof
+front_desk::naming name_when_lapsed(const state& s);
 void void_orders(ledger_actor* self, std::vector<front_desk::given_up> orders);
 
 // --- ledger_apply.cpp ---

@@ -82,6 +82,7 @@ struct Command {
     lease @27 :Lease;
     configSetNoted @28 :ConfigSetNoted; # a configSet with a note; level 8
     denied @29 :Text;
+    lapsed @30 :Text;
   }
 }
 
