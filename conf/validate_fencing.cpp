@@ -6,9 +6,22 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <sstream>
 #include <string_view>
 
 namespace troupe::conf::validation {
+
+// Notes the plugs of this node, between commas; answers another node that has one of them.
+static std::optional<node_name> shares_a_plug(std::map<std::string, node_name>& called, const node_name& node,
+                                              const std::string& plugs) {
+  std::optional<node_name> other;
+  std::istringstream all(plugs);
+  for (std::string one; std::getline(all >> std::ws, one, ',');) {
+    one.erase(one.find_last_not_of(' ') + 1);
+    if (auto& first = called.emplace(one, node).first->second; first != node) other = first;
+  }
+  return other;
+}
 
 static void check_device(subject& s, const config::fence_device& d, std::set<node_name>& covered) {
   key_path at{"fence", d.name.text};
@@ -34,15 +47,16 @@ static void check_device(subject& s, const config::fence_device& d, std::set<nod
     if (value.find('\n') != std::string::npos)
       s.error(at / "params" / name, "more than one line, which no fence agent can be told",
               "write one line; for a key or a password name a file or script, as the agent takes it");
-  std::map<std::string_view, node_name> called;
+  std::map<std::string, node_name> called;
   for (const auto& [node, plug] : d.plugs) {
     if (plug.find('\n') != std::string::npos)
       s.error(at / "plugs" / node.text, "more than one line, which no fence agent can be told",
               "write one line; several plugs are separated by commas");
-    auto [other, fresh] = called.emplace(plug, node);
-    if (!fresh && !(config::shuts_out(d) && config::goes_by_keys(d))) // of keys that is an error
+    if (config::shuts_out(d) && config::goes_by_keys(d)) continue; // of keys that is an error
+    if (auto other = shares_a_plug(called, node, plug))
       s.warning(at / "plugs" / node.text,
-                "the same as of '" + other->second.text + "': whoever of them is lost, both are switched off",
+                (d.plugs.at(*other) == plug ? "the same as of '" : "one of them is also that of '") + other->text +
+                    "': whoever of them is lost, both are switched off",
                 "say what the device calls each of them");
   }
   if (d.budget < d.timeout)

@@ -304,6 +304,24 @@ def test_old_names_of_a_fence_agent_s_parameters(folder):
     equal([fault for fault in device_faults(folder, one_for_all.replace('"n1", "n2", ', "")) if fault[0] == "error"], [])
 
 
+def test_one_board_cannot_switch_several_nodes(folder):
+    fence_agent(folder, "fence_board", '<parameter name="ip"/><parameter name="plug"/><parameter name="port_as_ip"/>',
+                SWITCHES)
+    device = 'agent = "fence_board"\ntargets = ["n1", "n2", "n3"]\n'
+    equal(device_faults(folder, device + 'params = { ip = "h" }\n'),
+          [("error", "fence.f.targets",
+            "fence_board switches the one machine at its address, whichever of these 3 is lost")])
+    equal(device_faults(folder, device + 'params = { port_as_ip = "1" }\nplugs = { n1 = "a", n2 = "b", n3 = "c" }\n'), [])
+
+
+def test_a_plug_that_two_nodes_share(folder):
+    fence_agent(folder, "fence_strip", '<parameter name="plug"/>', SWITCHES)
+    device = 'agent = "fence_strip"\ntargets = ["n1", "n2", "n3"]\nplugs = { n1 = "1,2", n2 = "3, 4", n3 = "4 ,5" }\n'
+    equal(device_faults(folder, device),
+          [("warning", "fence.f.plugs.n3",
+            "one of them is also that of 'n2': whoever of them is lost, both are switched off")])
+
+
 def test_check_unreadable(folder):
     closed = folder / "closed.toml"
     closed.write_text("")

@@ -464,6 +464,21 @@ TEST_CASE("what a device calls a node: its plug, then the parameter of a device 
   CHECK(plugs() == list{"n1"}); // one name cannot mean both
 }
 
+TEST_CASE("nodename names the plug where nothing else does, unless the agent knows another thing by it") {
+  config::fence_device d;
+  d.targets = {node_name{"n1"}};
+  d.params["nodename"] = "server-17";
+  auto plug = [&](std::initializer_list<std::string_view> parameters) {
+    auto m = describing(parameters);
+    return plugs_of(d, node_name{"n1"}, &m).at(0);
+  };
+  CHECK(plug({"plug", "nodename"}) == "server-17");
+  CHECK(plug({"plug"}) == "server-17");
+  CHECK(plug({"plug", "pve_node<nodename", "nodename!"}) == "n1");
+  d.params["plug"] = "4";
+  CHECK(plug({"plug", "nodename"}) == "4");
+}
+
 TEST_CASE("how long an agent itself waits, by the configuration, else by its own defaults") {
   auto m = describing({"login_timeout=5", "shell_timeout=3", "power_wait=0", "power_timeout=150", "delay=3"});
   auto asked = times_of({}, &m);

@@ -151,7 +151,23 @@ target_names target_names_of(const agents::metadata* described) {
   if (const auto* port = described->find("port"); port != nullptr && port->deprecated) out.others.insert("port");
   if (described->find("uuid") != nullptr) out.others.insert("uuid");
   out.others.erase(out.name);
+  out.nodename_is_other = std::ranges::any_of(described->parameters, [&](const parameter& p) {
+    return p.name != out.name && std::ranges::count(p.replaces, "nodename") > 0;
+  });
   return out;
+}
+
+std::vector<std::string> target_names::given_in(const config::parameters& params) const {
+  std::vector<std::string> all{name};
+  all.insert(all.end(), others.begin(), others.end());
+  std::erase_if(all, [&](const std::string& each) { return !params.contains(each); });
+  if (all.empty() && !nodename_is_other && params.contains("nodename")) all.emplace_back("nodename");
+  return all;
+}
+
+bool is_of_one_machine(const config::fence_device& d, const agents::metadata& described) {
+  return described.find("port_as_ip") != nullptr && !d.params.contains("port_as_ip") &&
+         (d.params.contains("ip") || d.params.contains("ipaddr"));
 }
 
 std::vector<std::string> plugs_of(const config::fence_device& d, const node_name& target,
@@ -160,12 +176,8 @@ std::vector<std::string> plugs_of(const config::fence_device& d, const node_name
   std::string_view separator = ",";
   if (given != d.params.end() && !given->second.empty()) separator = given->second;
   if (auto named = d.plugs.find(target); named != d.plugs.end()) return parts_of(named->second, separator);
-  if (d.targets.size() == 1) {
-    auto names = target_names_of(described);
-    if (auto own = d.params.find(names.name); own != d.params.end()) return parts_of(own->second, separator);
-    for (const auto& other : names.others)
-      if (auto own = d.params.find(other); own != d.params.end()) return parts_of(own->second, separator);
-  }
+  if (auto own = target_names_of(described).given_in(d.params); d.targets.size() == 1 && !own.empty())
+    return parts_of(d.params.at(own.front()), separator);
   return {target.text};
 }
 

@@ -173,12 +173,14 @@ private:
   // One name cannot mean several machines: another one would be switched off than the one that was lost.
   void judge_target(const config::fence_device& d, const agents::metadata& m, const conf::key_path& at,
                     conf::severity level) {
-    auto names = agents::fence::target_names_of(&m);
-    names.others.insert(names.name);
-    for (const auto& name : names.others) {
-      auto given = d.params.find(name);
-      bool all_named = d.plugs.size() == d.targets.size(); // then it is not used
-      if (given == d.params.end() || d.targets.size() < 2 || all_named) continue;
+    if (d.targets.size() < 2) return;
+    if (agents::fence::is_of_one_machine(d, m))
+      out.found.push_back({level, at / "targets",
+                           d.agent + " switches the one machine at its address, whichever of these " +
+                               std::to_string(d.targets.size()) + " is lost",
+                           "write one [fence.NAME] for each node, with the address of its own board"});
+    if (d.plugs.size() == d.targets.size()) return; // then no parameter names a machine
+    for (const auto& name : agents::fence::target_names_of(&m).given_in(d.params)) {
       std::string all;
       for (const auto& t : d.targets) all += (all.empty() ? "" : ", ") + t.text + " = \"...\"";
       out.found.push_back({level, at / "params" / name,
