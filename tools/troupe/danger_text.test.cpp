@@ -50,6 +50,14 @@ TEST_CASE("what a configuration takes away") {
   CHECK(losses_text({}).empty());
 }
 
+TEST_CASE("what a configuration stops only when maintenance ends is a loss as well") {
+  console::plan_answer p;
+  p.changes = {{console::change_kind::changed, "resource db", {"target-role: started -> stopped"}}};
+  CHECK(losses_text(p).empty());
+  p.after = {{resource_name{"db"}, n1, config::role::started}};
+  CHECK(losses_text(p) == "  stops db when it is managed again\n");
+}
+
 TEST_CASE("the version in a file's first line") {
   CHECK(version_in("# The configuration of cluster shop: version 95.") == 95);
   for (auto other : {"", "# The configuration of cluster shop: version 95", "# version 95.", "[cluster]",
