@@ -119,11 +119,10 @@ public:
       if (binds(o)) before_[o.then].push_back(&o);
   }
 
-  // One that keeps up what comes after it.
+  // One by which it starts after the other one is up. Whether it stops with it, too, does not matter to its clients.
   static bool binds(const config::order& o) {
     bool up = o.first_action == config::action::start || o.first_action == config::action::promote;
-    return up && o.or_first.empty() && o.kind == config::order_kind::mandatory && o.symmetrical &&
-           o.then_action == config::action::start;
+    return up && o.or_first.empty() && o.kind != config::order_kind::serial && o.then_action == config::action::start;
   }
 
   [[nodiscard]] follower look(std::size_t who) {

@@ -4,9 +4,9 @@
 //   what it needs is down  It must be beside an instance of a clone and comes after it (companions.hpp), and that
 //                          instance does not run: the address of a broker is where a broker runs. Whose own instance
 //                          is down goes at once to where one is up, and does not wait until that has been restarted:
-//                          nobody knows how long it takes, and it has to stop for it anyway. So the first good instance
-//                          ends a cold start, not the slowest. It waits in place if something would have to come along
-//                          that can go on; when its instance has failed to start there, that comes along.
+//                          nobody knows how long it takes, and mostly it has to stop for it anyway. So the first good
+//                          instance ends a cold start, not the slowest. It waits in place if something would have to
+//                          come along that can go on; when its instance has failed to start there, that comes along.
 //   its agent refuses      Its start there ended with one of the codes that say "not here": as long as another node may
 //                          run it, it stays away; where all say so, it is tried again, more and more slowly, because
 //                          what they do not like may be mended by now.

@@ -100,4 +100,17 @@ public:
   outlook looks = outlook::as_it_is;
 };
 
+inline config::location prefers(const char* what, const char* node, std::int64_t weight) {
+  return {what, node_name{node}, score{weight}};
+}
+inline config::colocation with(const char* what, const char* other, std::int64_t weight = score::limit) {
+  return {.what = what, .what_role = {}, .with = other, .with_role = {}, .weight = score{weight}};
+}
+inline config::group group(const char* name, std::vector<const char*> members) {
+  config::group g;
+  g.name = config::group_name{name};
+  for (auto m : members) g.members.emplace_back(m);
+  return g;
+}
+
 } // namespace troupe::scheduler::native_fixture
