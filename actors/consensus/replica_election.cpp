@@ -12,6 +12,7 @@ namespace troupe::consensus {
 void replica::ask_for_votes(instant now, effects& out) {
   watch_.tried(now);
   ++attempt_;
+  record_progress(); // nobody could tell a daemon that starts anew: it would go by less than this one has shown
   const auto* mine = me();
   auto round = mine == nullptr ? 0 : tie_.ask(attempt_, mine->journal);
   for (const auto& v : voters_.voters())
