@@ -91,7 +91,7 @@ static void tell_watchers(ledger_actor* self, slot_effects& of, bool commands) {
   bool of_nodes = std::ranges::any_of(of.touched, [](const record_key& key) {
     if (auto* noted = std::get_if<attribute_key>(&key)) return is_storage_key(*noted);
     return std::holds_alternative<member_key>(key) || std::holds_alternative<attempt_key>(key) ||
-           std::holds_alternative<configuration_key>(key);
+           std::holds_alternative<configuration_key>(key) || std::holds_alternative<charter_key>(key);
   });
   for (auto& w : state.watchers) {
     if (!waits(w) && !(commands && (of_nodes || w.asked.in == interest::everything))) continue;

@@ -31,7 +31,7 @@ struct ask_state {};   // answered with state_is: a copy, for questions that tak
 // that changed it, leader_is at once and at every change.
 enum class interest : std::uint8_t {
   everything,
-  nodes, // changes of members, of fence attempts and of the configuration alone; for who keeps no mirror
+  nodes, // changes of members, voters, fence attempts and of the configuration alone; for who keeps no mirror
 };
 struct watch_state {
   caf::actor who;

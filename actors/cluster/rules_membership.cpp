@@ -199,7 +199,8 @@ void effect(transaction& t, const provenance& from, const command::node_lost& c)
   auto losses = losses_that_count(t.now());
   // Nothing is there that the brake protects.
   bool empty = config::is_witness(t.now().config().value, c.node) || machine_is_off(t.now(), c.node);
-  bool spoken_for = from.by.user || empty || t.now().config().value.mass_loss == config::mass_loss_policy::fence;
+  bool read_as_off = from.why == reason::result && t.now().constitution().level >= level_of_kinds; // not just silent
+  bool spoken_for = from.by.user || empty || read_as_off || t.now().config().value.mass_loss == config::mass_loss_policy::fence;
   auto now = t.now().now();
   if (lost_beside(t.now(), losses, c.node) >= brake(t.now(), is_guest(t.now(), c.node)) && !spoken_for) {
     t.update(member_key{c.node}, [&](member& m) {

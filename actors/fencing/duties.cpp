@@ -22,6 +22,7 @@ duties::outputs duties::session_is(session_id session) {
 duties::outputs duties::whole(const cluster::state& s, bool more) {
   more_ = more;
   devices_ = s.config().value.devices;
+  voters_ = s.constitution().voters;
   members_.clear();
   attempts_.clear();
   for (const auto& [key, found] : s.all<cluster::member_key>()) members_[key.node] = found.value;
@@ -44,6 +45,10 @@ duties::outputs duties::changed(const cluster::delta& d, bool more) {
   for (const auto& one : d.changes) {
     if (const auto* c = std::get_if<cluster::row_change<cluster::configuration_key>>(&one)) {
       if (c->now) devices_ = c->now->value.value.devices;
+    } else if (const auto* h = std::get_if<cluster::row_change<cluster::charter_key>>(&one)) {
+      if (!h->now || h->now->value.voters == voters_) continue;
+      voters_ = h->now->value.voters;
+      concerns_us = true;
     } else if (const auto* m = std::get_if<cluster::row_change<cluster::member_key>>(&one)) {
       keep(members_, m->key.node, m->now ? std::optional(m->now->value) : std::nullopt);
     } else if (const auto* a = std::get_if<cluster::row_change<cluster::attempt_key>>(&one)) {
@@ -94,7 +99,26 @@ duties::outputs duties::over(const device_name& device, const job_over& said) {
 
 duties::outputs duties::vouched(const node_name& target, word w) {
   words_.insert_or_assign(target, std::move(w));
+  outvoted_.insert(target);
   return {};
+}
+
+void duties::tell_losses(outputs& out) {
+  std::erase_if(outvoted_, [&](const node_name& target) {
+    auto m = members_.find(target);
+    if (m == members_.end() || !cluster::is_present(m->second)) return true;
+    if (std::holds_alternative<cluster::detached>(m->second.here)) return true; // its time counts, as it was promised
+    bool read = off_.contains(target) && off_.at(target) == m->second.boot;
+    bool vouched = words_.contains(target) && words_.at(target).boot == m->second.boot;
+    if (!read && !vouched) return true;
+    if (std::ranges::count(voters_, target, &voter::node) > 0) return false;
+    command::command c;
+    c.from.why = read ? reason::result : reason::operator_request;
+    c.from.by = {self_, read ? std::nullopt : std::optional(words_.at(target).user)};
+    c.what = command::node_lost{target, m->second.session, read ? "its power is off" : "an operator says that it is off"};
+    out.push_back(say{std::move(c)});
+    return true;
+  });
 }
 
 void duties::pass_on_words(outputs& out) {
@@ -122,6 +146,7 @@ void duties::reconsider(outputs& out) {
   }
   std::erase_if(duties_, [](const auto& each) { return each.second.closed && !busy(each.second); });
   if (more_) return;
+  tell_losses(out);
   pass_on_words(out);
   for (const auto& [target, row] : attempts_) {
     const auto& a = row.value;

@@ -17,7 +17,9 @@
 // An attempt may be closed by others: its target came back in a new boot, an operator spoke, this session is over. Then
 // no further call is made. If the target is here again and an `off` had been tried, it may still go off: it is
 // switched on, once, as after a proof. The same if it came back in its old boot, which closes nothing: the attempt is
-// given up and said to have failed, unless a failed stop or an operator asked for it.
+// given up and said to have failed, unless a failed stop or an operator asked for it. Before that `on`
+// its power is read. If the `off` has landed, the node is found lost next, and that reading is the proof: another `off`
+// would wait behind the `on`, hit the boot after this one, and so on for ever.
 #pragma once
 
 #include "actors/cluster/changes.hpp"
@@ -52,7 +54,11 @@ public:
   outputs changed(const cluster::delta& d, bool more);
   outputs over(const device_name& device, const job_over& how);
   // This boot of a node was read as off while there was no leader (split_duties.hpp): that is proof enough.
-  void was_off(const node_name& target, log_index boot) { off_[target] = boot; }
+  // When that has taken its vote, it is said to be lost: nobody need count its silence, and no brake is for it.
+  void was_off(const node_name& target, log_index boot) {
+    off_[target] = boot;
+    outvoted_.insert(target);
+  }
 
   // An operator has vouched for a boot while there was no leader. His word goes into the log when the node is found lost:
   // before, the cluster takes it for a member that talks.
@@ -70,6 +76,7 @@ private:
   enum class phase : std::uint8_t {
     off,
     confirming,
+    looking,   // nobody waits any more, and the target is here: has the `off` landed since?
     settled,   // proof or failure was said
     restoring, // on again
   };
@@ -89,6 +96,7 @@ private:
     phase at = phase::off;
     bool closed = false; // the state says so
     bool given_up = false;
+    log_index looked_at{};                      // the boot that the target had when the look began
     std::vector<config::fence_device> shutters; // whose turn is still to come
     std::map<device_name, part> parts;
   };
@@ -96,6 +104,8 @@ private:
   void reconsider(outputs& out);
   void note_access(const cluster::attribute_key& key, const cluster::attribute* record);
   void pass_on_words(outputs& out);
+  void tell_losses(outputs& out);
+  void take_back(log_index id, duty& d, outputs& out);
   void begin(const node_name& target, const cluster::entry<cluster::attempt>& row, outputs& out);
   void close(log_index id, duty& d, outputs& out);
   void give_up(log_index id, duty& d, outputs& out);
@@ -122,7 +132,9 @@ private:
   std::map<node_name, cluster::member> members_;
   std::map<node_name, cluster::entry<cluster::attempt>> attempts_;
   std::map<log_index, duty> duties_; // by attempt
-  std::map<node_name, log_index> off_;
+  std::vector<voter> voters_;
+  std::map<node_name, log_index> off_; // the last boot of each that was read as off
+  std::set<node_name> outvoted_;       // proved dead without a leader, and not yet said to be lost
   std::map<node_name, word> words_; // of operators, not yet in the log
 };
 

@@ -49,7 +49,8 @@ struct scene {
       } else if (const auto* c = std::get_if<duties::say>(&each)) {
         spoken = c->what;
         const auto* failed = std::get_if<command::fence_failed>(&c->what.what);
-        said += failed ? "FAILED(" + failed->note + ") " : "PROOF ";
+        bool lost = std::holds_alternative<command::node_lost>(c->what.what);
+        said += failed ? "FAILED(" + failed->note + ") " : lost ? "LOST " : "PROOF ";
       } else if (std::get<duties::remark>(each).trouble) {
         said += "trouble(" + std::get<duties::remark>(each).text + ") ";
       }
@@ -250,9 +251,18 @@ TEST_CASE("closed by its target's new boot: no further call; what may go off lat
   c.follow();
   CHECK(c.told() == "withdraw:ipmi ");
   c.over("ipmi", aim::off, false);
+  CHECK(c.told() == "confirm off:ipmi ");
+  bool landed = false;
+  SUBCASE("it has not landed") {}
+  SUBCASE("it has hit the new boot, which needs no second one") { landed = true; }
+  c.over("ipmi", aim::confirm_off, landed);
   CHECK(c.told() == "on:ipmi ");
   c.over("ipmi", aim::on, true);
   CHECK(c.mine.open() == 0);
+  c.s.report("n1", {command::probed{resource_name{"db"}, 0, command::finding::started, 0}});
+  c.lose_n1();
+  c.attempt_on_n1();
+  CHECK(c.told() == (landed ? "PROOF on:ipmi " : "off:ipmi "));
 
   scene d({device("ipmi")}); // nothing was called: nothing to make good
   d.lose_n1();
@@ -321,7 +331,9 @@ TEST_CASE("it came back in its old boot: given up, unless the attempt was asked 
   }
   SUBCASE("after an off that may still land") {
     c.over("ipmi", aim::off, false);
-    CHECK(c.told() == "FAILED(it has joined again; ipmi: no) on:ipmi ");
+    CHECK(c.told() == "FAILED(it has joined again; ipmi: no) confirm off:ipmi ");
+    c.over("ipmi", aim::confirm_off, false);
+    CHECK(c.told() == "on:ipmi ");
   }
   SUBCASE("it was off already") {
     c.over("ipmi", aim::off, true);
@@ -363,6 +375,23 @@ TEST_CASE("what an operator vouched for without a leader is said when the node i
   CHECK(c.s.say(c.spoken.what, "n2", c.spoken.from.by.user) == refusal::none);
   c.follow();
   CHECK(c.said == "PROOF ");
+}
+
+TEST_CASE("who has lost his vote by a proof is lost at once, and once") {
+  scene c({device("ipmi")});
+  node_name n1{"n1"};
+  SUBCASE("read as off") { c.mine.was_off(n1, c.s.node("n1").boot); }
+  SUBCASE("by a word") { c.see(c.mine.vouched(n1, {c.s.node("n1").boot, "alice (1000)", "cords are out"})); }
+  c.see(c.mine.whole(c.s.s, false));
+  CHECK(c.said.empty());
+  auto left = c.s.s.constitution().voters;
+  std::erase_if(left, [&](auto& v) { return v.node == n1; });
+  c.s.say(command::voters_elected{left});
+  c.follow();
+  CHECK(c.said == "LOST ");
+  c.see(c.mine.whole(c.s.s, false));
+  CHECK(c.said == "LOST ");
+  CHECK(c.s.say(c.spoken.what, "n2", c.spoken.from.by.user) == refusal::none);
 }
 
 } // namespace troupe::duties_test

@@ -42,10 +42,13 @@ void duties::all_over(log_index id, duty& d, outputs& out) {
   bool reached = proving(d) > 0 && std::all_of(d.parts.begin(), d.parts.end(), [](const auto& each) {
                    return each.second.reached || !each.second.proves;
                  });
-  if (d.at == phase::off || d.at == phase::confirming) {
+  if (d.at == phase::looking) {
+    if (reached) off_[d.target] = d.looked_at;
+    restore(id, d, out);
+  } else if (d.at == phase::off || d.at == phase::confirming) {
     if (d.closed) {
       d.at = phase::settled;
-      if (is_here(d.target)) restore(id, d, out);
+      if (is_here(d.target)) take_back(id, d, out);
     } else if (reached && d.at == phase::off && proving(d) > 1) {
       d.at = phase::confirming;
       return order_all(id, d, aim::confirm_off, out);
@@ -80,7 +83,15 @@ void duties::fail(log_index id, duty& d, const std::string& why, outputs& out) {
   // target is here again. Else the next attempt decides: an `on` now would only get into its way.
   bool back = needless(d);
   for (auto& [name, p] : d.parts) p.tried = back ? p.tried : p.off;
-  restore(id, d, out);
+  back ? take_back(id, d, out) : restore(id, d, out);
+}
+
+void duties::take_back(log_index id, duty& d, outputs& out) {
+  auto comes_on = [](const auto& each) { return !each.second.proves || (each.second.reboot && each.second.tried); };
+  if (proving(d) == 0 || !std::ranges::all_of(d.parts, comes_on)) return restore(id, d, out);
+  d.at = phase::looking;
+  d.looked_at = members_.at(d.target).boot;
+  order_all(id, d, aim::confirm_off, out);
 }
 
 void duties::restore(log_index id, duty& d, outputs& out) {

@@ -176,6 +176,7 @@ void rest(fencing_actor* self, const cluster::state_is& told) {
 }
 
 void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
+  self->state.timers = conf::timers_of(told.whole->config().value); // an operator's word needs them in any case
   // An operator's order holds in maintenance, too. Its own shot takes the majority away that would hear of its proof.
   bool ordered = std::ranges::all_of(self->state.sought.others,
                                      [&](const auto& node) { return cluster::fencing_ordered(*told.whole, node); });
@@ -198,7 +199,6 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
         w.devices.push_back(d);
   }
   if (ours.empty() || sought.others.empty()) return;
-  state.timers = conf::timers_of(s.config().value);
   // What was said meanwhile lies unread if we stood still: it is read long before half of `tolerate` is over.
   r.shoot_from = std::max(sought.heard + state.timers.lost_if_suspected, now + state.timers.tolerate / 2);
   r.second = !goes_first(s, std::move(ours), sought.others);
@@ -225,10 +225,12 @@ void on_split(fencing_actor* self, const consensus::even_split& s) {
 
 const node_name& target_of(const command::command& c) {
   if (const auto* failed = std::get_if<command::fence_failed>(&c.what)) return failed->target;
+  if (const auto* lost = std::get_if<command::node_lost>(&c.what)) return lost->node;
   return std::get<command::fence_proof>(c.what).target;
 }
 
 void heard(fencing_actor* self, const command::command& said, const outcome& answer) {
+  if (std::holds_alternative<command::node_lost>(said.what)) return; // if it is refused, the leader was faster
   const auto* proof = std::get_if<command::fence_proof>(&said.what);
   bool storage = proof != nullptr && proof->kind == config::proof_kind::storage;
   auto what = proof ? fmt::format("{} is {}", target_of(said).text, storage ? "shut out of the storage" : "proved dead")

@@ -28,7 +28,8 @@ class brake_observer final : public log_observer {
         others.insert(node);
     losses_.emplace_back(lost->node, after.now());
     auto most = std::max<std::size_t>(2, c.nodes.size() / 4);
-    if (others.size() < most || what.from.by.user || c.mass_loss == config::mass_loss_policy::fence) return;
+    bool known_dead = what.from.by.user || what.from.why == reason::result;
+    if (others.size() < most || known_dead || c.mass_loss == config::mass_loss_policy::fence) return;
     report(at, "I9",
            fmt::format("{} is given up, and {} others were within {}: that many are more likely a fault of the network",
                        lost->node.text, others.size(), show(10 * c.tolerate)));
