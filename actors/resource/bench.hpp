@@ -103,8 +103,8 @@ public:
   std::string process_ends() {
     return said([&](effects& out) { core.process_ended(heard.number, now, out); });
   }
-  std::string stop_alone() {
-    return said([&](effects& out) { core.stop_alone(how, now, out); });
+  std::string stop_alone(bool if_found = false) {
+    return said([&](effects& out) { core.stop_alone(how, now, out, if_found); });
   }
 
   // --- pictures ---
@@ -173,6 +173,7 @@ private:
     if (auto* l = std::get_if<list_processes>(&e)) return last = l->number, "list";
     if (auto* t = std::get_if<tell>(&e)) return test::words(t->item);
     auto& l = std::get<lone_stop_ended>(e);
+    if (!l.found) return "alone: not here";
     return l.stopped ? "alone: stopped" : "alone: not stopped, " + l.note;
   }
 };

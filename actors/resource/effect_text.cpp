@@ -34,6 +34,7 @@ struct effect_text {
   std::string operator()(const ask_turn&) const { return "waits for its turn: " + doing.next; }
   std::string operator()(const tell& t) const { return "reports that " + std::visit(item_text{}, t.item); }
   std::string operator()(const lone_stop_ended& l) const {
+    if (!l.found) return "is not here";
     return with(l.stopped ? "was stopped, because this node is alone" : "could not be stopped", 0, l.note);
   }
   std::string operator()(const give_turn_back&) const { return {}; }

@@ -213,6 +213,8 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
         auto& s = self->state;
         executor_activity told{mode_text(s.mode), s.turns->under_way(), s.turns->waiting(), {}};
         for (auto& [what, entry] : s.instances) told.instances.emplace_back(what, entry.actor);
+        told.stopped_alone.assign(s.strays.stopped.begin(), s.strays.stopped.end());
+        if (!s.strays.stopped.empty()) told.alone_because = swept_because;
         if (auto* a = std::get_if<alone>(&s.mode)) told.stopped_alone = a->stopped, told.alone_because = a->why;
         auto is_held = [&](auto& h) { return std::ranges::find(told.stopped_alone, h.what) == told.stopped_alone.end(); };
         told.holds = !s.view->follows() || told.under_way > 0 || std::ranges::any_of(s.view->holdings(), is_held);

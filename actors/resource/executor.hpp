@@ -70,6 +70,15 @@ inline constexpr const char* unit_looks = "units::boot"; // their slice; no reso
 inline constexpr duration unit_look_timeout = std::chrono::seconds{20};
 inline constexpr duration least_between_unit_looks = std::chrono::seconds{10};
 
+// A node that has booted and hears no leader cannot join, and nobody tells it to stop what its system has started. So it
+// looks by itself, as often as it would glance, until it has a session.
+struct stray_sweep {
+  glances rounds;
+  lone_stop plan;
+  std::set<instance> stopped;
+};
+inline constexpr const char* swept_because = "the cluster had not started it, and it may run elsewhere";
+
 struct starting {
   std::size_t left = 0; // operations of an earlier life that are being ended
   std::string trouble;  // why it is not known what there is
@@ -103,6 +112,7 @@ struct executor_state {
   std::uint64_t last_life = 0, last_number = 0;
   unit_look units;
   glances rounds;
+  stray_sweep strays;
   env::alarm alarm;
 };
 using executor_actor = caf::stateful_actor<executor_state, watching::observed<caf::event_based_actor>>;

@@ -74,12 +74,12 @@ void ask_for_session(executor_actor* self, std::string why) {
 
 // --- alone ---
 
-void stop_what_may_go(executor_actor* self, alone& a) {
-  for (auto& h : a.plan.next()) {
+void stop_what_may_go(executor_actor* self, lone_stop& plan, bool if_found = false) {
+  for (auto& h : plan.next()) {
     auto& entry = entry_of(self, h.what);
     entry.resting = false;
     entry.number = ++self->state.last_number;
-    self->send(entry.actor, stop_now{entry.number, std::move(h.how)});
+    self->send(entry.actor, stop_now{entry.number, std::move(h.how), if_found});
   }
 }
 
@@ -99,18 +99,32 @@ void go_on_alone(executor_actor* self, alone& a) {
   if (heard) a.plan.no_more();
   if (!heard && a.plan.has_spared() && a.plan.finished() && state.contact->alone()) { // it is gone again
     be_alone(self, std::string(a.why), a.for_ever);
-    return stop_what_may_go(self, std::get<alone>(state.mode));
+    return stop_what_may_go(self, std::get<alone>(state.mode).plan);
   }
-  stop_what_may_go(self, a);
+  stop_what_may_go(self, a.plan);
   if (!a.plan.finished() || !everything_rests(self) || !(heard || a.for_ever)) return;
   state.stopped_as_dead = a.for_ever;
   auto why = fmt::format("stopped what it held by itself ({} stops failed): {}", a.failed, a.why);
   ask_for_session(self, why);
 }
 
+void sweep_strays(executor_actor* self) {
+  auto& state = self->state;
+  auto& sweep = state.strays;
+  if (state.view->session().value != 0 || !state.view->booted_anew()) return void(sweep = {});
+  auto now = env::now_of(self);
+  if (state.contact->fresh(now)) return sweep.plan.no_more();
+  if (state.contact_answered && state.contact->alone() && sweep.plan.finished()) {
+    bool first = !sweep.rounds.next_deadline();
+    if (sweep.rounds.due(now) || first) sweep.plan = lone_stop(state.view->possible_strays(), state.view->configuration());
+  }
+  stop_what_may_go(self, sweep.plan, true);
+}
+
 void look_at_open(executor_actor* self) {
   auto& state = self->state;
   auto& view = *state.view;
+  sweep_strays(self);
   if (view.here() == standing::dead && !state.stopped_as_dead && !view.holdings().empty())
     return be_alone(self, "the cluster has declared this boot dead", true);
   // On a new answer only: a node that held nothing may have been without a leader until just now, and learn of its
@@ -126,10 +140,15 @@ void look_at_open(executor_actor* self) {
 
 void on_stopped_alone(executor_actor* self, const stopped_alone& s) {
   auto* a = std::get_if<alone>(&self->state.mode);
-  if (!a) return;
-  a->plan.ended(s.from.who);
-  if (s.stopped) return a->stopped.push_back(s.from.who);
-  ++a->failed;
+  auto& sweep = self->state.strays;
+  (a ? a->plan : sweep.plan).ended(s.from.who);
+  if (!s.found) return;
+  if (s.stopped && a) return a->stopped.push_back(s.from.who);
+  if (s.stopped) {
+    sweep.stopped.insert(s.from.who);
+    return say(self, env::log_level::warning, fmt::format("has stopped {}: {}", slice_of(s.from.who), swept_because));
+  }
+  if (a) ++a->failed;
   say(self, env::log_level::error, fmt::format("{} could not be stopped: {}", slice_of(s.from.who), s.note));
 }
 
@@ -153,7 +172,7 @@ void change_mode(executor_actor* self) {
   if (std::holds_alternative<starting>(state.mode)) return;
   if (state.view->follows()) {
     follow_timers(self);
-    bool stops = state.view->configuration().no_quorum == config::no_quorum_policy::stop;
+    bool stops = state.view->configuration().no_quorum == config::no_quorum_policy::stop || state.view->booted_anew();
     state.contact->stop_after(stops ? std::optional(state.set.timers.no_contact_stop) : std::nullopt);
     if (std::holds_alternative<open>(state.mode)) look_at_open(self);
   }

@@ -34,9 +34,10 @@ void lifecycle::want(wanted now_wanted, instant now, effects& out) {
   proceed(now, out);
 }
 
-void lifecycle::stop_alone(blueprint how, instant now, effects& out) {
+void lifecycle::stop_alone(blueprint how, instant now, effects& out, bool if_found) {
   TROUPE_ASSERT(!has_session(), "a node with a session is told what to stop");
   lone_ = std::move(how);
+  lone_if_found_ = if_found;
   proceed(now, out);
 }
 
@@ -122,7 +123,7 @@ std::optional<urgency> lifecycle::pending(instant now) const {
 
 void lifecycle::proceed(instant now, effects& out) {
   if (!std::holds_alternative<resting>(state_)) return;
-  if (lone_) return begin(lone_job{lone_->copies && lone_->copies->promoted_max > 0}, now, out);
+  if (lone_) return begin(lone_job{lone_->copies && lone_->copies->promoted_max > 0, lone_if_found_}, now, out);
   listen(out);
   auto next = pending(now);
   if (!next) return; // a turn that was asked for is given back when it comes
@@ -184,8 +185,10 @@ bool lifecycle::at_rest() const {
 
 agents::scope_name lifecycle::scope_of(const job& j) {
   if (auto* act = std::get_if<act_job>(&j)) return {slice_of(what_), std::to_string(act->id.value)};
+  auto* lone = std::get_if<lone_job>(&j);
+  bool glance = std::holds_alternative<glance_job>(j) || (lone && lone->looks);
   auto kind = std::holds_alternative<probe_job>(j)     ? "probe"
-              : std::holds_alternative<glance_job>(j)  ? "glance"
+              : glance                                 ? "glance"
               : std::holds_alternative<notice_job>(j)  ? "notice"
               : std::holds_alternative<pulse_job>(j)   ? "pulse"
               : std::holds_alternative<monitor_job>(j) ? "monitor"
@@ -207,7 +210,8 @@ void lifecycle::begin(const job& j, instant now, effects& out) {
   if (std::holds_alternative<act_job>(j)) pulse_.forget();
   calling c{j, scope_of(j), {}, 0};
   if (auto* lone = std::get_if<lone_job>(&j)) {
-    c.call = call_for(here_, what_, *lone_, lone->demotes ? config::action::demote : config::action::stop);
+    auto action = lone->demotes ? config::action::demote : config::action::stop;
+    c.call = lone->looks ? probe_of(here_, what_, *lone_) : call_for(here_, what_, *lone_, action);
   } else if (auto* act = std::get_if<act_job>(&j)) {
     if (act->action == config::action::start) not_started_ = false;
     bool half = act->action == config::action::stop ? !wanted_.to.empty()

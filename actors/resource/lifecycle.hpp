@@ -84,6 +84,7 @@ struct hear_of_ends { // of processes, once; answered with process_ended(number)
 struct lone_stop_ended {
   bool stopped = false;
   std::string note;
+  bool found = true;
 };
 using effect =
     std::variant<ask_turn, give_turn_back, run_program, end_scope, end_slice, list_processes, tell, hear_of_ends, lone_stop_ended>;
@@ -98,8 +99,9 @@ public:
     , series_(series) {}
 
   void want(wanted now_wanted, instant now, effects& out);
-  // Stop it without being told to, because this node is alone. The picture has no session by then.
-  void stop_alone(blueprint how, instant now, effects& out);
+  // Stop it without being told to, because this node is alone. The picture has no session by then. `if_found`: only if
+  // a look says that it runs.
+  void stop_alone(blueprint how, instant now, effects& out, bool if_found = false);
   void turn(urgency granted, instant now, effects& out);
   void ended(call_number number, const agents::outcome& how, instant now, effects& out);
   void listed(call_number number, const result<agents::living>& found, instant now, effects& out);
@@ -139,6 +141,7 @@ private:
   };
   struct lone_job {
     bool demotes = false; // before the stop; whatever comes of it
+    bool looks = false;   // before both
     bool operator==(const lone_job&) const = default;
   };
   struct notice_job {
@@ -233,6 +236,7 @@ private:
   bool glanced_ = false;                                   // as this picture asks
   std::optional<telling> told_;                            // the last notice that was given
   std::optional<blueprint> lone_;                          // to be stopped without having been told
+  bool lone_if_found_ = false;
 };
 
 } // namespace troupe::resource

@@ -431,6 +431,13 @@ TEST_CASE("alone: it is stopped without a turn, and its slice emptied") {
   bench b;
   b.runs();
   b.session(0);
+  SUBCASE("unless it is looked for first, and is not found") {
+    CHECK(b.stop_alone(true) == "run glance-0.1.1 monitor");
+    CHECK(b.ends(exit_of(1)) == "alone: not here");
+    CHECK(b.stop_alone(true) == "run glance-0.1.2 monitor");
+    CHECK(b.ends(exit_of(0)) == "run alone-0.1.3 stop");
+    return;
+  }
   CHECK(b.stop_alone() == "run alone-0.1.1 stop");
   CHECK_FALSE(b.core.at_rest());
   SUBCASE("") {

@@ -93,6 +93,13 @@ void lifecycle::judge(const calling&, const notice_job& j, const agents::outcome
 
 // There are agents that do not stop what is promoted.
 void lifecycle::judge(const calling& c, const lone_job& j, const agents::outcome& how, instant now, effects& out) {
+  if (j.looks) {
+    auto found = of_probe(how).found;
+    if (found == finding::started || found == finding::promoted)
+      return begin(lone_job{found == finding::promoted}, now, out);
+    lone_.reset();
+    return out.push_back(lone_stop_ended{true, {}, false});
+  }
   if (j.demotes) return begin(lone_job{}, now, out);
   auto v = of_action(how, c.call.agent, c.call.call.timeout);
   if (v.good) return empty(j, 0, out);

@@ -26,9 +26,10 @@ struct picture_is {
   std::uint64_t number = 0;
   wanted now;
 };
-struct stop_now { // because this node is alone; no picture with a session comes before the answer
+struct stop_now { // because this node is alone; a picture with a session ends it, without an answer
   std::uint64_t number = 0;
   blueprint how;
+  bool if_found = false; // nothing is known of it here: look first
 };
 struct your_turn {
   urgency how{};
@@ -59,6 +60,7 @@ struct stopped_alone {
   sender from;
   bool stopped = false;
   std::string note;
+  bool found = true; // false: it was looked for, and there was nothing to stop
 };
 
 // --- from env.processes ---

@@ -401,4 +401,23 @@ std::vector<holding> node_view::to_stop_alone() const {
   return out;
 }
 
+// A light node keeps no log that could tell.
+bool node_view::booted_anew() const {
+  return level_ >= level_of_kinds && member_ && member_->boot.value != 0 && !this_boot() && !boot_is_dead() &&
+         !config::is_light(configuration(), self_) && !config::is_witness(configuration(), self_);
+}
+
+std::vector<holding> node_view::possible_strays() const {
+  std::vector<holding> out;
+  const auto& nodes = configuration().nodes;
+  auto places = static_cast<std::size_t>(std::ranges::count(nodes, false, &config::node::witness));
+  for (auto& [name, configured] : configuration_->resources) {
+    auto how = *blueprint_of({name, 0}, nullptr);
+    bool everywhere = configured.may.promoted_max == 0 && configured.may.max >= places;
+    if (!everywhere && !unsought_.contains(name) && how.definition->managed && !maintained(name))
+      out.push_back({{name, 0}, std::move(how)});
+  }
+  return out;
+}
+
 } // namespace troupe::resource

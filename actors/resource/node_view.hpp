@@ -70,6 +70,11 @@ public:
   // Of these, what this node stops when it hears no leader: not what is left alone (maintenance, or managed = false).
   // But that as well if the others may take it for dead by time alone, counting on its end.
   [[nodiscard]] std::vector<holding> to_stop_alone() const;
+  // The log, as far as it is known here, has an earlier boot of this machine and not this one. So the cluster has started
+  // nothing here.
+  [[nodiscard]] bool booted_anew() const;
+  // What must not run here then, for it may run elsewhere: not what may run everywhere, or is left alone.
+  [[nodiscard]] std::vector<holding> possible_strays() const;
   [[nodiscard]] const config::cluster& configuration() const;
   [[nodiscard]] log_index configured_at() const { return configured_at_; }
   [[nodiscard]] bool has_looked() const { return pending_.empty(); } // for all that may be here

@@ -52,7 +52,7 @@ void carry_out_one(instance_actor* self, tell& e) {
 }
 void carry_out_one(instance_actor* self, lone_stop_ended& e) {
   auto& set = self->state.set;
-  self->send(set.executor, stopped_alone{set.self, e.stopped, std::move(e.note)});
+  self->send(set.executor, stopped_alone{set.self, e.stopped, std::move(e.note), e.found});
 }
 
 void tell_rest(instance_actor* self) {
@@ -116,7 +116,7 @@ caf::behavior instance_of_resource(instance_actor* self, env::environment* env,
       },
       [=](stop_now& s) {
         self->state.number = s.number;
-        step(self, [&](auto& core, instant now, effects& out) { core.stop_alone(std::move(s.how), now, out); });
+        step(self, [&](auto& core, instant now, effects& out) { core.stop_alone(std::move(s.how), now, out, s.if_found); });
       },
       [=](your_turn t) { step(self, [&](auto& core, instant now, effects& out) { core.turn(t.how, now, out); }); },
       [=](const call_ended& c) {
