@@ -176,7 +176,20 @@ private:
     consensus::voter_set left;
     for (auto& v : of.voters)
       if (!is_gone(v.node)) left.add(v.journal);
-    return consensus::is_quorum(of, left);
+    return consensus::is_quorum(of, left) || half_may_go_on();
+  }
+
+  // See consensus/tie.hpp. A plan supposes that devices do their work.
+  [[nodiscard]] bool half_may_go_on() const {
+    auto& voters = s_.constitution().voters;
+    std::size_t gone = 0;
+    for (auto& v : voters) {
+      if (!is_gone(v.node)) continue;
+      if (!config::can_be_proved_dead(s_.config().value, v.node)) return false;
+      ++gone;
+    }
+    return s_.constitution().level >= level_of_halves && 2 * gone == voters.size() &&
+           !cluster::fencing_rests(s_, s_.now());
   }
 
   // --- what is under way already ---
