@@ -14,7 +14,7 @@ constexpr bool carried_out = true, not_carried_out = false;
 
 constexpr auto guarded =
     "a resource that takes a watchdog's word has \"watchdog\" in accepts, and its nodes [watchdog] in node.toml";
-constexpr auto majority = "only a majority fences, so that two nodes cannot shoot each other";
+constexpr auto majority = "a majority fences, or of two equal halves the one where more runs; there is no delay to set";
 constexpr auto health = "health = { red = \"-infinity\", yellow = 0, green = 0, base = 0 } in [cluster]";
 constexpr auto bounded = "each node bounds by itself how much it does at once";
 constexpr auto kept = "`troupe history` tells what happened, and `troupe why` how it came about";

@@ -39,8 +39,11 @@ bool take(corosync& c, const std::string& path, std::string_view key, std::strin
     auto& n = c.nodes.back();
     if (key == "name") n.name = value;
     if (key == "nodeid") n.id = value;
-    if (key.starts_with("ring") && key.ends_with("_addr")) n.addresses.emplace_back(value);
+    if (key.starts_with("ring") && key.ends_with("_addr")) n.addresses[std::string(key)] = value;
   }
+  if (path == "quorum" && key == "two_node") c.two_node = value == "1";
+  if (path == "quorum" && key == "wait_for_all") c.wait_for_all = value == "1";
+  if (path == "quorum.device.heuristics" && key == "mode") c.heuristics = value != "off";
   if (path == "quorum" && key == "last_man_standing") c.last_man_standing = value == "1";
   if (path == "quorum" && key == "auto_tie_breaker") c.auto_tie_breaker = value == "1";
   if (path == "quorum.device" && key == "model") c.device_model = value;
@@ -55,7 +58,7 @@ const corosync::node* entry_of(const node_name& ours, const corosync& c, const s
     if (!n.name.empty() ? usable_name(n.name) == ours.text
                         : named != from.end() && !n.id.empty() && n.id == std::string_view{named->id})
       return &n;
-    if (std::ranges::any_of(n.addresses, [&](auto& a) { return usable_name(a) == ours.text; })) return &n;
+    if (std::ranges::any_of(n.addresses, [&](auto& a) { return usable_name(a.second) == ours.text; })) return &n;
   }
   return nullptr;
 }
@@ -141,7 +144,7 @@ void add_corosync(const corosync& c, const std::vector<cib::node>& from, draft& 
     auto* entry = entry_of(n.name, c, from);
     std::vector<config::address> known;
     if (entry)
-      for (auto& host : entry->addresses)
+      for (auto& [ring, host] : entry->addresses)
         if (auto a = literal(host); a && known.size() < config::max_addresses) known.push_back(*a);
     if (known.empty())
       note(false, "address", fmt::format("{}: corosync.conf has no literal address of it; a stand-in", n.name.text));
@@ -153,6 +156,17 @@ void add_corosync(const corosync& c, const std::vector<cib::node>& from, draft& 
   if (c.auto_tie_breaker)
     note(cluster.devices.empty(), "auto_tie_breaker",
          "quorum.auto_tie_breaker: of two equal halves the one goes on that has fenced the other");
+  auto provable = [&](auto& n) { return n.light || config::can_be_proved_dead(cluster, n.name); };
+  if (c.two_node && c.device_model.empty() && !std::ranges::all_of(cluster.nodes, provable))
+    note(true, "two_node",
+         "quorum.two_node: only one of the two votes, and its loss stops the other; both vote where each has a power "
+         "switch or SBD, or beside a witness");
+  if (c.two_node && c.wait_for_all == false)
+    note(true, "wait_for_all", "quorum.wait_for_all: after both were off, only the one that was the last starts alone");
+  if (!c.two_node && c.wait_for_all == true)
+    note(false, "wait_for_all", "quorum.wait_for_all: a majority begins, and waits for the others for boot-grace");
+  if (c.heuristics)
+    note(true, "quorum device", "quorum.device.heuristics: a witness runs no tests; a location by an attribute can");
   add_witness(c, to);
 }
 

@@ -16,13 +16,15 @@ namespace troupe::pacemaker::import_cib {
 
 struct corosync {
   struct node {
-    std::string id, name;               // either may be missing
-    std::vector<std::string> addresses; // ring0_addr, ring1_addr and so on
+    std::string id, name;                         // either may be missing
+    std::map<std::string, std::string> addresses; // by ring0_addr, ring1_addr and so on
   };
   std::string cluster_name;
   std::optional<duration> token; // unsaid: none of the file
   std::vector<node> nodes;
   std::string device_model, device_host; // quorum.device: "net" and the machine of corosync-qnetd
+  bool two_node = false, heuristics = false;
+  std::optional<bool> wait_for_all;
   bool last_man_standing = false, auto_tie_breaker = false;
 };
 

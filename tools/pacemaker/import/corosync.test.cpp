@@ -96,6 +96,19 @@ TEST_CASE("corosync.conf knows what a CIB does not") {
   }
 }
 
+TEST_CASE("what two nodes lose of their quorum is told; rings go by their numbers") {
+  auto c = read_corosync("quorum {\ntwo_node: 1\nwait_for_all: 0\n}\nnodelist {\nnode {\nname: n1\n"
+                         "ring1_addr: 10.0.1.1\nring0_addr: 10.0.0.1\n}\n}\n");
+  REQUIRE(c);
+  auto d = two_nodes();
+  add_corosync(*c, {}, d);
+  CHECK(addresses(d.cluster.nodes[0]) == "10.0.0.1:5410 10.0.1.1:5410");
+  std::string differ;
+  for (auto& n : d.notes)
+    if (n.differs) differ += n.feature + " ";
+  CHECK(differ == "two_node wait_for_all ");
+}
+
 TEST_CASE("what is no corosync.conf is refused with its line") {
   auto wrong = [](const char* what) {
     auto c = read_corosync(what);
