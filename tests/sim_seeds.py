@@ -15,7 +15,7 @@ SWEEPS = [(61, 130, "5"), (1001, 1032, "3")]  # (first, last, nodes)
 # What no seed draws by itself: (seed, nodes, draw).
 ASKED_FOR = [(str(seed), nodes, draw) for nodes, draw in (("5", "guests"), ("3", "capacity")) for seed in range(2, 6)]
 STRETCH = 70  # seeds of one process: so many that a fault which is seldom drawn is (a sweep fails for one without effect)
-# Seeds that once failed, the nodes, and the bug that they found.
+# Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.
 ONCE_FAILED = [
     ("1032", "3", "a backlog was sent again as a whole until nothing else got through"),
     ("8", "5", "a flipped bit in the file genesis was believed"),
@@ -66,11 +66,17 @@ ONCE_FAILED = [
     ("64100763", "5", "after tolerate was raised a watchdog was fed too seldom"),
     ("64400128", "5", "a fenced instance started again in an old round, before the others were told that it had gone"),
     ("64500088", "5", "a stray group's first member was stopped just as the second one was found"),
+    ("65100376", "4", "a role that was lost before any monitor had seen it, and then a death (the judge's error)"),
+    ("65100451", "2", "a lone node whose stop hung for a minute had no time left to join (the judge's error)"),
+    ("65100747", "3+witness", "an off that landed late had each next boot shot, too"),
+    ("65100964", "2", "nothing is done on a node while its fencing goes on (the judge's error)"),
+    ("65200440", "2", "who joins anew is fenced from the first level on (the judge's error)"),
+    ("65101087", "2", "who was told of one stop was owed the end of an earlier one (the judge's error)"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.
 PLANTED = {
-    "stand-after-boot": "10",
+    "stand-after-boot": "4",
     "silence-is-proof": "2",
     "keep-old-proof": "28",
     "half-goes-on": "37",
@@ -180,7 +186,8 @@ with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
     sweeps = [(what, pool.submit(sweep, *what)) for what in stretches()]
     planted = [pool.submit(plant.find) for plant in catalogue]
     asked = {what: pool.submit(without_plant, *what[:2], more=("--also", what[2])) for what in ASKED_FOR}
-    singles = {what: pool.submit(without_plant, *what) for what in sorted(SINGLE - SWEPT)}
+    singles = {(seed, shape): pool.submit(without_plant, seed, nodes, more=("--also", draw) if draw else ())
+               for seed, shape in sorted(SINGLE - SWEPT) for nodes, _, draw in [shape.partition("+")]}
 
 clean = {}  # (seed, nodes): whether it is, and what was seen
 for (first, last, nodes), done in sweeps:

@@ -82,6 +82,8 @@ private:
     }
     directed_.clear();
     for (auto& [key, directive] : after.all<cluster::directive_key>()) directed_.insert(key.subject);
+    for (auto& [key, attempt] : after.all<cluster::attempt_key>()) // [K7]
+      if (attempt.value.ended == cluster::attempt::end::open) directed_.insert(key.target.text);
     judge_due(at);
   }
 
@@ -148,7 +150,7 @@ private:
   }
 
   weather weather_;
-  std::set<std::string> directed_;      // whom a directive is for
+  std::set<std::string> directed_;      // whom a directive or a fencing is for
   using instance = std::pair<std::string, machine_index>;
   std::set<instance> given_up_;      // no monitor looks: it could not be stopped, or may be demoted for its stop
   std::map<instance, instant> busy_; // an act of it is under way

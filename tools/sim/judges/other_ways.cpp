@@ -30,6 +30,7 @@ class other_ways_observer final : public log_observer {
     note_who_could(at, after);
     if (configured_since() == at) tries_.clear();
     if (auto* l = std::get_if<command::node_lost>(&what.what)) tries_.erase(l->node);
+    if (auto* j = std::get_if<command::node_joined>(&what.what)) tries_.erase(j->node);
     if (auto* d = std::get_if<command::directive>(&what.what)) tries_.erase(node_name{d->subject});
     if (auto* r = std::get_if<command::report>(&what.what); r != nullptr && has_failed(*r)) tries_.erase(r->node);
     if (auto* a = std::get_if<command::fence_attempt>(&what.what)) judge(at, *a);

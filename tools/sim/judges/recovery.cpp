@@ -45,10 +45,10 @@ public:
   }
 
   void operation(const operation_event& op) override {
-    auto act = act_number(op);
-    if (!act) return;
-    if (op.began()) return void(acts_[{op.machine, *act}] = op.at);
-    auto began = acts_.find({op.machine, *act});
+    if (!act_number(op) && !op.scope.starts_with("alone-")) return; // a lone node joins when its stops are over
+    std::pair key{op.machine, op.slice + "/" + op.scope};
+    if (op.began()) return void(acts_[key] = op.at);
+    auto began = acts_.find(key);
     if (began == acts_.end()) return;
     if (op.at - began->second >= long_act) long_ended_ = op.at;
     acts_.erase(began);
@@ -171,7 +171,7 @@ private:
 
   instant end_{};
   std::deque<instant> moves_; // of the last still_for
-  std::map<std::pair<machine_index, log_index>, instant> acts_; // that are under way
+  std::map<std::pair<machine_index, std::string>, instant> acts_; // that are under way
   instant long_ended_{};
   std::set<machine_index> down_;
   instant last_up_{};

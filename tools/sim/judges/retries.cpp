@@ -76,7 +76,7 @@ private:
     bool role_changed = false;
   };
 
-  void fact(instant at, const command::command& what, const cluster::state&) override {
+  void fact(instant at, const command::command& what, const cluster::state& after) override {
     auto* r = std::get_if<command::report>(&what.what);
     if (!r) return;
     for (auto& item : r->items) {
@@ -89,6 +89,8 @@ private:
       auto tolerated = borne_by(told->resource);
       bool other_role =
           told->exit_code == 0 || told->exit_code == 8; // than before its promotion, if none has seen that
+      auto* h = after.find(cluster::holder_key{told->resource, 0, r->node, cluster::member_of(after, r->node)->boot});
+      other_role = other_role || (h && h->value.role == config::role::promoted && m.last_good == 0);
       bool right =
           told->healthy || other_role || at < unseen_until_ || m.role_changed || m.most == 0 || m.most > tolerated;
       if (!right)

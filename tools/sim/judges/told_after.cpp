@@ -34,6 +34,7 @@ public:
     if (!op.began() && op.status != 0) r.told.clear(), r.owed.clear(); // it is retried, or undone
     if (!op.began() && op.action == "stop") // also of one that had died before: nobody is left there to be told
       for (auto& [action, told] : r.told) told.erase(op.machine);
+    if (!op.began() && r.told[op.action].empty()) r.owed.erase(op.action); // who is told later is told of another one
   }
 
   void actors(instant at, machine_index, const std::vector<watching::actor_row>&) override {
