@@ -290,6 +290,8 @@ struct member_line {
   bool witness = false;
   bool light = false;
   resource_name runs_in{}; // of a guest
+  bool unprovable = false; // if it were lost, nothing but an operator's word could prove its death
+  bool rests = false;      // it was lost too often, and gets only what no other node can run
   bool operator==(const member_line&) const = default;
 };
 struct voter_line {

@@ -184,6 +184,8 @@ static void fields(wire_fields& w, member_line& x) {
   w("witness", x.witness);
   w("light", x.light);
   w("runsIn", x.runs_in);
+  w("unprovable", x.unprovable);
+  w("rests", x.rests);
 }
 static void fields(wire_fields& w, voter_line& x) {
   w("node", x.node);

@@ -37,6 +37,17 @@ tests:
               summary: Fence device power cannot be used from n1
               runbook: /usr/share/doc/troupe/OPERATING.md#fencing-fails
   - interval: 1m
+    input_series:
+      - {series: 'troupe_node_rests{instance="a",node="n2"}', values: '0 1x5'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: TroupeNodeRests
+        exp_alerts:
+          - exp_labels: {severity: warning, node: n2}
+            exp_annotations:
+              summary: "n2 was lost three times within an hour: services keep off it"
+              runbook: /usr/share/doc/troupe/OPERATING.md#read-status
+  - interval: 1m
     input_series: # nobody tells anything any more; the other target is none of ours
       - {series: 'troupe_up{instance="a",job="shop"}', values: '1 1 stale'}
       - {series: 'up{instance="a",job="shop"}', values: '1 1 0x60'}

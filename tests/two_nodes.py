@@ -18,15 +18,15 @@ from lab import cases, network  # noqa: E402
 from lab.cluster import Cluster, toml  # noqa: E402
 
 
-def config(c, on, **how):
-    text = "".join(f'[resource.{name}]\nagent = "ocf:troupe:service"\npriority = {priority}\n'
+def config(c, on, agent="ocf:troupe:service", action="off", **settings):
+    text = "".join(f'[resource.{name}]\nagent = "{agent}"\npriority = {priority}\n'
                    f'params = {{ log = {toml(c.run_log.path)}, run = "/run" }}\n'
                    f'monitor = {{ interval = "1s", timeout = "20s" }}\n'
                    for name, priority in (("db", 5), ("site", 0)))
     text += f'[[location]]\nresource = "db"\nnode = "{on}"\nscore = 100\n'
-    device = (f'[fence.power]\nagent = "fence_pid"\ntargets = ["n1", "n2"]\naction = "{how.get("action", "off")}"\n'
+    device = (f'[fence.power]\nagent = "fence_pid"\ntargets = ["n1", "n2"]\naction = "{action}"\n'
               f'params = {{ switch = {toml(c.power.path)} }}\n')
-    path = c.config(text, fencing=device, tolerate="2s")
+    path = c.config(text, fencing=device, tolerate="2s", **settings)
     path.write_text(path.read_text().replace("[node.w]\n", "[node.w]\nwitness = true\n"))
     return path
 
@@ -135,19 +135,71 @@ def test_fenced_by_order_in_maintenance(c):
 
 def test_its_board_is_lost_with_it(c):
     """What the other one runs goes on; the rest waits for an operator's word, which `status` names."""
-    rest = start(c, on="n1")
+    rest = start(c, on="n1", no_quorum="freeze")
     c[rest].order("move", "site", rest)
     c.wait("site has moved", lambda: where(c, c[rest], "site") == [rest])
     c.power.broken.add("n1")
     c["n1"].machine.crash()
     way = "troupe fence n1 --confirmed-off"
     c.wait("status names the way out", lambda: any(way in line for line in c[rest].says()["pending"]))
-    assert c.run_log.starts("site")[-1] == rest
+    sites = c.run_log.starts("site")
     assert c.run_log.starts("db") == ["n1"], c.run_log.starts("db")
     told = subprocess.run([c.bin / "troupe", "fence", "n1", "--confirmed-off", "--reason", "both cords are out",
                            "--socket", c[rest].control], input="n1\n", capture_output=True, text=True, timeout=60)
     assert told.returncode == 0, told
+    assert "It may still run db." in told.stdout + told.stderr, told
     c.wait("the rest is started", lambda: where(c, c[rest]) == [rest])
+    assert c.run_log.starts("site") == sites and where(c, c[rest], "site") == [rest]
+
+
+def test_an_operator_s_word_counts_in_maintenance(c):
+    rest = start(c, on="n1")
+    c[rest].order("maintenance", "on")
+    c.power.broken.add("n1")
+    c["n1"].machine.crash()
+    c.wait("his word is taken", lambda: subprocess.run(
+        [c.bin / "troupe", "fence", "n1", "--confirmed-off", "--reason", "both cords are out", "--socket",
+         c[rest].control], input="n1\n", capture_output=True, text=True, timeout=60).returncode == 0)
+    c[rest].order("maintenance", "off")
+    c.wait("db is started", lambda: where(c, c[rest]) == [rest])
+
+
+def test_a_daemon_that_starts_anew_waits_for_nobody_who_is_off(c):
+    rest = start(c, on="n1", boot_grace="1h")
+    assert "start db on n2" in c[rest].order("plan", "--fail", "n1").out
+    c["n1"].machine.crash()
+    c[rest].machine.restart_daemon()
+    c.wait("db runs there", lambda: where(c, c[rest]) == [rest])
+
+
+def test_who_boots_alone_stops_what_its_system_has_started(c):
+    start(c, on="n1", agent="ocf:troupe-test:enabled", no_quorum="freeze")
+    c["n1"].machine.crash()
+    c.wait("n2 has gone on alone", lambda: where(c, c["n2"]) == ["n2"])
+    c["n2"].machine.crash()  # n1 cannot tell that from a cable that is cut
+    pathlib.Path(f"{c.run_log.path}.n1.enabled").touch()
+    c["n1"].machine.boot()
+    c.wait("it has stopped it, and says so", lambda: c["n1"].status() and any(
+        "was stopped on n1 by the node itself: the cluster had not started it" in line
+        for line in c["n1"].says()["pending"]))
+
+
+def test_maintenance_holds_for_a_daemon_that_starts_anew(c):
+    """The last thing that it has learned is not yet on its disk when the link is cut."""
+    start(c, on="n1")
+    follower = next(n for n in c if n.name != c.leader())
+
+    def rests():
+        return follower.machine.log.read_text().count("nobody is fenced for it: the whole cluster")
+
+    follower.order("maintenance", "on")
+    follower.cable.cut()
+    c.wait("it fences nobody", rests)
+    follower.machine.signal_daemon()
+    before = rests()
+    follower.machine.start_daemon()
+    c.wait("nor does the next daemon", lambda: rests() > before or shots(c))
+    assert shots(c) == [], shots(c)
 
 
 def test_leaves_in_order(c):
@@ -238,7 +290,7 @@ def test_witness_as_in_the_example(c):
 
 def one(case):
     names = ("n1", "n2", "w") if case.__name__.startswith("test_witness") else ("n1", "n2")
-    with Cluster(sys.argv[1], switched=True, names=names) as c:
+    with Cluster(sys.argv[1], switched=True, names=names, resource_agents=[SOURCE / "tests/resource.d"]) as c:
         case(c)
         assert c.run_log.faults() == [], c.run_log.faults()
 

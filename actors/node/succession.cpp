@@ -79,7 +79,8 @@ std::string why_not_recover(const estate& e, const cluster::heir& h, const std::
   for (const auto& v : e.voters)
     if (v.node != h.node && !named(gone, v.node)) left.push_back(v.node);
   if (2 * (left.size() + (votes ? 1 : 0)) > e.voters.size())
-    return "a majority of the voters is left: " + listed(left) + (votes ? " and this node" : "") +
+    return "a majority of the voters is left, as far as you have said: " + listed(left) +
+           (votes ? " and this node" : "") +
            ". Start trouped on them, and the cluster goes on by itself. Whose data folder is wiped, or never returns, "
            "you name with --gone NODE=WHY";
   std::vector<node_name> others; // voters or not: they may have been elected since

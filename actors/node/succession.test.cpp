@@ -93,13 +93,15 @@ TEST_CASE(
 
 TEST_CASE("nobody goes on while the old cluster could") {
   folder f;
-  CHECK(why_not(f, {}).starts_with("a majority of the voters is left: n2, n3 and this node."));
-  CHECK(why_not(f, {{n("n2"), "burnt"}}).starts_with("a majority of the voters is left: n3 and this node."));
+  CHECK(why_not(f, {}).starts_with("a majority of the voters is left, as far as you have said: n2, n3 and this node."));
+  CHECK(why_not(f, {{n("n2"), "burnt"}})
+            .starts_with("a majority of the voters is left, as far as you have said: n3 and this node."));
   CHECK(why_not(f, {{n("n2"), "burnt"}, {n("n3"), "sold"}}).empty());
   CHECK(why_not(f, {{n("n4"), "burnt"}}) == "there is no node 'n4' in cluster test");
   CHECK(why_not(f, {{n("n1"), "burnt"}}) == "n1 is this node, and here");
   folder two(formed(2));
-  CHECK(why_not(two, {{n("n3"), "burnt"}}).starts_with("a majority of the voters is left: n2 and this node."));
+  CHECK(why_not(two, {{n("n3"), "burnt"}})
+            .starts_with("a majority of the voters is left, as far as you have said: n2 and this node."));
   CHECK(why_not(folder(formed(1)), {}).starts_with("n1 has the only vote."));
 }
 

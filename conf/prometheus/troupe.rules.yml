@@ -92,6 +92,13 @@ groups:
         annotations:
           summary: "Something is pending for half an hour: `troupe status` says what, and the way out"
           runbook: "/usr/share/doc/troupe/OPERATING.md#read-status"
+      - alert: TroupeNodeRests
+        expr: >-
+          max without (instance) (troupe_node_rests) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} was lost three times within an hour: services keep off it"
+          runbook: "/usr/share/doc/troupe/OPERATING.md#read-status"
       - alert: TroupeInMaintenance
         expr: >-
           max without (instance) (ha_cluster_pacemaker_maintenance_mode_enabled) == 1 or max without (instance) (ha_cluster_pacemaker_nodes{status="maintenance"}) == 1

@@ -88,6 +88,8 @@ struct Member @0xf6d8b152a304c97e {
   witness @9 :Bool;
   light @10 :Bool;
   runsIn @11 :Text;
+  unprovable @12 :Bool;
+  rests @13 :Bool;
 }
 
 struct Voter @0x87e9c263b415da8f {

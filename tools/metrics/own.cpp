@@ -50,6 +50,13 @@ void add_fencing(const answers& of, const console::cluster_status& c, collector&
     }
 }
 
+void add_rests(const console::cluster_status& c, collector& to) {
+  for (const auto& m : c.members)
+    if (m.configured)
+      to.add("troupe_node_rests", "Whether services keep off a node, because it was lost too often",
+             {{"node", m.node.text}}, m.rests ? 1 : 0);
+}
+
 void add_directives(const console::cluster_status& c, collector& to) {
   for (const auto& d : c.directives) {
     labels of{{"kind", std::string(cli::name_of(d.kind))}, {"subject", d.subject}};
@@ -83,6 +90,7 @@ void add_own(const answers& of, collector& to) {
   to.add("troupe_log_index", "The newest command that this node has applied", {}, static_cast<double>(c.index.value));
   add_services(c, to);
   add_fencing(of, c, to);
+  add_rests(c, to);
   add_directives(c, to);
   for (const auto& off : c.calendars)
     to.add("troupe_calendar_ahead_seconds", "How far the calendar of a node is off, where that is more than a second",

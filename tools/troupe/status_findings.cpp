@@ -94,8 +94,8 @@ void add_member_concerns(const console::cluster_status& c, std::vector<finding>&
         break;
       }
       if (!is_waited_for(c, m.node)) {
-        out.push_back(
-            {fmt::format("{} is lost ({}): nothing ran there", name, m.evidence), "start it, or mend the way to it"});
+        out.push_back({fmt::format("{} is lost ({}): nothing waits for it", name, m.evidence),
+                       "start it, or mend the way to it"});
         break;
       }
       out.push_back({fmt::format("{} is lost ({}): what ran there waits for a proof of its death, or for its return",
@@ -222,7 +222,7 @@ finding about_even_split(const node_status& s) {
   for (auto& n : silent) names += (names.empty() ? "" : ", ") + n;
   if (!s.session)
     return {"no leader is known: " + names + " may have gone on without this node, which starts nothing alone",
-            "start " + names + ", or mend the network to it"};
+            "start " + names + ", or mend the network to it; if it is lost for good: `troupe recover`"};
   return {"no leader is known: this half of the voters goes on as soon as " + names + " is proved dead",
           "if you know that it is off: `troupe fence " + silent.front() + " --confirmed-off --reason TEXT`"};
 }

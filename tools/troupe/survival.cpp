@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <span>
 
 namespace troupe::cli {
 
@@ -23,11 +24,39 @@ bool halves_go_on(const cluster_status& c) {
   return c.level >= level_of_halves && c.fencing == config::fencing_policy::devices && c.voters.size() % 2 == 0;
 }
 
-std::string away_from(const cluster_status& c) {
-  std::string away;
+template <class Which>
+std::vector<std::string> members_that(const cluster_status& c, Which which) {
+  std::vector<std::string> names;
   for (const auto& m : c.members)
-    if (m.configured && m.here != presence::joined) away += (away.empty() ? "" : ", ") + m.node.text;
-  return away;
+    if (m.configured && which(m)) names.push_back(m.node.text);
+  return names;
+}
+
+std::string named_few(const std::vector<std::string>& names) {
+  auto shown = std::min(names.size(), console::max_held_shown);
+  auto text = fmt::format("{}", fmt::join(std::span(names).first(shown), ", "));
+  return shown == names.size() ? text : fmt::format("{} and {} more", text, names.size() - shown);
+}
+
+// The voters would go on, and what runs would not.
+std::string but_services(const cluster_status& c) {
+  auto holds = [&](const console::member_line& m) {
+    return m.here == presence::joined && std::ranges::count(c.holders, m.node, &console::holder_line::node) > 0;
+  };
+  auto on_standby = [&](const console::member_line& m) {
+    return std::ranges::any_of(c.directives, [&](const auto& d) {
+      return d.kind == command::directive_kind::standby && d.subject == m.node.text;
+    });
+  };
+  auto takes = [&](const auto& m) { return m.here == presence::joined && !m.witness && !on_standby(m); };
+  auto spared = members_that(c, on_standby);
+  if (auto only = members_that(c, takes); only.size() == 1 && !spared.empty() && !c.holders.empty())
+    return fmt::format("; but services have no other node than {}; what helps: `troupe unstandby {}`", only.front(),
+                       spared.front());
+  auto waits = members_that(c, [&](const auto& m) { return m.unprovable && holds(m); });
+  if (waits.empty()) return {};
+  return fmt::format("; but what runs on {} would wait for your word; what helps: a fence device that works",
+                     named_few(waits));
 }
 
 } // namespace
@@ -37,13 +66,24 @@ std::string survival_text(const console::node_status& s) {
   const auto& c = *s.cluster;
   auto votes = [&](const console::voter_line& v) { return v.as != console::standing::learner && is_here(c, v.node); };
   auto here = static_cast<std::size_t>(std::ranges::count_if(c.voters, votes));
-  auto needed = halves_go_on(c) ? c.voters.size() / 2 : c.voters.size() / 2 + 1;
+  auto unproved = members_that(c, [&](const auto& m) {
+    return m.unprovable && m.here == presence::joined &&
+           std::ranges::count(c.voters, m.node, &console::voter_line::node) > 0;
+  });
+  auto needed = halves_go_on(c) && unproved.empty() ? c.voters.size() / 2 : c.voters.size() / 2 + 1;
   if (here > needed) {
-    if (c.members.size() == 2) return "survives the loss of either node";
-    return here - needed == 1 ? "survives the loss of any one node"
-                              : fmt::format("survives the loss of any {} nodes", here - needed);
+    auto lost = c.members.size() == 2 ? std::string("either node")
+                : here - needed == 1  ? std::string("any one node")
+                                      : fmt::format("any {} nodes", here - needed);
+    return "survives the loss of " + lost + but_services(c);
   }
-  if (auto away = away_from(c); !away.empty()) return "one more loss stops it: " + away + " is to come back first";
+  if (auto away = members_that(c, [](const auto& m) { return m.here != presence::joined; }); !away.empty())
+    return fmt::format("one more loss stops it: {} {} to come back first", named_few(away),
+                       away.size() == 1 ? "is" : "are");
+  if (halves_go_on(c) && !unproved.empty())
+    return fmt::format("does not survive the loss of {}, whose death nothing could prove; what helps: a fence device "
+                       "that works",
+                       named_few(unproved));
   if (c.voters.size() != 1) return "one more loss stops it";
   const auto& only = c.voters.front().node.text;
   if (c.members.size() == 1) return "does not survive the loss of " + only + ", its only node";

@@ -47,4 +47,32 @@ TEST_CASE("two nodes") {
         "for each node");
 }
 
+TEST_CASE("the voters may go on where services do not") {
+  console::node_status s;
+  s.replica.leader = node_name{"n1"};
+  auto& c = s.cluster.emplace();
+  c.level = known_level;
+  c.fencing = config::fencing_policy::devices;
+  auto add = [&](const char* name) {
+    c.members.push_back({.node = node_name{name}, .here = presence::joined});
+    c.voters.push_back({node_name{name}, console::standing::votes});
+  };
+  add("n1");
+  add("n2");
+  c.holders.push_back({.resource = resource_name{"db"}, .node = node_name{"n1"}});
+  SUBCASE("the other node is on standby") {
+    c.directives.push_back({.kind = command::directive_kind::standby, .subject = "n2"});
+    CHECK(survival_text(s) == "survives the loss of either node; but services have no other node than n1; what helps: "
+                              "`troupe unstandby n2`");
+  }
+  SUBCASE("no device works") {
+    c.members[0].unprovable = true;
+    CHECK(survival_text(s) ==
+          "does not survive the loss of n1, whose death nothing could prove; what helps: a fence device that works");
+    add("w");
+    CHECK(survival_text(s) == "survives the loss of any one node; but what runs on n1 would wait for your word; what "
+                              "helps: a fence device that works");
+  }
+}
+
 } // namespace troupe::cli::survival_test

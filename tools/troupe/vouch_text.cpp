@@ -10,12 +10,21 @@ namespace troupe::cli {
 
 namespace vouch_detail {
 
+// Without a leader nobody has found it lost, and nothing waits for a proof yet.
+console::proof_line held_by(const console::cluster_status& c, const node_name& node) {
+  console::proof_line out;
+  for (auto& h : c.holders)
+    if (h.node == node) out.held.size() < console::max_held_shown ? out.held.push_back(h.resource) : void(++out.more);
+  return out;
+}
+
 std::string at_stake(const console::cluster_status& c, const node_name& node, log_index boot) {
   auto found = std::find_if(c.proofs.begin(), c.proofs.end(), [&](auto& p) { return p.node == node && p.boot == boot; });
-  if (found == c.proofs.end()) return "Nothing that is known runs there.\n";
+  auto there = found != c.proofs.end() ? *found : held_by(c, node);
+  if (there.held.empty()) return "Nothing that is known runs there.\n";
   std::string held;
-  for (auto& r : found->held) held += (held.empty() ? "" : ", ") + r.text;
-  if (found->more > 0) held += fmt::format(" and {} more", found->more);
+  for (auto& r : there.held) held += (held.empty() ? "" : ", ") + r.text;
+  if (there.more > 0) held += fmt::format(" and {} more", there.more);
   return fmt::format(
       "It may still run {0}. On your word they are started elsewhere at once: if {1} still runs them, they\n"
       "run twice, and what both of them write is damaged.\n",

@@ -24,6 +24,8 @@ You vouch that n1 is powered off, or was started anew and runs nothing of this c
 If that is so, type the node's name: )");
   c.proofs.clear();
   CHECK(cli::vouch_text(c, m, log_index{4}).find("\nNothing that is known runs there.\n") != std::string::npos);
+  c.holders.push_back({.resource = resource_name{"db"}, .node = m.node}); // nobody leads who could find it lost
+  CHECK(cli::vouch_text(c, m, log_index{4}).find("\nIt may still run db. ") != std::string::npos);
 }
 
 } // namespace troupe::vouch_text_test

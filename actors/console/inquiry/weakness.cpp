@@ -2,11 +2,13 @@
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/conditions.hpp"
+#include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/new_lineage.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "conf/timers.hpp"
 
 #include <fmt/format.h>
 
@@ -48,8 +50,13 @@ public:
     troubles();
     tickets();
     unguarded();
+    hasty_watchdogs();
     for (auto& n : s_.config().value.nodes)
       if (auto found = storage_finding(s_, n.name)) add(out_.findings, std::move(*found));
+    for (auto& m : out_.members) {
+      m.unprovable = m.configured && is_unprovable(m.node);
+      m.rests = cluster::rests_until(s_, m.node).has_value();
+    }
     if (!s_.all<failure_key>().empty()) kept_away();
     if (is_weakened()) next_losses();
   }
@@ -128,6 +135,34 @@ private:
           "mend it, or the way to it, before it is needed");
     }
     for (auto& [node, why] : from) say(fence_trouble_text(d.name.text, node, why));
+  }
+
+  // A watchdog or a storage frees services, and lets no half of the voters go on.
+  [[nodiscard]] bool is_unprovable(const node_name& n) const {
+    auto& c = s_.config().value;
+    if (c.fencing == config::fencing_policy::off || config::is_witness(c, n) || cluster::is_guest(s_, n)) return false;
+    bool needs_power = s_.constitution().voters.size() == 2;
+    if (!needs_power && s_.find(cluster::lease_key{n}) != nullptr) return false;
+    return std::ranges::none_of(c.devices, [&](const config::fence_device& d) {
+      if (!std::ranges::binary_search(d.targets, n) || (needs_power && config::shuts_out(d))) return false;
+      return std::ranges::any_of(c.nodes, [&](const config::node& by) {
+        return by.name != n && !by.light && !by.witness && is_joined(by.name) && !has_trouble_with(by.name, d);
+      });
+    });
+  }
+
+  [[nodiscard]] bool has_trouble_with(const node_name& n, const config::fence_device& d) const {
+    auto name = std::string(fence_trouble_attribute) + d.name.text;
+    return s_.find(cluster::attribute_key{n, command::lifetime::reboot, name}) != nullptr;
+  }
+
+  // It keeps its time while it is armed.
+  void hasty_watchdogs() {
+    auto due = conf::timers_of(s_.config().value).lease_lasts;
+    for (auto& [key, l] : s_.all<cluster::lease_key>())
+      if (is_joined(key.node) && l.value.lasts + std::chrono::seconds{1} <= due)
+        say(fmt::format("the watchdog of {} resets it sooner than `tolerate` allows", key.node.text),
+            "restart its trouped; if that does not help, the device takes no longer time");
   }
 
   // What takes a watchdog's word runs where no watchdog answers for it.

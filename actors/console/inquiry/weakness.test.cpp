@@ -192,6 +192,30 @@ TEST_CASE("a thing that is supposed leaves no trace in what is supposed next") {
   CHECK(c.told().empty());
 }
 
+TEST_CASE("whose death no device that works could prove") {
+  auto c = shop::only_db();
+  c.fencing = config::fencing_policy::devices;
+  c.devices.assign(1, {});
+  c.devices[0].name = device_name{"power"};
+  c.devices[0].agent = "fence_x";
+  c.devices[0].targets = {node_name{"n1"}, node_name{"n2"}};
+  shop s(c);
+  auto unprovable = [&] {
+    cluster_status out;
+    for (const auto& n : c.nodes) out.members.push_back({.node = n.name});
+    add_weaknesses(out, s.s, s.s.now());
+    std::string names;
+    for (const auto& m : out.members) names += m.unprovable ? m.node.text + " " : "";
+    return names;
+  };
+  CHECK(unprovable() == "n3 ");
+  for (const char* by : {"n2", "n3"})
+    s.say(command::attributes{{{node_name{by}, command::lifetime::reboot,
+                                std::string(fence_trouble_attribute) + "power", "no route"}}},
+          by);
+  CHECK(unprovable() == "n1 n3 ");
+}
+
 TEST_CASE("what takes a watchdog's word is to be guarded by one") {
   auto c = shop::only_db();
   c.resources[0].accepts.insert(config::proof_kind::watchdog);
@@ -204,6 +228,8 @@ TEST_CASE("what takes a watchdog's word is to be guarded by one") {
   CHECK(told() == "no watchdog of n1 answers for db, which would take its word");
   REQUIRE(s.say(command::lease{node_name{"n1"}, s.session("n1"), s.s.index(), 12s}, "n1") == refusal::none);
   CHECK(told().empty());
+  REQUIRE(s.say(command::lease{node_name{"n1"}, s.session("n1"), s.s.index(), 6s}, "n1") == refusal::none);
+  CHECK(told() == "the watchdog of n1 resets it sooner than `tolerate` allows");
 }
 
 } // namespace troupe::console_weakness_test
