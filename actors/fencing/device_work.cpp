@@ -18,6 +18,11 @@ device_work::device_work(config::fence_device device, fence::installation where,
   , where_(std::move(where))
   , check_at_(first_check) {}
 
+// Another device or node may do it then. Nobody else would switch a machine on again.
+static bool may_expire(const job& j) {
+  return j.what != aim::on || j.storage;
+}
+
 // --- what comes in ---
 
 device_work::outputs device_work::take(instant now, const job& j) {
@@ -79,8 +84,9 @@ std::optional<instant> device_work::next_deadline() const {
   if (std::holds_alternative<idle>(now_)) return retired_ ? std::nullopt : std::optional(check_at_);
   std::optional<instant> first;
   if (const auto* at = std::get_if<working>(&now_); at != nullptr && at->core) first = at->core->due();
-  if (queue_.empty()) return first;
-  auto expires = queue_.front().since + device_.budget;
+  auto oldest = std::ranges::find_if(queue_, [](const waiting& w) { return may_expire(w.what); });
+  if (oldest == queue_.end()) return first;
+  auto expires = oldest->since + device_.budget;
   return first ? std::min(*first, expires) : expires;
 }
 
@@ -146,10 +152,10 @@ void device_work::give_way(outputs& out) {
 }
 
 void device_work::expire(instant now, outputs& out) {
-  while (!queue_.empty() && now >= queue_.front().since + device_.budget) {
-    out.push_back(job_over{queue_.front().what, false, false, "the device was busy for all of its budget"});
-    queue_.pop_front();
-  }
+  auto is_over = [&](const waiting& w) { return may_expire(w.what) && now >= w.since + device_.budget; };
+  for (const auto& w : queue_)
+    if (is_over(w)) out.push_back(job_over{w.what, false, false, "the device was busy for all of its budget"});
+  std::erase_if(queue_, is_over);
 }
 
 } // namespace troupe::fencing

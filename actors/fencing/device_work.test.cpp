@@ -259,6 +259,18 @@ TEST_CASE("what waits longer than its budget is over") {
   CHECK(b.told() == "6:failed the device was busy for all of its budget uncalled ");
 }
 
+TEST_CASE("an on waits as long as it takes: nobody else would do it") {
+  bench b;
+  b.take(job_of(5));
+  auto on = job_of(6);
+  on.what = aim::on;
+  b.take(on);
+  b.now += 1h;
+  b.see(b.work.tick(b.now));
+  CHECK(b.told() == "metadata.1 ");
+  CHECK(b.work.status().waiting == 1);
+}
+
 TEST_CASE("more than max_jobs are turned away") {
   bench b;
   for (std::size_t i = 0; i <= max_jobs; ++i) b.take(job_of(i + 1));
