@@ -196,16 +196,19 @@ bool node_view::is_worth_a_glance(const resource_name& resource) const {
          !config::is_witness(configuration(), self_);
 }
 
-// The same one twice in a row would be the same picture: it waits until its glance is known to be over.
+// The same one twice in a row would be the same picture: it waits until its glance is known to be over. A round goes
+// on behind the last one: cleanups that follow one another would else never let it come to the end of the alphabet.
 void node_view::choose_glance() {
   if (!glanced_at_.empty() && !is_worth_a_glance(glanced_at_)) rests({glanced_at_, 0});
-  for (auto next = unglanced_.begin(); glanced_at_.empty() && next != unglanced_.end();) {
+  auto next = unglanced_.upper_bound(last_glanced_at_);
+  for (auto left = unglanced_.size(); glanced_at_.empty() && left > 0; --left) {
+    if (next == unglanced_.end()) next = unglanced_.begin();
     auto told = last_.find({*next, 0});
     if (told != last_.end() && told->second.glance) {
       ++next;
       continue;
     }
-    if (is_worth_a_glance(*next)) dirty_.insert({glanced_at_ = *next, 0});
+    if (is_worth_a_glance(*next)) dirty_.insert({last_glanced_at_ = glanced_at_ = *next, 0});
     next = unglanced_.erase(next);
   }
 }

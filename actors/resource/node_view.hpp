@@ -139,6 +139,7 @@ private:
   std::set<resource_name> unsought_;  // nobody looks for these here
   std::set<resource_name> unglanced_; // of this round
   resource_name glanced_at_;          // just now; empty: none
+  resource_name last_glanced_at_;
 
   std::map<instance, wanted> last_; // as told; without those of which nothing is wanted
   std::set<instance> dirty_;

@@ -26,6 +26,7 @@ public:
   void see(const truth_event& event) override {
     weather_.see(event);
     read_.see(event);
+    if (event.kind == truth_kind::daemon_up) alone_.erase(event.machine);
     if (event.kind == truth_kind::service_started) ended_.erase(event.slice);
     if (event.kind != truth_kind::service_stopped || event.detail != by_hand || !configuration()) return;
     auto& c = *configuration();
@@ -40,12 +41,13 @@ public:
     if (line.where != "executor" || line.text.find("by itself: ") == std::string_view::npos) return;
     bool dead = line.text.find("declared this boot dead") != std::string_view::npos;
     dead ? void(taken_for_dead_.insert(line.machine)) : void(taken_for_dead_.erase(line.machine));
+    alone_.insert(line.machine);
     read_.logged(line);
   }
 
   void operation(const operation_event& op) override {
     if (!op.began() || !op.scope.starts_with("alone-") || op.action != "stop" || !configuration()) return;
-    if (taken_for_dead_.contains(op.machine)) return;
+    if (taken_for_dead_.contains(op.machine) || !alone_.contains(op.machine)) return;
     auto& all = configuration()->resources;
     auto r = std::ranges::find(all, resource_name{op.slice}, &config::resource::name);
     auto since = r == all.end() || dies_by_time(*r) ? std::nullopt : maintained(op.slice, name_of(op.machine));
@@ -125,6 +127,7 @@ private:
   last_read read_;
   std::map<std::string, ending> ended_;
   std::set<machine_index> taken_for_dead_; // who stops all, as others may run it
+  std::set<machine_index> alone_;          // others have booted, and end strays by a log that may be old
 };
 
 } // namespace
