@@ -37,6 +37,7 @@ class Troubles:
             self.power_loss, self.cut, self.pause, self.daemon_killed, self.daemon_restarted, self.calendar, self.agent,
             self.service_killed, self.device, self.standby, self.move, self.fence, self.cleanup, self.apply]
         self.open: dict[str, Callable[[], None]] = {}
+        self.owed: set[tuple[str, ...]] = set()  # orders that take back, and have found no leader
 
     def some(self) -> Node:
         nodes: list[Node] = list(self.cluster)
@@ -67,6 +68,8 @@ class Troubles:
                 if not node.machine.on():
                     node.machine.crash()  # what is left of it
                     node.machine.boot()
+        while self.owed:
+            self.settle(*self.owed.pop())
 
     def same_boot(self, node: Node, act: Callable[[], object]) -> Callable[[], None]:
         """Later, unless the machine was off meanwhile: then it is as good as new."""
@@ -166,10 +169,10 @@ class Troubles:
 
     def standby(self) -> tuple[str, Ending]:
         node = self.some().name
-        return self.order("standby", node), lambda: self.settle("unstandby", node)
+        return self.order("standby", node), lambda: self.take_back("unstandby", node)
 
     def move(self) -> tuple[str, Ending]:
-        return self.order("move", "db", self.some().name), lambda: self.settle("unmove", "db")
+        return self.order("move", "db", self.some().name), lambda: self.take_back("unmove", "db")
 
     def fence(self) -> tuple[str, Ending]:
         return self.order("fence", self.some().name), None
@@ -180,12 +183,20 @@ class Troubles:
     def apply(self) -> tuple[str, Ending]:
         return self.order("apply", self.draw.choice(self.configurations)), None
 
+    def is_decided(self, *words: object) -> bool:
+        answers = (node.troupe(*words, "--wait", "3", "--json").out for node in self.cluster.up())
+        return any('"applied"' in answer for answer in answers)  # with no answer in time there is none
+
+    def take_back(self, *words: str) -> None:
+        """A majority may be off until all troubles end."""
+        if not self.is_decided(*words):
+            self.owed.add(words)
+
     def settle(self, *words: object) -> None:
         """An order that takes back, without which the services could not come to rest; refused: it was not in force."""
         deadline = time.monotonic() + PATIENCE
         while time.monotonic() < deadline:
-            answers = (node.troupe(*words, "--wait", "3", "--json").out for node in self.cluster.up())
-            if any('"applied"' in answer for answer in answers):  # decided: with no answer in time there is none
+            if self.is_decided(*words):
                 return
         raise AssertionError(f"nobody takes `troupe {' '.join(map(str, words))}`")
 
