@@ -268,9 +268,9 @@ def test_early_start(n):
     n.say("identity", "/run/none/identity.key")
     n.run("systemctl", "start", "trouped")
     n.wait("it has been started often", lambda: int(n.show("trouped", "NRestarts")) > 8)
-    n.say("identity", str(n.folder / "identity.key"))
     n.say("listen", [f"127.0.0.1:{n.port}", f"{LATE}:{n.port}"])
     n.say("agent-commands", "/run/none")
+    n.say("identity", str(n.folder / "identity.key"))  # last: with it the next start succeeds
     n.form()
     daemon = n.show("trouped", "MainPID")
     assert f"does not have {LATE}:{n.port} yet" in n.logged(), n.logged()
