@@ -11,7 +11,7 @@ static constexpr std::array all{
     plant{"forget-promise", "I1", "a restart reads accepted values, but not what was promised", 3, theme::coups},
     plant{"count-minority", "I1", "half of the voters, rounded down, is called a quorum", 3},
     plant{"skip-phase-one-values", "I1", "phase 1 counts promises and ignores the values in them", 3},
-    plant{"let-refetched-voter-vote", "I1", "a voter is known by its node, whatever journal it has", 3, theme::storm},
+    plant{"let-refetched-voter-vote", "I7", "a voter is known by its node, whatever journal it has", 3, theme::storm},
     plant{"accept-below-promise", "I1", "an acceptor takes values of ballots lower than it promised", 3, theme::coups},
     plant{"choose-any-ballot", "I1", "a follower takes what it accepted for chosen, whatever ballot it is from", 3},
     plant{"ignore-failed-sync", "I11", "a failed sync is taken for a good one", 3},
