@@ -30,7 +30,7 @@ def test_one_goes_on_and_who_returns_follows(c):
     for n in c:
         n.kill()
     status, out = recover(c["n1"])
-    assert status == 1 and "a majority of the voters is left: n2, n3 and this node" in out, out
+    assert status == 1 and "a majority of the voters is left, as far as you have said: n2, n3 and this node" in out, out
     gone = ("--gone", "n2=its disk burnt", "--gone", "n3=sold")
     status, out = recover(c["n1"], *gone, typed="yes\n")
     assert status == 1 and "nothing was done" in out, out
