@@ -39,6 +39,13 @@ private:
     out_.waits.push_back({at, why, {}, std::move(other)});
   }
 
+  // Of a stop further away than the next one it would not hear (situation::bereft_waits).
+  void rises_after(const wait& w) {
+    auto& next = sees_.known().successors(r_);
+    out_.waits_for_what_comes |= w.why == hold::ordered_stop && std::ranges::count(next, w.resource, &edge::other) == 0;
+    out_.waits.push_back(w);
+  }
+
   void held(const holder_key& key, const cluster::holder& h) {
     cell at{r_, key.ordinal, key.node};
     auto* m = cluster::member_of(s_, key.node);
@@ -106,7 +113,7 @@ private:
 
   void change_role(const cell& at, const cluster::holder& h) {
     if (h.role == role::promoted) return bring_down(at, h, false);
-    if (auto w = sees_.promote_waits(r_, at.node)) return out_.waits.push_back(*w);
+    if (auto w = sees_.promote_waits(r_, at.node)) return rises_after(*w);
     if (auto w = sees_.turn_waits(at, action::promote)) return out_.waits.push_back(*w);
     act(at, action::promote, reason::placement);
   }
@@ -155,7 +162,7 @@ private:
   void missing(const command::placement& p) {
     cell at{r_, p.ordinal, p.node};
     if (!sees_.managed(r_, p.node)) return hold_on(at, hold::unmanaged);
-    if (auto w = sees_.start_waits(r_, p.node)) return out_.waits.push_back(*w);
+    if (auto w = sees_.start_waits(r_, p.node)) return rises_after(*w);
     if (auto w = sees_.turn_waits(at, action::start)) return out_.waits.push_back(*w);
     if (auto w = sees_.serial_waits(at)) return out_.waits.push_back(*w);
     act(at, action::start, sees_.failures(r_, p.node) > 0 ? reason::recovery : reason::placement);
@@ -355,7 +362,7 @@ std::vector<advice> readiness::take(const cluster::state& s) {
   if (!changed_.empty())
     for (auto& [name, waits] : waiting_)
       if (std::ranges::any_of(waits, aside)) dirty_.insert(name);
-  if (!changed_.empty() || !dirty_.empty()) dirty_.merge(std::exchange(hopeful_, {}));
+  if (!changed_.empty() || !dirty_.empty()) changed_.merge(std::exchange(hopeful_, {}));
   for (auto& name : known_->concerned(std::exchange(changed_, {}))) dirty_.insert(name);
   situation sees(s, *known_);
   for (auto& name : std::exchange(dirty_, {})) {

@@ -97,6 +97,27 @@ TEST_CASE("what was lost starts again when all that ran on it has stopped, so th
   }
 }
 
+TEST_CASE("what runs behind one that cannot be stopped starts anew as well, whichever report comes first") {
+  auto config = of({plain("db"), plain("app"), plain("web"), plain("proxy")});
+  config.orders = {ordered("db", "app"), ordered("app", "web"), ordered("web", "proxy")};
+  planned c(config);
+  c.assign("db", {"n1"});
+  c.assign("app", {"n2"});
+  c.assign("web", {"n3"});
+  c.assign("proxy", {"n3"});
+  c.settle();
+  c.tell(&script::lose, "n1");
+  c.tell(&script::attempt, "n1", "n3");
+  c.tell(&script::prove, "n1", "n3");
+  c.tell(&script::lose, "n2");
+  c.assign("db", {"n3"});
+  CHECK(c.go() == lines{"stop proxy n3"});
+  c.end("proxy", "n3");
+  CHECK(c.go() == lines{"stop web n3"});
+  c.end("web", "n3");
+  CHECK(c.go() == lines{"start db n3"});
+}
+
 TEST_CASE("a dependent of a clone needs one instance to stay, and all that were not tried in vain to start") {
   auto cache = plain("cache");
   cache.clone = config::clone_options{};

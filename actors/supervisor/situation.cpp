@@ -242,14 +242,32 @@ std::optional<wait> situation::order_waits(const cell& at, action then) {
   return std::nullopt;
 }
 
+// Whoever is going now, of all that hang on an instance by some way. What is stuck in between holds nobody up.
+std::optional<resource_name> situation::goes_behind(const cell& stuck) {
+  std::set<cell> seen{stuck};
+  for (std::vector open{stuck}; !open.empty();) {
+    auto at = std::move(open.back());
+    open.pop_back();
+    for (auto& e : known_.successors(at.resource)) {
+      if (!supports(e) || waits_for_going(e)) continue;
+      for (auto& on : held_on(e.other)) {
+        if ((e.same_node && on != at.node) || stays(e.other, on) || !seen.insert({e.other, 0, on}).second) continue;
+        if (goes_now(e.other, on)) return e.other;
+        open.push_back({e.other, 0, on});
+      }
+    }
+  }
+  return std::nullopt;
+}
+
 std::optional<wait> situation::bereft_waits(const cell& at, action first) {
   for (auto& e : known_.successors(at.resource)) {
-    if (!e.mandatory || !e.symmetrical || e.first_action != first || e.then_action != action::start) continue;
+    if (!supports(e) || e.first_action != first) continue;
     for (auto& on : held_on(e.other)) {
       auto* h = holder(e.other, on);
       if (!h || (e.same_node && on != at.node) || !managed(e.other, on) || stays(e.other, on)) continue;
       bool can_stop = !std::holds_alternative<cluster::stop_failed>(h->now) && !node_waits({e.other, 0, on});
-      if (can_stop) return wait{at, hold::ordered_stop, e.other, {}};
+      if (auto goes = can_stop ? e.other : goes_behind({e.other, 0, on})) return wait{at, hold::ordered_stop, *goes, {}};
     }
   }
   return std::nullopt;

@@ -83,6 +83,7 @@ private:
   [[nodiscard]] std::optional<wait> order_waits(const command::cell& at, config::action then);
   // What ran on it has to stop first, so that it starts anew whatever comes first: the log or the agents.
   [[nodiscard]] std::optional<wait> bereft_waits(const command::cell& at, config::action first);
+  [[nodiscard]] std::optional<resource_name> goes_behind(const command::cell& stuck);
   struct turn { // the nodes whose instances come next; empty: none
     node_name starts, stops, promotes;
   };

@@ -203,7 +203,11 @@ static bool leads_to_an_act(planned& c, wait w) {
   for (int steps = 0; steps < 3; ++steps) {
     for (auto& [key, found] : c.s.all<cluster::holder_key>())
       if (key.node == w.other && found.value.open) return true;
-    auto& all = c.ready.waiting().at(w.at.resource);
+    std::vector<wait> all; // of each part of the instance
+    ordering known(c.s.config().value);
+    for (auto& part : *known.in_turn(w.at.resource))
+      if (auto found = c.ready.waiting().find(part); found != c.ready.waiting().end())
+        all.insert(all.end(), found->second.begin(), found->second.end());
     auto next = std::ranges::find_if(all, [&](auto& o) { return o.at.node == w.other && o.why == hold::turn; });
     if (next == all.end()) return false;
     w = *next;
