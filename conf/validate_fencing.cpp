@@ -1,25 +1,22 @@
 #include "conf/own_agent.hpp"
 #include "conf/units.hpp"
 #include "conf/validation.hpp"
+#include "messages/plugs.hpp"
 #include "messages/storage_fencing.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
-#include <sstream>
 #include <string_view>
 
 namespace troupe::conf::validation {
 
 // Notes the plugs of this node, between commas; answers another node that has one of them.
 static std::optional<node_name> shares_a_plug(std::map<std::string, node_name>& called, const node_name& node,
-                                              const std::string& plugs) {
+                                              const std::vector<std::string>& plugs) {
   std::optional<node_name> other;
-  std::istringstream all(plugs);
-  for (std::string one; std::getline(all >> std::ws, one, ',');) {
-    one.erase(one.find_last_not_of(' ') + 1);
-    if (auto& first = called.emplace(one, node).first->second; first != node) other = first;
-  }
+  for (const auto& one : plugs)
+    if (auto& first = called.emplace(one, node).first->second; first != node && !one.empty()) other = first;
   return other;
 }
 
@@ -53,7 +50,7 @@ static void check_device(subject& s, const config::fence_device& d, std::set<nod
       s.error(at / "plugs" / node.text, "more than one line, which no fence agent can be told",
               "write one line; several plugs are separated by commas");
     if (config::shuts_out(d) && config::goes_by_keys(d)) continue; // of keys that is an error
-    if (auto other = shares_a_plug(called, node, plug))
+    if (auto other = shares_a_plug(called, node, config::plugs_in(plug, d)))
       s.warning(at / "plugs" / node.text,
                 (d.plugs.at(*other) == plug ? "the same as of '" : "one of them is also that of '") + other->text +
                     "': whoever of them is lost, both are switched off",

@@ -7,7 +7,7 @@ types_dep = declare_dependency(link_with: types_lib, include_directories: root_i
   dependencies: [sodium_dep])
 
 config_values_lib = static_library('config_values', 'condition.cpp', 'condition_text.cpp', 'config.cpp', 'node_kinds.cpp',
-  'numbered.cpp', 'storage_fencing.cpp',
+  'numbered.cpp', 'plugs.cpp', 'storage_fencing.cpp',
   include_directories: root_inc, dependencies: [types_dep, fmt_dep])
 config_values_dep = declare_dependency(link_with: config_values_lib, include_directories: root_inc,
   dependencies: [types_dep, fmt_dep])

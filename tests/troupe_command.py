@@ -320,6 +320,8 @@ def test_a_plug_that_two_nodes_share(folder):
     equal(device_faults(folder, device),
           [("warning", "fence.f.plugs.n3",
             "one of them is also that of 'n2': whoever of them is lost, both are switched off")])
+    fence_agent(folder, "fence_strip", '<parameter name="plug"/><parameter name="plug_separator"/>', SWITCHES)
+    equal(device_faults(folder, device + 'params = { plug_separator = ";" }\n'), [])
 
 
 def test_check_unreadable(folder):

@@ -2,6 +2,7 @@
 
 #include "agents/fence/own_key.hpp"
 #include "agents/text.hpp"
+#include "messages/plugs.hpp"
 
 #include <fmt/format.h>
 
@@ -44,23 +45,6 @@ duration seconds_of(const config::parameters& params, const metadata* described,
   if (auto given = params.find(std::string(name)); given != params.end())
     if (auto time = parse_time(given->second)) found = time;
   return std::min(found.value_or(duration{}), longest_asked);
-}
-
-std::string_view trimmed(std::string_view text) {
-  auto first = text.find_first_not_of(" \t");
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(" \t") - first + 1);
-}
-
-std::vector<std::string> parts_of(std::string_view text, std::string_view separator) {
-  std::vector<std::string> out;
-  for (std::size_t at = 0; at <= text.size();) {
-    auto end = std::min(text.find(separator, at), text.size());
-    if (auto part = trimmed(text.substr(at, end - at)); !part.empty()) out.emplace_back(part);
-    at = end + separator.size();
-  }
-  if (out.empty()) out.emplace_back(); // an agent whose device is one machine may need no name for it
-  return out;
 }
 
 // As the agent knows them: one that it does not know any more goes under its present name, unless that is given too.
@@ -172,12 +156,9 @@ bool is_of_one_machine(const config::fence_device& d, const agents::metadata& de
 
 std::vector<std::string> plugs_of(const config::fence_device& d, const node_name& target,
                                   const agents::metadata* described) {
-  auto given = d.params.find("plug_separator");
-  std::string_view separator = ",";
-  if (given != d.params.end() && !given->second.empty()) separator = given->second;
-  if (auto named = d.plugs.find(target); named != d.plugs.end()) return parts_of(named->second, separator);
+  if (auto named = d.plugs.find(target); named != d.plugs.end()) return config::plugs_in(named->second, d);
   if (auto own = target_names_of(described).given_in(d.params); d.targets.size() == 1 && !own.empty())
-    return parts_of(d.params.at(own.front()), separator);
+    return config::plugs_in(d.params.at(own.front()), d);
   return {target.text};
 }
 
