@@ -167,6 +167,8 @@ def test_an_operator_s_word_counts_in_maintenance(c):
 def test_a_daemon_that_starts_anew_waits_for_nobody_who_is_off(c):
     rest = start(c, on="n1", boot_grace="1h")
     assert "start db on n2" in c[rest].order("plan", "--fail", "n1").out
+    cut = next(loss for loss in c[rest].troupe("rehearse", "--json").json["losses"] if loss["kind"] == "network")
+    assert [s["fate"] for s in cut["services"]] == ["moves"] and "switches the other off" in cut["why"], cut
     c["n1"].machine.crash()
     c[rest].machine.restart_daemon()
     c.wait("db runs there", lambda: where(c, c[rest]) == [rest])

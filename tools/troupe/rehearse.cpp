@@ -95,9 +95,25 @@ private:
     return judge_device(d.name, targets);
   }
 
+  // Where either of two nodes can go on alone, one switches the other off. Which one follows from what runs then.
+  std::optional<loss> between_two(const network& n) {
+    if (config_.nodes.size() != 2) return std::nullopt;
+    std::vector<loss> either;
+    for (const auto& shot : config_.nodes) {
+      what_if then{{shot.name}, plan(file_, {shot.name})};
+      if (then.planned.leaderless || !then.planned.refused.empty()) return std::nullopt;
+      either.push_back(judge_loss(lost_thing::network, n.name, config_, calm_, then, times_));
+    }
+    auto worse =
+        std::ranges::max(either, {}, [](const loss& l) { return std::pair(count_of(l, fate::down), l.harmed.size()); });
+    worse.why = "one node switches the other off, if its fence device is reached by another network; at the worst";
+    return worse;
+  }
+
   loss without_network(const network& n) {
     if (n.only_here.empty())
       return {lost_thing::network, n.name, {}, 0, "the nodes hear each other by their other addresses"};
+    if (auto out = between_two(n)) return *out;
     auto out = without(lost_thing::network, n.name, n.only_here);
     if (count_of(out, fate::down) > 0) out.why += "; a second address for each node, in another network, helps";
     return out;
