@@ -75,6 +75,10 @@ ONCE_FAILED = [
     ("65301141", "3+witness", "under many cleanups glances never came to the last names"),
     ("65301517", "5", "an on waited behind a long off of another node, and was dropped"),
     ("65101087", "2", "who was told of one stop was owed the end of an earlier one (the judge's error)"),
+    ("65401113", "5", "behind a dependent that could not be stopped, the order of two reports decided on a restart"),
+    ("65402709", "4", "a node that a starting instance opens was taken for a change of mind (the judge's error)"),
+    ("65402998", "2", "a place stood while nobody led (the judge's error)"),
+    ("66000569", "3+witness", "a loss was judged by a tolerate that came a moment later (the judge's error)"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.

@@ -211,6 +211,21 @@ TEST_CASE("what is in maintenance goes on when nobody leads, unless the others m
   }
 }
 
+TEST_CASE("who has booted alone stops what may run elsewhere, but nothing in maintenance") {
+  followed f;
+  f.settle();
+  auto strays = [&] {
+    std::string out;
+    for (auto& each : f.view.possible_strays()) out += slice_of(each.what) + " ";
+    return out;
+  };
+  CHECK(strays() == "db redis ");
+  for (std::string subject : {"db", "n1"}) {
+    f.after([&] { f.s.operator_says(command::directive{.kind = command::directive_kind::maintenance, .subject = subject, .note = "by hand"}); });
+    CHECK(strays() == (subject == "db" ? "redis " : ""));
+  }
+}
+
 TEST_CASE("the clone's numbers, and that it is promoted") {
   followed f;
   f.settle();

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include <map>
 #include <set>
 #include <vector>
 
@@ -14,7 +15,21 @@ namespace troupe::sim {
 
 namespace {
 
+constexpr duration reading_is_told_within = std::chrono::minutes{1};
+
 class brake_observer final : public log_observer {
+public:
+  void see(const truth_event& event) override {
+    if (event.kind == truth_kind::power_off) on_since_.erase(event.machine);
+    if (event.kind == truth_kind::power_on) on_since_[event.machine] = event.at;
+  }
+
+private:
+  [[nodiscard]] bool can_have_been_read_as_off(const node_name& node, instant at) const {
+    auto on = on_since_.find(machine_of(node));
+    return on == on_since_.end() || at < on->second + reading_is_told_within;
+  }
+
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     auto* lost = std::get_if<command::node_lost>(&what.what);
     auto* m = lost ? after.find(cluster::member_key{lost->node}) : nullptr;
@@ -28,7 +43,8 @@ class brake_observer final : public log_observer {
         others.insert(node);
     losses_.emplace_back(lost->node, after.now());
     auto most = std::max<std::size_t>(2, c.nodes.size() / 4);
-    bool known_dead = what.from.by.user || what.from.why == reason::result;
+    bool known_dead =
+        what.from.by.user || (what.from.why == reason::result && can_have_been_read_as_off(lost->node, at));
     if (others.size() < most || known_dead || c.mass_loss == config::mass_loss_policy::fence) return;
     report(at, "I9",
            fmt::format("{} is given up, and {} others were within {}: that many are more likely a fault of the network",
@@ -36,6 +52,7 @@ class brake_observer final : public log_observer {
   }
 
   std::vector<std::pair<node_name, stamp>> losses_;
+  std::map<machine_index, instant> on_since_;
 };
 
 } // namespace

@@ -29,6 +29,10 @@ public:
   void begins(const scenario& s) override { weather_.begins(s); }
   void struck(instant at, const fault& f) override { weather_.struck(at, f); }
   void see(const truth_event& event) override { weather_.see(event); }
+  // Nobody can place anything until somebody leads again.
+  void logged(const log_line& line) override {
+    if (line.where == "ledger" && line.text.ends_with(" leads")) wrong_since_.clear();
+  }
 
 private:
   void fact(instant at, const command::command& what, const cluster::state& after) override {

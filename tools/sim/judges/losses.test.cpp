@@ -33,6 +33,18 @@ TEST_CASE("I9: more machines are given up than the brake lets") {
     CHECK(c.verdict() == "I9 n5 is given up, and 2 others were within 20s: that many are more likely a fault of the "
                          "network");
   }
+  for (bool off : {true, false}) {
+    SUBCASE(off ? "its power was read as off" : "that is only said") {
+      c.truth(off ? truth_kind::power_off : truth_kind::power_on, machine_of(node_name{"n5"}));
+      c.now += 2min;
+      command::command said;
+      said.what = command::node_lost{node_name{"n5"}, c.log.session("n5"), "its power is off"};
+      said.from.why = reason::result;
+      c.log.operator_says(said.what);
+      c.judge->applied(c.now, n1, {{}, c.log.last.answer.index, {}, {}, refusal::none, &said, &c.log.s});
+      CHECK(c.verdict().empty() == off);
+    }
+  }
 }
 
 TEST_CASE("I9: who is lost, who is fenced") {

@@ -61,6 +61,8 @@ private:
   void reached(machine_index who, log_index index) override { reached_[who] = index; }
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
+    auto patience = std::pair(configuration()->tolerate, configuration()->restart_grace);
+    if (std::exchange(patience_, patience).value_or(patience) != patience) patient_since_ = at;
     if (auto* j = std::get_if<command::node_joined>(&what.what)) {
       away_since_.erase(machine_of(j->node));
       joined_since_boot_.insert(machine_of(j->node));
@@ -119,6 +121,7 @@ private:
     if (!joined_since_boot_.contains(m)) return false; // what it was lost with its power
     auto& c = *configuration();
     auto calm = 2 * c.tolerate + c.restart_grace;
+    if (patient_since_ && at < *patient_since_ + calm) return false; // it was decided by the times before
     if (!weather_.network_calm(at, calm) || !weather_.disks_calm(at, calm) || !weather_.others_well(m, at, calm))
       return false;
     auto [from, to] = weather_.last_silence(m);
@@ -149,6 +152,8 @@ private:
   std::set<log_index> needed_; // attempts, though no order stands
   std::map<node_name, duration> unwanted_for_;
   instant last_fact_{};
+  std::optional<std::pair<duration, duration>> patience_; // tolerate, restart-grace
+  std::optional<instant> patient_since_;
   std::map<machine_index, log_index> reached_;
   std::map<machine_index, instant> away_since_; // without a daemon that joined
   std::map<node_name, instant> detached_;

@@ -108,6 +108,15 @@ TEST_CASE("I14: what is said of places") {
       pass(c, 20s);
       CHECK(c.verdict().empty());
     }
+    SUBCASE("when somebody leads again") {
+      pass(c, 2s);
+      c.now += 8s;
+      c.logged("ledger", "this node leads", n2);
+      pass(c, 1s);
+      assign("n2");
+      pass(c, 20s);
+      CHECK(c.verdict().empty());
+    }
     SUBCASE("is not") {
       pass(c, 8s);
       CHECK(c.verdict().find("db belongs on n1, which is in standby") != std::string::npos);

@@ -63,7 +63,7 @@ class stability_observer final : public log_observer {
     some.steps = 1 + newest().value / stride % whole.steps.size();
     auto part = supervisor::make_plan(after, some, *self);
     if (comes_up_one_by_one(after) || comes_up_one_by_one(part.after)) return;
-    if (mends_a_failure(whole, after)) return;
+    if (mends_a_failure(whole, after) || opens_a_node(whole, after)) return;
     if (guest_lags(after) || guest_lags(part.after)) return;
     auto then = supervisor::make_plan(part.after, {}, *self);
     auto expected = steps_from(whole, part.steps.size()), planned = steps_from(then, 0);
@@ -104,6 +104,22 @@ class stability_observer final : public log_observer {
         auto& places = assigned->value.places;
         auto up = std::ranges::count_if(places, [&](auto& p) { return is_up(need, p); });
         if (up > 0 && static_cast<std::size_t>(up) < places.size()) return true;
+      }
+    return false;
+  }
+
+  // The same on the way: one more instance comes up, and who needs one has another node to choose from.
+  static bool opens_a_node(const supervisor::plan& p, const cluster::state& s) {
+    auto& c = s.config().value;
+    for (auto& follower : scheduler::followers_of_clones(c))
+      for (auto& need : follower.needs) {
+        auto& clone = c.resources[need.resource].name;
+        auto rises = [&](auto& one) {
+          return one.kind == supervisor::step_kind::act && one.resource == clone &&
+                 one.action == (need.promoted ? config::action::promote : config::action::start);
+        };
+        auto there = cluster::may_be_active(s, clone);
+        if ((need.promoted ? there.promoted : there.active) > 0 && std::ranges::any_of(p.steps, rises)) return true;
       }
     return false;
   }
