@@ -1,7 +1,8 @@
 // bench-scheduler NODES RESOURCES ...: what place() and ready() take on a leader, state in memory; a line of NAME=MS a
 // size, for `tools/bench scheduler`. The cluster: a third of the resources plain, a third in groups of three, a third
 // colocated with one of those; one clone a hundred; locations for one in four. It is measured at rest, everything
-// running; then with one failed resource; then with a lost node; and when all is still to be started. Best of five.
+// running; then with one failed resource; then with a lost node; and when all is still to be started. Beside it, a
+// promotable clone on all nodes. Best of five.
 #include "actors/cluster/apply.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
@@ -75,8 +76,7 @@ static void say(cluster::state& s, command::body what, const node_name& by) {
 
 // All nodes have joined and looked; nothing is assigned yet. The configuration comes in past the kernel's check: the
 // curve goes on to more nodes than a cluster may have (config::max_nodes), to show that it does not bend before.
-static cluster::state formed(std::size_t nodes, std::size_t resources) {
-  auto c = make(nodes, resources);
+static cluster::state formed(const config::cluster& c) {
   auto founder = c;
   founder.nodes.resize(1);
   founder.resources.clear();
@@ -150,8 +150,21 @@ static double replan_ms(cluster::state s, std::size_t& placed) {
   });
 }
 
+// One promotable clone that runs on all nodes, each of which has told another score.
+static double promotable_ms(std::size_t nodes) {
+  auto c = make(nodes, 1);
+  c.resources.front().promotable = config::promotable_options{};
+  auto s = formed(c);
+  for (std::size_t i = 0; i < nodes; ++i)
+    say(s, command::attributes{{{c.nodes[i].name, command::lifetime::reboot, "master-r00000", std::to_string(1 + i)}}},
+        c.nodes[i].name);
+  say(s, command::assigned{scheduler::changed(scheduler::place_cluster(s).items, s)}, c.nodes.front().name);
+  start_all(s);
+  return best_of_five([&] { scheduler::place_cluster(s); });
+}
+
 static void measure(std::size_t nodes, std::size_t resources) {
-  auto s = formed(nodes, resources);
+  auto s = formed(make(nodes, resources));
   say(s, command::assigned{scheduler::changed(scheduler::place_cluster(s).items, s)},
       s.config().value.nodes.front().name);
   std::size_t all_due = 0, none_due = 0;
@@ -170,9 +183,10 @@ static void measure(std::size_t nodes, std::size_t resources) {
   auto lost = scheduler::place_cluster(s);
   auto after_loss = best_of_five([&] { scheduler::place_cluster(s); });
   fmt::print("nodes={} resources={} facts={:.3f} place={:.3f} place_cluster={:.3f} ready={:.3f} due={} "
-             "ready_cold={:.3f} due_cold={} replan={:.3f} replan_parts={} lost_node={:.3f} rounds={} moved={}\n",
+             "ready_cold={:.3f} due_cold={} replan={:.3f} replan_parts={} lost_node={:.3f} rounds={} moved={} "
+             "promotable={:.3f}\n",
              nodes, resources, adapt, place, whole, ready_rest, none_due, ready_cold, all_due, replan, parts,
-             after_loss, lost.rounds, scheduler::changed(lost.items, s).size());
+             after_loss, lost.rounds, scheduler::changed(lost.items, s).size(), promotable_ms(nodes));
 }
 
 } // namespace troupe::bench_scheduler

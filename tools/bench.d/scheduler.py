@@ -90,7 +90,7 @@ def in_memory(program, o):
     sizes = [s for s in ((5, 50), *CURVE) if s[0] * s[1] <= o.largest_curve]
     done = subprocess.run([program, *[str(n) for size in sizes for n in size]], capture_output=True, text=True, check=True)
     print(f"\n{'in memory, ms':<18}{'place()':>9}{'ready()':>9}{'both':>9}{'us/1000 cells':>15}{'one failed':>12}"
-          f"{'node lost':>11}{'all to start':>14}   target")
+          f"{'node lost':>11}{'all to start':>14}{'promotable':>12}   target")
     for row in (dict(word.split("=") for word in text.split()) for text in done.stdout.splitlines()):
         f = {k: float(v) for k, v in row.items()}
         size = (int(f["nodes"]), int(f["resources"]))
@@ -98,7 +98,8 @@ def in_memory(program, o):
         goals = {(5, 50): [("both under 1", both < 1)],
                  (100, 5000): [("both under 50", both < 50), ("one failed under 5", f["replan"] < 5)]}.get(size, [])
         print(f"{size[0]:5} x {size[1]:<8}{f['place_cluster']:11.3f}{f['ready']:9.3f}{both:9.3f}"
-              f"{both * 1e6 / size[0] / size[1]:15.1f}{f['replan']:12.3f}{f['lost_node']:11.3f}{f['ready_cold']:14.3f}   "
+              f"{both * 1e6 / size[0] / size[1]:15.1f}{f['replan']:12.3f}{f['lost_node']:11.3f}{f['ready_cold']:14.3f}"
+              f"{f['promotable']:12.3f}   "
               + ", ".join(f"{goal}: {verdict(good)}" for goal, good in goals), flush=True)
 
 

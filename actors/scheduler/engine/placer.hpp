@@ -5,6 +5,7 @@
 
 #include "actors/scheduler/engine/assignment.hpp"
 
+#include <map>
 #include <optional>
 
 namespace troupe::scheduler {
@@ -108,7 +109,12 @@ private:
   // --- promotion.cpp ---
   void add_promotion_scores(unit_id clone);
   std::int32_t promotion_score_of(unit_id u, node_id n, bool* is_default) const;
-  bool promotion_score_applies(unit_id u, node_id n) const;
+  struct seen_on_node { // of all instances of one resource
+    std::vector<const promotion_score*> scores;
+    bool active = false, probed = false;
+  };
+  const std::vector<seen_on_node>& seen_of_instances(unit_id u) const;
+  bool promotion_score_applies(unit_id u, node_id n, const seen_on_node& there) const;
   void choose_roles(unit_id clone);
   [[nodiscard]] role role_so_far(unit_id clone, unit_id i) const;
   [[nodiscard]] std::uint64_t failed_promotes(unit_id i) const; // in a row, where it is to be
@@ -145,6 +151,8 @@ private:
   std::vector<node_id> guest_of_;                       // by unit: of what is in a bundle's container, the only node
   std::uint32_t step_ = 0;                              // position in the order of assignment
   bool has_capacity_limits_ = false;
+  mutable std::map<std::pair<unit_id, resource_id>, std::vector<seen_on_node>> seen_of_instances_; // by clone, resource
+  mutable std::map<unit_id, bool> known_somewhere_; // of those that were asked for
 };
 
 } // namespace troupe::scheduler

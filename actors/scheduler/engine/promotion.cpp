@@ -12,31 +12,39 @@
 
 namespace troupe::scheduler {
 
+// Gathered once for all instances: each of them asks about each node.
+const std::vector<placer::seen_on_node>& placer::seen_of_instances(unit_id u) const {
+  auto& unit = f_.units[u];
+  auto [at, fresh] = seen_of_instances_.try_emplace({unit.clone, unit.what});
+  auto& by_node = at->second;
+  if (!fresh) return by_node;
+  by_node.resize(f_.nodes.size());
+  for (auto& p : std::ranges::equal_range(f_.promotion_scores, unit.what, std::less{}, &promotion_score::what))
+    by_node[p.where.at()].scores.push_back(&p);
+  if (!unit.clone.valid()) return by_node;
+  auto look = [&](unit_id v) {
+    if (f_.units[v].what != unit.what) return;
+    for (auto n : f_.now[v].running_on) by_node[n.at()].active = true;
+    for (auto n : ids_of(f_.nodes)) by_node[n.at()].probed |= f_.knows(v, n);
+  };
+  for (auto i : f_.units[unit.clone].children) {
+    look(i);
+    for (auto m : f_.units[i].children) look(m);
+  }
+  return by_node;
+}
+
 // A score counts where this instance is active, where it was probed while no other instance is active there, and
 // everywhere if nothing is known of it.
-bool placer::promotion_score_applies(unit_id u, node_id n) const {
+bool placer::promotion_score_applies(unit_id u, node_id n, const seen_on_node& there) const {
   if (f_.how.instances_by_node && out_.units[u].node == n) return true;
-  auto is_on = [&](unit_id v) {
-    auto& at = f_.now[v].running_on;
-    return contains(at, n);
-  };
-  if (f_.units[u].exchangeable()) {
-    if (is_on(u)) return true;
-    bool another = false, probed = false;
-    auto look = [&](unit_id v) {
-      if (f_.units[v].what != f_.units[u].what) return;
-      another = another || is_on(v);
-      probed = probed || f_.knows(v, n);
-    };
-    for (auto i : f_.units[f_.units[u].clone].children) {
-      look(i);
-      for (auto m : f_.units[i].children) look(m);
-    }
-    if (!another && probed) return true;
-  }
-  bool known_somewhere = !f_.now[u].running_on.empty();
-  for (auto m : ids_of(f_.nodes)) known_somewhere = known_somewhere || f_.knows(u, m);
-  return !known_somewhere || f_.knows(u, n) || is_on(u);
+  if (contains(f_.now[u].running_on, n) || f_.knows(u, n)) return true;
+  if (f_.units[u].exchangeable() && there.probed && !there.active) return true;
+  if (!f_.now[u].running_on.empty()) return false;
+  auto [known, fresh] = known_somewhere_.try_emplace(u, false);
+  if (fresh)
+    for (auto m : ids_of(f_.nodes)) known->second |= f_.knows(u, m);
+  return !known->second;
 }
 
 std::int32_t placer::promotion_score_of(unit_id u, node_id n, bool* is_default) const {
@@ -46,8 +54,6 @@ std::int32_t placer::promotion_score_of(unit_id u, node_id n, bool* is_default) 
     for (auto m : unit.children) sum = add_scores(sum, promotion_score_of(m, n, is_default));
     return sum;
   }
-  auto from = std::lower_bound(f_.promotion_scores.begin(), f_.promotion_scores.end(), unit.what,
-                               [](const promotion_score& p, resource_id r) { return p.what < r; });
   auto where = n;
   if (f_.resources[unit.what].scores_on_host && f_.nodes[n].container.valid()) {
     auto& at = f_.now[f_.unit_of[f_.nodes[n].container]].running_on;
@@ -56,15 +62,15 @@ std::int32_t placer::promotion_score_of(unit_id u, node_id n, bool* is_default) 
   }
   bool unique = f_.units[u].unique;
   const promotion_score* found = nullptr;
-  for (auto p = from; p != f_.promotion_scores.end() && p->what == unit.what; ++p) {
-    if (p->where != where) continue;
+  auto& seen = seen_of_instances(u);
+  for (auto* p : seen[where.at()].scores) {
     auto reported = f_.now[u].reported_number;
     bool exact = p->number == (reported >= 0 ? reported : unit.number);
     if (exact || (p->number < 0 && !unique))
-      if (!found || exact) found = &*p;
+      if (!found || exact) found = p;
   }
   if (!found) return 0;
-  if (!promotion_score_applies(u, n)) return 0;
+  if (!promotion_score_applies(u, n, seen[n.at()])) return 0;
   if (is_default) *is_default = false;
   return found->value;
 }
