@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Start: three machines that were off to the first resource running; 200 resources from `apply` to started; of 5,000 new
-ones the only one that is to run. Needs root."""
+"""Start: three machines that were off, or the last survivor of two, to the first resource running; 200 resources from
+`apply` to started; of 5,000 new ones the only one that is to run. Needs root."""
 import argparse
 import pathlib
 import sys
@@ -33,6 +33,22 @@ def cold(programs):
         return c.started(1, since=began) - began, up - began
 
 
+def survivor(programs):
+    """Of two nodes one was lost, then the other. From the plug of that one to its first start."""
+    with measure.Bench(programs, names=["n1", "n2"]) as c:
+        c.form(c.config_of(c.services(1, on="n1")))
+        c.quiet(1, on="n1")
+        c.wait("both vote", lambda: c["n2"].says()["survives"].startswith("survives"))
+        lost = time.monotonic()
+        c["n1"].machine.crash()
+        c.started(1, since=lost, but="n1")
+        c["n2"].machine.crash(silently=False)
+        c.mark("n2", "on")
+        began = time.monotonic()
+        c["n2"].machine.boot()
+        return c.started(1, since=began) - began
+
+
 def many(programs, count):
     """(from `apply` to the last start, to the first one)."""
     with measure.Bench(programs) as c:
@@ -60,7 +76,7 @@ def main():
     parser.add_argument("--runs", type=int, default=5)
     parser.add_argument("--resources", type=int, default=200)
     parser.add_argument("--bin", default=SOURCE / "build/bin")
-    parser.add_argument("--only", choices=("cold", "many", "among"))
+    parser.add_argument("--only", choices=("cold", "survivor", "many", "among"))
     o = parser.parse_args()
     print(f"{measure.machine_line()}; all times net of agents")
     if o.only in (None, "cold"):
@@ -68,6 +84,10 @@ def main():
         agents = measure.bare(measure.probe_calls(3) + measure.start_calls(1), 3)
         measure.tell("cold start to the first resource running", [r[0] for r in runs], agents, 3.0)
         measure.tell("  of which the machines' own start", [r[1] for r in runs], 0.0, None)
+    if o.only in (None, "survivor"):
+        runs = [survivor(o.bin) for _ in range(o.runs)]
+        agents = measure.bare(measure.probe_calls(1) + measure.start_calls(1), 1)
+        measure.tell("the last survivor of two, back alone, to its first resource", runs, agents, 1.0)
     if o.only in (None, "many"):
         runs = [many(o.bin, o.resources) for _ in range(o.runs)]
         # Each node looks first whether they run there, before any is started.
