@@ -21,7 +21,8 @@ class told_after_observer final : public weather_observer {
 public:
   void operation(const operation_event& op) override {
     auto& r = rounds_[op.slice];
-    if (op.notice.starts_with("pre-") && !op.began()) r.told[op.notice.substr(4)].insert(op.machine);
+    bool listens = up_.contains({op.slice, op.machine}); // its node may not have said yet that it is gone
+    if (op.notice.starts_with("pre-") && !op.began() && listens) r.told[op.notice.substr(4)].insert(op.machine);
     if (op.notice == "post-stop") told_of_stop_[{op.slice, op.machine}] = op.at;
     if (op.notice.starts_with("post-")) {
       r.owed.erase(op.notice.substr(5));
