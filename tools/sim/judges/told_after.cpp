@@ -44,7 +44,7 @@ public:
       if (when + told_of_gone_within > at) return false;
       for (auto& [where, since] : up_)
         if (where.first == slice && since < when && told_of_stop_[where] < when && judged(slice, at) &&
-            configured_since() < when)
+            configured_since() < when && outside().agents_calm(slice, at, at - when))
           report(at, "I14",
                  fmt::format("n{} was not told that another {} went with its machine at {}", where.second.value + 1,
                              slice, show_time(when)));
