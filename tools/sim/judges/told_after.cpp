@@ -92,6 +92,9 @@ private:
     directed_ = !after.all<cluster::directive_key>().empty();
     failed_.clear();
     for (auto& [key, f] : after.all<cluster::failure_key>()) failed_.insert(key.resource.text);
+    for (auto& [key, h] : after.all<cluster::holder_key>()) // its agent said 0, and something of it is still there
+      if (h.value.open ? h.value.open->action == config::action::stop : cluster::needs_death(h.value))
+        failed_.insert(key.resource.text);
   }
 
   // As the cluster knows: of what it does not know nobody can tell.
