@@ -83,7 +83,7 @@ struct life { // what one of n2's uses
 
 struct scene {
   script s{with_device()};
-  caf::actor ledger;
+  caf::actor ledger, fences;
   std::vector<std::string> said; // outcomes of what n2 submitted
   int turned_away = 0;
   bool desk_is_full = false;
@@ -123,6 +123,7 @@ struct scene {
       lives.push_back(std::make_unique<life>(*env, tells_what_lives));
       self->state.fencing =
           self->spawn<caf::monitored>(fencing::fencing, &lives.back()->env, directory, std::move(set));
+      fences = self->state.fencing;
       self->send(self->state.fencing, fencing::own_session{s.session("n2")});
     }
     return {[this, self](cluster::watch_state& who) {
@@ -241,6 +242,18 @@ TEST_CASE("what an earlier life's agents are at is ended before anything is begu
   CHECK(t.said == std::vector<std::string>{"applied"});
   CHECK(t.attempt().ended == cluster::attempt::end::proved);
   CHECK(t.story() == std::vector<std::string>{"on", "fenced off", "on"});
+}
+
+TEST_CASE("an off does not outlive a daemon that ends in order") {
+  scene t;
+  t.w->begin({0s, 1h, sim::faults::fence_hangs{{node_name{"n1"}}}});
+  t.fence_n1();
+  t.run(2s);
+  auto off = std::to_string(t.attempt().id.value) + "-off";
+  REQUIRE(t.calls.back() == off + " begins");
+  caf::anon_send_exit(t.fences, caf::exit_reason::user_shutdown);
+  t.run(1s);
+  CHECK(t.calls.back() == off + " ended");
 }
 
 TEST_CASE("while it cannot be told which agents are at work, nothing is begun") {

@@ -8,11 +8,13 @@ struct call_ended {
   std::uint64_t number = 0;
   agents::outcome how;
 };
+struct shot_ended {};
 
 } // namespace
 } // namespace troupe::fencing
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::call_ended)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::shot_ended)
 
 namespace troupe::fencing {
 
@@ -53,6 +55,20 @@ void carry_out(device_actor* self, device_work::outputs all) {
   self->state.alarm.set(self, self->state.work->next_deadline());
 }
 
+// The daemon may be ending, and then nobody would keep a call to its timeout, on which the target's gate rests [K7].
+void end_with_its_shot(device_actor* self, const caf::exit_msg& e) {
+  if (!e.reason) return;
+  auto shot = self->state.work->shot_under_way();
+  if (!shot) return self->quit(e.reason);
+  self->set_default_handler(caf::drop);
+  self->become([self, reason = e.reason](shot_ended) { self->quit(reason); });
+  self->state.env->processes.end_scope({slice_of(self->state.of), *shot}, call_grace,
+                                       [here = caf::actor_cast<caf::actor_addr>(self)](const auto&) {
+                                         if (auto alive = caf::actor_cast<caf::actor>(here))
+                                           caf::anon_send(alive, shot_ended{});
+                                       });
+}
+
 } // namespace
 
 caf::behavior device(device_actor* self, env::environment* env, const watching::directory_ptr& directory,
@@ -64,6 +80,7 @@ caf::behavior device(device_actor* self, env::environment* env, const watching::
   state.owner = std::move(set.owner);
   auto first_check = env::now_of(self) + set.check_after;
   state.work = std::make_unique<device_work>(std::move(set.device), std::move(set.agents), first_check);
+  self->set_exit_handler([self](const caf::exit_msg& e) { end_with_its_shot(self, e); });
   carry_out(self, {});
 
   return {

@@ -137,4 +137,9 @@ void device_work::end_job(instant now, bool reached, bool called, std::string no
   go_on(now, out);
 }
 
+std::optional<std::string> device_work::shot_under_way() const {
+  bool shoots = call_ && (call_->what == fence::action::off || call_->what == fence::action::reboot);
+  return shoots ? std::optional(call_->scope) : std::nullopt;
+}
+
 } // namespace troupe::fencing

@@ -101,6 +101,8 @@ public:
   [[nodiscard]] std::optional<instant> next_deadline() const;
   [[nodiscard]] bool done() const { return retired_ && std::holds_alternative<idle>(now_); }
   [[nodiscard]] device_status status() const;
+  // The scope of the call under way, if that may take a node's power.
+  [[nodiscard]] std::optional<std::string> shot_under_way() const;
 
 private:
   struct idle {};

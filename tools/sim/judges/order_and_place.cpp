@@ -69,7 +69,7 @@ public:
       tried_.insert({event.slice, event.machine});
     else
       tried_.erase({event.slice, event.machine});
-    judge(event);
+    if (event.detail != system_started) judge(event); // else no act has a part in it, not even the last one there
     state_of(event.slice, event.machine) = up::yes;
   }
 
