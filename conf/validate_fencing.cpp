@@ -11,7 +11,7 @@
 
 namespace troupe::conf::validation {
 
-// Notes the plugs of this node, between commas; answers another node that has one of them.
+// Notes the plugs of this node; answers another node that has one of them.
 static std::optional<node_name> shares_a_plug(std::map<std::string, node_name>& called, const node_name& node,
                                               const std::vector<std::string>& plugs) {
   std::optional<node_name> other;
