@@ -19,8 +19,9 @@ const std::vector<placer::seen_on_node>& placer::seen_of_instances(unit_id u) co
   auto& by_node = at->second;
   if (!fresh) return by_node;
   by_node.resize(f_.nodes.size());
-  for (auto& p : std::ranges::equal_range(f_.promotion_scores, unit.what, std::less{}, &promotion_score::what))
-    by_node[p.where.at()].scores.push_back(&p);
+  auto score = std::ranges::lower_bound(f_.promotion_scores, unit.what, std::less{}, &promotion_score::what);
+  for (; score != f_.promotion_scores.end() && score->what == unit.what; ++score)
+    by_node[score->where.at()].scores.push_back(&*score);
   if (!unit.clone.valid()) return by_node;
   auto look = [&](unit_id v) {
     if (f_.units[v].what != unit.what) return;
