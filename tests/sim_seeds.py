@@ -83,6 +83,8 @@ ONCE_FAILED = [
     ("66105431", "2", "an agent that was missing on its node was to have heard a notice (the judge's error)"),
     ("66107156", "4", "a stop that said 0 and left a process behind was taken for done (the judge's error)"),
     ("66200420", "5", "what the system had started was laid to an earlier act (the judge's error)"),
+    ("66200970", "3", "a judge looked between a lone node's slow demote and its stop"),
+    ("66201814", "3", "a judge believed a role on a node that had joined and not yet looked"),
     ("66200682", "5", "an off outlived the daemon that had left, and its own timeout"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What

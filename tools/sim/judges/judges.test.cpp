@@ -132,6 +132,13 @@ TEST_CASE("I15: without a quorum") {
       c.truth(truth_kind::paused, n1);
       CHECK(c.verdict().empty());
     }
+    SUBCASE("and does, after a slow demote") {
+      c.begins(n1, "db", "alone-7.1", "demote");
+      c.now += 60s;
+      c.ends(n1, "db", "alone-7.1", "demote");
+      c.begins(n1, "db", "alone-7.2", "stop");
+      CHECK(c.verdict().empty());
+    }
     SUBCASE("and does not") {
       c.now += 60s;
       c.begins(n1, "db", "monitor-7.1", "monitor");

@@ -36,7 +36,10 @@ public:
   void operation(const operation_event& op) override {
     auto& m = machines_[op.machine];
     if (op.began() && op.action == "stop") m.stopped_at = op.at;
-    if (act_number(op) || op.scope.starts_with("alone-")) m.acts += op.began() ? 1 : m.acts > 0 ? -1 : 0;
+    if (act_number(op) || op.scope.starts_with("alone-")) {
+      m.acts += op.began() ? 1 : m.acts > 0 ? -1 : 0;
+      if (!op.began()) return; // what waited for it begins in this same moment
+    }
     judge(op.at);
   }
 

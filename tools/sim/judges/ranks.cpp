@@ -1,6 +1,7 @@
 // I14 as well: of several instances the one is promoted whose agent, or an operator, speaks best of it. Judged by
 // clones that are tied to no place, of which one instance may be promoted, while all of them run and are well.
 #include "actors/cluster/attributes.hpp"
+#include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
 
 #include <fmt/format.h>
@@ -56,6 +57,7 @@ class rank_observer final : public weather_observer {
       auto* up = std::get_if<cluster::running>(&h.value.now);
       if (!up || !up->healthy || h.value.open || s.find(cluster::failure_key{r.name, key.node})) return {};
       if (s.now() < s.find(cluster::member_key{key.node})->value.acts_from) return {}; // nothing is done there [K7]
+      if (cluster::not_inventoried(s, r.name, key.node)) return {}; // its node has joined, and has not looked yet
       auto own = cluster::promotion_score(s, r.name, key.node);
       if (!own && r.promotable->score) own = score{*r.promotable->score};
       if (!own) return {};
