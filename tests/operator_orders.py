@@ -4,7 +4,9 @@
 Usage: operator_orders.py TROUPE TROUPED. Closes with `N passed, N failed`.
 """
 import os
+import pathlib
 import pty
+import signal
 import subprocess
 import sys
 import tempfile
@@ -14,6 +16,13 @@ from lab import cases
 
 TROUPE, TROUPED = sys.argv[1:3]
 NOTE = '[resource.note]\nagent = "ocf:heartbeat:Dummy"\ntarget = "stopped"\nmonitor = { interval = "7s" }\n'
+DEAF_SWITCH = """#!/bin/sh
+case "$* $(cat)" in
+*metadata*) echo '<resource-agent name="fence_deaf"><parameters/><actions>
+  <action name="on"/><action name="off"/><action name="status"/><action name="monitor"/></actions></resource-agent>' ;;
+*action=off*) echo $$ >> {shots}; exec sleep 300 ;;
+esac
+"""
 
 
 def equal(got, wanted):
@@ -136,6 +145,36 @@ def test_two_leave_at_once(c):
     both = [subprocess.Popen([TROUPE, "leave", "--socket", str(c[name].control)], stdout=subprocess.DEVNULL,
                              stderr=subprocess.DEVNULL) for name in ("n1", "n2")]
     equal(sorted(p.wait(DEADLINE) for p in both), [0, 1])
+
+
+def lives(pid):
+    try:
+        return pathlib.Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
+    except OSError:
+        return False
+
+
+def test_an_off_ends_with_its_daemon(c):
+    """Else it could switch its target off at any later time, and nobody would know of it."""
+    agent, shots = c.folder / "fence_deaf", c.folder / "shots"
+    agent.write_text(DEAF_SWITCH.format(shots=shots))
+    agent.chmod(0o755)
+    for n in c:
+        n.write_config(**{"fence-agents": f'["{c.folder}"]'})
+    c.form()
+    config = c.config()
+    with open(config, "a") as f:
+        f.write('[fence.power]\nagent = "fence_deaf"\ntargets = ["n1", "n2", "n3"]\n')
+    done = c["n1"].troupe("apply", config)
+    assert done.status == 0, done
+    c["n1"].troupe("fence", "n3", "--wait", "2")
+    c.wait("somebody shoots", lambda: shots.exists() and shots.read_text().endswith("\n"))
+    try:
+        equal([c[name].end() for name in ("n1", "n2")], [0, 0])
+        equal([pid for pid in shots.read_text().split() if lives(pid)], [])
+    finally:
+        for pid in filter(lives, shots.read_text().split()):
+            os.kill(int(pid), signal.SIGKILL)
 
 
 def test_shutdown_and_back(c):
