@@ -241,6 +241,10 @@ def of_process(n, pid):
     return int(locked) > 0, int((process / "oom_score_adj").read_text()), policies.count("2")
 
 
+def open_files(n, pid):
+    return int(re.search(r"Max open files\s+(\d+)", n.path(f"/proc/{pid}/limits").read_text())[1])
+
+
 def may_lower_score(n):
     """Root of a container may lack the right; then the daemon says so in its log."""
     return n.run("sh", "-c", "echo -1000 > /proc/self/oom_score_adj").returncode == 0
@@ -258,6 +262,7 @@ def test_service_of_another_user(n):
     last = -1000 if may_lower_score(n) else 0
     equal(of_process(n, n.show("trouped", "MainPID")), (True, last, 2))
     equal(of_process(n, service), (False, 0, 0))
+    assert open_files(n, n.show("trouped", "MainPID")) > 4096
     n.order("stop", "login")
     n.await_phase("login", "none")
     assert not n.path(f"/proc/{service}").exists()

@@ -46,6 +46,7 @@ public:
     std::string cgroup_base; // empty: do not try
     std::string why_none = "none was named"; // where it is empty
     std::string oom_score{}; // for the oom_score_adj of children; empty: they have ours
+    std::uint64_t open_files = 0; // their soft RLIMIT_NOFILE; 0: they have ours
   };
   process_runner(loop::event_loop& loop, const options& where);
   // With an enclosure of the caller's making, for tests.
@@ -137,6 +138,7 @@ private:
   std::deque<birth_wanted> births_; // one a turn of the loop
   std::unique_ptr<loop::timer> birth_;
   std::string oom_score_;
+  std::uint64_t open_files_ = 0;
   scope_files files_;
   std::unique_ptr<enclosure> enclosure_;
   duration settle_;

@@ -31,6 +31,12 @@ TEST_CASE("a child gets what it was given and nothing else") {
     // No session for whom it becomes by `su`: logind would move him out of his cgroup.
     CHECK(b.run({{"/usr/bin/env"}, {}, {}, generous, {}}).output == "XDG_SESSION_CLASS=none\n");
   }
+  SUBCASE("the usual limit of open files, whatever the daemon has") {
+    b.runner.reset();
+    b.runner = std::make_unique<process_runner>(
+        b.loop, process_runner::options{.folder = b.folder / "run", .cgroup_base = b.cgroup_base, .open_files = 77});
+    CHECK(b.run(b.script("ulimit -Sn")).output == "77\n");
+  }
   SUBCASE("arguments") {
     auto call = b.script("printf '[%s]' \"$@\"");
     call.arguments.insert(call.arguments.end(), {"start", "a b", ""});

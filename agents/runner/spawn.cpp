@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -78,6 +79,13 @@ void take_score(const char* score) {
   ::close(file);
 }
 
+void take_limit(std::uint64_t open_files) {
+  rlimit files{};
+  if (open_files == 0 || ::getrlimit(RLIMIT_NOFILE, &files) != 0) return;
+  files.rlim_cur = std::min<rlim_t>(open_files, files.rlim_max);
+  ::setrlimit(RLIMIT_NOFILE, &files);
+}
+
 // Of what is left the usual three stay; the two are closed as we become the program. Our copies of the daemon's sockets
 // would keep its next life from having them, if it is killed before that.
 void close_all_but(int one, int other) {
@@ -99,6 +107,7 @@ void close_all_but(int one, int other) {
   ready = ready && ::chdir("/") == 0 && write_record(how.record);
   if (ready) {
     default_signals();
+    take_limit(how.open_files);
     ::execve(child.arguments[0], child.arguments, child.environment);
   }
   int why = errno;

@@ -23,6 +23,7 @@ struct birth {
   int record = -1; // the child writes its own /proc/self/stat here before it becomes the program; -1: does not
   int cgroup = -1; // a folder's descriptor; -1: stays in ours
   const char* oom_score = nullptr; // for its oom_score_adj; nullptr: has ours
+  std::uint64_t open_files = 0;    // its soft RLIMIT_NOFILE; 0: has ours
 };
 
 struct child {

@@ -202,6 +202,7 @@ result<ending> run(settings what, env::log_sink& log) {
   agents::process_runner::options places{scopes, what.cgroup};
   if (claimed->no_cgroup) places = {scopes, {}, *claimed->no_cgroup};
   places.oom_score = ours.usual_score();
+  places.open_files = ours.usual_files();
   world real(on, std::move(*disk), places, what.watchdog, viewers(what.viewers, log)); // gone before the system
   log.write(env::log_level::info, "trouped",
             fmt::format("{} starts, data in {}, {}", what.node.name.text, what.data, real.processes.confinement()));

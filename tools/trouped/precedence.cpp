@@ -16,6 +16,7 @@ namespace precedence_detail {
 
 constexpr const char* own_score = "/proc/self/oom_score_adj";
 constexpr int never = -1000, usual = 0;
+constexpr rlim_t enough_files = 16'384;
 
 // Whether RLIMIT_MEMLOCK concerns us. The kernel asks for a capability that root lacks in some containers; with a limit
 // of nothing, only who has it can lock anything.
@@ -38,6 +39,7 @@ using namespace precedence_detail;
 precedence::precedence() {
   lock_memory();
   live_longest();
+  open_many();
 }
 
 // Under a limit only what is there already: later, memory beyond it would be refused to us, which ends the daemon.
@@ -56,6 +58,14 @@ void precedence::live_longest() {
   errno = 0;
   score << never << std::flush;
   if (!score) lacks("it may be killed before its services when memory is short", errno);
+}
+
+void precedence::open_many() {
+  rlimit files{};
+  if (::getrlimit(RLIMIT_NOFILE, &files) != 0 || files.rlim_cur >= enough_files) return;
+  usual_files_ = files.rlim_cur; // who uses select() cannot have more
+  files.rlim_cur = std::min(files.rlim_max, enough_files);
+  if (::setrlimit(RLIMIT_NOFILE, &files) != 0) lacks("it may run out of open files", errno);
 }
 
 void precedence::over_others(const std::function<void()>& make) {

@@ -280,6 +280,16 @@ TEST_CASE("network: a stream that is not stuck is not ended for it") { // one th
   CHECK(a.events.size() == 1);
 }
 
+TEST_CASE("network: hundreds answer while the loop is busy, and none is lost") {
+  constexpr std::size_t nodes = 400; // as many as a user without rights can have room for
+  event_loop loop;
+  open_network a(loop, "127.0.0.1"), b(loop, "127.0.0.1");
+  loop.call([&] {
+    for (std::size_t i = 0; i < nodes; ++i) a.net->send(b.at, bytes("here"));
+  });
+  CHECK(b.events.wait<datagram_received>(nodes));
+}
+
 TEST_CASE("network: an oversized datagram is dropped, by sender and receiver, and neither goes deaf") {
   event_loop loop;
   open_network a(loop, "127.0.0.1"), b(loop, "127.0.0.1");

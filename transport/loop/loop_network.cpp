@@ -23,7 +23,7 @@ struct loop_network::tcp_listener {
 
 namespace {
 
-constexpr int accept_queue = 128;
+constexpr int accept_queue = static_cast<int>(loop_network::max_streams); // all may call at once
 
 template <class Owner>
 void close_owned(Owner* owner) {
@@ -39,6 +39,15 @@ void allow_absent(const Handle& handle, const endpoint& at) {
   int yes = 1;
   bool v4 = is_v4(at);
   setsockopt(descriptor, v4 ? IPPROTO_IP : IPPROTO_IPV6, v4 ? IP_FREEBIND : IPV6_FREEBIND, &yes, sizeof yes);
+}
+
+// The system's usual buffer holds fewer than 300 datagrams, however short. Only root may have more than net.core.rmem_max.
+void make_room(const uv_udp_t& handle) {
+  uv_os_fd_t descriptor = -1;
+  if (uv_fileno(reinterpret_cast<const uv_handle_t*>(&handle), &descriptor) != 0) return;
+  int bytes = loop_network::max_unread;
+  if (setsockopt(descriptor, SOL_SOCKET, SO_RCVBUFFORCE, &bytes, sizeof bytes) != 0)
+    setsockopt(descriptor, SOL_SOCKET, SO_RCVBUF, &bytes, sizeof bytes);
 }
 
 std::string not_bound(const char* what, const endpoint& at, int failed) {
@@ -104,6 +113,7 @@ std::string loop_network::listen_datagrams(const endpoint& at) {
   auto* s = new udp_socket{{}, *this, at};
   uv_udp_init_ex(loop_.uv(), &s->handle, is_v4(at) ? AF_INET : AF_INET6);
   allow_absent(s->handle, at);
+  make_room(s->handle);
   s->handle.data = s;
   sockets_.push_back(s);
   auto address = to_sockaddr(at);

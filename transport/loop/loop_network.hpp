@@ -21,7 +21,8 @@ namespace troupe::loop {
 
 class loop_network final : public transport::network {
 public:
-  static constexpr std::size_t max_streams = 1024;
+  static constexpr std::size_t max_streams = 4096; // of a thousand nodes each may dial while it is dialled, and leave one behind
+  static constexpr int max_unread = 2 << 20;       // bytes of datagrams: they all answer a tick in the same moment
   static constexpr std::size_t max_posted = std::size_t{64} << 20;
   static constexpr std::chrono::milliseconds silent_stream{10'000};
 
