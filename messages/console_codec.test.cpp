@@ -212,6 +212,15 @@ TEST_CASE("answers come back as they were") {
   }
 }
 
+TEST_CASE("a clone on as many nodes as there may be is in the status") {
+  auto status = full_status();
+  auto& places = status.cluster->services.front().places;
+  places.resize(config::max_nodes, places.at(0));
+  auto read = decode_answer(encode(status));
+  REQUIRE(read);
+  CHECK(*read == answer{status});
+}
+
 TEST_CASE("a configuration of as many resources as there may be is an answer") {
   auto whole = full_config();
   for (std::size_t i = 0; i < config::max_resources; ++i) {

@@ -237,7 +237,7 @@ static void fields(wire_fields& w, service_line& x) {
   w("wanted", x.wanted);
   w("managed", x.managed);
   w("assigned", x.assigned);
-  w("places", x.places, config::max_instances);
+  w("places", x.places, config::max_nodes); // a clone without `max` has one on each
   w("now", x.now);
   w("promotable", x.promotable);
   w.maybe("hasAgain", "again", x.again);
