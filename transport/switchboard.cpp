@@ -7,19 +7,47 @@ const peer_link* switchboard::link(const node_name& name) const {
   return at == links_.end() ? nullptr : at->second.link.get();
 }
 
+peer_link* switchboard::touch(numbered_link& l) {
+  touched_.push_back(l.number);
+  return l.link.get();
+}
+
+// The last step of each input.
+void switchboard::file_touched() {
+  for (auto number : touched_) {
+    auto at = by_number_.find(number);
+    if (at == by_number_.end()) continue;
+    auto& l = *at->second;
+    auto due = l.link->deadline();
+    if (l.used_at) due = std::min(due.value_or(instant::max()), *l.used_at + idle_link_ends);
+    if (due == l.due) continue;
+    if (l.due) due_.erase({*l.due, number});
+    if (due) due_.emplace(*due, number);
+    l.due = due;
+  }
+  touched_.clear();
+}
+
 peer_link* switchboard::link_with(const node_name& name) {
   auto at = links_.find(name);
-  return at == links_.end() ? nullptr : at->second.link.get();
+  return at == links_.end() ? nullptr : touch(at->second);
 }
 
 peer_link* switchboard::link_of(channel_id channel) {
   auto at = by_number_.find(link_number(channel));
-  return at == by_number_.end() ? nullptr : at->second;
+  return at == by_number_.end() ? nullptr : touch(*at->second);
 }
 
 peer_link* switchboard::link_of(stream_id stream) {
-  for (auto& [name, l] : links_)
-    if (l.link->stream().holds(stream)) return l.link.get();
+  if (auto at = by_stream_.find(stream); at != by_stream_.end() && at->second->link->stream().holds(stream))
+    return touch(*at->second);
+  for (auto& [name, l] : links_) {
+    if (!l.link->stream().holds(stream)) continue;
+    if (l.stream) by_stream_.erase(*l.stream);
+    l.stream = stream;
+    by_stream_[stream] = &l;
+    return touch(l);
+  }
   return nullptr;
 }
 
@@ -34,7 +62,8 @@ switchboard::numbered_link& switchboard::begin_link(pinned_node with) {
   auto number = free_number();
   auto& l = links_[with.name];
   l = {number, std::make_unique<peer_link>(me_, std::move(with), ours_, session_, timing_, number)};
-  by_number_[number] = l.link.get();
+  by_number_[number] = &l;
+  touch(l);
   return l;
 }
 
@@ -43,6 +72,8 @@ void switchboard::end_link(const moment& m, const node_name& name, numbered_link
   l.link->stop(m, out);
   out.emplace_back(link_changed{name, {}});
   by_number_.erase(l.number);
+  if (l.stream) by_stream_.erase(*l.stream);
+  if (l.due) due_.erase({*l.due, l.number});
 }
 
 static bool may_link(const identity& me, const directory_of_keys& directory, const pinned_node& node) {
@@ -51,20 +82,22 @@ static bool may_link(const identity& me, const directory_of_keys& directory, con
 
 peer_link* switchboard::link_for(const moment& m, const node_name& name, bool to_send) {
   auto at = links_.find(name);
-  if (at != links_.end() && !at->second.used_at) return at->second.link.get();
+  if (at != links_.end() && !at->second.used_at) return touch(at->second);
   auto pinned = directory_.nodes.find(name);
   if (pinned == directory_.nodes.end() || !may_link(me_, directory_, pinned->second)) return nullptr;
   auto& l = at != links_.end() ? at->second : begin_link({name, pinned->second.key, {}, true});
   if (to_send) l.link->set_addresses(pinned->second.addresses);
   if (to_send || !l.used_at) l.used_at = m.now;
-  return l.link.get();
+  return touch(l);
 }
 
 void switchboard::note_use(const moment& m, std::size_t from, const effects& out) {
   for (auto i = from; i < out.size(); ++i) {
     const auto* got = std::get_if<message_received>(&out[i]);
     auto at = got != nullptr ? links_.find(got->from) : links_.end();
-    if (at != links_.end() && at->second.used_at) at->second.used_at = m.now;
+    if (at == links_.end() || !at->second.used_at) continue;
+    at->second.used_at = m.now;
+    touch(at->second);
   }
 }
 
@@ -84,21 +117,25 @@ void switchboard::set_directory(const moment& m, directory_of_keys directory, ef
     bool on_demand = pinned->second.on_demand;
     if (!on_demand || !l.link->peer().addresses.empty()) l.link->set_addresses(pinned->second.addresses);
     l.used_at = on_demand ? std::optional(l.used_at.value_or(m.now)) : std::nullopt;
+    touch(l);
     ++at;
   }
   for (const auto& [name, node] : directory_.nodes)
     if (!node.on_demand && !links_.contains(name) && may_link(me_, directory_, node)) begin_link(node);
+  file_touched();
 }
 
 void switchboard::set_terms(const terms& ours, session_id session) {
   ours_ = ours;
   session_ = session;
-  for (auto& [name, l] : links_) l.link->set_terms(ours, session);
+  for (auto& [name, l] : links_) touch(l)->set_terms(ours, session);
+  file_touched();
 }
 
 void switchboard::set_timing(const link_timing& timing) {
   timing_ = timing;
-  for (auto& [name, l] : links_) l.link->set_timing(timing);
+  for (auto& [name, l] : links_) touch(l)->set_timing(timing);
+  file_touched();
 }
 
 bool switchboard::send(const moment& m, const node_name& to, route by, message_kind kind, byte_view payload,
@@ -106,11 +143,13 @@ bool switchboard::send(const moment& m, const node_name& to, route by, message_k
   auto* link = link_for(m, to, true);
   if (link == nullptr) return false;
   link->send(m, by, kind, payload, out);
+  file_touched();
   return true;
 }
 
 void switchboard::dialled(const node_name& whom, stream_id stream) {
   if (auto* link = link_with(whom)) link->dialled(stream);
+  file_touched();
 }
 
 void switchboard::on_event(const moment& m, network_event event, effects& out) {
@@ -118,6 +157,7 @@ void switchboard::on_event(const moment& m, network_event event, effects& out) {
   std::visit([&](auto& e) { on(m, e, out); }, event);
   note_use(m, before, out);
   count_refusals(m, before, out);
+  file_touched();
 }
 
 void switchboard::on(const moment& m, datagram_received& event, effects& out) {
@@ -185,23 +225,23 @@ void switchboard::on(const moment& m, stream_closed& event, effects& out) {
 void switchboard::tick(const moment& m, effects& out) {
   auto before = out.size();
   doorman_.tick(m.now, out);
-  for (auto at = links_.begin(); at != links_.end();) {
-    auto& [name, l] = *at;
+  std::set<node_name> ripe;
+  for (auto at = due_.begin(); at != due_.end() && at->first <= m.now; ++at)
+    ripe.insert(by_number_.at(at->second)->link->peer().name);
+  for (const auto& name : ripe) {
+    auto& l = links_.at(name);
     bool idle = l.used_at && m.now >= *l.used_at + idle_link_ends;
-    idle ? end_link(m, name, l, out) : l.link->tick(m, out);
-    at = idle ? links_.erase(at) : std::next(at);
+    idle ? end_link(m, name, l, out) : touch(l)->tick(m, out);
+    if (idle) links_.erase(name);
   }
   count_refusals(m, before, out);
+  file_touched();
 }
 
 std::optional<instant> switchboard::deadline() const {
   auto first = doorman_.deadline();
-  auto sooner = [&](instant at) { first = first ? std::min(*first, at) : at; };
-  for (const auto& [name, l] : links_) {
-    if (auto at = l.link->deadline()) sooner(*at);
-    if (l.used_at) sooner(*l.used_at + idle_link_ends);
-  }
-  return first;
+  if (due_.empty()) return first;
+  return std::min(first.value_or(instant::max()), due_.begin()->first);
 }
 
 // Counts every refusal since `from` and leaves only those that should be said.

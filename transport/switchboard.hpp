@@ -10,6 +10,7 @@
 #include "transport/peer_link.hpp"
 
 #include <memory>
+#include <set>
 
 namespace troupe::transport {
 
@@ -50,6 +51,8 @@ private:
     std::uint16_t number;
     std::unique_ptr<peer_link> link;
     std::optional<instant> used_at{}; // of one on demand
+    std::optional<instant> due{};     // as it stands in due_
+    std::optional<stream_id> stream{}; // as it stands in by_stream_
   };
 
   void on(const moment& m, datagram_received& event, effects& out);
@@ -66,6 +69,8 @@ private:
   peer_link* link_with(const node_name& name);
   peer_link* link_of(channel_id channel);
   peer_link* link_of(stream_id stream);
+  peer_link* touch(numbered_link& l);
+  void file_touched();
   std::uint16_t free_number();
   void count_refusals(const moment& m, std::size_t from, effects& out);
 
@@ -76,7 +81,11 @@ private:
   doorman doorman_;
   directory_of_keys directory_;
   std::map<node_name, numbered_link> links_;
-  std::map<std::uint16_t, peer_link*> by_number_;
+  // A hub has a thousand links, and an event concerns one: none may cost a walk over all of them.
+  std::map<std::uint16_t, numbered_link*> by_number_;
+  std::map<stream_id, numbered_link*> by_stream_;   // the last one that each link was looked for by
+  std::set<std::pair<instant, std::uint16_t>> due_; // when which number wants a tick
+  std::vector<std::uint16_t> touched_;              // by the input under way: their place in due_ may be wrong
   std::uint16_t last_number_ = 0;
   refusal_log refusals_;
 };

@@ -56,9 +56,12 @@ void contacts::ticked(const std::vector<contact>& silent, instant now) {
 
 void contacts::settle_tick() {
   if (!tick_at_) return;
+  // While many nodes boot, most are silent: to look each member up among them would cost the square of their number.
+  std::ranges::stable_sort(silent_, {}, &contact::node);
+  auto told = silent_.begin();
   for (auto& [node, k] : known_) {
-    auto it = std::ranges::find(silent_, node, &contact::node);
-    raise(k.heard, it == silent_.end() ? tick_at_ : heard_at(*it, *tick_at_));
+    while (told != silent_.end() && told->node < node) ++told;
+    raise(k.heard, told != silent_.end() && told->node == node ? heard_at(*told, *tick_at_) : tick_at_);
   }
   tick_at_.reset();
   silent_.clear();
