@@ -34,7 +34,18 @@ def check(what, good, *seen):
         print(f"FAILED: {what}", *seen, sep="\n  ")
 
 
+def crowds():
+    told = {light: run("crowd", "--light", str(light)) for light in (10, 40)}
+    check("a crowd forms, serves and is judged", all(s == 0 and "never" not in out for s, out, _ in told.values()), told)
+    few, many = (float(re.search(r"([\d.]+) on a light node", out)[1]) for _, out, _ in told.values())
+    check("what a light node does at rest does not grow with the cluster", 0 < many < 1.1 * few, few, many)
+    losses = [float(s) for s in re.findall(r"started elsewhere: ([\d.]+) s", told[40][1])]
+    check("each loss costs tolerate and a moment", len(losses) == 3 and all(1.5 < s < 2.3 for s in losses), losses)
+    check("a crowd beyond the limit of nodes is refused", run("crowd", "--light", "1022")[0] == 2)
+
+
 def main(folder):
+    crowds()
     one, two = folder / "one", folder / "two"
     first = run("run", "--seed", "5", "--trace", str(one), perturb="17")
     again = run("run", "--seed", "5", "--trace", str(two), perturb="204")

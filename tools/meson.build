@@ -55,7 +55,8 @@ programs += {'troupe-fence-sbd': [
 # The simulator.
 subdir('sim')
 subdir('storms')
-programs += {'troupe-sim': [files('troupe-sim/main.cpp'), [sim_dep, storms_dep, cli11_dep, fmt_dep, tcmalloc_dep]]}
+subdir('crowd')
+programs += {'troupe-sim': [files('troupe-sim/main.cpp'), [sim_dep, crowd_dep, storms_dep, cli11_dep, fmt_dep, tcmalloc_dep]]}
 executable('bench-journal', 'bench-journal.cpp', include_directories: root_inc,
   dependencies: [journal_core_dep, env_posix_dep, sodium_dep, fmt_dep])
 

@@ -93,9 +93,9 @@ head_count may_be_active_on(const state& s, const resource_name& resource, const
 
 head_count may_be_active(const state& s, const resource_name& resource) {
   head_count sum;
-  std::map<node_name, std::uint32_t> known;
+  std::map<node_name, std::uint32_t> known; // on nodes that have yet to look for something
   for_each_holder_of(s, resource, [&](const holder_key& key, const holder& h) {
-    ++known[key.node];
+    if (s.find(inventory_key{key.node})) ++known[key.node];
     ++sum.active;
     if (h.role == config::role::promoted) ++sum.promoted;
   });

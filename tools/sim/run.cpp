@@ -55,7 +55,7 @@ bool to_the_end(world& w, instant end, const std::vector<std::unique_ptr<observe
 
 } // namespace
 
-run_report run_seed(world_options options, const invariant_registry& invariants) {
+run_report run_seed(world_options options, const invariant_registry& invariants, observer* meter) {
   run_report report;
   report.seed = options.seed;
   auto quiet = options.plan.quiet_for;
@@ -69,6 +69,7 @@ run_report run_seed(world_options options, const invariant_registry& invariants)
   w.watch(load);
   absence_meter away;
   w.watch(away);
+  if (meter != nullptr) w.watch(*meter);
   lost_majority majority;
   w.watch(majority);
   bool whole = to_the_end(w, end, judges);

@@ -26,7 +26,7 @@ inline constexpr std::size_t story_lines = 40;
 
 // Ends within a second of the first violation: what comes after one proves nothing, and a bug may make the rest as long
 // as it likes; what is judged at the end is then not judged. An exception out of a node's own code does not get here
-// (its actor ends); one of the simulator's does.
-run_report run_seed(world_options options, const invariant_registry& invariants);
+// (its actor ends); one of the simulator's does. `meter` sees what the judges see.
+run_report run_seed(world_options options, const invariant_registry& invariants, observer* meter = nullptr);
 
 } // namespace troupe::sim

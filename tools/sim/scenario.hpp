@@ -16,7 +16,7 @@
 
 namespace troupe::sim {
 
-inline constexpr std::size_t max_machines = 128;
+inline constexpr std::size_t max_machines = 128; // of a drawn cluster, whose resources grow with them
 inline constexpr std::size_t max_faults = 100'000;
 inline constexpr duration longest_run = std::chrono::hours{24};
 

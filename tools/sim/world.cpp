@@ -3,6 +3,7 @@
 #include "actors/attributes/attributes.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/history/describe.hpp"
+#include "messages/node_kinds.hpp"
 #include "messages/types/assert.hpp"
 #include "tools/sim/drawn_cloud.hpp"
 #include "transport/endpoint.hpp"
@@ -36,10 +37,12 @@ static bool needs_watchdogs(const config::cluster& c) {
 }
 
 static config::cluster on_machines(config::cluster c, const std::vector<machine_identity>& machines) {
-  for (std::size_t i = 0; i < c.nodes.size(); ++i) {
-    auto text = transport::to_text(machines.at(i).where);
-    c.nodes[i].key = machines[i].key;
-    c.nodes[i].addresses = {{text.substr(0, text.rfind(':')), machines[i].where.port}};
+  for (auto& n : c.nodes) {
+    auto machine = std::ranges::find(machines, n.name, &machine_identity::name);
+    TROUPE_ASSERT(machine != machines.end(), "each node of a given configuration has a machine");
+    auto text = transport::to_text(machine->where);
+    n.key = machine->key;
+    n.addresses = {{text.substr(0, text.rfind(':')), machine->where.port}};
   }
   return c;
 }
@@ -55,8 +58,11 @@ world::world(world_options options)
   , random_(kernel_.random_for("world"))
   , calendars_(kernel_, options_.with_operators && !options_.calm) {
   auto count = static_cast<std::uint32_t>(kernel_.machine_count());
-  TROUPE_ASSERT(count > 0 && count <= max_machines, "a world has machines, and a limit of them");
+  TROUPE_ASSERT(count > 0 && count <= config::max_nodes, "a world has machines, and a limit of them");
+  auto times = (count + max_machines - 1) / max_machines;
+  most_at_moment_ = max_at_one_moment * times * times; // all machines may apply what all have said
   auto sizes = options_.sizes ? *options_.sizes : draw_sizes(kernel_);
+  auto is_light = [this](std::uint32_t i) { return options_.given && config::is_light(*options_.given, identities_[i].name); };
   for (std::uint32_t i = 0; i < count; ++i) {
     machine_index m{i};
     node::node_options how;
@@ -64,7 +70,7 @@ world::world(world_options options)
     how.identity_seed = identities_[i].seed;
     how.listen = {identities_[i].where};
     for (std::uint32_t other = 0; other < count; ++other)
-      if (other != i)
+      if (other != i && !(is_light(i) && is_light(other)))
         how.seeds.push_back({identities_[other].name, identities_[other].key, {identities_[other].where}});
     how.sizes = sizes;
     how.plants = options_.plants;
@@ -217,7 +223,7 @@ void world::run_ready() {
       d->run_one();
       ++resumes_;
       ++resumed_at_moment_;
-      if (resumed_at_moment_ > max_at_one_moment / 2) watch_the_moment();
+      if (resumed_at_moment_ > most_at_moment_ / 2) watch_the_moment();
     }
     if (runs && d->ready()) continue;
     d->listed = false;
@@ -235,7 +241,7 @@ void world::watch_the_moment() {
     return;
   }
   auto count = resumed_at_moment_ + kernel_.at_this_moment();
-  if (count <= max_at_one_moment / 2 || (count <= max_at_one_moment && !handled_halfway_.empty())) return;
+  if (count <= most_at_moment_ / 2 || (count <= most_at_moment_ && !handled_halfway_.empty())) return;
   std::pair<std::uint64_t, std::string> most{0, "nobody"};
   bool halfway = handled_halfway_.empty();
   for (std::uint32_t i = 0; i < machines_.size(); ++i) {
@@ -246,7 +252,7 @@ void world::watch_the_moment() {
       before = row.handled;
     }
   }
-  if (count <= max_at_one_moment) return;
+  if (count <= most_at_moment_) return;
   stuck_ = fmt::format("time stands still: {} messages and events at one moment; of the last half {} are of {}", count,
                        most.first, most.second);
 }

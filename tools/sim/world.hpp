@@ -27,7 +27,7 @@ inline constexpr duration init_waits_most = std::chrono::seconds{16};
 inline constexpr duration init_forgives = std::chrono::seconds{30};
 inline constexpr duration looks_every = std::chrono::seconds{2}; // at the daemons' actors, for observers
 // Messages and events at one moment of virtual time: beyond it something wakes itself up without end, and would eat all
-// memory before time goes on.
+// memory before time goes on. Of up to max_machines.
 inline constexpr std::uint64_t max_at_one_moment = 500'000;
 
 struct world_options {
@@ -40,7 +40,7 @@ struct world_options {
   bool calm = false; // the default tolerate, and operators who seldom speak and want nothing changed
   draws drawn{};
   bool with_operators = true; // who form a cluster and speak to it; tests of the world alone do without
-  // In the place of a drawn one. Its nodes are the machines, in their order, and get their keys and addresses.
+  // In the place of a drawn one. Its nodes are the machines of their names, and get their keys and addresses.
   std::optional<config::cluster> given{};
 };
 
@@ -121,7 +121,7 @@ private:
   std::vector<observer*> observers_;
   std::uint64_t resumes_ = 0;
   instant moment_{}; // of the messages counted here
-  std::uint64_t resumed_at_moment_ = 0;
+  std::uint64_t resumed_at_moment_ = 0, most_at_moment_ = 0;
   std::map<std::pair<machine_index, std::string>, std::uint64_t> handled_halfway_; // to that limit, by path
   std::string stuck_;
   log_index written_;

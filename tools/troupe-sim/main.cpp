@@ -1,4 +1,6 @@
 // troupe-sim: whole clusters in virtual time, from a seed.
+#include "tools/crowd/crowd.hpp"
+#include "tools/crowd/meter.hpp"
 #include "tools/sim/plants.hpp"
 #include "tools/sim/sweep.hpp"
 #include "tools/storms/command.hpp"
@@ -27,6 +29,7 @@ struct arguments {
   std::uint64_t seed = 1;
   std::string seeds;
   std::optional<std::size_t> machines_asked;
+  std::size_t light = 1000;
   std::string theme_asked;
   std::int64_t seconds = 120;
   std::int64_t quiet = 60;
@@ -84,6 +87,43 @@ int plan_command(const arguments& a) {
   return exit_good;
 }
 
+// None, and that is said: its trace cannot be written.
+std::optional<run_report> run_traced(world_options options, const std::string& trace_file, observer* meter = nullptr) {
+  std::ofstream out;
+  if (!trace_file.empty()) {
+    out.open(trace_file);
+    if (!out) {
+      fmt::print(stderr, "{}: cannot be written\n", trace_file);
+      return {};
+    }
+    options.trace_sink = [&out](std::string_view line) { out << line << '\n'; };
+  }
+  auto report = run_seed(std::move(options), standard_invariants(), meter);
+  if (!trace_file.empty() && !out.flush()) {
+    fmt::print(stderr, "{}: was not written whole\n", trace_file);
+    return {};
+  }
+  return report;
+}
+
+int tell_verdict(const run_report& report) {
+  fmt::print("{}", report.violations.empty() ? "no violation\n" : tell_story(report));
+  return report.violations.empty() ? exit_good : exit_violation;
+}
+
+int crowd_command(const arguments& a) {
+  auto world = crowd::world_of(a.light, a.seed);
+  if (!world) {
+    fmt::print(stderr, "{}", world.error().text);
+    return exit_usage;
+  }
+  crowd::meter meter;
+  auto report = run_traced(std::move(*world), a.trace_file, &meter);
+  if (!report) return exit_usage;
+  fmt::print("{} nodes and {} light ones, in virtual time\n{}", crowd::full_nodes, a.light, to_text(meter.read()));
+  return tell_verdict(*report);
+}
+
 int run_command(const arguments& a) {
   auto s = scenario_for(a);
   if (!s) {
@@ -93,32 +133,16 @@ int run_command(const arguments& a) {
   world_options options{.seed = a.seed, .plan = *s, .plants = {a.plants.begin(), a.plants.end()}};
   options.calm = a.calm;
   options.drawn = a.drawn_of_seed();
-  std::ofstream out;
-  if (!a.trace_file.empty()) {
-    out.open(a.trace_file);
-    if (!out) {
-      fmt::print(stderr, "{}: cannot be written\n", a.trace_file);
-      return exit_usage;
-    }
-    options.trace_sink = [&out](std::string_view line) { out << line << '\n'; };
-  }
-  auto report = run_seed(std::move(options), standard_invariants());
-  if (!a.trace_file.empty() && !out.flush()) {
-    fmt::print(stderr, "{}: was not written whole\n", a.trace_file);
-    return exit_usage;
-  }
+  auto ran = run_traced(std::move(options), a.trace_file);
+  if (!ran) return exit_usage;
+  const auto& report = *ran;
   fmt::print("seed {}: {} machines, {} of faults and {} of quiet, {} faults planned\n", a.seed, s->machines.size(),
              show(s->faults_for), show(s->quiet_for), s->plan.size());
   fmt::print("{} messages handled, {} datagrams, {} trace lines, trace {:016x}\n", report.resumes, report.datagrams,
              report.trace_lines, report.trace_hash);
   if (a.load) fmt::print("messages handled, by kind of actor:\n{}", report.load);
   fmt::print("{}services were away for {}\n", show(report.effects), show(report.away));
-  if (report.violations.empty()) {
-    fmt::print("no violation\n");
-    return exit_good;
-  }
-  fmt::print("{}", tell_story(report));
-  return exit_violation;
+  return tell_verdict(report);
 }
 
 // "A..B", or one seed.
@@ -224,6 +248,12 @@ int main_of_troupe_sim(int argc, char** argv) {
   common_options(*sweep_app, a, true, 120);
   sweep_app->add_option("--seeds", a.seeds, "A..B")->required();
 
+  auto* crowd_app = app.add_subcommand("crowd", "three nodes and many light ones form, rest and lose some; exit 1 on a violation");
+  crowd_app->add_option("--light", a.light, "how many light ones (1000)")
+      ->check(CLI::Range(crowd::fewest_light, crowd::most_light));
+  crowd_app->add_option("--seed", a.seed, "the seed (1)");
+  crowd_app->add_option("--trace", a.trace_file, "write every line of the trace there");
+
   storms::arguments of_storms;
   auto* storms_app = add_storms(app, of_storms);
 
@@ -242,6 +272,8 @@ int main_of_troupe_sim(int argc, char** argv) {
     status = run_command(a);
   else if (*sweep_app)
     status = sweep_command(a);
+  else if (*crowd_app)
+    status = crowd_command(a);
   else if (*storms_app)
     status = storms::run_storms(of_storms);
   else {

@@ -88,7 +88,7 @@ std::size_t most_instances(const config::cluster& c, const std::string& slice) {
   auto clone = clone_of(c, slice);
   if (!clone) return 1;
   auto able = static_cast<std::size_t>(std::ranges::count(c.nodes, false, &config::node::witness));
-  return std::min<std::size_t>(clone->max.value_or(config::max_instances), able);
+  return std::min<std::size_t>(clone->max.value_or(config::max_nodes), able);
 }
 
 std::size_t most_promoted(const config::cluster& c, const std::string& slice) {
