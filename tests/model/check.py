@@ -2,7 +2,7 @@
 """Checks even_split.pml with spin: the rules hold, and each planted mistake is found.
 
   check.py          in small sizes; what the tests run
-  check.py --full   two voters exhaustively, some minutes
+  check.py --full   two voters exhaustively, in larger sizes
   check.py --four   four voters, searched at random for --minutes; no proof, a search
 Closes with `N passed, N failed`. A mistake that is found is shown as its schedule with --tell."""
 from __future__ import annotations
@@ -44,8 +44,10 @@ OF_FOUR = ("less_than_half", "proof_for_some", "one_accepts", "old_proof")
 SMALL = [Search("two voters", TWO),
          *(Search("two voters", TWO, plant) for plant in OF_TWO),
          *(Search("four voters", FOUR, plant, seed=3, depth=24, bits=30) for plant in OF_FOUR)]
-FULL = [Search("two voters, long log", {"N": 2, "SLOTS": 5, "ERAS": 4, "BOOTS": 3}, bits=27),
-        Search("two voters, late marks", {"N": 2, "SLOTS": 4, "ERAS": 3, "LATE_MARKS": 1}, bits=27)]
+# With one more slot, neither of the last two fits into MEMORY_MIB.
+FULL = [Search("two voters, long log", {"N": 2, "SLOTS": 5, "ERAS": 3}),
+        Search("two voters, three boots each", {"N": 2, "SLOTS": 4, "ERAS": 4, "BOOTS": 3}, bits=26),
+        Search("two voters, late marks", {"N": 2, "SLOTS": 3, "ERAS": 3, "LATE_MARKS": 1}, bits=26)]
 
 
 def run(command: list[str], folder: str) -> str:
@@ -95,7 +97,7 @@ def judge(search: Search, tell: bool) -> bool:
 def arguments() -> argparse.Namespace:
     p = argparse.ArgumentParser(prog="check.py", description=__doc__,
                                 formatter_class=argparse.RawDescriptionHelpFormatter)
-    p.add_argument("--full", action="store_true", help="two voters exhaustively, some minutes")
+    p.add_argument("--full", action="store_true", help="two voters exhaustively, in larger sizes")
     p.add_argument("--four", action="store_true", help="four voters, at random")
     p.add_argument("--minutes", type=float, default=10, help="for --four (10)")
     p.add_argument("--seed", type=int, default=1, help="for --four (1)")
