@@ -125,8 +125,8 @@ static bool is_promoted_beyond(const state& s, const holder_key& key, std::uint3
 
 bool is_stray(const state& s, const holder_key& key) {
   auto* here = s.find(key);
-  auto* configured = standing_of(s, key.resource);
-  if (!here || !here->value.found || !configured) return false;
+  auto* configured = here && here->value.found ? standing_of(s, key.resource) : nullptr;
+  if (!configured) return false;
   std::uint32_t all = 0, started = 0;
   for_each_holder_of(s, key.resource, [&](const holder_key&, const holder& h) {
     ++all;

@@ -29,7 +29,7 @@ public:
   advice run() {
     cluster::for_each_holder_of(s_, r_, [&](const holder_key& key, const cluster::holder& h) { held(key, h); });
     for (auto& p : sees_.places(r_))
-      if (cluster::standing_of(s_, r_) && !sees_.holder(r_, p.node)) missing(p);
+      if (!sees_.holder(r_, p.node) && cluster::standing_of(s_, r_)) missing(p);
     arrange_notices(sees_, out_);
     return std::move(out_);
   }
@@ -51,7 +51,7 @@ private:
     auto* m = cluster::member_of(s_, key.node);
     if (!m || m->boot != key.boot || cluster::is_lost_or_dead(*m)) return hold_on(at, hold::unclean, key.node);
     if (cluster::arrives(h) && !h.open) return arriving(at, h);
-    bool stray = cluster::is_stray(s_, key);
+    bool stray = h.found && cluster::is_stray(s_, key);
     bool good = !h.open && !stray && sees_.stays(r_, key.node);
     if (good && fits(at, h)) return;
     if (!sees_.managed(r_, key.node)) return hold_on(at, hold::unmanaged);

@@ -92,9 +92,10 @@ std::optional<bool> situation::begin_staying(const cell& at, Ask ask) {
   if (!cluster::is_present(*m) || !up || (!up->healthy && !up->to_demote)) return false;
   // Who is being demoted stays, if nothing below speaks against it.
   if (h->open && h->open->action == action::stop) return false;
-  if (managed(r, n) && is_shot(r)) return false;
-  if (!managed(r, n) || undecided(r)) return true; // nobody touches it
-  if (!place(r, n) || outdated(r, *h) || cluster::is_stray(s_, {r, 0, n, m->boot})) return false;
+  if (!managed(r, n)) return true; // nobody touches it
+  if (is_shot(r)) return false;
+  if (!place(r, n)) return undecided(r);
+  if (outdated(r, *h) || (h->found && cluster::is_stray(s_, {r, 0, n, m->boot}))) return false;
   for (auto& e : known_.predecessors(r)) {
     if (!supports(e) || waits_for_going(e)) continue;
     if (e.same_node)
