@@ -34,6 +34,8 @@ endif
 cxx = meson.get_compiler('cpp')
 # Debian links what it ships so; its compiler makes position-independent programs by itself.
 add_project_link_arguments('-Wl,-z,relro', '-Wl,-z,now', language: 'cpp')
+# The daemon locks what it has read, and it reads its relocations: 0.7 MiB, unless they are packed.
+add_project_link_arguments(cxx.get_supported_link_arguments('-Wl,-z,pack-relative-relocs'), language: 'cpp')
 add_project_arguments(
   '-Wconversion', '-Wshadow', '-Wnon-virtual-dtor', '-Woverloaded-virtual', '-Wold-style-cast',
   '-D_GLIBCXX_ASSERTIONS', '-g1', language: 'cpp')
