@@ -10,8 +10,8 @@
 //   of each second for the others, whatever we do. The threads that think do not: a plan may be late, an answer not.
 // - It may have a stream to each of a thousand nodes, which the usual limit of open files does not allow.
 //
-// Without root all but the last is left out. Rejected: the same by keys of the systemd unit. Services would inherit them, and
-// a daemon that is started by other means would go without.
+// Without root all but the last is left out. Rejected: the same by keys of the systemd unit. Services would inherit
+// them, and a daemon that is started by other means would go without.
 #pragma once
 
 #include <cstdint>
