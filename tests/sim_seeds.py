@@ -86,6 +86,9 @@ ONCE_FAILED = [
     ("66200970", "3", "a judge looked between a lone node's slow demote and its stop"),
     ("66201814", "3", "a judge believed a role on a node that had joined and not yet looked"),
     ("66200682", "5", "an off outlived the daemon that had left, and its own timeout"),
+    ("67101621", "2", "the simulated network lost what was sent again after a loss had ended"),
+    ("67101765", "3+witness", "a judge did not wait for an off that hung"),
+    ("67102541", "3+witness", "a judge held a paused machine to the timeout of its call"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.

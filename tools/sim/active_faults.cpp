@@ -9,8 +9,8 @@ active_faults::active_faults(std::vector<node_name> machines)
   work_out();
 }
 
-active_faults::ticket active_faults::begin(const fault& f) {
-  active_.push_back({++last_, f});
+active_faults::ticket active_faults::begin(const fault& f, instant now) {
+  active_.push_back({++last_, f, f.lasts == duration{} ? instant::max() : now + f.lasts});
   work_out();
   return last_;
 }
@@ -45,7 +45,7 @@ void active_faults::work_out() {
     return disks_[static_cast<std::size_t>(found - machines_.begin())];
   };
   auto max_rate = [](rate& into, rate other) { into.ppm = std::max(into.ppm, other.ppm); };
-  for (const auto& [number, f] : active_) {
+  for (const auto& [number, f, until] : active_) {
     if (auto* p = std::get_if<faults::partition>(&f.what)) {
       each_link(p->from, p->to, [&](link_state& l) {
         l.cut = true;
@@ -53,7 +53,10 @@ void active_faults::work_out() {
       });
       if (!p->one_way) each_link(p->to, p->from, [](link_state& l) { l.cut = true; });
     } else if (auto* x = std::get_if<faults::loss>(&f.what)) {
-      each_link(x->from, x->to, [&](link_state& l) { max_rate(l.loss, x->of); });
+      each_link(x->from, x->to, [&, until = until](link_state& l) {
+        max_rate(l.loss, x->of);
+        l.loss_until = std::max(l.loss_until, until);
+      });
     } else if (auto* d = std::get_if<faults::duplication>(&f.what)) {
       each_link(d->from, d->to, [&](link_state& l) { max_rate(l.duplication, d->of); });
     } else if (auto* s = std::get_if<faults::delay>(&f.what)) {
@@ -76,7 +79,7 @@ agent_trouble active_faults::agent(machine_index machine, std::string_view slice
     return names(kind.on, machine) && (kind.slice.empty() || kind.slice == slice);
   };
   auto befalls = [&](const auto& kind) { return concerns(kind) && (kind.action.empty() || kind.action == action); };
-  for (const auto& [number, f] : active_) {
+  for (const auto& [number, f, until] : active_) {
     if (auto* slow = std::get_if<faults::agent_slow>(&f.what); slow && befalls(*slow)) found.slower += slow->by;
     if (auto* fails = std::get_if<faults::agent_fails>(&f.what); fails && befalls(*fails)) found.fails = fails->status;
     if (auto* hangs = std::get_if<faults::agent_hangs>(&f.what); hangs && befalls(*hangs)) found.hangs = true;
@@ -90,7 +93,7 @@ agent_trouble active_faults::agent(machine_index machine, std::string_view slice
 
 std::vector<std::string> active_faults::started_at_boot(machine_index machine) const {
   std::vector<std::string> slices;
-  for (const auto& [number, f] : active_)
+  for (const auto& [number, f, until] : active_)
     if (auto* starts = std::get_if<faults::boot_starts>(&f.what); starts && names(starts->on, machine))
       slices.push_back(starts->slice);
   return slices;
@@ -98,7 +101,7 @@ std::vector<std::string> active_faults::started_at_boot(machine_index machine) c
 
 fence_trouble active_faults::fence(machine_index target, machine_index asked_by, bool replaceable) const {
   fence_trouble found;
-  for (const auto& [number, f] : active_) {
+  for (const auto& [number, f, until] : active_) {
     if (auto* fails = std::get_if<faults::fence_fails>(&f.what); fails && names(fails->target, target) && names(fails->asked_by, asked_by))
       found.fails |= replaceable || !fails->replaceable;
     if (auto* lies = std::get_if<faults::fence_lies>(&f.what); lies && names(lies->target, target)) found.lies = true;

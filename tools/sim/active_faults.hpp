@@ -13,6 +13,7 @@ struct link_state { // from one machine to another
   bool cut = false;
   bool one_way = false; // and the other direction was meant to pass
   rate loss;
+  instant loss_until{};
   rate duplication;
   duration delay{};
   duration reordering{};
@@ -46,7 +47,7 @@ public:
 
   explicit active_faults(std::vector<node_name> machines);
 
-  ticket begin(const fault& f);
+  ticket begin(const fault& f, instant now = {});
   bool end(ticket which); // false: it had ended before
   void clear();
 
@@ -64,6 +65,7 @@ private:
   struct acting {
     ticket number;
     fault what;
+    instant until;
   };
   void work_out();
   [[nodiscard]] bool names(const nodes& list, machine_index machine) const;

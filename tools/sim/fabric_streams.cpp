@@ -7,11 +7,12 @@ namespace troupe::sim {
 
 using namespace transport;
 
-// Loss on the link costs a stream time, not bytes.
+// Loss on the link costs a stream time, not bytes. What is sent again when the loss is over passes.
 duration fabric::time_lost(machine_index from, machine_index to) {
   duration takes{};
   const auto& link = kernel_.faults().link(from, to);
   for (auto again = retransmit_first; random_.chance(link.loss.ppm) && again < give_up; again *= 2) {
+    if (kernel_.now() + takes >= link.loss_until) break;
     kernel_.effects().add(effect::packet_lost);
     takes += again;
   }

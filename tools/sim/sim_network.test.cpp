@@ -234,6 +234,19 @@ TEST_CASE("refused, where the host answers; unreachable, where it does not") {
   CHECK(w.between.open_connections() == 0);
 }
 
+TEST_CASE("a loss that is over costs a stream nothing more") {
+  net w;
+  auto s = w.card(n1).connect(address_of(n2));
+  w.run(1s);
+  auto loss = w.k.faults().begin({0s, 100ms, faults::loss{{}, {}, rate{1'000'000}}}, w.k.now());
+  w.card(n1).write(s, bytes("late"));
+  w.run(100ms);
+  CHECK(w.at(n2) == "accepted ");
+  w.k.faults().end(loss);
+  w.run(retransmit_first);
+  CHECK(w.at(n2) == "accepted late ");
+}
+
 TEST_CASE("a stream: both ways, in order under loss and delay, closed by one end") {
   net w;
   w.fault_now(faults::loss{{}, {}, rate{300'000}});

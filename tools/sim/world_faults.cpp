@@ -11,7 +11,7 @@ void world::begin(const fault& f) {
   kernel_.tell(truth_kind::fault_began, {}, {}, describe(f));
   for (auto* o : observers_) o->struck(kernel_.now(), f);
   if (strike(f)) return;
-  auto ticket = kernel_.faults().begin(f);
+  auto ticket = kernel_.faults().begin(f, kernel_.now());
   if (f.lasts != duration{})
     kernel_.after(f.lasts, kernel_.world(), [this, ticket, name = name_of(f)] { end(ticket, name); });
 }

@@ -1,7 +1,8 @@
 // I5 as well: after a fence attempt its target gets no acts until late-margin is over [K7], because what the device was
 // told may land late. Measured from the last word of the device, by the world's clock: the cluster closes the attempt
 // later, so it can only be later still. What switches the machine on again may land whenever it likes; and the end of
-// an instance that the system has started beside the cluster need not wait.
+// an instance that the system has started beside the cluster need not wait. Nobody can keep a call to its time
+// on a machine that is paused.
 #include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
@@ -19,10 +20,18 @@ constexpr duration clocks_drift = std::chrono::milliseconds{250}; // and count w
 
 class early_act_observer final : public log_observer {
 public:
+  void see(const truth_event& event) override {
+    if (event.kind != truth_kind::paused) return;
+    for (auto& [attempt, caller] : called_from_)
+      if (caller == event.machine) paused_.insert(attempt);
+  }
+
   void operation(const operation_event& op) override {
     if (!op.target.empty()) { // of a fence agent, whose scope begins with the attempt's number
       auto attempt = leading_number(op.scope);
-      if (attempt && !op.began() && op.action != "on") last_word_[*attempt] = op.at;
+      if (!attempt || op.action == "on") return;
+      if (op.began()) return void(called_from_[*attempt] = op.machine);
+      if (!paused_.contains(*attempt)) last_word_[*attempt] = op.at;
       return;
     }
     auto act = act_number(op);
@@ -60,6 +69,8 @@ private:
   }
 
   std::map<log_index, instant> last_word_; // of the devices, by attempt
+  std::map<log_index, machine_index> called_from_;
+  std::set<log_index> paused_;
   std::map<node_name, closed_attempt> closed_;
   std::set<log_index> ends_stray_;
 };

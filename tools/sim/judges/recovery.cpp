@@ -45,7 +45,8 @@ public:
   }
 
   void operation(const operation_event& op) override {
-    if (!act_number(op) && !op.scope.starts_with("alone-")) return; // a lone node joins when its stops are over
+    // A lone node joins when its stops are over, and nothing is done on a node while an `off` for it goes on [K7].
+    if (!act_number(op) && !op.scope.starts_with("alone-") && op.action != "off") return;
     std::pair key{op.machine, op.slice + "/" + op.scope};
     if (op.began()) return void(acts_[key] = op.at);
     auto began = acts_.find(key);
