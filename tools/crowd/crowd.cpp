@@ -19,8 +19,8 @@ std::string file_of(const std::vector<node_name>& machines) {
   constexpr auto service = "agent = 'ocf:troupe:simulated'\nmonitor = { interval = '10s' }\n";
   std::string text = "[cluster]\nname = 'crowd'\n", targets;
   for (std::size_t i = 0; i < machines.size(); ++i) {
-    text += fmt::format("[node.{}]\nlight = {}\naddresses = ['192.0.2.1:{}']\nkey = 'troupe-ed25519:{:042}A='\n", machines[i].text,
-                        i >= full_nodes, sim::cluster_port + i, i);
+    text += fmt::format("[node.{}]\nlight = {}\naddresses = ['192.0.2.1:{}']\nkey = 'troupe-ed25519:{:042}A='\n",
+                        machines[i].text, i >= full_nodes, sim::cluster_port + i, i);
     targets += fmt::format("'{}', ", machines[i].text);
   }
   text += fmt::format("[fence.power]\nagent = 'fence_sim'\ntargets = [{}]\n", targets);

@@ -1,8 +1,9 @@
-// A cloud's cluster in the simulator: three nodes that keep the log, and light ones by the hundred. It forms, rests, and
-// loses some of its light nodes, under the eyes of all judges. What it shows is how times and costs grow with the number
-// of nodes, which no one computer could show with real daemons.
+// A cloud's cluster in the simulator: three nodes that keep the log, and light ones by the hundred. It forms, rests,
+// and loses some of its light nodes, under the eyes of all judges. What it shows is how times and costs grow with the
+// number of nodes, which no one computer could show with real daemons.
 //
-// Each node runs an instance of one clone. Each of the first few light ones also runs a service of its own, and is lost.
+// Each node runs an instance of one clone. Each of the first few light ones also runs a service of its own, and is
+// lost.
 #pragma once
 
 #include "tools/sim/world.hpp"

@@ -58,8 +58,8 @@ figures meter::read() const {
 std::string to_text(const figures& f) {
   auto after = [](std::optional<duration> d) { return d ? fmt::format("after {:.1f} s", in_seconds(*d)) : "never"; };
   auto text = fmt::format("all have joined: {}\nall services run: {}\n", after(f.joined), after(f.serving));
-  text += fmt::format("messages in a second at rest: {:.1f} on a light node, {:.0f} on the busiest other one\n", f.of_light,
-                      f.of_busiest_full);
+  text += fmt::format("messages in a second at rest: {:.1f} on a light node, {:.0f} on the busiest other one\n",
+                      f.of_light, f.of_busiest_full);
   for (auto each : f.failovers)
     text += fmt::format("a node is lost, until its service is started elsewhere: {:.2f} s\n", in_seconds(each));
   return text;
