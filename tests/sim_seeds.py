@@ -89,6 +89,7 @@ ONCE_FAILED = [
     ("67101621", "2", "the simulated network lost what was sent again after a loss had ended"),
     ("67101765", "3+witness", "a judge did not wait for an off that hung"),
     ("67102541", "3+witness", "a judge held a paused machine to the timeout of its call"),
+    ("67200215", "2", "a stray instance waited for a dependent whose stop failed (the judge's error)"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.

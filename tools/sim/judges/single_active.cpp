@@ -147,6 +147,8 @@ private:
       if (since + at_once >= at) return false;
       bool calm = weather_.network_calm(at, at_once) && weather_.disks_calm(at, at_once) &&
                   weather_.others_well(std::nullopt, at, at_once) && weather_.agents_calm(here.first, at, at_once);
+      for (auto& [key, h] : after.all<cluster::holder_key>()) // what comes after it there is stopped first
+        calm = calm && (machine_of(key.node) != here.second || weather_.agents_calm(key.resource.text, at, at_once));
       if (calm && active_[here.first].size() > limits_.of(here.first))
         report(at, "I3",
                fmt::format("{} runs on{}: the system has started it on n{}, and nothing ends it", here.first,
