@@ -521,7 +521,7 @@ def test_a_guest_moves_while_it_runs(c):
     log = pathlib.Path(f"{vm}.log")
     c.wait("it has come", lambda: f"migrate_from on {to}" in log.read_text() and
            f"vm runs on {to}" in c["n2"].troupe("why", "vm").out)
-    equal(log.read_text().splitlines(), [f"start on {at}", f"migrate_to on {at}", f"migrate_from on {to}"])
+    equal(log.read_text().splitlines(), [f"start on {at}", f"migrate_to on {at}", f"stop on {at}", f"migrate_from on {to}"])
     equal(vm.read_text().strip(), to)
 
 

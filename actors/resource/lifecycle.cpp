@@ -216,6 +216,7 @@ void lifecycle::begin(const job& j, instant now, effects& out) {
     if (act->action == config::action::start) not_started_ = false;
     bool half = act->action == config::action::stop ? !wanted_.to.empty()
                                                     : act->action == config::action::start && wanted_.arrives;
+    c.hands_over = half && act->action == config::action::stop;
     c.call = half ? migration_of(here_, what_, *wanted_.how, wanted_.to)
                   : call_for(here_, what_, *wanted_.how, act->action, wanted_.round.get());
   } else if (auto* n = std::get_if<notice_job>(&j)) {
@@ -227,6 +228,16 @@ void lifecycle::begin(const job& j, instant now, effects& out) {
   } else {
     c.call = probe_of(here_, what_, *wanted_.how);
   }
+  launch(std::move(c), now, out);
+}
+
+// In a scope of its own: what `migrate_to` has left behind, such as an ssh, blocks the name of that one.
+void lifecycle::stop_what_has_left(const act_job& j, instant now, effects& out) {
+  agents::scope_name scope{slice_of(what_), fmt::format("{}-stop", j.id.value)};
+  launch({j, std::move(scope), call_for(here_, what_, *wanted_.how, config::action::stop), 0}, now, out);
+}
+
+void lifecycle::launch(calling c, instant now, effects& out) {
   bool nowhere = c.call.programs.empty() && !c.call.unit;
   c.until = now + c.call.call.timeout;
   auto refused = c.call.refused;

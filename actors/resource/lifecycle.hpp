@@ -16,6 +16,7 @@
 //   that left something behind would block its name.
 // - What runs as a unit of systemd does not live in the slice: an empty one says nothing of it. systemd's word must be
 //   had, and without systemctl there is none.
+// - A good `migrate_to` is followed by the agent's `stop`, within the same act: agents leave to that what is to be tidied.
 // - Notices come after acts and probes. Whatever its agent answers, the instance has been told.
 // - When a process ends of those that were there when it was last well, a monitor is due at once (checks). The monitor
 //   decides as always: an agent may know that the service is well without it.
@@ -161,6 +162,7 @@ private:
     std::size_t candidate = 0;
     instant until{};                // of a unit: the end of its time
     std::optional<instant> again{}; // and when to look at it again; nothing runs until then
+    bool hands_over = false;        // it is `migrate_to`
   };
   struct looking {
     job what;
@@ -191,6 +193,8 @@ private:
   void listen(effects& out);
   void rest(instant now, effects& out);
   void begin(const job& j, instant now, effects& out);
+  void stop_what_has_left(const act_job& j, instant now, effects& out);
+  void launch(calling c, instant now, effects& out);
   void call(instant now, effects& out);
   void call_for_unit(instant now, effects& out);
   static std::optional<agents::outcome> answer_of(calling& c, const agents::outcome& how, instant now);

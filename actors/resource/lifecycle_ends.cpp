@@ -51,6 +51,7 @@ void lifecycle::judge(const calling& c, const act_job& j, const agents::outcome&
   auto v = of_action(how, c.call.agent, c.call.call.timeout);
   if (std::holds_alternative<agents::stuck>(how)) return act_is_done(j, act_end::stuck, v, out);
   bool stop = j.action == config::action::stop;
+  if (v.good && c.hands_over && wanted_.how) return stop_what_has_left(j, now, out);
   if (v.good && stop) return empty(j, 0, out);
   if (stop && (not_started_ || wanted_.unseen) && refuses(c.call, how)) return look(j, std::move(v), out);
   if (j.action == config::action::start) {
