@@ -406,6 +406,18 @@ def test_a_service_goes_by_what_is_said_of_nodes_and_a_failure_empties_one(c):
     equal(c["n1"].troupe("attribute", "set", at, "site").status, 1)
 
 
+def test_what_is_blocked_was_not_stopped(c):
+    c.form()
+    path, plate = c.config(), c.folder / "plate"
+    path.write_text(path.read_text() + f'[resource.plate]\nagent = "ocf:troupe:nameplate"\nparams = {{ file = "{plate}" }}\n'
+                    'monitor = { interval = "500ms", on-fail = "block" }\n')
+    equal(c["n2"].troupe("apply", path).status, 0)
+    c.wait("it is watched", lambda: "plate runs on" in c["n1"].troupe("why", "plate").out)
+    plate.unlink()
+    told = c.wait("it is left alone", lambda: "nobody touches it" in (out := c["n1"].troupe("status").out) and out)
+    assert "waits, failed on n" in told, told
+
+
 def test_tickets(c):
     c.form()
     path, files = c.config(), {name: c.folder / name for name in ("plate", "frozen")}
@@ -427,6 +439,7 @@ def test_tickets(c):
     equal(c["n3"].troupe("ticket", "revoke", "berlin", "--json").json["left_alone"], ["frozen"])
     c.wait("one of them stops", lambda: not files["plate"].exists())
     assert files["frozen"].exists()
+    c.wait("status tells them apart", lambda: "frozen STILL RUNS, plate does not run" in c["n1"].troupe("status").out)
     equal([t["is"] for t in c["n2"].troupe("ticket", "--json").json["tickets"]], ["revoked"] * 2)
     equal(c["n2"].troupe("ticket", "grant", "berlin").status, 0)
     c.wait("it runs again", lambda: files["plate"].exists())

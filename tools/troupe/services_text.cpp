@@ -40,12 +40,19 @@ std::string runs_on(const console::cluster_status& c, const console::service_lin
 
 namespace services_detail {
 
+// By its `on-fail` it counts as something that cannot be stopped, though nobody has tried.
+bool is_not_touched(const console::cluster_status& c, const console::holder_line& h) {
+  return std::ranges::any_of(
+      c.waits, [&](auto& w) { return w.resource == h.resource && w.node == h.node && w.why == "not-touched"; });
+}
+
 std::string troubles(const console::cluster_status& c, const service_line& s) {
   std::string out;
   for_each_holder(c, s.resource, [&](auto& h) {
     if (h.open) return;
     if (h.now == console::phase::failed || h.now == console::phase::stop_failed)
-      join(out, fmt::format("{} on {} ({})", name_of(h.now), h.node.text, exit_text(h.exit_code)));
+      join(out, fmt::format("{} on {} ({})", is_not_touched(c, h) ? "failed" : name_of(h.now), h.node.text,
+                            exit_text(h.exit_code)));
     if (h.now == console::phase::unknown) join(out, "unknown on " + h.node.text);
   });
   return out;

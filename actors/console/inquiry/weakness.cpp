@@ -86,10 +86,24 @@ private:
     }
   }
 
+  // Of a resource or group. Without its ticket it may still be on its way down, or be frozen.
+  [[nodiscard]] bool is_held(const std::string& name, bool promoted) const {
+    return std::ranges::any_of(s_.all<cluster::holder_key>(), [&](auto& each) {
+      auto& r = each.first.resource;
+      return (!promoted || each.second.value.role == config::role::promoted) &&
+             (r.text == name || cluster::group_of(s_, r) == name);
+    });
+  }
+
   void tickets() {
     std::map<std::string, std::vector<std::string>> who;
-    for (auto& [whose, ticket] : cluster::missed_tickets(s_))
-      who[ticket].push_back(whose.first + (whose.second ? " is not promoted" : " does not run"));
+    for (auto& [whose, ticket] : cluster::missed_tickets(s_)) {
+      auto& [name, promoted] = whose;
+      bool still = is_held(name, promoted);
+      who[ticket].push_back(name + (promoted ? still ? " is STILL PROMOTED" : " is not promoted"
+                                    : still  ? " STILL RUNS"
+                                             : " does not run"));
+    }
     for (auto& [ticket, what] : who)
       say(fmt::format("ticket {} is not granted here: {}", ticket, listed(what)),
           fmt::format("`troupe ticket grant {}`, once no other cluster has it", ticket), severity::remark);
