@@ -42,8 +42,11 @@ foreach unit : ['trouped.service', 'troupe-witness@.service', 'troupe-metrics.se
 endforeach
 # Where node.toml looks for agents if it does not say: a folder of the OCF's, whatever the prefix is called.
 install_data('../agents/resource.d/troupe/container', '../agents/resource.d/troupe/.container-command',
+  '../agents/resource.d/troupe/dlm',
   install_dir: get_option('prefix') / 'lib/ocf/resource.d/troupe',
   install_mode: 'rwxr-xr-x')
+install_data('../agents/resource.d/troupe/.dlm/dlm_stonith',
+  install_dir: get_option('prefix') / 'lib/ocf/resource.d/troupe/.dlm', install_mode: 'rwxr-xr-x')
 install_data('../agents/fence/fence_aws_tag', install_dir: get_option('sbindir'), install_mode: 'rwxr-xr-x')
 if unit_place != 'no'
   install_data('../conf/systemd/sysusers.conf', rename: 'troupe.conf', install_dir: get_option('prefix') / 'lib/sysusers.d')

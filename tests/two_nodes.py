@@ -57,6 +57,39 @@ def shots(c):
     return [name for _, action, name in c.power.acts if action == "off"]
 
 
+CMAPCTL = """#!/bin/sh
+[ "$1" = -g ] && echo "$2 (u32) = 1" && exit
+for n in 1 2; do
+  echo "nodelist.node.$((2 - n)).name (str) = n$n"
+  echo "nodelist.node.$((2 - n)).nodeid (u32) = $n"
+done
+"""
+
+
+def test_the_lock_manager_waits_for_the_proof(c):
+    """As dlm_controld calls its fence agent. tools/test-storage has the real one."""
+    def on(node, *command):
+        return ["nsenter", "-t", str(c[node].machine.first), "--net", "--pid", "--mount", "env", "-i",
+                f"PATH={c.folder}:{c.bin / 'agent-commands'}:/usr/bin", *map(str, command)]
+
+    start(c)
+    (c.folder / "corosync-cmapctl").write_text(CMAPCTL)
+    (c.folder / "corosync-cmapctl").chmod(0o755)
+    asked = on("n1", "crm_attribute", "--type", "crm_config", "--name", "stonith-enabled", "--query", "--quiet")
+    assert subprocess.run(asked, capture_output=True, text=True, timeout=60).stdout == "true\n"
+    c.power.broken.add("n2")
+    with subprocess.Popen(on("n1", SOURCE / "agents/resource.d/troupe/.dlm/dlm_stonith"), stdin=subprocess.PIPE) as asks:
+        asks.stdin.write(b"node=2\nfail_time=1\n")
+        asks.stdin.close()
+        c.wait("the device fails", lambda: "fencing of n2 failed" in c["n2"].troupe("history").out)
+        back = subprocess.run(on("n2", "stonith_admin", "--fence", "n1"), capture_output=True, text=True, timeout=60)
+        assert back.returncode != 0 and "n2 is to be fenced itself" in back.stderr, back
+        assert asks.poll() is None
+        c.power.broken.clear()
+        assert asks.wait(60) == 0
+    assert shots(c) == ["n2"] and not c["n2"].machine.on()
+
+
 def test_either_is_lost_and_returns(c):
     for lost, rest in (("n1", "n2"), ("n2", "n1")):
         if lost == "n1":

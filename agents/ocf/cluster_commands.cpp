@@ -26,7 +26,7 @@ constexpr std::array unmet_here{
     unmet{"crm_resource", " -z ", {"crm_resource -z", no_utilization}},
     unmet{"crm_resource", " --utilization ", {"crm_resource --utilization", no_utilization}},
     unmet{"crm_resource", " --fail ", {"crm_resource --fail", "that it has failed is found by its monitor"}},
-    unmet{"stonith_admin", " -H ", {"stonith_admin -H", "who asks is the lock manager DLM, which needs Corosync"}},
+    unmet{"stonith_admin", " -H ", {"stonith_admin -H", "the agent for the lock manager DLM is ocf:troupe:dlm here"}},
     unmet{
         "=/usr/sbin/attrd_updater", "", {"/usr/sbin/attrd_updater", "the cluster's commands are not in that folder"}}};
 

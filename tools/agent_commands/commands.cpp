@@ -98,10 +98,11 @@ int do_it(attribute_order o, const surroundings& from) {
     (void)asked<console::noted>(console::note_attribute{o.item}, code);
     return code;
   }
-  if (o.item.node.empty() && o.item.name == "cluster-name") {
+  if (bool name = o.item.name == "cluster-name"; o.item.node.empty() && (name || o.item.name == "stonith-enabled")) {
     auto s = asked<console::node_status>(console::ask_status{}, code);
     if (!s) return code;
-    if (s->cluster) return print(text_of(o, s->cluster->name)), ok;
+    const auto* fences = s->cluster && s->cluster->fencing != config::fencing_policy::off ? "true" : "false";
+    if (s->cluster) return print(text_of(o, name ? s->cluster->name : fences)), ok;
   }
   auto told = asked<console::attribute_value>(console::ask_attribute{o.item.node, o.item.lasts, o.item.name}, code);
   if (!told) return code;
@@ -224,8 +225,14 @@ const console::member_line* find(const console::node_status& s, const node_name&
   return found == s.cluster->members.end() ? nullptr : &*found;
 }
 
+bool is_to_be_fenced(const console::cluster_status& c, const std::string& node) {
+  auto ordered = [&](auto& d) { return d.kind == command::directive_kind::fence && d.subject == node; };
+  auto open = [&](auto& a) { return !a.failed && a.target.text == node; };
+  return std::ranges::any_of(c.directives, ordered) || std::ranges::any_of(c.attempts, open);
+}
+
 // Who asks for it goes on when the node is dead, so it is good only when that is proved.
-int do_it(const fence_order& o, const surroundings&) {
+int do_it(const fence_order& o, const surroundings& from) {
   int code = ok;
   auto before = asked<console::node_status>(console::ask_status{}, code);
   if (!before) return code;
@@ -233,7 +240,11 @@ int do_it(const fence_order& o, const surroundings&) {
   if (!m) return say_why("there is no node " + o.target.text + " in this cluster", no_such);
   if (m->here == console::presence::down) return ok; // proved dead already
   auto boot = m->boot;
-  if (code = give(console::fence{.target = o.target}); code != ok) return code;
+  if (!is_to_be_fenced(*before->cluster, o.target.text)) {
+    // Two that ask for each other's death must not both get it.
+    if (is_to_be_fenced(*before->cluster, from.node)) return say_why(from.node + " is to be fenced itself", error);
+    if (code = give(console::fence{.target = o.target}); code != ok) return code;
+  }
   for (duration waited{}; waited < o.patience; waited += look_again) {
     std::this_thread::sleep_for(look_again);
     auto s = asked<console::node_status>(console::ask_status{}, code);

@@ -2,14 +2,22 @@
 by qemu, boots Debian's kernel, sees this computer's files without being able to change them, and runs the daemon of one
 node of a Cluster behind a switch. Needs root.
 """
+import contextlib
 import lzma
+import os
 import pathlib
 import re
 import shutil
 import subprocess
+import threading
+import time
+from collections.abc import Callable, Iterator
 
-from .cluster import Node
+from . import network
+from .cluster import Cluster, Node
 
+PORTAL, TARGET = "10.66.0.250", "iqn.2026-01.test.troupe:disk"
+LIMIT = 600  # seconds for a step: emulated machines are slow
 # The sums come first: the driver of disks asks for them by another name.
 MODULES = ("crct10dif_generic", "crc64_rocksoft_generic", "virtio_pci", "virtio_net", "virtio_scsi", "sd_mod",
            "9pnet_virtio", "9p")
@@ -32,6 +40,7 @@ ip link set lo up
 ip addr add "$address" dev eth0
 ip link set eth0 up
 until [ -b /host/dev/sda ]; do sleep 0.1; done
+[ ! -e "/host$folder/boot" ] || chroot /host "$folder/boot"
 chroot /host "$program" --config "$folder/$name/node.toml"
 """
 
@@ -51,7 +60,7 @@ def debian_kernel(cache: pathlib.Path) -> pathlib.Path:
     return unpacked
 
 
-def initramfs(kernel: pathlib.Path, folder: pathlib.Path) -> pathlib.Path:
+def initramfs(kernel: pathlib.Path, folder: pathlib.Path, more: tuple[str, ...] = ()) -> pathlib.Path:
     """busybox, INIT, and the modules in the order in which they are loaded."""
     root = folder / "initramfs"
     (root / "modules").mkdir(parents=True)
@@ -68,7 +77,7 @@ def initramfs(kernel: pathlib.Path, folder: pathlib.Path) -> pathlib.Path:
         taken.append(name)
         (root / "modules" / f"{len(taken):02}-{name}.ko").write_bytes(code)
 
-    for name in MODULES:
+    for name in MODULES + more:
         take(name)
     shutil.copy("/bin/busybox", root)
     (root / "init").write_text(INIT)
@@ -78,12 +87,50 @@ def initramfs(kernel: pathlib.Path, folder: pathlib.Path) -> pathlib.Path:
     return packed
 
 
+@contextlib.contextmanager
+def served(c: Cluster, file: pathlib.Path) -> Iterator[str]:
+    """A disk, by tgt, behind the switch and nowhere else."""
+    switch = c.network
+    assert isinstance(switch, network.Switch)
+    switch.ip(f"addr add {PORTAL}/24 dev br0")
+    own = {**os.environ, "TGT_IPC_SOCKET": str(c.folder / "tgt")}
+    with subprocess.Popen(["setpriv", "--pdeathsig", "KILL", "nsenter", "-t", str(switch.holder.pid), "-n", "tgtd",
+                           "-f", "--iscsi", f"portal={PORTAL}:3260"], env=own, stderr=subprocess.DEVNULL) as daemon:
+        def tell(words: str) -> bool:
+            done = subprocess.run(["tgtadm", "--lld", "iscsi", *words.split()], env=own, capture_output=True)
+            return done.returncode == 0
+        try:
+            c.wait("tgtd answers", lambda: tell(f"--mode target --op new --tid 1 -T {TARGET}"))
+            assert tell(f"--mode logicalunit --op new --tid 1 --lun 1 -b {file}")
+            assert tell("--mode target --op bind --tid 1 -I ALL")
+            yield f"iscsi://{PORTAL}/{TARGET}/1"
+        finally:
+            daemon.kill()
+
+
+class Steps:
+    """Waits for each, and tells it with its time."""
+
+    def __init__(self, c: Cluster) -> None:
+        self.cluster, self.began = c, time.monotonic()
+
+    def __call__(self, what: str, so: Callable[[], object]) -> None:
+        def at_leisure() -> object:  # the emulators need the processors
+            time.sleep(0.5)
+            return so()
+        self.cluster.wait(what, at_leisure, LIMIT)
+        print(f"{time.monotonic() - self.began:6.1f} s  {what}", flush=True)
+
+
 class Guest:
-    """Takes the place of the node's own machine, which is never booted. `disk`: iscsi://HOST/TARGET/LUN."""
+    """Takes the place of the node's own machine, which is never booted. `disk`: iscsi://HOST/TARGET/LUN.
+    A program `boot` in the folder of the cluster is run before the daemon."""
 
     def __init__(self, node: Node, kernel: pathlib.Path, ramdisk: pathlib.Path, disk: str) -> None:
         self.node, self.kernel, self.ramdisk, self.disk = node, next(kernel.rglob("vmlinuz-*")), ramdisk, disk
         self.process: subprocess.Popen[bytes] | None = None
+        self.lock = threading.RLock()  # of the power strip
+        node.cluster.power.machines[node.name] = self
         node.machine.cgroup = None
         node.write_config()
         cable = node.cable
@@ -111,6 +158,9 @@ class Guest:
                            f"file.initiator-name=iqn.2026-01.test.troupe:{node.name}",
                  "-device", "scsi-block,drive=disk"],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+
+    def on(self) -> bool:
+        return self.process is not None and self.process.poll() is None
 
     def crash(self) -> None:
         if self.process:
