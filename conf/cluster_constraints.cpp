@@ -1,4 +1,5 @@
 #include "conf/cluster_file.hpp"
+#include "conf/units.hpp"
 #include "messages/condition.hpp"
 #include "messages/ticket.hpp"
 
@@ -59,6 +60,13 @@ struct wanted { // score = 50, or { attribute = "pingd" }
   std::string attribute;
 };
 
+// Agents name those of health with a '#' before.
+std::optional<std::string> as_attribute(const slot& s) {
+  auto* text = std::get_if<std::string>(&s.held.content);
+  if (text && text->starts_with("#health") && name_fault(text->substr(1)).empty()) return *text;
+  return as_name_text()(s);
+}
+
 std::optional<wanted> as_wanted(const slot& s) {
   wanted out;
   if (!std::holds_alternative<table>(s.held.content)) {
@@ -68,7 +76,7 @@ std::optional<wanted> as_wanted(const slot& s) {
     return out;
   }
   table_reader in(s);
-  in.require("attribute", out.attribute, as_name_text(), "which one of a node says how much: attribute = \"pingd\"");
+  in.require("attribute", out.attribute, converter<std::string>{as_attribute}, "which one of a node says how much: attribute = \"pingd\"");
   in.finish();
   return out;
 }

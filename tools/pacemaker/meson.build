@@ -1,7 +1,7 @@
 # All that knows Pacemaker. Each folder uses only those before it: cib/ reads the text of a CIB and makes the scheduler's input
 # of it, facts/ what its status comes to, transition/ what would be done, simulate/ and import/ are the commands.
 pacemaker_cib_lib = static_library('pacemaker_cib',
-  'cib/read.cpp', 'cib/reading.cpp', 'cib/read_constraints.cpp', 'cib/read_resources.cpp', 'cib/read_status.cpp', 'cib/rules.cpp',
+  'cib/read.cpp', 'cib/reading.cpp', 'cib/read_constraints.cpp', 'cib/read_resources.cpp', 'cib/read_status.cpp', 'cib/own_rules.cpp', 'cib/rules.cpp',
   'cib/values.cpp', 'cib/expectation.cpp', 'cib/unreadable.cpp',
   include_directories: root_inc, dependencies: [types_dep, pugixml_dep, fmt_dep])
 pacemaker_cib_dep = declare_dependency(link_with: pacemaker_cib_lib, include_directories: root_inc, dependencies: [types_dep, fmt_dep])
@@ -36,13 +36,13 @@ unit_tests += {'simulate': [files('cib/digests.test.cpp', 'cib/from_cib.test.cpp
   'simulate/execution.test.cpp', 'simulate/status_json.test.cpp'), [simulate_parts_dep, json_dep], ['quick']]}
 
 # `troupe import-cib`; and back, for `simulate --config`.
-import_cib_lib = static_library('import_cib', 'import/containers.cpp', 'import/corosync.cpp', 'import/draft.cpp', 'import/draft_alerts.cpp', 'import/draft_nodes.cpp', 'import/draft_resources.cpp', 'import/draft_constraints.cpp',
+import_cib_lib = static_library('import_cib', 'import/containers.cpp', 'import/corosync.cpp', 'import/draft.cpp', 'import/draft_alerts.cpp', 'import/draft_nodes.cpp', 'import/draft_operations.cpp', 'import/draft_resources.cpp', 'import/draft_constraints.cpp',
   'import/draft_devices.cpp', 'import/draft_storage.cpp', 'import/draft_unsaid.cpp', 'import/draft_locations.cpp', 'import/conditions.cpp', 'import/plugins.cpp', 'import/cluster_toml.cpp', 'import/command.cpp', 'import/cib_of.cpp',
   include_directories: root_inc, dependencies: [simulate_parts_dep, agents_dep, conf_dep, fmt_dep])
 import_cib_dep = declare_dependency(link_with: import_cib_lib, include_directories: root_inc,
   dependencies: [simulate_parts_dep, agents_dep, conf_dep])
 unit_tests += {'import-cib': [files('import/import.test.cpp', 'import/containers.test.cpp', 'import/corosync.test.cpp',
-  'import/devices.test.cpp', 'import/nodes.test.cpp'), [import_cib_dep], ['quick']]}
+  'import/devices.test.cpp', 'import/meaning.test.cpp', 'import/nodes.test.cpp'), [import_cib_dep], ['quick']]}
 
 simulate_lib = static_library('simulate', 'simulate/command.cpp', include_directories: root_inc,
   dependencies: [import_cib_dep, cli11_dep, json_dep, fmt_dep])

@@ -42,6 +42,7 @@ struct condition {
   std::vector<condition> parts;    // rule
   text attribute, operation, type; // attribute expression; `operation` also of a date
   text value;
+  text value_source; // "param", "meta": `value` is the name of one of the resource's
   bool has_value = false;
   text start, end;                   // date
   std::vector<name_value> date_spec; // date

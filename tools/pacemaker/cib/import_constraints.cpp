@@ -1,5 +1,6 @@
 // Constraints: names to ids, sets to pairs, rules to scores per node.
 #include "tools/pacemaker/cib/from_cib.hpp"
+#include "tools/pacemaker/cib/own_rules.hpp"
 #include "tools/pacemaker/cib/pattern.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 
@@ -89,7 +90,8 @@ void importer::add_location(sched::constraint_id origin, resource_id what, const
     in_.locations.push_back({origin, what, nodes_.find(l["node"])->second, score_in(weight), in_role, probes});
     return;
   }
-  for (auto& rule : l.rules) {
+  cib::own_rules rules{cib_, l, in_.resources[what].name, now_};
+  for (auto& rule : rules.all()) {
     if (!rule.role.empty() && role_named(rule.role) == sched::role::unknown) continue;
     auto limit = role_named(rule.role); // the rule's own: what its constraint says counts without rules only
     if (limit == sched::role::started || limit == sched::role::stopped) continue; // no limit of what has a place

@@ -93,6 +93,7 @@ void importer::read_order_sets(const cib::constraint& o, sched::constraint_id or
     relations += named.all.size() * (1 + (sides.empty() ? 0 : sides.back().members.size()));
     sides.push_back({std::move(named.all), set.sequential_said, set.sequential, set.require_all, order_task(set.action),
                      set.kind.empty() ? kind : kind_of(set.kind, {}), set.id});
+    if (auto n = sides.back().members.size(); sides.back().kind == sched::order_kind::serialize) relations += n * n / 2;
   }
   if (!room_for(relations, in_.orders.size(), o.id)) return;
   auto both_ways = [&](task first, task then, sched::order_kind k) {
@@ -104,8 +105,11 @@ void importer::read_order_sets(const cib::constraint& o, sched::constraint_id or
     add_order({origin, first, then, first_task, then_task, k, both, k == sched::order_kind::mandatory && !both, 0});
   };
   for (auto& s : sides)
-    for (std::size_t i = 1; s.sequential && i < s.members.size(); ++i)
-      relate(s.members[i - 1], s.what, s.members[i], s.what, s.kind);
+    for (std::size_t i = 1; i < s.members.size(); ++i)
+      if (s.kind == sched::order_kind::serialize) // no two at once, whichever of them have something to do
+        for (std::size_t j = 0; j < i; ++j) relate(s.members[j], s.what, s.members[i], s.what, s.kind);
+      else if (s.sequential)
+        relate(s.members[i - 1], s.what, s.members[i], s.what, s.kind);
   for (std::size_t i = 1; i < sides.size(); ++i) {
     auto& before = sides[i - 1];
     auto& after = sides[i];

@@ -282,6 +282,7 @@ condition reader::read_rule(pugi::xml_node element, unsigned depth) {
       part.operation = attribute(e, "operation");
       part.type = attribute(e, "type");
       part.value = attribute(e, "value");
+      part.value_source = attribute(e, "value-source");
       part.has_value = static_cast<bool>(e.attribute("value"));
     } else if (name == "date_expression") {
       part.kind = condition_kind::date;

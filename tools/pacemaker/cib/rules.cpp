@@ -169,4 +169,16 @@ std::optional<text> evaluate_one(const nv_sets& sets, text name, const rule_cont
   return std::nullopt;
 }
 
+static bool find_from_inside(const std::vector<resource>& all, text id, std::vector<const resource*>& found) {
+  for (auto& r : all)
+    if (r.id == id || find_from_inside(r.children, id, found)) return found.push_back(&r), true;
+  return false;
+}
+
+std::vector<const resource*> with_parents(const contents& from, text id) {
+  std::vector<const resource*> found;
+  find_from_inside(from.resources, id, found);
+  return found;
+}
+
 } // namespace troupe::pacemaker::cib

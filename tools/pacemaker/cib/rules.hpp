@@ -31,4 +31,8 @@ text value_in(const std::map<text, text>& values, text name, text otherwise = {}
 // The same for one name.
 std::optional<text> evaluate_one(const nv_sets& sets, text name, const rule_context& context);
 
+// The resource of that id, then what it is in: each has the values of those behind it, unless it says others. Empty:
+// there is none.
+std::vector<const resource*> with_parents(const contents& from, text id);
+
 } // namespace troupe::pacemaker::cib

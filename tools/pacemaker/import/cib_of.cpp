@@ -363,6 +363,8 @@ void take_ways_in(std::vector<resource>& all, const std::vector<resource>& there
     auto* ours = find(all, theirs.id);
     if (!ours) continue;
     if (theirs.standard == "service" && ours->standard == "systemd") ours->standard = theirs.standard; // the same unit
+    if (theirs.agent == "controld" && ours->agent == "dlm") // the same daemon
+      ours->provider = theirs.provider, ours->agent = theirs.agent, ours->params = theirs.params;
     if (theirs.bundle && ours->bundle) ours->bundle->control_port = theirs.bundle->control_port;
     for (auto set : theirs.meta) {
       std::erase_if(set.values,

@@ -154,6 +154,10 @@ condition is_node(const std::string& name, relation is) {
   return c;
 }
 
+condition and_is_set(condition c, const std::string& attribute) {
+  return all_of({std::move(c), about(attribute, what::set)});
+}
+
 condition negated(condition c) {
   switch (c.kind) {
   case what::all:

@@ -15,6 +15,7 @@ namespace troupe::pacemaker::import_cib {
 std::optional<config::condition> condition_of(const cib::condition& rule);
 
 config::condition is_node(const std::string& name, config::relation is = config::relation::equal);
+config::condition and_is_set(config::condition c, const std::string& attribute);
 // Holds exactly where the other one does not.
 config::condition negated(config::condition c);
 // The same without what can never be, because there is no such node; nullopt: it can never hold.

@@ -113,7 +113,7 @@ void drafter::options() {
   if (!o.stop_orphans) differs("stop-orphan-resources", "stop-orphan-resources=false: what is removed is stopped");
   if (o.shutdown_lock) differs("shutdown-lock", "shutdown-lock: services move when their node leaves");
   placement();
-  if (o.maintenance) remark("maintenance-mode", "maintenance-mode=true: an operator's word; `troupe maintenance`");
+  if (o.maintenance) remark("maintenance-mode", "maintenance-mode=true: an operator's word; `troupe maintenance on`");
   if (o.stop_all) remark("stop-all-resources", "stop-all-resources=true: an operator's word; `troupe stop` each");
   for (auto& [option, value] : options)
     if (known_options.find(fmt::format(" {} ", option)) == std::string_view::npos)
@@ -168,7 +168,7 @@ void drafter::nodes() {
              fmt::format("node {}: in standby; an operator's word: `troupe standby {}`", n.name, to.name.text));
     if (n.maintenance)
       remark("maintenance",
-             fmt::format("node {}: in maintenance; an operator's word: `troupe maintenance {}`", n.name, to.name.text));
+             fmt::format("node {}: in maintenance; an operator's word: `troupe maintenance on {}`", n.name, to.name.text));
     attributes(n, to);
     out_.sections.push_back({conf::named_kind::node, to.name.text});
     out_.cluster.nodes.push_back(std::move(to));

@@ -10,6 +10,7 @@
 
 #include "conf/cluster_writer.hpp"
 #include "conf/validate.hpp"
+#include "messages/condition.hpp"
 #include "tools/pacemaker/cib/cib.hpp"
 #include "tools/pacemaker/cib/from_cib.hpp"
 #include "tools/pacemaker/cib/read.hpp"
@@ -83,13 +84,17 @@ private:
   void promotable(const cib::resource& clone, const cib::resource& inner, config::resource& to);
   void leave_out(const cib::resource& from, const std::string& feature, const std::string& why);
   config::parameters parameters(const cib::resource& from); // without those whose name is none here
-  void operations(const cib::resource& from, config::resource& into);
-  config::consequence on_fail(const cib::resource& from, cib::text operation, cib::text said);
   void meta(const sched::resource& from, config::resource& into);
   void unsaid_meta(const sched::resource& r);
-  void migration(const cib::resource& from, config::resource& to);
   [[nodiscard]] const sched::resource& known(cib::text id) const;
   std::optional<std::string> name_for(const cib::resource& from, std::set<std::string>& taken);
+
+  // draft_operations.cpp
+  void operations(const cib::resource& from, config::resource& to);
+  void monitor(const cib::resource& from, const cib::operation& op, config::resource& to);
+  void migration(const cib::resource& from, config::resource& to);
+  void borrowed_timeouts(const cib::resource& from, const config::resource& to);
+  config::consequence on_fail(const cib::resource& from, cib::text operation, cib::text said);
 
   // draft_nodes.cpp: what nodes are and have, beside their names
   void placement();
@@ -99,6 +104,7 @@ private:
   config::amounts amounts(const cib::nv_sets& said, cib::text whose);
   // draft_storage.cpp
   void shutter(const cib::resource& from, config::fence_device& d);
+  void lock_manager(const cib::resource& from, config::resource& to);
   void storage(); // when all devices and resources are known
 
   // draft_devices.cpp: devices are met in the CIB's order, and written when all are known, because levels are by target
@@ -111,6 +117,8 @@ private:
   using steps = std::vector<std::vector<std::size_t>>; // of devices_: those of one level, one level after the other
   void device(const cib::resource& from);
   void device_parameters(const cib::resource& from, const config::parameters& given, config::fence_device& d);
+  [[nodiscard]] std::set<std::string> nodes_that_ban(const cib::resource& device) const;
+  bool own_board(const cib::resource& from, config::fence_device& d);
   void one_machine(const cib::resource& from, config::fence_device& d);
   void host_map(const cib::resource& from, const std::string& text, config::fence_device& d);
   void add_target(const cib::resource& from, const std::string& name, config::fence_device& d);
@@ -137,13 +145,16 @@ private:
 
   // draft_locations.cpp
   void locations();
-  void add_location(const std::string& id, config::location l);
-  void add_rule_of(const std::string& id, const std::string& what, const cib::scored_rule& rule,
-                   sched::constraint_id origin, bool look);
+  void add_as_it_is(const sched::location& l, const std::string& what);
+  void add_location(const std::string& id, config::location l, bool exclusive);
+  void add_rule_of(const cib::constraint& from, const std::string& what, const cib::scored_rule& rule);
+  [[nodiscard]] bool is_zero_on_all_nodes(cib::text attribute) const;
+  void tell_leftovers();
   void forbid_what_is_not_allowed();
 
   // draft_unsaid.cpp
   void unsaid(pugi::xml_node element, const std::string& whose);
+  void unsaid_rule(pugi::xml_node set, pugi::xml_node rule, const std::string& whose);
   void unsaid_value(pugi::xml_node set, pugi::xml_node pair, const std::string& whose);
 
   const cib::contents& from_;
@@ -158,6 +169,8 @@ private:
   std::set<std::string, std::less<>> left_out_, met_; // ids
   std::set<std::string> names_, device_names_;        // ours; resources and groups share theirs
   std::vector<met_device> devices_;
+  // Where locations let it run, by our name: all of them, and those with resource-discovery=exclusive.
+  std::map<std::string, std::vector<config::condition>> allowed_, allowed_exclusively_;
   bool by_watchdog_ = false;                          // a watchdog resets who is cut off, and that is relied on
   std::set<std::string, std::less<>> proves_nothing_; // ids of devices
 };

@@ -58,6 +58,12 @@ bool is_one_of(const std::vector<node_name>& sorted, const node_name& n) {
   return std::binary_search(sorted.begin(), sorted.end(), n);
 }
 
+bool is_board(std::string_view agent) {
+  constexpr std::string_view boards[] = {"fence_amt",  "fence_idrac",   "fence_ilo", "fence_imm",
+                                         "fence_ipmi", "fence_redfish", "fence_rsa", "fence_rsb"};
+  return agent != "fence_ilo_moonshot" && std::ranges::any_of(boards, [&](auto b) { return agent.starts_with(b); });
+}
+
 // What a level is of: a node, or what describes some.
 bool same_target(const cib::fencing_level& a, const cib::fencing_level& b) {
   return a.target == b.target && a.target_pattern == b.target_pattern && a.target_attribute == b.target_attribute &&
@@ -92,6 +98,8 @@ void drafter::device(const cib::resource& from) {
   };
   if (r.target == sched::role::stopped)
     return unused("disabled device", "target-role=Stopped: nobody uses that device");
+  if (in_.nodes.size() > 0 && nodes_that_ban(from).size() == in_.nodes.size())
+    return unused("disabled device", "it is banned from all nodes: nobody uses that device");
   if (!in_.settings.fencing) return unused("fencing is off", "a device, and stonith-enabled=false");
   auto why = no_proof_(agent);
   bool shuts_out = agents::fence::shuts_nodes_out(agent, why);
@@ -119,13 +127,15 @@ void drafter::device(const cib::resource& from) {
     if (!std::exchange(d.reboot, true))
       differs("fencing action", fmt::format("{}: a machine that sbd has reset starts again", from.id));
   }
-  if (d.targets.empty()) {
+  bool names_none = d.targets.empty();
+  if (names_none)
     for (auto& n : out_.cluster.nodes) d.targets.push_back(n.name);
-    remark("targets", fmt::format("{}: it names no targets: all nodes are written", from.id));
-  }
   std::sort(d.targets.begin(), d.targets.end());
   d.targets.erase(std::unique(d.targets.begin(), d.targets.end()), d.targets.end());
   one_machine(from, d);
+  if (names_none && !own_board(from, d)) return;
+  if (names_none && d.targets.size() == out_.cluster.nodes.size())
+    remark("targets", fmt::format("{}: it names no targets: all nodes are written", from.id));
   if (shuts_out) shutter(from, d);
   if (r.unfences && !shuts_out) differs("unfencing", fmt::format("{}: nobody is let in again by a device", from.id));
   devices_.push_back(std::move(met));
@@ -230,6 +240,36 @@ void drafter::one_machine(const cib::resource& from, config::fence_device& d) {
                                   from.id, name, given->second, d.targets.size()));
     d.params.erase(given);
   }
+}
+
+std::set<std::string> drafter::nodes_that_ban(const cib::resource& device) const {
+  std::set<std::string> out;
+  auto own = ids_.find(device.id)->second;
+  for (auto& l : in_.locations)
+    if (l.weight.must_not() && (l.what == own || l.what == in_.resources[own].parent))
+      out.insert(usable_name(in_.nodes[l.where].name));
+  return out;
+}
+
+// A management board switches the machine that it is in, whichever is asked for: its "off" must count for no other one.
+// Where the CIB does not name that machine, levels may, or the ban that keeps the device away from it. False: it is
+// left out.
+bool drafter::own_board(const cib::resource& from, config::fence_device& d) {
+  if (d.targets.size() < 2 || !d.plugs.empty() || !is_board(d.agent)) return true;
+  auto whose = d.targets;
+  std::erase_if(whose, [&](auto& n) {
+    return std::ranges::none_of(levels_of(n), [&](auto* l) { return std::ranges::count(l->devices, from.id) > 0; });
+  });
+  if (whose.empty())
+    for (auto& n : nodes_that_ban(from)) whose.emplace_back(n);
+  if (whose.size() != 1 || !is_one_of(d.targets, whose.front())) {
+    leave_out(from, "targets",
+              fmt::format("{} switches one machine, and nothing says which: say it in `targets`", d.agent));
+    return false;
+  }
+  d.targets = whose;
+  remark("targets", fmt::format("{}: it switches one machine, which is taken to be {}", from.id, whose.front().text));
+  return true;
 }
 
 // --- who fences whom, in which order ---

@@ -1,8 +1,11 @@
 // Locations: a node's name where one is meant, else a condition.
+#include "conf/units.hpp"
 #include "messages/node_kinds.hpp"
+#include "tools/pacemaker/cib/own_rules.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 #include "tools/pacemaker/import/conditions.hpp"
 #include "tools/pacemaker/import/draft.hpp"
+#include "tools/pacemaker/import/notation.hpp"
 
 #include <fmt/format.h>
 
@@ -19,6 +22,11 @@ std::optional<std::string> node_named_by(const config::condition& c) {
   return named ? std::optional(c.value) : std::nullopt;
 }
 
+bool can_be_said(const cib::scored_rule& rule) {
+  auto attribute = rule.score_attribute.substr(rule.score_attribute.starts_with("#health") ? 1 : 0);
+  return condition_of(rule.when) && (attribute.empty() || conf::name_fault(attribute).empty());
+}
+
 std::set<std::string> names_of(const std::vector<config::node>& nodes) {
   std::set<std::string> out;
   for (auto& n : nodes) out.insert(n.name.text);
@@ -30,19 +38,8 @@ std::set<std::string> names_of(const std::vector<config::node>& nodes) {
 void drafter::locations() {
   std::set<sched::constraint_id> with_rules;
   for (auto& s : in_.location_subjects) with_rules.insert(s.origin);
-  for (auto& l : in_.locations) {
-    if (with_rules.contains(l.origin)) continue;
-    auto& id = in_.constraint_names[l.origin.at()];
-    auto what = named(l.what, id);
-    auto& node = in_.nodes[l.where];
-    node_name where{usable_name(node.name)};
-    bool there = std::ranges::find(out_.cluster.nodes, where, &config::node::name) != out_.cluster.nodes.end();
-    if (!there)
-      differs("of what is left out", fmt::format("{}: on {}, which is left out; left out too", id, node.name));
-    if (what.empty() || !there) continue;
-    add_location(
-        id, {what, where, l.weight, {}, {}, l.in_role == sched::role::promoted, l.probes != sched::discovery::never});
-  }
+  for (auto& l : in_.locations)
+    if (!with_rules.contains(l.origin)) add_as_it_is(l, named(l.what, in_.constraint_names[l.origin.at()]));
   std::map<cib::text, const cib::constraint*> by_id;
   for (auto& l : from_.locations) by_id.emplace(l.id, &l);
   for (auto& s : in_.location_subjects) {
@@ -50,16 +47,53 @@ void drafter::locations() {
     auto what = named(s.what, id);
     auto from = by_id.find(id);
     if (what.empty() || from == by_id.end()) continue;
-    bool look = !cib::same_text((*from->second)["resource-discovery"], "never");
     if (from->second->lifetime) differs("lifetime", fmt::format("{}: it is there for a time: here it stays", id));
-    for (auto& rule : from->second->rules) add_rule_of(id, what, rule, s.origin, look);
+    cib::own_rules rules{from_, *from->second, in_.resources[s.what].name, in_.now};
+    if (std::ranges::all_of(rules.all(), can_be_said)) {
+      for (auto& rule : rules.all()) add_rule_of(*from->second, what, rule);
+      continue;
+    }
+    differs("attribute rule", fmt::format("{}: a rule that looks at what nodes do not say here; as it is now", id));
+    for (auto& now : in_.locations)
+      if (now.origin == s.origin && now.what == s.what) add_as_it_is(now, what);
   }
+  tell_leftovers();
   forbid_what_is_not_allowed();
 }
 
+// `what`: our name; empty: it has none, which was said.
+void drafter::add_as_it_is(const sched::location& l, const std::string& what) {
+  auto& id = in_.constraint_names[l.origin.at()];
+  auto& node = in_.nodes[l.where];
+  node_name where{usable_name(node.name)};
+  if (std::ranges::find(out_.cluster.nodes, where, &config::node::name) == out_.cluster.nodes.end())
+    return differs("of what is left out", fmt::format("{}: on {}, which is left out; left out too", id, node.name));
+  if (what.empty()) return;
+  add_location(id,
+               {what, where, l.weight, {}, {}, l.in_role == sched::role::promoted, l.probes != sched::discovery::never},
+               l.probes == sched::discovery::exclusive);
+}
+
+// Programs have written these, and would take them away again. In our file they look like any other one.
+void drafter::tell_leftovers() {
+  for (auto& l : from_.locations)
+    if (l.id.starts_with("drbd-fence-by-handler"))
+      differs("DRBD's fence", fmt::format("{}: here no handler lifts this ban of {}: take it out of the file when its "
+                                          "disks are up to date",
+                                          l.id, l["rsc"]));
+    else if (l.id.starts_with("cli-"))
+      remark("move", fmt::format("{}: left by a move or ban of {}; it is a location here, until you take it out", l.id,
+                                 l["rsc"]));
+}
+
 // What only a promotable one can be means nothing of others; several of one node are added, as by the peer.
-void drafter::add_location(const std::string& id, config::location l) {
+void drafter::add_location(const std::string& id, config::location l, bool exclusive) {
   auto& c = out_.cluster;
+  if (!l.weight.must_not() && !l.promoted) {
+    auto where = l.node.empty() ? *config::read_condition(l.where) : is_node(l.node.text);
+    if (exclusive) allowed_exclusively_[l.what].push_back(where);
+    allowed_[l.what].push_back(std::move(where));
+  }
   if (!l.look && (!l.weight.must_not() || l.promoted || !config::goes_by_names(l))) {
     remark("resource-discovery", fmt::format("{}: resource-discovery=never: it is looked for there as well", id));
     l.look = true;
@@ -75,55 +109,63 @@ void drafter::add_location(const std::string& id, config::location l) {
     same->weight += l.weight, same->look = same->look && l.look;
 }
 
-void drafter::add_rule_of(const std::string& id, const std::string& what, const cib::scored_rule& rule,
-                          sched::constraint_id origin, bool look) {
+bool drafter::is_zero_on_all_nodes(cib::text attribute) const {
+  return std::ranges::all_of(from_.nodes,
+                             [&](auto& n) { return cib::evaluate_one(n.attributes, attribute, at(in_.now)) == "0"; });
+}
+
+void drafter::add_rule_of(const cib::constraint& from, const std::string& what, const cib::scored_rule& rule) {
   auto role = simulate::role_named(rule.role);
   if (!rule.role.empty() && role != sched::role::promoted && role != sched::role::unpromoted) return; // as by the peer
   config::location l{what, {}, simulate::score_in(rule.score_text), {}, {}, role == sched::role::promoted};
   l.score_of = rule.score_attribute;
-  l.look = look;
-  auto read = condition_of(rule.when);
-  if (!read) {
-    differs("attribute rule", fmt::format("{}: a rule that looks at what nodes do not say here; as it is now", id));
-    for (auto& now : in_.locations) // the same ones for each of its rules: `named` has said the rest
-      if (now.origin == origin && name_of_[in_.resources[now.what].name] == what)
-        add_location(id, {what, node_name{usable_name(in_.nodes[now.where].name)}, now.weight, {}, {}, l.promoted});
-    return;
-  }
-  auto nodes = names_of(out_.cluster.nodes);
-  auto where = of_known_nodes(*read, nodes);
+  l.look = !cib::same_text(from["resource-discovery"], "never");
+  auto read = *condition_of(rule.when);
+  // Health is no part of our file. What is unset would forbid the node, where the CIB has a 0 to begin with.
+  if (l.score_of.starts_with("#health") && in_.settings.symmetric && is_zero_on_all_nodes(l.score_of))
+    read = and_is_set(std::move(read), l.score_of);
+  auto where = of_known_nodes(read, names_of(out_.cluster.nodes));
   if (!where) return; // it speaks of nodes that are not there
   if (auto node = node_named_by(*where); node && l.score_of.empty())
     l.node = node_name{*node};
   else
     l.where = text_of(*where);
-  add_location(id, std::move(l));
+  add_location(std::string{from.id}, std::move(l), cib::same_text(from["resource-discovery"], "exclusive"));
 }
 
 // Where nothing may run unless a location says so, one forbids all other nodes, also those that come later.
 void drafter::forbid_what_is_not_allowed() {
-  std::map<std::string, std::vector<config::condition>> not_there; // what holds where none of its locations allows it
   auto& c = out_.cluster;
-  std::set<std::string> limited, exclusive;
-  for (auto& [id, name] : name_of_) {
-    if (in_.resources[ids_.find(id)->second].exclusive_discovery) exclusive.insert(name);
-    if (!in_.settings.symmetric || exclusive.contains(name)) limited.insert(name);
-  }
-  for (auto& l : c.locations) {
-    if (!limited.contains(l.what) || l.weight.must_not() || l.promoted) continue;
-    auto where = l.node.empty() ? *config::read_condition(l.where) : is_node(l.node.text);
-    not_there[l.what].push_back(negated(std::move(where)));
-  }
-  std::set<std::string> members;
-  for (auto& g : c.groups)
-    for (auto& m : g.members) members.insert(m.text);
-  for (auto& name : limited) {
-    if (members.contains(name)) continue; // its group's say
+  auto forbid = [&](const std::string& name, const std::vector<config::condition>& allowed, bool exclusive) {
     config::condition all;
-    all.parts = not_there[name];
+    for (auto& each : allowed)
+      if (auto not_there = negated(each); std::ranges::find(all.parts, not_there) == all.parts.end())
+        all.parts.push_back(std::move(not_there));
     if (all.parts.size() == 1) all = config::condition(all.parts.front());
     c.locations.push_back({name, {}, score::minus_infinity(), text_of(all)});
-    c.locations.back().look = !exclusive.contains(name) || !config::goes_by_names(c.locations.back());
+    c.locations.back().look = !exclusive || !config::goes_by_names(c.locations.back());
+  };
+  std::map<std::string, bool> limited; // and whether by resource-discovery=exclusive
+  for (auto& [id, name] : name_of_)
+    if (bool exclusive = known(id).exclusive_discovery; exclusive || !in_.settings.symmetric)
+      limited[name] |= exclusive;
+  std::map<std::string, const config::group*> groups;
+  for (auto& g : c.groups) {
+    groups.emplace(g.name.text, &g);
+    for (auto& m : g.members) limited.erase(m.text);
+  }
+  auto has_own = [&](const resource_name& member) { return !allowed_[member.text].empty(); };
+  for (auto& [name, exclusive] : limited) {
+    auto group = groups.find(name);
+    if (exclusive || group == groups.end() || std::ranges::none_of(group->second->members, has_own)) {
+      forbid(name, (exclusive ? allowed_exclusively_ : allowed_)[name], exclusive);
+      continue;
+    }
+    for (auto& m : group->second->members) { // each may run where its group may, or it itself
+      auto allowed = allowed_[name];
+      allowed.insert(allowed.end(), allowed_[m.text].begin(), allowed_[m.text].end());
+      forbid(m.text, allowed, false);
+    }
   }
 }
 

@@ -10,7 +10,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace troupe::pacemaker::import_cib {
@@ -77,7 +76,10 @@ std::optional<std::string> drafter::name_for(const cib::resource& from, std::set
 
 config::parameters drafter::parameters(const cib::resource& from) {
   config::parameters known;
-  for (auto& [name, value] : cib::evaluate(from.params, at(in_.now)))
+  auto all = cib::evaluate(from.params, at(in_.now));
+  if (this->known(from.id).parent.valid()) // and those of its group or clone
+    for (const auto* around : cib::with_parents(from_, from.id)) all.merge(cib::evaluate(around->params, at(in_.now)));
+  for (auto& [name, value] : all)
     if (conf::name_fault(name).empty())
       known.emplace(name, value);
     else
@@ -109,6 +111,7 @@ bool drafter::primitive(const cib::resource& from) {
   to.name = resource_name{*name};
   to.agent = agent;
   to.params = parameters(from);
+  lock_manager(from, to);
   if (takes_no_more_than_a_name(agent.standard) && !std::exchange(to.params, {}).empty())
     remark("parameters of a unit", fmt::format("{}: a unit or an init script takes no parameters; left out", from.id));
   for (auto& set : from.params)
@@ -121,96 +124,12 @@ bool drafter::primitive(const cib::resource& from) {
   operations(from, to);
   meta(r, to);
   migration(from, to);
+  borrowed_timeouts(from, to);
   to.uses = amounts(from.utilization, from.id);
   unsaid_meta(r);
   name_of_.emplace(from.id, to.name.text);
   out_.cluster.resources.push_back(std::move(to));
   return true;
-}
-
-// What follows when that operation fails. Of a stop only what leaves no doubt whether it runs.
-config::consequence drafter::on_fail(const cib::resource& from, cib::text operation, cib::text said) {
-  using config::consequence;
-  bool stops = operation == "stop";
-  if (said.empty() || said == (stops ? "fence" : "restart")) return consequence::usual;
-  if (said == "block") return consequence::block;
-  for (auto each : {consequence::stop, consequence::standby, consequence::fence})
-    if (!stops && said == name_of(each)) return each;
-  if ((operation == "promote" || operation == "monitor") && said == "demote") return consequence::demote;
-  if (operation == "monitor" && said == "ignore") return consequence::ignore;
-  differs("on-fail", fmt::format("{}: on-fail={} of its {}: no counterpart", from.id, said, operation));
-  return consequence::usual;
-}
-
-void drafter::operations(const cib::resource& from, config::resource& to) {
-  using namespace std::chrono_literals;
-  auto by_default = cib::evaluate_one(from_.operation_defaults, "on-fail", at(in_.now)).value_or(cib::text{});
-  for (auto a : {config::action::start, config::action::stop, config::action::promote, config::action::demote}) {
-    auto own = std::ranges::find(from.operations, cib::text{name_of(a)}, &cib::operation::name);
-    if (auto then = own != from.operations.end() || by_default.empty() ? config::consequence::usual
-                                                                       : on_fail(from, name_of(a), by_default);
-        then != config::consequence::usual)
-      to.on_fail.emplace(a, then);
-  }
-  auto usual = [&]() -> std::optional<duration> {
-    auto said = cib::evaluate_one(from_.operation_defaults, "timeout", at(in_.now));
-    return within(cib::to_interval_ms(said.value_or(cib::text{})).value_or(0), 100ms, 24h);
-  }();
-  to.start_timeout = to.stop_timeout = to.promote_timeout = to.demote_timeout =
-      usual.value_or(conf::operation_timeout(to.agent));
-  auto attribute = [](const cib::operation& op, cib::text name) {
-    for (auto& [key, value] : op.attributes)
-      if (key == name) return value;
-    return cib::text{};
-  };
-  for (auto& op : from.operations) {
-    auto value = [&](cib::text name) {
-      auto own = attribute(op, name);
-      if (own.empty())
-        if (auto meta = cib::evaluate_one(op.meta, name, at(in_.now))) own = *meta;
-      return own;
-    };
-    auto timeout = within(cib::to_interval_ms(value("timeout")).value_or(0), 100ms, 24h);
-    for (auto& [name, field] : {std::pair{"start", &to.start_timeout},
-                                {"stop", &to.stop_timeout},
-                                {"promote", &to.promote_timeout},
-                                {"demote", &to.demote_timeout}})
-      if (op.name == name && timeout) *field = *timeout;
-    for (auto name : {"start-delay", "interval-origin"})
-      if (auto v = value(name); !v.empty() && v != "0" && v != "0s")
-        remark(name, fmt::format("{}: {}={} of its {}: no counterpart", from.id, name, v, op.name));
-    auto then = value("on-fail").empty() ? by_default : value("on-fail");
-    for (auto a : {config::action::start, config::action::stop, config::action::promote, config::action::demote})
-      if (op.name == name_of(a))
-        if (auto c = on_fail(from, op.name, then); c != config::consequence::usual) to.on_fail.emplace(a, c);
-    auto interval = within(cib::to_interval_ms(attribute(op, "interval")).value_or(0), 100ms, 24h);
-    if (op.name != "monitor" || !interval) continue;
-    if (!cib::to_bool(value("enabled")).value_or(true) || to.monitors.size() == config::max_monitors) {
-      remark("disabled operation", fmt::format("{}: a monitor that is disabled is left out", from.id));
-      continue;
-    }
-    config::monitor m{*interval, timeout.value_or(usual.value_or(20s)), {}, 0};
-    auto role = simulate::role_named(value("role"));
-    if (role == sched::role::promoted) m.only_in = config::role::promoted;
-    if (role == sched::role::unpromoted || role == sched::role::started) m.only_in = config::role::started;
-    if (role == sched::role::stopped) {
-      remark("monitor of stopped resources", fmt::format("{}: a monitor where it is stopped: no counterpart", from.id));
-      continue;
-    }
-    auto depth = value("OCF_CHECK_LEVEL");
-    if (auto own = cib::evaluate_one(op.params, "OCF_CHECK_LEVEL", at(in_.now))) depth = *own;
-    std::uint32_t level = 0;
-    if (std::from_chars(depth.data(), depth.data() + depth.size(), level).ec == std::errc{} &&
-        level <= config::max_depth)
-      m.depth = level;
-    else if (!depth.empty())
-      differs("operation parameter", fmt::format("OCF_CHECK_LEVEL={} of {}, monitor: no counterpart", depth, from.id));
-    m.on_fail = on_fail(from, op.name, then);
-    if (m.on_fail == config::consequence::demote && m.only_in != config::role::promoted)
-      m.on_fail = config::consequence::usual; // as by the peer
-    to.monitors.push_back(m);
-  }
-  std::stable_sort(to.monitors.begin(), to.monitors.end(), [](auto& a, auto& b) { return a.interval < b.interval; });
 }
 
 void drafter::meta(const sched::resource& r, config::resource& to) {
@@ -239,20 +158,6 @@ void drafter::meta(const sched::resource& r, config::resource& to) {
   if (to.failure_timeout && *to.failure_timeout != std::chrono::milliseconds{r.failure_timeout_ms})
     remark("failure-timeout", fmt::format("{}: failure-timeout {}ms is {}ms here", r.name, r.failure_timeout_ms,
                                           std::chrono::floor<std::chrono::milliseconds>(*to.failure_timeout).count()));
-}
-
-// Whole minutes are said here.
-void drafter::migration(const cib::resource& from, config::resource& to) {
-  auto& r = known(from.id);
-  if (!r.allow_migrate) return;
-  bool alone = !r.parent.valid() && to.agent.standard == "ocf";
-  if (!alone) return differs("live migration", fmt::format("{}: allow-migrate: it is stopped and started", from.id));
-  std::chrono::milliseconds longest{0};
-  for (auto& op : r.operations)
-    if (op.name == "migrate_to" || op.name == "migrate_from")
-      longest = std::max(longest, std::chrono::milliseconds{op.timeout_ms});
-  to.migrate =
-      std::clamp(std::chrono::ceil<std::chrono::minutes>(longest), std::chrono::minutes{1}, config::longest_migration);
 }
 
 void drafter::unsaid_meta(const sched::resource& r) {

@@ -69,4 +69,21 @@ void drafter::storage() {
                       freed.empty() ? "nothing yet" : "only " + freed));
 }
 
+// The peer's agent for DLM leaves fencing to the peer.
+void drafter::lock_manager(const cib::resource& from, config::resource& to) {
+  if (to.agent.standard != "ocf") return;
+  if (to.agent.type == "o2cb")
+    remark("lock manager", fmt::format("{}: today's OCFS2 has no such daemon, with any manager; take it out", from.id));
+  if (to.agent.type != "controld") return;
+  to.agent = {"ocf", "troupe", "dlm"};
+  std::erase_if(to.params, [&](auto& p) {
+    if (p.first != "args") remark("lock manager", fmt::format("{}: {}={}: left out", from.id, p.first, p.second));
+    return p.first != "args";
+  });
+  if (in_.settings.fencing)
+    remark("lock manager", fmt::format("{}: ocf:troupe:dlm here; Corosync has to go on running for it", from.id));
+  else
+    differs("lock manager", fmt::format("{}: it does not start without fencing", from.id));
+}
+
 } // namespace troupe::pacemaker::import_cib

@@ -70,6 +70,7 @@ bool lists(cib::text words, cib::text word) {
 void drafter::unsaid(pugi::xml_node element, const std::string& whose) {
   for (auto e : element.children()) {
     cib::text tag = e.name(), id = e.attribute("id").value();
+    if (tag == "rule") unsaid_rule(element, e, whose);
     bool looked_into = tag == "cluster_property_set" || tag == "rule" || tag == "obj_ref" || tag == "lifetime" ||
                        tag == "resource_ref" || tag == "alerts" ||
                        left_out_.contains(id); // by others, or it was told as a whole
@@ -83,7 +84,8 @@ void drafter::unsaid(pugi::xml_node element, const std::string& whose) {
                 : id.empty() || known == std::end(known_elements) || known->attributes == of_sets ? whose
                                                                                                   : std::string{id};
     if (known == std::end(known_elements)) {
-      remark("element", fmt::format("{}: <{}>: no counterpart", id.empty() ? cib::text{"the CIB"} : id, tag));
+      remark("element", fmt::format("{}: <{}>: no counterpart{}", id.empty() ? cib::text{"the CIB"} : id, tag,
+                                    tag == "acls" ? "; [access] says who may look, and who may give orders" : ""));
       continue;
     }
     for (auto a : e.attributes())
@@ -91,6 +93,19 @@ void drafter::unsaid(pugi::xml_node element, const std::string& whose) {
         remark("attribute", fmt::format("{} of {}: no counterpart", a.name(), name));
     unsaid(e, name);
   }
+}
+
+// A rule that asks only which agent or operation it is says the same for ever. Those of a primitive's own values are
+// told with the primitive.
+void drafter::unsaid_rule(pugi::xml_node set, pugi::xml_node rule, const std::string& whose) {
+  cib::text kind = set.name(), of = set.parent().name();
+  if (kind == "rsc_location" || (of == "primitive" && kind != "utilization")) return;
+  auto varies = [](pugi::xml_node e) {
+    cib::text tag = e.name();
+    return tag == "date_expression" || tag == "expression" || !e.attribute("id-ref").empty();
+  };
+  if (varies(rule) || !rule.find_node(varies).empty())
+    differs("rule", fmt::format("{}: values under a rule, as they are now", whose.empty() ? of : whose));
 }
 
 void drafter::unsaid_value(pugi::xml_node set, pugi::xml_node pair, const std::string& whose) {

@@ -1,0 +1,136 @@
+// What a CIB means beyond what stands at the resource itself: it comes along, or the head of the file says that it does
+// not.
+#include "tools/pacemaker/import/drafted.hpp"
+
+namespace troupe::pacemaker::import_cib::import_test {
+
+using namespace std::chrono_literals;
+
+static std::string set_of(const std::string& kind, const std::string& id, const std::string& inside) {
+  return "<" + kind + " id=\"" + id + "\">" + inside + "</" + kind + ">";
+}
+
+static std::string agent_with(const std::string& id, const std::string& type, const std::string& inside = {}) {
+  return "<primitive id=\"" + id + R"(" class="ocf" provider="heartbeat" type=")" + type + "\">" + inside +
+         "</primitive>";
+}
+
+static std::string places_of(const draft& d) {
+  std::string all;
+  for (auto& l : d.cluster.locations)
+    all += l.what + " " + l.node.text + l.where + " " +
+           (l.score_of.empty() ? std::to_string(l.weight.value()) : l.score_of) + "\n";
+  return all;
+}
+
+static bool tells(const draft& d, const std::string& text) {
+  return notes(d).find(text) != std::string::npos;
+}
+
+TEST_CASE("defaults of operations count for the agents and operations that their rule names") {
+  auto d = drafted(
+      cib_with(db + agent_with("fs", "Filesystem"), {}, {},
+               R"(<rule id="r"><rsc_expression id="e" type="Filesystem"/><op_expression id="o" name="stop"/></rule>)" +
+                   option("timeout", "300s")));
+  CHECK(notes(d) == "");
+  CHECK(d.cluster.resources.at(0).stop_timeout == 60s);
+  CHECK(d.cluster.resources.at(1).stop_timeout == 300s);
+  CHECK(d.cluster.resources.at(1).start_timeout == 60s);
+}
+
+TEST_CASE("defaults that change with the hour differ") {
+  auto d = drafted(cib_with(db, {}, {}, {},
+                            R"(<rsc_defaults><meta_attributes id="m"><rule id="r">
+      <date_expression id="d" operation="date_spec"><date_spec id="s" hours="9-16"/></date_expression></rule>)" +
+                                option("resource-stickiness", "7") + "</meta_attributes></rsc_defaults>"));
+  CHECK(notes(d) == "differs: rule: rsc_defaults: values under a rule, as they are now\n");
+}
+
+TEST_CASE("a member has the parameters of its group, unless it says others") {
+  auto own = set_of("instance_attributes", "i", option("port", "1"));
+  auto shared = set_of("instance_attributes", "j", option("port", "2") + option("sid", "X"));
+  auto d = drafted(cib_with(set_of("group", "g", shared + agent_with("db", "Dummy", own))));
+  CHECK(d.cluster.resources.at(0).params == config::parameters{{"port", "1"}, {"sid", "X"}});
+}
+
+TEST_CASE("times and answers of operations that have none here are told") {
+  auto d = drafted(cib_with(agent_with("vm", "VirtualDomain",
+                                       set_of("meta_attributes", "m", option("allow-migrate", "true")) + R"(<operations>
+      <op id="a" name="migrate_to" interval="0" timeout="8h" on-fail="block"/><op id="b" name="monitor" interval="0" timeout="300s"/>
+      <op id="c" name="notify" interval="0" timeout="90s"/></operations>)")));
+  CHECK(tells(d, "differs: on-fail: vm: on-fail=block of its migrate_to"));
+  CHECK(tells(d, "differs: live migration: vm: it may take 4h here, not 8h"));
+  CHECK(tells(d, "differs: probe timeout: vm:"));
+  CHECK(tells(d, "note: notify timeout: vm:"));
+}
+
+TEST_CASE("a management board fences its own machine and no other") {
+  auto boards = fence("b1", "fence_ipmilan", {{"ip", "a"}}) + fence("b2", "fence_ipmilan", {{"ip", "b"}});
+  auto d = drafted(cib_with(boards, R"(<rsc_location id="l" rsc="b1" node="n1" score="-INFINITY"/>)"));
+  REQUIRE(d.cluster.devices.size() == 1);
+  CHECK(d.cluster.devices[0].targets == std::vector{node_name{"n1"}});
+  CHECK(tells(d, "differs: targets: b2: fence_ipmilan switches one machine"));
+}
+
+TEST_CASE("a device that is banned from all nodes stays out of use") {
+  auto d =
+      drafted(cib_with(fence("old", "fence_apc", {}), R"(<rsc_location id="l" rsc="old"><rule id="r" score="-INFINITY">
+      <expression id="e" attribute="#uname" operation="defined"/></rule></rsc_location>)"));
+  CHECK(d.cluster.devices.empty());
+}
+
+TEST_CASE("where only locations allow a place: those of a member, and the exclusive ones") {
+  auto d = drafted(cib_with(set_of("group", "g", db), R"(<rsc_location id="l" rsc="db" node="n2" score="5"/>)",
+                            option("symmetric-cluster", "false")));
+  CHECK(places_of(d) == "db n2 5\ndb node != 'n2' -1000000\n");
+  d = drafted(cib_with(db, R"(<rsc_location id="l" rsc="db" node="n1" score="5" resource-discovery="exclusive"/>
+                              <rsc_location id="m" rsc="db" node="n2" score="9"/>)"));
+  CHECK(places_of(d) == "db n1 5\ndb n2 9\ndb node != 'n1' -1000000\n");
+}
+
+TEST_CASE("a rule may speak of its resource") {
+  auto d = drafted(cib_with(agent_with("web-7", "Dummy", set_of("instance_attributes", "i", option("city", "rome"))),
+                            R"x(<rsc_location id="l" rsc-pattern="^web-(.*)"><rule id="r" score-attribute="for-%1">
+      <expression id="e" attribute="site" operation="eq" value-source="param" value="city"/></rule></rsc_location>)x"));
+  CHECK(places_of(d) == "web-7 site == 'rome' for-7\n");
+}
+
+TEST_CASE("rules that are taken as they are now count once") {
+  auto d = drafted(cib_with(db, R"(<rsc_location id="l" rsc="db">
+      <rule id="r" score="60"><expression id="e" attribute="#id" operation="eq" value="1"/></rule>
+      <rule id="s" score="1"><expression id="f" attribute="#id" operation="eq" value="2"/></rule></rsc_location>)"));
+  CHECK(places_of(d) == "db n1 60\ndb n2 1\n");
+}
+
+TEST_CASE("health as a score: the file can be read, and a node that has not told its health yet is not forbidden") {
+  auto from = cib_with(db, R"(<rsc_location id="l" rsc="db"><rule id="r" score-attribute="#health-azure">
+      <expression id="e" attribute="#uname" operation="defined"/></rule></rsc_location>)");
+  for (auto& n : from.nodes) n.attributes.push_back({{}, {}, {}, {{"#health-azure", "0"}}});
+  auto d = drafted(from);
+  CHECK(places_of(d) == "db node and #health-azure #health-azure\n");
+  conf::diagnostics said;
+  CHECK(conf::parse_cluster_file(conf::toml_text(conf::sections_of(d.cluster, d.sections)), said));
+}
+
+TEST_CASE("of a serial set no two start at once") {
+  auto d =
+      drafted(cib_with(dummy("a") + dummy("b") + dummy("c"), R"(<rsc_order id="o"><resource_set id="s" kind="Serialize">
+      <resource_ref id="a"/><resource_ref id="b"/><resource_ref id="c"/></resource_set></rsc_order>)"));
+  CHECK(d.cluster.orders.size() == 3);
+}
+
+TEST_CASE("the ban of DRBD's handler would stay for ever") {
+  auto d =
+      drafted(cib_with(db, R"(<rsc_location id="drbd-fence-by-handler-r0-db" rsc="db" node="n2" score="-INFINITY"/>)"));
+  CHECK(tells(d, "differs: DRBD's fence: drbd-fence-by-handler-r0-db:"));
+}
+
+TEST_CASE("the lock manager gets the agent that leaves fencing to us") {
+  auto d = drafted(cib_with(agent_with("dlm", "controld")));
+  CHECK(conf::text_of(d.cluster.resources.at(0).agent) == "ocf:troupe:dlm");
+  CHECK(tells(d, "note: lock manager: dlm: ocf:troupe:dlm here; Corosync"));
+  CHECK(tells(drafted(cib_with(agent_with("dlm", "controld"), {}, option("stonith-enabled", "false"))),
+              "differs: lock manager"));
+}
+
+} // namespace troupe::pacemaker::import_cib::import_test
