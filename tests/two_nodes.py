@@ -78,7 +78,8 @@ def test_the_lock_manager_waits_for_the_proof(c):
     asked = on("n1", "crm_attribute", "--type", "crm_config", "--name", "stonith-enabled", "--query", "--quiet")
     assert subprocess.run(asked, capture_output=True, text=True, timeout=60).stdout == "true\n"
     c.power.broken.add("n2")
-    with subprocess.Popen(on("n1", SOURCE / "agents/resource.d/troupe/.dlm/dlm_stonith"), stdin=subprocess.PIPE) as asks:
+    fencer = SOURCE / "agents/resource.d/troupe/.dlm/dlm_stonith"
+    with subprocess.Popen(on("n1", fencer), stdin=subprocess.PIPE) as asks:
         asks.stdin.write(b"node=2\nfail_time=1\n")
         asks.stdin.close()
         c.wait("the device fails", lambda: "fencing of n2 failed" in c["n2"].troupe("history").out)

@@ -1,7 +1,7 @@
 """conf/examples/gfs2.toml for real: Corosync, dlm_controld and GFS2 on two emulated machines.
 
-Both count in one file, under a lock, and note outside of it each number that they have written. No number may come twice,
-and nobody may go on while a member that has failed is not proved dead.
+Both count in one file, under a lock, and note outside of it each number that they have written. No number may come
+twice, and nobody may go on while a member that has failed is not proved dead.
 """
 import contextlib
 import os
@@ -93,7 +93,7 @@ def run(c: Cluster, guests: dict[str, guest.Guest], file: pathlib.Path) -> None:
     step = guest.Steps(c)
 
     def counted(name: str) -> list[str]:
-        noted = c[name].folder / "counted"
+        noted = pathlib.Path(c[name].folder) / "counted"
         return noted.read_text().split() if noted.exists() else []
 
     def count_on(what: str, *names: str) -> None:
