@@ -52,8 +52,10 @@ const entry<attempt>* attempt_for(const state& s, const node_name& target, const
   const auto* row = s.find(attempt_key{target});
   if (row == nullptr || row->value.ended == attempt::end::open) return row;
   if (row->value.boot != m.boot) return nullptr;
-  if (const auto* order = fencing_ordered(s, target); order != nullptr && row->value.id < order->version) return nullptr;
+  const auto* order = fencing_ordered(s, target);
+  if (order != nullptr && row->value.id < order->version) return nullptr;
   if (const auto* gone = std::get_if<lost>(&m.here)) return row->value.opened_at < gone->since ? nullptr : row;
+  if (order != nullptr) return row; // whatever else fails there: other levels and executors must have their turn
   const auto* stop = failed_stop_on(s, target, m.boot);
   return stop != nullptr && row->value.id < stop->version ? nullptr : row;
 }

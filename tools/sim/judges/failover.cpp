@@ -80,6 +80,8 @@ private:
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     if (auto* lost = std::get_if<command::node_lost>(&what.what)) silent_.erase(machine_of(lost->node));
     if (auto* dead = std::get_if<command::fence_proof>(&what.what)) silent_.erase(machine_of(dead->target));
+    if (auto* left = std::get_if<command::node_left>(&what.what))
+      silent_.erase(machine_of(left->node)); // its last word
     directed_ = !after.all<cluster::directive_key>().empty();
     voters_.clear();
     for (auto& v : after.constitution().voters) voters_.insert(machine_of(v.node));
