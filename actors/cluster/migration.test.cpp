@@ -86,13 +86,13 @@ TEST_CASE("a migration that fails leaves it anywhere: it is to be stopped on bot
     c.probe("n2", "db");
     CHECK(c.places() == "n1 n2> ");
   }
-  SUBCASE("the first node is lost on the way: until it is proved dead nobody looks on the other one") {
+  SUBCASE("the first node is lost on the way: when it is proved dead, it is stopped on the other one") {
     c.lose("n1");
     CHECK(c.start("db", "n2") == refusal::would_run_twice);
     c.attempt("n1");
     c.prove("n1");
-    CHECK(c.places() == "n2> ");
-    CHECK(c.start("db", "n2") == refusal::none);
+    CHECK(c.places() == "n2! ");
+    CHECK(c.start("db", "n3") == refusal::would_run_twice);
   }
   SUBCASE("the other one is lost: it may be there") {
     c.lose("n2");

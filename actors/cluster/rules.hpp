@@ -121,6 +121,8 @@ void end_attempts_of(transaction& t, const node_name& executor, device_call its)
 void end_attempt(transaction& t, const node_name& target, attempt::end how, const std::string& note, device_call its);
 // Erases a holder, and its definition if nothing else needs it.
 void free_holder(transaction& t, const holder_key& key);
+// The same by a proof. What it was handing over has not let go in order, and is to be stopped where it was to arrive.
+void free_by_proof(transaction& t, const holder_key& key);
 // Replaces the configuration's record and what follows from it; at formation and at ConfigSet.
 void install_configuration(transaction& t, const config::cluster& next);
 // Empty: every reference leads somewhere and every limit is kept. Else which does not.

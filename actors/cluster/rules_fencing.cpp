@@ -76,6 +76,12 @@ static bool is_to_be_stopped(const holder& h) {
          (runs && !runs->healthy) || (h.open && h.open->action == config::action::stop);
 }
 
+void free_by_proof(transaction& t, const holder_key& key) {
+  free_holder(t, key);
+  if (auto arrival = arrival_of(t.now(), key.resource); arrival && !t.now().find(*arrival)->value.open)
+    t.update(*arrival, [](holder& h) { h.now = failed{1}; });
+}
+
 void prove_dead(transaction& t, const node_name& node, log_index boot, config::proof_kind kind) {
   std::vector<holder_key> freed;
   std::set<failure_key> unstopped;
@@ -90,7 +96,7 @@ void prove_dead(transaction& t, const node_name& node, log_index boot, config::p
       if (t.now().find(key)) t.update(key, [&](failures& f) { f.died_with_it = died; });
   }
   for (auto& key : freed) {
-    free_holder(t, key);
+    free_by_proof(t, key);
     if (t.now().constitution().level >= level_of_kinds) note_untold(t, key.resource, node);
   }
 

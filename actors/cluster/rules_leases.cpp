@@ -57,7 +57,7 @@ refusal check_watchdog(const state& s, const command::fence_proof& c) {
 
 void free_leased(transaction& t, const node_name& node) {
   for (const auto& key : leased_by(t.now(), node)) {
-    free_holder(t, key);
+    free_by_proof(t, key);
     note_untold(t, key.resource, node);
   }
 }

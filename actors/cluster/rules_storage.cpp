@@ -86,7 +86,7 @@ void shut_out(transaction& t, const node_name& node) {
     if (needs_death(t.now().find(key)->value) && t.now().find(failed_there) != nullptr)
       t.update(failed_there,
                [&](failures& f) { f.died_with_it = std::chrono::floor<std::chrono::seconds>(t.now().now()); });
-    free_holder(t, key);
+    free_by_proof(t, key);
     note_untold(t, key.resource, node);
   }
   if (!freed.unseen.empty()) {

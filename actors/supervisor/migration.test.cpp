@@ -43,7 +43,7 @@ TEST_CASE("a migration: it leaves, and when it has left the other node looks whe
     CHECK(c.go().empty());
     c.tell(&script::attempt, "n1", "n2");
     c.tell(&script::prove, "n1", "n2");
-    CHECK(c.settle() == lines{"start vm n2"});
+    CHECK(c.settle() == lines{"stop vm n2", "start vm n2"}); // `migrate_from` would wait for it until its time is over
   }
 }
 

@@ -61,7 +61,14 @@ std::string troubles(const console::cluster_status& c, const service_line& s) {
 std::string under_way(const console::cluster_status& c, const service_line& s) {
   std::string out;
   for_each_holder(c, s.resource, [&](auto& h) {
-    if (h.open) join(out, fmt::format("{} on {} under way", name_of(*h.open), h.node.text));
+    if (!h.open) return;
+    std::string to; // while it is stopped here, only a migration has a holder that is starting without an act
+    if (h.open == config::action::stop)
+      for_each_holder(c, s.resource, [&](auto& other) {
+        if (other.now == console::phase::starting && !other.open) to = other.node.text;
+      });
+    join(out, to.empty() ? fmt::format("{} on {} under way", name_of(*h.open), h.node.text)
+                         : fmt::format("migration from {} to {} under way", h.node.text, to));
   });
   return out;
 }
