@@ -67,6 +67,9 @@ void storage(const cib::bundle_settings& b, const std::string& name, bool has_in
   for (auto& s : b.storages) {
     auto source = s.source.empty() ? fmt::format("{}/{}", s.source_root, own) : std::string{s.source};
     add(all, fmt::format("{}:{}{}{}", source, s.target, s.options.empty() ? "" : ":", s.options));
+    if ((source + std::string{s.target}).find_first_of(" :") != std::string::npos)
+      out.differs.push_back(
+          fmt::format("'{}' at '{}': `storage` has no paths with a blank or a colon", source, s.target));
     if (s.source.empty() && !out.numbered)
       out.differs.push_back(
           fmt::format("{} is that of each node: move there what its replica has in {}-N", source, source));

@@ -151,7 +151,7 @@ TEST_CASE("what a device calls the nodes: several plugs, '=' and spaces, a machi
         "p: n1=1 @1\ndiffers: pcmk_host_map: p: 'n2' does not say what it calls which node; left out\n"
         "note: targets: p: there is no node n3; left out\n");
   auto listed = drafted(cib_with(fence("p", "fence_apc", {{"pcmk_host_list", "n1"}, {"pcmk_host_map", "n1:1;n2:2"}})));
-  CHECK(devices(listed) == "p: n1=1 @1\n");
+  CHECK(devices(listed) == "p: n1=1 n2=2 @1\n"); // to be in the map is enough
   auto own =
       drafted(cib_with(fence("p", "fence_virsh", {{"pcmk_host_list", "n1"}, {"port", "srv1"}, {"ipaddr", "h"}})));
   CHECK(own.cluster.devices.at(0).params == config::parameters{{"ipaddr", "h"}, {"port", "srv1"}});

@@ -194,10 +194,10 @@ void drafter::add_target(const cib::resource& from, const std::string& name, con
 // "n1:1;n2:2,3" or "n1=1 n2=2": '\' takes its meaning from what follows. Several plugs of a node stay together.
 void drafter::host_map(const cib::resource& from, const std::string& text, config::fence_device& d) {
   std::string name, piece;
-  bool named = false, listed = !d.targets.empty(); // pcmk_host_list, which was read before, says who is a target
+  bool named = false;
   auto close = [&] {
     if (named && !name.empty() && !piece.empty()) {
-      if (!listed) add_target(from, name, d);
+      add_target(from, name, d); // also beside those of pcmk_host_list
       d.plugs[node_name{usable_name(name)}] = piece;
     } else if (named || !piece.empty()) {
       differs("pcmk_host_map", fmt::format("{}: '{}{}' does not say what it calls which node; left out", from.id,

@@ -89,10 +89,10 @@ void drafter::tell_leftovers() {
 // What only a promotable one can be means nothing of others; several of one node are added, as by the peer.
 void drafter::add_location(const std::string& id, config::location l, bool exclusive) {
   auto& c = out_.cluster;
-  if (!l.weight.must_not() && !l.promoted) {
-    auto where = l.node.empty() ? *config::read_condition(l.where) : is_node(l.node.text);
-    if (exclusive) allowed_exclusively_[l.what].push_back(where);
-    allowed_[l.what].push_back(std::move(where));
+  auto where = l.node.empty() ? config::read_condition(l.where) : is_node(l.node.text);
+  if (where && !l.weight.must_not() && !l.promoted) { // what cannot be read back is left out by mend()
+    if (exclusive) allowed_exclusively_[l.what].push_back(*where);
+    allowed_[l.what].push_back(std::move(*where));
   }
   if (!l.look && (!l.weight.must_not() || l.promoted || !config::goes_by_names(l))) {
     remark("resource-discovery", fmt::format("{}: resource-discovery=never: it is looked for there as well", id));

@@ -195,8 +195,9 @@ void drafter::bundle(const cib::resource& from) {
   to.agent = {"ocf", "troupe", "container"};
   to.params = std::move(is.params);
   operations(inner ? *inner : from, to);
-  if (to.monitors.empty()) to.monitors.push_back({60s, 20s, {}, 0}); // as often as there
-  meta(known(from.id), to);
+  if (to.monitors.empty()) to.monitors.push_back({60s, 20s, {}, 0});        // as often as there
+  meta(known(inner && ids_.contains(inner->id) ? inner->id : from.id), to); // which has those of its bundle
+  to.priority = known(from.id).priority;
   to.clone = config::clone_options{.max = std::min(b.replicas, config::max_instances), .interleave = true};
   for (const auto* each : {&from, inner})
     if (auto said = each && speaks ? cib::evaluate_one(each->meta, "notify", at(in_.now)) : std::nullopt)

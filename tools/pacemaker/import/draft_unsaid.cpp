@@ -99,7 +99,9 @@ void drafter::unsaid(pugi::xml_node element, const std::string& whose) {
 // told with the primitive.
 void drafter::unsaid_rule(pugi::xml_node set, pugi::xml_node rule, const std::string& whose) {
   cib::text kind = set.name(), of = set.parent().name();
-  if (kind == "rsc_location" || (of == "primitive" && kind != "utilization")) return;
+  bool of_a_service = of == "primitive" && cib::text{set.parent().attribute("class").value()} != "stonith" &&
+                      cib::text{set.parent().parent().name()} != "bundle";
+  if (kind == "rsc_location" || (of_a_service && kind != "utilization")) return;
   auto varies = [](pugi::xml_node e) {
     cib::text tag = e.name();
     return tag == "date_expression" || tag == "expression" || !e.attribute("id-ref").empty();

@@ -125,6 +125,29 @@ TEST_CASE("the ban of DRBD's handler would stay for ever") {
   CHECK(tells(d, "differs: DRBD's fence: drbd-fence-by-handler-r0-db:"));
 }
 
+TEST_CASE("what is said of the service in a bundle is said of ours") {
+  auto inner =
+      agent_with("db", "Dummy",
+                 set_of("meta_attributes", "m", option("target-role", "Stopped") + option("migration-threshold", "3")));
+  auto d = drafted(cib_with(set_of("bundle", "b",
+                                   R"(<podman image="i"/><network control-port="3121"/><storage>
+      <storage-mapping id="s" source-dir="/my data" target-dir="/d"/></storage>)" +
+                                       inner)));
+  CHECK(d.cluster.resources.at(0).target == config::role::stopped);
+  CHECK(d.cluster.resources.at(0).failure_threshold == 3);
+  CHECK(tells(d, "differs: bundle: b: '/my data'"));
+}
+
+TEST_CASE("a device fences who is in its list or in its map; what it is told under a rule differs") {
+  auto by_node = set_of("instance_attributes", "x",
+                        R"(<rule id="r"><expression id="e" attribute="#uname" operation="eq" value="n2"/></rule>)" +
+                            option("ip", "b"));
+  auto d =
+      drafted(cib_with(fence("f", "fence_apc", {{"pcmk_host_list", "n1"}, {"pcmk_host_map", "n1:1;n2:2"}}, by_node)));
+  CHECK(d.cluster.devices.at(0).targets.size() == 2);
+  CHECK(tells(d, "differs: rule: f:"));
+}
+
 TEST_CASE("the lock manager gets the agent that leaves fencing to us") {
   auto d = drafted(cib_with(agent_with("dlm", "controld")));
   CHECK(conf::text_of(d.cluster.resources.at(0).agent) == "ocf:troupe:dlm");
