@@ -91,6 +91,24 @@ def test_the_lock_manager_waits_for_the_proof(c):
     assert shots(c) == ["n2"] and not c["n2"].machine.on()
 
 
+def test_who_asks_for_a_death_gets_no_proof_that_its_resource_refuses(c):
+    path = config(c, "n2")
+    path.write_text(path.read_text().replace("[resource.db]\n", '[resource.db]\naccepts = ["power"]\n'))
+    c.form(path)
+    c.wait("db runs, and both vote", lambda: where(c, c["n1"]) == ["n2"] and voters(c["n1"]) == {"n1", "n2"})
+    c.power.broken.add("n2")
+    c["n2"].machine.crash()
+    c.wait("the word is taken", lambda: subprocess.run(
+        [c.bin / "troupe", "fence", "n2", "--confirmed-off", "--reason", "it is dark", "--socket", c["n1"].control],
+        input="n2\n", capture_output=True, text=True, timeout=60).returncode == 0)
+    c.wait("it counts", lambda: "n2 is dead" in c["n1"].troupe("history").out)
+    for resource, dead in (("site", True), ("db", False)):
+        asked = subprocess.run(["nsenter", "-t", str(c["n1"].machine.first), "--net", "--pid", "--mount", "env", "-i",
+                                f"OCF_RESOURCE_INSTANCE={resource}", c.bin / "agent-commands/stonith_admin",
+                                "--fence", "n2", "--timeout", "1"], timeout=60)
+        assert (asked.returncode == 0) == dead, resource
+
+
 def test_either_is_lost_and_returns(c):
     for lost, rest in (("n1", "n2"), ("n2", "n1")):
         if lost == "n1":

@@ -231,6 +231,13 @@ bool is_to_be_fenced(const console::cluster_status& c, const std::string& node) 
   return std::ranges::any_of(c.directives, ordered) || std::ranges::any_of(c.attempts, open);
 }
 
+// Of a dead node: that resource, or any if none is named, does not accept the proof.
+bool holds(const console::node_status& s, const node_name& node, const std::string& resource) {
+  return std::ranges::any_of(s.cluster->holders, [&](auto& h) {
+           return h.node == node && (resource.empty() || h.resource.text == resource);
+         });
+}
+
 // Who asks for it goes on when the node is dead, so it is good only when that is proved.
 int do_it(const fence_order& o, const surroundings& from) {
   int code = ok;
@@ -238,9 +245,14 @@ int do_it(const fence_order& o, const surroundings& from) {
   if (!before) return code;
   auto* m = find(*before, o.target);
   if (!m) return say_why("there is no node " + o.target.text + " in this cluster", no_such);
-  if (m->here == console::presence::down) return ok; // proved dead already
+  if (before->cluster->fencing == config::fencing_policy::off) return say_why("fencing is off", error);
   auto boot = m->boot;
-  if (!is_to_be_fenced(*before->cluster, o.target.text)) {
+  auto is_dead = [&](const console::node_status& s) {
+    auto* now = find(s, o.target);
+    return now && (now->boot != boot || (now->here == console::presence::down && !holds(s, o.target, from.resource)));
+  };
+  if (is_dead(*before)) return ok;
+  if (m->here != console::presence::down && !is_to_be_fenced(*before->cluster, o.target.text)) {
     // Two that ask for each other's death must not both get it.
     if (is_to_be_fenced(*before->cluster, from.node)) return say_why(from.node + " is to be fenced itself", error);
     if (code = give(console::fence{.target = o.target}); code != ok) return code;
@@ -249,8 +261,7 @@ int do_it(const fence_order& o, const surroundings& from) {
     std::this_thread::sleep_for(look_again);
     auto s = asked<console::node_status>(console::ask_status{}, code);
     if (!s) return code;
-    m = find(*s, o.target);
-    if (m && (m->here == console::presence::down || m->boot != boot)) return ok;
+    if (is_dead(*s)) return ok;
   }
   return say_why(o.target.text + " is not proved dead; the order stands, `troupe status` follows it", timed_out);
 }
