@@ -418,6 +418,19 @@ def test_what_is_blocked_was_not_stopped(c):
     assert "waits, failed on n" in told, told
 
 
+def test_start_lifts_what_on_fail_has_stopped_in_a_group(c):
+    c.form()
+    path, plate = c.config(), c.folder / "plate"
+    path.write_text(path.read_text() + f'[resource.plate]\nagent = "ocf:troupe:nameplate"\nparams = {{ file = "{plate}" }}\n'
+                    'monitor = { interval = "500ms", on-fail = "stop" }\n[group.door]\nmembers = ["plate"]\n')
+    equal(c["n2"].troupe("apply", path).status, 0)
+    c.wait("it is watched", lambda: "plate runs on" in c["n1"].troupe("why", "plate").out)
+    plate.unlink()
+    c.wait("it is stopped for that", lambda: "by on-fail" in c["n1"].troupe("status").out)
+    equal(c["n1"].troupe("start", "door").status, 0)
+    c.wait("it runs again", plate.exists)
+
+
 def test_tickets(c):
     c.form()
     path, files = c.config(), {name: c.folder / name for name in ("plate", "frozen")}
@@ -441,6 +454,8 @@ def test_tickets(c):
     assert files["frozen"].exists()
     c.wait("status tells them apart", lambda: "frozen STILL RUNS, plate does not run" in c["n1"].troupe("status").out)
     equal([t["is"] for t in c["n2"].troupe("ticket", "--json").json["tickets"]], ["revoked"] * 2)
+    equal(c["n2"].troupe("ticket", "standby", "berlin").status, 0)
+    c.wait("standby stops what was frozen", lambda: not files["frozen"].exists())
     equal(c["n2"].troupe("ticket", "grant", "berlin").status, 0)
     c.wait("it runs again", lambda: files["plate"].exists())
     equal(on_standby(c["n2"]), set())  # no order stands any more

@@ -70,4 +70,14 @@ void print(const nlohmann::ordered_json& value) {
   std::printf("%s\n", value.dump(2, ' ', false, nlohmann::json::error_handler_t::replace).c_str());
 }
 
+std::string ordered(const talk_options& o, const console::request& r) {
+  auto heard = ask(o, r);
+  if (auto* none = std::get_if<no_answer>(&heard)) return none->why;
+  auto& answer = std::get<console::answer>(heard);
+  if (auto* failed = std::get_if<console::failed>(&answer)) return failed->why;
+  auto* done = std::get_if<console::ordered>(&answer);
+  if (done == nullptr || done->what.refused == refusal::none) return {};
+  return refusal_text(r, done->what.refused);
+}
+
 } // namespace troupe::cli

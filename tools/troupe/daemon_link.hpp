@@ -39,7 +39,10 @@ int follow(const talk_options& o, const console::watch& what,
 // A command for the log, and what became of it. `good`: what to print when it was applied.
 int give_order(const talk_options& o, command::body what, const std::string& good);
 
-// The same for a request that is answered with `ordered`.
+// One of the orders that go with another; why it was refused, or there was no answer; empty: it stands.
+std::string ordered(const talk_options& o, const console::request& r);
+
+// As give_order(), for a request that is answered with `ordered`.
 int give_request(const talk_options& o, const console::request& r, const std::string& good);
 int say_outcome(const talk_options& o, const console::request& r, const console::ordered& told_of,
                 const std::string& good);

@@ -57,6 +57,19 @@ bool is_promotable(const console::node_status& s, const std::string& subject) {
          });
 }
 
+// What the cluster has stopped of a group after a failure is meant as well; what an operator has, is not.
+std::string lift_own_stops(const options& given, const console::node_status& s) {
+  if (!s.cluster) return {};
+  for (auto& d : s.cluster->directives) {
+    auto line = std::ranges::find(s.cluster->services, resource_name{d.subject}, &console::service_line::resource);
+    bool own = d.kind == directive_kind::target_role && (d.owner == "on-fail" || d.owner == "on-twice");
+    if (!own || line == s.cluster->services.end() || line->group != given.what.subject) continue;
+    command::directive lifted{.kind = d.kind, .subject = d.subject, .lifted = true};
+    if (auto why = ordered(given, console::order{lifted}); !why.empty()) return d.subject + " stays stopped: " + why;
+  }
+  return {};
+}
+
 int start_as(options given, bool promoted) {
   given.what.role = promoted ? config::role::promoted : config::role::started;
   auto becomes = given.what.lifted ? " is as configured" : promoted ? " is to be promoted" : " is to be started";
@@ -119,6 +132,7 @@ void add_start(CLI::App& troupe, work& chosen) {
   directive_detail::finish(sub, o, chosen, [](auto given) {
     if (!given.role.empty() || given.what.lifted) return directive_detail::start_as(given, given.role == "promoted");
     return ask_for<console::node_status>(given, console::ask_status{}, [&](const console::node_status& s) {
+      if (auto why = directive_detail::lift_own_stops(given, s); !why.empty()) return fail(given, why);
       return directive_detail::start_as(given, directive_detail::is_promotable(s, given.what.subject));
     });
   });

@@ -45,19 +45,8 @@ std::string reason_of(const std::string& ticket) {
   return "ticket " + ticket + " was taken back";
 }
 
-// One of the orders that go with it; why it was refused, or there was no answer; empty: it stands.
-std::string ordered(const options& o, const console::request& r) {
-  auto heard = ask(o, r);
-  if (auto* none = std::get_if<no_answer>(&heard)) return none->why;
-  auto& answer = std::get<console::answer>(heard);
-  if (auto* failed = std::get_if<console::failed>(&answer)) return failed->why;
-  auto* done = std::get_if<console::ordered>(&answer);
-  if (done == nullptr || done->what.refused == refusal::none) return {};
-  return refusal_text(r, done->what.refused);
-}
-
 struct consequences {
-  std::set<std::string> frozen; // in maintenance, until the ticket is granted
+  std::set<std::string> frozen; // in maintenance, until the ticket is granted or on standby
   std::set<node_name> fenced;
 };
 
@@ -117,8 +106,9 @@ int revoke(const options& o, const std::vector<config::ticket>& needed, const co
   return note(o, config::ticket_revoked, after);
 }
 
-int grant(const options& o, const console::cluster_status& c) {
-  auto done = note(o, config::ticket_granted, {});
+// Granted, or on standby: what was frozen for it goes on, or is stopped.
+int thaw(const options& o, std::string_view is, const console::cluster_status& c) {
+  auto done = note(o, is, {});
   for (const auto& d : c.directives)
     if (done == good && d.kind == command::directive_kind::maintenance && d.note == reason_of(o.name))
       if (auto why = ordered(o, console::order{maintenance(d.subject, true, {})}); !why.empty())
@@ -165,8 +155,8 @@ int run(const options& o) {
     }
     return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
       if (!s.cluster) return fail(o, "this node is in no cluster yet");
-      if (o.what == "grant") return grant(o, *s.cluster);
-      return o.what == "standby" ? note(o, config::ticket_standby, {}) : revoke(o, needed, *s.cluster);
+      if (o.what == "revoke") return revoke(o, needed, *s.cluster);
+      return thaw(o, o.what == "grant" ? config::ticket_granted : config::ticket_standby, *s.cluster);
     });
   });
 }
