@@ -141,6 +141,7 @@ std::optional<config::promotable_options> read_promotable(table_reader& outer) {
   in.read("node-max", p.node_max, as_count(1, config::max_instances));
   std::int64_t score = 0;
   if (in.read("score", score, as_integer(-score::limit, score::limit))) p.score = static_cast<std::int32_t>(score);
+  in.read("failure-threshold", p.failure_threshold, as_count(0, config::max_failures));
   in.finish();
   return p;
 }

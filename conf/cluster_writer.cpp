@@ -123,6 +123,7 @@ table promotable(const config::promotable_options& p) {
   table_writer out;
   out.put("max", std::int64_t{p.max});
   out.put_if(p.node_max != 1, "node-max", std::int64_t{p.node_max});
+  out.put_if(p.failure_threshold > 0, "failure-threshold", std::int64_t{p.failure_threshold});
   out.put_if(p.score.has_value(), "score", std::int64_t{p.score.value_or(0)});
   return out.take();
 }

@@ -33,7 +33,7 @@ bool needs_kinds(const cluster& c) {
   };
   auto resource = [&](const config::resource& r) {
     return secret(r.params) || !r.on_fail.empty() || r.migrate.count() > 0 || !r.uses.empty() || r.on_twice ||
-           r.any_health || !r.critical || r.numbered ||
+           r.any_health || !r.critical || r.numbered || (r.promotable && r.promotable->failure_threshold > 0) ||
            r.accepts.contains(proof_kind::storage) || std::ranges::any_of(r.monitors, monitor);
   };
   auto in_a_group = [&](const config::resource& r) {

@@ -122,6 +122,7 @@ struct promotable_options { // implies a clone
   std::uint32_t max = 1;
   std::uint32_t node_max = 1;
   std::optional<std::int32_t> score{}; // of an instance whose agent has said none; unset: that one is not promoted
+  std::uint32_t failure_threshold = 0; // after so many failures on a node it is not promoted there; 0: no limit
   bool operator==(const promotable_options&) const = default;
 };
 

@@ -121,7 +121,7 @@ private:
                             one_of(last_consequence)});
     }
     r.clone = maybe_clone();
-    if (coin()) r.promotable = promotable_options{number(1, max_instances), number(1, max_instances)};
+    if (coin()) r.promotable = promotable_options{number(1, max_instances), number(1, max_instances), {}, number(0, 2)};
     r.target = one_of(role::promoted);
     r.managed = coin();
     r.priority = points().value();

@@ -169,11 +169,11 @@ resource resource_from(schema::Resource::Reader r) {
   resource out;
   out.name = resource_name(name_from(r.getName()));
   out.agent = {name_from(r.getStandard()), text_from(r.getProvider(), max_name, "provider"), name_from(r.getType())};
+  if (r.hasPromotable()) out.promotable = promotable_from(r);
   out.params = take_more(pairs_from(r.getParams(), max_parameters + max_more, "parameters"), out);
   read_timeouts(out, r);
   out.monitors = list_from(r.getMonitors(), max_monitors, "monitors", monitor_from);
   if (r.hasClone()) out.clone = clone_from(r.getClone());
-  if (r.hasPromotable()) out.promotable = promotable_from(r);
   out.target = role_from(r.getTarget());
   out.managed = r.getManaged();
   out.priority = score_from(r.getPriority()).value();

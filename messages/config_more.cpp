@@ -87,6 +87,8 @@ parameters with_more(parameters pairs, const resource& r) {
   if (r.on_twice) pairs["~on-twice"] = std::to_string(static_cast<int>(*r.on_twice));
   if (r.any_health) pairs["~any-health"] = "";
   if (!r.critical) pairs["~not-critical"] = "";
+  if (r.promotable && r.promotable->failure_threshold > 0)
+    pairs["~promoted-failures"] = std::to_string(r.promotable->failure_threshold);
   if (r.numbered) {
     pairs["~number"] = std::to_string(r.numbered->number);
     pairs["~number-max"] = std::to_string(r.numbered->max);
@@ -102,6 +104,8 @@ parameters take_more(parameters pairs, resource& r) {
     r.on_twice = static_cast<twice_policy>(*said);
   r.any_health = in.text("~any-health").has_value();
   r.critical = !in.text("~not-critical");
+  if (auto most = r.promotable ? in.number("~promoted-failures", 1, max_failures) : std::nullopt)
+    r.promotable->failure_threshold = static_cast<std::uint32_t>(*most);
   if (auto number = in.number("~number", 0, max_instances - 1)) {
     auto count = [&](const char* name) {
       return static_cast<std::uint32_t>(in.number(name, 1, max_instances).value_or(1));

@@ -97,16 +97,21 @@ private:
 
   void tickets() {
     std::map<std::string, std::vector<std::string>> who;
+    std::set<std::string> still_there;
     for (auto& [whose, ticket] : cluster::missed_tickets(s_)) {
       auto& [name, promoted] = whose;
       bool still = is_held(name, promoted);
+      if (still) still_there.insert(ticket);
       who[ticket].push_back(name + (promoted ? still ? " is STILL PROMOTED" : " is not promoted"
                                     : still  ? " STILL RUNS"
                                              : " does not run"));
     }
     for (auto& [ticket, what] : who)
       say(fmt::format("ticket {} is not granted here: {}", ticket, listed(what)),
-          fmt::format("`troupe ticket grant {}`, once no other cluster has it", ticket), severity::remark);
+          fmt::format("`troupe ticket grant {}`, once no other cluster has it{}", ticket,
+                      still_there.contains(ticket) ? "; `troupe ticket standby " + ticket + "` stops what was frozen"
+                                                   : ""),
+          severity::remark);
   }
 
   void rests() {
@@ -200,9 +205,14 @@ private:
     for (auto& [key, found] : s_.all<failure_key>()) {
       auto& f = found.value;
       auto* configured = cluster::standing_of(s_, key.resource);
-      if (!is_joined(key.node) || !configured || is_there(key)) continue;
-      auto threshold = cluster::definition_of(s_, key.resource, configured->defined_at)->failure_threshold;
+      if (!is_joined(key.node) || !configured) continue;
+      auto* d = cluster::definition_of(s_, key.resource, configured->defined_at);
+      auto threshold = d->failure_threshold, of_promoted = d->promotable ? d->promotable->failure_threshold : 0;
       auto& r = key.resource.text;
+      if (of_promoted > 0 && f.count >= of_promoted)
+        say(fmt::format("{} is not promoted on {} any more, where it has failed too often", r, key.node.text),
+            fmt::format("mend that, then `troupe cleanup {}`", r));
+      if (is_there(key)) continue;
       auto code = agents::ocf::exit_text(f.exit_code);
       auto why = code + (f.note.empty() || code.ends_with(f.note) ? "" : ": " + shortened(f.note, max_noted));
       auto mend = fmt::format("mend that, then `troupe cleanup {}`", r);

@@ -73,6 +73,9 @@ TEST_CASE("who lacks a ticket is told of with the way to grant it") {
   auto config = shop::only_db();
   config.locations = {config::location_of({"berlin", "db"})};
   shop c(config);
+  CHECK(c.told().at(0).starts_with("ticket berlin is not granted here: db STILL RUNS -> "));
+  c.stop("db", "n1");
+  c.done("db", "n1");
   CHECK(c.told() == lines{"ticket berlin is not granted here: db does not run -> `troupe ticket grant berlin`, once no "
                           "other cluster has it"});
   c.say(command::attributes{{{{}, command::lifetime::forever, "ticket:berlin", "granted"}}});

@@ -336,6 +336,7 @@ private:
     for (auto& [u, n] : pinned_) s.give(f_, u, n, score::limit, "not_managed_default");
     s.stick(f_);
     exhaust(s);
+    exhaust_promoted(s);
     for (auto n : f_.how.node_order)
       if (now_.use_of(n.at()) == node_use::keeps_only || now_.use_of(n.at()) == node_use::gated) nothing_new(s, n);
     return s;
@@ -350,6 +351,17 @@ private:
         auto* past = state_.find(cluster::failure_key{c_.resources[unit.what.at()].name, c_.nodes[n.at()].name});
         if (past && past->value.count >= threshold) s.exhaust(f_, u, n);
       }
+    }
+  }
+
+  void exhaust_promoted(score_sheet& s) {
+    for (auto& [key, past] : state_.all<cluster::failure_key>()) {
+      auto r = now_.resource(key.resource);
+      auto n = now_.node(key.node);
+      if (!r || !n || !c_.resources[*r].promotable) continue;
+      auto threshold = c_.resources[*r].promotable->failure_threshold;
+      if (threshold > 0 && past.value.count >= threshold)
+        s.promoted.push_back({outermost(f_, f_.unit_of[resource_id{*r}]), node_id{*n}, -score::limit});
     }
   }
 

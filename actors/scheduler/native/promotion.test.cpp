@@ -80,6 +80,20 @@ TEST_CASE("promotable: no role moves between nodes that are equally good, whiche
 }
 
 // Twice the promoted one was demoted for it, each time in vain.
+TEST_CASE("promotable: where it has failed too often for that role, it runs and is not promoted") {
+  cast w({.failure_threshold = 2});
+  w.scores("n1", "5");
+  w.scores("n2", "10");
+  for (auto places : {"n1 n2* n3", "n1* n2 n3"}) {
+    REQUIRE(w.log.start("redis", "n2") == refusal::none);
+    w.log.done("redis", "n2");
+    w.log.report("n2", {command::monitored{resource_name{"redis"}, 0, false, 7, "gone"}});
+    REQUIRE(w.log.stop("redis", "n2") == refusal::none);
+    w.log.done("redis", "n2");
+    CHECK(w.at("redis") == places);
+  }
+}
+
 TEST_CASE("promotable: nobody is demoted for a node where promotions failed; where nobody is, it comes last") {
   using command::act_end;
   cast w;
