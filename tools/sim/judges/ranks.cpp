@@ -46,10 +46,21 @@ class rank_observer final : public weather_observer {
     return !std::ranges::all_of(s.all<cluster::directive_key>(), [&](auto& d) { return is_another(d.first.subject); });
   }
 
+  // It may be on its way down, behind a stop that takes long of what comes after it.
+  [[nodiscard]] bool waits_in_order(const std::string& r, const cluster::state& s) const {
+    return std::ranges::any_of(s.all<cluster::holder_key>(), [&](auto& h) {
+      if (!h.second.value.open || h.second.value.open->action != config::action::stop) return false;
+      return std::ranges::any_of(configuration()->orders, [&](auto& o) {
+        return o.first == r && (o.then == h.first.resource.text || o.then == cluster::group_of(s, h.first.resource));
+      });
+    });
+  }
+
   // "" if there is none.
   [[nodiscard]] std::string better_than_promoted(const config::resource& r, const cluster::state& s) const {
     if (!r.promotable || r.promotable->max != 1 || is_named(r.name.text)) return {};
     if (s.find(cluster::notices_key{r.name})) return {}; // a change is under way, and agents may be slow to hear of it
+    if (waits_in_order(r.name.text, s)) return {};
     std::map<node_name, score> said;
     std::optional<node_name> promoted;
     for (auto& [key, h] : s.all<cluster::holder_key>()) {
