@@ -1,13 +1,14 @@
 """conf/examples/gfs2.toml for real: Corosync, dlm_controld and GFS2 on two emulated machines.
 
 Both count in one file, under a lock, and note outside of it each number that they have written. No number may come
-twice, and nobody may go on while a member that has failed is not proved dead.
+twice, and the lock manager may give up no member that is not proved dead. Who has the locks already counts on
+meanwhile.
 """
 import contextlib
 import os
 import pathlib
+import re
 import subprocess
-import time
 from collections.abc import Iterator
 
 from . import guest, network
@@ -100,6 +101,9 @@ def run(c: Cluster, guests: dict[str, guest.Guest], file: pathlib.Path) -> None:
         before = {name: len(counted(name)) for name in names}
         step(what, lambda: all(len(counted(name)) >= before[name] + 3 for name in names))
 
+    def gave_up(name: str, other: int) -> bool:
+        return re.search(rb"fence result %d pid \d+ result 0" % other, c[name].machine.log.read_bytes()) is not None
+
     def shots() -> list[str]:
         return [plug for _, action, plug in c.power.acts if action == "off"]
 
@@ -112,6 +116,7 @@ def run(c: Cluster, guests: dict[str, guest.Guest], file: pathlib.Path) -> None:
 
         guests["n2"].crash()
         step("n2 has lost its power, and is proved dead", lambda: "n2 is dead" in c["w"].troupe("history").out)
+        step("the lock manager of n1 gives it up", lambda: gave_up("n1", 2))
         count_on("n1 counts on", "n1")
         with guests["n2"].lock:
             if not guests["n2"].on():
@@ -122,13 +127,12 @@ def run(c: Cluster, guests: dict[str, guest.Guest], file: pathlib.Path) -> None:
         c.power.acts.clear()
         c.power.broken.add("n1")
         (c["n1"].folder / "hang").touch()
-        step("only the Corosync of n1 hangs: n2 asks for its death, and the device fails",
-             lambda: "fencing of n1 failed" in c["w"].troupe("history").out)
-        before = counted("n2")
-        time.sleep(20)  # what must not happen has no event to wait for
-        assert counted("n2") == before, "n2 has counted on while n1 lived"
+        step("only the Corosync of n1 hangs: n2 asks for its death, and the device fails twice",
+             lambda: c["w"].troupe("history").out.count("fencing of n1 failed") >= 2)
+        assert not gave_up("n2", 1), "n2 has given n1 up, which lives"
         c.power.broken.clear()
-        count_on("the device works again, and n2 counts on", "n2")
+        step("the device works again, and n2 gives n1 up", lambda: gave_up("n2", 1))
+        count_on("n2 counts on", "n2")
         count_on("n1 is back, and both count", "n1", "n2")
         assert shots() == ["n1"], shots()
 
