@@ -29,7 +29,7 @@ public:
   void operation(const operation_event& op) override {
     if (!op.target.empty()) { // of a fence agent, whose scope begins with the attempt's number
       auto attempt = leading_number(op.scope);
-      if (!attempt || op.action == "on") return;
+      if (!attempt || op.action != "off") return; // a reading lands nowhere
       if (op.began()) return void(called_from_[*attempt] = op.machine);
       if (!paused_.contains(*attempt)) last_word_[*attempt] = op.at;
       return;

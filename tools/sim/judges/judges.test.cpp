@@ -106,7 +106,7 @@ TEST_CASE("I5: an act before late-margin is over") {
   c.log.attempt("n1", "n2");
   auto attempt = c.log.attempt_id("n1");
   c.judge->operation(
-      {c.now, n2, 1, "fence::power", std::to_string(attempt.value) + "-status.2", "status", "n1", 2, {}});
+      {c.now, n2, 1, "fence::power", std::to_string(attempt.value) + "-off.1", "off", "n1", 0, {}});
   c.log.prove("n1", "n2");
   c.tell();
   c.join("n1", 2);

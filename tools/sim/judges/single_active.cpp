@@ -134,6 +134,14 @@ private:
   using place = std::pair<std::string, machine_index>;
   static constexpr duration at_once = std::chrono::seconds{6};
 
+  // What comes after it on that node is stopped first, and what comes after that: something is under way there.
+  bool makes_way(const place& here, const cluster::state& s) const {
+    auto is_open_there = [&](auto& h) { return h.second.value.open && machine_of(h.first.node) == here.second; };
+    if (std::ranges::none_of(s.all<cluster::holder_key>(), is_open_there)) return false;
+    auto group = cluster::group_of(s, resource_name{here.first});
+    return std::ranges::any_of(configuration()->orders, [&](auto& o) { return o.first == here.first || o.first == group; });
+  }
+
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     limits_.note(*configuration());
     if (auto* r = std::get_if<command::report>(&what.what))
@@ -142,6 +150,8 @@ private:
           if (place here{p->resource.text, machine_of(r->node)}; by_system_.contains(here))
             known_.try_emplace(here, at);
     if (!after.all<cluster::directive_key>().empty()) known_.clear();
+    for (auto& [here, since] : known_)
+      if (makes_way(here, after)) since = at;
     std::erase_if(known_, [&](auto& k) {
       auto& [here, since] = k;
       if (since + at_once >= at) return false;
