@@ -406,26 +406,26 @@ def test_a_service_goes_by_what_is_said_of_nodes_and_a_failure_empties_one(c):
     equal(c["n1"].troupe("attribute", "set", at, "site").status, 1)
 
 
-def test_what_is_blocked_was_not_stopped(c):
+def failed_plate(c, on_fail, more=""):
+    """Its file, which is taken away from a service that runs and is watched."""
     c.form()
     path, plate = c.config(), c.folder / "plate"
     path.write_text(path.read_text() + f'[resource.plate]\nagent = "ocf:troupe:nameplate"\nparams = {{ file = "{plate}" }}\n'
-                    'monitor = { interval = "500ms", on-fail = "block" }\n')
+                    f'monitor = {{ interval = "500ms", on-fail = "{on_fail}" }}\n' + more)
     equal(c["n2"].troupe("apply", path).status, 0)
     c.wait("it is watched", lambda: "plate runs on" in c["n1"].troupe("why", "plate").out)
     plate.unlink()
+    return plate
+
+
+def test_what_is_blocked_was_not_stopped(c):
+    failed_plate(c, "block")
     told = c.wait("it is left alone", lambda: "nobody touches it" in (out := c["n1"].troupe("status").out) and out)
     assert "waits, failed on n" in told, told
 
 
 def test_start_lifts_what_on_fail_has_stopped_in_a_group(c):
-    c.form()
-    path, plate = c.config(), c.folder / "plate"
-    path.write_text(path.read_text() + f'[resource.plate]\nagent = "ocf:troupe:nameplate"\nparams = {{ file = "{plate}" }}\n'
-                    'monitor = { interval = "500ms", on-fail = "stop" }\n[group.door]\nmembers = ["plate"]\n')
-    equal(c["n2"].troupe("apply", path).status, 0)
-    c.wait("it is watched", lambda: "plate runs on" in c["n1"].troupe("why", "plate").out)
-    plate.unlink()
+    plate = failed_plate(c, "stop", '[group.door]\nmembers = ["plate"]\n')
     c.wait("it is stopped for that", lambda: "by on-fail" in c["n1"].troupe("status").out)
     equal(c["n1"].troupe("start", "door").status, 0)
     c.wait("it runs again", plate.exists)
