@@ -1,0 +1,1 @@
+"""Live migration with libvirt, for real: the parts of tools/test-migration."""
