@@ -6,9 +6,9 @@ project('troupe', 'cpp',
   meson_version: '>=1.0',
   default_options: [
     'cpp_std=c++20', 'warning_level=2', 'werror=true',
-    'optimization=2', 'debug=true', 'b_ndebug=false',
+    'optimization=s', 'debug=true', 'b_ndebug=false',
     'default_library=static',
-    'unity=on', 'unity_size=20',
+    'unity=on', 'unity_size=40',
   ])
 
 # name -> [sources, dependencies]; filled by tools/, linked in bin/
@@ -43,12 +43,20 @@ if cxx.get_id() == 'gcc'
   # g++ 12 reports these in its own string and optional when it inlines at -O2 (GCC bugs 105329, 80635 and kin).
   add_project_arguments('-Wno-restrict', '-Wno-stringop-overread', '-Wno-dangling-pointer',
     '-Wno-maybe-uninitialized', language: 'cpp')
+  # It collects its garbage from 128 MB on, which is a twelfth of its time.
+  add_project_arguments('--param=ggc-min-heapsize=1000000', language: 'cpp')
 endif
 if get_option('b_sanitize').contains('undefined')
   # CAF's type information sits in the uninstrumented Debian library, and it calls through a null
   # shared_ptr in one place that is harmless (caf/detail/init_fun_factory.hpp).
   add_project_arguments('-fno-sanitize=null,vptr', '-fno-sanitize-recover=undefined', language: 'cpp')
 endif
+
+# Most of the code runs seldom, and is optimized for size: that takes a third less to compile. Libraries that run all
+# the time, or whose speed is measured (docs/FIGURES.md), ask for this.
+for_speed = get_option('optimization') == 's' ? ['optimization=2'] : []
+# Not at any price: x86's short instructions for copying are slow.
+add_project_arguments(cxx.get_supported_arguments('-mstringop-strategy=libcall'), language: 'cpp')
 
 if get_option('fuzz')
   add_project_arguments('-fsanitize=fuzzer-no-link', language: 'cpp')

@@ -26,7 +26,7 @@ actor_needs = [alerts_core_dep, attributes_core_dep, cluster_core_dep, consensus
   detector_core_dep, fencing_core_dep, gossip_codec_dep, history_core_dep, inquiry_core_dep, node_core_dep,
   resource_core_dep, supervisor_core_dep, transport_dep, watchdog_core_dep, watching_dep, caf_dep, fmt_dep]
 actors_lib = static_library('actors', actor_sources, include_directories: root_inc, dependencies: actor_needs,
-  override_options: ['unity_size=7'])
+  override_options: ['unity_size=20'])
 actors_dep = declare_dependency(link_with: actors_lib, include_directories: root_inc, dependencies: actor_needs)
 foreach name, sources : actor_tests
   unit_tests += {name: [sources, [actors_dep], ['quick']]}

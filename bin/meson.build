@@ -9,7 +9,7 @@ foreach name, p : programs
   program = executable(name, p[0], dependencies: p[1], include_directories: root_inc,
     cpp_args: '-DTROUPE_VERSION="' + meson.project_version() + '"',
     install: true, install_dir: program_places[name],
-    override_options: ['unity_size=40']) # CLI11 costs more than a program's own code: once
+    override_options: ['unity_size=80']) # CLI11 costs more than a program's own code: once
   built += {name: program}
   installed += program
 endforeach

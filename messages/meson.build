@@ -2,7 +2,7 @@
 
 types_lib = static_library('types',
   'types/assert.cpp', 'types/bytes.cpp', 'types/calendar.cpp', 'types/digest.cpp', 'types/random.cpp', 'types/utf8.cpp', 'types/voter.cpp',
-  include_directories: root_inc, dependencies: [sodium_dep])
+  override_options: for_speed, include_directories: root_inc, dependencies: [sodium_dep])
 types_dep = declare_dependency(link_with: types_lib, include_directories: root_inc,
   dependencies: [sodium_dep])
 

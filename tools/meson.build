@@ -24,7 +24,7 @@ programs += {'troupe': [
   files('troupe/actors.cpp', 'troupe/agent_check.cpp', 'troupe/alert.cpp', 'troupe/apply.cpp', 'troupe/ask.cpp', 'troupe/attribute.cpp', 'troupe/attributes.cpp', 'troupe/change.cpp', 'troupe/check.cpp', 'troupe/cleanup.cpp', 'troupe/config.cpp', 'troupe/conversation.cpp', 'troupe/raise_level.cpp', 'troupe/recover.cpp', 'troupe/cluster_text.cpp',
     'troupe/command.cpp', 'troupe/console.cpp', 'troupe/daemon_link.cpp', 'troupe/diff.cpp', 'troupe/directives.cpp', 'troupe/edit.cpp', 'troupe/fence.cpp', 'troupe/history.cpp', 'troupe/import_cib.cpp', 'troupe/init.cpp',
     'troupe/keygen.cpp', 'troupe/leave.cpp', 'troupe/main.cpp', 'troupe/manual.cpp', 'troupe/plan.cpp', 'troupe/rehearse.cpp', 'troupe/report.cpp', 'troupe/rollback.cpp', 'troupe/run_briefly.cpp', 'troupe/secret.cpp', 'troupe/set.cpp', 'troupe/shutdown.cpp', 'troupe/simulate.cpp', 'troupe/simulated_storms.cpp', 'troupe/status.cpp', 'troupe/terminal.cpp',
-    'troupe/ticket.cpp', 'troupe/timers.cpp', 'troupe/trace.cpp', 'troupe/path_check.cpp', 'troupe/unit_check.cpp', 'troupe/why.cpp', 'screens/console.cpp', 'screens/errand_runner.cpp', 'manual/completion.cpp') + manual_sources,
+    'troupe/ticket.cpp', 'troupe/timers.cpp', 'troupe/trace.cpp', 'troupe/path_check.cpp', 'troupe/unit_check.cpp', 'troupe/why.cpp', 'screens/console.cpp', 'screens/errand_runner.cpp', 'manual/completion.cpp') + manual_sources + simulate_options,
   [cli_text_dep, curses_dep, agents_dep, conf_dep, conf_difference_dep, conf_sealed_dep, conf_secrets_dep, conf_timers_dep, console_codec_dep, simulate_dep, succession_dep, import_cib_dep, env_posix_dep, cli11_dep, json_dep, fmt_dep]]}
 
 # What Prometheus is told: pure, and the program that serves it.

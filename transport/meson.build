@@ -7,7 +7,7 @@ transport_lib = static_library('transport',
   'cookie.cpp', 'datagram_link.cpp', 'doorman.cpp', 'endpoint.cpp', 'envelope.cpp', 'handshake.cpp',
   'handshake_messages.cpp', 'identity.cpp', 'peer_link.cpp', 'refusal.cpp', 'sealed_datagrams.cpp', 'sealed_stream.cpp',
   'stream_link.cpp', 'switchboard.cpp',
-  include_directories: root_inc, dependencies: [types_dep, sodium_dep])
+  override_options: for_speed, include_directories: root_inc, dependencies: [types_dep, sodium_dep])
 transport_dep = declare_dependency(link_with: transport_lib, include_directories: root_inc,
   dependencies: [types_dep, sodium_dep])
 

@@ -40,6 +40,14 @@ class transaction;
 
 class state {
 public:
+  // In state.cpp: every source would make them again, for each kind of record.
+  state();
+  state(const state& other);
+  state(state&& other) noexcept;
+  state& operator=(const state& other);
+  state& operator=(state&& other) noexcept;
+  ~state();
+
   template <class Key>
   [[nodiscard]] const table<Key>& all() const {
     return std::get<table<Key>>(tables_);

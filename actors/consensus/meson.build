@@ -5,7 +5,7 @@ consensus_core_lib = static_library('consensus_core',
   'acceptor.cpp', 'calendars.cpp', 'campaign.cpp', 'catch_up.cpp', 'configuration.cpp', 'contacts.cpp', 'electorate.cpp',
   'leader_watch.cpp', 'proposals.cpp', 'records.cpp', 'replica.cpp', 'replica_election.cpp',
   'replica_follower.cpp', 'replica_leader.cpp', 'replica_log.cpp', 'sync_gate.cpp', 'store.cpp', 'tie.cpp',
-  include_directories: root_inc, dependencies: [types_dep, consensus_values_dep, conf_timers_dep, journal_core_dep, trace_dep, fmt_dep])
+  override_options: for_speed, include_directories: root_inc, dependencies: [types_dep, consensus_values_dep, conf_timers_dep, journal_core_dep, trace_dep, fmt_dep])
 consensus_core_dep = declare_dependency(link_with: consensus_core_lib, include_directories: root_inc,
   dependencies: [types_dep, consensus_values_dep, conf_timers_dep, journal_core_dep, trace_dep])
 

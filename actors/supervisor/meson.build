@@ -3,7 +3,7 @@ supervisor_needs = [cluster_core_dep, consensus_core_dep, detector_core_dep, sch
 supervisor_core_lib = static_library('supervisor_core',
   'ordering.cpp', 'situation.cpp', 'side_waits.cpp', 'turns.cpp', 'wait.cpp', 'notices.cpp', 'ready.cpp', 'pacing.cpp', 'placing.cpp', 'moves.cpp',
   'fence_plan.cpp', 'plan.cpp', 'undone.cpp', 'loss_watch.cpp', 'loss_evidence.cpp', 'election.cpp',
-  include_directories: root_inc, dependencies: supervisor_needs)
+  override_options: for_speed, include_directories: root_inc, dependencies: supervisor_needs)
 supervisor_core_dep = declare_dependency(link_with: supervisor_core_lib, include_directories: root_inc,
   dependencies: supervisor_needs)
 actor_sources += files('supervisor.cpp', 'planner.cpp', 'director.cpp')

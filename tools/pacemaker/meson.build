@@ -3,7 +3,7 @@
 pacemaker_cib_lib = static_library('pacemaker_cib',
   'cib/read.cpp', 'cib/reading.cpp', 'cib/read_constraints.cpp', 'cib/read_resources.cpp', 'cib/read_status.cpp', 'cib/own_rules.cpp', 'cib/rules.cpp',
   'cib/values.cpp', 'cib/expectation.cpp', 'cib/unreadable.cpp',
-  include_directories: root_inc, dependencies: [types_dep, pugixml_dep, fmt_dep])
+  override_options: for_speed, include_directories: root_inc, dependencies: [types_dep, pugixml_dep, fmt_dep])
 pacemaker_cib_dep = declare_dependency(link_with: pacemaker_cib_lib, include_directories: root_inc, dependencies: [types_dep, fmt_dep])
 unit_tests += {'conf-cib': [files('cib/cib.test.cpp', 'cib/reading.test.cpp', 'cib/unreadable.test.cpp'), [pacemaker_cib_dep], ['quick']]}
 
@@ -15,7 +15,7 @@ pacemaker_transition_lib = static_library('pacemaker_transition',
   'transition/propagate.cpp', 'transition/decide.cpp', 'transition/execute.cpp',
   'transition/transition.cpp', 'transition/records.cpp', 'transition/probes.cpp', 'transition/recurring.cpp',
   'transition/notices.cpp', 'transition/passing.cpp', 'transition/clean_ups.cpp',
-  include_directories: root_inc, dependencies: [scheduler_engine_dep, fmt_dep])
+  override_options: for_speed, include_directories: root_inc, dependencies: [scheduler_engine_dep, fmt_dep])
 pacemaker_transition_dep = declare_dependency(link_with: pacemaker_transition_lib, include_directories: root_inc,
   dependencies: [scheduler_engine_dep, fmt_dep])
 unit_tests += {'scheduler': [files('transition/rules.test.cpp', 'transition/peer_rules.test.cpp',
@@ -45,8 +45,9 @@ unit_tests += {'import-cib': [files('import/import.test.cpp', 'import/containers
   'import/devices.test.cpp', 'import/meaning.test.cpp', 'import/nodes.test.cpp'), [import_cib_dep], ['quick']]}
 
 simulate_lib = static_library('simulate', 'simulate/command.cpp', include_directories: root_inc,
-  dependencies: [import_cib_dep, cli11_dep, json_dep, fmt_dep])
+  dependencies: [import_cib_dep, json_dep, fmt_dep])
 simulate_dep = declare_dependency(link_with: simulate_lib, include_directories: root_inc,
   dependencies: import_cib_dep)
+simulate_options = files('simulate/options.cpp')
 # A program of its own, so that cases are run without the rest of `troupe`.
-programs += {'troupe-simulate': [files('simulate/simulate_main.cpp'), [simulate_dep]]}
+programs += {'troupe-simulate': [files('simulate/simulate_main.cpp') + simulate_options, [simulate_dep, cli11_dep]]}

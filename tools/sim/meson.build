@@ -3,7 +3,7 @@ sim_core_lib = static_library('sim_core',
   'active_faults.cpp', 'agent_programs.cpp', 'disk_array.cpp', 'disk_image.cpp', 'effects.cpp', 'event_queue.cpp', 'everyday.cpp',
   'fabric.cpp', 'fabric_streams.cpp', 'fault.cpp', 'kernel.cpp', 'network_card.cpp', 'plants.cpp', 'power_grid.cpp',
   'process_table.cpp', 'scenario.cpp', 'sim_disk.cpp', 'sim_processes.cpp', 'sim_watchdog.cpp', 'sparse_bytes.cpp', 'trace.cpp', 'truth.cpp',
-  include_directories: root_inc, dependencies: [env_dep, fmt_dep])
+  override_options: for_speed, include_directories: root_inc, dependencies: [env_dep, fmt_dep])
 sim_scenario_lib = static_library('sim_scenario', 'scenario_file.cpp',
   include_directories: root_inc, dependencies: [types_dep, fmt_dep, toml_dep])
 sim_core_dep = declare_dependency(link_with: [sim_core_lib, sim_scenario_lib], include_directories: root_inc,
@@ -16,7 +16,7 @@ sim_lib = static_library('sim',
   'judges/sound_nodes.cpp', 'judges/sound_words.cpp', 'judges/stability.cpp', 'judges/stale_acts.cpp', 'judges/switched_on.cpp', 'judges/told_after.cpp', 'judges/votes.cpp', 'judges/weather.cpp', 'judges/witness.cpp',
   'load.cpp', 'log_invariants.cpp', 'operators.cpp', 'ping_daemons.cpp', 'run.cpp', 'scheduler.cpp', 'sweep.cpp', 'upgrades.cpp', 'world.cpp', 'world_faults.cpp', 'wrong_plans.cpp',
   'judges/keys.cpp', 'shared_storage.cpp', 'drawn_cloud.cpp', 'guest_machines.cpp', 'judges/scarcity.cpp', 'judges/lost_majority.cpp',
-  include_directories: root_inc, dependencies: [sim_core_dep, actors_dep, supervisor_core_dep, one_thread_dep])
+  override_options: for_speed, include_directories: root_inc, dependencies: [sim_core_dep, actors_dep, supervisor_core_dep, one_thread_dep])
 sim_dep = declare_dependency(link_with: sim_lib, include_directories: root_inc,
   dependencies: [sim_core_dep, actors_dep, one_thread_dep])
 
