@@ -4,10 +4,14 @@
 
 #include "conf/timers.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 
 namespace troupe::consensus {
+
+// Some rounds of consensus: from a loss to the start elsewhere there are four.
+inline constexpr duration longest_gathering = std::chrono::milliseconds{25};
 
 struct options {
   // --- times ---
@@ -24,8 +28,10 @@ struct options {
   duration takeover_step{};   // between the tries of two voters in their order after a suspicion
   duration back_off{};        // most jitter added to what voters might otherwise do at the same moment
   duration quiet{};           // a member silent for so long is named in ticks
+  duration gather{};          // what is chosen within it goes to a crowd of learners as one message
 
   // --- limits ---
+  std::size_t crowd = 16;                               // more learners than these are one
   std::size_t window = 64;                              // slots proposed and not yet chosen
   std::size_t window_bytes = std::size_t{2} << 20;      // of them; one goes out in any case
   std::size_t resend_slots = 4;                         // the oldest of them, which are sent again after a time
@@ -54,6 +60,7 @@ inline void retime(options& o, const conf::timers& t) {
   o.takeover_step = t.takeover_step;
   o.back_off = t.election_spread;
   o.quiet = t.silence_noted;
+  o.gather = std::min(t.tick_in_doubt, longest_gathering);
 }
 
 [[nodiscard]] inline options options_from(const conf::timers& t) {

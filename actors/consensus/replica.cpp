@@ -100,6 +100,7 @@ void replica::record_progress() {
 }
 
 sync_token replica::write_progress(effects& out) {
+  if (auto* l = std::get_if<leading_state>(&state_)) feed_learners(*l, out); // this daemon may be about to end
   record_progress();
   gate_.flush(out);
   return gate_.issued();
@@ -158,7 +159,7 @@ void replica::time_reached(instant now, effects& out) {
 
 instant replica::next_deadline() const {
   instant at = watch_.try_at();
-  if (auto* l = std::get_if<leading_state>(&state_)) at = lead_again(*l);
+  if (auto* l = std::get_if<leading_state>(&state_)) at = std::min(lead_again(*l), l->feed_at.value_or(instant::max()));
   if (auto* c = std::get_if<campaigning>(&state_)) at = std::min(c->until, c->resend_at);
   if (auto* a = std::get_if<asking>(&state_)) at = std::min(at, a->until);
   if (auto retry = catch_up_.retry_at()) at = std::min(at, *retry);

@@ -150,6 +150,7 @@ private:
     instant proposed_at{};               // the newest slot
     slot_number news{};                  // the newest chosen one with commands
     std::vector<journal_id> half{};      // we lead in an even split: only to elect these
+    std::optional<instant> feed_at{};    // a crowd of learners gets what it has not been told
   };
   struct ward {
     instant until;
@@ -198,6 +199,7 @@ private:
   [[nodiscard]] instant lead_again(const leading_state& l) const;
   [[nodiscard]] duration between_ticks() const;
   void prove_writing(leading_state& l, instant now);
+  void feed_learners(leading_state& l, effects& out);
   void send_ticks(leading_state& l, instant now, effects& out);
   void retransmit(leading_state& l, instant now, effects& out);
   void resend_lost(leading_state& l, const voter& v, effects& out);

@@ -72,6 +72,7 @@ void replica::enter_era(instant now, effects& out) {
   bool led = std::holds_alternative<leading_state>(state_);
   if (auto* l = std::get_if<leading_state>(&state_)) {
     watch_.was_led_until(now); // those who voted until now have just answered
+    feed_learners(*l, out);
     tell_progress(*l, now, out);
   }
   era_ = voters_.era();

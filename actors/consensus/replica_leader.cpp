@@ -134,7 +134,10 @@ void replica::send_ticks(leading_state& l, instant now, effects& out) {
   l.told_voters = log_.chosen();
   l.ticked_at = now;
   auto t = make_tick(l, now);
-  for (const auto& m : contacts_.members()) say(m, t, out);
+  for (const auto& m : contacts_.members()) {
+    t.chosen = l.feed_at && learners_.contains(m) ? l.told_learners : log_.chosen(); // else each would ask for the rest
+    say(m, t, out);
+  }
   contacts_.asked(now, limits_.doubt_ends);
 }
 
@@ -204,14 +207,33 @@ void replica::advance(leading_state& l, instant now, effects& out) {
   }
 }
 
-// Learners get the values, voters hold them already and need to know how far they are chosen: at once where there is
-// something to apply, else with the next tick. Whoever misses this asks after the next tick.
-void replica::tell_progress(leading_state& l, instant now, effects& out) {
+void replica::feed_learners(leading_state& l, effects& out) {
   if (l.told_learners < log_.chosen() && !learners_.empty())
     if (auto values = answer(learn{l.told_learners.next()}, log_, limits_))
       for (const auto& [n, how] : learners_) say(n, *values, out);
   l.told_learners = log_.chosen();
-  if (l.told_voters < l.news) send_ticks(l, now, out);
+  l.feed_at.reset();
+}
+
+// Learners get the values, voters hold them already and need to know how far they are chosen: at once where there is
+// something to apply, else with the next tick. Whoever misses this asks after the next tick.
+//
+// A crowd gets several slots at once, and no tick for them: else each step of a failover would wait behind two messages
+// to every node and an answer from it.
+void replica::tell_progress(leading_state& l, instant now, effects& out) {
+  if (learners_.size() <= limits_.crowd) {
+    feed_learners(l, out);
+    if (l.told_voters < l.news) send_ticks(l, now, out);
+    return;
+  }
+  if (l.told_voters < l.news) {
+    l.told_voters = log_.chosen();
+    auto t = make_tick(l, now);
+    for (const auto& v : voters_.voters())
+      if (v.node != self_) say(v.node, t, out);
+  }
+  if (l.told_learners < log_.chosen() && !l.feed_at) l.feed_at = now + limits_.gather;
+  if (l.feed_at && now >= *l.feed_at) feed_learners(l, out);
 }
 
 void replica::on(const node_name& from, journal_id sender, const ack& m, instant now, effects& out) {

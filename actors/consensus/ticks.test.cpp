@@ -46,6 +46,25 @@ TEST_CASE("an idle leader ticks once per tick, also when slots are chosen meanwh
   CHECK(c.at("n1").ticks - before == 2 * 20); // to each of two
 }
 
+TEST_CASE("voters learn at once what is chosen; a crowd of learners soon, several slots together and without ticks") {
+  auto limits = options_from(conf::derive({}).value());
+  cluster c{3, 1, {}, limits, limits.crowd + 1};
+  REQUIRE(c.pass_until_leader());
+  c.pass(1050ms); // between two ticks
+  auto leader = c.leader();
+  auto before = c.at(leader).ticks;
+  const std::vector<std::string> all{"lost", "proof", "start"};
+  for (const auto& command : all) {
+    c.propose(leader, command);
+    c.settle();
+  }
+  auto knowing = [&] { return std::ranges::count_if(c.nodes, [&](auto& n) { return c.log_of(n.name.text) == all; }); };
+  CHECK(knowing() == 3);
+  c.pass(limits.gather);
+  CHECK(knowing() == 20);
+  CHECK(c.at(leader).ticks - before == 3 * 2);
+}
+
 TEST_CASE("ticks follow one another faster while a member does not answer, until nothing is to be learned from it") {
   auto timers = conf::derive({}).value();
   cluster c{3, 1};
