@@ -243,12 +243,12 @@ TEST_CASE("what this version does not carry out is refused by name") {
 }
 
 TEST_CASE("what moves while it runs") {
-  const std::string others = "f:4:1: error: resource.a.migrate: a clone or a member of a group does not move while it "
-                             "runs; remove it\n";
+  const std::string others = "f:4:1: error: resource.a.migrate: a clone does not move while it runs; remove it\n";
   const bad_file table[] = {
       {"it may", with_rest(dummy("a", "migrate = {}\n")), ""},
       {"a clone", with_rest(dummy("a", "migrate = {}\nclone = {}\n")), others},
-      {"a member", with_rest(dummy("a", "migrate = {}\n") + dummy("b") + g_of_a_b), others},
+      {"a member", with_rest(dummy("a", "migrate = {}\n") + dummy("b") + g_of_a_b), ""},
+      {"one of a cloned group", with_rest(dummy("a", "migrate = {}\n") + dummy("b") + g_of_a_b + "clone = {}\n"), others},
       {"a unit", with_rest("[resource.a]\nagent = \"systemd:vm\"\nmonitor = { interval = \"10s\" }\nmigrate = {}\n"),
        "f:4:1: error: resource.a.migrate: only OCF agents can move what runs; remove it\n"},
       {"seconds", with_rest(dummy("a", "migrate = { timeout = \"90s\" }\n")),

@@ -53,11 +53,10 @@ static void check_promotable(subject& s, const key_path& at, const config::resou
 // Its state goes from one node to another one: of several alike nobody could say which, and a group has one by one.
 static void check_migration(subject& s, const key_path& at, const config::resource& r) {
   if (r.migrate.count() == 0) return;
-  bool grouped =
-      std::ranges::any_of(s.c.groups, [&](auto& g) { return std::ranges::find(g.members, r.name) != g.members.end(); });
+  auto clones_it = [&](auto& g) { return g.clone && std::ranges::find(g.members, r.name) != g.members.end(); };
   if (r.agent.standard != "ocf") s.error(at / "migrate", "only OCF agents can move what runs", "remove it");
-  if (r.clone || r.promotable || grouped)
-    s.error(at / "migrate", "a clone or a member of a group does not move while it runs", "remove it");
+  if (r.clone || r.promotable || r.numbered || std::ranges::any_of(s.c.groups, clones_it))
+    s.error(at / "migrate", "a clone does not move while it runs", "remove it");
 }
 
 static void check_monitors(subject& s, const key_path& at, const config::resource& r) {

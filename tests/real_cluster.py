@@ -551,6 +551,7 @@ def test_a_guest_moves_while_it_runs(c):
            f"vm runs on {to}" in c["n2"].troupe("why", "vm").out)
     equal(log.read_text().splitlines(), [f"start on {at}", f"migrate_to on {at}", f"stop on {at}", f"migrate_from on {to}"])
     equal(vm.read_text().strip(), to)
+    equal(pathlib.Path(f"{vm}.source").read_text().strip(), at)
 
 
 def test_why_and_plan(c):

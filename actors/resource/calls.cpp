@@ -114,15 +114,15 @@ agent_call call_for(const agent_place& here, const instance& what, const bluepri
   return made(here, op);
 }
 
-agent_call migration_of(const agent_place& here, const instance& what, const blueprint& how, const node_name& other) {
+agent_call migration_of(const agent_place& here, const instance& what, const blueprint& how, const node_name& source,
+                        const node_name& target) {
   auto op = operation_on(here, what, how);
-  bool leaves = !other.empty();
-  op.action = leaves ? "migrate_to" : "migrate_from";
+  op.action = source == here.self ? "migrate_to" : "migrate_from";
   op.timeout = how.definition->migrate;
   auto out = made(here, op);
   auto& said = out.call.environment;
-  said["OCF_RESKEY_CRM_meta_migrate_target"] = (leaves ? other : here.self).text;
-  if (leaves) said["OCF_RESKEY_CRM_meta_migrate_source"] = here.self.text;
+  said["OCF_RESKEY_CRM_meta_migrate_target"] = target.text;
+  if (!source.empty()) said["OCF_RESKEY_CRM_meta_migrate_source"] = source.text;
   return out;
 }
 

@@ -31,8 +31,9 @@ struct agent_place { // where agents are on this node, and what it is called
 // `round`: the open round of notices, for the lists that its agent is given; nullptr: none.
 agent_call call_for(const agent_place& here, const instance& what, const blueprint& how, config::action action,
                     const notice_round* round = nullptr);
-// Half of a migration: this node gives it to `other`, or sees whether it has come (`other` is empty then).
-agent_call migration_of(const agent_place& here, const instance& what, const blueprint& how, const node_name& other);
+// Half of a migration: this node is its source and gives it away, or sees whether it has come. Empty: not known.
+agent_call migration_of(const agent_place& here, const instance& what, const blueprint& how, const node_name& source,
+                        const node_name& target);
 agent_call probe_of(const agent_place& here, const instance& what, const blueprint& how);
 agent_call notice_of(const agent_place& here, const instance& what, const blueprint& how, const notice_round& round,
                      command::notice_stage stage);

@@ -217,8 +217,9 @@ void lifecycle::begin(const job& j, instant now, effects& out) {
     bool half = act->action == config::action::stop ? !wanted_.to.empty()
                                                     : act->action == config::action::start && wanted_.arrives;
     c.hands_over = half && act->action == config::action::stop;
-    c.call = half ? migration_of(here_, what_, *wanted_.how, wanted_.to)
-                  : call_for(here_, what_, *wanted_.how, act->action, wanted_.round.get());
+    c.call = c.hands_over ? migration_of(here_, what_, *wanted_.how, here_.self, wanted_.to)
+             : half       ? migration_of(here_, what_, *wanted_.how, wanted_.from, here_.self)
+                          : call_for(here_, what_, *wanted_.how, act->action, wanted_.round.get());
   } else if (auto* n = std::get_if<notice_job>(&j)) {
     c.call = notice_of(here_, what_, *wanted_.how, *wanted_.round, n->what.stage);
   } else if (auto* m = std::get_if<monitor_job>(&j)) {

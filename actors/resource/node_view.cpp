@@ -26,6 +26,7 @@ void node_view::take(const cluster::state& whole) {
   targets_.clear();
   assigned_.clear();
   arrives_at_.clear();
+  comes_from_.clear();
   present_.clear();
   rounds_.clear();
   whole.for_each([this](const auto& key, const auto& entry) {
@@ -102,6 +103,7 @@ void node_view::row(const cluster::row_change<cluster::inventory_key>& c) {
 
 void node_view::row(const cluster::row_change<cluster::holder_key>& c) {
   if (c.key.node != self_) return handed_over(c);
+  if (!c.now || !cluster::arrives(c.now->value)) comes_from_.erase(c.key.resource);
   if (c.now)
     holders_.insert_or_assign(c.key, c.now->value);
   else
@@ -110,6 +112,8 @@ void node_view::row(const cluster::row_change<cluster::holder_key>& c) {
 }
 
 void node_view::handed_over(const cluster::row_change<cluster::holder_key>& c) {
+  if (auto* h = c.now ? nullptr : held({c.key.resource, 0}); h && cluster::arrives(*h))
+    comes_from_.try_emplace(c.key.resource, c.key.node);
   bool arrives = c.now && cluster::arrives(c.now->value);
   auto known = arrives_at_.find(c.key.resource);
   bool there = known != arrives_at_.end() && known->second == c.key.node;
@@ -339,6 +343,7 @@ wanted node_view::want(const instance& what) const {
   out.unseen = h->found && f && agents::ocf::reach_of(f->exit_code) == agents::ocf::reach::node;
   out.act = h->open;
   out.arrives = cluster::arrives(*h);
+  if (auto source = comes_from_.find(what.resource); source != comes_from_.end()) out.from = source->second;
   auto there = arrives_at_.find(what.resource);
   if (h->open && h->open->action == config::action::stop && there != arrives_at_.end()) out.to = there->second;
   if (auto round = rounds_.find(what.resource); round != rounds_.end()) {

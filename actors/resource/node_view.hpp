@@ -127,6 +127,7 @@ private:
   std::map<std::string, config::role> targets_; // an operator's words, by subject
   std::map<resource_name, bool> assigned_;      // to this node, or only elsewhere
   std::map<resource_name, node_name> arrives_at_; // on other nodes: what is handed over to them
+  std::map<resource_name, node_name> comes_from_; // of what arrives here, and has left there
   std::set<node_name> present_;       // nodes that have joined
   std::uint32_t level_ = 1;
   struct open_round {

@@ -68,6 +68,7 @@ struct wanted {
   std::optional<cluster::open_act> act;
   node_name to;         // the open stop hands it over to that node while it runs; empty: it just stops
   bool arrives = false; // the open start only sees whether it has come from another node
+  node_name from;       // that one; empty: this daemon has not seen it leave
   std::optional<upkeep> watch;
   std::shared_ptr<const notice_round> round; // none: no round is open
   std::optional<telling> tell;

@@ -88,22 +88,6 @@ private:
     act(at, action::start, reason::placement);
   }
 
-  // How it can go to another node while it runs. Neither: it is stopped, and started there.
-  struct passage {
-    std::optional<node_name> to;
-    std::optional<wait> soon; // what it needs there is coming up: it is worth the wait, and runs until then
-  };
-  [[nodiscard]] passage live(const cell& at) const {
-    auto& places = sees_.places(r_);
-    if (sees_.is_shot(r_)) return {};
-    if (places.size() != 1 || places[0].node == at.node || sees_.holder(r_, places[0].node)) return {};
-    if (s_.constitution().level < level_of_kinds || cluster::may_be_active(s_, r_).active != 1) return {};
-    if (!cluster::can_migrate(s_, {r_, 0, at.node, cluster::member_of(s_, at.node)->boot})) return {};
-    auto w = sees_.arrival_waits(r_, places[0].node);
-    if (!w) return {places[0].node, {}};
-    return sees_.passes_soon(*w) ? passage{{}, w} : passage{};
-  }
-
   // An act that is on its way. A start that is not wanted any more is taken back if it has not begun.
   void open(const cell& at, const cluster::holder& h) {
     bool unwanted = h.open->action == action::start && !sees_.place(r_, at.node) && !h.open->withdrawn;
@@ -123,14 +107,15 @@ private:
     bool beyond_demotion = (failed && failed->demote) || std::holds_alternative<cluster::stop_failed>(h.now);
     bool demote = h.role == role::promoted && !beyond_demotion;
     if (auto w = destination_waits(at, h); w && !stray) return out_.waits.push_back(*w);
-    if (auto w = sees_.stop_waits(r_, at.node, demote && sees_.stays(r_, at.node), stray)) {
-      out_.waits_for_what_comes |= w->why == hold::predecessor;
+    if (auto w = sees_.stop_waits(r_, at.node, demote && sees_.stays(r_, at.node), stray);
+        w && !sees_.leads_convoy(at)) {
+      out_.waits_for_what_comes |= w->why == hold::predecessor || sees_.bound_for(at);
       return out_.waits.push_back(*w);
     }
     if (auto w = sees_.turn_waits(at, action::stop); w && !demote && !stray) return out_.waits.push_back(*w);
     if (auto w = sees_.guest_waits(at); w && !stray) return out_.waits.push_back(*w);
     if (auto w = sees_.serial_waits(at); w && !demote && !stray) return out_.waits.push_back(*w);
-    auto way = demote || stray ? passage{} : live(at);
+    auto way = demote || stray ? situation::passage{} : sees_.passage_of(at);
     out_.waits_for_what_comes |= way.soon.has_value();
     if (way.soon) return out_.waits.push_back(*way.soon);
     act(at, demote ? action::demote : action::stop, why_down(at, h), way.to);

@@ -355,7 +355,7 @@ bool situation::passes_soon(const wait& first) {
         if (up && !h->open->withdrawn) return true;
         continue;
       }
-      if (h && cluster::arrives(*h)) return true;
+      if (h && is_migrating(w.resource)) return true;
       bool rises = h && p.role == role::promoted && h->role != role::promoted && stays(w.resource, p.node);
       if ((h && !rises) || failures(w.resource, p.node) > 0) continue;
       auto next = rises ? promote_waits(w.resource, p.node) : start_waits(w.resource, p.node);

@@ -51,6 +51,15 @@ public:
   // Another instance of an ordered clone has its turn to start, to be promoted, or to stop (turns.cpp); nullopt: none.
   [[nodiscard]] std::optional<wait> turn_waits(const command::cell& at, config::action what);
 
+  // These three: passages.cpp. How it can go to another node while it runs. Neither: it is stopped, and started there.
+  struct passage {
+    std::optional<node_name> to;
+    std::optional<wait> soon; // what it needs there is coming up: it is worth the wait, and runs until then
+  };
+  [[nodiscard]] passage passage_of(const command::cell& at);
+  [[nodiscard]] std::optional<node_name> bound_for(const command::cell& at) const; // if all that it needs were there
+  [[nodiscard]] bool leads_convoy(const command::cell& at); // it can go now, and all that comes after it will follow
+
   // These three: side_waits.cpp. What has to happen to others first, though no order of starts says so; nullopt: nothing.
   [[nodiscard]] std::optional<wait> serial_waits(const command::cell& at);
   [[nodiscard]] std::optional<wait> capacity_waits(const command::cell& at) const; // before a start
@@ -91,6 +100,7 @@ private:
   [[nodiscard]] const turn& turn_of(const std::vector<resource_name>& instance);
   [[nodiscard]] std::optional<wait> going_waits(const command::cell& at, bool only_demote);
   [[nodiscard]] std::optional<command::cell> first_to_go(command::cell at, const resource_name& to);
+  [[nodiscard]] bool is_migrating(const resource_name& r) const; // and nothing has gone wrong with that
   [[nodiscard]] bool steps_down(const resource_name& r, const node_name& n);
   [[nodiscard]] bool makes_way(const resource_name& r, const node_name& n, const resource_name& to);
   [[nodiscard]] bool goes_now(const resource_name& r, const node_name& n);

@@ -242,11 +242,17 @@ private:
         continue;
       for (auto& [where, now] : up_)
         if (where.first == o.then && now == up::yes && ((!o.same_node && !o.beside) || where.second == on) &&
-            is_known(o.then, where.second, after))
+            is_known(o.then, where.second, after) && !follows_live(a, where, after))
           report(at, "I6",
                  fmt::format("{} on n{} is told to {} while {} runs on n{}", slice, on.value + 1, name_of(a.action),
                              o.then, where.second.value + 1));
     }
+  }
+  // The act is a migration, and this one can move in the same way behind it.
+  static bool follows_live(const command::act& a, const place& behind, const cluster::state& after) {
+    auto node = name_of(behind.second);
+    return cluster::destination_of(a) &&
+           cluster::can_migrate(after, {resource_name{behind.first}, 0, node, cluster::member_of(after, node)->boot});
   }
   // One more than may be, which the cluster did not start: it goes, and whoever needs one has the other, or would as
   // far as anybody knows.
