@@ -42,6 +42,9 @@ static void read_cluster_table(const slot& s, config::cluster& c) {
   in.read("placement", c.placement,
           as_choice<placement>(
               {{"spread", placement::spread}, {"balanced", placement::balanced}, {"packed", placement::packed}}));
+  if (duration lock{}; in.read("shutdown-lock", lock, as_duration(1s, config::longest_shutdown_lock))) c.shutdown_lock = lock;
+  using removal = config::removal_policy;
+  in.read("on-removal", c.on_removal, as_choice<removal>({{"stop", removal::stop}, {"release", removal::release}}));
   if (auto health = in.take("health")) c.health = read_health(*health);
   in.finish();
 }

@@ -89,6 +89,8 @@ table cluster(const config::cluster& c) {
   out.put("stickiness", of(c.stickiness));
   out.put_if(c.fencing == config::fencing_policy::off, "fencing", text("off"));
   out.put_if(c.placement != unsaid.placement, "placement", text(name_of(c.placement)));
+  if (c.shutdown_lock) out.put("shutdown-lock", text_of(*c.shutdown_lock));
+  out.put_if(c.on_removal == config::removal_policy::release, "on-removal", text("release"));
   if (c.health) out.put("health", health(*c.health));
   return out.take();
 }

@@ -51,6 +51,9 @@ std::string text(config::no_quorum_policy p) {
 std::string text(config::mass_loss_policy p) {
   return p == config::mass_loss_policy::wait ? "wait" : "fence";
 }
+std::string text(config::removal_policy p) {
+  return p == config::removal_policy::stop ? "stop" : "release";
+}
 std::string text(config::placement_policy p) {
   return std::string(name_of(p));
 }
@@ -275,6 +278,8 @@ details of_cluster(const config::cluster& a, const config::cluster& b) {
   value(out, "fencing", a.fencing, b.fencing);
   value(out, "stickiness", a.stickiness, b.stickiness);
   value(out, "placement", a.placement, b.placement);
+  value(out, "shutdown-lock", a.shutdown_lock, b.shutdown_lock);
+  value(out, "on-removal", a.on_removal, b.on_removal);
   other(out, "health", a.health, b.health);
   return out;
 }
@@ -291,6 +296,12 @@ void mark_restarts(std::vector<change>& out, const config::cluster& before, cons
   for (auto& c : out) c.restarts = restarts.contains(c.subject) && restarts.at(c.subject);
 }
 
+void mark_releases(std::vector<change>& out) {
+  for (auto& c : out)
+    if (c.kind == change::what::removed && c.subject.starts_with("resource "))
+      c.details.emplace_back("where it runs well it is not stopped, and nobody watches it any more (on-removal)");
+}
+
 } // namespace difference_detail
 
 std::vector<change> difference(const config::cluster& before, const config::cluster& after) {
@@ -301,6 +312,7 @@ std::vector<change> difference(const config::cluster& before, const config::clus
   named(out, "node", before.nodes, after.nodes);
   named(out, "resource", before.resources, after.resources);
   mark_restarts(out, before, after);
+  if (after.on_removal == config::removal_policy::release) mark_releases(out);
   named(out, "group", before.groups, after.groups);
   unnamed(out, before.locations, after.locations, location_text);
   unnamed(out, before.colocations, after.colocations, colocation_text);

@@ -11,7 +11,7 @@ namespace troupe::conf {
 struct change {
   enum class what : std::uint8_t { added, removed, changed } kind{};
   std::string subject;              // "resource db"
-  std::vector<std::string> details; // "start-timeout: 20s -> 30s"; of `changed`
+  std::vector<std::string> details; // "start-timeout: 20s -> 30s"
   bool restarts = false;            // a resource: it is stopped and started where it runs
   bool operator==(const change&) const = default;
 };

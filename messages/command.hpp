@@ -100,6 +100,7 @@ enum class directive_kind : std::uint8_t {
   shutdown, // level 6. Every member that is here is to stop what it runs, and leave; what stands of it are their standbys
 };
 inline constexpr directive_kind last_directive = directive_kind::shutdown;
+inline constexpr std::string_view lock_owner = "shutdown-lock"; // of the orders that the cluster gives itself for that
 struct directive {
   directive_kind kind{};
   std::string subject{};

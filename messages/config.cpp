@@ -49,6 +49,7 @@ bool needs_kinds(const cluster& c) {
   };
   auto node = [](const config::node& n) { return n.witness || n.light || !n.capacity.empty(); };
   return !c.alerts.empty() || !c.access.empty() || std::ranges::any_of(c.nodes, node) ||
+         c.shutdown_lock || c.on_removal != removal_policy::stop ||
          c.health || c.placement != placement_policy::spread || std::ranges::any_of(c.orders, order) ||
          std::ranges::any_of(c.resources, resource) || std::ranges::any_of(c.resources, in_a_group) ||
          std::ranges::any_of(c.devices, [&](const fence_device& d) { return secret(d.params) || shuts_out(d); }) ||

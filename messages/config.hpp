@@ -43,6 +43,7 @@ inline constexpr std::uint32_t max_depth = 255;      // of a monitor
 inline constexpr std::uint32_t max_fence_level = 9;
 inline constexpr std::uint32_t max_fence_retries = 20;
 inline constexpr std::chrono::minutes longest_migration{240};
+inline constexpr std::chrono::hours longest_shutdown_lock{168};
 inline constexpr std::size_t max_alerts = 32;
 inline constexpr std::size_t max_recipients = 16;  // of one alert
 inline constexpr std::size_t max_url = 2'048;      // bytes; also of a recipient
@@ -269,6 +270,7 @@ enum class fencing_policy : std::uint8_t {
 
 enum class no_quorum_policy : std::uint8_t { stop, freeze };
 enum class mass_loss_policy : std::uint8_t { wait, fence };
+enum class removal_policy : std::uint8_t { stop, release }; // of what runs, and is taken out of the configuration
 
 // Which of equally good nodes gets a resource. Whatever it is, none gets more than its capacity.
 enum class placement_policy : std::uint8_t {
@@ -310,8 +312,10 @@ struct cluster {
   std::vector<fence_device> devices;
   std::vector<alert> alerts;
   access_rights access;
-  placement_policy placement = placement_policy::spread; // these two: level_of_kinds
+  placement_policy placement = placement_policy::spread; // from here on: level_of_kinds
   std::optional<health_scores> health;                   // unset: it does not count
+  std::optional<duration> shutdown_lock; // so long services wait for a node that has left in order; unset: they move
+  removal_policy on_removal = removal_policy::stop;
 
   // In config.cpp: every source would make them again.
   cluster();

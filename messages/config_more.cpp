@@ -10,6 +10,7 @@ namespace troupe::config {
 namespace more {
 
 constexpr std::string_view amount_mark = "~="; // before the name of a kind
+constexpr std::chrono::milliseconds lock_unit{1};
 
 void put(parameters& pairs, const amounts& all) {
   // The kind is in the value, as its name may be as long as a name can be.
@@ -117,6 +118,8 @@ parameters take_more(parameters pairs, resource& r) {
 
 parameters with_more(parameters pairs, const cluster& c) {
   if (c.placement != placement_policy::spread) pairs["~placement"] = std::to_string(static_cast<int>(c.placement));
+  if (c.shutdown_lock) pairs["~shutdown-lock"] = std::to_string(*c.shutdown_lock / more::lock_unit);
+  if (c.on_removal == removal_policy::release) pairs["~release"] = "";
   if (c.health) {
     pairs["~red"] = std::to_string(c.health->red.value());
     pairs["~yellow"] = std::to_string(c.health->yellow.value());
@@ -134,6 +137,9 @@ parameters take_more(parameters pairs, cluster& c) {
     auto worth = [&](const char* name) { return score{in.number(name, -score::limit, score::limit).value_or(0)}; };
     c.health = health_scores{score{*red}, worth("~yellow"), worth("~green"), worth("~base")};
   }
+  if (auto units = in.number("~shutdown-lock", 1, longest_shutdown_lock / more::lock_unit))
+    c.shutdown_lock = *units * more::lock_unit;
+  if (in.text("~release")) c.on_removal = removal_policy::release;
   return in.rest(0);
 }
 

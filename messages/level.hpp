@@ -16,6 +16,7 @@
 //    A good start takes back what the agent had against the node. Conditions of locations, what follows a failure, and
 //    what moves while it runs. Light nodes and guests; capacity and health; numbered clones; what is not looked for.
 //    Alerts, kept versions, orders that were denied or have lapsed; a look after maintenance; a stray primary is demoted.
+//    Services that wait for a node that has left; what is released when it is removed.
 #pragma once
 
 #include <cstdint>

@@ -8,7 +8,7 @@ unit_tests += {'executor': [files('executor/executor.test.cpp', 'executor/stage.
   ['quick']]}
 
 # Keys of cluster.toml, carried out by the leader's cores and the kernel.
-unit_tests += {'as-written': [files('as_written_nodes.test.cpp', 'as_written_orders.test.cpp', 'as_written_places.test.cpp'),
+unit_tests += {'as-written': [files('as_written_absence.test.cpp', 'as_written_nodes.test.cpp', 'as_written_orders.test.cpp', 'as_written_places.test.cpp'),
   [supervisor_core_dep, conf_dep,
     declare_dependency(compile_args: '-DTROUPE_EXAMPLES="' + meson.project_source_root() / 'conf/examples"')], ['quick']]}
 

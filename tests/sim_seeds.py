@@ -13,7 +13,8 @@ import sys
 # Few, and always the same: fresh ones are for `tools/sweep`.
 SWEEPS = [(61, 130, "5"), (1001, 1032, "3")]  # (first, last, nodes)
 # What no seed draws by itself: (seed, nodes, draw).
-ASKED_FOR = [(str(seed), nodes, draw) for nodes, draw in (("5", "guests"), ("3", "capacity")) for seed in range(2, 6)]
+ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
+             for nodes, draw in (("5", "guests"), ("3", "capacity"), ("3", "convoys"), ("3", "shutdown-lock"))]
 STRETCH = 70  # seeds of one process: so many that a fault which is seldom drawn is (a sweep fails for one without effect)
 # Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.
 ONCE_FAILED = [

@@ -332,6 +332,45 @@ def test_asked_to_end(c):
     equal(refused, [])  # of an everyday restart nothing reads like a fault
 
 
+def test_services_wait_for_a_reboot(c):
+    """shutdown-lock: they start where they were, unless an operator wants them sooner."""
+    c.form(c.config(services(c), shutdown_lock="1h"))
+    all_run(c)
+    node = where(c, "site")
+    other = next(n for n in c if n.name != node)
+
+    def leave():
+        equal(c[node].machine.signal_daemon(signal.SIGTERM), 0)
+        c.wait("the status tells who waits", lambda: any(p.startswith(f"down until {node} is back") and "site" in p
+                                                         for p in other.says()["pending"]))
+        assert f"it waits for {node}" in other.troupe("why", "site").out
+    leave()
+    c[node].machine.crash()
+    c[node].machine.boot()
+    all_run(c)
+    equal(c.run_log.starts("site"), [node, node])
+    leave()
+    other.order("start", "front")
+    c.wait("it runs elsewhere", lambda: where(c, "site", other) not in (None, node))
+    equal(shots(c), [])
+
+
+def test_released_and_taken_up_again(c):
+    """on-removal: it runs on through a restart of its daemon, and is found when it is configured again."""
+    start(c)
+    node = where(c)
+    without = c.config(services(c).removeprefix(service(c, "db", "ocf:troupe-test:stubborn")), on_removal="release")
+    assert "it is not stopped" in c[node].order("plan", without).out
+    c[node].order("apply", "--yes", without)
+    equal(c[node].machine.signal_daemon(signal.SIGTERM), 0)
+    c[node].machine.start_daemon()
+    c.settled()
+    equal(list(c.run_log.running()["db"]), [node])
+    c[node].order("apply", config(c))
+    all_run(c, db_on=node)
+    equal(c.run_log.starts("db"), [node])
+
+
 def test_leaves_although_its_standby_is_lifted(c):
     """A node that an operator has on standby is asked to end; then the standby is lifted, while a stop is under way."""
     start(c)

@@ -214,6 +214,10 @@ bool leaves_alone(const state& s, const node_name& node) {
   return standby != nullptr && standby->value.owner == node.text && m != nullptr && !is_told_to_go(s, *m);
 }
 
+bool is_shutdown_lock(const directive_key& key, const directive& d) {
+  return key.kind == command::directive_kind::target_role && d.owner == command::lock_owner && !d.to.empty();
+}
+
 std::optional<log_index> unstopped_since(const state& s, const resource_name& r, const node_name& node) {
   std::optional<log_index> first;
   auto& all = s.all<holder_key>();

@@ -124,6 +124,8 @@ const entry<directive>* fencing_ordered(const state& s, const node_name& node);
 bool is_told_to_go(const state& s, const member& m);
 // It leaves in order, by itself, or has left so: its own standby stands until it is back.
 bool leaves_alone(const state& s, const node_name& node);
+// By this order a resource waits for the node `d.to`, which has left so (rules_locks.cpp).
+bool is_shutdown_lock(const directive_key& key, const directive& d);
 
 // The first command after which it could not be stopped there and still is not; nullopt: there is none.
 std::optional<log_index> unstopped_since(const state& s, const resource_name& resource, const node_name& node);

@@ -41,6 +41,11 @@ void take_back_fencing(transaction& t, const node_name& node);
 void shut_down(transaction& t, const command::directive& c);
 void end_shutdown(transaction& t); // if all who were told to go have gone, or come back
 
+// rules_locks.cpp
+void lock_by_standby(transaction& t, const provenance& from, const command::directive& standby);
+std::vector<resource_name> end_locks(transaction& t, const node_name& node); // answers who had waited for it
+void end_unconfigured_locks(transaction& t);
+
 // rules_versions.cpp: before the new one is in force
 void keep_version(transaction& t, const provenance& from, const command::config_set& c);
 

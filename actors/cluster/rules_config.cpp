@@ -111,6 +111,18 @@ void move_holders(transaction& t, const resource_name& resource, log_index befor
   for (auto& key : kept) t.update(key, [&](holder& h) { h.definition = now; });
 }
 
+// `on-removal = "release"`. Only where it is known to run well: what has failed, is under way, or is on a lost node keeps
+// its place [K1], and is stopped.
+void release(transaction& t, const resource_name& resource) {
+  std::vector<holder_key> well;
+  for_each_holder_of(t.now(), resource, [&](const holder_key& key, const holder& h) {
+    auto* m = member_of(t.now(), key.node);
+    auto* up = std::get_if<running>(&h.now);
+    if (m && is_trusted(*m) && m->boot == key.boot && up && up->healthy && !h.open) well.push_back(key);
+  });
+  for (auto& key : well) free_holder(t, key);
+}
+
 void install_resources(transaction& t, const config::cluster& next) {
   auto* before = t.now().find(configuration_key{});
   auto old = before ? before->value.resources : std::map<resource_name, standing>{};
@@ -141,6 +153,7 @@ void install_resources(transaction& t, const config::cluster& next) {
     if (record.resources.contains(name)) continue;
     t.erase(assignment_key{name});
     t.erase(notices_key{name});
+    if (next.on_removal == config::removal_policy::release) release(t, name);
   }
   // What is new may run wherever somebody has not looked yet. Who is lost looks for everything when it joins again.
   bool suspects_too = t.now().constitution().level >= 4;
@@ -235,6 +248,7 @@ void effect(transaction& t, const provenance& from, const command::config_set& c
   auto replaced = replaced_machines(t.now(), c.configuration);
   if (t.now().constitution().level >= level_of_kinds) keep_version(t, from, c);
   install_configuration(t, c.configuration);
+  end_unconfigured_locks(t);
   for (auto& node : replaced) t.update(member_key{node}, [](member& m) { m.machine = {}; });
 }
 
@@ -270,6 +284,7 @@ void effect(transaction& t, const provenance& from, const command::directive& c)
   if (!c.lifted) t.put(key, {c.role, c.to, from.by.user.value_or(from.by.node.text), c.note, c.expires});
   if (c.kind == command::directive_kind::fence && c.lifted) take_back_fencing(t, node_name{c.subject});
   if (c.kind == command::directive_kind::shutdown) shut_down(t, c);
+  if (c.kind == command::directive_kind::standby) lock_by_standby(t, from, c);
 }
 
 // Also of what is no longer configured: its failures outlive it.

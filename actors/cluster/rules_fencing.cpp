@@ -83,6 +83,7 @@ void free_by_proof(transaction& t, const holder_key& key) {
 }
 
 void prove_dead(transaction& t, const node_name& node, log_index boot, config::proof_kind kind) {
+  if (kind != config::proof_kind::reboot) end_locks(t, node);
   std::vector<holder_key> freed;
   std::set<failure_key> unstopped;
   for_each_holder_on(t.now(), node, [&](const holder_key& key, const holder& h) {

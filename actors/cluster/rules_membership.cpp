@@ -213,6 +213,7 @@ void effect(transaction& t, const provenance& from, const command::node_lost& c)
   t.update(charter_key{}, [&](charter& ch) { ch.recent_losses = losses; });
   end_attempts_of(t, c.node, device_call::may_go_on);
   forget_transient(t, c.node);
+  end_locks(t, c.node);
   t.update(member_key{c.node}, [&](member& m) { m.here = lost{now, c.evidence}; });
 }
 

@@ -98,6 +98,7 @@ struct root_state {
 
   std::optional<leaving_step> leaving;
   std::string leaving_why;             // in the log
+  bool leaves_broken = false;          // not by anybody's wish: no service is to wait for it (shutdown-lock)
   bool for_good = false;               // an operator's word: whoever started us is not to start us again
   bool cost_told = false;              // what our going costs the others
   std::optional<cluster::mirror> seen; // while leaving: what is still here

@@ -102,7 +102,9 @@ void drain(root_actor* self) {
     self->state.standby_sent = false;
     self->state.may_drain = env::now_of(self) + leave_again;
   };
-  self->request(state.ledger, caf::infinite, cluster::submit{"node", spoken(self, std::move(d))})
+  auto word = spoken(self, std::move(d));
+  if (state.leaves_broken) word.from.why = reason::recovery;
+  self->request(state.ledger, caf::infinite, cluster::submit{"node", std::move(word)})
       .then([answered](const cluster::told_outcome&) { answered(); }, [answered](const caf::error&) { answered(); });
 }
 
@@ -200,6 +202,7 @@ void leave_without_disk(root_actor* self, const consensus::disk_failed& how) {
   auto why = fmt::format("its data disk {}: {}", how.full ? "is full" : "failed", how.why);
   if (!state.leaving && (!state.ledger || !state.session)) return give_up(self, why);
   say(self, env::log_level::error, why);
+  state.leaves_broken = true;
   begin_leaving(self, std::move(why));
 }
 

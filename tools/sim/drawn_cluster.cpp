@@ -329,9 +329,9 @@ void alert_somebody(config::cluster& c, random_source& random) {
   c.alerts.push_back(std::move(a));
 }
 
-void let_migrate(config::cluster& c) {
+void let_migrate(config::cluster& c, bool in_groups) {
   for (auto& r : c.resources) {
-    auto has = [&](auto& g) { return std::ranges::find(g.members, r.name) != g.members.end(); };
+    auto has = [&](auto& g) { return (g.clone || !in_groups) && std::ranges::count(g.members, r.name) > 0; };
     if (!r.clone && std::ranges::none_of(c.groups, has)) r.migrate = 1min;
   }
 }
@@ -401,15 +401,16 @@ config::cluster draw_cluster(const std::vector<machine_identity>& machines, rand
   if (drawn.has(draw::roles)) follow_the_promoted(c, random);
   if (drawn.has(draw::with_clones)) follow_a_clone(c, random);
   if (drawn.has(draw::alerts)) alert_somebody(c, random);
-  if (drawn.has(draw::migration)) let_migrate(c);
+  if (drawn.has(draw::migration) || drawn.has(draw::convoys)) let_migrate(c, drawn.has(draw::convoys));
+  if (drawn.has(draw::shutdown_lock)) c.shutdown_lock = some(random, 3s, 30s);
   c.nodes.insert(c.nodes.end(), witness.begin(), witness.end());
   return c;
 }
 
-void draw_voters(config::cluster& c, const std::set<node_name>& forgetful, random_source random) {
+void draw_voters(config::cluster& c, const std::set<node_name>& forgetful, random_source random, bool always) {
   auto wanted = (c.nodes.size() & ~std::size_t{1});
   if (std::ranges::any_of(c.nodes, &config::node::light)) return;
-  if (wanted < 2 || wanted > 4 || random.below(3) != 0) return;
+  if (wanted < 2 || wanted > 4 || (!always && random.below(3) != 0)) return;
   std::size_t chosen = 0;
   for (auto& n : c.nodes)
     if (chosen < wanted && !n.witness && !forgetful.contains(n.name)) n.voter = true, ++chosen;

@@ -34,7 +34,7 @@ config::cluster draw_cluster(const std::vector<machine_identity>& machines, rand
                              const draws& drawn = {});
 
 // Some clusters have an even number of voters. Those whose disks forget stay a minority of them.
-void draw_voters(config::cluster& c, const std::set<node_name>& forgetful, random_source random);
+void draw_voters(config::cluster& c, const std::set<node_name>& forgetful, random_source random, bool always = false);
 
 // In some runs each machine has a watchdog, and some resources accept its word.
 bool has_watchdogs(const kernel& k, const draws& drawn);

@@ -43,13 +43,17 @@ enum class draw : std::uint8_t {
   light,          // all nodes but the first three are light ones
   guests,         // so they are, and the last one lives in a machine that the others run
   capacity,       // nodes have little room; a serial order, a numbered clone, a resource that is not looked for
+  convoys,        // members of groups move while they run, too
+  shutdown_lock,  // services wait for a node that has left in order
+  always_even,    // as even_voters, wherever the plan allows it, and not in one run of three
   count_,
 };
 inline constexpr std::array<std::string_view, static_cast<std::size_t>(draw::count_)> draw_names{
     "boot-starts",    "agent-missing", "odd-codes",     "stop-leaves", "fence-lies",  "power-and-plug", "two-supplies",
     "real-times",     "rare-cleanups", "agents-scores", "roles",       "high-scores", "even-voters",    "with-clones",
     "lasting-orders", "wrong-plans",   "everyday",      "deadlines",   "watchdogs",   "witness",        "upgrades",
-    "ping-daemons",   "alerts",        "migration",     "storage",     "light",       "guests",         "capacity"};
+    "ping-daemons",   "alerts",        "migration",     "storage",     "light",       "guests",         "capacity",
+    "convoys",        "shutdown-lock", "always-even"};
 
 // These two are no faults: each makes another cluster of a seed. Some seeds draw them; who asks for one has it in each.
 inline constexpr std::array held_back{draw::witness, draw::migration};

@@ -129,7 +129,8 @@ void world::let_operators_in() {
   };
   auto configuration = draw_cluster(identities_, kernel_.random_for("cluster"), options_.drawn);
   auto forgetful = forgetful_machines(options_.plan);
-  if (options_.drawn.has(draw::even_voters)) draw_voters(configuration, forgetful, kernel_.random_for("voters"));
+  if (options_.drawn.has(draw::even_voters))
+    draw_voters(configuration, forgetful, kernel_.random_for("voters"), options_.drawn.has(draw::always_even));
   if (has_watchdogs(kernel_, options_.drawn)) trust_watchdogs(configuration, kernel_.random_for("watchdogs"));
   if (options_.drawn.has(draw::storage)) {
     rest_on_storage(configuration, kernel_.random_for("storage"));

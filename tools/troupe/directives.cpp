@@ -57,12 +57,13 @@ bool is_promotable(const console::node_status& s, const std::string& subject) {
          });
 }
 
-// What the cluster has stopped of a group after a failure is meant as well; what an operator has, is not.
+// What the cluster has stopped of a group by itself is meant as well; what an operator has, is not.
 std::string lift_own_stops(const options& given, const console::node_status& s) {
   if (!s.cluster) return {};
   for (auto& d : s.cluster->directives) {
     auto line = std::ranges::find(s.cluster->services, resource_name{d.subject}, &console::service_line::resource);
-    bool own = d.kind == directive_kind::target_role && (d.owner == "on-fail" || d.owner == "on-twice");
+    bool own = d.kind == directive_kind::target_role &&
+               (d.owner == "on-fail" || d.owner == "on-twice" || d.owner == command::lock_owner);
     if (!own || line == s.cluster->services.end() || line->group != given.what.subject) continue;
     command::directive lifted{.kind = d.kind, .subject = d.subject, .lifted = true};
     if (auto why = ordered(given, console::order{lifted}); !why.empty()) return d.subject + " stays stopped: " + why;

@@ -47,6 +47,7 @@ public:
     recovered();
     gates();
     rests();
+    locks();
     troubles();
     tickets();
     unguarded();
@@ -69,6 +70,15 @@ private:
   [[nodiscard]] bool is_joined(const node_name& n) const {
     auto* m = cluster::member_of(s_, n);
     return m && m->configured && std::holds_alternative<cluster::joined>(m->here);
+  }
+
+  void locks() {
+    std::map<node_name, std::vector<std::string>> waiting;
+    for (auto& [key, d] : s_.all<cluster::directive_key>())
+      if (cluster::is_shutdown_lock(key, d.value)) waiting[d.value.to].push_back(key.subject);
+    for (auto& [node, names] : waiting)
+      say(fmt::format("down until {} is back, or shutdown-lock is over: {}", node.text, listed(names)),
+          fmt::format("`troupe start NAME` starts one elsewhere now, `troupe standby {}` all", node.text));
   }
 
   void recovered() {
