@@ -20,7 +20,7 @@ import xml.etree.ElementTree as ET
 
 FINE = {"0", "7", "8"}  # of a probe: what it found is no failure
 PLACED = "# note: fence device: "  # only a simulation gives devices a place, and counts them where services are spread
-BEYOND = "no fence device"  # matters to a running cluster, and to no decision that is compared here
+BEYOND = {"no fence device", "two nodes"}  # matter to a running cluster, and to no decision that is compared here
 
 
 def failed(path):
@@ -75,7 +75,7 @@ def judge(troupe, path):
             return Verdict(name, "check fails", [], out.strip().splitlines()[:5])
         run(troupe, "import-cib", path, "--all", "-o", everything)
         features = sorted({line.split(":")[1].strip() for line in everything.read_text().splitlines()
-                           if line.startswith(("# differs: ", PLACED))} - {BEYOND})
+                           if line.startswith(("# differs: ", PLACED))} - BEYOND)
         rc, ours, err = run(troupe, "simulate", "--config", everything, "--status", path, "--json")
         if rc != 0:
             return Verdict(name, "not read back", features, [err.strip()])
@@ -89,7 +89,7 @@ def main():
     parser.add_argument("build", type=pathlib.Path)
     parser.add_argument("cases", nargs="*")
     parser.add_argument("--list", action="store_true", help="tell of each case")
-    o = parser.parse_args()
+    o = parser.parse_intermixed_args()
     folder = pathlib.Path(os.environ.get("TROUPE_SCHEDULER_CASES", o.root / "../shared/scheduler-cases")) / "xml"
     if not folder.is_dir():
         print("skipped: no folder ../shared/scheduler-cases beside the project")

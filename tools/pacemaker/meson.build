@@ -37,7 +37,7 @@ unit_tests += {'simulate': [files('cib/digests.test.cpp', 'cib/from_cib.test.cpp
 
 # `troupe import-cib`; and back, for `simulate --config`.
 import_cib_lib = static_library('import_cib', 'import/containers.cpp', 'import/corosync.cpp', 'import/draft.cpp', 'import/draft_alerts.cpp', 'import/draft_nodes.cpp', 'import/draft_operations.cpp', 'import/draft_resources.cpp', 'import/draft_constraints.cpp',
-  'import/draft_devices.cpp', 'import/draft_storage.cpp', 'import/draft_unsaid.cpp', 'import/draft_locations.cpp', 'import/conditions.cpp', 'import/plugins.cpp', 'import/cluster_toml.cpp', 'import/command.cpp', 'import/cib_of.cpp',
+  'import/draft_devices.cpp', 'import/draft_storage.cpp', 'import/draft_unsaid.cpp', 'import/draft_locations.cpp', 'import/conditions.cpp', 'import/plugins.cpp', 'import/cluster_toml.cpp', 'import/command.cpp', 'import/cib_of.cpp', 'import/taken_status.cpp',
   include_directories: root_inc, dependencies: [simulate_parts_dep, agents_dep, conf_dep, fmt_dep])
 import_cib_dep = declare_dependency(link_with: import_cib_lib, include_directories: root_inc,
   dependencies: [simulate_parts_dep, agents_dep, conf_dep])

@@ -72,7 +72,7 @@ void placer::hand_down(unit_id member) {
   auto group = f_.units[member].parent;
   if (!group.valid() || f_.units[group].kind != resource_kind::group) return;
   auto& members = f_.units[group].children;
-  if (f_.how.members_speak_up && !spoken_up_[group.at()]) {
+  if (f_.how.members_speak_up && f_.resources[f_.units[group].what].members_together && !spoken_up_[group.at()]) {
     spoken_up_[group.at()] = true;
     speak_up(members);
   }

@@ -145,7 +145,9 @@ void importer::read_options() {
     return cib::to_bool(get(names)).value_or(otherwise);
   };
   auto& o = in_.settings;
-  o.by = by_.value_or(cib_.newer ? sched::rules::v3_0 : sched::rules::v2_1);
+  auto has = [&](cib::text features) { return cib::compare_versions(cib_.feature_set, features) >= 0; };
+  auto later = has("3.17") && !has("3.20") ? sched::rules::v2_1_6 : sched::rules::v3_0;
+  o.by = by_.value_or(cib_.newer ? later : sched::rules::v2_1);
   o.symmetric = flag({"symmetric-cluster", "symmetric_cluster"}, true);
   o.quorate = is_true(cib_.have_quorum, true);
   if (cib_.have_quorum.empty()) o.quorate = false;

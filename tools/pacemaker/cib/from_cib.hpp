@@ -195,4 +195,7 @@ sched::role role_named(cib::text name);
 void set_agent(sched::resource& r, cib::text standard, cib::text provider, cib::text type);
 sched::task task_named(cib::text name);
 
+// A location's rule is ignored if it names a role in which nothing has a place; before 3.0 also that of the started.
+bool counts(const cib::scored_rule& rule, sched::rules by);
+
 } // namespace troupe::pacemaker::simulate

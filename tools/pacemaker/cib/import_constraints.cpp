@@ -13,6 +13,11 @@ namespace troupe::pacemaker::simulate {
 using cib::same_text;
 using sched::resource_id;
 
+bool counts(const cib::scored_rule& rule, sched::rules by) {
+  auto role = role_named(rule.role);
+  return rule.role.empty() || role >= (by >= sched::rules::v3_0 ? sched::role::started : sched::role::unpromoted);
+}
+
 void importer::read_constraints() {
   auto in_force = [&](auto& constraint) { return !constraint.lifetime || cib::holds(*constraint.lifetime, context()); };
   for (auto& l : cib_.locations)
@@ -92,10 +97,8 @@ void importer::add_location(sched::constraint_id origin, resource_id what, const
   }
   cib::own_rules rules{cib_, l, in_.resources[what].name, now_};
   for (auto& rule : rules.all()) {
-    if (!rule.role.empty() && role_named(rule.role) == sched::role::unknown) continue;
-    auto limit = role_named(rule.role); // the rule's own: what its constraint says counts without rules only
-    if (limit == sched::role::started || limit == sched::role::stopped) continue; // no limit of what has a place
-    auto rule_role = role_of(rule.role);
+    if (!counts(rule, in_.settings.by)) continue;
+    auto rule_role = role_of(rule.role); // the rule's own: what its constraint says counts without rules only
     auto fixed = score_in(rule.score_text);
     for (auto n : ids_of(in_.nodes)) {
       auto c = context_of(n);
@@ -103,6 +106,7 @@ void importer::add_location(sched::constraint_id origin, resource_id what, const
       auto value = fixed;
       if (!rule.score_attribute.empty()) {
         auto text = c.attribute(rule.score_attribute);
+        if (in_.settings.by >= sched::rules::v3_0 && !(text && cib::to_score(*text))) continue;
         value = text ? score_in(*text) : score::minus_infinity();
         if (text && !cib::to_score(*text))
           warn(fmt::format("{}: {}=\"{}\" of node {} is no score: taken as 0", l.id, rule.score_attribute, *text,

@@ -181,7 +181,8 @@ void importer::read_clone_meta(sched::resource& r, const cib::resource& from, co
     auto n = cib::to_number(*given).value_or(0);
     return static_cast<std::uint32_t>(std::clamp<std::int64_t>(n, 0, static_cast<std::int64_t>(cib::max_instances)));
   };
-  r.unique = flag_in(meta, {"globally-unique", "globally_unique"}, false);
+  bool several = in_.settings.by >= sched::rules::v3_0 && count({"clone-node-max"}) > 1U;
+  r.unique = flag_in(meta, {"globally-unique", "globally_unique"}, several);
   r.interleave = flag_in(meta, {"interleave"}, false);
   r.ordered = flag_in(meta, {"ordered"}, false);
   r.notify = flag_in(meta, {"notify"}, false);

@@ -189,7 +189,7 @@ void importer::read_counts(sched::node_id n, const values& attributes) {
   constexpr cib::text count = "fail-count-", last = "last-failure-", promotion = "master-";
   // By operation since feature set 3.0.13, before that by resource. What is there under the other kind of name is of
   // another time, and nobody reads it. The newest versions know only the former.
-  bool by_operation = in_.settings.by >= sched::rules::v3_0 || cib::compare_versions(cib_.feature_set, "3.0.13") >= 0;
+  bool by_operation = in_.settings.by >= sched::rules::v2_1_6 || cib::compare_versions(cib_.feature_set, "3.0.13") >= 0;
   for (auto& [name, value] : attributes) {
     if (name.starts_with(promotion)) {
       auto who = split(name.substr(promotion.size()));

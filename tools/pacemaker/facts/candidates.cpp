@@ -11,7 +11,7 @@ facts facts_of(const input& in, const cluster_state& s) {
   facts f;
   static_cast<population&>(f) = s;
   auto& o = in.settings;
-  bool newer = o.by >= rules::v3_0;
+  bool newer = o.by >= rules::v2_1_6;
   f.how = {.strategy = o.strategy,
            .node_order = in_table_order(in.nodes),
            .wish_steps = 20'000, // who compares with the peer can wait

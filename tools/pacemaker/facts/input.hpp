@@ -263,7 +263,7 @@ struct failure_count {
 // --- the whole ---
 enum class no_quorum : std::uint8_t { stop, freeze, ignore, demote, suicide };
 
-enum class rules : std::uint8_t { v2_1, v3_0 }; // of which version; what was before 2.1.6 is 2.1, what came since 3.0
+enum class rules : std::uint8_t { v2_1, v2_1_6, v3_0 }; // of which version, and those that follow it
 
 struct options {
   rules by = rules::v2_1;

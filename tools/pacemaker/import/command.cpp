@@ -72,6 +72,13 @@ result<draft> read(const arguments& args) {
     d.notes.push_back({has_device(head.resources), "no fence device",
                        "after the loss of a node what ran there stays down until an operator says that it is off; "
                        "Pacemaker starts nothing without one"});
+  bool two = std::ranges::count(d.cluster.nodes, false, &config::node::light) == 2;
+  if (auto voters = config::electors(d.cluster); two && voters.size() == 1 && args.corosync.empty())
+    d.notes.push_back(
+        {true, "two nodes",
+         fmt::format("only {} votes, and its loss stops the other; both vote where each has a power switch "
+                     "or SBD, or beside a witness",
+                     voters.front().text)});
   for (auto& w : imported.warnings) d.notes.push_back({false, "warning", w});
   if (d.cluster.nodes.empty()) return failure(fmt::format("{}: it names no node", args.cib));
   d.notes = merged(d.notes);

@@ -21,6 +21,7 @@ constexpr std::string_view known_options =
     " fencing-action fencing-enabled fencing-timeout fencing-watchdog-timeout have-watchdog is-managed-default"
     " last-lrm-refresh maintenance-mode no-quorum-policy no_quorum_policy node-health-strategy placement-strategy"
     " node-health-base node-health-green node-health-red node-health-yellow"
+    " shutdown-lock-limit stop-removed-resources"
     " shutdown-lock startup-fencing startup_fencing stonith-action stonith_action stonith-enabled stonith_enabled"
     " stonith-timeout stonith_timeout stop-all-resources stop-orphan-actions stop_orphan_actions"
     " stop-orphan-resources stop_orphan_resources symmetric-cluster symmetric_cluster stonith-watchdog-timeout ";
@@ -110,14 +111,21 @@ void drafter::options() {
   if (!o.concurrent_fencing) remark("concurrent-fencing", "concurrent-fencing=false: nodes are fenced side by side");
   if (!o.startup_probes)
     differs("enable-startup-probes", "enable-startup-probes=false: every node looks for what runs on it");
-  if (!o.stop_orphans) differs("stop-orphan-resources", "stop-orphan-resources=false: what is removed is stopped");
-  if (o.shutdown_lock) differs("shutdown-lock", "shutdown-lock: services move when their node leaves");
+  if (!o.stop_orphans) c.on_removal = config::removal_policy::release;
+  if (o.shutdown_lock) shutdown_lock();
   placement();
   if (o.maintenance) remark("maintenance-mode", "maintenance-mode=true: an operator's word; `troupe maintenance on`");
   if (o.stop_all) remark("stop-all-resources", "stop-all-resources=true: an operator's word; `troupe stop` each");
   for (auto& [option, value] : options)
     if (known_options.find(fmt::format(" {} ", option)) == std::string_view::npos)
       remark("option", fmt::format("option {}={}: no counterpart", option, value));
+}
+
+void drafter::shutdown_lock() {
+  std::chrono::seconds limit{in_.settings.shutdown_lock_limit};
+  bool fits = limit.count() > 0 && limit <= config::longest_shutdown_lock;
+  out_.cluster.shutdown_lock = fits ? limit : config::longest_shutdown_lock;
+  if (!fits) remark("shutdown-lock", "shutdown-lock: services wait for their node for a week at most");
 }
 
 // The cluster's is what most resources have, so that few have to say it.

@@ -66,6 +66,7 @@ private:
 
   // draft.cpp
   void options();
+  void shutdown_lock();
   void stickiness();
   void nodes();
   void attributes(const sched::node& n, config::node& to);
@@ -145,6 +146,7 @@ private:
 
   // draft_locations.cpp
   void locations();
+  std::set<const sched::location*> add_those_of_all_containers(const std::set<sched::constraint_id>& but);
   void add_as_it_is(const sched::location& l, const std::string& what);
   void add_location(const std::string& id, config::location l, bool exclusive);
   void add_rule_of(const cib::constraint& from, const std::string& what, const cib::scored_rule& rule);
@@ -177,5 +179,8 @@ private:
 
 // A name that ours may have: what is no letter, digit, '.', '_' or '-' becomes '-'.
 std::string usable_name(std::string_view name);
+
+// It is a clone or a bundle, or in one.
+bool is_in_clone(const sched::input& in, const sched::resource& r);
 
 } // namespace troupe::pacemaker::import_cib

@@ -182,6 +182,12 @@ void drafter::orders() {
                      o.kind == sched::order_kind::mandatory ? config::order_kind::mandatory
                                                             : config::order_kind::optional,
                      o.symmetrical};
+    if (o.kind == sched::order_kind::optional && in_.resources[o.then].restarts_with_optional) {
+      to.kind = config::order_kind::mandatory;
+      differs("restart-type",
+              fmt::format("{}: mandatory here, so that {} is restarted with {}; it does not run without it", id, then,
+                          first));
+    }
     if (o.kind == sched::order_kind::serialize) to.kind = config::order_kind::serial, to.symmetrical = true;
     if (to.kind == config::order_kind::mandatory && brings_up(*a))
       to.at_least = std::min(o.minimum, config::max_instances);

@@ -38,8 +38,10 @@ std::set<std::string> names_of(const std::vector<config::node>& nodes) {
 void drafter::locations() {
   std::set<sched::constraint_id> with_rules;
   for (auto& s : in_.location_subjects) with_rules.insert(s.origin);
+  auto added = add_those_of_all_containers(with_rules);
   for (auto& l : in_.locations)
-    if (!with_rules.contains(l.origin)) add_as_it_is(l, named(l.what, in_.constraint_names[l.origin.at()]));
+    if (!with_rules.contains(l.origin) && !added.contains(&l))
+      add_as_it_is(l, named(l.what, in_.constraint_names[l.origin.at()]));
   std::map<cib::text, const cib::constraint*> by_id;
   for (auto& l : from_.locations) by_id.emplace(l.id, &l);
   for (auto& s : in_.location_subjects) {
@@ -59,6 +61,29 @@ void drafter::locations() {
   }
   tell_leftovers();
   forbid_what_is_not_allowed();
+}
+
+// Containers are no nodes here. What is said alike of the promotion in each of a bundle's holds wherever they run.
+std::set<const sched::location*> drafter::add_those_of_all_containers(const std::set<sched::constraint_id>& but) {
+  std::set<const sched::location*> added;
+  for (auto& b : in_.bundles) {
+    std::map<sched::node_id, score> sums;
+    for (auto& part : b.parts) sums[part.guest];
+    std::vector<const sched::location*> said;
+    for (auto& l : in_.locations) {
+      if (l.what != b.what || l.in_role != sched::role::promoted || !sums.contains(l.where) || but.contains(l.origin))
+        continue;
+      sums[l.where] += l.weight;
+      said.push_back(&l);
+    }
+    auto name = name_of_.find(in_.resources[b.what].name);
+    auto is_as_first = [&](auto& sum) { return sum.second == sums.begin()->second; };
+    if (said.empty() || name == name_of_.end() || !std::ranges::all_of(sums, is_as_first)) continue;
+    add_location(in_.constraint_names[said.front()->origin.at()],
+                 {name->second, {}, sums.begin()->second, text_of(config::condition{}), {}, true}, false);
+    added.insert(said.begin(), said.end());
+  }
+  return added;
 }
 
 // `what`: our name; empty: it has none, which was said.
@@ -116,13 +141,14 @@ bool drafter::is_zero_on_all_nodes(cib::text attribute) const {
 
 void drafter::add_rule_of(const cib::constraint& from, const std::string& what, const cib::scored_rule& rule) {
   auto role = simulate::role_named(rule.role);
-  if (!rule.role.empty() && role != sched::role::promoted && role != sched::role::unpromoted) return; // as by the peer
+  if (!simulate::counts(rule, in_.settings.by)) return;
   config::location l{what, {}, simulate::score_in(rule.score_text), {}, {}, role == sched::role::promoted};
   l.score_of = rule.score_attribute;
   l.look = !cib::same_text(from["resource-discovery"], "never");
   auto read = *condition_of(rule.when);
   // Health is no part of our file. What is unset would forbid the node, where the CIB has a 0 to begin with.
-  if (l.score_of.starts_with("#health") && in_.settings.symmetric && is_zero_on_all_nodes(l.score_of))
+  bool begins_at_zero = l.score_of.starts_with("#health") && in_.settings.symmetric && is_zero_on_all_nodes(l.score_of);
+  if (begins_at_zero || (!l.score_of.empty() && in_.settings.by >= sched::rules::v3_0)) // there it forbids nothing
     read = and_is_set(std::move(read), l.score_of);
   auto where = of_known_nodes(read, names_of(out_.cluster.nodes));
   if (!where) return; // it speaks of nodes that are not there

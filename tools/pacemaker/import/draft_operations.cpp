@@ -116,8 +116,8 @@ void drafter::monitor(const cib::resource& from, const cib::operation& op, confi
 void drafter::migration(const cib::resource& from, config::resource& to) {
   auto& r = known(from.id);
   if (!r.allow_migrate) return;
-  bool alone = !r.parent.valid() && to.agent.standard == "ocf";
-  if (!alone) return differs("live migration", fmt::format("{}: allow-migrate: it is stopped and started", from.id));
+  if (is_in_clone(in_, r) || to.agent.standard != "ocf")
+    return differs("live migration", fmt::format("{}: allow-migrate: it is stopped and started", from.id));
   duration longest{};
   for (const auto* half : {"migrate_to", "migrate_from"}) {
     settings_of said{from_, from, single(from, half), in_.now};

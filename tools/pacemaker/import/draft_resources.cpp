@@ -23,12 +23,11 @@ bool takes_no_more_than_a_name(cib::text standard) {
   return standard == "systemd" || standard == "lsb" || standard == "service";
 }
 
-// Or is a bundle.
+} // namespace
+
 bool is_in_clone(const sched::input& in, const sched::resource& r) {
   return sched::is_clone_like(r.kind) || (r.parent.valid() && is_in_clone(in, in.resources[r.parent]));
 }
-
-} // namespace
 
 const sched::resource& drafter::known(cib::text id) const {
   return in_.resources[ids_.find(id)->second];
@@ -167,7 +166,6 @@ void drafter::unsaid_meta(const sched::resource& r) {
   if (r.needs == sched::requirement::nothing || (r.needs == sched::requirement::unfencing && !unfenced) ||
       (r.needs == sched::requirement::quorum && in_.settings.fencing))
     differs("requires", fmt::format("{}: requires: no counterpart; what may run elsewhere waits for a proof", r.name));
-  if (r.restarts_with_optional) differs("restart-type", fmt::format("{}: restart-type: no counterpart", r.name));
 }
 
 // --- containers ---

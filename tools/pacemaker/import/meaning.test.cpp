@@ -156,4 +156,53 @@ TEST_CASE("the lock manager gets the agent that leaves fencing to us") {
               "differs: lock manager"));
 }
 
+TEST_CASE("services wait for their node as long as there, and what is removed runs on") {
+  auto lock = option("shutdown-lock", "true");
+  auto d =
+      drafted(cib_with(db, {}, lock + option("shutdown-lock-limit", "20min") + option("stop-removed-resources", "no")));
+  CHECK(notes(d) == "");
+  CHECK(d.cluster.shutdown_lock == 20min);
+  CHECK(d.cluster.on_removal == config::removal_policy::release);
+  d = drafted(cib_with(db, {}, lock));
+  CHECK(d.cluster.shutdown_lock == 168h);
+  CHECK(tells(d, "for a week at most"));
+}
+
+TEST_CASE("a member of a group moves while it runs, unless the group is cloned") {
+  auto group = set_of("group", "g", set_of("meta_attributes", "m", option("allow-migrate", "true")) + db);
+  CHECK(drafted(cib_with(group)).cluster.resources.at(0).migrate == 1min);
+  CHECK(drafted(cib_with(set_of("clone", "c", group))).cluster.resources.at(0).migrate == 0min);
+}
+
+TEST_CASE("an optional order that restarts is a mandatory one, and that is told") {
+  auto d = drafted(
+      cib_with(db + agent_with("app", "Dummy", set_of("meta_attributes", "m", option("restart-type", "restart"))),
+               R"(<rsc_order id="o" first="db" then="app" kind="Optional"/>)"));
+  CHECK(d.cluster.orders.at(0).kind == config::order_kind::mandatory);
+  CHECK(tells(d, "differs: restart-type: o: mandatory here"));
+}
+
+TEST_CASE("what is said alike of all containers of a bundle holds anywhere") {
+  auto bundle = R"(<bundle id="b"><podman image="i" replicas="2" promoted-max="1"/><network control-port="3121"/>)" +
+                db + "</bundle>";
+  auto in = [](const std::string& n) {
+    return R"(<rsc_location rsc="b" role="Promoted" score="7" id="l)" + n + R"(" node="b-)" + n + R"("/>)";
+  };
+  CHECK(places_of(drafted(cib_with(bundle, in("0") + in("1")))) == "db anywhere 7\n");
+  CHECK(tells(drafted(cib_with(bundle, in("0"))), "differs: of what is left out: l0"));
+}
+
+TEST_CASE("of Pacemaker 3 a score that is not set forbids nothing, and a rule may name the role Started") {
+  auto of = [](cib::text features) {
+    auto from = cib_with(db, R"(
+        <rsc_location id="k" rsc="db"><rule id="q" score-attribute="ping"><expression id="d" attribute="rack" operation="defined"/></rule></rsc_location>
+        <rsc_location id="l" rsc="db"><rule id="r" role="Started" score="5"><expression id="e" attribute="#uname" operation="eq" value="n1"/></rule></rsc_location>)");
+    from.newer = true;
+    from.feature_set = features;
+    return places_of(drafted(from));
+  };
+  CHECK(of("3.19.0") == "db rack ping\n");
+  CHECK(of("3.20.0") == "db rack and ping ping\ndb n1 5\n");
+}
+
 } // namespace troupe::pacemaker::import_cib::import_test

@@ -125,7 +125,7 @@ void planner::judge_runnable(action& a) {
 // node has none yet.
 bool planner::unprobed(unit_id u) const {
   auto clone = s_.units[u].clone, whole = u;
-  while (clone.valid() && whole != clone && (in_.settings.by < rules::v3_0 || s_.units[whole].parent != clone))
+  while (clone.valid() && whole != clone && (in_.settings.by < rules::v2_1_6 || s_.units[whole].parent != clone))
     whole = s_.units[whole].parent;
   bool active = !s_.now[whole].running_on.empty();
   if (active || s_.now[u].orphan || !in_.settings.startup_probes) return false;

@@ -184,7 +184,7 @@ private:
   // that of what migrates before it goes.
   std::vector<operation_record> orphaned_monitors(const step& a, const history& h) {
     std::vector<operation_record> list;
-    if (out_.settings.by >= rules::v3_0 || !out_.settings.cancel_orphan_operations ||
+    if (out_.settings.by >= rules::v2_1_6 || !out_.settings.cancel_orphan_operations ||
         !(o_.placement.nodes[a.node].usable() || o_.placement.nodes[a.node].maintenance))
       return list;
     auto& resource = out_.resources[o_.state.units[a.unit].what];

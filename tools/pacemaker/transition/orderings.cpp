@@ -128,7 +128,7 @@ void planner::order_group(unit_id u) {
       order(last, task::start, m, task::start, implies_then | runnable_left, {}, true);
       order(m, task::stop, last, task::stop, restart);
       // One that is new in the middle, or could not run: those after it restart, as far as they can be stopped.
-      if (in_.settings.by >= rules::v3_0 && !s_.now[m].running_on.empty() && s_.now[last].running_on.empty())
+      if (in_.settings.by >= rules::v2_1_6 && !s_.now[m].running_on.empty() && s_.now[last].running_on.empty())
         order(m, task::stop, last, task::start, restart);
       if (promotable) {
         order(last, task::promote, m, task::promote, implies_then | runnable_left, {}, false);
