@@ -73,6 +73,8 @@ ONCE_FAILED = [
     ("65100964", "2", "nothing is done on a node while its fencing goes on (the judge's error)"),
     ("65200440", "2", "who joins anew is fenced from the first level on (the judge's error)"),
     ("65300641", "2", "who has booted alone knows nothing of a maintenance that its log lacks (the judge's error)"),
+    ("71000878", "2", "an executor joined anew while its off went on, and the target's gate did not wait for that"),
+    ("72001951", "3+witness", "the same"),
     ("65301141", "3+witness", "under many cleanups glances never came to the last names"),
     ("65301517", "5", "an on waited behind a long off of another node, and was dropped"),
     ("65101087", "2", "who was told of one stop was owed the end of an earlier one (the judge's error)"),

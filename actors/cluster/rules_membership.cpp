@@ -109,7 +109,9 @@ void effect(transaction& t, const provenance&, const command::node_joined& c) {
     take_back_fencing(t, c.node);
   }
   t.erase(lease_key{c.node});
-  end_attempts_of(t, c.node, device_call::has_ended); // a daemon ends what an earlier one has left
+  // A new daemon ends what an earlier one has left. But on the same boot it may be the same one, whose `off` goes on.
+  bool may_call = same_boot && t.now().constitution().level >= level_of_kinds;
+  end_attempts_of(t, c.node, may_call ? device_call::may_go_on : device_call::has_ended);
   if (!same_boot) forget_transient(t, c.node);
   bool revives = same_boot && was_assumed_dead(before);
   auto boot = same_boot && !revives ? before.boot : t.at();
