@@ -169,7 +169,8 @@ TEST_CASE("import: the version that wrote a CIB shows in its feature set, its sc
   CHECK(rules_of("", "stonith-enabled") == rules::v2_1);
   CHECK(rules_of("", "fencing-enabled") == rules::v3_0);
   CHECK(rules_of("crm_feature_set=\"3.16.2\"", "stonith-enabled") == rules::v2_1);
-  CHECK(rules_of("crm_feature_set=\"3.17.4\"", "stonith-enabled") == rules::v3_0);
+  CHECK(rules_of("crm_feature_set=\"3.17.4\"", "stonith-enabled") == rules::v2_1_6);
+  CHECK(rules_of("crm_feature_set=\"3.20.0\"", "stonith-enabled") == rules::v3_0);
   CHECK(rules_of("validate-with=\"pacemaker-4.0\"", "stonith-enabled") == rules::v3_0);
   CHECK(rules_of("crm_feature_set=\"3.20.0\"", "stonith-enabled", {.by = rules::v2_1}) == rules::v2_1);
 }
