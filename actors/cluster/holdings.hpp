@@ -78,8 +78,6 @@ bool is_stray(const state& s, const holder_key& key);
 bool is_news(const state& s, const command::assignment& a);
 
 // --- what moves while it runs (level 8) ---
-// A stop that relies on there being nothing of its resource on another node hands it over to that one.
-std::optional<node_name> destination_of(const command::act& a);
 // It is wanted to, is well there, and was started as it is configured now.
 bool can_migrate(const state& s, const holder_key& key);
 bool arrives(const holder& h);

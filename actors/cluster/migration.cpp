@@ -1,18 +1,7 @@
 // What moves while it runs: questions about its holders (holdings.hpp).
 #include "actors/cluster/holdings.hpp"
 
-#include <algorithm>
-
 namespace troupe::cluster {
-
-std::optional<node_name> destination_of(const command::act& a) {
-  auto there = std::ranges::find_if(a.ifs, [&](const command::relies_on& r) {
-    return r.kind == command::relies_on::what::cell && r.resource == a.at.resource && r.node != a.at.node &&
-           r.version == log_index{};
-  });
-  bool moves = a.action == config::action::stop && there != a.ifs.end();
-  return moves ? std::optional(there->node) : std::nullopt;
-}
 
 bool can_migrate(const state& s, const holder_key& key) {
   auto* configured = standing_of(s, key.resource);

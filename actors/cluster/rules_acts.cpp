@@ -5,6 +5,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "messages/migration.hpp"
 
 #include <algorithm>
 

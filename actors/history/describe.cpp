@@ -1,5 +1,6 @@
 #include "actors/history/describe.hpp"
 
+#include "messages/migration.hpp"
 #include "messages/promotion.hpp"
 #include "messages/secret_reference.hpp"
 #include "messages/storage_fencing.hpp"
@@ -79,7 +80,11 @@ struct teller {
     }
     return "assigned";
   }
-  std::string operator()(const command::act& c) { return fmt::format("{} {}", name_of(c.action), text_of(c.at)); }
+  std::string operator()(const command::act& c) {
+    if (auto to = destination_of(c))
+      return fmt::format("move {} from {} to {} while it runs", c.at.resource.text, c.at.node.text, to->text);
+    return fmt::format("{} {}", name_of(c.action), text_of(c.at));
+  }
   std::string operator()(const command::withdraw& c) {
     return fmt::format("withdraws act {} of {}", c.act.value, text_of(c.at));
   }

@@ -10,6 +10,7 @@
 #include "actors/supervisor/fence_plan.hpp"
 #include "actors/supervisor/placing.hpp"
 #include "actors/supervisor/undone.hpp"
+#include "messages/migration.hpp"
 
 #include <fmt/format.h>
 
@@ -389,7 +390,7 @@ private:
 
   [[nodiscard]] std::string text_of(const step& one, const command::act* act) const {
     auto &r = one.at.resource.text, &n = one.at.node.text;
-    if (auto to = act ? cluster::destination_of(*act) : std::nullopt)
+    if (auto to = act ? command::destination_of(*act) : std::nullopt)
       return fmt::format("move {} from {} to {} while it runs", r, n, to->text);
     auto* h =
         s_.find(holder_key{one.at.resource, one.at.ordinal, one.at.node, cluster::member_of(s_, one.at.node)->boot});

@@ -202,7 +202,7 @@ private:
     }
   }
 
-  // `to`: it is handed over to that node (cluster::destination_of).
+  // `to`: it is handed over to that node (command::destination_of).
   void act(const cell& at, action what, reason why, const std::optional<node_name>& to = {}) {
     auto session = cluster::acting_session(s_, at.node);
     if (!session) return hold_on(at, hold::not_joined, at.node);
