@@ -26,6 +26,7 @@ def arguments():
     p.add_argument("--keep", default=HERE.parents[1] / "build/scheduler-diff", type=pathlib.Path, help="folder of disagreeing cases")
     p.add_argument("--smallest", default=3, type=int, help="how many to shrink and keep, of each profile (default %(default)s)")
     p.add_argument("--tries", default=400, type=int, help="of removing an element, a case (default %(default)s)")
+    p.add_argument("--actions-only", action="store_true", help="leave out where everything ends up, which takes the peer ten times as long")
     p.add_argument("--jobs", default=2, type=int)
     p.add_argument("--print", action="store_true", help="print the CIBs and compare nothing")
     return p.parse_args()
@@ -72,6 +73,7 @@ def main():
     if peers.use(o.peer) is None:
         print("skipped: no crm_simulate here; Debian's package pacemaker-cli-utils has it")
         return 0
+    peers.ACTIONS_ONLY = o.actions_only
     program = o.bin / "troupe-simulate"
     if not program.exists():
         sys.exit(f"{program} is not there: run tools/build first, or name its folder with --bin")

@@ -19,7 +19,7 @@ pacemaker_transition_lib = static_library('pacemaker_transition',
 pacemaker_transition_dep = declare_dependency(link_with: pacemaker_transition_lib, include_directories: root_inc,
   dependencies: [scheduler_engine_dep, fmt_dep])
 unit_tests += {'scheduler': [files('transition/rules.test.cpp', 'transition/peer_rules.test.cpp',
-  'transition/execution.test.cpp', 'facts/migrations.test.cpp',
+  'transition/execution.test.cpp', 'facts/migrations.test.cpp', 'facts/peer_order.test.cpp',
   'transition/properties.test.cpp', 'transition/transition.test.cpp'), [pacemaker_transition_dep], ['quick']]}
 
 simulate_parts_lib = static_library('simulate_parts',
@@ -33,7 +33,7 @@ simulate_parts_dep = declare_dependency(link_with: simulate_parts_lib, include_d
   dependencies: [pacemaker_transition_dep, pacemaker_cib_dep])
 unit_tests += {'simulate': [files('cib/digests.test.cpp', 'cib/from_cib.test.cpp', 'cib/unusable.test.cpp',
   'cib/constraints.test.cpp', 'cib/order_loops.test.cpp', 'simulate/why.test.cpp', 'simulate/simulate.test.cpp',
-  'simulate/execution.test.cpp', 'simulate/status_json.test.cpp'), [simulate_parts_dep, json_dep], ['quick']]}
+  'simulate/execution.test.cpp', 'simulate/left_over.test.cpp', 'simulate/status_json.test.cpp'), [simulate_parts_dep, json_dep], ['quick']]}
 
 # `troupe import-cib`; and back, for `simulate --config`.
 import_cib_lib = static_library('import_cib', 'import/containers.cpp', 'import/corosync.cpp', 'import/draft.cpp', 'import/draft_alerts.cpp', 'import/draft_nodes.cpp', 'import/draft_operations.cpp', 'import/draft_resources.cpp', 'import/draft_constraints.cpp',

@@ -141,6 +141,7 @@ std::vector<unit_id> placer::assignment_order() const {
   for (auto u : order) wishes[u.at()] = self->first_wishes(u);
   std::vector<node_id> nodes(f_.nodes.size());
   for (auto n : ids_of(f_.nodes)) nodes[alphabetical_[n.at()]] = n;
+  if (!f_.how.node_list.empty()) nodes = f_.how.node_list;
   sort_as_list(nodes, [&](auto a, auto b) { return better_node({}, a, b, {}); });
   std::stable_sort(order.begin(), order.end(), [&](unit_id a, unit_id b) {
     auto pa = f_.resources[f_.units[a].what].priority, pb = f_.resources[f_.units[b].what].priority;
@@ -249,8 +250,13 @@ bool placer::better_node(unit_id u, node_id a, node_id b, node_id active) const 
   return alphabetical_[a.at()] < alphabetical_[b.at()];
 }
 
+const std::vector<node_id>& placer::node_order(unit_id u) const {
+  auto& own = f_.resources[f_.units[u].what].node_order;
+  return own.empty() ? f_.how.node_order : own;
+}
+
 std::vector<node_id> placer::sorted_nodes(unit_id u, node_id active) const {
-  auto nodes = f_.how.node_order;
+  auto nodes = node_order(u);
   std::reverse(nodes.begin(), nodes.end());
   std::erase_if(nodes, [&](auto n) { return row(u)[n.at()] == not_a_candidate; });
   sort_as_list(nodes, [&](node_id a, node_id b) { return better_node(u, a, b, active); });

@@ -97,7 +97,7 @@ node_id placer::limit_by_capacity(unit_id u) {
   if (all.empty()) return {};
   bool fits_somewhere = false;
   node_id most_capable;
-  for (auto n : f_.how.node_order) { // the first of equals
+  for (auto n : node_order(u)) { // the first of equals
     if (row(u)[n.at()] == not_a_candidate || !usable(u, n)) continue;
     if (has_capacity(n, all)) fits_somewhere = true;
     if (!most_capable.valid() || compare_capacity(n, most_capable) < 0) most_capable = n;

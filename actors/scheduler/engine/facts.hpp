@@ -67,7 +67,8 @@ struct resource {
   std::optional<std::int32_t> stickiness{};
   bool critical = true; // what it is with heeds its wishes even while it runs
   std::vector<utilization> uses{};
-  bool members_together = true; // group: colocated
+  bool members_together = true;      // group: colocated
+  std::vector<node_id> node_order{}; // empty: that of the `manner`
 
   // clones, and bundles as clones of their containers
   bool unique = false; // its instances have scores and failures each; those of others are exchangeable
@@ -172,6 +173,7 @@ enum class placement : std::uint8_t { standard, utilization, minimal, balanced }
 struct manner {
   placement strategy = placement::standard;
   std::vector<node_id> node_order{}; // in which nodes are come upon, where their comparison runs in a circle
+  std::vector<node_id> node_list{};  // the same, where it is asked which resource is first; empty: by name
   std::size_t wish_steps = 1'000;    // how far the wishes of one unit's colocations are followed at least
   bool wishes_may_forbid = false;    // a mere wish may leave a node with less than 0, and so out
   bool musts_first = true;           // who must be with something has a word before who would like to, also in a circle

@@ -49,7 +49,7 @@ void placer::assign_bundle(unit_id u) {
     if (r.ip.valid()) assign(r.ip, {});
     if (!r.connection.valid()) continue;
     auto host = out_.units[r.container].node;
-    if (host.valid() && f_.nodes[host].kind == node_kind::remote) { // one connection per remote host: on the same node
+    if (host.valid() && f_.nodes[host].kind != node_kind::cluster) { // both connections to a host begin on one node
       auto via = f_.unit_of[f_.nodes[host].connection];
       with_others_[r.connection.at()].push_back(
           {.dependent = r.connection, .primary = via, .weight = score::limit, .origin = {}});

@@ -24,6 +24,7 @@ private:
   void settle(unit_id u, node_id n, bool forced);
   void unassign(unit_id u);
   void connect_remote(unit_id u);
+  [[nodiscard]] const std::vector<node_id>& node_order(unit_id u) const;
   std::vector<node_id> sorted_nodes(unit_id u, node_id active) const;
   node_id best_node(unit_id u, node_id active) const;
   bool only_best(unit_id u, node_id best) const;

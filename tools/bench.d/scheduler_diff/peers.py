@@ -11,6 +11,7 @@ SECONDS = 5
 
 PEER = shutil.which("crm_simulate") or shutil.which("crm_simulate", path="/usr/sbin:/usr/local/sbin")
 RULES = "2.1"
+ACTIONS_ONLY = False  # the peer does not carry its plan out, which is nine tenths of its time for a large cluster
 
 
 def use(program):
@@ -37,10 +38,12 @@ def compare(cib, ours):
     with tempfile.NamedTemporaryFile("w", suffix=".xml") as f:
         f.write(cib)
         f.flush()
-        code, theirs = _run([PEER, "-S", "-x", f.name])
+        code, theirs = _run([PEER, "-R" if ACTIONS_ONLY else "-S", "-x", f.name])
         if code != 0:
             return None, theirs.strip()
         code, mine = _run([ours, "--cib", f.name, "--rules", RULES])
         if code != 0:
             return [f"+ exit status {code}: {mine.strip()[:200]}"], ""
+    if ACTIONS_ONLY:
+        mine = mine.partition("Revised Cluster Status:")[0]
     return reports.differences(theirs, mine), ""

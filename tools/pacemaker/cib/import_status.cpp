@@ -237,12 +237,12 @@ sched::resource_id importer::orphan(const cib::resource_history& h, cib::text na
   r.orphan = true;
   if (!h.container.empty())
     if (auto c = resources_.find(h.container); c != resources_.end()) r.container = c->second;
-  read_meta(r, cib::evaluate(cib_.resource_defaults, context()));
-  r.target = sched::role::unknown;
   cib::resource as_configured;
   as_configured.standard = h.standard;
   as_configured.provider = h.provider;
   as_configured.agent = h.agent;
+  read_meta(r, cib::evaluate(cib_.resource_defaults, context_for(as_configured)));
+  r.target = sched::role::unknown;
   add_operation_defaults(r, as_configured);
   bool remote = r.remote_connection;
   auto id = add_named(std::move(r));

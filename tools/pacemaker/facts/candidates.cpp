@@ -12,8 +12,10 @@ facts facts_of(const input& in, const cluster_state& s) {
   static_cast<population&>(f) = s;
   auto& o = in.settings;
   bool newer = o.by >= rules::v2_1_6;
+  auto listed = in_list_order(in);
   f.how = {.strategy = o.strategy,
-           .node_order = in_table_order(in.nodes),
+           .node_order = in_table_order(in, listed),
+           .node_list = listed,
            .wish_steps = 20'000, // who compares with the peer can wait
            .wishes_may_forbid = true,
            .musts_first = false,
@@ -35,6 +37,7 @@ facts facts_of(const input& in, const cluster_state& s) {
     f.resources.add(in.resources[r]);
     auto& to = f.resources[r];
     if (!to.stickiness) to.stickiness = o.stickiness;
+    if (o.strategy != placement::standard && !in.bundles.empty()) to.node_order = in_table_order(in, listed, r);
     if (confined_to(in, r).valid()) to.container = {}; // it has no other place anyway
   }
   for (auto& b : in.bundles) {
@@ -68,6 +71,7 @@ public:
   }
 
   score_sheet find() {
+    pass_over_removed_nodes();
     keep_off_guests();
     if (!in_.settings.symmetric) let_guests_connect();
     if (in_.settings.shutdown_lock)
@@ -106,6 +110,13 @@ private:
     out_.give(f_, u, l.where, l.weight.value(), "location", l.origin);
     if (l.probes == discovery::always) return;
     for_each_of(f_, u, [&](unit_id v, bool) { probes(v, l.where) = std::max(probes(v, l.where), l.probes); });
+  }
+
+  // A remote node that only the status knows is no candidate, unless a rule makes it one.
+  void pass_over_removed_nodes() {
+    for (auto n : ids_of(in_.nodes))
+      if (is_removed(in_, n))
+        for (auto u : ids_of(s_.units)) cell(u, n) = not_a_candidate;
   }
 
   // Connections and fence devices never run on a node that is itself connected; what is in a bundle's container stays

@@ -3,6 +3,8 @@
 #include "tools/pacemaker/facts/unpack.hpp"
 
 #include <algorithm>
+#include <map>
+#include <string_view>
 
 namespace troupe::pacemaker {
 
@@ -112,10 +114,14 @@ private:
   unit_id unit_of(const history& h, node_id n) {
     auto u = s_.unit_of[h.what];
     if (!u.valid()) return {};
+    auto& name = in_.resources[h.what].name;
+    if (in_.resources[h.what].orphan) orphans_read_.emplace(name, u);
     auto clone = s_.units[u].clone;
     if (!clone.valid()) return u;
     auto above = s_.units[clone].parent;
     if (above.valid()) { // inside of a bundle: one replica per guest node
+      // Once a host has reported that name, the peer takes what the containers say of it for that orphan's, too.
+      if (auto orphan = orphans_read_.find(name); orphan != orphans_read_.end() && h.number < 0) return orphan->second;
       for (auto& r : s_.replicas)
         if (r.bundle == above && r.guest == n && r.inner.valid()) return primitive_within(s_, r.inner, h.what);
       return {};
@@ -195,6 +201,7 @@ private:
   const input& in_;
   cluster_state& s_;
   std::vector<std::size_t> first_; // of each node's histories
+  std::map<std::string_view, unit_id> orphans_read_;
 };
 
 } // namespace
@@ -241,6 +248,7 @@ cluster_state unpack(const input& in) {
     auto& st = s.now[u];
     if (s.units[u].kind == resource_kind::primitive && !st.running_on.empty() && st.now <= role::stopped)
       st.now = role::started;
+    if (s.units[u].promotable && st.now == role::started) st.now = role::unpromoted; // it came by a migration
   }
   apply_tickets(in, s);
   for (auto u : ids_of(s.units)) {

@@ -70,6 +70,10 @@ private:
       judge_result(op);
     else
       judge_expired(op);
+    if (old && failed_result(op) && masked_probe(op)) { // it is not there, and is looked for again
+      st_.now = role::unknown;
+      return;
+    }
     if (old && failed_result(op) && op.interval_ms > 0) {
       if (s_.nodes[n_].unclean) return failed(op); // to be fenced: no monitor begins there that could find all well
       s_.lapsed.push_back({u_, n_, op.what, op.interval_ms});

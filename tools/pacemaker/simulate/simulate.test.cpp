@@ -37,6 +37,36 @@ TEST_CASE("instances: a container's own address says nothing about its turn") {
   CHECK(does(imported_from(text), "Move       box-podman-0 ( n2 -> n3 )"));
 }
 
+const std::string a_disk_device =
+    R"(<primitive id="st" class="stonith" type="fence_scsi">)" + meta("provides", "unfencing") + "</primitive>";
+
+TEST_CASE("unfencing: what is unmanaged is not restarted for it, and so keeps nothing from starting again") {
+  auto i = read_cib({.constraints = R"(<rsc_order id="o" first="db" then="a"/>)" + located("a", "n1", "100"),
+                     .resources = a_disk_device + primitive("db", "D", meta("is-managed", "false")),
+                     .on_n1 = started("db") + started("a"),
+                     .fencing = true});
+  CHECK(does(i, "Restart    a ( n1 )"));
+}
+
+TEST_CASE("unfencing: nothing is looked for in a guest that is down, so it is not let in for that") {
+  std::string elsewhere;
+  for (const char* r : {"a", "b", "c"}) elsewhere += located(r, "far", "-INFINITY");
+  auto i = read_cib({.constraints = elsewhere, .resources = a_disk_device + way_to_far, .fencing = true});
+  CHECK(does(i, "Fence (on) n1"));
+  CHECK_FALSE(does(i, "Fence (on) far"));
+}
+
+TEST_CASE("bundles: a container on a guest is connected to from that guest's host") {
+  for (const std::string host : {"n1", "n2"}) {
+    auto i = read_cib(
+        {.constraints = located("vm", host, "INFINITY") + located("box", "far", "INFINITY"),
+         .resources = primitive("vm", "V", meta("remote-node", "far")) + box(primitive("inner", "D"), "replicas=\"1\""),
+         .has_three = false});
+    CHECK(does(i, "Start      box-podman-0 ( far )"));
+    CHECK(does(i, ("Start      box-0 ( " + host + " )").c_str()));
+  }
+}
+
 TEST_CASE("bundles: a container may run on a guest, if there is nothing inside of it that would be connected to") {
   for (bool something : {false, true}) {
     auto i =

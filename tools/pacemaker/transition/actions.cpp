@@ -121,16 +121,27 @@ void planner::judge_runnable(action& a) {
   }
 }
 
-// A start waits for the probes on all nodes, unless it is active; in older versions, unless any instance is. A joining
-// node has none yet.
+// A start waits for the probes on all nodes, unless it is active. A joining node has none yet. In older versions all of
+// a clone waits for what is probed of it and is not active: of a unique one each instance is, else the first.
 bool planner::unprobed(unit_id u) const {
-  auto clone = s_.units[u].clone, whole = u;
-  while (clone.valid() && whole != clone && (in_.settings.by < rules::v2_1_6 || s_.units[whole].parent != clone))
-    whole = s_.units[whole].parent;
-  bool active = !s_.now[whole].running_on.empty();
-  if (active || s_.now[u].orphan || !in_.settings.startup_probes) return false;
-  for (auto n : ids_of(in_.nodes))
-    if (s_.nodes[n].pending && in_.nodes[n].kind == node_kind::cluster && probe_due(u, n)) return true;
+  if (s_.now[u].orphan || !in_.settings.startup_probes) return false;
+  auto awaited = [&](unit_id whole, unit_id probed) {
+    if (!s_.now[whole].running_on.empty()) return false;
+    for (auto n : ids_of(in_.nodes))
+      if (s_.nodes[n].pending && in_.nodes[n].kind == node_kind::cluster && probe_due(probed, n)) return true;
+    return false;
+  };
+  auto clone = s_.units[u].clone;
+  if (!clone.valid()) return awaited(u, u);
+  if (in_.settings.by >= rules::v2_1_6) return awaited(s_.units[u].parent == clone ? u : s_.units[u].parent, u);
+  if (std::ranges::none_of(s_.nodes, [](auto& n) { return n.pending; })) return false;
+  for (auto instance : s_.units[clone].children) {
+    auto& members = s_.units[instance].children;
+    if (members.empty() ? awaited(instance, instance)
+                        : std::ranges::any_of(members, [&](auto m) { return awaited(m, m); }))
+      return true;
+    if (!s_.units[u].unique) break;
+  }
   return false;
 }
 
@@ -159,6 +170,13 @@ bool planner::may_migrate(unit_id u, node_id from, node_id to) const {
 definition planner::definition_of(unit_id u, node_id n) const {
   auto at = changed_.find({u, n});
   return at == changed_.end() ? definition::same : at->second;
+}
+
+// In older versions what has another definition now counts as a new start, and so does not come up again in a freeze.
+bool planner::is_frozen_out(unit_id u, node_id current) const {
+  auto& o = in_.settings;
+  return o.by < rules::v2_1_6 && !o.quorate && o.without_quorum == no_quorum::freeze && a_.units[u].managed &&
+         s_.needs[s_.units[u].what.at()] != requirement::nothing && definition_of(u, current) == definition::changed;
 }
 
 void planner::make_primitive(unit_id u) {
@@ -219,6 +237,11 @@ void planner::make_primitive(unit_id u) {
     } else if (changed == definition::reloadable) {
       reload = true;
     }
+  }
+  if (current.valid() && chosen.node.valid() && is_frozen_out(u, current)) {
+    auto& start = plan_.actions[make(u, task::start, chosen.node, true)];
+    start.runnable = false;
+    start.reason = "quorum freeze";
   }
   // Down and up again to the present role: optional, unless something asks for a restart.
   bring_down(u, now, role::stopped, !need_stop);

@@ -99,7 +99,7 @@ void planner::unfence_nodes() {
     for (auto u : ids_of(s_.units))
       for (auto id : plan_.of_unit[u.at()]) {
         auto& a = plan_.actions[id];
-        if (a.node != n) continue;
+        if (a.node != n || !a_.units[u].managed) continue;
         if (a.what == task::start && waits_for_unfencing(u)) order(on, id, implies_then);
         if (a.what == task::stop && s_.needs[s_.units[u].what.at()] == requirement::unfencing) order(id, on, holds_up);
       }

@@ -40,6 +40,7 @@ private:
   };
   void look_into(unit_id u, activity& found) const;
   action_id mark(unit_id u, task what, bool optional, bool runnable);
+  [[nodiscard]] bool is_frozen_out(unit_id u, node_id current) const;
   [[nodiscard]] bool unprobed(unit_id u) const;
   [[nodiscard]] bool probe_due(unit_id u, node_id n) const;
   definition definition_of(unit_id u, node_id n) const;

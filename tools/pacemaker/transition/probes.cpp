@@ -106,8 +106,7 @@ private:
     auto& r = in_.resources[s_.units[u].what];
     if (r.container.valid() && !r.remote_connection) return; // its container tells
     if (!probe_due(in_, s_, o_.placement, u, n)) return;
-    bool guest = in_.nodes[n].kind == node_kind::guest;
-    if (guest && (has_guests_[s_.units[u].what.at()] || guest_goes_down(in_, s_, o_.placement, n))) return;
+    if (in_.nodes[n].kind == node_kind::guest && has_guests_[s_.units[u].what.at()]) return;
     if (reachable(n)) to_.push_back({.unit = u, .node = n, .what = task::monitor});
   }
 
@@ -137,6 +136,7 @@ bool probe_due(const input& in, const cluster_state& s, const assignment& a, uni
   if (!in.settings.startup_probes || s.now[u].orphan || !in.nodes[n].discovery) return false;
   if (!(s.nodes[n].online || a.nodes[n].online) || a.nodes[n].unclean) return false;
   if (!r.isolated_ok && in.nodes[n].kind != node_kind::cluster) return false;
+  if (in.nodes[n].kind == node_kind::guest && guest_goes_down(in, s, a, n)) return false;
   auto& modes = s.probes[u.at()];
   auto mode = modes.empty() ? discovery::always : modes[n.at()];
   if (mode == discovery::never || (mode != discovery::exclusive && looked_for_exclusively(in, s, u))) return false;
