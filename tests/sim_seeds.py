@@ -98,6 +98,7 @@ ONCE_FAILED = [
     ("67300097", "2", "a primary that was to be stopped waited for a slow dependent (the judge's error)"),
     ("67302248", "3+witness", "late-margin was counted from a reading after the off (the judge's error)"),
     ("67302359", "4", "a stray instance waited for a dependent that was slow to start (the judge's error)"),
+    ("84000057", "4+always-even", "no monitor runs beside a stop from before a maintenance (the judge's error)"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.

@@ -114,6 +114,7 @@ private:
       if (key.resource.text != slice || key.node != name_of(e.on)) continue;
       auto* up = std::get_if<cluster::running>(&h.value.now);
       if (!up || !up->healthy) return true; // noticed
+      if (h.value.open) return true;        // an act from before is under way, and no monitor runs beside it
       if (at < e.due) return false;
       report(at, "I14",
              fmt::format("{} has ended on {} at {}, in maintenance, and nobody has noticed", slice, key.node.text,

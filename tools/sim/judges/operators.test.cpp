@@ -180,6 +180,20 @@ TEST_CASE("I14: maintenance") {
   }
 }
 
+TEST_CASE("I14: nobody has to notice an end while a stop from before the maintenance is under way") {
+  auto with = cluster::test::three_nodes();
+  with.resources[0].monitors.push_back({10s, 5s, {}, 0});
+  court c(maintenance_kept(), with);
+  c.start("db", n1);
+  c.act(config::action::stop, "db", "n1");
+  command::directive d{.kind = command::directive_kind::maintenance, .subject = "db"};
+  CHECK(c.log.operator_says(d) == refusal::none);
+  c.tell(d);
+  c.truth(truth_kind::service_stopped, n1, "db", std::string(by_hand));
+  pass(c, 60s);
+  CHECK(c.verdict().empty());
+}
+
 TEST_CASE("I2: what was told of orders") {
   court c(kept_word());
   command::directive d{.subject = "n1", .note = "request 7"};
