@@ -6,6 +6,8 @@ from . import machines, stomp, writer
 from .service import ADDRESS, Service
 
 COOKIE = "/var/lib/rabbitmq/.erlang.cookie"
+# The most messages that a reader can get without acknowledging one. Unless asked, a quorum queue stops at 2,000.
+MAX_UNTOLD = 65_535
 # Brokers and their tools share two processors here: none may spin while it waits.
 FRUGAL = "".join(f'{which}_ERL_ARGS="+S 1 +sbwt none +sbwtdcpu none +sbwtdio none"\n'
                  for which in ("SERVER_ADDITIONAL", "CTL"))
@@ -52,7 +54,7 @@ class Rabbit(Service):
         with stomp.connect(ADDRESS, 60) as line:
             line.send("SEND", {**self.queue, "persistent": "true", "receipt": "it"}, str(mark))
             line.expect("RECEIPT")
-            line.send("SUBSCRIBE", {**self.queue, "id": "all", "ack": "client"})
+            line.send("SUBSCRIBE", {**self.queue, "id": "all", "ack": "client", "prefetch-count": str(MAX_UNTOLD)})
             while mark not in found:
                 found.add(int(line.expect("MESSAGE")))
         return acknowledged - found
