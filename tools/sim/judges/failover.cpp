@@ -31,6 +31,7 @@ public:
     weather_.struck(at, f);
     std::visit(
         [&](const auto& kind) {
+          if constexpr (requires { kind.asked_by; }) cannot_ask_.insert(kind.asked_by.begin(), kind.asked_by.end());
           if constexpr (requires { kind.replaceable; })
             if (kind.replaceable || !kind.asked_by.empty()) return void(first_fails_ = true); // another way is tried
           if constexpr (requires { kind.target; }) devices_until_ = std::max(devices_until_, at + f.lasts);
@@ -57,7 +58,7 @@ public:
     if (event.kind == truth_kind::service_started) missing_.erase(event.slice);
     bool gone = event.kind == truth_kind::service_stopped && event.detail == "power off" &&
                 silent_.contains(event.machine) && all_calm(event.machine, event.at);
-    if (gone && stands_alone(*configuration(), event.slice))
+    if (gone && somebody_can_fence(event.machine) && stands_alone(*configuration(), event.slice))
       missing_[event.slice] = {event.at, event.at + given_up_within(event.machine) + first_device() + started_within,
                                event.machine};
   }
@@ -95,6 +96,12 @@ private:
 
   [[nodiscard]] bool voters_left(machine_index but) const { return voters_.size() > (voters_.contains(but) ? 1U : 0U); }
   [[nodiscard]] bool is_half(machine_index m) const { return voters_.size() == 2 && voters_.contains(m); }
+  // A witness calls no device.
+  [[nodiscard]] bool somebody_can_fence(machine_index lost) const {
+    return std::ranges::any_of(configuration()->nodes, [&](auto& n) {
+      return !n.witness && machine_of(n.name) != lost && !cannot_ask_.contains(n.name);
+    });
+  }
   [[nodiscard]] duration given_up_within(machine_index lost) const {
     return 2 * configuration()->tolerate + noticed_within + (is_half(lost) ? proved_within : duration{});
   }
@@ -145,6 +152,7 @@ private:
   std::set<machine_index> without_vote_; // its disk has failed: until it has left, however long that takes
   instant devices_until_{};
   bool first_fails_ = false; // until the end of the faults
+  std::set<node_name> cannot_ask_; // their way to the devices is cut, for as long
   bool directed_ = false;
   std::set<machine_index> members_, voters_;
   std::set<std::string> failed_; // somewhere: their starts are paced

@@ -138,6 +138,24 @@ TEST_CASE("I14: an instance that went with its machine") {
   CHECK(c.verdict() == expected);
 }
 
+TEST_CASE("I14: the word of an instance that went with its machine waits for a notice from before") {
+  auto with = cluster::test::three_nodes();
+  with.resources[1].clone = config::clone_options{};
+  with.resources[1].clone->notify = true;
+  court c(told_after(), with);
+  for (auto m : {n1, n2}) c.start("redis", m);
+  c.judge->operation({c.now, n1, 1, "redis", "notice-1.1", "notify", {}, {}, "post-start"});
+  c.now += 30s;
+  c.truth(truth_kind::service_stopped, n2, "redis", "power off");
+  c.now += 50s;
+  c.judge->actors(c.now, n1, {});
+  CHECK(c.verdict().empty());
+  c.judge->operation({c.now, n1, 1, "redis", "notice-1.1", "notify", {}, 143, "post-start"});
+  c.now += 50s;
+  c.judge->actors(c.now, n1, {});
+  CHECK(c.verdict() == "I14 n1 was not told that another redis went with its machine at 91.000000s");
+}
+
 TEST_CASE("I14: failures, and the starts after them") {
   court c(failures_pause());
   for (int i = 0; i < 5; ++i) {

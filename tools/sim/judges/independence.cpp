@@ -45,7 +45,9 @@ public:
     waiting_[event.slice] = {event.at, event.at + bound + a_moment, event.machine, died ? "died" : "lost its role"};
     // Its node hears of the end of its processes, and looks at once; less soon for what ends again and again.
     auto& before = ended_[event.slice];
-    if (died && (before == instant{} || before + calm_before < event.at))
+    // Its processes are watched anew when the report of an act is in the log.
+    bool watched = !acted_on_.contains({event.slice, event.machine});
+    if (died && watched && (before == instant{} || before + calm_before < event.at))
       unseen_[event.slice] = {event.at, event.at + looked_at_within, event.machine, "died"};
     before = event.at;
   }
@@ -55,6 +57,7 @@ public:
       unseen_.erase(died);
     bool act = op.scope.find_first_not_of("0123456789") == std::string::npos;
     if (!act) return;
+    acted_on_.insert({op.slice, op.machine});
     if (!op.began()) return void(busy_.erase({op.slice, op.machine}));
     busy_[{op.slice, op.machine}] = op.at;
     std::erase_if(waiting_, [&](auto& w) { return w.first == op.slice || comes_after(w.first, op.slice); });
@@ -80,10 +83,15 @@ private:
           given_up_.insert({key.resource.text, machine_of(key.node)});
       }
     }
+    if (const auto* r = std::get_if<command::report>(&what.what))
+      for (const auto& item : r->items)
+        std::visit([&](auto& i) { acted_on_.erase({i.resource.text, machine_of(r->node)}); }, item);
     directed_.clear();
     for (auto& [key, directive] : after.all<cluster::directive_key>()) directed_.insert(key.subject);
     for (auto& [key, attempt] : after.all<cluster::attempt_key>()) // [K7]
       if (attempt.value.ended == cluster::attempt::end::open) directed_.insert(key.target.text);
+    for (const auto& [key, member] : after.all<cluster::member_key>()) // and after it, while its call may land
+      if (after.now() < member.value.acts_from) directed_.insert(key.node.text);
     judge_due(at);
   }
 
@@ -153,6 +161,7 @@ private:
   std::set<std::string> directed_;      // whom a directive or a fencing is for
   using instance = std::pair<std::string, machine_index>;
   std::set<instance> given_up_;      // no monitor looks: it could not be stopped, or may be demoted for its stop
+  std::set<instance> acted_on_;      // and not reported yet
   std::map<instance, instant> busy_; // an act of it is under way
   std::map<std::string, death> waiting_, unseen_;
   std::map<std::string, instant> ended_; // last

@@ -198,6 +198,28 @@ TEST_CASE("I3: what the system has started twice") {
   }
 }
 
+TEST_CASE("I3: what the system has started waits for the stop of a later member of its group, not of an earlier one") {
+  auto with = cluster::test::three_nodes();
+  with.resources[1].clone.reset();
+  with.resources[1].promotable.reset();
+  const resource_name db{"db"}, redis{"redis"};
+  std::string expected;
+  SUBCASE("later") { with.groups.push_back({config::group_name{"both"}, {db, redis}, {}}); }
+  SUBCASE("earlier") {
+    with.groups.push_back({config::group_name{"both"}, {redis, db}, {}});
+    expected = "I3 db runs on n1 n2: the system has started it on n2, and nothing ends it";
+  }
+  court c(found_twice(), with);
+  c.start("db", n1);
+  c.start("redis", n2);
+  c.act(config::action::stop, "redis", "n2");
+  c.truth(truth_kind::service_started, n2, "db", std::string(system_started));
+  c.log.probe("n2", "db", command::finding::started);
+  c.tell(command::report{node_name{"n2"}, c.log.session("n2"), 1, {command::probed{db, 0, command::finding::started, 0}}});
+  pass(c, 20s);
+  CHECK(c.verdict() == expected);
+}
+
 TEST_CASE("I7: what does not run at the end, what is open, and what does not come to rest") {
   court c(recovery());
   c.now = instant{175s};
@@ -249,6 +271,39 @@ TEST_CASE("I8: a service that died, and nothing was done") {
     c.judge->at_end(c.now + 60s);
     CHECK(c.verdict().empty());
   }
+}
+
+TEST_CASE("I8: what dies between the end of an act and its report is left to its next monitor") {
+  auto with = cluster::test::three_nodes();
+  with.resources[0].monitors.push_back({10s, 5s, {}, 0});
+  court c(independence(), with);
+  auto scope = c.act(config::action::start, "db", "n1");
+  c.begins(n1, "db", scope, "start");
+  c.truth(truth_kind::service_started, n1, "db");
+  c.ends(n1, "db", scope, "start");
+  c.truth(truth_kind::service_stopped, n1, "db", "died");
+  c.done("db", "n1");
+  pass(c, 10s);
+  CHECK(c.verdict().empty());
+  pass(c, 20s);
+  CHECK(c.verdict() == "I8 db died on n1 at 61.000000s and nothing was done about it");
+}
+
+TEST_CASE("I8: nothing is done on a node while the call of a fencing that was taken back may land") {
+  auto with = cluster::test::three_nodes();
+  with.resources[0].monitors.push_back({10s, 5s, {}, 0});
+  with.late_margin = 100s;
+  court c(independence(), with);
+  c.start("db", n1);
+  REQUIRE(c.log.operator_says(command::fence_attempt{node_name{"n1"}, c.log.node("n1").boot, node_name{"n2"},
+                                                     c.log.session("n2"), 1}) == refusal::none);
+  c.tell();
+  REQUIRE(c.log.say(command::fence_failed{node_name{"n1"}, c.log.last.answer.index, "taken back"}) == refusal::none);
+  c.tell();
+  c.truth(truth_kind::service_stopped, n1, "db", "died");
+  c.begins(n1, "db", "monitor-1.1", "monitor");
+  pass(c, 60s);
+  CHECK(c.verdict().empty());
 }
 
 TEST_CASE("I10 and I11: mailboxes, halts and broken assertions") {

@@ -34,7 +34,7 @@ public:
     if (r == c.resources.end() || r->monitors.empty() || is_clone(c, event.slice)) return;
     duration bound{};
     for (auto& m : r->monitors) bound = std::max(bound, (m.tolerate_failures + 1) * (m.interval + m.timeout));
-    ended_[event.slice] = {event.at, event.at + bound + time_to_tell, event.machine};
+    ended_[event.slice] = {event.at, event.at, bound + time_to_tell, event.machine};
   }
 
   void logged(const log_line& line) override {
@@ -64,7 +64,9 @@ private:
   }
 
   struct ending {
-    instant at, due;
+    instant at;
+    instant watched_since; // no monitor runs beside an act from before the maintenance
+    duration noticed_within;
     machine_index on;
   };
 
@@ -100,10 +102,11 @@ private:
                fmt::format("{} on {} is told to {}, and has been in maintenance since {}", a->at.resource.text,
                            a->at.node.text, name_of(a->action), show_time(since->at)));
     }
-    std::erase_if(ended_, [&](auto& e) { return is_settled(at, e.first, e.second, after); });
+    for (auto e = ended_.begin(); e != ended_.end();)
+      e = is_settled(at, e->first, e->second, after) ? ended_.erase(e) : std::next(e);
   }
 
-  bool is_settled(instant at, const std::string& slice, const ending& e, const cluster::state& after) {
+  bool is_settled(instant at, const std::string& slice, ending& e, const cluster::state& after) {
     auto since = maintained(slice, name_of(e.on));
     bool judged = since && since->at <= e.at && weather_.network_calm(at, calm_for_maintenance) &&
                   weather_.disks_calm(at, calm_for_maintenance) &&
@@ -114,8 +117,8 @@ private:
       if (key.resource.text != slice || key.node != name_of(e.on)) continue;
       auto* up = std::get_if<cluster::running>(&h.value.now);
       if (!up || !up->healthy) return true; // noticed
-      if (h.value.open) return true;        // an act from before is under way, and no monitor runs beside it
-      if (at < e.due) return false;
+      if (h.value.open) e.watched_since = at;
+      if (at < e.watched_since + e.noticed_within) return false;
       report(at, "I14",
              fmt::format("{} has ended on {} at {}, in maintenance, and nobody has noticed", slice, key.node.text,
                          show_time(e.at)));

@@ -180,7 +180,7 @@ TEST_CASE("I14: maintenance") {
   }
 }
 
-TEST_CASE("I14: nobody has to notice an end while a stop from before the maintenance is under way") {
+TEST_CASE("I14: an end has to be noticed only when an act from before the maintenance is over") {
   auto with = cluster::test::three_nodes();
   with.resources[0].monitors.push_back({10s, 5s, {}, 0});
   court c(maintenance_kept(), with);
@@ -192,6 +192,11 @@ TEST_CASE("I14: nobody has to notice an end while a stop from before the mainten
   c.truth(truth_kind::service_stopped, n1, "db", std::string(by_hand));
   pass(c, 60s);
   CHECK(c.verdict().empty());
+  c.done("db", "n1", act_end::not_run);
+  pass(c, 10s);
+  CHECK(c.verdict().empty());
+  pass(c, 60s);
+  CHECK(c.verdict() == "I14 db has ended on n1 at 61.000000s, in maintenance, and nobody has noticed");
 }
 
 TEST_CASE("I2: what was told of orders") {

@@ -185,6 +185,26 @@ TEST_CASE("I6: who is alone stops in order, too") {
   }
 }
 
+TEST_CASE("I6: a node that is alone heeds the orders that it has read") {
+  auto with = cluster::test::three_nodes();
+  court c(order_and_place(), with);
+  c.start("db", n1);
+  c.start("redis", n1);
+  with.orders.push_back(
+      {"db", config::action::start, "redis", config::action::start, config::order_kind::mandatory, true});
+  command::command change{.what = command::config_set{c.log.s.version_of(cluster::configuration_key{}), with}};
+  REQUIRE(c.log.operator_says(change.what) == refusal::none);
+  auto reader = n1;
+  std::string expected = "I6 n1 is alone and stops db while redis runs there";
+  SUBCASE("read") {}
+  SUBCASE("not read") { reader = n2, expected.clear(); }
+  c.judge->applied(c.now, reader, {{}, c.log.last.answer.index, {}, {}, refusal::none, &change, &c.log.s});
+  c.now += 10s;
+  c.logged("executor", "stops 2 instances by itself: no leader was heard for 4s", n1);
+  c.begins(n1, "db", "alone-7.1", "stop");
+  CHECK(c.verdict() == expected);
+}
+
 TEST_CASE("I6: more than a node has, out of turn, and where nobody is to look") {
   auto c = cluster::test::three_nodes();
   for (auto& r : c.resources) r.uses["cpu"] = 3;

@@ -133,6 +133,7 @@ private:
     for (auto& [o, since] : order_)
       if (o.first == op.slice && o.both_ways && in_force(since, op.at) && state_of(o.then, op.machine) == up::yes &&
           !tried_.contains({o.then, op.machine}) && !in_circle(o.then, o.first) && !maintained(o.then, op.machine) &&
+          read_.knew(op.machine, ordered_by_.at(o)) &&
           read_.knew(op.machine, last_grant_[{o.then, op.machine}])) // not so, after its journal was lost
         report(op.at, "I6",
                fmt::format("n{} is alone and stops {} while {} runs there", op.machine.value + 1, op.slice, o.then));
@@ -170,8 +171,8 @@ private:
   template <class Key>
   using in_force_since = std::map<Key, instant>;
 
-  template <class Key>
-  static void keep(in_force_since<Key>& known, const std::set<Key>& now, instant at) {
+  template <class Key, class Since>
+  static void keep(std::map<Key, Since>& known, const std::set<Key>& now, Since at) {
     std::erase_if(known, [&](auto& k) { return !now.contains(k.first); });
     for (auto& k : now) known.try_emplace(k, at);
   }
@@ -203,6 +204,7 @@ private:
       if (l.weight.must_not())
         for (auto& x : members_of(c, l.what)) never.insert({x, l.node});
     keep(order_, order, at);
+    keep(ordered_by_, order, newest());
     keep(apart_, apart, at);
     keep(never_, never, at);
   }
@@ -321,6 +323,7 @@ private:
   std::map<log_index, grant> granted_;
   std::map<place, log_index> last_grant_;
   in_force_since<before> order_;
+  std::map<before, log_index> ordered_by_; // a node that is cut off may not have read that
   in_force_since<std::pair<std::string, std::string>> apart_;
   in_force_since<std::pair<std::string, node_name>> never_;
 };

@@ -45,7 +45,7 @@ public:
   }
 
   void operation(const operation_event& op) override {
-    // A lone node joins when its stops are over, and nothing is done on a node while an `off` for it goes on [K7].
+    // What a lone node stops is looked for when that is over, and nothing is done on a node while an `off` for it goes on [K7].
     if (!act_number(op) && !op.scope.starts_with("alone-") && op.action != "off") return;
     std::pair key{op.machine, op.slice + "/" + op.scope};
     if (op.began()) return void(acts_[key] = op.at);

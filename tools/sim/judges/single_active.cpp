@@ -138,6 +138,8 @@ private:
   bool makes_way(const place& here, const cluster::state& s) const {
     auto is_open_there = [&](auto& h) { return h.second.value.open && machine_of(h.first.node) == here.second; };
     if (std::ranges::none_of(s.all<cluster::holder_key>(), is_open_there)) return false;
+    const auto* its = group_of(*configuration(), here.first);
+    if (its && !its->numbered && its->members.back().text != here.first) return true;
     auto group = cluster::group_of(s, resource_name{here.first});
     return std::ranges::any_of(configuration()->orders, [&](auto& o) { return o.first == here.first || o.first == group; });
   }

@@ -23,6 +23,7 @@ public:
     auto& r = rounds_[op.slice];
     bool listens = up_.contains({op.slice, op.machine}); // its node may not have said yet that it is gone
     if (op.notice.starts_with("pre-") && !op.began() && listens) r.told[op.notice.substr(4)].insert(op.machine);
+    if (!op.notice.empty()) hears(op);
     if (op.notice == "post-stop") told_of_stop_[{op.slice, op.machine}] = op.at;
     if (op.notice.starts_with("post-")) {
       r.owed.erase(op.notice.substr(5));
@@ -41,7 +42,8 @@ public:
   void actors(instant at, machine_index, const std::vector<watching::actor_row>&) override {
     std::erase_if(gone_, [&](auto& g) {
       auto& [slice, when] = g;
-      if (when + told_of_gone_within > at) return false;
+      if (round_from_before(slice, when)) held_up_[slice] = at;
+      if (std::max(when, held_up_[slice]) + told_of_gone_within > at) return false;
       for (auto& [where, since] : up_)
         if (where.first == slice && since < when && told_of_stop_[where] < when && judged(slice, at) &&
             configured_since() < when && outside().agents_calm(slice, at, at - when))
@@ -69,6 +71,17 @@ private:
     int under_way = 0;
   };
 
+  void hears(const operation_event& op) {
+    if (op.began())
+      hearing_[{op.slice, op.machine}] = op.at;
+    else
+      hearing_.erase({op.slice, op.machine});
+  }
+  // One round after the other, and an agent that hangs in a notice has its whole timeout.
+  [[nodiscard]] bool round_from_before(const std::string& slice, instant when) const {
+    return std::ranges::any_of(hearing_, [&](auto& h) { return h.first.first == slice && h.second < when; });
+  }
+
   [[nodiscard]] bool judged(const std::string& slice, instant at) const {
     return !directed_ && !failed_.contains(slice) && all_well(at, well_and_told) &&
            outside().agents_calm(slice, at, well_and_told) && configured_since() + well_and_told <= at;
@@ -82,7 +95,9 @@ private:
       up_.erase({event.slice, event.machine});
       for (auto& [action, told] : rounds_[event.slice].told) told.erase(event.machine);
     }
-    if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::power_off) rounds_.clear();
+    if (event.kind != truth_kind::daemon_down && event.kind != truth_kind::power_off) return;
+    rounds_.clear();
+    std::erase_if(hearing_, [&](auto& h) { return h.first.second == event.machine; });
   }
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     if (auto* begun = std::get_if<command::notice_begun>(&what.what)) // none waits for who is lost just then
@@ -112,6 +127,8 @@ private:
   using instance = std::pair<std::string, machine_index>;
   std::map<std::string, round> rounds_;
   std::map<instance, instant> up_, told_of_stop_; // since when; when last
+  std::map<instance, instant> hearing_;           // a notice, since when
+  std::map<std::string, instant> held_up_;        // by a round from before, until when
   std::set<instance> healthy_;                    // instances of who asked for notices
   std::map<std::string, instant> gone_;           // with their machine
   std::set<std::string> failed_;                  // their starts are paced, and a round waits for them
