@@ -31,19 +31,22 @@ bool situation::is_migrating(const resource_name& r) const {
 }
 
 // Calls `found` for each that is held, and to which such orders of starts lead that bind stops too, until it says yes.
+// An optional order binds nobody who stays where it is.
 template <class Edges, class Found>
-static bool any_along(const situation& sees, const resource_name& from, Edges edges, Found found) {
+static bool any_along(situation& sees, const resource_name& from, Edges edges, Found found) {
   std::set<resource_name> seen{from};
   for (std::vector open{from}; !open.empty();) {
     auto at = std::move(open.back());
     open.pop_back();
     for (const edge& e : (sees.known().*edges)(at)) {
       bool binds = e.symmetrical && brings_up(e.first_action) && brings_up(e.then_action);
-      if (!binds || !seen.insert(e.other).second) continue;
+      if (!binds) continue;
       auto nodes = sees.held_on(e.other);
+      if (!e.mandatory) std::erase_if(nodes, [&](const node_name& n) { return sees.stays(e.other, n); });
+      if (nodes.empty() || !seen.insert(e.other).second) continue;
       if (std::ranges::any_of(nodes, [&](const node_name& n) { return found(command::cell{e.other, 0, n}); }))
         return true;
-      if (!nodes.empty()) open.push_back(e.other);
+      open.push_back(e.other);
     }
   }
   return false;

@@ -50,6 +50,19 @@ TEST_CASE("a convoy: one after the other, and none is stopped") {
   }
 }
 
+TEST_CASE("a convoy: who only likes to come after it, and stays where it is, does not break it up") {
+  auto all = of({plain("a"), plain("b"), plain("c")});
+  all.resources[0].migrate = all.resources[1].migrate = 5min;
+  all.orders = {ordered("a", "b"), ordered("b", "c")};
+  all.orders[1].kind = config::order_kind::optional;
+  planned c(all);
+  for (const auto* r : {"a", "b"}) c.assign(r, {"n1"});
+  c.assign("c", {"n2"});
+  c.settle();
+  for (const auto* r : {"a", "b"}) c.assign(r, {"n2"});
+  CHECK(c.settle() == lines{"stop a n1", "start a n2", "stop b n1", "start b n2"});
+}
+
 TEST_CASE("a convoy: it sets out when what cannot follow has stopped") {
   for (bool grouped : {true, false}) {
     convoy c("ab", grouped);
