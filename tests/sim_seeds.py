@@ -99,6 +99,16 @@ ONCE_FAILED = [
     ("67302248", "3+witness", "late-margin was counted from a reading after the off (the judge's error)"),
     ("67302359", "4", "a stray instance waited for a dependent that was slow to start (the judge's error)"),
     ("84000057", "4+always-even", "no monitor runs beside a stop from before a maintenance (the judge's error)"),
+    ("84000304", "4+always-even", "a service that stayed where it was broke up a convoy of migrations"),
+    ("84000706", "4+always-even", "a lone node was to heed an order that it had never read (the judge's error)"),
+    ("84000801", "4+always-even", "a stray instance waited for a later member of its group (the judge's error)"),
+    ("84001392", "4+always-even", "a round of notices waited for one that hung from before (the judge's error)"),
+    ("84001922", "4+always-even", "a lone node did not join again while one of its stops hung"),
+    ("84002722", "4+always-even", "a probe was reported and asked for again in one slot, and never made"),
+    ("85000229", "2", "nothing is done on a node after its fencing was taken back (the judge's error)"),
+    ("85000938", "2", "a service that had already moved broke up a convoy of migrations"),
+    ("86001840", "3+witness", "a service died between a demotion and its report (the judge's error)"),
+    ("86002225", "3+witness", "only a witness could have reached the devices (the judge's error)"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.

@@ -90,15 +90,19 @@ void send_report(executor_actor* self) {
   command::command c;
   c.from.why = reason::result;
   c.from.by.node = state.set.self;
-  for (auto& item : report->items)
+  std::vector<resource_name> probed;
+  for (auto& item : report->items) {
     if (auto* done = std::get_if<command::act_done>(&item); done && c.from.causes.size() < command::max_causes)
       c.from.causes.push_back(done->act);
+    if (auto* p = std::get_if<command::probed>(&item)) probed.push_back(p->resource);
+  }
   c.what = std::move(*report);
   // No time-out: the desk follows the command to its outcome, through whatever happens to leaders.
   self->request(state.set.ledger, caf::infinite, cluster::submit{"report", std::move(c)})
       .then(
-          [self, session](const cluster::told_outcome& told) {
+          [self, session, probed = std::move(probed)](const cluster::told_outcome& told) {
             self->state.reports->answered(session, told.answer);
+            if (told.answer.refused == refusal::none) self->state.view->reported(probed, told.answer.index);
             if (told.answer.refused != refusal::none)
               say(self, env::log_level::warning, fmt::format("a report was refused: {}", name_of(told.answer.refused)));
             change_mode(self);

@@ -10,7 +10,8 @@
 // `open` is the ordinary mode. `closing`: the session is of no use (the cluster has lost us, or refuses our reports);
 // everything under way is ended, then the root is asked for a new one. `alone`: no leader was heard for
 // timers.no_contact_stop under the policy `stop`, or the cluster has declared our boot dead; the node stops what it
-// holds by itself, and reports that by joining anew, because a new session probes everything. Under the policy
+// holds by itself, and reports that by joining anew, because a new session probes everything. It joins as soon
+// as it hears a leader: a stop that takes long goes on beside that, and holds up its own probe alone. Under the policy
 // `freeze` a node without contact only begins no act.
 //
 // An instance's actor that crashes takes the executor with it. The root starts another one, which ends what was under
@@ -51,6 +52,7 @@ struct instance_entry {
   std::uint64_t number = 0; // of our last word to it
   bool nothing_wanted = true;
   bool resting = false; // since our last word
+  bool stops_alone = false; // and has not said how that has ended
 };
 
 inline constexpr duration list_again = std::chrono::seconds{1};

@@ -56,9 +56,10 @@ namespace {
 
 // --- the end of a session ---
 
+// But for stops of its own, which belong to no session.
 bool everything_rests(executor_actor* self) {
   auto& all = self->state.instances;
-  return std::all_of(all.begin(), all.end(), [](auto& i) { return i.second.resting; });
+  return std::all_of(all.begin(), all.end(), [](auto& i) { return i.second.resting || i.second.stops_alone; });
 }
 
 void close(executor_actor* self, std::string why) {
@@ -78,6 +79,7 @@ void stop_what_may_go(executor_actor* self, lone_stop& plan, bool if_found = fal
   for (auto& h : plan.next()) {
     auto& entry = entry_of(self, h.what);
     entry.resting = false;
+    entry.stops_alone = !if_found;
     entry.number = ++self->state.last_number;
     self->send(entry.actor, stop_now{entry.number, std::move(h.how), if_found});
   }
@@ -102,7 +104,7 @@ void go_on_alone(executor_actor* self, alone& a) {
     return stop_what_may_go(self, std::get<alone>(state.mode).plan);
   }
   stop_what_may_go(self, a.plan);
-  if (!a.plan.finished() || !everything_rests(self) || !(heard || a.for_ever)) return;
+  if (!(a.for_ever ? a.plan.finished() : heard) || !everything_rests(self)) return;
   state.stopped_as_dead = a.for_ever;
   auto why = fmt::format("stopped what it held by itself ({} stops failed): {}", a.failed, a.why);
   ask_for_session(self, why);
@@ -141,9 +143,12 @@ void look_at_open(executor_actor* self) {
 void on_stopped_alone(executor_actor* self, const stopped_alone& s) {
   auto* a = std::get_if<alone>(&self->state.mode);
   auto& sweep = self->state.strays;
+  auto entry = self->state.instances.find(s.from.who);
+  bool was_held = entry != self->state.instances.end() && std::exchange(entry->second.stops_alone, false);
   (a ? a->plan : sweep.plan).ended(s.from.who);
   if (!s.found) return;
   if (s.stopped && a) return a->stopped.push_back(s.from.who);
+  if (s.stopped && was_held) return; // it has joined meanwhile: the probe tells
   if (s.stopped) {
     sweep.stopped.insert(s.from.who);
     return say(self, env::log_level::warning, fmt::format("has stopped {}: {}", slice_of(s.from.who), swept_because));

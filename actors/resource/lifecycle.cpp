@@ -16,17 +16,18 @@ namespace troupe::resource {
 void lifecycle::want(wanted now_wanted, instant now, effects& out) {
   bool other_session = now_wanted.session != wanted_.session;
   bool same = now_wanted == wanted_;
+  bool asked_again = now_wanted.looked != wanted_.looked;
   wanted_ = std::move(now_wanted);
   if (same) return;
   if (other_session) {
     probed_.reset();
     told_.reset();
-    lone_.reset();
+    if (lone_if_found_) lone_.reset();
     hangs_ = false;
   }
   if (other_session || !wanted_.held) pulse_.forget();
   if (!wanted_.held) not_started_ = false;
-  if (!wanted_.probe) probed_.reset(); // the next one is another, though nothing else may have changed
+  if (!wanted_.probe || asked_again) probed_.reset(); // the next one is another, though nothing else may have changed
   if (!wanted_.glance || other_session) glanced_ = false;
   drop_what_is_not_wanted(other_session, now, out);
   watch_again(now);
@@ -74,7 +75,7 @@ void lifecycle::answer_withdrawal(effects& out) {
 
 void lifecycle::drop_what_is_not_wanted(bool other_session, instant now, effects& out) {
   if (other_session) {
-    if (!std::holds_alternative<resting>(state_)) drop(now, out);
+    if (!std::holds_alternative<resting>(state_) && !lone_) drop(now, out);
     return;
   }
   auto* c = std::get_if<calling>(&state_);

@@ -101,7 +101,7 @@ public:
 
   void want(wanted now_wanted, instant now, effects& out);
   // Stop it without being told to, because this node is alone. The picture has no session by then. `if_found`: only if
-  // a look says that it runs.
+  // a look says that it runs, and only until there is a session. Else the stop goes on then, and the probe comes after it.
   void stop_alone(blueprint how, instant now, effects& out, bool if_found = false);
   void turn(urgency granted, instant now, effects& out);
   void ended(call_number number, const agents::outcome& how, instant now, effects& out);

@@ -191,6 +191,20 @@ void node_view::rests(const instance& what) {
   dirty_.insert({std::exchange(glanced_at_, {}), 0});
 }
 
+void node_view::reported(const std::vector<resource_name>& probed, log_index at) {
+  for (const auto& name : probed) reported_[name] = at;
+}
+
+void node_view::find_asked_again() {
+  std::erase_if(asked_again_, [this](auto& a) { return !pending_.contains(a.first); });
+  std::erase_if(reported_, [this](auto& r) {
+    auto& [name, at] = r;
+    if (index_ < at) return false;
+    if (pending_.contains(name)) asked_again_[name] = at, dirty_.insert({name, 0});
+    return true;
+  });
+}
+
 // Before level 8 the kernel would not hear of it.
 bool node_view::is_worth_a_glance(const resource_name& resource) const {
   if (level_ < level_of_kinds || here() != standing::active || !configuration_->resources.contains(resource)) return false;
@@ -334,6 +348,7 @@ wanted node_view::want(const instance& what) const {
   out.held = h != nullptr;
   bool not_probed = what.ordinal == 0 && pending_.contains(what.resource);
   out.probe = not_probed && !is_being_let_in();
+  if (auto again = asked_again_.find(what.resource); again != asked_again_.end()) out.looked = again->second;
   out.soon = out.probe && to_run(what.resource);
   out.glance = what == instance{glanced_at_, 0};
   out.how = blueprint_of(what, h);
@@ -369,6 +384,7 @@ std::set<instance> node_view::known() const {
 std::vector<picture> node_view::changes() {
   if (all_dirty_) dirty_ = known();
   all_dirty_ = false;
+  find_asked_again();
   choose_glance();
   std::vector<picture> out;
   for (auto& what : std::exchange(dirty_, {})) {

@@ -51,6 +51,10 @@ public:
   void glance_at_all();
   void rests(const instance& what); // if it was glanced at, that is over
 
+  // What probes have found was reported, in the command `at`. One slot of the log may hold that report and the next
+  // question, such as the end of a maintenance: then the state looks as before, and only this tells.
+  void reported(const std::vector<resource_name>& probed, log_index at);
+
   // Instances of which something else is wanted than at the last call, each with all that is.
   std::vector<picture> changes();
 
@@ -106,6 +110,7 @@ private:
   [[nodiscard]] bool is_leaving(const instance& what, const cluster::holder& h) const;
   [[nodiscard]] bool is_worth_a_glance(const resource_name& resource) const;
   void choose_glance();
+  void find_asked_again();
   [[nodiscard]] wanted want(const instance& what) const;
   [[nodiscard]] std::set<instance> known() const;
 
@@ -118,6 +123,8 @@ private:
   std::optional<cluster::member> member_;                  // ours
   std::optional<cluster::attribute> storage_;              // ours
   std::set<resource_name> pending_;                        // not yet probed
+  std::map<resource_name, log_index> reported_;            // further on in the log than this view
+  std::map<resource_name, log_index> asked_again_;         // pending, though they were reported there
   std::map<cluster::holder_key, cluster::holder> holders_; // of this node, whatever boot
   std::map<cluster::definition_key, std::shared_ptr<const config::resource>> definitions_;
   std::shared_ptr<const cluster::configuration> configuration_;

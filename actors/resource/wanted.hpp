@@ -61,6 +61,7 @@ struct wanted {
   std::optional<blueprint> how;
   bool held = false;  // it may be active here, as far as the state knows
   bool probe = false; // nobody has looked yet whether it runs here
+  log_index looked;   // the last report of that, which has been applied: it is asked for once more
   bool soon = false;  // and it is to run somewhere: that waits for the answer
   bool glance = false; // it is not held here, and nobody asks: look whether it runs all the same (glances.hpp)
   // The cluster has started nothing here on this boot: it is held because its agent would not even look for it.

@@ -211,11 +211,15 @@ TEST_CASE("a leader is back before all is stopped: the rest runs on") {
   CHECK(t.under_way() == "redis/alone stop");
   t.follow_leader = true;
   t.advance(1s);
+  REQUIRE(t.root_told.size() == 2); // a stop may take minutes
+  t.join();
+  CHECK(t.under_way() == "db/probe monitor; redis/alone stop");
+  t.end("db/probe monitor");
+  CHECK_FALSE(cluster::not_inventoried(t.s.s, resource_name{"db"}, node_name{"n1"}));
   t.end("redis/alone stop");
-  CHECK(t.root_told.size() == 1);
   t.end("empty redis");
-  CHECK(t.under_way() == "");
-  CHECK(t.root_told.size() == 2);
+  CHECK(t.under_way() == "redis/probe monitor");
+  CHECK(t.log_lines.lines.size() == 1); // that it is alone, and no word of strays
 }
 
 TEST_CASE("a leader is back and gone again while a stop takes long: the rest is stopped after all") {
@@ -227,14 +231,17 @@ TEST_CASE("a leader is back and gone again while a stop takes long: the rest is 
   t.advance(4100ms);
   t.follow_leader = true;
   t.advance(1s);
+  SUBCASE("before it has joined") {}
+  SUBCASE("after it has joined") {
+    t.join();
+    t.end("db/probe monitor");
+  }
   t.follow_leader = false;
   t.leader_heard = t.now;
   t.advance(6s);
-  for (int twice = 0; twice < 2; ++twice) { // the state does not know that it was stopped
-    CHECK(t.under_way() == "redis/alone stop");
-    t.end("redis/alone stop");
-    t.end("empty redis");
-  }
+  CHECK(t.under_way() == "redis/alone stop");
+  t.end("redis/alone stop");
+  t.end("empty redis");
   CHECK(t.under_way() == "db/alone stop");
 }
 
@@ -365,6 +372,23 @@ TEST_CASE("reports wait for the one on its way, and go together") {
   CHECK(t.s.held("db", "n1")->now == cluster::phase{cluster::running{}});
   CHECK(t.s.held("redis", "n1")->now == cluster::phase{cluster::failed{1}});
   CHECK(t.log_lines.lines.size() == 1);
+}
+
+TEST_CASE("one slot holds the report of a probe, and the end of a maintenance that asks for the next one") {
+  stage t(cluster_with(no_quorum_policy::stop));
+  t.spawn();
+  t.join();
+  t.end("redis/probe monitor", agents::exited{7, false, {}, {}});
+  command::directive d{.kind = command::directive_kind::maintenance, .subject = "db"};
+  t.log([&] { t.s.operator_says(d); });
+  d.lifted = true;
+  t.in_the_same_slot = [&] { REQUIRE(t.s.operator_says(d) == refusal::none); };
+  t.end("db/probe monitor", agents::exited{7, false, {}, {}});
+  REQUIRE(cluster::not_inventoried(t.s.s, resource_name{"db"}, node_name{"n1"}));
+  REQUIRE(t.under_way() == "db/probe monitor");
+  t.end("db/probe monitor", agents::exited{7, false, {}, {}});
+  CHECK(t.under_way() == "");
+  CHECK(t.s.s.find(cluster::inventory_key{node_name{"n1"}}) == nullptr);
 }
 
 TEST_CASE("a monitor that hangs holds up no act of its instance") {

@@ -67,6 +67,11 @@ void stage::spawn_others() {
 void stage::answer(cluster::submit& asked, caf::response_promise& promise) {
   s.say(asked.what.what, asked.what.from.by.node.text.c_str());
   promise.deliver(cluster::told_outcome{s.last.answer}); // before the watchers, as the ledger does it
+  if (auto behind = std::exchange(in_the_same_slot, {})) {
+    auto touched = s.last.touched;
+    behind();
+    s.last.touched.insert(s.last.touched.end(), touched.begin(), touched.end());
+  }
   show();
 }
 

@@ -86,6 +86,7 @@ public:
   bool ledger_open = true; // submitted commands are applied at once; else they wait
   std::vector<std::pair<cluster::submit, caf::response_promise>> submitted;
   void open_ledger();
+  std::function<void()> in_the_same_slot; // once: a command behind the next one that is submitted
   instant leader_heard{};
   bool follow_leader = true; // leader_heard is now
   unsigned contact_asked = 0;
