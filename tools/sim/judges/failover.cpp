@@ -151,7 +151,7 @@ private:
   weather weather_;
   std::set<machine_index> without_vote_; // its disk has failed: until it has left, however long that takes
   instant devices_until_{};
-  bool first_fails_ = false; // until the end of the faults
+  bool first_fails_ = false;       // until the end of the faults
   std::set<node_name> cannot_ask_; // their way to the devices is cut, for as long
   bool directed_ = false;
   std::set<machine_index> members_, voters_;

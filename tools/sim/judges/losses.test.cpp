@@ -220,8 +220,12 @@ TEST_CASE("I8: who is silent is given up in time, and what ran there starts else
 TEST_CASE("I8: nothing starts elsewhere while no node but a witness could reach the devices") {
   auto with = cluster::test::three_nodes();
   std::string expected;
-  SUBCASE("a witness") { with.nodes[2].witness = true; }
-  SUBCASE("another node") { expected = "I8 db went with n1 at 61.000000s, and nobody starts it elsewhere"; }
+  SUBCASE("a witness") {
+    with.nodes[2].witness = true;
+  }
+  SUBCASE("another node") {
+    expected = "I8 db went with n1 at 61.000000s, and nobody starts it elsewhere";
+  }
   court c(failover(), with);
   c.judge->struck(instant{1s}, {1s, 1h, faults::fence_fails{.target = {}, .asked_by = {node_name{"n2"}}}});
   c.start("db", n1);

@@ -197,7 +197,9 @@ TEST_CASE("I6: a node that is alone heeds the orders that it has read") {
   auto reader = n1;
   std::string expected = "I6 n1 is alone and stops db while redis runs there";
   SUBCASE("read") {}
-  SUBCASE("not read") { reader = n2, expected.clear(); }
+  SUBCASE("not read") {
+    reader = n2, expected.clear();
+  }
   c.judge->applied(c.now, reader, {{}, c.log.last.answer.index, {}, {}, refusal::none, &change, &c.log.s});
   c.now += 10s;
   c.logged("executor", "stops 2 instances by itself: no leader was heard for 4s", n1);
