@@ -56,16 +56,23 @@ public:
   }
   void unanswered() { asking_ = false; } // the replica itself hangs: as good as no leader
 
+  // The state has moved on. `more`: so will it again, as far as the log is known to go.
+  void has_read(bool more, instant now) { reads_until_ = more ? now + lost_ : instant{}; }
+
   [[nodiscard]] bool fresh(instant now) const { return now <= heard_ + lost_; }
   // The bound of the policy `stop` is over, and that is not just because nobody has asked since.
   [[nodiscard]] bool alone() const {
     return !asking_ && !seeks_proof_ && stop_after_ && asked_at_ >= heard_ + *stop_after_;
   }
+  // Who catches up walks through states that are long over, such as the time between two maintenances. Not for ever:
+  // the one who told it of the log may be gone.
+  [[nodiscard]] bool catches_up(instant now) const { return now < reads_until_; }
 
 private:
   duration lost_;
   std::optional<duration> stop_after_;
   instant heard_, asked_at_;
+  instant reads_until_{};
   bool asking_ = false;
   bool seeks_proof_ = false;
 };

@@ -174,9 +174,13 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
   look_for_leftovers(self);
 
   auto then = [self] { change_mode(self); };
+  auto has_read = [self](bool more) {
+    self->state.contact->has_read(more, env::now_of(self));
+    change_mode(self);
+  };
   return {
-      [=](const cluster::state_is& s) { self->state.view->take(*s.whole), then(); },
-      [=](const cluster::state_changed& s) { self->state.view->take(*s.what), then(); },
+      [=](const cluster::state_is& s) { self->state.view->take(*s.whole), has_read(s.more); },
+      [=](const cluster::state_changed& s) { self->state.view->take(*s.what), has_read(s.more); },
       [=](const cluster::leader_is&) {}, // who leads is nothing to us; when it was heard, the replica is asked
       [=](const session_is& s) {
         // In any other mode a rejoin is about to be asked for, which brings another session.

@@ -110,13 +110,20 @@ void go_on_alone(executor_actor* self, alone& a) {
   ask_for_session(self, why);
 }
 
+// On a new answer only: a node that held nothing may have been without a leader until just now, and learn of its
+// services by joining.
+bool has_to_decide_alone(executor_actor* self) {
+  auto& state = self->state;
+  return state.contact_answered && state.contact->alone() && !state.contact->catches_up(env::now_of(self));
+}
+
 void sweep_strays(executor_actor* self) {
   auto& state = self->state;
   auto& sweep = state.strays;
   if (state.view->session().value != 0 || !state.view->booted_anew()) return void(sweep = {});
   auto now = env::now_of(self);
   if (state.contact->fresh(now)) return sweep.plan.no_more();
-  if (state.contact_answered && state.contact->alone() && sweep.plan.finished()) {
+  if (has_to_decide_alone(self) && sweep.plan.finished()) {
     bool first = !sweep.rounds.next_deadline();
     if (sweep.rounds.due(now) || first) sweep.plan = lone_stop(state.view->possible_strays(), state.view->configuration());
   }
@@ -129,9 +136,7 @@ void look_at_open(executor_actor* self) {
   sweep_strays(self);
   if (view.here() == standing::dead && !state.stopped_as_dead && !view.holdings().empty())
     return be_alone(self, "the cluster has declared this boot dead", true);
-  // On a new answer only: a node that held nothing may have been without a leader until just now, and learn of its
-  // services by joining.
-  if (state.contact_answered && state.contact->alone() && !view.to_stop_alone().empty())
+  if (has_to_decide_alone(self) && !view.to_stop_alone().empty())
     return be_alone(self, "no leader was heard for " + conf::to_text(state.set.timers.no_contact_stop), false);
   if (view.here() == standing::cast_out) return close(self, "the cluster has lost this node");
   if (state.reports->lost_its_way())

@@ -245,6 +245,33 @@ TEST_CASE("a leader is back and gone again while a stop takes long: the rest is 
   CHECK(t.under_way() == "db/alone stop");
 }
 
+TEST_CASE("alone, and catching up: it does not stop what is out of maintenance only in passing") {
+  settled t;
+  t.run_service("db");
+  command::directive on{.kind = command::directive_kind::maintenance, .subject = "db"}, off = on;
+  off.lifted = true;
+  t.log([&] { t.s.operator_says(on); });
+  t.follow_leader = false;
+  t.leader_heard = t.now;
+  t.advance(5s);
+  t.log_goes_on = true;
+  t.log([&] { t.s.operator_says(off); });
+  t.advance(300ms);
+  t.log([&] { t.s.say(command::tick{}); });
+  t.advance(300ms);
+  CHECK(log_has_no_stop(t));
+  bool rest_comes = true;
+  SUBCASE("the rest of the log comes") {
+    t.log_goes_on = false;
+    t.log([&] { t.s.operator_says(on); });
+  }
+  SUBCASE("it never does") {
+    rest_comes = false;
+  }
+  t.advance(3s);
+  CHECK(log_has_no_stop(t) == rest_comes);
+}
+
 TEST_CASE("alone under the policy freeze: everything runs on, monitored") {
   settled t(no_quorum_policy::freeze);
   t.run_service("db");

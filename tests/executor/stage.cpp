@@ -83,7 +83,7 @@ void stage::open_ledger() {
 void stage::show() {
   if (!watcher_) return;
   cluster::delta d{s.s.index(), s.s.now(), cluster::changes_of(s.s, s.last.touched), {}};
-  caf::anon_send(watcher_, cluster::state_changed{std::make_shared<const cluster::delta>(std::move(d))});
+  caf::anon_send(watcher_, cluster::state_changed{std::make_shared<const cluster::delta>(std::move(d)), log_goes_on});
 }
 
 void stage::spawn() {

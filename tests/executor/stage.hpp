@@ -69,6 +69,7 @@ public:
     run();
   }
   void show();
+  bool log_goes_on = false; // beyond what is shown
   // n1 joins (as the root would have it) and the executor is told.
   void join();
   void end(const std::string& what, const agents::outcome& how = agents::exited{}) {
