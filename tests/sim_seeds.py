@@ -110,6 +110,7 @@ ONCE_FAILED = [
     ("86001840", "3+witness", "a service died between a demotion and its report (the judge's error)"),
     ("86002225", "3+witness", "only a witness could have reached the devices (the judge's error)"),
     ("88000264", "2", "a lone node that caught up stopped a service between two maintenances"),
+    ("92000030", "3+witness", "what could move while it runs was stopped, because what it needs had to start anew"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.

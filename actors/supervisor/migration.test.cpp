@@ -117,6 +117,25 @@ TEST_CASE("a migration: it waits for what moves there, too, and has to let anoth
   CHECK(cluster::arrival_of(c.s, resource_name{"vm"}).has_value());
 }
 
+TEST_CASE("a migration: it waits for what has to start anew there") {
+  auto three = of({guest(), plain("disk"), plain("share")});
+  three.orders = {ordered("share", "vm"), ordered("disk", "share")};
+  three.orders[0].symmetrical = false;
+  planned c(three);
+  for (auto* r : {"disk", "vm"}) c.assign(r, {"n1"});
+  c.assign("share", {"n2"});
+  c.settle();
+  for (auto* r : {"disk", "vm"}) c.assign(r, {"n2"});
+  for (auto [act, r, n] :
+       {std::tuple{"stop", "share", "n2"}, {"stop", "disk", "n1"}, {"start", "disk", "n2"}, {"start", "share", "n2"}}) {
+    CHECK(c.go() == lines{fmt::format("{} {} {}", act, r, n)});
+    CHECK(c.go().empty());
+    c.end(r, n);
+  }
+  c.go();
+  CHECK(cluster::arrival_of(c.s, resource_name{"vm"}).has_value());
+}
+
 TEST_CASE("a migration: who waits for it sees when that has become vain, whatever it was that changed") {
   auto three = of({guest(), plain("disk"), plain("share")});
   three.orders = {ordered("disk", "vm"), ordered("disk", "share")};

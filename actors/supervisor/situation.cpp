@@ -317,14 +317,18 @@ std::optional<cell> situation::first_to_go(cell at, const resource_name& to) {
 }
 
 // Of two that change places, and could each move while they run, the first by name is stopped: else both would wait.
-bool situation::makes_way(const resource_name& r, const node_name& n, const resource_name& to) {
-  auto first = place(r, n) ? std::nullopt : first_to_go({r, 0, n}, to);
+bool situation::goes_before(const resource_name& r, const node_name& n, const resource_name& to) {
+  auto first = first_to_go({r, 0, n}, to);
   if (!first) return false;
   auto& goes = first->resource;
   auto& from = first->node;
   auto may_go_there = [&](auto& p) { return !arrival_waits(goes, p.node); };
   bool migrates = cluster::can_migrate(s_, {goes, 0, from, cluster::member_of(s_, from)->boot});
   return holder(goes, from)->open || !migrates || goes < to || std::ranges::all_of(places(goes), may_go_there);
+}
+
+bool situation::makes_way(const resource_name& r, const node_name& n, const resource_name& to) {
+  return !place(r, n) && goes_before(r, n, to);
 }
 
 // It stays, and is being demoted, or could be at once.
@@ -350,6 +354,8 @@ bool situation::passes_soon(const wait& first) {
     for (auto& p : places(w.resource)) {
       auto* h = holder(w.resource, p.node);
       if (!cluster::acting_session(s_, p.node) || !managed(w.resource, p.node)) continue;
+      if (h && failures(w.resource, p.node) == 0 && goes_before(w.resource, p.node, first.at.resource))
+        return true; // it starts anew
       if (h && h->open) {
         bool up = h->open->action == action::start || h->open->action == action::promote;
         if (up && !h->open->withdrawn) return true;

@@ -102,6 +102,7 @@ private:
   [[nodiscard]] std::optional<command::cell> first_to_go(command::cell at, const resource_name& to);
   [[nodiscard]] bool is_migrating(const resource_name& r) const; // and nothing has gone wrong with that
   [[nodiscard]] bool steps_down(const resource_name& r, const node_name& n);
+  [[nodiscard]] bool goes_before(const resource_name& r, const node_name& n, const resource_name& to);
   [[nodiscard]] bool makes_way(const resource_name& r, const node_name& n, const resource_name& to);
   [[nodiscard]] bool goes_now(const resource_name& r, const node_name& n);
   [[nodiscard]] bool comes_now(const resource_name& r, const node_name& n);
