@@ -50,7 +50,7 @@ inline const char* word(command::finding f) {
   return words[static_cast<std::size_t>(f)];
 }
 inline const char* word(urgency u) {
-  constexpr const char* words[] = {"monitor", "probe", "awaited", "act"};
+  constexpr const char* words[] = {"monitor", "probe", "awaited", "notice", "act"};
   return words[static_cast<std::size_t>(u)];
 }
 inline std::string words(const command::report_item& item) {

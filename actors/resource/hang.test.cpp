@@ -52,10 +52,10 @@ TEST_CASE("a notice waits neither for what hangs, nor for the next monitor of it
   CHECK(b.after(1s) == "turn? monitor");
   CHECK(b.turn(urgency::monitor) == "run monitor-7.1.2 monitor");
   CHECK(b.round(20, command::notice_stage::before, action::demote) == "end monitor-7.1.2");
-  CHECK(b.ends(exit_of(0)) == "turn back; turn? probe");
-  CHECK(b.turn(urgency::probe) == "kill db");
-  CHECK(b.ends(exit_of(0)) == "turn back; turn? probe");
-  CHECK(b.turn(urgency::probe) == "run notice-7.1.3 notify");
+  CHECK(b.ends(exit_of(0)) == "turn back; turn? notice");
+  CHECK(b.turn(urgency::notice) == "kill db");
+  CHECK(b.ends(exit_of(0)) == "turn back; turn? notice");
+  CHECK(b.turn(urgency::notice) == "run notice-7.1.3 notify");
 }
 
 TEST_CASE("nothing is killed that is not known to hang") {
@@ -102,15 +102,15 @@ TEST_CASE("what has begun to hang since its last monitor is found before a notic
   }
   SUBCASE("a notice") {
     b.round(20, command::notice_stage::before, action::stop);
-    CHECK(b.turn(urgency::probe) == "run pulse-7.1.2 monitor");
+    CHECK(b.turn(urgency::notice) == "run pulse-7.1.2 monitor");
     b.ends(timed_out());
-    CHECK(b.turn(urgency::probe) == "kill db");
+    CHECK(b.turn(urgency::notice) == "kill db");
   }
   SUBCASE("whatever it answers is told to nobody, and is enough for what follows") {
     b.round(20, command::notice_stage::before, action::demote);
-    b.turn(urgency::probe);
-    CHECK(b.ends(exit_of(1)) == "turn back; turn? probe");
-    CHECK(b.turn(urgency::probe) == "run notice-7.1.3 notify");
+    b.turn(urgency::notice);
+    CHECK(b.ends(exit_of(1)) == "turn back; turn? notice");
+    CHECK(b.turn(urgency::notice) == "run notice-7.1.3 notify");
     b.ends(exit_of(0));
     CHECK(b.demotion_begins() == "run 21 demote");
   }

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include <array>
 #include <cerrno>
 #include <csignal>
 #include <utility>
@@ -117,9 +118,9 @@ std::optional<urgency> lifecycle::pending(instant now) const {
   auto next = choose(now);
   if (!next) return {};
   if (std::holds_alternative<act_job>(*next)) return urgency::act;
-  if (std::holds_alternative<probe_job>(*next) && wanted_.soon) return urgency::awaited;
-  bool can_wait = std::holds_alternative<monitor_job>(*next) || std::holds_alternative<glance_job>(*next);
-  return can_wait ? urgency::monitor : urgency::probe;
+  if (std::holds_alternative<notice_job>(*next)) return urgency::notice;
+  if (std::holds_alternative<probe_job>(*next)) return wanted_.soon ? urgency::awaited : urgency::probe;
+  return urgency::monitor;
 }
 
 void lifecycle::proceed(instant now, effects& out) {
@@ -322,7 +323,8 @@ lifecycle::activity lifecycle::doing() const {
   else
     out.what = std::holds_alternative<dropping>(state_) ? "ends what is not wanted any more" : "rests";
   if (!std::holds_alternative<resting>(state_)) out.since = since_;
-  if (asked_) out.next = *asked_ == urgency::act ? "an act" : *asked_ == urgency::monitor ? "a monitor" : "a probe";
+  static constexpr std::array by_urgency{"a monitor", "a probe", "a probe", "a notice", "an act"};
+  if (asked_) out.next = by_urgency.at(static_cast<std::size_t>(*asked_));
   return out;
 }
 

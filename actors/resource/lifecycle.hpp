@@ -49,7 +49,7 @@
 namespace troupe::resource {
 
 // In rising order. Awaited: a probe of what is to run, which starts nowhere before it was looked for everywhere.
-enum class urgency : std::uint8_t { monitor, probe, awaited, act };
+enum class urgency : std::uint8_t { monitor, probe, awaited, notice, act };
 
 // --- effects ---
 using call_number = ordinal<struct call_tag>; // of a question to env.processes; an answer to an older one is not heard

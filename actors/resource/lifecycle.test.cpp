@@ -495,8 +495,8 @@ TEST_CASE("a notice: its agent is told, with the lists; whatever it answers, it 
   b.w.how->copies = cluster::allowance{3, 1, 1, 1};
   b.w.how->notify = true;
   b.runs();
-  CHECK(b.round(20, before) == "turn? probe");
-  CHECK(b.turn(urgency::probe) == "run notice-7.1.1 notify");
+  CHECK(b.round(20, before) == "turn? notice");
+  CHECK(b.turn(urgency::notice) == "run notice-7.1.1 notify");
   auto said = [&](const char* name) { return b.last_call.environment.at(std::string("OCF_RESKEY_CRM_meta_") + name); };
   CHECK(said("notify_type") == "pre");
   CHECK(said("notify_operation") == "promote");
@@ -511,8 +511,8 @@ TEST_CASE("a notice: its agent is told, with the lists; whatever it answers, it 
   CHECK(b.last_call.timeout == 60s); // a start's
   CHECK(b.ends(exit_of(3)) == "notified 20 before; turn back");
   CHECK(b.want() == ""); // the picture still asks for it
-  CHECK(b.round(20, after) == "turn? probe");
-  CHECK(b.turn(urgency::probe) == "run notice-7.1.2 notify");
+  CHECK(b.round(20, after) == "turn? notice");
+  CHECK(b.turn(urgency::notice) == "run notice-7.1.2 notify");
   CHECK(said("notify_type") == "post");
   CHECK(b.ends(timed_out()) == "notified 20 after; turn back");
 }
@@ -539,8 +539,8 @@ TEST_CASE("a notice is no reason to end a monitor, and one of another session is
   CHECK(b.after(10s) == "turn? monitor");
   CHECK(b.turn(urgency::monitor) == "run monitor-7.1.1 monitor");
   CHECK(b.round(20, command::notice_stage::before) == "");
-  CHECK(b.ends(exit_of(0)) == "turn back; turn? probe");
-  CHECK(b.turn(urgency::probe) == "run notice-7.1.2 notify");
+  CHECK(b.ends(exit_of(0)) == "turn back; turn? notice");
+  CHECK(b.turn(urgency::notice) == "run notice-7.1.2 notify");
   CHECK(b.session(8) == "end notice-7.1.2");
   CHECK(b.ends(exit_of(143)) == "turn back");
 }

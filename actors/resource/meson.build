@@ -1,6 +1,6 @@
 # The node side that runs services. resource_core: pure, no CAF; resource: the executor and an actor per instance.
 resource_core_lib = static_library('resource_core',
-  'act_text.cpp', 'calls.cpp', 'checks.cpp', 'effect_text.cpp', 'lifecycle.cpp', 'lifecycle_ends.cpp', 'lone_stop.cpp', 'node_view.cpp', 'reporter.cpp',
+  'act_text.cpp', 'calls.cpp', 'checks.cpp', 'effect_text.cpp', 'kept_down.cpp', 'lifecycle.cpp', 'lifecycle_ends.cpp', 'lone_stop.cpp', 'node_view.cpp', 'reporter.cpp',
   'turnstile.cpp', 'verdict.cpp',
   include_directories: root_inc, dependencies: [cluster_core_dep, agents_dep, env_dep, fmt_dep])
 resource_core_dep = declare_dependency(link_with: resource_core_lib, include_directories: root_inc,

@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "actors/resource/kept_down.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/level.hpp"
 #include "messages/node_kinds.hpp"
@@ -328,6 +329,15 @@ bool node_view::to_run(const resource_name& resource) const {
   return definitions_.at({resource, configured->second.defined_at})->target != config::role::stopped;
 }
 
+void node_view::find_kept_down() {
+  if (all_dirty_) kept_down_.reset();
+  if (kept_down_ || pending_.empty()) return;
+  std::set<resource_name> stopped;
+  for (auto& [name, standing] : configuration_->resources)
+    if (!to_run(name)) stopped.insert(stopped.end(), name);
+  kept_down_ = kept_down(configuration(), std::move(stopped));
+}
+
 // Its demotion was the first half of a stop, and some agents do all of it then: what a monitor finds is no failure.
 bool node_view::is_leaving(const instance& what, const cluster::holder& h) const {
   auto configured = configuration_->resources.find(what.resource);
@@ -349,7 +359,7 @@ wanted node_view::want(const instance& what) const {
   bool not_probed = what.ordinal == 0 && pending_.contains(what.resource);
   out.probe = not_probed && !is_being_let_in();
   if (auto again = asked_again_.find(what.resource); again != asked_again_.end()) out.looked = again->second;
-  out.soon = out.probe && to_run(what.resource);
+  out.soon = out.probe && to_run(what.resource) && !kept_down_->contains(what.resource);
   out.glance = what == instance{glanced_at_, 0};
   out.how = blueprint_of(what, h);
   out.level = level_;
@@ -382,6 +392,7 @@ std::set<instance> node_view::known() const {
 }
 
 std::vector<picture> node_view::changes() {
+  find_kept_down();
   if (all_dirty_) dirty_ = known();
   all_dirty_ = false;
   find_asked_again();

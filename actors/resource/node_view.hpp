@@ -111,6 +111,7 @@ private:
   [[nodiscard]] bool is_worth_a_glance(const resource_name& resource) const;
   void choose_glance();
   void find_asked_again();
+  void find_kept_down();
   [[nodiscard]] wanted want(const instance& what) const;
   [[nodiscard]] std::set<instance> known() const;
 
@@ -144,6 +145,7 @@ private:
   };
   std::map<resource_name, open_round> rounds_;
   std::vector<holding> taken_from_us_;
+  std::optional<std::set<resource_name>> kept_down_; // worked out while something is to be probed
   std::set<resource_name> unsought_;  // nobody looks for these here
   std::set<resource_name> unglanced_; // of this round
   resource_name glanced_at_;          // just now; empty: none

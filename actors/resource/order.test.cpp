@@ -24,13 +24,13 @@ std::string names(const std::vector<turnstile::turn>& turns) {
 
 } // namespace
 
-TEST_CASE("turns: acts first, then probes, then monitors, each in the order of asking") {
+TEST_CASE("turns: acts first, each in the order of asking") {
   turnstile t(4);
   t.ask(named("m"), urgency::monitor);
   t.ask(named("p"), urgency::probe);
   t.ask(named("b"), urgency::act);
   t.ask(named("a"), urgency::act);
-  CHECK(names(t.next(true)) == "b a p m");
+  CHECK(names(t.next(true)) == "b a m p");
   t.ask(named("n"), urgency::monitor);
   t.ask(named("c"), urgency::act);
   CHECK(names(t.next(true)) == "");
@@ -43,6 +43,18 @@ TEST_CASE("turns: what is to run is looked for before what is not") {
   for (auto each : {"a", "b", "c", "d"}) t.ask(named(each), urgency::probe);
   t.ask(named("wanted"), urgency::awaited);
   CHECK(names(t.next(true)) == "wanted a b");
+}
+
+TEST_CASE("turns: however many probes wait, what runs is looked after") {
+  turnstile t(8);
+  for (int i = 0; i < 100; ++i) t.ask(named("p" + std::to_string(i)), urgency::awaited);
+  CHECK(names(t.next(true)) == "p0 p1 p2 p3 p4 p5");
+  for (auto each : {"m0", "m1", "m2"}) t.ask(named(each), urgency::monitor);
+  for (auto each : {"p0", "p1", "p2"}) t.give_back(named(each));
+  CHECK(names(t.next(true)) == "m0 m1 p6");
+  t.ask(named("told"), urgency::notice);
+  t.give_back(named("p3"));
+  CHECK(names(t.next(true)) == "told");
 }
 
 TEST_CASE("turns: monitors take half of the places, with probes three quarters; acts find the rest") {

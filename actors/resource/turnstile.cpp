@@ -40,28 +40,30 @@ std::size_t turnstile::count(urgency how) const {
       std::count_if(given_.begin(), given_.end(), [&](auto& g) { return g.second == how; }));
 }
 
-// Monitors take half of the places at most, monitors and probes together three quarters.
+// Monitors take half of the places at most, all but acts together three quarters.
 bool turnstile::room_for(urgency how) const {
   if (given_.size() >= at_once_) return false;
   if (how == urgency::act) return true;
-  auto monitors = count(urgency::monitor);
-  if (how == urgency::monitor && monitors >= at_once_ / 2) return false;
-  return monitors + count(urgency::probe) + count(urgency::awaited) < at_once_ * 3 / 4;
+  if (how == urgency::monitor && count(urgency::monitor) >= at_once_ / 2) return false;
+  return given_.size() - count(urgency::act) < at_once_ * 3 / 4;
 }
 
 std::vector<turnstile::turn> turnstile::next(bool acts_may) {
   std::vector<turn> out;
-  for (auto how : {urgency::act, urgency::awaited, urgency::probe, urgency::monitor}) {
-    if (how == urgency::act && !acts_may) continue;
+  auto let_in = [&](urgency how, std::size_t at_most) {
     auto& line = queue(how);
-    while (!line.empty() && room_for(how)) {
+    while (!line.empty() && room_for(how) && count(how) < at_most) {
       auto who = line.front();
       line.pop_front();
       waiting_.erase(who);
       given_.emplace(who, how);
       out.push_back({who, how});
     }
-  }
+  };
+  if (acts_may) let_in(urgency::act, at_once_);
+  let_in(urgency::notice, at_once_);
+  let_in(urgency::monitor, at_once_ / 4);
+  for (auto how : {urgency::awaited, urgency::probe, urgency::monitor}) let_in(how, at_once_);
   return out;
 }
 

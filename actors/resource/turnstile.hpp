@@ -1,8 +1,10 @@
 // How many operations run at once on this node, and whose turn is next.
 //
 // Agents are heavy (a shell, a client, a database's lock): all at once would make each of them time out. Acts go
-// first, then probes of what is to run: of thousands of resources that are new only some may be wanted. Probes and monitors leave room for them, because a monitor that hangs holds its place until its timeout, and
-// no recovery may wait for that. Within one urgency: first come, first served.
+// first, then notices, then probes of what is to run: of thousands of resources that are new only some may be wanted.
+// All others leave room for acts, because a monitor that hangs holds its place until its timeout, and no recovery may
+// wait for that. Some places go to monitors before any probe: else nobody would look after what runs while thousands
+// are looked for. Within one urgency: first come, first served.
 // Acts can be held back: while no leader is heard none begins.
 #pragma once
 
@@ -41,7 +43,7 @@ private:
   [[nodiscard]] bool room_for(urgency how) const;
 
   std::size_t at_once_;
-  std::array<std::deque<instance>, 4> queues_; // by urgency
+  std::array<std::deque<instance>, 5> queues_; // by urgency
   std::map<instance, urgency> waiting_;
   std::map<instance, urgency> given_;
 };

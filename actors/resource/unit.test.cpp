@@ -141,7 +141,7 @@ TEST_CASE("in a group that is told of others, a unit has been told without any p
   unit_bench b;
   b.runs();
   b.round(20, command::notice_stage::before);
-  CHECK(b.turn(urgency::probe) == "notified 20 before; turn back");
+  CHECK(b.turn(urgency::notice) == "notified 20 before; turn back");
 }
 
 } // namespace troupe::resource::unit_test

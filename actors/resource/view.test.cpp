@@ -141,6 +141,12 @@ TEST_CASE("between demotion and stop no monitor looks; a demoted instance that s
   CHECK(f.changes() == "redis: watch");
 }
 
+static std::string awaited(node_view& view) {
+  std::string all;
+  for (auto& p : view.changes()) all += p.now.soon ? p.what.resource.text + " " : "";
+  return all;
+}
+
 TEST_CASE("what is to run is looked for before what is not: by the configuration, or by an operator's word") {
   auto with = cluster::test::three_nodes();
   with.resources[0].target = config::role::stopped;
@@ -149,16 +155,37 @@ TEST_CASE("what is to run is looked for before what is not: by the configuration
   s.join("n1");
   view.take(s.s);
   view.session_is(s.session("n1"));
-  auto soon = [&] {
-    std::string all;
-    for (auto& p : view.changes()) all += p.now.soon ? p.what.resource.text + " " : "";
-    return all;
-  };
-  CHECK(soon() == "redis ");
+  CHECK(awaited(view) == "redis ");
   s.operator_says(command::directive{
       .kind = command::directive_kind::target_role, .subject = "db", .role = config::role::started});
   view.take(cluster::delta{s.s.index(), s.s.now(), cluster::changes_of(s.s, s.last.touched), {}});
-  CHECK(soon() == "db ");
+  CHECK(awaited(view) == "db ");
+}
+
+TEST_CASE("what cannot run without something that is to be stopped is not looked for first either") {
+  auto with = cluster::test::three_nodes();
+  auto like = with.resources[0];
+  with.resources.clear();
+  for (auto name : {"after", "apart", "beside", "first", "gate", "likes", "second", "third"}) {
+    like.name = resource_name{name};
+    like.target = like.name.text == "gate" ? config::role::stopped : config::role::started;
+    with.resources.push_back(like);
+  }
+  with.groups = {{config::group_name{"all"}, {resource_name{"first"}, resource_name{"second"}, resource_name{"third"}}, {}}};
+  with.orders = {{.first = "gate", .then = "after"},
+                 {.first = "after", .then = "second"},
+                 {.first = "gate", .then = "likes", .kind = config::order_kind::optional}};
+  with.colocations = {{"apart", {}, "gate", {}, score::minus_infinity()}, {"beside", {}, "after", {}}};
+  script s(with);
+  node_view view{node_name{"n1"}, boot_id{mark(1)}};
+  s.join("n1");
+  view.take(s.s);
+  view.session_is(s.session("n1"));
+  CHECK(awaited(view) == "apart first likes ");
+  s.operator_says(command::directive{
+      .kind = command::directive_kind::target_role, .subject = "gate", .role = config::role::started});
+  view.take(cluster::delta{s.s.index(), s.s.now(), cluster::changes_of(s.s, s.last.touched), {}});
+  CHECK(awaited(view) == "after beside gate second third ");
 }
 
 TEST_CASE("what happens on other nodes is nothing of ours") {
