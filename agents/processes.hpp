@@ -69,11 +69,16 @@ struct living {
 struct watched { // processes whose end somebody wants to hear of
   std::string slice;
   std::vector<std::string> units{}; // cgroups of systemd, as it names them: "/system.slice/haproxy.service"
+  bool anew = false;                // those that are there now are its originals
+  bool originals_only = false;
 };
+// An original was there when the service had been started. Who came later may be one of an endless row of workers.
+enum class generation : std::uint8_t { later, original };
 
 class processes {
 public:
   using done = std::function<void(outcome)>; // exactly once, from any thread
+  using gone = std::function<void(generation)>;
 
   virtual ~processes() = default;
   // Starts `run` in its scope, or attaches `on_end` to the one that already runs under this name in this session.
@@ -83,9 +88,10 @@ public:
   virtual void end_slice(const std::string& slice, duration grace, done on_end) = 0;
   // The same for one scope: an operation that is not wanted any more, without the service beside it.
   virtual void end_scope(const scope_name& scope, duration grace, done on_end) = 0;
-  // Calls `on_end` once, when one ends of the processes that are there now; or soon, if there are none any more, and were
-  // at the last call. Else, where there are none, never. A later call for the slice takes the place of this one.
-  virtual void watch(const watched& what, std::function<void()> on_end) = 0;
+  // Calls `on_end` once, when one ends of the processes that are there now; or soon, if an original has ended untold, or
+  // there are none any more, and were at the last call. Else, where there are none, never. A later call for the slice takes
+  // the place of this one.
+  virtual void watch(const watched& what, gone on_end) = 0;
   // What lives here, from this session of the daemon or an earlier one. An error: it cannot be told, which is not
   // "nothing": ask again, or take it for alive.
   virtual void list(std::function<void(result<living>)> on_list) = 0;

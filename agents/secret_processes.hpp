@@ -35,7 +35,7 @@ public:
   void end_scope(const scope_name& scope, duration grace, done on_end) override {
     real_.end_scope(scope, grace, std::move(on_end));
   }
-  void watch(const watched& what, std::function<void()> on_end) override { real_.watch(what, std::move(on_end)); }
+  void watch(const watched& what, gone on_end) override { real_.watch(what, std::move(on_end)); }
   void list(std::function<void(result<living>)> on_list) override { real_.list(std::move(on_list)); }
 
 private:

@@ -19,7 +19,7 @@ struct talkative final : processes {
   }
   void end_slice(const std::string&, duration, done) override {}
   void end_scope(const scope_name&, duration, done) override {}
-  void watch(const watched&, std::function<void()>) override {}
+  void watch(const watched&, gone) override {}
   void list(std::function<void(result<living>)>) override {}
 };
 

@@ -64,7 +64,7 @@ public:
     if (tells_) return real_.list(std::move(on_list));
     on_list(failure("/proc: Too many open files"));
   }
-  void watch(const agents::watched& what, std::function<void()> on_end) override {
+  void watch(const agents::watched& what, gone on_end) override {
     real_.watch(what, std::move(on_end));
   }
 

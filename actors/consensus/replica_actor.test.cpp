@@ -46,7 +46,7 @@ struct no_processes final : agents::processes {
   void run(const agents::scope_name&, agents::command, done) override {}
   void end_slice(const std::string&, duration, done) override {}
   void end_scope(const agents::scope_name&, duration, done) override {}
-  void watch(const agents::watched&, std::function<void()>) override {}
+  void watch(const agents::watched&, gone) override {}
   void list(std::function<void(result<agents::living>)>) override {}
 };
 struct zeros final : env::entropy {

@@ -100,8 +100,8 @@ public:
     return said([&](effects& out) { core.tick(now, out); });
   }
   // One of those that it last asked to hear of.
-  std::string process_ends() {
-    return said([&](effects& out) { core.process_ended(heard.number, now, out); });
+  std::string process_ends(agents::generation of = agents::generation::later) {
+    return said([&](effects& out) { core.process_ended(heard.number, of, now, out); });
   }
   std::string stop_alone(bool if_found = false) {
     return said([&](effects& out) { core.stop_alone(how, now, out, if_found); });

@@ -11,7 +11,7 @@ void checks::begin(std::shared_ptr<const config::resource> definition, const upk
   role_ = as.role;
   maintained_ = as.maintained;
   told_healthy_ = as.healthy;
-  hurried_ = false;
+  hears_ = ends::all;
   hurry_from_ = {};
   pause_ = least_hurry_pause;
   rows_.clear();
@@ -31,13 +31,15 @@ std::optional<std::size_t> checks::due(instant now) const {
   return first->monitor;
 }
 
-void checks::process_ended(instant now) {
-  if (rows_.empty()) return;
+void checks::process_ended(agents::generation of, instant now) {
+  if (rows_.empty() || !told_healthy_) return;
   auto& first = rows_.front(); // they are sorted by interval
-  if (now - hurry_from_ > 8 * pause_) pause_ = least_hurry_pause; // it has been quiet
-  auto at = std::max(now, hurry_from_);
+  bool original = of == agents::generation::original;
+  auto at = original ? now : std::max(now, hurry_from_);
   first.due = std::min(first.due, at);
-  hurried_ = true;
+  hears_ = first.due > now ? ends::of_originals : ends::none;
+  if (original) return;
+  if (now - hurry_from_ > 8 * pause_) pause_ = least_hurry_pause; // it has been quiet
   hurry_from_ = at + pause_;
   pause_ = std::min(2 * pause_, std::max(least_hurry_pause, definition_->monitors[first.monitor].interval));
 }
@@ -67,7 +69,7 @@ std::optional<verdict> checks::answered(std::size_t monitor, const verdict& said
   auto found = std::find_if(rows_.begin(), rows_.end(), [&](auto& r) { return r.monitor == monitor; });
   TROUPE_ASSERT(found != rows_.end(), "an answer of a monitor that does not recur");
   auto& r = *found;
-  if (found == rows_.begin()) hurried_ = false;
+  if (found == rows_.begin()) hears_ = ends::all;
   auto& m = definition_->monitors[monitor];
   r.due = now + (said.answered ? m.interval : std::min(m.interval, after_silence));
   if (said.good) {

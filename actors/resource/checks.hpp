@@ -8,11 +8,12 @@
 // comes one interval after the start was reported, which spreads them enough, and it is the same in every replay.
 // When a process of the service has ended, the most frequent one is due at once. A service that has its workers ended and
 // born all the time is looked at no more often for that: after each such monitor that finds it well the next one may come
-// later, up to its interval.
+// later, up to its interval. The end of an original process waits for no such pause: there are only so many of them.
 // Health is told when it changes: failed as soon as one monitor says so, healthy again when each has answered well.
 #pragma once
 
 #include "actors/resource/verdict.hpp"
+#include "agents/processes.hpp"
 #include "messages/types/time.hpp"
 
 namespace troupe::resource {
@@ -34,9 +35,10 @@ public:
 
   [[nodiscard]] std::optional<std::size_t> due(instant now) const; // index of the monitor: the longest overdue one
   [[nodiscard]] std::optional<instant> next_deadline() const;
-  void process_ended(instant now);
-  // It would do something, and is not about to look anyway.
-  [[nodiscard]] bool wants_to_hear_of_ends() const { return !rows_.empty() && !hurried_; }
+  void process_ended(agents::generation of, instant now);
+  // Whose end would bring a monitor sooner. Of what has failed nobody's: its recovery would wait for that monitor.
+  enum class ends : std::uint8_t { none, of_originals, all };
+  [[nodiscard]] ends wants_to_hear_of() const { return rows_.empty() || !told_healthy_ ? ends::none : hears_; }
   // More calls in a row had no answer than its `tolerate_timeouts` bear, and a restart is to follow.
   [[nodiscard]] bool hangs() const;
   // The answer of that monitor; set when what is told changes.
@@ -57,8 +59,8 @@ private:
   config::role role_{};
   bool maintained_ = false;
   std::vector<row> rows_;
-  bool hurried_ = false;                // the first one is due for the end of a process
-  instant hurry_from_{};                // not before
+  ends hears_ = ends::all;              // less while the first one is due for the end of a process
+  instant hurry_from_{};                // not before, unless that was an original
   duration pause_ = least_hurry_pause;
   bool told_healthy_ = true;
 };

@@ -62,23 +62,23 @@ TEST_CASE("how many monitors without an answer are borne can be said; the next o
 
 TEST_CASE("when a process ends, a monitor is due at once; one that goes on ending costs no storm of them") {
   watched w({monitor_every(60s), monitor_every(300s)});
-  CHECK(w.core.wants_to_hear_of_ends());
-  w.core.process_ended(w.now);
+  CHECK(w.core.wants_to_hear_of() == checks::ends::all);
+  w.core.process_ended(agents::generation::later, w.now);
   CHECK(w.core.due(w.now) == 0u);
-  CHECK_FALSE(w.core.wants_to_hear_of_ends());
+  CHECK(w.core.wants_to_hear_of() == checks::ends::none);
   CHECK(w.says(exit_of(0)) == "");
   int looked = 0;
   auto end = w.now + 1h;
   while (w.now < end) { // a worker dies every 100 ms
     w.now += 100ms;
-    if (w.core.wants_to_hear_of_ends()) w.core.process_ended(w.now);
+    if (w.core.wants_to_hear_of() == checks::ends::all) w.core.process_ended(agents::generation::later, w.now);
     while (w.core.due(w.now) == 0u) ++looked, w.says(exit_of(0));
     if (w.core.due(w.now)) w.says(exit_of(0), 1);
   }
   CHECK(looked >= 60);
   CHECK(looked < 70);
   w.now += 20min;
-  w.core.process_ended(w.now); // after a quiet time at once again
+  w.core.process_ended(agents::generation::later, w.now); // after a quiet time at once again
   CHECK(w.core.due(w.now) == 0u);
 }
 

@@ -11,7 +11,8 @@ namespace troupe::resource {
 
 namespace {
 
-// By the name of a resource or a group: the resources that cannot run without it, and the groups that it leaves unwhole.
+// By the name of a resource or a group: the resources that cannot run without it, and the groups that it leaves
+// unwhole.
 using dependents = std::multimap<std::string_view, std::string_view>;
 
 dependents dependents_of(const config::cluster& c) {

@@ -46,13 +46,14 @@ void lifecycle::stop_alone(blueprint how, instant now, effects& out, bool if_fou
 // Monitors begin anew when what they watch is another thing than before; that our own report has changed its health is
 // no such thing.
 void lifecycle::watch_again(instant now) {
-  if (!wanted_.watch) return listens_ = false, checks_.end();
+  if (!wanted_.watch) return listens_ = {}, checks_.end();
   bool as_before = checks_.running() && checks_.definition() == wanted_.how->definition.get() &&
                    checks_.role() == wanted_.watch->role && checks_.maintained() == wanted_.watch->maintained;
   if (as_before) return;
   checks_.begin(wanted_.how->definition, *wanted_.watch, now);
   pulse_.watched(*wanted_.how->definition, *wanted_.watch);
-  listens_ = hangs_ = false;
+  listens_ = {};
+  hangs_ = false;
 }
 
 const lifecycle::act_job* lifecycle::act_under_way() const {
@@ -126,7 +127,7 @@ std::optional<urgency> lifecycle::pending(instant now) const {
 void lifecycle::proceed(instant now, effects& out) {
   if (!std::holds_alternative<resting>(state_)) return;
   if (lone_) return begin(lone_job{lone_->copies && lone_->copies->promoted_max > 0, lone_if_found_}, now, out);
-  listen(out);
+  listen(now, out);
   auto next = pending(now);
   if (!next) return; // a turn that was asked for is given back when it comes
   if (asked_ && *asked_ >= *next) return;
@@ -134,15 +135,21 @@ void lifecycle::proceed(instant now, effects& out) {
   out.push_back(ask_turn{*next});
 }
 
-void lifecycle::listen(effects& out) {
-  if (listens_ || !checks_.wants_to_hear_of_ends()) return;
-  listens_ = true;
-  out.push_back(hear_of_ends{++last_heard_, {slice_of(what_), units_}});
+void lifecycle::listen(instant now, effects& out) {
+  if (auto of = std::exchange(listens_.ended, {})) checks_.process_ended(*of, now);
+  auto to = checks_.wants_to_hear_of();
+  if (to <= listens_.to) return;
+  listens_.to = to;
+  bool anew = !std::exchange(listens_.begun, true);
+  out.push_back(hear_of_ends{++last_heard_, {slice_of(what_), units_, anew, to == checks::ends::of_originals}});
 }
 
-void lifecycle::process_ended(std::uint64_t number, instant now, effects& out) {
-  if (number != last_heard_ || !std::exchange(listens_, false)) return;
-  checks_.process_ended(now);
+void lifecycle::process_ended(std::uint64_t number, agents::generation of, instant now, effects& out) {
+  // An original's end is told only once, so it counts even if another question has been asked since.
+  bool awaited = number == last_heard_ && listens_.to != checks::ends::none;
+  if (!awaited && !(listens_.begun && of == agents::generation::original)) return;
+  if (awaited) listens_.to = checks::ends::none;
+  listens_.ended = std::max(listens_.ended.value_or(of), of);
   proceed(now, out);
 }
 

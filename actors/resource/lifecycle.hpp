@@ -106,7 +106,7 @@ public:
   void turn(urgency granted, instant now, effects& out);
   void ended(call_number number, const agents::outcome& how, instant now, effects& out);
   void listed(call_number number, const result<agents::living>& found, instant now, effects& out);
-  void process_ended(std::uint64_t number, instant now, effects& out);
+  void process_ended(std::uint64_t number, agents::generation of, instant now, effects& out);
   void tick(instant now, effects& out);
   [[nodiscard]] std::optional<instant> next_deadline() const;
 
@@ -190,7 +190,7 @@ private:
   void drop_what_is_not_wanted(bool other_session, instant now, effects& out);
   void drop(instant now, effects& out);
   void proceed(instant now, effects& out);
-  void listen(effects& out);
+  void listen(instant now, effects& out);
   void rest(instant now, effects& out);
   void begin(const job& j, instant now, effects& out);
   void stop_what_has_left(const act_job& j, instant now, effects& out);
@@ -230,7 +230,11 @@ private:
 
   checks checks_;
   std::uint64_t last_heard_ = 0; // number of the last hear_of_ends
-  bool listens_ = false;         // it has not been answered, and still matters
+  struct listening {             // since the monitors have begun
+    bool begun = false;
+    checks::ends to = checks::ends::none;    // none: the last one has been answered
+    std::optional<agents::generation> ended; // while a call was under way, which may have looked before that
+  } listens_;
   std::vector<std::string> units_; // cgroups of systemd in which it runs
   bool hangs_ = false;             // and has not been killed for it yet
   pulse pulse_;

@@ -563,6 +563,39 @@ TEST_CASE("when a process of a service ends, its monitor runs at once, at any in
   }
 }
 
+TEST_CASE("while workers come and go, the end of an original process waits for no pause") {
+  bench b;
+  b.how = blueprint_of(definition_of("db", {monitor_every(1h)}));
+  b.w.how = b.how;
+  b.runs();
+  CHECK(b.heard.what.anew);
+  CHECK(b.process_ends() == "turn? monitor");
+  b.turn(urgency::monitor);
+  b.ends(exit_of(0));
+  CHECK(b.process_ends() == ""); // the next worker: its monitor comes after a pause
+  CHECK(b.heard.what.originals_only);
+  CHECK_FALSE(b.heard.what.anew);
+  SUBCASE("during the pause") { CHECK(b.process_ends(agents::generation::original) == "turn? monitor"); }
+  SUBCASE("during that monitor, which has looked already") {
+    CHECK(b.after(least_hurry_pause) == "turn? monitor");
+    b.turn(urgency::monitor);
+    CHECK(b.process_ends(agents::generation::original) == "");
+    CHECK(b.ends(exit_of(0)) == "turn back; turn? monitor");
+  }
+  SUBCASE("during that monitor, which finds it gone: no other one holds up the recovery") {
+    b.after(least_hurry_pause);
+    b.turn(urgency::monitor);
+    b.process_ends(agents::generation::original);
+    CHECK(b.ends(exit_of(7)) == "monitored failed 7: not running; turn back");
+  }
+  SUBCASE("none ends: after that monitor all are listened for again") {
+    b.after(least_hurry_pause);
+    b.turn(urgency::monitor);
+    CHECK(b.ends(exit_of(0)) == "turn back");
+    CHECK_FALSE(b.heard.what.originals_only);
+  }
+}
+
 TEST_CASE("what ends while it is being stopped calls for nothing") {
   bench b;
   b.runs();

@@ -74,6 +74,7 @@ struct call_listed {
 };
 struct process_gone { // of the service of an instance
   std::uint64_t number = 0;
+  agents::generation of{};
 };
 struct lives_here { // to the executor, at its start
   result<agents::living> found;

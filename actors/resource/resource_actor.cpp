@@ -36,7 +36,9 @@ void carry_out_one(instance_actor* self, list_processes& e) {
 }
 void carry_out_one(instance_actor* self, hear_of_ends& e) {
   auto here = caf::actor_cast<caf::actor_addr>(self);
-  self->state.env->processes.watch(e.what, [here, number = e.number] { send_to(here, process_gone{number}); });
+  self->state.env->processes.watch(e.what, [here, number = e.number](agents::generation of) {
+    send_to(here, process_gone{number, of});
+  });
 }
 void carry_out_one(instance_actor* self, ask_turn& e) {
   auto& set = self->state.set;
@@ -127,7 +129,7 @@ caf::behavior instance_of_resource(instance_actor* self, env::environment* env,
         step(self, [&](auto& core, instant now, effects& out) { core.listed(c.number, c.found, now, out); });
       },
       [=](const process_gone& p) {
-        step(self, [&](auto& core, instant now, effects& out) { core.process_ended(p.number, now, out); });
+        step(self, [&](auto& core, instant now, effects& out) { core.process_ended(p.number, p.of, now, out); });
       },
       [=](env::wake w) {
         if (!self->state.alarm.rang(w)) return;

@@ -24,13 +24,14 @@ std::optional<process_stat> parse_stat(std::string_view text) {
   if (!to_number(text.substr(0, open), found.pid)) return {};
   found.program = text.substr(open + 2, shut - open - 2);
   // Fields are numbered from 1 in proc(5); the first after the bracket is the third.
-  constexpr int state_field = 3, session_field = 6, start_field = 22;
+  constexpr int state_field = 3, parent_field = 4, session_field = 6, start_field = 22;
   std::size_t at = shut + 2;
   for (int field = state_field; field <= start_field; ++field) {
     if (at >= text.size()) return {};
     auto end = std::min(text.find_first_of(" \n", at), text.size());
     auto word = text.substr(at, end - at);
     if (field == state_field && word.size() == 1) found.state = word[0];
+    if (field == parent_field && !to_number(word, found.parent)) return {};
     if (field == session_field && !to_number(word, found.session)) return {};
     if (field == start_field && !to_number(word, found.started)) return {};
     at = end + 1;

@@ -18,6 +18,7 @@ struct process_stat {
   char state = '?';    // R, S, D, Z ...
   int session = 0;
   std::uint64_t started = 0;
+  int parent = 0;
 
   [[nodiscard]] bool alive() const { return state != 'Z' && state != 'X' && state != 'x'; }
   [[nodiscard]] bool same_process(const process_stat& other) const {

@@ -35,8 +35,9 @@ inline constexpr std::size_t max_running = 10'000; // operations at once
 inline constexpr duration look_at_output = std::chrono::seconds{1};
 inline constexpr duration look_at_flood = std::chrono::milliseconds{20}; // while a stream outgrows its cap many times
 inline constexpr duration look_at_leftovers = std::chrono::seconds{10}; // scopes whose operation has ended
-inline constexpr std::size_t max_watched = 16;        // processes of one slice: the oldest
+inline constexpr std::size_t max_watched = 64;        // processes of one slice: the oldest
 inline constexpr std::size_t max_watched_here = 4096; // of all slices
+inline constexpr std::size_t max_watched_in_need = 8; // of one slice, when half of that is taken
 inline constexpr duration look_again = std::chrono::milliseconds{200}; // an ending that could not look, watch or signal
 
 class process_runner final : public processes {
@@ -61,7 +62,7 @@ public:
   void end_scope(const scope_name& scope, duration grace, done on_end) override;
   void list(std::function<void(result<living>)> on_list) override;
   // Only where nothing leaves its cgroup: whose processes have to be looked for among all is not watched.
-  void watch(const watched& what, std::function<void()> on_end) override;
+  void watch(const watched& what, gone on_end) override;
 
   // "cgroups below ...", or that there are none and why: for the log and `status`.
   [[nodiscard]] std::string confinement() const { return enclosure_->describe(); }
@@ -93,14 +94,16 @@ private:
   };
   struct watched_service {
     std::vector<watched_process> processes;
-    std::function<void()> on_end;
+    std::vector<process_stat> originals; // but those whose end has been told
+    gone on_end;
     bool had_some = false; // at the last call
   };
 
   // On the loop's thread:
-  void begin_watch(const watched& what, std::function<void()> on_end);
+  void begin_watch(const watched& what, gone on_end);
   [[nodiscard]] std::vector<process_stat> oldest_of(const watched& what) const;
   void watched_one_ended(std::string slice);
+  void tell_of_end(watched_service& one, generation of);
   void next_birth();
   void births_in(const place& where);
   void start(const scope_name& scope, command& call, done& on_end);

@@ -307,7 +307,7 @@ TEST_CASE("whoever watches a service hears when one of its processes ends, and w
   std::vector<std::shared_ptr<std::promise<void>>> kept; // who lets go of one breaks it
   auto watch = [&] {
     auto told = kept.emplace_back(std::make_shared<std::promise<void>>());
-    b.runner->watch({"db"}, [told] { told->set_value(); });
+    b.runner->watch({"db"}, [told](generation) { told->set_value(); });
     (void)b.alive(); // by then it watches
     return told->get_future();
   };
@@ -327,6 +327,39 @@ TEST_CASE("whoever watches a service hears when one of its processes ends, and w
   auto again = watch();
   CHECK(not_yet(again));
   CHECK(not_yet(replaced));
+}
+
+TEST_CASE("who was there at the start is told from who came later, also when it ends while nobody watches") {
+  if (!no_cgroups().empty()) return;
+  bench b{confinement::cgroups};
+  std::vector<std::shared_ptr<std::promise<generation>>> kept;
+  auto watch = [&](const watched& what) {
+    auto told = kept.emplace_back(std::make_shared<std::promise<generation>>());
+    b.runner->watch(what, [told](generation of) { told->set_value(of); });
+    (void)b.alive(); // by then it watches
+    return told->get_future();
+  };
+  auto after_end_of = [&](const char* name, std::future<generation> told) {
+    ::kill(std::stoi(b.content(name)), SIGKILL);
+    REQUIRE(told.wait_for(generous) == std::future_status::ready);
+    return told.get();
+  };
+  b.run({"db", "start"}, b.script("for i in $(seq 20); do sleep 1000 & done; echo $! > $T/main;"
+                                  "sleep 1000 & echo $! > $T/helper; mkfifo $T/up;"
+                                  "(for w in a b; do sleep 1000 & echo $! > $T/$w; done;"
+                                  " until [ $(cat /proc/$(cat $T/a)/comm)$(cat /proc/$!/comm) = sleepsleep ]; do :; done;"
+                                  " echo > $T/up; exec sleep 1000) & read x < $T/up"));
+  CHECK(after_end_of("a", watch({.slice = "db", .anew = true})) == generation::original);
+  CHECK(after_end_of("b", watch({"db"})) == generation::later); // a worker like the first
+  b.run({"db", "more"}, b.script("sleep 1000 & echo $! > $T/one; sleep 1000 & echo $! > $T/two"));
+  CHECK(after_end_of("one", watch({"db"})) == generation::later);
+  auto originals = watch({.slice = "db", .originals_only = true});
+  ::kill(std::stoi(b.content("two")), SIGKILL);
+  CHECK(after_end_of("main", std::move(originals)) == generation::original);
+  ::kill(std::stoi(b.content("helper")), SIGKILL);
+  auto late = watch({.slice = "db", .originals_only = true});
+  REQUIRE(late.wait_for(generous) == std::future_status::ready);
+  CHECK(late.get() == generation::original);
 }
 
 } // namespace troupe::runner_test

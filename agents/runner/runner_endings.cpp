@@ -96,12 +96,12 @@ void process_runner::clear(const place& where) {
       loop_.post([this, place = other] {
         if (endings_.contains(place)) go_on(place);
       });
-  std::vector<scope_name> gone; // after each operation it is one: all others are not even looked at
+  std::vector<scope_name> over; // after each operation it is one: all others are not even looked at
   if (where.scope)
-    gone.push_back({where.slice, *where.scope});
+    over.push_back({where.slice, *where.scope});
   else
-    gone = files_.scopes_of(where.slice).value_or(std::vector<scope_name>{}); // what cannot be read is left where it is
-  for (const auto& scope : gone)
+    over = files_.scopes_of(where.slice).value_or(std::vector<scope_name>{}); // what cannot be read is left where it is
+  for (const auto& scope : over)
     if (!running_.contains(scope)) files_.remove(scope);
   std::erase_if(leftovers_, [&](const auto& scope) { return where.holds(scope); });
 }

@@ -10,7 +10,7 @@
 
 namespace troupe::agents {
 
-void process_runner::watch(const watched& what, std::function<void()> on_end) {
+void process_runner::watch(const watched& what, gone on_end) {
   loop_.post([this, what, on_end = std::move(on_end)]() mutable { begin_watch(what, std::move(on_end)); });
 }
 
@@ -26,16 +26,33 @@ std::vector<process_stat> process_runner::oldest_of(const watched& what) const {
     if (top) add(members_of_cgroup(*top + unit));
   std::erase_if(all, [](const auto& p) { return !p.alive(); });
   std::ranges::sort(all, {}, &process_stat::started);
-  all.resize(std::min(all.size(), max_watched));
+  all.resize(std::min(all.size(), watched_processes_ < max_watched_here / 2 ? max_watched : max_watched_in_need));
   return all;
 }
 
-void process_runner::begin_watch(const watched& what, std::function<void()> on_end) {
+// True: there were some. Of whom it cannot be told lives. The like of one that has ended are originals no more: the
+// same program, and children of the same original. If the service is well they are its workers, and would each cost a
+// monitor.
+static bool drop_the_dead(std::vector<process_stat>& originals) {
+  auto before = originals;
+  for (const auto& p : before) {
+    auto now = stat_of(p.pid);
+    if (!now || (*now && (*now)->same_process(p) && (*now)->alive())) continue;
+    bool has_master = std::ranges::count(before, p.parent, &process_stat::pid) > 0;
+    std::erase_if(originals, [&](const process_stat& other) {
+      return other.same_process(p) || (has_master && other.parent == p.parent && other.program == p.program);
+    });
+  }
+  return originals.size() < before.size();
+}
+
+void process_runner::begin_watch(const watched& what, gone on_end) {
   auto& one = watched_[what.slice];
-  bool had_some = one.had_some;
   watched_processes_ -= one.processes.size();
-  one = {};
-  for (const auto& p : oldest_of(what)) {
+  one.processes.clear();
+  auto there = what.originals_only && !what.anew ? one.originals : oldest_of(what);
+  if (what.anew) one.originals = there;
+  for (const auto& p : there) {
     if (watched_processes_ + one.processes.size() >= max_watched_here) break;
     descriptor pidfd{static_cast<int>(::syscall(SYS_pidfd_open, p.pid, 0))};
     if (!pidfd) continue;
@@ -47,18 +64,25 @@ void process_runner::begin_watch(const watched& what, std::function<void()> on_e
         std::make_unique<loop::readable_watch>(loop_, fd, [this, slice = what.slice] { watched_one_ended(slice); });
   }
   watched_processes_ += one.processes.size();
-  one.had_some = !one.processes.empty();
-  if (one.had_some) return void(one.on_end = std::move(on_end));
+  one.on_end = std::move(on_end);
+  // After the pidfds are open, so that none ends in between.
+  if (drop_the_dead(one.originals)) return tell_of_end(one, generation::original);
+  if (what.originals_only) return;
+  bool had_some = std::exchange(one.had_some, !one.processes.empty());
+  if (one.had_some) return;
+  if (had_some) tell_of_end(one, generation::later);
   watched_.erase(what.slice);
-  if (had_some) on_end();
 }
 
 void process_runner::watched_one_ended(std::string slice) { // not the watcher's: that is gone in a moment
   auto& one = watched_.at(slice);
+  tell_of_end(one, drop_the_dead(one.originals) ? generation::original : generation::later);
+}
+
+void process_runner::tell_of_end(watched_service& one, generation of) {
   watched_processes_ -= one.processes.size();
-  one.processes.clear(); // this watcher with them
-  auto on_end = std::exchange(one.on_end, {});
-  if (on_end) on_end();
+  one.processes.clear(); // the watcher that may have called with them
+  if (auto on_end = std::exchange(one.on_end, {})) on_end(of);
 }
 
 } // namespace troupe::agents

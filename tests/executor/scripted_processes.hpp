@@ -31,7 +31,7 @@ public:
   void end_scope(const agents::scope_name& scope, duration, done on_end) override {
     waiting.push_back({"end " + shown(scope), {}, std::move(on_end)});
   }
-  void watch(const agents::watched& what, std::function<void()> on_end) override {
+  void watch(const agents::watched& what, gone on_end) override {
     watches[what.slice] = std::move(on_end);
   }
   void list(std::function<void(result<agents::living>)> on_list) override { on_list(lives); }
@@ -59,7 +59,7 @@ public:
   result<agents::living> lives;
   std::vector<asked> waiting;
   std::set<std::string> unasked; // slices in which a glance finds something; glances are answered at once
-  std::map<std::string, std::function<void()>> watches; // of processes, by slice
+  std::map<std::string, gone> watches; // of processes, by slice
   std::vector<asked> looks; // at what systemd does at boot; they hold up nobody
 };
 

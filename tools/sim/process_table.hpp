@@ -138,7 +138,7 @@ public:
   void end_slice(const std::string& slice, duration grace, done on_end) override;
   void end_scope(const agents::scope_name& scope, duration grace, done on_end) override;
   void list(std::function<void(result<agents::living>)> on_list) override;
-  void watch(const agents::watched& what, std::function<void()> on_end) override;
+  void watch(const agents::watched& what, gone on_end) override;
   void shut();
 
 private:

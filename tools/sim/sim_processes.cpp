@@ -26,8 +26,8 @@ void sim_processes::list(std::function<void(result<living>)> on_list) {
   });
 }
 
-void sim_processes::watch(const watched& what, std::function<void()> on_end) {
-  if (!shut_) table_.watch(what.slice, std::move(on_end));
+void sim_processes::watch(const watched& what, gone on_end) {
+  if (!shut_) table_.watch(what.slice, [on_end = std::move(on_end)] { on_end(agents::generation::original); });
 }
 
 void sim_processes::shut() {
