@@ -171,6 +171,14 @@ void note_unasked(transaction& t, const command::probed& p, const node_name& nod
   answer_twice(t, p.resource);
 }
 
+// It ran, and has ended while nobody looked; and no round is open that will tell its peers of that anyway.
+bool ends_untold(const state& s, const holder_key& key, const holder& h) {
+  if (s.constitution().level < level_of_kinds || std::holds_alternative<starting>(h.now)) return false;
+  auto* round = s.find(notices_key{key.resource});
+  return !round || round->value.operation != config::action::stop ||
+         std::ranges::count(round->value.what.stopping, key.node, &command::placement::node) == 0;
+}
+
 void item(reading& in, const command::probed& p) {
   auto& [t, r, looked_for] = in;
   if (!not_inventoried(t.now(), p.resource, r.node)) return note_unasked(t, p, r.node);
@@ -182,6 +190,7 @@ void item(reading& in, const command::probed& p) {
   if (p.found == command::finding::not_held && before && arrives(before->value) && is_held_elsewhere(t.now(), key)) {
     // It is still on its way: that it is not here yet says nothing.
   } else if (p.found == command::finding::not_held) {
+    if (before && ends_untold(t.now(), key, before->value)) note_untold(t, p.resource, r.node);
     free_holder(t, key);
   } else if (before || configured) {
     auto defined_at = before ? before->value.definition : configured->defined_at;

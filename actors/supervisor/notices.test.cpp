@@ -26,11 +26,11 @@ const resource_name redis{"redis"};
 // Three nodes; what is due goes into the log, and the nodes do as they are told when a test says so.
 struct stage : script {
   readiness ready;
-  stage()
-    : script(with_redis()) {
+  explicit stage(const config::cluster& with = with_redis())
+    : script(with) {
     for (auto n : {"n1", "n2", "n3"}) {
       join(n);
-      probe(n, "redis");
+      for (auto& r : with.resources) probe(n, r.name.text.c_str());
     }
     ready.begin(s);
   }
@@ -345,6 +345,44 @@ TEST_CASE("the others are told of who went with its node, before anything is sta
   CHECK(c.go().empty());
   c.told_all();
   CHECK(c.settle() == lines{"turn after", "begin start", "turn before", "start n1", "turn acting", "turn after"});
+}
+
+TEST_CASE("the others are told of who has ended while its daemon was away") {
+  stage c;
+  c.assign({"n1", "n2"});
+  c.settle();
+  c.join("n2");
+  c.note();
+  c.probe("n2", "redis");
+  c.note();
+  CHECK(c.go() == lines{"begin stop"});
+  REQUIRE(c.open());
+  CHECK(c.open()->stage == command::notice_stage::after);
+  CHECK(nodes_of(c.open()->what.stopping) == lines{"n2"});
+}
+
+TEST_CASE("an address stays with its primary while the round for that one's demotion cannot begin") {
+  auto with = with_redis();
+  auto address = cluster::test::three_nodes().resources[0];
+  with.resources.insert(with.resources.begin(), address);
+  with.orders = {{.first = "redis", .first_action = action::promote, .then = "db"}};
+  stage c(with);
+  c.assign({"n1", "n2"}, "n1");
+  c.settle();
+  c.run("db", "n1");
+  c.ready.begin(c.s);
+  c.assign({"n1", "n2", "n3"}, "n1");
+  CHECK(c.go() == lines{"begin start"});
+  c.told_all();
+  CHECK(c.go() == lines{"turn before"});
+  CHECK(c.go() == lines{"start n3"});
+  c.assign({"n1", "n2", "n3"}, "n2");
+  c.say(command::assigned{{{address.name, {{node_name{"n2"}}}}}});
+  c.note();
+  CHECK(c.go().empty());
+  c.end("n3");
+  CHECK(c.go() == lines{"stop n1", "turn acting"});
+  CHECK(c.held("db", "n1")->open);
 }
 
 TEST_CASE("a round of starts ends early when one has gone with its node: that is told before it starts again") {

@@ -107,6 +107,7 @@ private:
     bool beyond_demotion = (failed && failed->demote) || std::holds_alternative<cluster::stop_failed>(h.now);
     bool demote = h.role == role::promoted && !beyond_demotion;
     if (auto w = destination_waits(at, h); w && !stray) return out_.waits.push_back(*w);
+    if (auto w = round_waits(at, h); w && !stray) return out_.waits.push_back(*w);
     if (auto w = sees_.stop_waits(r_, at.node, demote && sees_.stays(r_, at.node), stray);
         w && !sees_.leads_convoy(at)) {
       out_.waits_for_what_comes |= w->why == hold::predecessor || sees_.bound_for(at);
@@ -121,17 +122,46 @@ private:
     act(at, demote ? action::demote : action::stop, why_down(at, h), way.to);
   }
 
+  static bool works(const cluster::holder& h) {
+    auto* up = std::get_if<cluster::running>(&h.now);
+    return up && up->healthy;
+  }
+
+  [[nodiscard]] bool moves_in_health(const cell& at, const cluster::holder& h) const {
+    auto* configured = cluster::standing_of(s_, r_);
+    return works(h) && configured && configured->may.max == 1 && !sees_.place(r_, at.node) && !sees_.is_shot(r_);
+  }
+
   // What works where it is goes on there until the node that it moves to may start it: one that was fenced may not yet
   // when it has joined again, and has to look first. Of a clone's instances none takes another's place.
   [[nodiscard]] std::optional<wait> destination_waits(const cell& at, const cluster::holder& h) const {
-    auto* up = std::get_if<cluster::running>(&h.now);
-    auto* configured = cluster::standing_of(s_, r_);
-    bool moves = configured && configured->may.max == 1 && !sees_.place(r_, at.node);
-    if (!up || !up->healthy || !moves || sees_.is_shot(r_)) return std::nullopt;
+    if (!moves_in_health(at, h)) return std::nullopt;
     for (auto& p : sees_.places(r_)) {
       if (sees_.holder(r_, p.node)) continue;
       if (auto w = sees_.node_waits({r_, p.ordinal, p.node})) return wait{at, w->why, {}, p.node, w->until};
       if (cluster::waits_for_storage(s_, r_, p.node)) return wait{at, hold::not_let_in, {}, p.node};
+    }
+    return std::nullopt;
+  }
+
+  // It also goes on beside the instance of a clone with notices that it needs, while another one is being acted on: until
+  // that is over no round can begin that would let it start elsewhere.
+  [[nodiscard]] std::optional<wait> round_waits(const cell& at, const cluster::holder& h) {
+    if (!moves_in_health(at, h)) return std::nullopt;
+    for (auto& e : sees_.known().predecessors(r_)) {
+      if (!e.mandatory || !sees_.known().notifies(e.other)) continue;
+      auto* beside = sees_.holder(e.other, at.node);
+      if (!beside || beside->open || !works(*beside)) continue;
+      if (e.first_action == action::promote && beside->role != role::promoted) continue;
+      bool busy = std::ranges::any_of(sees_.held_on(e.other), [&](const node_name& n) {
+        auto* other = sees_.holder(e.other, n);
+        return other && other->open && cluster::acting_session(s_, n);
+      });
+      auto is_needed = [&](const command::placement& p) {
+        auto w = sees_.arrival_waits(r_, p.node);
+        return w && w->why == hold::predecessor && w->resource == e.other;
+      };
+      if (busy && std::ranges::any_of(sees_.places(r_), is_needed)) return wait{at, hold::predecessor, e.other, {}};
     }
     return std::nullopt;
   }
