@@ -77,9 +77,13 @@ class Node(systemd_machine.SystemdMachine):
                         f"StandardError=append:{folder / 'trouped.log'}", daemon)
         daemon = daemon.replace("RestartSec=1s", "RestartSec=100ms")
         logins = systemd_machine.units_of_this_computer(systemd_machine.LOGINS)
-        viewers = {f"{name}.service": re.sub("ExecStart=.*", f"ExecStart={self.bin / name}",
+        viewers = {f"{name}.service": re.sub("ExecStart=.*", f"ExecStart=/run/{name}",
                                              (self.bin / f"{name}.service").read_text()) for name in VIEWERS}
         super().__init__(folder, {**UNITS, **logins, **viewers, "trouped.service": daemon})
+
+    def install_viewers(self):
+        """Their units see neither /tmp nor /home, where a build may lie."""
+        equal(self.run("install", *(self.bin / name for name in VIEWERS), "/run").returncode, 0)
 
     def config(self, **resources):
         """`resources`: name = more lines of it; without an agent the unit of that name."""
@@ -294,6 +298,7 @@ def test_who_only_looks(n):
     others = [line for line in pathlib.Path("/etc/group").read_text().splitlines() if not line.startswith("troupe:")]
     groups.write_text("\n".join([*others, "troupe:x:47110:\n"]))
     equal(n.run("mount", "--bind", groups, "/etc/group").returncode, 0)  # of this machine alone
+    n.install_viewers()
     n.form()
     for name, (where, told) in VIEWERS.items():
         n.systemctl("start", name)
@@ -304,6 +309,7 @@ def test_who_only_looks(n):
 
 
 def test_unit_file(n):
+    n.install_viewers()
     for name in ("trouped", *VIEWERS):
         said = n.run("systemd-analyze", "verify", f"{systemd_machine.UNITS}/{name}.service")
         equal((said.returncode, said.stdout, said.stderr), (0, "", ""))
