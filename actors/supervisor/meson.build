@@ -1,7 +1,7 @@
 # On the leader: who is lost and must be shot, what is due and how soon, what the cluster would do. Pure.
 supervisor_needs = [cluster_core_dep, consensus_core_dep, detector_core_dep, scheduler_native_dep, agents_dep, fmt_dep]
 supervisor_core_lib = static_library('supervisor_core',
-  'ordering.cpp', 'situation.cpp', 'passages.cpp', 'side_waits.cpp', 'turns.cpp', 'wait.cpp', 'notices.cpp', 'ready.cpp', 'pacing.cpp', 'placing.cpp', 'moves.cpp',
+  'ordering.cpp', 'situation.cpp', 'passages.cpp', 'outlook.cpp', 'standstill.cpp', 'side_waits.cpp', 'turns.cpp', 'wait.cpp', 'notices.cpp', 'ready.cpp', 'pacing.cpp', 'placing.cpp', 'moves.cpp',
   'fence_plan.cpp', 'plan.cpp', 'undone.cpp', 'loss_watch.cpp', 'loss_evidence.cpp', 'election.cpp',
   override_options: for_speed, include_directories: root_inc, dependencies: supervisor_needs)
 supervisor_core_dep = declare_dependency(link_with: supervisor_core_lib, include_directories: root_inc,
@@ -10,7 +10,7 @@ actor_sources += files('supervisor.cpp', 'planner.cpp', 'director.cpp')
 
 unit_tests += {
   'ready': [files('ready.test.cpp', 'ready_orders.test.cpp', 'ready_roles.test.cpp', 'ready_ways.test.cpp', 'turns.test.cpp', 'notices.test.cpp',
-    'on_fail.test.cpp', 'migration.test.cpp', 'passages.test.cpp', 'pacing.test.cpp', 'placing.test.cpp', 'moves.test.cpp'), [supervisor_core_dep], ['quick']],
+    'on_fail.test.cpp', 'migration.test.cpp', 'passages.test.cpp', 'standstill.test.cpp', 'pacing.test.cpp', 'placing.test.cpp', 'moves.test.cpp'), [supervisor_core_dep], ['quick']],
   'fence-plan': [files('fence_plan.test.cpp', 'fence_spared.test.cpp', 'fence_orders.test.cpp', 'fence_unseen.test.cpp', 'fence_on_fail.test.cpp', 'fence_watchdog.test.cpp', 'fence_storage.test.cpp'), [supervisor_core_dep], ['quick']],
   'plan': [files('plan.test.cpp'), [supervisor_core_dep], ['quick']],
   'loss-watch': [files('loss_watch.test.cpp'), [supervisor_core_dep], ['quick']],

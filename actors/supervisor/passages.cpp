@@ -2,8 +2,7 @@
 //
 // What comes after it has to stop before it does, so it would never find it up on the other node. Unless all of them
 // move while they run, too: then they go as a convoy, in the order of their starts, and each runs on where it is until
-// its turn. They wait only for a migration that is under way or due now, so that no two wait for each other. When that
-// fails, the rest is stopped in order.
+// its turn. When one fails, the rest is stopped in order. How long anybody waits: standstill.hpp.
 #include "actors/supervisor/situation.hpp"
 #include "messages/actions.hpp"
 
@@ -30,43 +29,47 @@ bool situation::is_migrating(const resource_name& r) const {
   });
 }
 
-// Calls `found` for each that is held, and to which such orders of starts lead that bind stops too, until it says yes.
-// An optional order binds nobody who stays where it is.
-template <class Edges, class Found>
-static bool any_along(situation& sees, const resource_name& from, Edges edges, Found found) {
-  std::set<resource_name> seen{from};
-  for (std::vector open{from}; !open.empty();) {
-    auto at = std::move(open.back());
+// Its start comes after the other one's, and its stop before.
+static bool binds_both_ways(const edge& e) {
+  return e.symmetrical && brings_up(e.first_action) && brings_up(e.then_action);
+}
+
+std::optional<wait> situation::convoy_waits(const command::cell& at, const node_name& to) {
+  if (auto w = arrival_waits(at.resource, to)) return w;
+  if (auto w = going_waits(at, false)) return w;
+  std::set<resource_name> seen{at.resource};
+  for (std::vector open{at.resource}; !open.empty();) {
+    auto ahead = std::move(open.back());
     open.pop_back();
-    for (const edge& e : (sees.known().*edges)(at)) {
-      bool binds = e.symmetrical && brings_up(e.first_action) && brings_up(e.then_action);
-      if (!binds) continue;
-      auto nodes = sees.held_on(e.other);
-      if (!e.mandatory) std::erase_if(nodes, [&](const node_name& n) { return sees.stays(e.other, n); });
+    for (const auto& e : known_.successors(ahead)) {
+      if (!binds_both_ways(e)) continue;
+      auto nodes = held_on(e.other);
+      // An optional order binds nobody who stays where it is.
+      if (!e.mandatory) std::erase_if(nodes, [&](const node_name& n) { return stays(e.other, n); });
       if (nodes.empty() || !seen.insert(e.other).second) continue;
-      if (std::ranges::any_of(nodes, [&](const node_name& n) { return found(command::cell{e.other, 0, n}); }))
-        return true;
+      for (const auto& n : nodes)
+        if (!bound_for({e.other, 0, n})) return wait{at, hold::ordered_stop, e.other, {}};
       open.push_back(e.other);
     }
   }
-  return false;
+  return std::nullopt;
 }
 
-bool situation::leads_convoy(const command::cell& at) {
-  auto to = bound_for(at);
-  if (!to || arrival_waits(at.resource, *to) || going_waits(at, false) || guest_waits(at) || serial_waits(at))
-    return false;
-  return !any_along(*this, at.resource, &ordering::successors, [&](const command::cell& c) { return !bound_for(c); });
-}
-
-situation::passage situation::passage_of(const command::cell& at) {
-  auto to = bound_for(at);
-  if (!to) return {};
-  auto w = arrival_waits(at.resource, *to);
-  if (!w) return {to, {}};
-  auto goes_ahead = [&](const command::cell& c) { return is_migrating(c.resource) || leads_convoy(c); };
-  bool soon = passes_soon(*w) || any_along(*this, at.resource, &ordering::predecessors, goes_ahead);
-  return soon ? passage{{}, w} : passage{};
+std::set<command::cell> situation::obstructed_by(const command::cell& at) {
+  std::set<command::cell> found;
+  for (std::vector open{at}; !open.empty();) {
+    auto behind = std::move(open.back());
+    open.pop_back();
+    for (const auto& e : known_.predecessors(behind.resource)) {
+      bool needed = e.mandatory && e.choice == 0 && e.then_action == config::action::start && binds_both_ways(e);
+      if (!needed || keeps_up(e, behind.node)) continue;
+      auto nodes = held_on(e.other);
+      for (const auto& p : places(e.other)) nodes.push_back(p.node);
+      for (const auto& n : e.same_node ? std::vector{behind.node} : nodes)
+        if (found.insert({e.other, 0, n}).second && holder(e.other, n)) open.push_back({e.other, 0, n});
+    }
+  }
+  return found;
 }
 
 } // namespace troupe::supervisor

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/storage_access.hpp"
 #include "actors/supervisor/notices.hpp"
+#include "actors/supervisor/outlook.hpp"
 #include "actors/supervisor/situation.hpp"
 
 #include <algorithm>
@@ -27,14 +28,28 @@ public:
   }
 
   advice run() {
-    cluster::for_each_holder_of(s_, r_, [&](const holder_key& key, const cluster::holder& h) { held(key, h); });
-    for (auto& p : sees_.places(r_))
-      if (!sees_.holder(r_, p.node) && cluster::standing_of(s_, r_)) missing(p);
+    look_at_instances();
+    auto others = [&](const resource_name& r) { return adviser(sees_, r).look_out(); };
+    if (migrant_ && sees_.migrations().gives_up(r_, others)) {
+      out_.waits.erase(std::ranges::find(out_.waits, *passage_));
+      act(*migrant_, action::stop, reason::placement);
+    }
     arrange_notices(sees_, out_);
     return std::move(out_);
   }
 
 private:
+  void look_at_instances() {
+    cluster::for_each_holder_of(s_, r_, [&](const holder_key& key, const cluster::holder& h) { held(key, h); });
+    for (auto& p : sees_.places(r_))
+      if (!sees_.holder(r_, p.node) && cluster::standing_of(s_, r_)) missing(p);
+  }
+
+  [[nodiscard]] outlook look_out() {
+    look_at_instances();
+    return outlook_of(sees_, out_, passage_, migrant_);
+  }
+
   void hold_on(const cell& at, hold why, node_name other = {}) {
     out_.waits.push_back({at, why, {}, std::move(other)});
   }
@@ -108,18 +123,20 @@ private:
     bool demote = h.role == role::promoted && !beyond_demotion;
     if (auto w = destination_waits(at, h); w && !stray) return out_.waits.push_back(*w);
     if (auto w = round_waits(at, h); w && !stray) return out_.waits.push_back(*w);
-    if (auto w = sees_.stop_waits(r_, at.node, demote && sees_.stays(r_, at.node), stray);
-        w && !sees_.leads_convoy(at)) {
-      out_.waits_for_what_comes |= w->why == hold::predecessor || sees_.bound_for(at);
-      return out_.waits.push_back(*w);
+    auto to = demote || stray ? std::nullopt : sees_.bound_for(at);
+    out_.waits_for_what_comes |= to.has_value();
+    if (auto w = sees_.stop_waits(r_, at.node, demote && sees_.stays(r_, at.node), stray)) {
+      out_.waits_for_what_comes |= w->why == hold::predecessor;
+      if (to) passage_ = sees_.convoy_waits(at, *to);
+      if (!to || passage_) return out_.waits.push_back(*w);
     }
     if (auto w = sees_.turn_waits(at, action::stop); w && !demote && !stray) return out_.waits.push_back(*w);
     if (auto w = sees_.guest_waits(at); w && !stray) return out_.waits.push_back(*w);
     if (auto w = sees_.serial_waits(at); w && !demote && !stray) return out_.waits.push_back(*w);
-    auto way = demote || stray ? situation::passage{} : sees_.passage_of(at);
-    out_.waits_for_what_comes |= way.soon.has_value();
-    if (way.soon) return out_.waits.push_back(*way.soon);
-    act(at, demote ? action::demote : action::stop, why_down(at, h), way.to);
+    if (to) passage_ = sees_.arrival_waits(r_, *to);
+    if (!passage_) return act(at, demote ? action::demote : action::stop, why_down(at, h), to);
+    migrant_ = at;
+    out_.waits.push_back(*passage_);
   }
 
   static bool works(const cluster::holder& h) {
@@ -253,6 +270,8 @@ private:
   const cluster::state& s_;
   resource_name r_;
   advice out_;
+  std::optional<wait> passage_; // why it cannot move yet while it runs
+  std::optional<cell> migrant_; // the instance, if it waits for nothing else
 };
 
 } // namespace

@@ -298,37 +298,25 @@ std::optional<wait> situation::arrival_waits(const resource_name& r, const node_
   return order_waits(at, action::start);
 }
 
-// With whose stop its going begins: its own, or that of one that must stop before it. None: nothing happens soon, or
-// nothing before `to` is stopped.
-std::optional<cell> situation::first_to_go(cell at, const resource_name& to) {
+// Its going begins now, with its own stop or that of one that must stop before it, and does not need `to` stopped.
+bool situation::goes_before(cell at, const resource_name& to) {
   std::set<resource_name> seen{to};
   while (!goes_now(at.resource, at.node)) {
     auto* h = holder(at.resource, at.node);
-    if (!h || stays(at.resource, at.node) || !managed(at.resource, at.node) || node_waits(at)) return std::nullopt;
-    if (h->open) return at; // a start, which ends first
+    if (!h || stays(at.resource, at.node) || !managed(at.resource, at.node) || node_waits(at)) return false;
+    if (h->open) return true; // a start, which ends first
     auto w = stop_waits(at.resource, at.node, false);
-    if (!w || w->why != hold::ordered_stop || !seen.insert(w->resource).second) return std::nullopt;
+    if (!w || w->why != hold::ordered_stop || !seen.insert(w->resource).second) return false;
     auto nodes = held_on(w->resource);
     auto goes = std::ranges::find_if(nodes, [&](auto& n) { return !stays(w->resource, n); });
-    if (goes == nodes.end()) return std::nullopt;
+    if (goes == nodes.end()) return false;
     at = {w->resource, 0, *goes};
   }
-  return at;
-}
-
-// Of two that change places, and could each move while they run, the first by name is stopped: else both would wait.
-bool situation::goes_before(const resource_name& r, const node_name& n, const resource_name& to) {
-  auto first = first_to_go({r, 0, n}, to);
-  if (!first) return false;
-  auto& goes = first->resource;
-  auto& from = first->node;
-  auto may_go_there = [&](auto& p) { return !arrival_waits(goes, p.node); };
-  bool migrates = cluster::can_migrate(s_, {goes, 0, from, cluster::member_of(s_, from)->boot});
-  return holder(goes, from)->open || !migrates || goes < to || std::ranges::all_of(places(goes), may_go_there);
+  return true;
 }
 
 bool situation::makes_way(const resource_name& r, const node_name& n, const resource_name& to) {
-  return !place(r, n) && goes_before(r, n, to);
+  return !place(r, n) && goes_before({r, 0, n}, to);
 }
 
 // It stays, and is being demoted, or could be at once.
@@ -354,7 +342,7 @@ bool situation::passes_soon(const wait& first) {
     for (auto& p : places(w.resource)) {
       auto* h = holder(w.resource, p.node);
       if (!cluster::acting_session(s_, p.node) || !managed(w.resource, p.node)) continue;
-      if (h && failures(w.resource, p.node) == 0 && goes_before(w.resource, p.node, first.at.resource))
+      if (h && failures(w.resource, p.node) == 0 && goes_before({w.resource, 0, p.node}, first.at.resource))
         return true; // it starts anew
       if (h && h->open) {
         bool up = h->open->action == action::start || h->open->action == action::promote;

@@ -6,6 +6,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/answers.hpp"
 #include "actors/supervisor/ready.hpp"
+#include "actors/supervisor/standstill.hpp"
 
 namespace troupe::supervisor {
 
@@ -41,8 +42,6 @@ public:
   [[nodiscard]] std::optional<wait> start_waits(const resource_name& r, const node_name& n);
   // Why it could not run there beside where it runs now, from where it would come; nullopt: it could.
   [[nodiscard]] std::optional<wait> arrival_waits(const resource_name& r, const node_name& n);
-  // It ends with what is under way or due, and does not hang on the stop of who waits.
-  [[nodiscard]] bool passes_soon(const wait& w);
   [[nodiscard]] std::optional<wait> promote_waits(const resource_name& r, const node_name& n);
   // What has to stop or be demoted before; nullopt: nothing. On a stray instance nothing hangs but what is beside it.
   [[nodiscard]] std::optional<wait> stop_waits(const resource_name& r, const node_name& n, bool only_demote,
@@ -51,14 +50,13 @@ public:
   // Another instance of an ordered clone has its turn to start, to be promoted, or to stop (turns.cpp); nullopt: none.
   [[nodiscard]] std::optional<wait> turn_waits(const command::cell& at, config::action what);
 
-  // These three: passages.cpp. How it can go to another node while it runs. Neither: it is stopped, and started there.
-  struct passage {
-    std::optional<node_name> to;
-    std::optional<wait> soon; // what it needs there is coming up: it is worth the wait, and runs until then
-  };
-  [[nodiscard]] passage passage_of(const command::cell& at);
-  [[nodiscard]] std::optional<node_name> bound_for(const command::cell& at) const; // if all that it needs were there
-  [[nodiscard]] bool leads_convoy(const command::cell& at); // it can go now, and all that comes after it will follow
+  // These three: passages.cpp. Where it would go while it runs, if all that it needs were there; nullopt: it is stopped.
+  [[nodiscard]] std::optional<node_name> bound_for(const command::cell& at) const;
+  // Why it cannot go there ahead of what comes after it; nullopt: it can, and all of that will follow.
+  [[nodiscard]] std::optional<wait> convoy_waits(const command::cell& at, const node_name& to);
+  // The instances that it hangs on, by however many others, and that neither stop nor start anew while it runs.
+  [[nodiscard]] std::set<command::cell> obstructed_by(const command::cell& at);
+  [[nodiscard]] standstill& migrations() { return migrations_; }
 
   // These three: side_waits.cpp. What has to happen to others first, though no order of starts says so; nullopt: nothing.
   [[nodiscard]] std::optional<wait> serial_waits(const command::cell& at);
@@ -99,10 +97,11 @@ private:
   [[nodiscard]] std::optional<wait> later_one_waits(const command::cell& at);
   [[nodiscard]] const turn& turn_of(const std::vector<resource_name>& instance);
   [[nodiscard]] std::optional<wait> going_waits(const command::cell& at, bool only_demote);
-  [[nodiscard]] std::optional<command::cell> first_to_go(command::cell at, const resource_name& to);
+  // It ends with what is under way or due, and does not hang on the stop of who waits.
+  [[nodiscard]] bool passes_soon(const wait& w);
   [[nodiscard]] bool is_migrating(const resource_name& r) const; // and nothing has gone wrong with that
   [[nodiscard]] bool steps_down(const resource_name& r, const node_name& n);
-  [[nodiscard]] bool goes_before(const resource_name& r, const node_name& n, const resource_name& to);
+  [[nodiscard]] bool goes_before(command::cell at, const resource_name& to);
   [[nodiscard]] bool makes_way(const resource_name& r, const node_name& n, const resource_name& to);
   [[nodiscard]] bool goes_now(const resource_name& r, const node_name& n);
   [[nodiscard]] bool comes_now(const resource_name& r, const node_name& n);
@@ -120,6 +119,7 @@ private:
     resource_name leaving; // one that uses something, and is not to stay
   };
   mutable std::optional<std::map<node_name, load>> loads_; // made when somebody asks
+  standstill migrations_;
   answers<bool> stays_;
   answers<delay> starts_;
   std::map<resource_name, turn> turns_; // by the first part of an instance
