@@ -111,6 +111,10 @@ ONCE_FAILED = [
     ("86002225", "3+witness", "only a witness could have reached the devices (the judge's error)"),
     ("88000264", "2", "a lone node that caught up stopped a service between two maintenances"),
     ("92000030", "3+witness", "what could move while it runs was stopped, because what it needs had to start anew"),
+    ("96000381", "2", "a node was made one of two voters as it died (the judge's error)"),
+    ("96001893", "2", "a migration was given up while what it waited for was getting on"),
+    ("96002571", "2", "half of the voters seeks no proof in maintenance (the judge's error)"),
+    ("96102975", "3+witness", "a migration was given up because another one was under way"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.

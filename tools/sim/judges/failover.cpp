@@ -3,6 +3,7 @@
 //
 // Judged by services that nothing ties to others: these always have a place. What is disturbed meanwhile is judged no
 // more.
+#include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/weather.hpp"
 #include "tools/sim/trace.hpp"
@@ -49,9 +50,7 @@ public:
     bool calm = may_notice(event.machine, event.at) && weather_.troubled(event.at, heard_within).empty();
     weather_.see(event);
     judge_due(event.at);
-    // Who is half of the voters, and cannot ask his device, has to wait for the other one.
-    bool stuck = is_half(event.machine) && first_fails_;
-    if ((event.kind == truth_kind::power_off || event.kind == truth_kind::paused) && calm && !stuck &&
+    if ((event.kind == truth_kind::power_off || event.kind == truth_kind::paused) && calm && !stuck(event.machine) &&
         voters_left(event.machine) && members_.contains(event.machine))
       silent_[event.machine] = {event.at, event.at + given_up_within(event.machine)};
     if (event.kind == truth_kind::resumed || event.kind == truth_kind::power_on) silent_.erase(event.machine);
@@ -84,8 +83,15 @@ private:
     if (auto* left = std::get_if<command::node_left>(&what.what))
       silent_.erase(machine_of(left->node)); // its last word
     directed_ = !after.all<cluster::directive_key>().empty();
-    voters_.clear();
+    fencing_rests_ = cluster::fencing_rests(after, after.now());
+    auto before = std::exchange(voters_, {});
     for (auto& v : after.constitution().voters) voters_.insert(machine_of(v.node));
+    if (voters_ != before) { // who is elected as he falls silent may need a proof from now on
+      for (auto& [m, silent] : silent_)
+        if (is_half(m)) silent.due = at + given_up_within(m);
+      for (auto& [slice, is] : missing_)
+        if (is_half(is.from)) is.due += proved_within;
+    }
     members_.clear();
     for (auto& [key, m] : after.all<cluster::member_key>())
       if (std::holds_alternative<cluster::joined>(m.value.here)) members_.insert(machine_of(key.node));
@@ -96,6 +102,8 @@ private:
 
   [[nodiscard]] bool voters_left(machine_index but) const { return voters_.size() > (voters_.contains(but) ? 1U : 0U); }
   [[nodiscard]] bool is_half(machine_index m) const { return voters_.size() == 2 && voters_.contains(m); }
+  // Who is half of the voters, and cannot or may not ask his device, has to wait for the other one.
+  [[nodiscard]] bool stuck(machine_index lost) const { return is_half(lost) && (first_fails_ || fencing_rests_); }
   // A witness calls no device.
   [[nodiscard]] bool somebody_can_fence(machine_index lost) const {
     return std::ranges::any_of(configuration()->nodes, [&](auto& n) {
@@ -129,7 +137,8 @@ private:
 
   void judge_due(instant now) {
     std::erase_if(silent_, [&](auto& s) {
-      if (!may_notice(s.first, now) || (is_half(s.first) && devices_until_ > s.second.at)) return true;
+      if (!may_notice(s.first, now) || stuck(s.first) || (is_half(s.first) && devices_until_ > s.second.at))
+        return true;
       if (now < s.second.due) return false;
       report(
           now, "I8",
@@ -154,6 +163,7 @@ private:
   bool first_fails_ = false;       // until the end of the faults
   std::set<node_name> cannot_ask_; // their way to the devices is cut, for as long
   bool directed_ = false;
+  bool fencing_rests_ = false; // the whole cluster is in maintenance
   std::set<machine_index> members_, voters_;
   std::set<std::string> failed_; // somewhere: their starts are paced
   std::map<machine_index, silence> silent_;

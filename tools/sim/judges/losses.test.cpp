@@ -250,6 +250,28 @@ TEST_CASE("I8: of two voters the other one may have to wait for its turn to shoo
   CHECK(c.verdict().find("and nobody has given it up") != std::string::npos);
 }
 
+TEST_CASE("I8: who becomes one of two voters as he dies needs a proof, which nobody seeks in maintenance") {
+  auto with = cluster::test::three_nodes();
+  with.nodes[2].voter = false;
+  court c(failover(), with);
+  c.log.say(command::voters_elected{{{node_name{"n2"}, journal_id{2}}}});
+  pass(c, 40s);
+  c.truth(truth_kind::power_off, n1);
+  c.log.say(command::voters_elected{{{node_name{"n1"}, journal_id{1}}, {node_name{"n2"}, journal_id{2}}}});
+  pass(c, 10s);
+  CHECK(c.verdict().empty());
+  bool rests = false;
+  SUBCASE("as usual") {}
+  SUBCASE("in maintenance") {
+    command::directive all;
+    all.kind = command::directive_kind::maintenance;
+    rests = c.log.say(all) == refusal::none;
+    REQUIRE(rests);
+  }
+  pass(c, 20s);
+  CHECK(c.verdict().empty() == rests);
+}
+
 TEST_CASE("I9: who leads, while all are well") {
   court c(steady_leader());
   auto leads = [&](machine_index m) { c.judge->logged({c.now, m, env::log_level::info, "ledger", "this node leads"}); };
