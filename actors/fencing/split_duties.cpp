@@ -149,9 +149,9 @@ instant split_duties::may_shoot(const work& w) const {
 void split_duties::shoot(instant now, work& w, outputs& out) {
   w.at = phase::waiting;
   if (now < may_shoot(w)) return;
-  out.emplace_back(
-      duties::remark{true, fmt::format("switches {} off: it is silent, half of the voters with it, and its power is on",
-                                       w.what.target.text)});
+  out.emplace_back(duties::remark{
+      true, fmt::format("switches {} off: it is silent, half of the voters with it, and not known to be off",
+                        w.what.target.text)});
   order_all(now, w, aim::off, phase::off, out);
 }
 
