@@ -1,5 +1,6 @@
 #include "actors/resource/checks.hpp"
 
+#include "actors/resource/pulse.hpp"
 #include "messages/types/assert.hpp"
 
 #include <algorithm>
@@ -61,7 +62,7 @@ checks::health checks::together() const {
 bool checks::hangs() const {
   return !maintained_ && std::any_of(rows_.begin(), rows_.end(), [&](auto& r) {
     auto& m = definition_->monitors[r.monitor];
-    return r.now == health::failed && !r.heard && m.tolerate_timeouts && m.on_fail == config::consequence::usual;
+    return r.now == health::failed && !r.heard && kills_what_hangs(m);
   });
 }
 

@@ -39,7 +39,7 @@ public:
   // Whose end would bring a monitor sooner. Of what has failed nobody's: its recovery would wait for that monitor.
   enum class ends : std::uint8_t { none, of_originals, all };
   [[nodiscard]] ends wants_to_hear_of() const { return rows_.empty() || !told_healthy_ ? ends::none : hears_; }
-  // More calls in a row had no answer than its `tolerate_timeouts` bear, and a restart is to follow.
+  // More calls in a row had no answer than its `tolerate_timeouts` bear, and a restart or a demotion is to follow.
   [[nodiscard]] bool hangs() const;
   // The answer of that monitor; set when what is told changes.
   std::optional<verdict> answered(std::size_t monitor, const verdict& said, instant now);

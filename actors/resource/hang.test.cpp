@@ -58,6 +58,14 @@ TEST_CASE("a notice waits neither for what hangs, nor for the next monitor of it
   CHECK(b.turn(urgency::notice) == "run notice-7.1.3 notify");
 }
 
+TEST_CASE("what hangs is killed also where a failure is to cost only its role") {
+  auto m = bearing(0);
+  m.on_fail = config::consequence::demote;
+  primary b(m);
+  b.monitor_ends(timed_out());
+  CHECK(b.demotion_begins() == "kill db");
+}
+
 TEST_CASE("nothing is killed that is not known to hang") {
   auto m = bearing(0);
   std::vector<agents::outcome> monitors{timed_out()};

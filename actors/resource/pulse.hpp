@@ -13,13 +13,18 @@ namespace troupe::resource {
 
 inline constexpr duration pulse_lasts = std::chrono::seconds{1};
 
+// Its time-outs say that the service hangs, and what is to follow would wait for it.
+inline bool kills_what_hangs(const config::monitor& m) {
+  return m.tolerate_timeouts && (m.on_fail == config::consequence::usual || m.on_fail == config::consequence::demote);
+}
+
 class pulse {
 public:
   // It is watched in this way from now on.
   void watched(const config::resource& definition, const upkeep& as) {
     by_.reset();
     for (const auto& m : definition.monitors) {
-      bool kills = m.tolerate_timeouts && m.on_fail == config::consequence::usual && !as.maintained;
+      bool kills = kills_what_hangs(m) && !as.maintained;
       if (!by_ && kills && (!m.only_in || *m.only_in == as.role)) by_ = m;
     }
   }

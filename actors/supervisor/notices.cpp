@@ -95,8 +95,9 @@ private:
       bool stays = sees_.stays(r_, n);
       bool wanted_promoted = p && p->role == role::promoted;
       if (!stays) out.stopping.push_back({n});
-      if (h->role == role::promoted && !(stays && wanted_promoted)) out.demoting.push_back({n});
-      if (wanted_promoted && (h->role != role::promoted || !stays)) out.promoting.push_back({n});
+      bool leads_on = h->role == role::promoted && stays && wanted_promoted && !sees_.forfeits_role({r_, 0, n});
+      if (h->role == role::promoted && !leads_on) out.demoting.push_back({n});
+      if (wanted_promoted && !leads_on) out.promoting.push_back({n});
       if (p && !stays) out.starting.push_back({n});
     }
     for (auto& p : sees_.places(r_)) {

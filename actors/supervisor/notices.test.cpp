@@ -101,6 +101,28 @@ std::vector<std::string> nodes_of(const std::vector<command::placement>& places)
   return out;
 }
 
+TEST_CASE("who is demoted for a failure, and is to be promoted again, is named as both in both rounds") {
+  stage c;
+  c.assign({"n1", "n2", "n3"}, "n1");
+  c.settle();
+  c.report("n1", {command::monitored{redis, 0, false, 9, "crashed", config::consequence::demote}});
+  c.note();
+  for (std::string act : {"demote", "promote"}) {
+    REQUIRE(c.go() == lines{"begin " + act});
+    CHECK(nodes_of(c.open()->what.demoting) == lines{"n1"});
+    CHECK(nodes_of(c.open()->what.promoting) == lines{"n1"});
+    CHECK(c.open()->what.stopping.empty());
+    c.told_all();
+    c.go();
+    REQUIRE(c.go() == lines{act + " n1"});
+    c.end("n1");
+    c.go();
+    c.told_all();
+    c.go();
+  }
+  CHECK(c.go().empty());
+}
+
 TEST_CASE("nobody is told before the first start, all are after it; promotion is a round of its own") {
   stage c;
   c.assign({"n1", "n2", "n3"}, "n1");

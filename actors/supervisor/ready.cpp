@@ -78,8 +78,7 @@ private:
   }
 
   [[nodiscard]] bool fits(const cell& at, const cluster::holder& h) const {
-    if (std::get<cluster::running>(h.now).to_demote) return false;
-    if (h.role == role::promoted && sees_.lost_support(r_, at.node, action::promote)) return false;
+    if (sees_.forfeits_role(at)) return false;
     auto* p = sees_.place(r_, at.node);
     return !p || (p->role == role::promoted) == (h.role == role::promoted);
   }

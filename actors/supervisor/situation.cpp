@@ -112,6 +112,12 @@ const edge* situation::lost_support(const resource_name& r, const node_name& n, 
   return nullptr;
 }
 
+bool situation::forfeits_role(const cell& at) {
+  auto& h = *holder(at.resource, at.node);
+  if (std::get<cluster::running>(h.now).to_demote) return true;
+  return h.role == role::promoted && lost_support(at.resource, at.node, action::promote);
+}
+
 bool situation::up(const edge& e, const node_name& n) {
   auto* h = holder(e.other, n);
   if (!h || !stays(e.other, n)) return false;

@@ -35,6 +35,8 @@ public:
 
   // It runs there as it should, and nothing makes it stop.
   [[nodiscard]] bool stays(const resource_name& r, const node_name& n);
+  // Of one that stays: it is demoted even if the role belongs there. It has failed, or lost what the role needs.
+  [[nodiscard]] bool forfeits_role(const command::cell& at);
   // Why nothing can be done on the node just now [K4, K7]; nullopt: something can. A stray instance is ended there
   // although a late shot may still land.
   [[nodiscard]] std::optional<wait> node_waits(const command::cell& at, bool stray = false) const;
