@@ -73,7 +73,15 @@ TEST_CASE("an instance that a primary has outlived loses the lasting score that 
     c.done("redis", "n2");
     CHECK_FALSE(redis_on(c, "n2"));
   }
-  SUBCASE("not an operator's") {
+  SUBCASE("an operator's too, where the agent gives such scores: it takes that one for its own") {
+    give("n1", "1001", reason::operator_request);
+    dies("n1");
+    REQUIRE(c.act(config::action::promote, "redis", "n2") == refusal::none);
+    c.done("redis", "n2");
+    CHECK_FALSE(redis_on(c, "n1"));
+  }
+  SUBCASE("not where only operators give them") {
+    give("n1", "20", reason::operator_request);
     give("n2", "10", reason::operator_request);
     dies("n2");
     CHECK(redis_on(c, "n2"));

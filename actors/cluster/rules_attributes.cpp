@@ -70,7 +70,8 @@ void forget_transient(transaction& t, const node_name& node) {
 }
 
 // While there is a primary, who is not there misses its writes. Agents take such a score back at their next look, if at all,
-// and all may be off by then. An operator's score is no word about data, and stays.
+// and all may be off by then. An operator's score is no word about data, and stays; but not where the agent gives such
+// scores, too. That takes it for its own, and never writes it again.
 void forget_outdated_scores(transaction& t, const resource_name& resource) {
   if (t.now().constitution().level < level_of_kinds) return;
   std::set<node_name> there;
@@ -80,12 +81,17 @@ void forget_outdated_scores(transaction& t, const resource_name& resource) {
     led = led || (h.role == config::role::promoted && std::holds_alternative<running>(h.now) && !h.open);
   });
   if (!led) return;
+  std::vector<attribute_key> outdated;
+  bool agents_give_them = false;
   for (auto& n : t.now().config().value.nodes) {
     attribute_key key{n.name, command::lifetime::forever, promotion_attribute(resource)};
-    auto* noted = there.contains(n.name) ? nullptr : t.now().find(key);
-    if (noted && noted->origin.why == reason::result && score_of(noted->value.value).value_or(score{}) > score{})
-      t.erase(key);
+    auto* noted = t.now().find(key);
+    if (!noted) continue;
+    agents_give_them = agents_give_them || noted->origin.why == reason::result;
+    if (!there.contains(n.name) && score_of(noted->value.value).value_or(score{}) > score{}) outdated.push_back(key);
   }
+  if (agents_give_them)
+    for (auto& key : outdated) t.erase(key);
 }
 
 void forget_attributes(transaction& t, const node_name& node) {

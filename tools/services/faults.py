@@ -101,6 +101,14 @@ def behind(t: Trial, node: Any) -> float:
     return since
 
 
+def deposed(t: Trial, node: Any) -> float:
+    """primary off, then all"""
+    power(t, node)
+    since = all_off(t, list(t.c))
+    t.writes(t.mend)
+    return since
+
+
 def missing(t: Trial, node: Any) -> float:
     """the last stays off"""
     stale, other = fall_behind(t, node)
@@ -116,7 +124,7 @@ def missing(t: Trial, node: Any) -> float:
 
 
 ALL: dict[str, Callable[[Trial, Any], float]] = {
-    f.__name__: f for f in (power, kill, hang, standby, link, outage, behind, missing)}
+    f.__name__: f for f in (power, kill, hang, standby, link, outage, behind, deposed, missing)}
 
 
 class Verdict(NamedTuple):
