@@ -25,10 +25,11 @@ class Postgresql(Postgres):
                 lock.unlink()
                 self.manager.cleanup(c[name], self.resource)
                 return "copy the old primary anew"
-        return next((self.take_back(n) for n in c.up() if self.is_ahead(n)), None)
+        alone = [c[name] for name in re.findall(r"pgsql runs on (n\d), but does not follow its primary", status)]
+        return next((self.take_back(n) for n in alone if self.is_ahead(n)), None)
 
     def is_ahead(self, node: Any) -> bool:
-        """The replica that is not waited for may have got more than the one that took over. Only its log says so."""
+        """The replica that is not waited for may have got more than the one that took over. Its log says so."""
         logs = machines.disk(node, f"{HOME}/data/log").glob("*.log")
         return any("forked off current database system timeline" in machines.read(str(log)) for log in logs)
 

@@ -1,0 +1,83 @@
+#include "actors/console/inquiry/new_copies.hpp"
+
+#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/holdings.hpp"
+
+#include <fmt/format.h>
+
+#include <set>
+
+namespace troupe::console {
+
+namespace new_copies_detail {
+
+constexpr score not_connected{-1000};                        // as pgsqlms marks a replica
+constexpr std::string_view crashed_primary = "(returned 9)"; // in the reason of its failed stop
+
+struct instances {
+  std::optional<node_name> primary;
+  std::set<node_name> replicas;
+};
+
+instances running(const cluster::state& s, const resource_name& r) {
+  instances out;
+  cluster::for_each_holder_of(s, r, [&](const cluster::holder_key& at, const cluster::holder& h) {
+    const auto* runs = std::get_if<cluster::running>(&h.now);
+    const auto* m = cluster::member_of(s, at.node);
+    if (runs == nullptr || !runs->healthy || h.open || m == nullptr || !cluster::is_present(*m)) return;
+    if (h.role == config::role::promoted)
+      out.primary = at.node;
+    else
+      out.replicas.insert(at.node);
+  });
+  return out;
+}
+
+// As the primary's agent has last seen it.
+bool is_disconnected(const cluster::state& s, const config::resource& r, const node_name& n) {
+  if (r.agent.type == "pgsqlms") return cluster::promotion_score(s, r.name, n) == not_connected;
+  const auto* said = cluster::attribute_of(s, n, command::lifetime::forever, r.name.text + "-data-status");
+  return said != nullptr && *said == "DISCONNECT";
+}
+
+finding lone_replica(const std::string& r, const std::string& n, const std::string& primary) {
+  return {fmt::format("{} runs on {}, but does not follow its primary on {}", r, n, primary),
+          fmt::format("if that stays so, read the server's log there. Where it says \"forked off\", or misses WAL: "
+                      "`troupe standby {0}`, copy its data anew, `troupe unstandby {0}`",
+                      n)};
+}
+
+// The state does not keep which role went with a node.
+std::optional<finding> former_primary(const cluster::state& s, const resource_name& r, const node_name& n) {
+  const auto* m = cluster::member_of(s, n);
+  const auto* failed = s.find(cluster::failure_key{r, n});
+  if (failed != nullptr && failed->value.note.find(crashed_primary) != std::string::npos)
+    return finding{
+        fmt::format("{} has died as the primary of {}, and the agent cannot stop such a one", n.text, r.text),
+        fmt::format("copy its data anew, and only then `troupe cleanup {}`", r.text)};
+  if (m == nullptr || !std::holds_alternative<cluster::down>(m->here)) return {};
+  return finding{fmt::format("if {} has died as the primary of {}, it is fenced again when it is back", n.text, r.text),
+                 "before trouped starts there, copy its data anew if `pg_controldata` calls them \"in production\"",
+                 severity::remark};
+}
+
+} // namespace new_copies_detail
+
+void add_new_copies(cluster_status& out, const cluster::state& s) {
+  using namespace new_copies_detail;
+  const auto& c = s.config().value;
+  for (const auto& r : c.resources) {
+    if (!r.promotable || (r.agent.type != "pgsql" && r.agent.type != "pgsqlms")) continue;
+    auto [primary, replicas] = running(s, r.name);
+    for (const auto& n : c.nodes) {
+      if (!primary || n.name == *primary || n.witness || out.findings.size() >= max_findings) continue;
+      if (replicas.contains(n.name)) {
+        if (is_disconnected(s, r, n.name)) add(out.findings, lone_replica(r.name.text, n.name.text, primary->text));
+      } else if (r.agent.type == "pgsqlms") {
+        if (auto found = former_primary(s, r.name, n.name)) add(out.findings, std::move(*found));
+      }
+    }
+  }
+}
+
+} // namespace troupe::console
