@@ -42,7 +42,7 @@ foreach unit : ['trouped.service', 'troupe-witness@.service', 'troupe-metrics.se
 endforeach
 # Where node.toml looks for agents if it does not say: a folder of the OCF's, whatever the prefix is called.
 install_data('../agents/resource.d/troupe/container', '../agents/resource.d/troupe/.container-command',
-  '../agents/resource.d/troupe/dlm',
+  '../agents/resource.d/troupe/dlm', '../agents/resource.d/troupe/galera-evict',
   install_dir: get_option('prefix') / 'lib/ocf/resource.d/troupe',
   install_mode: 'rwxr-xr-x')
 install_data('../agents/resource.d/troupe/.dlm/dlm_stonith',

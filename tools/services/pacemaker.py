@@ -56,7 +56,7 @@ class Pacemaker(Manager):
         c = self.c
         members = "".join(f"  node {{\n    name: {n.name}\n    nodeid: {i}\n    ring0_addr: {n.cable.host}\n  }}\n"
                           for i, n in enumerate(c, 1))
-        agents = [str(pathlib.Path(folder).parent) for folder in c.resource_agents]
+        agents = ":".join(str(pathlib.Path(folder).parent) for folder in [*c.resource_agents, cluster.AGENTS])
         for n in c:
             machines.disk(n, "/etc/corosync/corosync.conf").write_text(f"{COROSYNC}nodelist {{\n{members}}}\n")
             for folder in ("cib", "pengine", "cores"):
@@ -66,7 +66,7 @@ class Pacemaker(Manager):
             cib.write_text(pacemaker_cib.of(resources, list(c.nodes), c.power.path))
             shutil.chown(cib, "hacluster", "haclient")
             n.machine.program = [*machines.launcher(n.folder), NODE, str(n.machine.cgroup), str(cluster.FENCE_AGENTS),
-                                 *agents]
+                                 agents]
             n.machine.boot()
         wait("all have joined", lambda: len(self.look(c["n1"]).findall("nodes/node[@online='true']")) == len(c.nodes))
 
