@@ -18,12 +18,14 @@ test('tools-help', find_program('tools_help.py'), args: [meson.project_source_ro
 
 test('fence-aws-tag', find_program('fence_aws_tag.py'), args: [meson.project_source_root()], suite: ['quick'])
 test('container-agent', find_program('container_agent.py'), args: [meson.project_source_root()], suite: ['quick'])
+test('galera-evict', find_program('galera_evict.py'), args: [meson.project_source_root()], suite: ['quick'])
 
 # Two run at a time, the longest first (`priority`), so that two processors are busy to the end. Real daemons are judged by
 # what happens and not by how soon, so they may have a neighbour; whose cases share something of the machine, measure, or
-# count how often somebody was lost within a short `tolerate` is alone (`is_parallel: false`).
+# count how often somebody was lost within a short `tolerate` is alone (`is_parallel: false`). The suite `background` runs
+# beside all of them, on what they leave of the processors.
 test('sim-cli', find_program('sim_cli.py'), args: [built['troupe-sim']], suite: ['slow'], timeout: 300)
-test('sim-seeds', find_program('sim_seeds.py'), args: [built['troupe-sim']], suite: ['slow'], priority: 9, timeout: 3000)
+test('sim-seeds', find_program('sim_seeds.py'), args: [built['troupe-sim']], suite: ['background'], timeout: 3000)
 test('troupe-command', find_program('troupe_command.py'),
   args: [built['troupe'], meson.project_source_root() / 'conf/examples'], suite: ['quick'])
 # The peer's cases, where they lie beside the project (not part of it).

@@ -5,6 +5,7 @@ A seed that ever failed stays here for good. Each seed is run once without a pla
 by what the sweep says of it. Usage: sim_seeds.py PATH-OF-TROUPE-SIM; closes with `N passed, N failed`.
 """
 import concurrent.futures
+import contextlib
 import os
 import re
 import subprocess
@@ -223,7 +224,14 @@ code, out = run("--list-plants")
 catalogue = [Plant(line) for line in out.splitlines()]
 check("every plant has its seed here", {p.name for p in catalogue} == set(PLANTED), out)
 
-os.nice(10)  # it keeps all processors busy, and real daemons may be tested beside it
+# It keeps all processors busy, and real daemons are tested beside it. Where Linux shares time between sessions first, ours
+# has to stand back as well (sched(7), autogroup).
+os.nice(19)
+with contextlib.suppress(OSError):
+    os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))
+    if os.getsid(0) == os.getpid():
+        with open("/proc/self/autogroup", "w", encoding="ascii") as session:
+            session.write("19")
 # The long ones first, so that all processors have something to do until the end.
 with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
     sweeps = [(what, pool.submit(sweep, *what)) for what in stretches()]
