@@ -304,6 +304,17 @@ TEST_CASE("I13: what was late is not made up for") {
   CHECK(c.verdict() == "I13 the cluster was 59s late, and has made up for 29s");
 }
 
+TEST_CASE("I13: commands that lie behind a slow disk are late, and the time is not") {
+  court c(cluster_time());
+  time_passes(c, 5s);
+  c.judge->struck(c.now, {c.now.time_since_epoch(), 40s, faults::disk_slow{node_name{"n1"}, 4s}});
+  c.now += 30s;
+  time_passes(c, 5s);
+  c.log.clock += 30s;
+  time_passes(c, 20s);
+  CHECK(c.verdict().empty());
+}
+
 TEST_CASE("I8: a service that lost its role, and nothing was done") {
   auto with = cluster::test::three_nodes();
   with.resources[1].monitors.push_back({10s, 5s, {}, 0});
