@@ -53,11 +53,15 @@ class Pair:
     def __init__(self, folder):
         self.folder = folder
         shutil.copy(shutil.which("sleep"), folder / "mariadbd")
-        self.server = subprocess.Popen([folder / "mariadbd", "600"])
-        for name, text in {"mariadb": CLIENT, "attrd_updater": ATTRIBUTES, "id": ID, "pid": self.server.pid,
-                           "told": "", "evicted": "", "states": ""}.items():
-            (folder / name).write_text(str(text))
+        for name, text in {"mariadb": CLIENT, "attrd_updater": ATTRIBUTES, "id": ID, "told": "", "evicted": "",
+                           "states": ""}.items():
+            (folder / name).write_text(text)
             (folder / name).chmod(0o755)
+        self.serve()
+
+    def serve(self):
+        self.server = subprocess.Popen([self.folder / "mariadbd", "600"])
+        (self.folder / "pid").write_text(str(self.server.pid))
 
     def call(self, action, node="n1", **meta):
         given = {f"OCF_RESKEY_CRM_meta_{key}": value for key, value in {"notify": "true", **meta}.items()}
@@ -93,6 +97,18 @@ def test_who_has_died_is_evicted_and_forgotten_when_the_others_go_on(c):
 def test_who_lives_is_not_evicted(c):
     (c.folder / "of-n1").write_text(ID)  # of an earlier death
     equal([c.call(a) for a in ("start", "stop")], [0, 0])
+    equal(c.told(), [])
+
+
+def test_the_monitor_follows_to_the_next_server(c):
+    equal(c.call("start"), 0)
+    c.kill()
+    (c.folder / "dumb").touch()
+    equal(c.call("monitor"), 0)
+    (c.folder / "dumb").unlink()
+    c.server.wait()
+    c.serve()
+    equal([c.call(a) for a in ("monitor", "stop")], [0, 0])
     equal(c.told(), [])
 
 
