@@ -9,3 +9,9 @@ def follow(status: str, chosen: Any) -> str | None:
     for order in orders:
         chosen.order(*order.replace("NODE", chosen.name).split())
     return "say who leads" if orders else None
+
+
+def asks_back(status: str, node: Any) -> bool:
+    """He is told to end its standby, or else data may be lost."""
+    said = " ".join(status.split())
+    return re.search(rf"`troupe unstandby {node.name}`[^;]*; or, if what is only there may be lost", said) is not None

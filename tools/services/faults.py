@@ -9,7 +9,7 @@ import signal
 import time
 from typing import Any, Callable, NamedTuple
 
-from . import machines
+from . import advice, machines
 from .trial import Trial, wait
 
 LOOKS = 5  # for a write that a replica has not got yet, with further writes between them
@@ -123,8 +123,28 @@ def missing(t: Trial, node: Any) -> float:
     return since
 
 
+def rested(t: Trial, node: Any) -> float:
+    """the last on standby"""
+    stale, other = (n for n in t.c if n is not node)
+    t.manager.standby(stale, True)
+    wait("two serve", lambda: t.is_at_rest([n for n in t.c if n is not stale]))
+    t.writes()
+    since = time.monotonic()
+    for n in (other, node):
+        t.manager.standby(n, True)
+        wait("its server has ended", lambda: not machines.processes(n, t.service.program))
+    alone = time.monotonic()
+    t.manager.standby(stale, False)
+    wait("the operator is asked", lambda: t.client.count(alone) or advice.asks_back(t.status(), node))
+    assert not t.client.count(alone), f"{stale.name} serves without what it has missed"
+    for n in (node, other):
+        t.manager.standby(n, False)
+    t.writes(t.mend)
+    return since
+
+
 ALL: dict[str, Callable[[Trial, Any], float]] = {
-    f.__name__: f for f in (power, kill, hang, standby, link, outage, behind, deposed, missing)}
+    f.__name__: f for f in (power, kill, hang, standby, link, outage, behind, deposed, missing, rested)}
 
 
 class Verdict(NamedTuple):

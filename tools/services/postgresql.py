@@ -18,6 +18,11 @@ class Postgresql(Postgres):
 
     def mend(self, c: Any, status: str) -> str | None:
         """Who was the primary keeps a lock, because it may have what the new one has not."""
+        for name in re.findall(r"remove the lock file on (n\d) alone", status):
+            if (lock := machines.disk(c[name], f"{HOME}/tmp/PGSQL.lock")).exists():
+                lock.unlink()
+                self.manager.cleanup(c[name], self.resource)
+                return "remove the last primary's lock"
         for name in re.findall(r"pgsql +(n\d) .*You have to remove \S+PGSQL\.lock", status):
             lock = machines.disk(c[name], f"{HOME}/tmp/PGSQL.lock")
             serves = any(machines.has_address(n, ADDRESS) for n in c if n.name != name)

@@ -9,7 +9,7 @@ WIPED = "the agent begins with empty queues"
 class RabbitmqMirrored(Rabbit):
     heading = "RabbitMQ with its own agent"
     queue = {"destination": "/queue/written"}
-    left_out = {"outage": WIPED, "behind": WIPED, "deposed": WIPED, "missing": WIPED}
+    left_out = {"outage": WIPED, "behind": WIPED, "deposed": WIPED, "missing": WIPED, "rested": WIPED}
 
     def is_whole(self, nodes: list[Any]) -> bool:
         told = self.ask(nodes[0], "rabbitmqctl", "list_queues", "synchronised_slave_pids")

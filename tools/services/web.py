@@ -22,7 +22,7 @@ class Web(Service):
     heading, resource, program = "An address with HAProxy", "proxy", "haproxy"
     needs = ["/usr/sbin/haproxy", "/usr/sbin/apache2", "/usr/bin/curl"]
     folders = {"/etc/haproxy": "root", "/srv": "root"}
-    left_out = {"behind": NOTHING_STORED, "deposed": NOTHING_STORED, "missing": NOTHING_STORED}
+    left_out = dict.fromkeys(("behind", "deposed", "missing", "rested"), NOTHING_STORED)
 
     def prepare(self, c: Any) -> None:
         for n in c:

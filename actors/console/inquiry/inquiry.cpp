@@ -4,8 +4,8 @@
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/new_faults.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
-#include "actors/console/inquiry/new_copies.hpp"
 #include "actors/console/inquiry/positions.hpp"
+#include "actors/console/inquiry/postgresql.hpp"
 #include "actors/console/inquiry/services.hpp"
 #include "actors/console/inquiry/unreadable_secrets.hpp"
 #include "actors/console/inquiry/versions.hpp"
@@ -26,7 +26,7 @@ cluster_status status(const inquire_status& asked) {
   cluster::show_dates(out, *s, now);
   add_weaknesses(out, *s, now);
   add_positions(out, *s, now);
-  add_new_copies(out, *s);
+  add_postgresql_steps(out, *s);
   add_unreadable_secrets(out, *s);
   add_ordered_fencings(out, *s);
   return out;

@@ -1,5 +1,5 @@
 // Replicas that run, of which none is promoted: their agents cannot agree on who is most advanced, mostly because one
-// is away that may be. Then an operator must choose, and is shown what each agent has noted of its node. Pure.
+// is absent that may be. Then an operator must choose, and is shown what each agent has noted of its node. Pure.
 //
 // Agents name their attributes after the resource ("galera-last-committed", "lsn_location-db"), and nothing else is
 // known of them here: which one is the position, and how two compare, is for the operator to see.

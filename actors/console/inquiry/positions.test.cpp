@@ -41,7 +41,8 @@ TEST_CASE("who is to choose a primary sees what its agent has noted of each node
   c.note("", "redis_REPL_INFO", "n3");
   CHECK(c.told(service_state::good).empty());
   CHECK(c.told() == "what the agent of redis has noted: n1: lsn-redis = 1#4, redis-position = 17; "
-                    "n2: redis-position = 19; n3: nothing; all: redis_REPL_INFO = n3; if that stays so, choose the "
+                    "n2: redis-position = 19; n3: nothing; all: redis_REPL_INFO = n3; if that stays so, and no other "
+                    "node has newer data, choose the "
                     "most advanced NODE: `troupe attribute set NODE master-redis 100 --until-reboot`");
 }
 
@@ -53,6 +54,21 @@ TEST_CASE("who is away may be the most advanced; Galera must be told to begin") 
                     "or, if what is only there may be lost, choose the most advanced NODE: "
                     "`troupe attribute set NODE redis-bootstrap true --until-reboot`, then "
                     "`troupe attribute set NODE master-redis 100 --until-reboot`");
+}
+
+TEST_CASE("so may who is on standby, or where it has failed") {
+  replicas c("redis");
+  c.assemble();
+  c.run("redis", "n1");
+  c.start("redis", "n2");
+  c.done("redis", "n2", command::act_end::failed, 1);
+  c.stop("redis", "n2");
+  c.done("redis", "n2");
+  REQUIRE(c.operator_says(command::directive{.kind = command::directive_kind::standby, .subject = "n3"}) ==
+          refusal::none);
+  CHECK(c.told() == "what the agent of redis has noted: n1: nothing; n2 (failed): nothing; n3 (on standby): "
+                    "nothing; mend it on n2, `troupe unstandby n3`; or, if what is only there may be lost, choose "
+                    "the most advanced NODE: `troupe attribute set NODE master-redis 100 --until-reboot`");
 }
 
 TEST_CASE("a clone that does not come up while a node is away may wait for that") {

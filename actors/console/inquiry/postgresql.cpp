@@ -1,15 +1,16 @@
-#include "actors/console/inquiry/new_copies.hpp"
+#include "actors/console/inquiry/postgresql.hpp"
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <set>
 
 namespace troupe::console {
 
-namespace new_copies_detail {
+namespace postgresql_detail {
 
 constexpr score not_connected{-1000};                        // as pgsqlms marks a replica
 constexpr std::string_view crashed_primary = "(returned 9)"; // in the reason of its failed stop
@@ -33,11 +34,32 @@ instances running(const cluster::state& s, const resource_name& r) {
   return out;
 }
 
-// As the primary's agent has last seen it.
+// As the last primary's pgsql has seen that node.
+bool has_data_status(const cluster::state& s, const resource_name& r, const node_name& n, std::string_view status) {
+  const auto* said = cluster::attribute_of(s, n, command::lifetime::forever, r.text + "-data-status");
+  return said != nullptr && *said == status;
+}
+
+bool has_failed_with(const cluster::state& s, const resource_name& r, const node_name& n, std::string_view words) {
+  const auto* failed = s.find(cluster::failure_key{r, n});
+  return failed != nullptr && failed->value.note.find(words) != std::string::npos;
+}
+
 bool is_disconnected(const cluster::state& s, const config::resource& r, const node_name& n) {
-  if (r.agent.type == "pgsqlms") return cluster::promotion_score(s, r.name, n) == not_connected;
-  const auto* said = cluster::attribute_of(s, n, command::lifetime::forever, r.name.text + "-data-status");
-  return said != nullptr && *said == "DISCONNECT";
+  return r.agent.type == "pgsqlms" ? cluster::promotion_score(s, r.name, n) == not_connected
+                                   : has_data_status(s, r.name, n, "DISCONNECT");
+}
+
+// A replica that each commit has waited for takes over by itself.
+std::optional<finding> locked_primary(const cluster::state& s, const resource_name& r, const node_name& n,
+                                      const std::set<node_name>& replicas) {
+  auto takes_over = [&](const node_name& each) { return has_data_status(s, r, each, "STREAMING|SYNC"); };
+  if (!has_data_status(s, r, n, "LATEST") || !has_failed_with(s, r, n, "PGSQL.lock") || replicas.contains(n) ||
+      std::ranges::any_of(replicas, takes_over))
+    return {};
+  return finding{
+      fmt::format("{} was the last primary of {}, and no replica that runs has all of its data", n.text, r.text),
+      fmt::format("remove the lock file on {} alone, then `troupe cleanup {}`", n.text, r.text)};
 }
 
 finding lone_replica(const std::string& r, const std::string& n, const std::string& primary) {
@@ -50,8 +72,7 @@ finding lone_replica(const std::string& r, const std::string& n, const std::stri
 // The state does not keep which role went with a node.
 std::optional<finding> former_primary(const cluster::state& s, const resource_name& r, const node_name& n) {
   const auto* m = cluster::member_of(s, n);
-  const auto* failed = s.find(cluster::failure_key{r, n});
-  if (failed != nullptr && failed->value.note.find(crashed_primary) != std::string::npos)
+  if (has_failed_with(s, r, n, crashed_primary))
     return finding{
         fmt::format("{} has died as the primary of {}, and the agent cannot stop such a one", n.text, r.text),
         fmt::format("copy its data anew, and only then `troupe cleanup {}`", r.text)};
@@ -61,21 +82,24 @@ std::optional<finding> former_primary(const cluster::state& s, const resource_na
                  severity::remark};
 }
 
-} // namespace new_copies_detail
+} // namespace postgresql_detail
 
-void add_new_copies(cluster_status& out, const cluster::state& s) {
-  using namespace new_copies_detail;
+void add_postgresql_steps(cluster_status& out, const cluster::state& s) {
+  using namespace postgresql_detail;
   const auto& c = s.config().value;
   for (const auto& r : c.resources) {
     if (!r.promotable || (r.agent.type != "pgsql" && r.agent.type != "pgsqlms")) continue;
     auto [primary, replicas] = running(s, r.name);
     for (const auto& n : c.nodes) {
-      if (!primary || n.name == *primary || n.witness || out.findings.size() >= max_findings) continue;
-      if (replicas.contains(n.name)) {
-        if (is_disconnected(s, r, n.name)) add(out.findings, lone_replica(r.name.text, n.name.text, primary->text));
-      } else if (r.agent.type == "pgsqlms") {
-        if (auto found = former_primary(s, r.name, n.name)) add(out.findings, std::move(*found));
-      }
+      if (n.name == primary || n.witness || out.findings.size() >= max_findings) continue;
+      std::optional<finding> found;
+      if (!primary)
+        found = locked_primary(s, r.name, n.name, replicas);
+      else if (replicas.contains(n.name) && is_disconnected(s, r, n.name))
+        found = lone_replica(r.name.text, n.name.text, primary->text);
+      else if (!replicas.contains(n.name) && r.agent.type == "pgsqlms")
+        found = former_primary(s, r.name, n.name);
+      if (found) add(out.findings, std::move(*found));
     }
   }
 }

@@ -1,10 +1,10 @@
-#include "actors/console/inquiry/new_copies.hpp"
+#include "actors/console/inquiry/postgresql.hpp"
 
 #include "actors/cluster/script.hpp"
 
 #include <doctest/doctest.h>
 
-namespace troupe::new_copies_test {
+namespace troupe::postgresql_test {
 
 using namespace console;
 
@@ -35,7 +35,7 @@ struct database : cluster::test::script {
   }
   [[nodiscard]] std::string told() const {
     cluster_status out;
-    add_new_copies(out, s);
+    add_postgresql_steps(out, s);
     std::string all;
     for (const auto& f : out.findings) all += text_of(f);
     return all;
@@ -82,6 +82,20 @@ TEST_CASE("under pgsqlms who may have died as the primary needs a new copy befor
                     "and only then `troupe cleanup redis`");
 }
 
+TEST_CASE("under pgsql the lock of the last primary may go, where no replica takes over") {
+  database c("pgsql");
+  c.start("redis", "n3");
+  c.report("n3", {command::act_done{resource_name{"redis"}, 0, c.open_act("redis", "n3"), command::act_end::failed, 1,
+                                    "You have to remove /tmp/PGSQL.lock file"}});
+  c.note("n3", "redis-data-status", "DISCONNECT");
+  CHECK(c.told().empty());
+  c.note("n3", "redis-data-status", "LATEST");
+  CHECK(c.told() == "n3 was the last primary of redis, and no replica that runs has all of its data: remove the lock "
+                    "file on n3 alone, then `troupe cleanup redis`");
+  c.note("n2", "redis-data-status", "STREAMING|SYNC");
+  CHECK(c.told().empty());
+}
+
 TEST_CASE("other agents speak for themselves") {
   database c("redis");
   c.promote("n1");
@@ -89,4 +103,4 @@ TEST_CASE("other agents speak for themselves") {
   CHECK(c.told().empty());
 }
 
-} // namespace troupe::new_copies_test
+} // namespace troupe::postgresql_test
