@@ -50,16 +50,19 @@ bool is_disconnected(const cluster::state& s, const config::resource& r, const n
                                    : has_data_status(s, r.name, n, "DISCONNECT");
 }
 
-// A replica that each commit has waited for takes over by itself.
-std::optional<finding> locked_primary(const cluster::state& s, const resource_name& r, const node_name& n,
-                                      const std::set<node_name>& replicas) {
-  auto takes_over = [&](const node_name& each) { return has_data_status(s, r, each, "STREAMING|SYNC"); };
-  if (!has_data_status(s, r, n, "LATEST") || !has_failed_with(s, r, n, "PGSQL.lock") || replicas.contains(n) ||
-      std::ranges::any_of(replicas, takes_over))
+// A replica that each commit has waited for takes over by itself, as soon as it runs.
+bool takes_over(const cluster::state& s, const resource_name& r, const node_name& n) {
+  const auto* m = cluster::member_of(s, n);
+  return m != nullptr && cluster::is_present(*m) && has_data_status(s, r, n, "STREAMING|SYNC") &&
+         s.find(cluster::directive_key{command::directive_kind::standby, n.text}) == nullptr;
+}
+
+std::optional<finding> locked_primary(const cluster::state& s, const resource_name& r, const node_name& n) {
+  if (!has_data_status(s, r, n, "LATEST") || !has_failed_with(s, r, n, "PGSQL.lock") ||
+      std::ranges::any_of(s.config().value.nodes, [&](const auto& each) { return takes_over(s, r, each.name); }))
     return {};
-  return finding{
-      fmt::format("{} was the last primary of {}, and no replica that runs has all of its data", n.text, r.text),
-      fmt::format("remove the lock file on {} alone, then `troupe cleanup {}`", n.text, r.text)};
+  return finding{fmt::format("{} was the last primary of {}, and no replica here has all of its data", n.text, r.text),
+                 fmt::format("remove the lock file on {} alone, then `troupe cleanup {}`", n.text, r.text)};
 }
 
 finding lone_replica(const std::string& r, const std::string& n, const std::string& primary) {
@@ -93,11 +96,12 @@ void add_postgresql_steps(cluster_status& out, const cluster::state& s) {
     for (const auto& n : c.nodes) {
       if (n.name == primary || n.witness || out.findings.size() >= max_findings) continue;
       std::optional<finding> found;
-      if (!primary)
-        found = locked_primary(s, r.name, n.name, replicas);
-      else if (replicas.contains(n.name) && is_disconnected(s, r, n.name))
+      bool runs = replicas.contains(n.name);
+      if (!primary && !runs)
+        found = locked_primary(s, r.name, n.name);
+      else if (primary && runs && is_disconnected(s, r, n.name))
         found = lone_replica(r.name.text, n.name.text, primary->text);
-      else if (!replicas.contains(n.name) && r.agent.type == "pgsqlms")
+      else if (primary && !runs && r.agent.type == "pgsqlms")
         found = former_primary(s, r.name, n.name);
       if (found) add(out.findings, std::move(*found));
     }

@@ -90,10 +90,13 @@ TEST_CASE("under pgsql the lock of the last primary may go, where no replica tak
   c.note("n3", "redis-data-status", "DISCONNECT");
   CHECK(c.told().empty());
   c.note("n3", "redis-data-status", "LATEST");
-  CHECK(c.told() == "n3 was the last primary of redis, and no replica that runs has all of its data: remove the lock "
+  CHECK(c.told() == "n3 was the last primary of redis, and no replica here has all of its data: remove the lock "
                     "file on n3 alone, then `troupe cleanup redis`");
   c.note("n2", "redis-data-status", "STREAMING|SYNC");
+  c.stop("redis", "n2"); // it is on its way up again
   CHECK(c.told().empty());
+  c.lose("n2");
+  CHECK_FALSE(c.told().empty());
 }
 
 TEST_CASE("other agents speak for themselves") {
