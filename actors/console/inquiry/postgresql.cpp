@@ -58,9 +58,16 @@ bool takes_over(const cluster::state& s, const resource_name& r, const node_name
 }
 
 std::optional<finding> locked_primary(const cluster::state& s, const resource_name& r, const node_name& n) {
+  const auto& nodes = s.config().value.nodes;
   if (!has_data_status(s, r, n, "LATEST") || !has_failed_with(s, r, n, "PGSQL.lock") ||
-      std::ranges::any_of(s.config().value.nodes, [&](const auto& each) { return takes_over(s, r, each.name); }))
+      std::ranges::any_of(nodes, [&](const auto& each) { return takes_over(s, r, each.name); }))
     return {};
+  // A new primary takes that word from the old one only at its first monitor.
+  if (std::ranges::count_if(nodes, [&](const auto& each) { return has_data_status(s, r, each.name, "LATEST"); }) > 1)
+    return finding{fmt::format("{} is one of several that were the primary of {}", n.text, r.text),
+                   fmt::format("remove the lock file only on the one with the newest timeline in pg_wal, then "
+                               "`troupe cleanup {}`",
+                               r.text)};
   return finding{fmt::format("{} was the last primary of {}, and no replica here has all of its data", n.text, r.text),
                  fmt::format("remove the lock file on {} alone, then `troupe cleanup {}`", n.text, r.text)};
 }

@@ -97,6 +97,9 @@ TEST_CASE("under pgsql the lock of the last primary may go, where no replica tak
   CHECK(c.told().empty());
   c.lose("n2");
   CHECK_FALSE(c.told().empty());
+  c.note("n2", "redis-data-status", "LATEST");
+  CHECK(c.told() == "n3 is one of several that were the primary of redis: remove the lock file only on the one with "
+                    "the newest timeline in pg_wal, then `troupe cleanup redis`");
 }
 
 TEST_CASE("other agents speak for themselves") {
