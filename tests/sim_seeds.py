@@ -117,6 +117,7 @@ ONCE_FAILED = [
     ("96002571", "2", "half of the voters seeks no proof in maintenance (the judge's error)"),
     ("96102975", "3+witness", "a migration was given up because another one was under way"),
     ("97100688", "2", "commands lay behind a slow disk, and the cluster's time was taken for late (the judge's error)"),
+    ("97200543", "3+witness", "while acts took all places of a node, nobody looked at a service that had died"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.

@@ -57,6 +57,20 @@ TEST_CASE("turns: however many probes wait, what runs is looked after") {
   CHECK(names(t.next(true)) == "told");
 }
 
+TEST_CASE("turns: while acts take all places, monitors go on, one at a time") {
+  turnstile t(4);
+  for (auto each : {"a", "b", "c", "d", "e"}) t.ask(named(each), urgency::act);
+  CHECK(names(t.next(true)) == "a b c d");
+  for (auto each : {"m0", "m1"}) t.ask(named(each), urgency::monitor);
+  CHECK(names(t.next(true)) == "m0");
+  t.give_back(named("m0"));
+  CHECK(names(t.next(true)) == "m1");
+  t.give_back(named("m1"));
+  CHECK(names(t.next(true)) == "");
+  t.give_back(named("a"));
+  CHECK(names(t.next(true)) == "e");
+}
+
 TEST_CASE("turns: monitors take half of the places, with probes three quarters; acts find the rest") {
   turnstile t(8);
   for (int i = 0; i < 8; ++i) t.ask(named("m" + std::to_string(i)), urgency::monitor);

@@ -40,8 +40,9 @@ std::size_t turnstile::count(urgency how) const {
       std::count_if(given_.begin(), given_.end(), [&](auto& g) { return g.second == how; }));
 }
 
-// Monitors take half of the places at most, all but acts together three quarters.
+// Monitors take half of the places at most, all but acts together three quarters. The first monitor needs none.
 bool turnstile::room_for(urgency how) const {
+  if (how == urgency::monitor && count(urgency::monitor) == 0) return true;
   if (given_.size() >= at_once_) return false;
   if (how == urgency::act) return true;
   if (how == urgency::monitor && count(urgency::monitor) >= at_once_ / 2) return false;

@@ -4,7 +4,8 @@
 // first, then notices, then probes of what is to run: of thousands of resources that are new only some may be wanted.
 // All others leave room for acts, because a monitor that hangs holds its place until its timeout, and no recovery may
 // wait for that. Some places go to monitors before any probe: else nobody would look after what runs while thousands
-// are looked for. Within one urgency: first come, first served.
+// are looked for. And one monitor may run even when all places are taken: slow starts can hold them for minutes, and
+// a death would go unseen for as long. Within one urgency: first come, first served.
 // Acts can be held back: while no leader is heard none begins.
 #pragma once
 
