@@ -93,6 +93,8 @@ def case(count, failing):
             check(f"{name}: read back", found == (2, "Status: OFF") if enough else found[0] == 1, found)
             check(f"{name}: not before its time", not enough or time.monotonic() - began >= sbd.MSGWAIT)
             if not enough:
+                found = ask(disks, "status", plug="n1", devices=disks.paths[0])
+                check(f"{name}: no message lies on the good one", found == (0, "Status: ON"), found)
                 return
             check(f"{name}: the daemon has obeyed", wait_for(lambda: "reset" in node.log.read_text()),
                   node.log.read_text())

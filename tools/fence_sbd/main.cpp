@@ -1,7 +1,7 @@
 // The fence agent "sbd", which belongs to Troupe: it ends a machine by a message on shared disks, which that machine's
 // own sbd daemon obeys. It is called like any fence agent: parameters on standard input, the answer as an exit code.
 //
-//   off      writes the message and reads it back, on a majority of the disks
+//   off      writes the message and reads it back, on a majority of the disks; on none, if no majority answers
 //   status   off: the message has lain there for msgwait, and still does, on a majority. on: there is none
 //   on       nothing: a machine that was reset starts by itself. The message stays until its sbd takes it away
 //   monitor  this node's own sbd obeys, and has a watchdog
@@ -98,6 +98,8 @@ int carry_out(const given& p) {
   if (!rejoin) return fail("rejoin: '" + value("rejoin") + "' is no number of seconds up to 200");
   if (action == "status") return status(*disks, {task::watch, value("plug"), value("self"), *rejoin});
   if (action != "off") return fail("'" + action + "' is no action of sbd");
+  // One disk is enough to end the machine. Where that could not be proved, it would only cost its services.
+  if (auto usable = ask_all({task::times}, *disks); usable.is != verdict::yes) return fail(usable.text);
   auto sent = ask_all({task::send, value("plug"), value("self")}, *disks);
   return sent.is == verdict::yes ? good : fail(sent.text);
 }
