@@ -160,6 +160,7 @@ def test_the_link_is_cut(c):
         voters(n) == {"n1", "n2"} and n.says()["leader"] for n in c))
     assert shots(c) == [rest], shots(c)
     assert c.run_log.starts("db") == ["n1"], c.run_log.starts("db")
+    c.wait("how long that took is noted", lambda: "slowest-off" in c[rest].troupe("attributes").out)
 
 
 def test_work_on_the_network(c):
@@ -267,6 +268,23 @@ def test_leaves_in_order(c):
     assert shots(c) == [], shots(c)
     c["n1"].machine.start_daemon()
     c.wait("both vote again", lambda: all(voters(n) == {"n1", "n2"} and n.says()["leader"] for n in c))
+
+
+def test_after_a_shutdown_the_first_daemon_waits_for_the_other(c):
+    start(c, on="n1")
+    for first, second in (c, reversed(list(c))):
+        def gave_up():
+            return first.machine.log.read_text().count("cannot be proved dead")
+
+        first.order("shutdown", "--all", "--force")
+        for n in c:
+            n.machine.expect("ended")
+        before = gave_up()
+        first.machine.start_daemon()
+        c.wait("it has read the power of the other one", lambda: gave_up() > before or shots(c))
+        assert shots(c) == [], shots(c)
+        second.machine.start_daemon()
+        c.wait("all is as before", lambda: all((s := n.status()) and not s["pending"] for n in c) and where(c, first))
 
 
 def form_with_witness(c):

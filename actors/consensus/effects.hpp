@@ -55,7 +55,8 @@ struct candidates {
 struct even_split {
   std::uint64_t round = 0;
   std::vector<node_name> others{};
-  instant heard{}; // the last of them
+  instant heard{};     // the last of them
+  bool behind = false; // it may be: the others can know of commands as chosen that were only accepted here
   bool operator==(const even_split&) const = default;
 };
 // This half leads, and can do nothing but elect itself (replica::propose).

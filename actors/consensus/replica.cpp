@@ -227,12 +227,20 @@ void replica::tell_candidates(effects& out) const {
   out.emplace_back(std::move(able));
 }
 
+// That something was chosen in our own ballot nobody can know before we do.
+bool replica::may_be_behind() const {
+  return std::any_of(log_.from(log_.chosen().next()), log_.end(), [&](const auto& slot) {
+    return slot.second.number != led_ && !slot.second.value->commands.empty();
+  });
+}
+
 void replica::tell_split(effects& out) {
   even_split now_is;
   bool open = std::holds_alternative<following>(state_) || std::holds_alternative<asking>(state_);
   if (auto half = tie_.found(); half && open) now_is = {half->round, std::move(half->others), half->heard};
   if (now_is.round == split_.round && now_is.others == split_.others) return;
   split_ = std::move(now_is);
+  split_.behind = split_.round != 0 && may_be_behind();
   out.emplace_back(split_);
 }
 

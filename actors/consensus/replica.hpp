@@ -175,6 +175,7 @@ private:
   void vouch(std::vector<node_name> members, effects& out);
   void tell_candidates(effects& out) const;
   void tell_split(effects& out);
+  [[nodiscard]] bool may_be_behind() const;
   [[nodiscard]] std::vector<node_name> heard_of(const std::vector<contact>& silent) const; // all other members
   [[nodiscard]] const voter* me() const { return voters_.find(self_, journal_); }
 
@@ -243,6 +244,7 @@ private:
   std::variant<following, asking, campaigning, leading_state> state_;
 
   std::uint64_t attempt_;       // of pre-vote, from a random start: answers to an earlier life match nothing
+  ballot led_;                  // the last one that we have led with, in this life
   ballot highest_;              // of our era or before, that anybody told us of: the next campaign goes above it
   slot_number recorded_chosen_; // in the journal
   slot_number applied_;

@@ -19,6 +19,7 @@ void replica::begin_leading(const campaign& won, std::vector<journal_id> half, i
                   now,          log_.chosen(),   log_.chosen(), {},    {}};
   l.proposed_at = now;
   l.half = std::move(half);
+  led_ = won.number();
   for (const auto& v : voters_.voters()) l.acked[v.journal] = now;
   trace_(now, [&] { return fmt::format("leads, round {} of era {}", won.number().round, won.number().era); });
   wards_.clear();

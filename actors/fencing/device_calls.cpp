@@ -110,6 +110,7 @@ void device_work::carry(instant now, const std::vector<fence::attempt::output>& 
   for (const auto& each : said) {
     auto& at = std::get<working>(now_);
     if (const auto* c = std::get_if<fence::attempt::make_call>(&each)) {
+      if (c->what == fence::action::off && c->plug == 0) at.off_since = now;
       start(now,
             {.what = c->what,
              .of_core = c->number,
@@ -130,7 +131,9 @@ void device_work::carry(instant now, const std::vector<fence::attempt::output>& 
 }
 
 void device_work::end_job(instant now, bool reached, bool called, std::string note, outputs& out, bool proves) {
-  last_ = job_over{std::get<working>(now_).what, reached, called, std::move(note), proves};
+  const auto& at = std::get<working>(now_);
+  last_ = job_over{at.what, reached, called, std::move(note), proves};
+  if (reached && at.off_since) last_->off_took = now - *at.off_since;
   now_ = idle{};
   if (reached && last_->what.what == aim::confirm_on && good_ != true) check_at_ = now; // no monitor is good before
   out.push_back(*last_);

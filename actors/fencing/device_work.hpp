@@ -52,6 +52,7 @@ struct job_over {
   bool called = false; // the agent was told to do something
   std::string note{};  // why it was not reached
   bool proves = true;  // false: the agent switches no power, and was not called
+  duration off_took{}; // from the call that did it until the power was read as off
   bool operator==(const job_over&) const = default;
 };
 
@@ -113,6 +114,7 @@ private:
     job what;
     std::optional<agents::fence::attempt> core; // unset: the agent is being asked how it calls a target
     bool withdrawn = false;
+    std::optional<instant> off_since{}; // the last try
   };
   struct call {
     std::uint64_t number = 0;

@@ -99,7 +99,7 @@ TEST_CASE("the first job asks the agent how it calls a target; later ones know")
   b.answer(is_off);
   CHECK(b.told() == "5-status.3 5:reached ");
   CHECK_FALSE(b.work.status().at);
-  CHECK(b.work.status().last == job_over{job_of(5), true, true, ""});
+  CHECK(b.work.status().last == job_over{job_of(5), true, true, "", true, 2s});
   b.take(job_of(6, aim::on, "n2"));
   CHECK(b.told() == "6-on.4 ");
   CHECK(b.last.input == "action=on\nip=10.0.9.1\nnodename=n2\nport=n2\n");

@@ -4,6 +4,7 @@
 #include "actors/cluster/storage_access.hpp"
 #include "actors/detector/messages.hpp"
 #include "actors/fencing/precedence.hpp"
+#include "actors/fencing/slowest_off.hpp"
 #include "agents/alert/call.hpp"
 #include "messages/node_kinds.hpp"
 
@@ -185,7 +186,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   auto now = env::now_of(self);
   const auto& s = *told.whole;
   const auto& sought = state.sought;
-  split_duties::round r{sought.round, {}, {}, false};
+  split_duties::round r{.number = sought.round};
   std::vector<node_name> ours;
   for (const auto& v : s.constitution().voters)
     if (std::ranges::find(sought.others, v.node) == sought.others.end()) ours.push_back(v.node);
@@ -201,7 +202,9 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   if (ours.empty() || sought.others.empty()) return;
   // What was said meanwhile lies unread if we stood still: it is read long before half of `tolerate` is over.
   r.shoot_from = std::max(sought.heard + state.timers.lost_if_suspected, now + state.timers.tolerate / 2);
-  r.second = !goes_first(s, std::move(ours), sought.others);
+  r.only_reads = !ordered && holds_fire(s, state.set.self);
+  r.turn = turn_to_shoot(s, ours, sought.others, sought.behind);
+  r.turn_lasts = slowest_off(s) + state.timers.tolerate / 2; // the halves do not begin to count in the same moment
   remark_on(self, false, fmt::format("half of the voters is left; reads whether {} {} power", r.targets.front().target.text,
                                      r.targets.size() > 1 ? "and the others have" : "has"));
   carry_out(self, state.split.begin(now, std::move(r)));
@@ -259,6 +262,15 @@ void carry_out_one(fencing_actor* self, duties::say& s) {
   say_it(self, std::move(s.what));
 }
 
+void note(fencing_actor* self, std::string lane, command::attributes what, auto failed) {
+  command::command c;
+  c.from.why = reason::result;
+  c.from.by.node = self->state.set.self;
+  c.what = std::move(what);
+  self->request(self->state.set.ledger, caf::infinite, cluster::submit{std::move(lane), std::move(c)})
+      .then([](const cluster::told_outcome&) {}, failed);
+}
+
 // That our own sbd obeys, as long as it does (obedience.hpp).
 void say_obedience(fencing_actor* self) {
   auto& state = self->state;
@@ -273,16 +285,23 @@ void say_obedience(fencing_actor* self) {
           [self, again](const cluster::state_is& s) {
             for (const auto& [device, obeys] : self->state.obeys) {
               auto word = word_of(*s.whole, self->state.set.self, device, obeys, disks_of(self, device));
-              if (!word) continue;
-              command::command c;
-              c.from.why = reason::result;
-              c.from.by.node = self->state.set.self;
-              c.what = std::move(*word);
-              self->request(self->state.set.ledger, caf::infinite, cluster::submit{"sbd/" + device.text, std::move(c)})
-                  .then([](const cluster::told_outcome&) {}, again);
+              if (word) note(self, "sbd/" + device.text, std::move(*word), again);
             }
           },
           again);
+}
+
+void note_time_of_off(fencing_actor* self, const device_said& d) {
+  auto there = self->state.devices.find(d.device);
+  if (d.how.off_took == duration{} || there == self->state.devices.end() || !may_be_slow(there->second.first)) return;
+  auto missed = [self](const caf::error&) { remark_on(self, true, "could not note how long an off has taken"); };
+  self->request(self->state.set.ledger, caf::infinite, cluster::ask_state{})
+      .then(
+          [self, missed, how = d.how](const cluster::state_is& s) {
+            if (auto word = note_of_off(*s.whole, how.what.target, how.off_took))
+              note(self, "off/" + how.what.target.text, std::move(*word), missed);
+          },
+          missed);
 }
 
 void say_what_was_left(fencing_actor* self) {
@@ -425,6 +444,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       [=](const agents_at_work& a) { end_agents(self, a.found); },
       [=](const slice_ended& s) { on_slice_end(self, s); },
       [=](const device_said& d) {
+        note_time_of_off(self, d);
         if (admission::is_ours(d.how.what))
           enter(self, self->state.entry->over(env::now_of(self), d.device, d.how));
         else if (split_duties::is_ours(d.how.what))
@@ -461,7 +481,11 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
         s.obeys[h.device] = h.trouble.empty();
         say_obedience(self);
       },
-      [=](ask_troubles) { return self->state.troubles; },
+      [=](ask_troubles) {
+        auto all = self->state.troubles;
+        for (const auto& [device, why] : self->state.split.failures()) all.why.emplace(device, why);
+        return all;
+      },
       [=](ask_devices) {
         device_list out;
         for (auto& [name, of] : self->state.devices) out.devices[name] = of.second;

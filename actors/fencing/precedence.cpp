@@ -28,9 +28,16 @@ load load_of(const cluster::state& s, const std::vector<node_name>& nodes) {
 
 } // namespace
 
-bool goes_first(const cluster::state& s, std::vector<node_name> ours, std::vector<node_name> theirs) {
+bool holds_fire(const cluster::state& s, const node_name& self) {
+  const auto* m = cluster::member_of(s, self);
+  return m != nullptr && (std::holds_alternative<cluster::left>(m->here) || cluster::is_told_to_go(s, *m));
+}
+
+int turn_to_shoot(const cluster::state& s, const std::vector<node_name>& ours, const std::vector<node_name>& theirs,
+                  bool behind) {
   auto a = load_of(s, ours), b = load_of(s, theirs);
-  return std::tie(b.weight, b.services, a.first) < std::tie(a.weight, a.services, b.first);
+  if (behind) return a.first < b.first ? 2 : 3;
+  return std::tie(b.weight, b.services, a.first) < std::tie(a.weight, a.services, b.first) ? 0 : 1;
 }
 
 } // namespace troupe::fencing

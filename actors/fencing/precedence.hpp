@@ -1,8 +1,12 @@
-// Which of two halves shoots first, when the link between them is cut and both live.
+// Which of two halves shoots when, if the link between them is cut and both live. They take turns, and never the same.
 //
-// The one where more hangs on what runs: by the priorities of its services, a promoted instance counting as one more;
-// then by their number; then by name. Both read this off the same state, so they agree, unless the link is cut in the
-// very moment in which it changes: then both may shoot, and both come back.
+// First is the one where more hangs on what runs: by the priorities of its services, a promoted instance counting as
+// one more; then by their number; then by name. Both read this off the state. If the link is cut while that changes,
+// one has applied a command that the other one has only accepted, and they would not agree. So precedence changes hands
+// in two steps: who has accepted a command has no claim until he knows it to be chosen. He comes after both turns that
+// the other one may have; two of that kind come by name.
+//
+// Of two voters each accepts all that is chosen. Of four one may miss it altogether, and go by the state before.
 #pragma once
 
 #include "actors/cluster/state.hpp"
@@ -11,7 +15,12 @@
 
 namespace troupe::fencing {
 
-// Neither is empty.
-bool goes_first(const cluster::state& s, std::vector<node_name> ours, std::vector<node_name> theirs);
+// Who has left, or is to go with the whole cluster, shoots nobody until he has joined again: the others may be silent
+// because nobody has started their daemons yet.
+bool holds_fire(const cluster::state& s, const node_name& self);
+
+// How many turns come before ours, 0 to 3. Neither half is empty. `behind`: as in consensus::even_split.
+int turn_to_shoot(const cluster::state& s, const std::vector<node_name>& ours, const std::vector<node_name>& theirs,
+                  bool behind);
 
 } // namespace troupe::fencing

@@ -26,6 +26,7 @@ split_duties::outputs split_duties::begin(instant now, round r) {
   works_.clear();
   round_ = std::move(r);
   given_up_ = false;
+  failures_.clear();
   for (auto& t : round_.targets) {
     auto& w = works_.emplace_back();
     w.what = t;
@@ -134,16 +135,19 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
     out.emplace_back(proved{round_.number, w.what.target});
     return;
   }
+  if (round_.only_reads) return take_level(now, w, w.level, out);
   if (any && w.at == phase::reading) return shoot(now, w, out);
-  for (const auto& [name, p] : w.parts)
-    if (!p.reached)
-      out.emplace_back(duties::remark{true, fmt::format("{}: {}: {}", w.what.target.text, name.text, p.note)});
+  for (const auto& [name, p] : w.parts) {
+    if (p.reached) continue;
+    failures_[name] = p.note;
+    out.emplace_back(duties::remark{true, fmt::format("{}: {}: {}", w.what.target.text, name.text, p.note)});
+  }
   take_level(now, w, w.level, out);
 }
 
 instant split_duties::may_shoot(const work& w) const {
   auto from = std::max(round_.shoot_from, w.spared_until);
-  return round_.second ? from + std::max(off_at_least, off_by_readings * w.reading) : from;
+  return from + round_.turn * std::max({off_at_least, round_.turn_lasts, off_by_readings * w.reading});
 }
 
 void split_duties::shoot(instant now, work& w, outputs& out) {

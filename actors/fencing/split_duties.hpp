@@ -7,8 +7,8 @@
 //   else, when its silence has lasted long enough (shoot_from)  ->  off, off once more if there are several  ->  proof
 //
 // When the link between two living halves is cut, both come here. Who shoots first follows from what runs where
-// (precedence.hpp); the other one waits for as long as an `off` may take there, by how long its reading took. So one of
-// them is dead before the other would shoot.
+// (precedence.hpp); the other one waits for as long as an `off` may take there, by the slowest that is known
+// (slowest_off.hpp) and by how long its reading took. So one of them is dead before the other would shoot.
 //
 // A round that ends, because it was won or because a voter of the other half was heard, ends its calls. What may have
 // gone off by them is switched on again, unless the next round wants it dead as well. The attempt in the log that
@@ -24,7 +24,7 @@
 
 namespace troupe::fencing {
 
-inline constexpr duration off_at_least = std::chrono::seconds{3};      // that the second one waits
+inline constexpr duration off_at_least = std::chrono::seconds{3};      // that a turn lasts
 inline constexpr int off_by_readings = 4;                              // and so many times as long as the reading took
 inline constexpr duration first_split_pause = std::chrono::seconds{2}; // after every level has failed; doubles
 inline constexpr duration longest_split_pause = std::chrono::minutes{1};
@@ -39,8 +39,10 @@ public:
   struct round {
     std::uint64_t number = 0; // 0: nothing is sought
     std::vector<wanted> targets{};
-    instant shoot_from{}; // before, power is only read
-    bool second = false;  // the other half shoots first
+    instant shoot_from{};    // before, power is only read
+    int turn = 0;            // so many come before ours
+    duration turn_lasts{};   // at least
+    bool only_reads = false; // nothing is switched off, however long the silence lasts
   };
 
   // --- outputs ---
@@ -65,6 +67,8 @@ public:
 
   [[nodiscard]] static bool is_ours(const job& j) { return j.attempt >= first_job; }
   [[nodiscard]] std::optional<log_index> boot_of(const node_name& target) const; // of the present round
+  // Why devices have failed in it: there is no log to tell that.
+  [[nodiscard]] const std::map<device_name, std::string>& failures() const { return failures_; }
 
 private:
   static constexpr log_index first_job{std::uint64_t{1} << 62}; // beyond every attempt of the log
@@ -102,6 +106,7 @@ private:
   std::vector<work> works_;    // of the round
   std::vector<work> old_ones_; // of rounds before, until their calls are over; and what comes on again
   std::map<node_name, std::set<device_name>> gone_off_; // perhaps, and is to come on again
+  std::map<device_name, std::string> failures_;
   bool given_up_ = false;
 };
 

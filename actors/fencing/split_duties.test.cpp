@@ -26,7 +26,7 @@ struct scene {
     round(7, second);
   }
   void round(std::uint64_t number, bool second = false) {
-    split_duties::round r{number, {}, now + seconds{2}, second};
+    split_duties::round r{number, {}, now + seconds{2}, second ? 1 : 0};
     if (number != 0) r.targets.push_back({node_name{"n2"}, log_index{5}, all});
     see(mine.begin(now, std::move(r)));
   }
@@ -95,6 +95,17 @@ TEST_CASE("the second one waits for as long as the first may take") {
   CHECK(c.take() == "");
   c.pass(seconds{1});
   CHECK(c.take() == "off:ipmi ");
+}
+
+TEST_CASE("why a device has failed is known until the round ends") {
+  scene c({device("ipmi")});
+  c.pass(seconds{2});
+  c.over("ipmi", false); // it is on
+  CHECK(c.mine.failures().empty());
+  c.over("ipmi", false);
+  CHECK(c.mine.failures() == std::map<device_name, std::string>{{device_name{"ipmi"}, "no"}});
+  c.round(0);
+  CHECK(c.mine.failures().empty());
 }
 
 TEST_CASE("a host that answers is spared for as long as its daemon may be away") {

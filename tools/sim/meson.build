@@ -29,6 +29,7 @@ unit_tests += {
   'sim-run': [files('run.test.cpp'), [sim_dep], ['quick']],
   'sim-world': [files('world.test.cpp'), [sim_dep], ['quick']],
   'sim-cluster-time': [files('cluster_time.test.cpp'), [sim_dep], ['quick']],
+  'sim-cut-link': [files('cut_link.test.cpp'), [sim_dep, conf_dep], ['quick']],
   'sim-leaving': [files('leaving.test.cpp'), [sim_dep], ['quick']],
   'sim-large-command': [files('large_command.test.cpp'), [sim_dep], ['quick']],
   'sim-unreadable-command': [files('unreadable_command.test.cpp'), [sim_dep], ['quick']],

@@ -21,8 +21,8 @@ constexpr duration long_calm = std::chrono::seconds{35}; // longer than the brak
 constexpr duration calm_to_notice = std::chrono::seconds{12}; // whoever leads knows the others by then
 constexpr duration heard_within = std::chrono::seconds{2};
 constexpr duration noticed_within = std::chrono::milliseconds{500}; // beyond twice what is tolerated
-constexpr duration proved_within =
-    std::chrono::seconds{15}; // where half of the voters is left, and the other shoots first
+constexpr duration proved_within = std::chrono::seconds{15};        // where half of the voters is left
+constexpr duration turns_before = std::chrono::seconds{36};  // and the other half has its power, so may shoot first
 constexpr duration started_within = std::chrono::seconds{8}; // after that: fencing, placing, the first act
 
 class failover_observer final : public log_observer {
@@ -46,6 +46,8 @@ public:
 
   void see(const truth_event& event) override {
     if (event.kind == truth_kind::daemon_up) without_vote_.erase(event.machine);
+    if (event.kind == truth_kind::paused) has_power_.insert(event.machine);
+    if (event.kind == truth_kind::power_off) has_power_.erase(event.machine);
     // Who has not been heard since all were off has `boot-grace`.
     bool calm = may_notice(event.machine, event.at) && weather_.troubled(event.at, heard_within).empty();
     weather_.see(event);
@@ -90,7 +92,7 @@ private:
       for (auto& [m, silent] : silent_)
         if (is_half(m)) silent.due = at + given_up_within(m);
       for (auto& [slice, is] : missing_)
-        if (is_half(is.from)) is.due += proved_within;
+        if (is_half(is.from)) is.due += given_up_within(is.from);
     }
     members_.clear();
     for (auto& [key, m] : after.all<cluster::member_key>())
@@ -111,7 +113,11 @@ private:
     });
   }
   [[nodiscard]] duration given_up_within(machine_index lost) const {
-    return 2 * configuration()->tolerate + noticed_within + (is_half(lost) ? proved_within : duration{});
+    bool reads_on = has_power_.contains(lost) || std::ranges::any_of(configuration()->devices, [](auto& d) {
+                      return d.params.contains("supplies"); // the outlet of a dead machine is on
+                    });
+    auto proof = proved_within + (reads_on ? turns_before : duration{});
+    return 2 * configuration()->tolerate + noticed_within + (is_half(lost) ? proof : duration{});
   }
   [[nodiscard]] bool may_notice(machine_index but, instant now) const {
     return configuration() && configured_since() + calm_to_notice <= now && without_vote_.empty() &&
@@ -159,6 +165,7 @@ private:
 
   weather weather_;
   std::set<machine_index> without_vote_; // its disk has failed: until it has left, however long that takes
+  std::set<machine_index> has_power_;    // though it is silent
   instant devices_until_{};
   bool first_fails_ = false;       // until the end of the faults
   std::set<node_name> cannot_ask_; // their way to the devices is cut, for as long

@@ -1,0 +1,27 @@
+// How long it may take to switch a voter off. For so long one half of the voters waits for the shot of the other one
+// (precedence.hpp): an order that a device has taken is carried out whatever becomes of who gave it, so both would die.
+//
+// Who has seen an `off` notes its time as an attribute of its target, for ever. An operator may set or unset that.
+// The slowest of all voters counts: their devices are mostly of one make, and one trial then speaks for all.
+#pragma once
+
+#include "actors/cluster/state.hpp"
+#include "messages/command.hpp"
+
+#include <optional>
+
+namespace troupe::fencing {
+
+inline constexpr std::string_view slowest_off_attribute = "slowest-off"; // a duration, as in cluster.toml
+inline constexpr duration untried_off = std::chrono::seconds{10};        // is assumed while none is known
+inline constexpr duration max_slowest_off = std::chrono::minutes{5};     // no failover waits longer for a turn
+
+// Not SBD, whose target dies as soon as it reads the message, long before that is proved; and no storage.
+bool may_be_slow(const config::fence_device& d);
+
+// What is to be noted of an `off` that took so long; none: nothing that counts, or that is new.
+std::optional<command::attributes> note_of_off(const cluster::state& s, const node_name& target, duration took);
+
+duration slowest_off(const cluster::state& s);
+
+} // namespace troupe::fencing

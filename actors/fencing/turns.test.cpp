@@ -1,0 +1,66 @@
+// Whose turn it is to shoot in an even split, and how long a turn is.
+#include "actors/cluster/storage_script.hpp"
+#include "actors/fencing/precedence.hpp"
+#include "actors/fencing/slowest_off.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::turns_test {
+
+using namespace fencing;
+using namespace std::chrono_literals;
+
+static const node_name n1{"n1"}, n2{"n2"};
+
+TEST_CASE("where more runs is first, and who may be behind comes after both") {
+  cluster::test::script s;
+  s.assemble();
+  auto turns = [&](bool behind) {
+    return std::pair(turn_to_shoot(s.s, {n1}, {n2}, behind), turn_to_shoot(s.s, {n2}, {n1}, behind));
+  };
+  CHECK(turns(false) == std::pair(0, 1));
+  s.run("db", "n2");
+  CHECK(turns(false) == std::pair(1, 0));
+  CHECK(turns(true) == std::pair(2, 3));
+}
+
+static cluster::test::script two_voters(const std::string& agent = "fence_ipmilan") {
+  auto c = cluster::test::three_nodes();
+  c.nodes[2].light = true;
+  c.nodes[0].voter = c.nodes[1].voter = true;
+  c.devices = {cluster::test::power_switch()};
+  c.devices[0].agent = agent;
+  cluster::test::script s(c);
+  s.assemble();
+  return s;
+}
+
+TEST_CASE("the slowest off of all voters is remembered") {
+  auto s = two_voters();
+  CHECK(slowest_off(s.s) == untried_off);
+  CHECK_FALSE(note_of_off(s.s, node_name{"n3"}, 1min));
+  s.say(note_of_off(s.s, n1, 300ms).value());
+  CHECK(slowest_off(s.s) == 1s);
+  s.say(note_of_off(s.s, n1, 61500ms).value());
+  CHECK_FALSE(note_of_off(s.s, n1, 62s));
+  s.say(note_of_off(s.s, n2, 5s).value());
+  CHECK(slowest_off(s.s) == 62s);
+  s.say(note_of_off(s.s, n2, 1h).value());
+  CHECK(slowest_off(s.s) == max_slowest_off);
+}
+
+TEST_CASE("a quick off of a node that was lost says nothing of its device") {
+  auto s = two_voters();
+  s.lose("n1");
+  CHECK_FALSE(note_of_off(s.s, n1, 1s));
+  CHECK(note_of_off(s.s, n1, untried_off + 1s));
+}
+
+TEST_CASE("nobody waits longer for SBD, and three voters note nothing") {
+  CHECK(slowest_off(two_voters("sbd").s) == 0s);
+  cluster::test::script three;
+  three.assemble();
+  CHECK_FALSE(note_of_off(three.s, n1, 1min));
+}
+
+} // namespace troupe::turns_test
