@@ -292,6 +292,7 @@ struct member_line {
   resource_name runs_in{}; // of a guest
   bool unprovable = false; // if it were lost, nothing but an operator's word could prove its death
   bool rests = false;      // it was lost too often, and gets only what no other node can run
+  bool relayed = false;    // it hears the leader only through another node
   bool operator==(const member_line&) const = default;
 };
 struct voter_line {

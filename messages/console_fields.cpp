@@ -186,6 +186,7 @@ static void fields(wire_fields& w, member_line& x) {
   w("runsIn", x.runs_in);
   w("unprovable", x.unprovable);
   w("rests", x.rests);
+  w("relayed", x.relayed);
 }
 static void fields(wire_fields& w, voter_line& x) {
   w("node", x.node);

@@ -308,6 +308,9 @@ def test_witness_and_the_link_between_the_two_is_cut(c):
     for name, other in (("n1", "n2"), ("n2", "n1")):
         said = f"{other} is not heard by this node"
         c.wait(f"{name} says so", lambda: said in " ".join((c[name].status() or {"pending": []})["pending"]))
+    if c.leader() != "w":
+        c.wait("the witness says what hangs on it", lambda: "w passes on what they say" in str(c["w"].says()["pending"])
+               and c["w"].says()["survives"].startswith("one more loss can stop it"))
     for name in ("n1", "n2"):
         c[name].cable.isolate(False)
     c.wait("they hear each other", lambda: all(len(links(n)) == 2 for n in c))

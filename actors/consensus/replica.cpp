@@ -288,6 +288,10 @@ replica_status replica::status() const {
     for (const auto& [node, how] : learners_) s.learners.push_back(node);
   } else if (!leader().empty()) {
     s.learners = mute_;
+    if (watch_.via() != leader()) s.relay = watch_.via();
+  } else {
+    for (const auto& v : voters_.voters())
+      if (tie_.has_given_up(v)) s.learners.push_back(v.node);
   }
   return s;
 }

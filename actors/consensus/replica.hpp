@@ -57,8 +57,10 @@ struct replica_status { // for people and for observers
   std::size_t open = 0;    // proposed, not chosen
   std::size_t waiting = 0; // of these: not yet sent, the window is full
   node_name leader{};      // empty: none known
-  // On the leader: members heard with a journal that is no voter's. Else those of its voters, as it has told.
+  // On the leader: members heard with a journal that is no voter's. Else those of its voters, as it has told, or
+  // without a leader they themselves.
   std::vector<node_name> learners{};
+  node_name relay{}; // the leader is heard only through this voter; empty: directly
 };
 
 class replica {

@@ -58,9 +58,9 @@ public:
   [[nodiscard]] bool won() const;
   void begin_anew() { number_ = 0; } // the next question is for another round
 
-private:
   [[nodiscard]] bool has_given_up(const voter& v) const;
 
+private:
   const electorate& voters_;
   plants planted_;
   bool stands_ = false;

@@ -174,7 +174,8 @@ std::string question(const here& us, const node::estate& e, const std::vector<cl
   }
   return out +
          fmt::format("A node that was added after that command, and is not named here, must be wiped as well.\n"
-                     "Whoever returns to cluster {} can only follow from now on.\nIf that is what you want, type the "
+                     "Whoever returns to cluster {} can only follow from now on, unless it has its data and votes "
+                     "enough to go on by itself: then there are two clusters.\nIf that is what you want, type the "
                      "cluster's name: ",
                      e.state.config().value.name);
 }

@@ -3,6 +3,7 @@
 #include "messages/level.hpp"
 #include "tools/troupe/services_text.hpp"
 #include "tools/troupe/show.hpp"
+#include "tools/troupe/survival.hpp"
 #include "tools/troupe/view.hpp"
 
 #include <fmt/format.h>
@@ -58,7 +59,7 @@ void add_voters(const node_status& s, std::vector<finding>& out) {
   auto& voters = s.cluster->voters;
   if (s.replica.leader.empty()) return; // told as a whole
   std::string away;
-  std::size_t here = 0, needed = voters.size() / 2 + 1;
+  std::size_t here = 0, needed = voters_needed(*s.cluster);
   for (auto& v : voters)
     if (votes_now(*s.cluster, v))
       ++here;
@@ -171,12 +172,13 @@ void add_turned_away(const node_status& s, std::vector<finding>& out) {
     for (auto& m : s.cluster->members)
       if (r.age <= still_at_the_door && r.last_who == m.node.text && m.here != console::presence::joined &&
           !is_everyday(r))
-        out.push_back({fmt::format("who called itself {} was turned away by {}, last at {} from {}: {}", r.last_who,
-                                   s.node.text, text_of(r.last), r.last_from, r.why),
-                       r.why == other_lineage
-                           ? "it follows by itself, unless it was recovered as well, or formed anew: then "
-                             "there are two clusters. End one, and empty its data folders"
-                           : ""});
+        out.push_back(
+            {fmt::format("who called itself {} was turned away by {}, last at {} from {}: {}", r.last_who, s.node.text,
+                         text_of(r.last), r.last_from, r.why),
+             r.why == other_lineage
+                 ? "it follows by itself, unless it has gone on alone, was recovered as well, or formed anew: then "
+                   "there are two clusters. End one, and empty its data folders"
+                 : ""});
 }
 
 // The node of a daemon that has died stays joined for restart-grace: until then only the links tell.
@@ -217,14 +219,27 @@ finding about_even_split(const node_status& s) {
   for (auto& v : c.voters)
     for (auto& l : s.links)
       if (l.peer == v.node && is_silent(l)) silent.push_back(v.node.text);
+  if (c.level >= level_of_halves && c.voters.size() == 1 && silent.size() == 1)
+    return {"no leader is known: " + silent.front() + " has the only vote, and this node starts nothing alone",
+            "start " + silent.front() + ", or mend the network to it; if it is lost for good: `troupe recover`"};
   if (!halves || 2 * silent.size() != c.voters.size()) return {};
   std::string names;
   for (auto& n : silent) names += (names.empty() ? "" : ", ") + n;
   if (!s.session)
     return {"no leader is known: " + names + " may have gone on without this node, which starts nothing alone",
             "start " + names + ", or mend the network to it; if it is lost for good: `troupe recover`"};
-  return {"no leader is known: this half of the voters goes on as soon as " + names + " is proved dead",
+  bool rests = std::ranges::any_of(
+      c.directives, [](auto& d) { return d.kind == command::directive_kind::maintenance && d.subject.empty(); });
+  return {"no leader is known: this half of the voters goes on as soon as " + names + " is proved dead" +
+              (rests ? ", and no device is asked while the whole cluster is in maintenance" : ""),
           "if you know that it is off: `troupe fence " + silent.front() + " --confirmed-off --reason TEXT`"};
+}
+
+// So many have lost their journals that no waiting helps. Half is enough for who has joined since he booted.
+bool votes_are_gone(const node_status& s) {
+  auto& voters = s.cluster->voters;
+  auto gone = 2 * std::ranges::count(voters, console::standing::learner, &console::voter_line::as);
+  return gone > 0 && gone >= std::ssize(voters) + (s.session ? 1 : 0);
 }
 
 void add_own_trouble(const node_status& s, std::vector<finding>& out) {
@@ -233,6 +248,9 @@ void add_own_trouble(const node_status& s, std::vector<finding>& out) {
     out.push_back({"the replica of this node is still reading its journal"});
   else if (auto split = about_even_split(s); s.replica.leader.empty() && !split.what.empty())
     out.push_back(std::move(split));
+  else if (s.replica.leader.empty() && votes_are_gone(s))
+    out.push_back({"no leader is known: the voters that still have their journals are no majority",
+                   "if that lasts, `troupe recover` on one of them"});
   else if (s.replica.leader.empty())
     out.push_back({"no leader is known: nothing can be changed until a majority of the voters can talk"});
   add_silence_of_others(s, out);

@@ -492,6 +492,42 @@ TEST_CASE("one more loss of a voter stops the cluster") {
   CHECK(concerns(s).front() == "no leader is known: nothing can be changed until a majority of the voters can talk");
 }
 
+TEST_CASE("three of four voters bear another loss, if that can be proved") {
+  auto s = healthy();
+  auto& c = *s.cluster;
+  c.level = known_level;
+  c.members.push_back(member("n4", presence::down));
+  c.voters.push_back({node_name{"n4"}, standing::votes});
+  CHECK(concerns(s).front().starts_with("n4 is down"));
+  c.members[0].unprovable = true;
+  CHECK(concerns(s).front() == "one more loss stops the cluster: 3 of 4 voters are here, and 3 must be; bring back n4");
+}
+
+TEST_CASE("two voters without a leader say what they wait for") {
+  auto s = healthy();
+  auto& c = *s.cluster;
+  c.level = known_level;
+  c.voters.pop_back();
+  s.replica.leader = {};
+  SUBCASE("after a power cut the other one is back with an empty disk") {
+    s.session.reset();
+    c.voters[1].as = standing::learner;
+    CHECK(concerns(s).front() == "no leader is known: the voters that still have their journals are no majority; if "
+                                 "that lasts, `troupe recover` on one of them");
+  }
+  SUBCASE("this one had left in order, and taken its vote along") {
+    s.links = {{node_name{"n2"}}};
+    c.voters.erase(c.voters.begin());
+    CHECK(concerns(s).front() == "no leader is known: n2 has the only vote, and this node starts nothing alone; start "
+                                 "n2, or mend the network to it; if it is lost for good: `troupe recover`");
+  }
+  SUBCASE("fencing is disarmed") {
+    s.links = {{node_name{"n2"}}};
+    c.directives.push_back({.kind = command::directive_kind::maintenance});
+    CHECK(concerns(s).front().find("no device is asked while the whole cluster is in maintenance") != std::string::npos);
+  }
+}
+
 TEST_CASE("what has died in maintenance says so, and how to end it") {
   using enum command::directive_kind;
   auto s = healthy();

@@ -59,18 +59,32 @@ std::string but_services(const cluster_status& c) {
                      named_few(waits));
 }
 
+std::vector<std::string> voters_that_are(const cluster_status& c, bool console::member_line::*so) {
+  return members_that(c, [&](const auto& m) {
+    return m.*so && m.here == presence::joined && std::ranges::count(c.voters, m.node, &console::voter_line::node) > 0;
+  });
+}
+
 } // namespace
+
+std::size_t voters_needed(const console::cluster_status& c) {
+  bool half = halves_go_on(c) && voters_that_are(c, &console::member_line::unprovable).empty();
+  return c.voters.size() / 2 + (half ? 0 : 1);
+}
 
 std::string survival_text(const console::node_status& s) {
   if (!s.cluster || s.replica.leader.empty()) return {};
   const auto& c = *s.cluster;
   auto votes = [&](const console::voter_line& v) { return v.as != console::standing::learner && is_here(c, v.node); };
   auto here = static_cast<std::size_t>(std::ranges::count_if(c.voters, votes));
-  auto unproved = members_that(c, [&](const auto& m) {
-    return m.unprovable && m.here == presence::joined &&
-           std::ranges::count(c.voters, m.node, &console::voter_line::node) > 0;
-  });
-  auto needed = halves_go_on(c) && unproved.empty() ? c.voters.size() / 2 : c.voters.size() / 2 + 1;
+  auto unproved = voters_that_are(c, &console::member_line::unprovable);
+  auto needed = voters_needed(c);
+  if (auto cut = voters_that_are(c, &console::member_line::relayed); here > needed && !cut.empty()) {
+    if (here <= needed + cut.size())
+      return fmt::format("one more loss can stop it: the link between {} and the leader is to be mended first",
+                         named_few(cut));
+    here -= cut.size();
+  }
   if (here > needed) {
     auto lost = c.members.size() == 2 ? std::string("either node")
                 : here - needed == 1  ? std::string("any one node")

@@ -8,6 +8,9 @@
 
 namespace troupe::cli {
 
+// So many voters must be left: a majority, or half of them where the death of the others could be proved.
+std::size_t voters_needed(const console::cluster_status& c);
+
 // Nobody leads, or there is no cluster: empty, for `status` begins with that.
 std::string survival_text(const console::node_status& s);
 

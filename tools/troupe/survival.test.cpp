@@ -65,6 +65,11 @@ TEST_CASE("the voters may go on where services do not") {
     CHECK(survival_text(s) == "survives the loss of either node; but services have no other node than n1; what helps: "
                               "`troupe unstandby n2`");
   }
+  SUBCASE("the witness passes on what both say") {
+    add("w");
+    c.members[1].relayed = true;
+    CHECK(survival_text(s) == "one more loss can stop it: the link between n2 and the leader is to be mended first");
+  }
   SUBCASE("no device works") {
     c.members[0].unprovable = true;
     CHECK(survival_text(s) ==

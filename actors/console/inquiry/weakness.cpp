@@ -5,6 +5,7 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/new_lineage.hpp"
+#include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "agents/ocf/exit_codes.hpp"
@@ -57,6 +58,8 @@ public:
     for (auto& m : out_.members) {
       m.unprovable = m.configured && is_unprovable(m.node);
       m.rests = cluster::rests_until(s_, m.node).has_value();
+      m.relayed =
+          s_.find(cluster::attribute_key{m.node, command::lifetime::reboot, std::string(link_trouble_attribute)});
     }
     if (!s_.all<failure_key>().empty()) kept_away();
     if (is_weakened()) next_losses();
@@ -175,6 +178,7 @@ private:
     return std::ranges::none_of(c.devices, [&](const config::fence_device& d) {
       if (!std::ranges::binary_search(d.targets, n) || (needs_power && config::shuts_out(d))) return false;
       return std::ranges::any_of(c.nodes, [&](const config::node& by) {
+        if (config::shuts_out(d) && cluster::access_of(s_, by.name).is == cluster::access::out) return false;
         return by.name != n && !by.light && !by.witness && is_joined(by.name) && !has_trouble_with(by.name, d);
       });
     });

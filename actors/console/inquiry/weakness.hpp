@@ -16,6 +16,7 @@ namespace troupe::console {
 // of a fence device that it cannot use the rest of the name is the device's, and the value says why.
 inline constexpr std::string_view trouble_attribute = "trouble/";
 inline constexpr std::string_view fence_trouble_attribute = "trouble/fence/";
+inline constexpr std::string_view link_trouble_attribute = "trouble/link"; // to the leader
 
 // "fence device power cannot be used from n1: no route"
 std::string fence_trouble_text(const std::string& device, const node_name& from, const std::string& why);

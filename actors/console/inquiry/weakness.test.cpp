@@ -1,6 +1,6 @@
 #include "actors/console/inquiry/weakness.hpp"
 
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/storage_script.hpp"
 #include "messages/ticket.hpp"
 
 #include <doctest/doctest.h>
@@ -217,6 +217,24 @@ TEST_CASE("whose death no device that works could prove") {
                                 std::string(fence_trouble_attribute) + "power", "no route"}}},
           by);
   CHECK(unprovable() == "n1 n3 ");
+}
+
+TEST_CASE("who is shut out of the storage can shut nobody else out") {
+  cluster::test::storage_script c;
+  auto n2_is_unprovable = [&] {
+    cluster_status out;
+    out.members.push_back({.node = node_name{"n2"}});
+    add_weaknesses(out, c.s, c.s.now());
+    return out.members[0].unprovable;
+  };
+  c.db_runs();
+  c.lose("n3");
+  CHECK_FALSE(n2_is_unprovable());
+  c.lose("n1");
+  c.attempt("n1");
+  REQUIRE(c.shut_out("n1") == refusal::none);
+  REQUIRE(c.join("n1") == refusal::none);
+  CHECK(n2_is_unprovable());
 }
 
 TEST_CASE("what takes a watchdog's word is to be guarded by one") {

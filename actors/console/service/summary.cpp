@@ -21,7 +21,7 @@ void set_standings(std::vector<voter_line>& voters, const node_name& self, const
     bool learns = std::find(s.learners.begin(), s.learners.end(), v.node) != s.learners.end();
     if (v.node == self)
       v.as = s.now == consensus::role::learner ? standing::learner : standing::votes;
-    else if (told)
+    else if (told || learns)
       v.as = learns ? standing::learner : standing::votes;
     else
       v.as = standing::unknown;

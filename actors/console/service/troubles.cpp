@@ -1,5 +1,6 @@
 #include "actors/console/service/troubles.hpp"
 
+#include "actors/consensus/messages.hpp"
 #include "actors/console/inquiry/weakness.hpp"
 #include "actors/node/node_main.hpp"
 
@@ -20,6 +21,11 @@ noted_troubles troubles_of(const node_name& self, const seen_troubles& now) {
     out["trouble/commands"] = text_of(finding{
         fmt::format("on {} {}; services whose agents call them are not started there", self.text, now.no_commands),
         "install them, then restart trouped"});
+  if (!now.relay.empty())
+    out[std::string(link_trouble_attribute)] =
+        text_of(finding{fmt::format("the link between {} and {} is cut: {} passes on what they say", self.text,
+                                    now.leader.text, now.relay.text),
+                        "mend it before anything else is lost"});
   return out;
 }
 
@@ -61,6 +67,17 @@ void recall(troubles_actor* self, const attribute_list& all) {
   state.knows_earlier = true;
 }
 
+void look_at_link(troubles_actor* self, const node::node_parts& parts, seen_troubles seen) {
+  self->request(parts.replica, patience_with_parts, consensus::ask_status{})
+      .then(
+          [self, parts, seen = std::move(seen)](const consensus::replica_status& s) mutable {
+            seen.leader = s.leader;
+            seen.relay = s.relay;
+            tell(self, parts.attributes, troubles_of(self->state.self, seen));
+          },
+          [](const caf::error&) {});
+}
+
 void look(troubles_actor* self, const node::node_parts& parts) {
   if (!parts.session || !parts.fencing || !parts.attributes) return; // nobody would take it in
   if (!self->state.knows_earlier) {
@@ -74,8 +91,7 @@ void look(troubles_actor* self, const node::node_parts& parts) {
             self->request(parts.history, patience_with_parts, history::ask_history_trouble{})
                 .then(
                     [self, parts, devices](const history::history_trouble& history) {
-                      tell(self, parts.attributes,
-                           troubles_of(self->state.self, {devices, history.why, parts.agents.no_commands}));
+                      look_at_link(self, parts, {devices, history.why, parts.agents.no_commands});
                     },
                     [](const caf::error&) {});
           },

@@ -1,7 +1,7 @@
 // What this node alone can see and every operator is to know: a fence device that it cannot use, a history that is not
-// written, commands that its agents lack. It is noted as attributes of the node, which last until it starts anew, so
-// that `status` tells it on every node (actors/console/inquiry/weakness.hpp reads them). An actor beside the console:
-// it looks now and then, and speaks only when something has changed.
+// written, commands that its agents lack, a cut link to the leader. It is noted as attributes of the node, which last
+// until it starts anew, so that `status` tells it on every node (actors/console/inquiry/weakness.hpp reads them). An
+// actor beside the console: it looks now and then, and speaks only when something has changed.
 //
 // Rejected: to ask the other nodes when somebody asks for a status. It would wait for those that do not answer.
 #pragma once
@@ -23,6 +23,7 @@ struct seen_troubles {                                     // why; empty: all is
   fencing::device_troubles devices;
   std::string history;
   std::string no_commands;
+  node_name leader{}, relay{}; // the one is heard only through the other
 };
 noted_troubles troubles_of(const node_name& self, const seen_troubles& now);
 
