@@ -543,6 +543,10 @@ TEST_CASE("fencing: devices, none, off") {
       {"none at all", head + nodes,
        "f:1:1: warning: fence: NO FENCING: after the loss of a node, what ran there stays down until an operator says "
        "that the node is dead; add [fence.NAME], or accept the price of [cluster] fencing = \"off\"\n"},
+      {"watchdogs only", head + dummy("a") + "accepts = [\"reboot\", \"operator\", \"watchdog\"]\n" + nodes,
+       "f:1:1: warning: fence: NO FENCING: after the loss of a node, what ran there stays down until an operator says "
+       "that the node is dead, unless it accepts 'watchdog'; add [fence.NAME], or accept the price of [cluster] "
+       "fencing = \"off\"\n"},
       {"off", "[cluster]\nname = \"c\"\nfencing = \"off\"\n" + nodes,
        "f:3:1: warning: cluster.fencing: FENCING IS OFF: a lost node is assumed dead; if it is only cut off, what runs "
        "there runs twice, and its data may be lost; configure a device: [fence.NAME]\n"},

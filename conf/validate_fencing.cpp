@@ -61,11 +61,17 @@ static void check_device(subject& s, const config::fence_device& d, std::set<nod
             "give the attempt as long as one call at least");
 }
 
+static std::string but_for_watchdogs(const config::cluster& c) {
+  auto accepts_one = [](auto& r) { return r.accepts.contains(config::proof_kind::watchdog); };
+  return std::ranges::any_of(c.resources, accepts_one) ? ", unless it accepts 'watchdog'" : "";
+}
+
 static void check_policy(subject& s) {
   if (s.c.fencing == config::fencing_policy::none)
     s.warning(
         {"fence"},
-        "NO FENCING: after the loss of a node, what ran there stays down until an operator says that the node is dead",
+        "NO FENCING: after the loss of a node, what ran there stays down until an operator says that the node is dead" +
+            but_for_watchdogs(s.c),
         "add [fence.NAME], or accept the price of [cluster] fencing = \"off\"");
   if (s.c.fencing != config::fencing_policy::off) return;
   if (!s.c.devices.empty())
@@ -85,7 +91,8 @@ void check_fencing(subject& s) {
   for (const auto& n : s.c.nodes)
     if (!covered.contains(n.name) && !n.witness && n.runs_in.empty())
       s.warning({"node", n.name.text},
-                "no device fences it: after its loss, what ran there stays down until an operator says that it is dead",
+                "no device fences it: after its loss, what ran there stays down until an operator says that it is dead" +
+                    but_for_watchdogs(s.c),
                 "add it to the targets of a [fence.NAME]");
 }
 

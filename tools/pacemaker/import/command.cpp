@@ -68,10 +68,14 @@ result<draft> read(const arguments& args) {
   if (!args.corosync.empty()) add_corosync(*beside, head.nodes, d);
   if (unnamed && beside->nodes.empty())
     d.notes.push_back({false, "nodes", "the CIB names no node: those that stand here are stand-ins"});
+  bool guarded = std::ranges::any_of(d.cluster.resources,
+                                     [](auto& r) { return r.accepts.contains(config::proof_kind::watchdog); });
   if (d.cluster.fencing == config::fencing_policy::none) // if it had none before, that is no news
-    d.notes.push_back({has_device(head.resources), "no fence device",
-                       "after the loss of a node what ran there stays down until an operator says that it is off; "
-                       "Pacemaker starts nothing without one"});
+    d.notes.push_back(
+        {has_device(head.resources), "no fence device",
+         guarded ? "after the loss of a node only its watchdog frees what ran there"
+                 : "after the loss of a node what ran there stays down until an operator says that it is off; "
+                   "Pacemaker starts nothing without one"});
   bool two = std::ranges::count(d.cluster.nodes, false, &config::node::light) == 2;
   if (auto voters = config::electors(d.cluster); two && voters.size() == 1 && args.corosync.empty())
     d.notes.push_back(

@@ -38,6 +38,7 @@ bool take(corosync& c, const std::string& path, std::string_view key, std::strin
   if (path == "nodelist.node") {
     auto& n = c.nodes.back();
     if (key == "name") n.name = value;
+    if (key == "quorum_votes" && value != "1") c.weighted = true;
     if (key == "nodeid") n.id = value;
     if (key.starts_with("ring") && key.ends_with("_addr")) n.addresses[std::string(key)] = value;
   }
@@ -151,6 +152,8 @@ void add_corosync(const corosync& c, const std::vector<cib::node>& from, draft& 
     else
       n.addresses = std::move(known), to.addresses_known = true;
   }
+  if (c.weighted)
+    note(true, "quorum_votes", "nodelist.node.quorum_votes: left out; a node has one vote, or none by `voter = false`");
   if (c.last_man_standing)
     note(true, "last_man_standing", "quorum.last_man_standing: votes change when nodes leave in order, not by losses");
   if (c.auto_tie_breaker)

@@ -26,6 +26,7 @@ struct corosync {
   bool two_node = false, heuristics = false;
   std::optional<bool> wait_for_all;
   bool last_man_standing = false, auto_tie_breaker = false;
+  bool weighted = false; // a node has more votes than one, or none
 };
 
 // The reason names the line.

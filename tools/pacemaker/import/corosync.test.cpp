@@ -96,6 +96,16 @@ TEST_CASE("corosync.conf knows what a CIB does not") {
   }
 }
 
+TEST_CASE("a node with another number of votes than one is told of") {
+  auto notes = [](const std::string& votes) {
+    auto d = two_nodes();
+    add_corosync(read_corosync("nodelist {\nnode {\nname: n1\nquorum_votes: " + votes + "\n}\n}\n").value(), {}, d);
+    return std::ranges::count_if(d.notes, [](auto& n) { return n.differs && n.feature == "quorum_votes"; });
+  };
+  CHECK(notes("1") == 0);
+  CHECK(notes("0") == 1);
+}
+
 TEST_CASE("what two nodes lose of their quorum is told; rings go by their numbers") {
   auto c = read_corosync("quorum {\ntwo_node: 1\nwait_for_all: 0\n}\nnodelist {\nnode {\nname: n1\n"
                          "ring1_addr: 10.0.1.1\nring0_addr: 10.0.0.1\n}\n}\n");
