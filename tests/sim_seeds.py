@@ -118,6 +118,7 @@ ONCE_FAILED = [
     ("96102975", "3+witness", "a migration was given up because another one was under way"),
     ("97100688", "2", "commands lay behind a slow disk, and the cluster's time was taken for late (the judge's error)"),
     ("97200543", "3+witness", "while acts took all places of a node, nobody looked at a service that had died"),
+    ("98100204", "2", "the last command from behind a slow disk came when that was well again (the judge's error)"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.

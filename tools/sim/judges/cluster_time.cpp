@@ -29,7 +29,9 @@ class cluster_time_observer final : public weather_observer {
     // slow disk all of them lie, and that says nothing of the clock that has stamped them.
     auto late = outside - inside;
     if (!steady_ || std::chrono::abs(late - steady_->late) > late_alike) steady_ = stretch{at, late};
-    if (at - steady_->since >= late_for && weather_observer::outside().disks_calm(at, {}))
+    if (!weather_observer::outside().disks_calm(at, {}))
+      steady_.reset();
+    else if (at - steady_->since >= late_for)
       latest_ = std::max(latest_, late);
     auto made_up = latest_ - late;
     if (made_up > on_its_way + outside / drift)

@@ -309,7 +309,12 @@ TEST_CASE("I13: commands that lie behind a slow disk are late, and the time is n
   time_passes(c, 5s);
   c.judge->struck(c.now, {c.now.time_since_epoch(), 40s, faults::disk_slow{node_name{"n1"}, 4s}});
   c.now += 30s;
-  time_passes(c, 5s);
+  SUBCASE("while it is slow") {
+    time_passes(c, 5s);
+  }
+  SUBCASE("and the last of them come just after it") {
+    time_passes(c, 15s);
+  }
   c.log.clock += 30s;
   time_passes(c, 20s);
   CHECK(c.verdict().empty());
