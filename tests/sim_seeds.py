@@ -15,7 +15,8 @@ import sys
 SWEEPS = [(61, 130, "5"), (1001, 1032, "3")]  # (first, last, nodes)
 # What no seed draws by itself: (seed, nodes, draw).
 ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
-             for nodes, draw in (("5", "guests"), ("3", "capacity"), ("3", "convoys"), ("3", "shutdown-lock"))]
+             for nodes, draw in (("5", "guests"), ("3", "capacity"), ("3", "convoys"), ("3", "shutdown-lock"),
+                                 ("3", "only-watchdogs"))]
 STRETCH = 70  # seeds of one process: so many that a fault which is seldom drawn is (a sweep fails for one without effect)
 # Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.
 ONCE_FAILED = [
@@ -159,8 +160,13 @@ PLANTED = {
     "storage-for-death": "14",
     "forget-shut-out": "8",
     "let-in-unasked": "8",
+    "one-proof-for-all": "30",
+    "watchdog-for-death": "1",
+    "witness-looks": "2",
 }
-ON_SHARED_DISKS = {"storage-for-death", "forget-shut-out", "let-in-unasked"}  # which no seed draws by itself
+# What a plant needs, and no seed draws by itself.
+DRAW_OF = {"storage-for-death": "storage", "forget-shut-out": "storage", "let-in-unasked": "storage",
+           "watchdog-for-death": "only-watchdogs"}
 
 results = []
 
@@ -204,7 +210,7 @@ class Plant:
             if found := re.findall(r"^seed (\d+) FAILED", out, re.MULTILINE):
                 self.seed = found[-1]  # those before were found by others
                 print(f"{self.name} is not found at its seed any more; it is at {self.seed}: write that into PLANTED")
-        more = ("--also", "storage") if self.name in ON_SHARED_DISKS else ()
+        more = ("--also", DRAW_OF[self.name]) if self.name in DRAW_OF else ()
         swept = self.theme == "-" and not more and (self.seed, self.nodes) in SWEPT
         return self.seen(code, out), out, None if swept else without_plant(self.seed, self.nodes, self.theme, more)
 

@@ -41,6 +41,12 @@ std::vector<Key> keys_of(const state& s) {
   return keys;
 }
 
+void let_look(transaction& t, const node_name& node) {
+  std::vector<resource_name> all;
+  for (auto& r : t.now().config().value.resources) all.push_back(r.name);
+  rules::put_inventory(t, node, member_of(t.now(), node)->boot, std::move(all));
+}
+
 void open_all_gates(transaction& t) {
   for (auto& key : keys_of<member_key>(t.now()))
     if (t.now().find(key)->value.acts_from > t.now().now()) t.update(key, [](member& m) { m.acts_from = {}; });
@@ -66,6 +72,10 @@ void plants::after(state& s, const command::command& c, applied& done) const {
     if (proof->kind == config::proof_kind::storage) free_all(t, proof->target);
   if (auto* join = std::get_if<command::node_joined>(&c.what); join && good && has(plant::forget_shut_out))
     if (access_of(t.now(), join->node).is == access::out) t.erase(storage_key(join->node));
+  if (auto* proof = std::get_if<command::fence_proof>(&c.what); proof && good && has(plant::watchdog_for_death))
+    if (proof->kind == config::proof_kind::watchdog) free_all(t, proof->target);
+  if (auto* join = std::get_if<command::node_joined>(&c.what); join && good && has(plant::witness_looks))
+    if (config::is_witness(s.config().value, join->node)) let_look(t, join->node);
   if (has(plant::free_by_deadline))
     free_where(t, [&](auto&, auto& h) { return h.open && h.open->id.value + too_long < s.index().value; });
   if (auto* proof = std::get_if<command::fence_proof>(&c.what); proof && !done.repeated && has(plant::proof_by_name))

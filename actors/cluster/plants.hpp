@@ -27,12 +27,14 @@ enum class plant : std::uint8_t {
   trust_lease,      // what a watchdog guards is free as soon as its node is lost
   storage_for_death, // who is shut out of the storage holds nothing any more
   forget_shut_out,   // a join forgets that its boot was shut out
+  watchdog_for_death, // a watchdog's word frees all that its node holds
+  witness_looks,      // a witness that joins has to look for services
 };
 struct plant_name {
   plant what;
   std::string_view name;
 };
-inline constexpr std::array<plant_name, 14> all_plants{{
+inline constexpr std::array<plant_name, 16> all_plants{{
     {plant::skip_fence_wait, "skip-fence-wait"},
     {plant::session_for_boot, "session-for-boot"},
     {plant::free_by_deadline, "free-by-deadline"},
@@ -47,6 +49,8 @@ inline constexpr std::array<plant_name, 14> all_plants{{
     {plant::trust_lease, "trust-lease"},
     {plant::storage_for_death, "storage-for-death"},
     {plant::forget_shut_out, "forget-shut-out"},
+    {plant::watchdog_for_death, "watchdog-for-death"},
+    {plant::witness_looks, "witness-looks"},
 }};
 
 class plants {

@@ -25,13 +25,14 @@ enum class plant : std::uint8_t {
   silence_is_proof,         // half of the voters goes on as soon as the others are silent
   keep_old_proof,           // a proof counts although its node has spoken since
   half_goes_on,             // half of the voters leads without electing itself
+  one_proof_for_all,        // the proof for one of the other half counts for all of it
 };
 
 struct plant_name {
   plant what;
   std::string_view name;
 };
-inline constexpr std::array<plant_name, 15> all_plants{{
+inline constexpr std::array<plant_name, 16> all_plants{{
     {plant::answer_before_sync, "answer-before-sync"},
     {plant::forget_promise, "forget-promise"},
     {plant::count_minority, "count-minority"},
@@ -47,6 +48,7 @@ inline constexpr std::array<plant_name, 15> all_plants{{
     {plant::silence_is_proof, "silence-is-proof"},
     {plant::keep_old_proof, "keep-old-proof"},
     {plant::half_goes_on, "half-goes-on"},
+    {plant::one_proof_for_all, "one-proof-for-all"},
 }};
 
 class plants {

@@ -84,6 +84,7 @@ void tie::proved_dead(std::uint64_t round, const node_name& who) {
 bool tie::won() const {
   auto h = found();
   auto is_dead = [&](const node_name& n) { return std::ranges::find(dead_, n) != dead_.end(); };
+  if (h && planted_.has(plant::one_proof_for_all) && !dead_.empty()) return true;
   return h && (planted_.has(plant::silence_is_proof) || std::ranges::all_of(h->others, is_dead));
 }
 

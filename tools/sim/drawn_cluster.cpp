@@ -422,6 +422,7 @@ void draw_voters(config::cluster& c, const std::set<node_name>& forgetful, rando
 }
 
 bool has_watchdogs(const kernel& k, const draws& drawn) {
+  if (drawn.has(draw::only_watchdogs)) return true;
   return drawn.has(draw::watchdogs) && k.random_for("has watchdogs").below(4) == 0;
 }
 

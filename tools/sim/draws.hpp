@@ -46,14 +46,16 @@ enum class draw : std::uint8_t {
   convoys,        // members of groups move while they run, too
   shutdown_lock,  // services wait for a node that has left in order
   always_even,    // as even_voters, wherever the plan allows it, and not in one run of three
+  only_watchdogs, // every machine has one, no fence device answers, and silences outlast every lease
   count_,
 };
 inline constexpr std::array<std::string_view, static_cast<std::size_t>(draw::count_)> draw_names{
-    "boot-starts",    "agent-missing", "odd-codes",     "stop-leaves", "fence-lies",  "power-and-plug", "two-supplies",
-    "real-times",     "rare-cleanups", "agents-scores", "roles",       "high-scores", "even-voters",    "with-clones",
-    "lasting-orders", "wrong-plans",   "everyday",      "deadlines",   "watchdogs",   "witness",        "upgrades",
-    "ping-daemons",   "alerts",        "migration",     "storage",     "light",       "guests",         "capacity",
-    "convoys",        "shutdown-lock", "always-even"};
+    "boot-starts",  "agent-missing", "odd-codes",      "stop-leaves",   "fence-lies", "power-and-plug",
+    "two-supplies", "real-times",    "rare-cleanups",  "agents-scores", "roles",      "high-scores",
+    "even-voters",  "with-clones",   "lasting-orders", "wrong-plans",   "everyday",   "deadlines",
+    "watchdogs",    "witness",       "upgrades",       "ping-daemons",  "alerts",     "migration",
+    "storage",      "light",         "guests",         "capacity",      "convoys",    "shutdown-lock",
+    "always-even",  "only-watchdogs"};
 
 // These two are no faults: each makes another cluster of a seed. Some seeds draw them; who asks for one has it in each.
 inline constexpr std::array held_back{draw::witness, draw::migration};

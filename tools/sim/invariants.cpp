@@ -56,6 +56,7 @@ std::vector<std::unique_ptr<observer>> invariant_registry::make_all() const {
 invariant_registry standard_invariants() {
   invariant_registry all;
   all.add("I1", "no two nodes apply different commands at one index", agreement);
+  all.add("I1", "no two sides ever hold a vote by themselves at once", one_side_goes_on);
   all.add("I2", "what was acknowledged survives", durability);
   all.add("I2", "who was told what became of his order finds just that in the log", kept_word);
   all.add("I2", "no node loses its memory by a crash", trusted_journals);
@@ -65,6 +66,7 @@ invariant_registry standard_invariants() {
   all.add("I3", "what the system starts twice is ended at once", found_twice);
   all.add("I3", "what the system starts late is looked for", late_starts);
   all.add("I4", "nothing that may still run on a lost machine starts elsewhere", fence_first);
+  all.add("I4", "who was not the last never starts alone", only_the_last_starts);
   all.add("I4", "what may start elsewhere on a watchdog's word is guarded by one", guarded);
   all.add("I4", "who is shut out of the shared disks stays so until he boots", keys_kept);
   all.add("I5", "an act begins once, in the session that it names", no_stale_act);

@@ -16,6 +16,7 @@ sim_lib = static_library('sim',
   'judges/sound_nodes.cpp', 'judges/sound_words.cpp', 'judges/stability.cpp', 'judges/stale_acts.cpp', 'judges/switched_on.cpp', 'judges/told_after.cpp', 'judges/votes.cpp', 'judges/weather.cpp', 'judges/witness.cpp',
   'load.cpp', 'log_invariants.cpp', 'operators.cpp', 'ping_daemons.cpp', 'run.cpp', 'scheduler.cpp', 'sweep.cpp', 'upgrades.cpp', 'world.cpp', 'world_faults.cpp', 'wrong_plans.cpp',
   'judges/keys.cpp', 'shared_storage.cpp', 'drawn_cloud.cpp', 'guest_machines.cpp', 'judges/scarcity.cpp', 'judges/lost_majority.cpp',
+  'judges/going_alone.cpp',
   override_options: for_speed, include_directories: root_inc, dependencies: [sim_core_dep, actors_dep, supervisor_core_dep, one_thread_dep])
 sim_dep = declare_dependency(link_with: sim_lib, include_directories: root_inc,
   dependencies: [sim_core_dep, actors_dep, one_thread_dep])
@@ -25,7 +26,7 @@ unit_tests += {
       'sim_network.test.cpp'), [sim_core_dep], ['quick']],
   'sim-judges': [files('drawn_cluster.test.cpp', 'judges/devices.test.cpp', 'judges/habits.test.cpp', 'judges/heard.test.cpp',
       'judges/judges.test.cpp', 'judges/late_starts.test.cpp', 'judges/losses.test.cpp', 'judges/memory.test.cpp',
-      'judges/operators.test.cpp', 'judges/order.test.cpp'), [sim_dep, conf_dep], ['quick']],
+      'judges/operators.test.cpp', 'judges/order.test.cpp', 'judges/going_alone.test.cpp'), [sim_dep, conf_dep], ['quick']],
   'sim-run': [files('run.test.cpp'), [sim_dep], ['quick']],
   'sim-world': [files('world.test.cpp'), [sim_dep], ['quick']],
   'sim-cluster-time': [files('cluster_time.test.cpp'), [sim_dep], ['quick']],

@@ -45,6 +45,9 @@ static constexpr std::array all{
     plant{"storage-for-death", "I4", "who is shut out of the storage holds nothing any more", 3, {}, "storage"},
     plant{"forget-shut-out", "I4", "a join forgets that its boot was shut out of the storage", 3, {}, "storage"},
     plant{"let-in-unasked", "I4", "a node lets itself in to the storage, whatever the log says", 3, {}, "storage"},
+    plant{"one-proof-for-all", "I1", "the proof for one of the other half counts for all of it", 4},
+    plant{"watchdog-for-death", "I4", "a watchdog's word frees all that its node holds", 3, {}, "only-watchdogs"},
+    plant{"witness-looks", "I6", "a witness that joins has to look for services", 3},
 };
 
 std::span<const plant> plants() {

@@ -327,6 +327,19 @@ std::optional<theme> theme_named(std::string_view name) {
   return static_cast<theme>(found - theme_names.begin());
 }
 
+// Else a fence device is nearly always quicker than a lease. One machine is cut off, and later one stands still.
+static void leave_it_to_watchdogs(scenario& s, std::uint64_t seed) {
+  random_source random{seed ^ 0x7761'7463'6864'6f67};
+  auto any = [&] { return s.machines[random.below(s.machines.size())]; };
+  duration sixth = std::chrono::floor<std::chrono::milliseconds>(s.faults_for / 6);
+  faults::partition cut{{any()}, s.machines};
+  std::erase(cut.to, cut.from.front());
+  s.plan.push_back({sixth, 5 * sixth, faults::fence_fails{}});
+  if (!cut.to.empty()) s.plan.push_back({sixth, 2 * sixth, cut});
+  s.plan.push_back({4 * sixth, 2 * sixth, faults::pause{any(), random.below(2) == 0}});
+  std::ranges::stable_sort(s.plan, {}, &fault::at);
+}
+
 scenario plan_from_seed(std::uint64_t seed, std::size_t machines, duration faults_for, duration quiet_for,
                         std::optional<theme> asked, const draws& drawn) {
   scenario s;
@@ -335,6 +348,7 @@ scenario plan_from_seed(std::uint64_t seed, std::size_t machines, duration fault
   s.quiet_for = quiet_for;
   s.plan = planner{seed, machines, asked, drawn}.draw(faults_for);
   if (!asked && drawn.has(draw::everyday)) add_everyday(s, seed);
+  if (drawn.has(draw::only_watchdogs)) leave_it_to_watchdogs(s, seed);
   return s;
 }
 

@@ -5,6 +5,10 @@
 
 namespace troupe::sim {
 
+// I1: no two sides ever hold a vote by themselves at once.
+std::unique_ptr<observer> one_side_goes_on();
+// I4: who was not the last never starts alone.
+std::unique_ptr<observer> only_the_last_starts();
 // I3: a service runs on no more machines than its configuration says, whatever anybody believes.
 std::unique_ptr<observer> single_active();
 // I3: of a promotable service no more instances are promoted than its configuration says.

@@ -1,5 +1,7 @@
 #include "tools/sim/judges/lost_majority.hpp"
 
+#include <algorithm>
+
 namespace troupe::sim {
 
 void lost_majority::forgets(const node_name& who) {
@@ -25,15 +27,16 @@ void lost_majority::fact(instant /*at*/, const command::command& what, const clu
   if (const auto* joined = std::get_if<command::node_joined>(&what.what)) standing_.insert(joined->node);
 }
 
+std::vector<voter> lost_majority::voters_left() const {
+  auto left = voters_;
+  std::erase_if(left, [&](const voter& v) { return forgotten_.contains(v); });
+  return left;
+}
+
 bool lost_majority::for_good() const {
-  std::size_t left = 0;
-  bool all_stand = true;
-  for (const auto& v : voters_) {
-    if (forgotten_.contains(v)) continue;
-    ++left;
-    all_stand = all_stand && standing_.contains(v.node);
-  }
-  return !voters_.empty() && (2 * left < voters_.size() || (2 * left == voters_.size() && !all_stand));
+  auto left = voters_left();
+  bool all_stand = std::ranges::all_of(left, [&](const voter& v) { return standing_.contains(v.node); });
+  return !voters_.empty() && (2 * left.size() < voters_.size() || (2 * left.size() == voters_.size() && !all_stand));
 }
 
 } // namespace troupe::sim

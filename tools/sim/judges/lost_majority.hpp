@@ -17,6 +17,7 @@ public:
   void see(const truth_event& event) override;
 
   [[nodiscard]] bool for_good() const;
+  [[nodiscard]] std::vector<voter> voters_left() const; // who still have the journal that votes
 
 private:
   void fact(instant at, const command::command& what, const cluster::state& after) override;
