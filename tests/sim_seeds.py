@@ -120,13 +120,14 @@ ONCE_FAILED = [
     ("97100688", "2", "commands lay behind a slow disk, and the cluster's time was taken for late (the judge's error)"),
     ("97200543", "3+witness", "while acts took all places of a node, nobody looked at a service that had died"),
     ("98100204", "2", "the last command from behind a slow disk came when that was well again (the judge's error)"),
+    ("98300317", "4+always-even", "a service in maintenance broke up the convoy of those before it"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.
 PLANTED = {
-    "stand-after-boot": "4",
+    "stand-after-boot": "12",
     "silence-is-proof": "2",
-    "keep-old-proof": "28",
+    "keep-old-proof": "1",
     "half-goes-on": "37",
     "answer-before-sync": "30",
     "count-minority": "5",
@@ -149,7 +150,7 @@ PLANTED = {
     "ignore-orders": "2",
     "failed-is-off": "19",
     "ring-while-waiting": "1",
-    "forget-promise": "6",
+    "forget-promise": "43",
     "tell-first-finding": "27",
     "proof-by-name": "86",
     "no-late-margin": "2",

@@ -63,6 +63,14 @@ TEST_CASE("a convoy: who only likes to come after it, and stays where it is, doe
   CHECK(c.settle() == lines{"stop a n1", "start a n2", "stop b n1", "start b n2"});
 }
 
+TEST_CASE("a convoy: who is in maintenance does not break it up") {
+  convoy c("abc", false);
+  c.operator_says(command::directive{.kind = command::directive_kind::maintenance, .subject = "c"});
+  c.note();
+  for (const auto* r : {"a", "b"}) c.migrates(r);
+  CHECK(c.go().empty());
+}
+
 TEST_CASE("a convoy: it sets out when what cannot follow has stopped") {
   for (bool grouped : {true, false}) {
     convoy c("ab", grouped);
