@@ -404,6 +404,7 @@ def test_a_service_goes_by_what_is_said_of_nodes_and_a_failure_empties_one(c):
     assert f"plate failed on {other}" in c["n1"].troupe("why", other).out
     c.wait("it goes on elsewhere", lambda: plate.exists() and plate.read_text().strip() == at)
     equal(c["n1"].troupe("attribute", "set", at, "site").status, 1)
+    equal([c["n1"].troupe("attribute", "set", at, "slowest-off", t).status for t in ("45", "1h", "45s")], [1, 1, 0])
 
 
 def failed_plate(c, on_fail, more=""):

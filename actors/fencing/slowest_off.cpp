@@ -41,10 +41,13 @@ std::optional<command::attributes> note_of_off(const cluster::state& s, const no
 
 duration slowest_off(const cluster::state& s) {
   const auto& c = s.config().value;
-  std::optional<duration> slowest;
-  for (const auto& node : config::electors(c)) slowest = std::max(slowest, slowest_off_of(s, node));
-  if (slowest) return std::min(*slowest, max_slowest_off);
-  return std::ranges::any_of(c.devices, may_be_slow) ? untried_off : duration{};
+  duration slowest{};
+  for (const auto& node : config::electors(c)) {
+    auto is_its_switch = [&](const auto& d) { return may_be_slow(d) && std::ranges::binary_search(d.targets, node); };
+    bool switched = !config::is_witness(c, node) && std::ranges::any_of(c.devices, is_its_switch);
+    slowest = std::max(slowest, slowest_off_of(s, node).value_or(switched ? untried_off : duration{}));
+  }
+  return std::min(slowest, max_slowest_off);
 }
 
 } // namespace troupe::fencing

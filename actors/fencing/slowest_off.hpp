@@ -2,7 +2,7 @@
 // (precedence.hpp): an order that a device has taken is carried out whatever becomes of who gave it, so both would die.
 //
 // Who has seen an `off` notes its time as an attribute of its target, for ever. An operator may set or unset that.
-// The slowest of all voters counts: their devices are mostly of one make, and one trial then speaks for all.
+// The slowest of all voters counts: all turns have to be of one length.
 #pragma once
 
 #include "actors/cluster/state.hpp"
@@ -13,7 +13,7 @@
 namespace troupe::fencing {
 
 inline constexpr std::string_view slowest_off_attribute = "slowest-off"; // a duration, as in cluster.toml
-inline constexpr duration untried_off = std::chrono::seconds{10};        // is assumed while none is known
+inline constexpr duration untried_off = std::chrono::seconds{10};        // is assumed of a node of which none is known
 inline constexpr duration max_slowest_off = std::chrono::minutes{5};     // no failover waits longer for a turn
 
 // Not SBD, whose target dies as soon as it reads the message, long before that is proved; and no storage.

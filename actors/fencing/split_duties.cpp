@@ -64,6 +64,7 @@ void split_duties::restore(outputs& out) {
 void split_duties::take_level(instant now, work& w, std::uint32_t after, outputs& out) {
   w.parts.clear();
   w.level = 0;
+  w.reading = {};
   for (const auto& d : w.what.devices)
     if (d.level > after && (w.level == 0 || d.level < w.level)) w.level = d.level;
   for (const auto& d : w.what.devices)
@@ -125,7 +126,7 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
   bool reached =
       any && std::ranges::all_of(w.parts, [](const auto& each) { return each.second.reached || !each.second.proves; });
   bool several = std::ranges::count_if(w.parts, [](const auto& each) { return each.second.proves; }) > 1;
-  if (w.at == phase::reading) w.reading = now - w.since;
+  if (w.at == phase::reading) w.reading = std::max(w.reading, now - w.since);
   // Readings that did not begin together say nothing of one moment: several are read once more.
   if (reached && several && w.at != phase::confirming)
     return order_all(now, w, aim::confirm_off, phase::confirming, out);
@@ -136,7 +137,7 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
     return;
   }
   if (round_.only_reads) return take_level(now, w, w.level, out);
-  if (any && w.at == phase::reading) return shoot(now, w, out);
+  if (any && w.at == phase::reading) return wait_for_turn(now, w, out);
   for (const auto& [name, p] : w.parts) {
     if (p.reached) continue;
     failures_[name] = p.note;
@@ -150,8 +151,20 @@ instant split_duties::may_shoot(const work& w) const {
   return from + round_.turn * std::max({off_at_least, round_.turn_lasts, off_by_readings * w.reading});
 }
 
-void split_duties::shoot(instant now, work& w, outputs& out) {
+// It may lose its power meanwhile. No reading begins that would make us miss our turn.
+void split_duties::wait_for_turn(instant now, work& w, outputs& out) {
   w.at = phase::waiting;
+  w.again_at = instant::max();
+  if (round_.turn > 0 && now + read_again + 2 * w.reading < may_shoot(w)) {
+    w.again_at = now + read_again;
+    out.emplace_back(
+        duties::remark{false, fmt::format("{} may shoot first; else it is switched off in {}s", w.what.target.text,
+                                          std::chrono::ceil<std::chrono::seconds>(may_shoot(w) - now).count())});
+  }
+  shoot(now, w, out);
+}
+
+void split_duties::shoot(instant now, work& w, outputs& out) {
   if (now < may_shoot(w)) return;
   out.emplace_back(duties::remark{
       true, fmt::format("switches {} off: it is silent, half of the voters with it, and not known to be off",
@@ -163,6 +176,7 @@ split_duties::outputs split_duties::tick(instant now) {
   outputs out;
   for (auto& w : works_) {
     if (w.at == phase::waiting) shoot(now, w, out);
+    if (w.at == phase::waiting && now >= w.again_at) order_all(now, w, aim::confirm_off, phase::reading, out);
     if (w.at == phase::pausing && now >= w.again_at) take_level(now, w, 0, out);
   }
   return out;
@@ -172,7 +186,7 @@ std::optional<instant> split_duties::next_deadline() const {
   std::optional<instant> at;
   for (const auto& w : works_) {
     if (w.at != phase::waiting && w.at != phase::pausing) continue;
-    auto due = w.at == phase::waiting ? may_shoot(w) : w.again_at;
+    auto due = w.at == phase::waiting ? std::min(may_shoot(w), w.again_at) : w.again_at;
     at = at ? std::min(*at, due) : due;
   }
   return at;

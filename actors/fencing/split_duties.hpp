@@ -26,6 +26,7 @@ namespace troupe::fencing {
 
 inline constexpr duration off_at_least = std::chrono::seconds{3};      // that a turn lasts
 inline constexpr int off_by_readings = 4;                              // and so many times as long as the reading took
+inline constexpr duration read_again = std::chrono::seconds{5};        // while others have their turn
 inline constexpr duration first_split_pause = std::chrono::seconds{2}; // after every level has failed; doubles
 inline constexpr duration longest_split_pause = std::chrono::minutes{1};
 
@@ -87,15 +88,16 @@ private:
     phase at = phase::reading;
     std::map<device_name, part> parts{}; // of this level
     instant since{};                     // this phase
-    duration reading{};                  // how long it took
+    duration reading{};                  // how long it took, at most on this level
     instant spared_until{};
-    instant again_at{};
+    instant again_at{}; // its power is read
     duration pause{};
   };
 
   void take_level(instant now, work& w, std::uint32_t after, outputs& out);
   void order_all(instant now, work& w, aim what, phase at, outputs& out);
   void all_over(instant now, work& w, outputs& out);
+  void wait_for_turn(instant now, work& w, outputs& out);
   void shoot(instant now, work& w, outputs& out);
   void restore(outputs& out);
   [[nodiscard]] instant may_shoot(const work& w) const;

@@ -97,6 +97,17 @@ TEST_CASE("the second one waits for as long as the first may take") {
   CHECK(c.take() == "off:ipmi ");
 }
 
+TEST_CASE("who waits long for his turn reads the power meanwhile") {
+  scene c({device("ipmi")});
+  c.see(c.mine.begin(c.now, {8, {{node_name{"n2"}, log_index{5}, c.all}}, c.now, 1, seconds{45}}));
+  c.over("ipmi", false);
+  c.take();
+  CHECK(c.mine.next_deadline() == c.now + read_again);
+  c.pass(read_again);
+  c.over("ipmi", true);
+  CHECK(c.take() == "confirm off:ipmi PROVED(8) ");
+}
+
 TEST_CASE("why a device has failed is known until the round ends") {
   scene c({device("ipmi")});
   c.pass(seconds{2});

@@ -40,6 +40,8 @@ TEST_CASE("the slowest off of all voters is remembered") {
   CHECK(slowest_off(s.s) == untried_off);
   CHECK_FALSE(note_of_off(s.s, node_name{"n3"}, 1min));
   s.say(note_of_off(s.s, n1, 300ms).value());
+  CHECK(slowest_off(s.s) == untried_off); // n2 may have another board
+  s.say(note_of_off(s.s, n2, 300ms).value());
   CHECK(slowest_off(s.s) == 1s);
   s.say(note_of_off(s.s, n1, 61500ms).value());
   CHECK_FALSE(note_of_off(s.s, n1, 62s));

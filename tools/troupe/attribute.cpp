@@ -1,4 +1,6 @@
 // troupe attribute: what operators say of nodes, for locations and agents to go by.
+#include "actors/fencing/slowest_off.hpp"
+#include "conf/units.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 
@@ -16,6 +18,13 @@ int note(const options& o) {
   if (sets && o.value.empty())
     return fail(o, "set needs a value: troupe attribute set " + o.node + " " + o.name + " VALUE");
   if (!sets && !o.value.empty()) return fail(o, "unset takes no value");
+  if (sets && o.name == fencing::slowest_off_attribute) {
+    auto time = conf::parse_duration(o.value);
+    if (!time || *time > fencing::max_slowest_off || o.until_reboot)
+      return fail(o, o.name + " is a time of up to " + conf::text_of(fencing::max_slowest_off) +
+                         ", with its unit and without --until-reboot: troupe attribute set " + o.node + " " + o.name +
+                         " 45s");
+  }
   command::attribute_item item{
       node_name{o.node}, o.until_reboot ? command::lifetime::reboot : command::lifetime::forever, o.name, {}};
   if (sets) item.value = o.value;

@@ -218,7 +218,7 @@ finding about_even_split(const node_status& s) {
   std::vector<std::string> silent;
   for (auto& v : c.voters)
     for (auto& l : s.links)
-      if (l.peer == v.node && is_silent(l)) silent.push_back(v.node.text);
+      if (l.peer == v.node && !l.datagrams) silent.push_back(v.node.text); // a daemon that hangs keeps its stream
   if (c.level >= level_of_halves && c.voters.size() == 1 && silent.size() == 1)
     return {"no leader is known: " + silent.front() + " has the only vote, and this node starts nothing alone",
             "start " + silent.front() + ", or mend the network to it; if it is lost for good: `troupe recover`"};
@@ -288,7 +288,7 @@ void add_known(const node_status& s, std::vector<finding>& out) {
   add_own_trouble(s, out);
   add_voters(s, out);
   add_member_concerns(c, out);
-  add_departures(c, out);
+  if (s.session || !s.replica.leader.empty()) add_departures(c, out); // else they are those of before its start
   add_turned_away(s, out);
   add_unheard_members(s, out);
   add_service_findings(c, out);

@@ -521,6 +521,10 @@ TEST_CASE("two voters without a leader say what they wait for") {
     CHECK(concerns(s).front() == "no leader is known: n2 has the only vote, and this node starts nothing alone; start "
                                  "n2, or mend the network to it; if it is lost for good: `troupe recover`");
   }
+  SUBCASE("the other daemon hangs") {
+    s.links = {{.peer = node_name{"n2"}, .stream = true}};
+    CHECK(concerns(s).front().starts_with("no leader is known: this half of the voters goes on as soon as n2"));
+  }
   SUBCASE("fencing is disarmed") {
     s.links = {{node_name{"n2"}}};
     c.directives.push_back({.kind = command::directive_kind::maintenance});

@@ -82,7 +82,8 @@ void look(troubles_actor* self, const node::node_parts& parts) {
   if (!parts.session || !parts.fencing || !parts.attributes) return; // nobody would take it in
   if (!self->state.knows_earlier) {
     self->request(parts.attributes, patience_with_parts, attributes::list_attributes{})
-        .then([self](const attribute_list& all) { recall(self, all); }, [](const caf::error&) {});
+        .then([self, parts](const attribute_list& all) { recall(self, all), look(self, parts); },
+              [](const caf::error&) {});
     return;
   }
   self->request(parts.fencing, patience_with_parts, fencing::ask_troubles{})
