@@ -121,6 +121,8 @@ ONCE_FAILED = [
     ("97200543", "3+witness", "while acts took all places of a node, nobody looked at a service that had died"),
     ("98100204", "2", "the last command from behind a slow disk came when that was well again (the judge's error)"),
     ("98300317", "4+always-even", "a service in maintenance broke up the convoy of those before it"),
+    ("98301372", "4+always-even", "a word of an old journal gave up the vote of the new one: a half needed no proof"),
+    ("98301444", "4+always-even", "the same"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.

@@ -15,8 +15,19 @@ void tie::reset() {
 }
 
 bool tie::has_given_up(const voter& v) const {
-  auto has = now_with_.find(v.node);
-  return has != now_with_.end() && has->second != v.journal;
+  auto its = journals_.find(v.node);
+  return its != journals_.end() && its->second.votes == v.journal && its->second.gone;
+}
+
+// A word with a new journal gives up the vote that its node has then, and none that it gets later.
+void tie::note_journal(const voter& v, const message& m) {
+  auto& its = journals_[v.node];
+  if (its.votes != v.journal) its = {v.journal, its.votes, false};
+  const auto* ask = std::get_if<pre_vote>(&m.body);
+  if (m.sender == its.votes)
+    its.gone = false;
+  else if (ask != nullptr && ask->lasting && m.sender != its.voted_before)
+    its.gone = true;
 }
 
 void tie::heard(const node_name& from, const message& m, instant now) {
@@ -26,7 +37,7 @@ void tie::heard(const node_name& from, const message& m, instant now) {
       heard(leader->node, {leader->journal, *relayed}, now);
   auto v = std::ranges::find(all, from, &voter::node);
   if (v == all.end()) return;
-  if (const auto* ask = std::get_if<pre_vote>(&m.body); ask != nullptr && ask->lasting) now_with_[from] = m.sender;
+  note_journal(*v, m);
   if (m.sender != v->journal && has_given_up(*v)) return;
   spoke_[from] = {++events_, now};
   if (!answered_.has(v->journal) && found() && !planted_.has(plant::keep_old_proof)) begin_anew();

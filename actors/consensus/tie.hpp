@@ -61,6 +61,8 @@ public:
   [[nodiscard]] bool has_given_up(const voter& v) const;
 
 private:
+  void note_journal(const voter& v, const message& m);
+
   const electorate& voters_;
   plants planted_;
   bool stands_ = false;
@@ -71,8 +73,12 @@ private:
     std::uint64_t event = 0;
     instant at{};
   };
-  std::map<node_name, word> spoke_;          // voters; the last one
-  std::map<node_name, journal_id> now_with_; // nodes of voters; the journal that they have for good
+  std::map<node_name, word> spoke_; // voters; the last one
+  struct journals {
+    journal_id votes{}, voted_before{};
+    bool gone = false; // the one that votes: its node has come with a new one
+  };
+  std::map<node_name, journals> journals_; // of voters, as of their last word
   struct note {
     std::uint64_t round = 0;
     std::uint64_t at = 0;

@@ -172,6 +172,37 @@ TEST_CASE("a vote that went with its journal is no longer needed, though its nod
   CHECK(c.seen.violation() == "");
 }
 
+TEST_CASE("what a node has said with an earlier journal does not give up the vote of its new one") {
+  const node_name n1{"n1"}, n2{"n2"};
+  const journal_id before{1}, ours{2}, renewed{3};
+  auto with = [&](journal_id its) {
+    configuration c;
+    c.voters = {{n1, its}, {n2, ours}};
+    return c;
+  };
+  replica_log log;
+  log.begin_with(with(before));
+  electorate voters(log, {});
+  tie t(voters, {});
+  t.stands(true);
+  auto asks = [&](journal_id as) { t.heard(n1, {as, pre_vote{1, {}, 0, true}}, instant{}); };
+  asks(before);
+  // Its disk is replaced. It hears a leader at once, so it asks nobody, and is elected.
+  log.install(slot_number{1}, std::make_shared<const byte_buffer>(), with(renewed));
+  t.reset();
+  SUBCASE("that was long ago") {}
+  SUBCASE("it arrives late") {
+    asks(before);
+  }
+  SUBCASE("it was with one that never voted") {
+    asks(journal_id{4});
+    t.heard(n1, {renewed, ack{}}, instant{});
+  }
+  t.ask(7, ours);
+  CHECK(t.found().value().others == std::vector{n1});
+  CHECK_FALSE(t.won());
+}
+
 TEST_CASE("a journal that takes no more for now may come back, and keeps its vote") {
   auto c = ready();
   c.lose_journal("n1");
