@@ -244,6 +244,13 @@ TEST_CASE("I7: who was down late in the quiet time is given as much again") {
   CHECK(c.judge->settled(instant{170s}));
 }
 
+TEST_CASE("I7: so is who takes long for the stop after a migration") {
+  court c(recovery());
+  c.now = instant{170s};
+  c.begins(n1, "db", "17-stop", "stop");
+  CHECK_FALSE(c.judge->settled(instant{180s}));
+}
+
 TEST_CASE("I8: a service that died, and nothing was done") {
   auto with = cluster::test::three_nodes();
   with.resources[0].monitors.push_back({10s, 5s, {}, 0});

@@ -46,7 +46,8 @@ public:
 
   void operation(const operation_event& op) override {
     // What a lone node stops is looked for when that is over, and nothing is done on a node while an `off` for it goes on [K7].
-    if (!act_number(op) && !op.scope.starts_with("alone-") && op.action != "off") return;
+    bool of_an_act = act_number(op) || op.scope.ends_with("-stop"); // the one after migrate_to
+    if (!of_an_act && !op.scope.starts_with("alone-") && op.action != "off") return;
     std::pair key{op.machine, op.slice + "/" + op.scope};
     if (op.began()) return void(acts_[key] = op.at);
     auto began = acts_.find(key);
