@@ -123,6 +123,8 @@ ONCE_FAILED = [
     ("98300317", "4+always-even", "a service in maintenance broke up the convoy of those before it"),
     ("98301372", "4+always-even", "a word of an old journal gave up the vote of the new one: a half needed no proof"),
     ("98301444", "4+always-even", "the same"),
+    ("98201610", "3+witness", "a slow stop after migrate_to did not count as work (the judge's error)"),
+    ("98301575", "4+always-even", "whether a dependent was restarted hung on how soon a migration ended"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.
@@ -130,7 +132,7 @@ PLANTED = {
     "stand-after-boot": "12",
     "silence-is-proof": "2",
     "keep-old-proof": "1",
-    "half-goes-on": "37",
+    "half-goes-on": "122",
     "answer-before-sync": "30",
     "count-minority": "5",
     "skip-phase-one-values": "8",

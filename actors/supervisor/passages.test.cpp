@@ -71,6 +71,16 @@ TEST_CASE("a convoy: who is in maintenance does not break it up") {
   CHECK(c.go().empty());
 }
 
+TEST_CASE("a convoy: who is to stay after all is stopped before the one ahead has come") {
+  convoy c("abc", false);
+  c.migrates("a");
+  REQUIRE(c.go() == lines{"stop b n1"});
+  c.end("b", "n1");
+  c.assign("c", {"n1"});
+  c.stops("c");
+  CHECK(c.settle() == lines{"start b n2", "start c n1"});
+}
+
 TEST_CASE("a convoy: it sets out when what cannot follow has stopped") {
   for (bool grouped : {true, false}) {
     convoy c("ab", grouped);

@@ -99,6 +99,7 @@ private:
     for (auto& [key, found] : s_.all<cluster::inventory_key>()) // it may have been there before
       if (key.node != at.node && cluster::not_inventoried(s_, r_, key.node))
         return hold_on(at, hold::not_probed, key.node);
+    if (auto w = sees_.landing_waits(at)) return rises_after(*w);
     act(at, action::start, reason::placement);
   }
 

@@ -267,12 +267,13 @@ std::optional<resource_name> situation::goes_behind(const cell& stuck) {
   return std::nullopt;
 }
 
-std::optional<wait> situation::bereft_waits(const cell& at, action first) {
+std::optional<wait> situation::bereft_waits(const cell& at, action first, bool only_placed) {
   for (auto& e : known_.successors(at.resource)) {
     if (!supports(e) || e.first_action != first) continue;
     for (auto& on : held_on(e.other)) {
       auto* h = holder(e.other, on);
       if (!h || (e.same_node && on != at.node) || !managed(e.other, on) || stays(e.other, on)) continue;
+      if (only_placed && !place(e.other, on)) continue;
       bool can_stop = !std::holds_alternative<cluster::stop_failed>(h->now) && !node_waits({e.other, 0, on});
       if (auto goes = can_stop ? e.other : goes_behind({e.other, 0, on})) return wait{at, hold::ordered_stop, *goes, {}};
     }

@@ -72,6 +72,10 @@ public:
 
   // How often an instance was looked at for all that was asked: once for each of the two.
   [[nodiscard]] std::size_t worked_out() const { return stays_.worked_out() + starts_.worked_out(); }
+  // For the second half of a migration, as for a start. Not for a convoy: that follows afterwards.
+  [[nodiscard]] std::optional<wait> landing_waits(const command::cell& at) {
+    return bereft_waits(at, config::action::start, true);
+  }
 
 private:
   using delay = std::optional<wait>;                        // nullopt: there is none
@@ -91,7 +95,7 @@ private:
   [[nodiscard]] std::optional<wait> room_waits(const command::cell& at, bool promoted) const;
   [[nodiscard]] std::optional<wait> order_waits(const command::cell& at, config::action then);
   // What ran on it has to stop first, so that it starts anew whatever comes first: the log or the agents.
-  [[nodiscard]] std::optional<wait> bereft_waits(const command::cell& at, config::action first);
+  [[nodiscard]] std::optional<wait> bereft_waits(const command::cell& at, config::action first, bool only_placed = false);
   [[nodiscard]] std::optional<resource_name> goes_behind(const command::cell& stuck);
   struct turn { // the nodes whose instances come next; empty: none
     node_name starts, stops, promotes;
