@@ -36,7 +36,7 @@ void tie::heard(const node_name& from, const message& m, instant now) {
     if (const auto* leader = voters_.proposer(relayed->number); leader != nullptr && leader->node != from)
       heard(leader->node, {leader->journal, *relayed}, now);
   auto v = std::ranges::find(all, from, &voter::node);
-  if (v == all.end()) return;
+  if (v == all.end()) return void(spoke_[from].at = now); // it may be elected, and never speak again
   note_journal(*v, m);
   if (m.sender != v->journal && has_given_up(*v)) return;
   spoke_[from] = {++events_, now};

@@ -203,6 +203,19 @@ TEST_CASE("what a node has said with an earlier journal does not give up the vot
   CHECK_FALSE(t.won());
 }
 
+TEST_CASE("the silence of who is elected as he goes counts from his last word as a learner") {
+  auto c = ready();
+  c.elect("n1", c.voters({"n1"}));
+  c.pass(4 * a_while);
+  auto both = c.voters({"n1", "n2"});
+  auto went = c.now;
+  c.crash(c.at("n2"));
+  c.elect("n1", both);
+  c.pass(a_while);
+  REQUIRE(c.at("n1").split.round != 0);
+  CHECK(went - c.at("n1").split.heard < a_while);
+}
+
 TEST_CASE("a journal that takes no more for now may come back, and keeps its vote") {
   auto c = ready();
   c.lose_journal("n1");
