@@ -5,8 +5,7 @@
 // that first one half decides alone, and later the other. Hence, beside the proofs:
 //
 //   - Only who *stands* takes part: its log, as far as it is chosen, has the join of this boot of its machine. So it
-//   has
-//     voted with the others since it booted, and knows all that they had decided before.
+//     has voted with the others since it booted, and knows all that they had decided before.
 //   - A round begins when exactly half of the voters have answered that they hear no leader. A proof counts only if it
 //     was sought after that, and only while none of the half hears anything of the others.
 //   - The half elects itself, and decides nothing else, before it may go on.
@@ -73,7 +72,7 @@ private:
     std::uint64_t event = 0;
     instant at{};
   };
-  std::map<node_name, word> spoke_; // voters; the last one
+  std::map<node_name, word> spoke_; // the last one; of who has no vote only its time
   struct journals {
     journal_id votes{}, voted_before{};
     bool gone = false; // the one that votes: its node has come with a new one

@@ -3,7 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/detector/messages.hpp"
-#include "actors/fencing/precedence.hpp"
+#include "actors/fencing/fencing_split.hpp"
 #include "actors/fencing/slowest_off.hpp"
 #include "agents/alert/call.hpp"
 #include "messages/node_kinds.hpp"
@@ -31,12 +31,6 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::slice_ended)
 namespace troupe::fencing {
 
 namespace {
-
-void carry_out(fencing_actor* self, duties::outputs all);
-
-void remark_on(fencing_actor* self, bool trouble, const std::string& text) {
-  self->state.env->log.write(trouble ? env::log_level::warning : env::log_level::info, "fencing", text);
-}
 
 // --- devices ---
 
@@ -141,89 +135,6 @@ void carry_out_one(fencing_actor* self, const duties::remark& r) {
   remark_on(self, r.trouble, r.text);
 }
 
-// --- for half of the voters ---
-
-void carry_out_one(fencing_actor* self, const split_duties::proved& p) {
-  auto& state = self->state;
-  if (auto boot = state.split.boot_of(p.target)) state.core->was_off(p.target, *boot);
-  self->send(state.set.replica, consensus::off_for_sure{p.round, p.target});
-}
-
-void carry_out_one(fencing_actor* self, const split_duties::gave_up& g) {
-  self->send(self->state.set.replica, consensus::no_proof{g.round});
-}
-
-void carry_out(fencing_actor* self, split_duties::outputs all) {
-  for (auto& each : all) std::visit([self](auto& one) { carry_out_one(self, one); }, each);
-  self->state.split_alarm.set(self, self->state.split.next_deadline());
-}
-
-// A daemon that is away for a moment need not cost its machine: as in loss_watch.
-void spare_hosts(fencing_actor* self) {
-  auto& state = self->state;
-  for (const auto& [node, at] : state.hosts)
-    if (at > state.sought.heard) state.split.spare_until(node, state.sought.heard + state.timers.restart_grace);
-}
-
-// Nobody can end the maintenance while nobody leads, but it may end by itself: each node counts its cluster time on.
-void rest(fencing_actor* self, const cluster::state_is& told) {
-  auto& state = self->state;
-  auto now = env::now_of(self);
-  remark_on(self, false, "half of the voters is left, and nobody is fenced for it: the whole cluster is in maintenance");
-  carry_out(self, state.split.begin(now, {}));
-  self->send(state.set.replica, consensus::no_proof{state.sought.round});
-  const auto* all = told.whole->find(cluster::directive_key{command::directive_kind::maintenance, ""});
-  if (all->value.expires) state.rest_alarm.set(self, now + (*all->value.expires - told.now));
-}
-
-void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
-  self->state.timers = conf::timers_of(told.whole->config().value); // an operator's word needs them in any case
-  // An operator's order holds in maintenance, too. Its own shot takes the majority away that would hear of its proof.
-  bool ordered = std::ranges::all_of(self->state.sought.others,
-                                     [&](const auto& node) { return cluster::fencing_ordered(*told.whole, node); });
-  if (!ordered && cluster::fencing_rests(*told.whole, told.now)) return rest(self, told);
-  auto& state = self->state;
-  auto now = env::now_of(self);
-  const auto& s = *told.whole;
-  const auto& sought = state.sought;
-  split_duties::round r{.number = sought.round};
-  std::vector<node_name> ours;
-  for (const auto& v : s.constitution().voters)
-    if (std::ranges::find(sought.others, v.node) == sought.others.end()) ours.push_back(v.node);
-  for (const auto& target : sought.others) {
-    const auto* m = cluster::member_of(s, target);
-    auto& w = r.targets.emplace_back(split_duties::wanted{target, m != nullptr ? m->boot : log_index{}, {}});
-    for (const auto& d : s.config().value.devices)
-      if (std::ranges::find(d.targets, target) != d.targets.end() && !config::shuts_out(d) && // that changes no votes
-          (!needs_obedience(d) ||
-           disobedience(s, target, d.name, disks_to_agree_on(d, state.set.agents.sbd_disks)).empty()))
-        w.devices.push_back(d);
-  }
-  if (ours.empty() || sought.others.empty()) return;
-  // What was said meanwhile lies unread if we stood still: it is read long before half of `tolerate` is over.
-  r.shoot_from = std::max(sought.heard + state.timers.lost_if_suspected, now + state.timers.tolerate / 2);
-  r.only_reads = !ordered && holds_fire(s, state.set.self);
-  r.turn = turn_to_shoot(s, ours, sought.others, sought.behind);
-  r.turn_lasts = slowest_off(s) + state.timers.tolerate / 2; // the halves do not begin to count in the same moment
-  remark_on(self, false, fmt::format("half of the voters is left; reads whether {} {} power", r.targets.front().target.text,
-                                     r.targets.size() > 1 ? "and the others have" : "has"));
-  carry_out(self, state.split.begin(now, std::move(r)));
-  spare_hosts(self);
-}
-
-void on_split(fencing_actor* self, const consensus::even_split& s) {
-  auto& state = self->state;
-  state.sought = s;
-  if (s.round == 0 || state.first) return carry_out(self, state.split.begin(env::now_of(self), {}));
-  self->request(state.set.ledger, state_patience, cluster::ask_state{})
-      .then([self, number = s.round](const cluster::state_is& told) {
-              if (self->state.sought.round == number) seek_proofs(self, told);
-            },
-            [self, s](const caf::error&) {
-              if (self->state.sought.round == s.round) on_split(self, s);
-            });
-}
-
 // --- into the log ---
 
 const node_name& target_of(const command::command& c) {
@@ -309,10 +220,6 @@ void say_what_was_left(fencing_actor* self) {
   if (state.unsaid.empty()) return;
   if (env::now_of(self) < state.say_at) return state.alarm.set(self, state.say_at);
   for (auto& c : std::exchange(state.unsaid, {})) say_it(self, std::move(c));
-}
-
-void carry_out(fencing_actor* self, duties::outputs all) {
-  for (auto& each : all) std::visit([self](auto& one) { carry_out_one(self, one); }, each);
 }
 
 // --- this node's own way in ---
@@ -411,6 +318,14 @@ void follow(fencing_actor* self, const cluster::delta& d, bool more) {
 
 } // namespace
 
+void remark_on(fencing_actor* self, bool trouble, const std::string& text) {
+  self->state.env->log.write(trouble ? env::log_level::warning : env::log_level::info, "fencing", text);
+}
+
+void carry_out(fencing_actor* self, duties::outputs all) {
+  for (auto& each : all) std::visit([self](auto& one) { carry_out_one(self, one); }, each);
+}
+
 caf::behavior fencing(fencing_actor* self, env::environment* env, const watching::directory_ptr& directory,
                       fencing_settings set) {
   auto& state = self->state;
@@ -444,32 +359,19 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       [=](const agents_at_work& a) { end_agents(self, a.found); },
       [=](const slice_ended& s) { on_slice_end(self, s); },
       [=](const device_said& d) {
-        note_time_of_off(self, d);
         if (admission::is_ours(d.how.what))
           enter(self, self->state.entry->over(env::now_of(self), d.device, d.how));
         else if (split_duties::is_ours(d.how.what))
           carry_out(self, self->state.split.over(env::now_of(self), d.device, d.how));
         else
           carry_out(self, self->state.core->over(d.device, d.how));
+        note_time_of_off(self, d); // no proof waits for that
       },
       [=](const consensus::split_is& s) { on_split(self, s.what); },
-      [=](vouched_for& v) {
-        auto& s = self->state;
-        auto& sought = s.sought.others;
-        if (s.sought.round == 0 || std::ranges::find(sought, v.target) == sought.end()) return false;
-        s.words_end = env::now_of(self) + s.timers.lost_if_suspected;
-        s.split_alarm.set(self, s.words_end);
-        carry_out(self, s.core->vouched(v.target, {v.boot, std::move(v.user), std::move(v.note)}));
-        self->send(s.set.replica, consensus::off_for_sure{s.sought.round, v.target});
-        return true;
-      },
+      [=](vouched_for& v) { return on_operators_word(self, std::move(v)); },
       [=](const follow_detector& f) { self->send(f.who, detector::watch_opinions{caf::actor_cast<caf::actor>(self)}); },
       [=](const detector::opinion_is&) {},
-      [=](const detector::host_answer& h) {
-        self->state.hosts.insert_or_assign(h.node, h.at);
-        spare_hosts(self);
-        self->state.split_alarm.set(self, self->state.split.next_deadline());
-      },
+      [=](const detector::host_answer& h) { on_host_answer(self, h.node, h.at); },
       [=](const device_health& h) {
         auto& s = self->state;
         if (h.trouble.empty() || !s.devices.contains(h.device))
@@ -484,6 +386,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       [=](ask_troubles) {
         auto all = self->state.troubles;
         for (const auto& [device, why] : self->state.split.failures()) all.why.emplace(device, why);
+        all.waits = self->state.split.waits(env::now_of(self));
         return all;
       },
       [=](ask_devices) {
@@ -492,15 +395,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
         return out;
       },
       [=](env::wake w) {
-        if (self->state.split_alarm.rang(w)) {
-          auto now = env::now_of(self);
-          if (now >= self->state.words_end)
-            self->state.core->forget_words();
-          else
-            self->state.split_alarm.set(self, self->state.words_end);
-          carry_out(self, self->state.split.tick(now));
-          return;
-        }
+        if (self->state.split_alarm.rang(w)) return on_split_alarm(self);
         if (self->state.entry_alarm.rang(w)) return look_at_entry(self);
         if (self->state.rest_alarm.rang(w)) return on_split(self, self->state.sought);
         if (!self->state.alarm.rang(w)) return;

@@ -9,7 +9,7 @@
 // begun anew, which costs time and nothing else.
 //
 // While half of the voters is left and there is no log to follow, the replica says whom it needs proved dead: see
-// split_duties.hpp.
+// fencing_split.hpp.
 //
 // Where devices shut nodes out of a storage, it lets its own node in: see admission.hpp.
 //

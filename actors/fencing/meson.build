@@ -9,4 +9,4 @@ unit_tests += {'fencing': [files('device_work.test.cpp', 'duties.test.cpp', 'obe
   'turns.test.cpp'), [fencing_core_dep], ['quick']]}
 unit_tests += {'storage-fencing': [files('storage.test.cpp'), [fencing_core_dep], ['quick']]}
 
-actor_sources += files('device.cpp', 'fencing.cpp')
+actor_sources += files('device.cpp', 'fencing.cpp', 'fencing_split.cpp')

@@ -32,6 +32,7 @@ struct device_list {
 struct ask_troubles {}; // answered with device_troubles
 struct device_troubles { // as of each device's last check from this node; none: in order, or not checked yet
   std::map<device_name, std::string> why;
+  std::vector<std::string> waits{}; // whom half of the voters does not switch off yet, and for how long
 };
 
 // --- asked of a device's actor ---

@@ -151,15 +151,27 @@ instant split_duties::may_shoot(const work& w) const {
   return from + round_.turn * std::max({off_at_least, round_.turn_lasts, off_by_readings * w.reading});
 }
 
+std::string split_duties::wait_text(instant now, const work& w) const {
+  return fmt::format("{} {}; else it is switched off in {}s", w.what.target.text,
+                     round_.turn > 0 ? "may shoot first" : "may still answer",
+                     std::chrono::ceil<std::chrono::seconds>(may_shoot(w) - now).count());
+}
+
+std::vector<std::string> split_duties::waits(instant now) const {
+  std::vector<std::string> out;
+  for (const auto& w : works_)
+    if ((w.at == phase::waiting || w.at == phase::reading) && !round_.only_reads && now < may_shoot(w))
+      out.push_back(wait_text(now, w));
+  return out;
+}
+
 // It may lose its power meanwhile. No reading begins that would make us miss our turn.
 void split_duties::wait_for_turn(instant now, work& w, outputs& out) {
   w.at = phase::waiting;
   w.again_at = instant::max();
   if (round_.turn > 0 && now + read_again + 2 * w.reading < may_shoot(w)) {
     w.again_at = now + read_again;
-    out.emplace_back(
-        duties::remark{false, fmt::format("{} may shoot first; else it is switched off in {}s", w.what.target.text,
-                                          std::chrono::ceil<std::chrono::seconds>(may_shoot(w) - now).count())});
+    out.emplace_back(duties::remark{false, wait_text(now, w)});
   }
   shoot(now, w, out);
 }

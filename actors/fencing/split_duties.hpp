@@ -70,6 +70,8 @@ public:
   [[nodiscard]] std::optional<log_index> boot_of(const node_name& target) const; // of the present round
   // Why devices have failed in it: there is no log to tell that.
   [[nodiscard]] const std::map<device_name, std::string>& failures() const { return failures_; }
+  // For people: a sentence for each target that is not switched off yet.
+  [[nodiscard]] std::vector<std::string> waits(instant now) const;
 
 private:
   static constexpr log_index first_job{std::uint64_t{1} << 62}; // beyond every attempt of the log
@@ -101,6 +103,7 @@ private:
   void shoot(instant now, work& w, outputs& out);
   void restore(outputs& out);
   [[nodiscard]] instant may_shoot(const work& w) const;
+  [[nodiscard]] std::string wait_text(instant now, const work& w) const;
   static bool busy(const work& w);
 
   round round_;

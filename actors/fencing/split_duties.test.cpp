@@ -108,6 +108,19 @@ TEST_CASE("who waits long for his turn reads the power meanwhile") {
   CHECK(c.take() == "confirm off:ipmi PROVED(8) ");
 }
 
+TEST_CASE("an operator is told how long a shot is held back") {
+  using lines = std::vector<std::string>;
+  scene first({device("ipmi")});
+  first.over("ipmi", false);
+  CHECK(first.mine.waits(first.now) == lines{"n2 may still answer; else it is switched off in 2s"});
+  scene second({device("ipmi")}, true);
+  second.over("ipmi", false);
+  second.pass(seconds{1});
+  CHECK(second.mine.waits(second.now) == lines{"n2 may shoot first; else it is switched off in 4s"});
+  second.pass(seconds{4});
+  CHECK(second.mine.waits(second.now).empty());
+}
+
 TEST_CASE("why a device has failed is known until the round ends") {
   scene c({device("ipmi")});
   c.pass(seconds{2});

@@ -100,6 +100,7 @@ void take_links(gathering& g, links::links_status& s) {
 }
 
 void take_troubles(gathering& g, fencing::device_troubles& found) {
+  for (auto& wait : found.waits) add(g.so_far.findings, {std::move(wait)});
   for (auto& [device, why] : found.why) {
     if (g.so_far.fence_troubles.size() == max_rows) return;
     g.so_far.fence_troubles.push_back(fence_trouble_text(device.text, g.so_far.node, shortened(why, max_noted)));

@@ -1,0 +1,131 @@
+#include "actors/fencing/fencing_split.hpp"
+
+#include "actors/cluster/holdings.hpp"
+#include "actors/fencing/precedence.hpp"
+#include "actors/fencing/slowest_off.hpp"
+#include "messages/storage_fencing.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::fencing {
+
+namespace {
+
+void do_for_half(fencing_actor* self, const split_duties::proved& p) {
+  auto& state = self->state;
+  if (auto boot = state.split.boot_of(p.target)) state.core->was_off(p.target, *boot);
+  self->send(state.set.replica, consensus::off_for_sure{p.round, p.target});
+}
+
+void do_for_half(fencing_actor* self, const split_duties::gave_up& g) {
+  self->send(self->state.set.replica, consensus::no_proof{g.round});
+}
+
+// Orders, withdrawals and remarks are those of an attempt in the log.
+void do_for_half(fencing_actor* self, const duties::output& usual) {
+  carry_out(self, duties::outputs{usual});
+}
+
+// A daemon that is away for a moment need not cost its machine: as in loss_watch.
+void spare_hosts(fencing_actor* self) {
+  auto& state = self->state;
+  for (const auto& [node, at] : state.hosts)
+    if (at > state.sought.heard) state.split.spare_until(node, state.sought.heard + state.timers.restart_grace);
+}
+
+// Nobody can end the maintenance while nobody leads, but it may end by itself: each node counts its cluster time on.
+void rest(fencing_actor* self, const cluster::state_is& told) {
+  auto& state = self->state;
+  auto now = env::now_of(self);
+  remark_on(self, false,
+            "half of the voters is left, and nobody is fenced for it: the whole cluster is in maintenance");
+  carry_out(self, state.split.begin(now, {}));
+  self->send(state.set.replica, consensus::no_proof{state.sought.round});
+  const auto* all = told.whole->find(cluster::directive_key{command::directive_kind::maintenance, ""});
+  if (all->value.expires) state.rest_alarm.set(self, now + (*all->value.expires - told.now));
+}
+
+void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
+  self->state.timers = conf::timers_of(told.whole->config().value); // an operator's word needs them in any case
+  // An operator's order holds in maintenance, too. Its own shot takes the majority away that would hear of its proof.
+  bool ordered = std::ranges::all_of(self->state.sought.others,
+                                     [&](const auto& node) { return cluster::fencing_ordered(*told.whole, node); });
+  if (!ordered && cluster::fencing_rests(*told.whole, told.now)) return rest(self, told);
+  auto& state = self->state;
+  auto now = env::now_of(self);
+  const auto& s = *told.whole;
+  const auto& sought = state.sought;
+  split_duties::round r{.number = sought.round};
+  std::vector<node_name> ours;
+  for (const auto& v : s.constitution().voters)
+    if (std::ranges::find(sought.others, v.node) == sought.others.end()) ours.push_back(v.node);
+  for (const auto& target : sought.others) {
+    const auto* m = cluster::member_of(s, target);
+    auto& w = r.targets.emplace_back(split_duties::wanted{target, m != nullptr ? m->boot : log_index{}, {}});
+    for (const auto& d : s.config().value.devices)
+      if (std::ranges::find(d.targets, target) != d.targets.end() && !config::shuts_out(d) && // that changes no votes
+          (!needs_obedience(d) ||
+           disobedience(s, target, d.name, disks_to_agree_on(d, state.set.agents.sbd_disks)).empty()))
+        w.devices.push_back(d);
+  }
+  if (ours.empty() || sought.others.empty()) return;
+  // What was said meanwhile lies unread if we stood still: it is read long before half of `tolerate` is over.
+  r.shoot_from = std::max(sought.heard + state.timers.lost_if_suspected, now + state.timers.tolerate / 2);
+  r.only_reads = !ordered && holds_fire(s, state.set.self);
+  r.turn = turn_to_shoot(s, ours, sought.others, sought.behind);
+  r.turn_lasts = slowest_off(s) + state.timers.tolerate / 2; // the halves do not begin to count in the same moment
+  remark_on(self, false,
+            fmt::format("half of the voters is left; reads whether {} {} power", r.targets.front().target.text,
+                        r.targets.size() > 1 ? "and the others have" : "has"));
+  carry_out(self, state.split.begin(now, std::move(r)));
+  spare_hosts(self);
+}
+
+} // namespace
+
+void carry_out(fencing_actor* self, split_duties::outputs all) {
+  for (auto& each : all) std::visit([self](auto& one) { do_for_half(self, one); }, each);
+  self->state.split_alarm.set(self, self->state.split.next_deadline());
+}
+
+void on_split(fencing_actor* self, const consensus::even_split& s) {
+  auto& state = self->state;
+  state.sought = s;
+  if (s.round == 0 || state.first) return carry_out(self, state.split.begin(env::now_of(self), {}));
+  self->request(state.set.ledger, state_patience, cluster::ask_state{})
+      .then(
+          [self, number = s.round](const cluster::state_is& told) {
+            if (self->state.sought.round == number) seek_proofs(self, told);
+          },
+          [self, s](const caf::error&) {
+            if (self->state.sought.round == s.round) on_split(self, s);
+          });
+}
+
+bool on_operators_word(fencing_actor* self, vouched_for word) {
+  auto& state = self->state;
+  if (state.sought.round == 0 || std::ranges::count(state.sought.others, word.target) == 0) return false;
+  state.words_end = env::now_of(self) + state.timers.lost_if_suspected;
+  state.split_alarm.set(self, state.words_end);
+  carry_out(self, state.core->vouched(word.target, {word.boot, std::move(word.user), std::move(word.note)}));
+  self->send(state.set.replica, consensus::off_for_sure{state.sought.round, word.target});
+  return true;
+}
+
+void on_host_answer(fencing_actor* self, const node_name& node, instant at) {
+  self->state.hosts.insert_or_assign(node, at);
+  spare_hosts(self);
+  self->state.split_alarm.set(self, self->state.split.next_deadline());
+}
+
+void on_split_alarm(fencing_actor* self) {
+  auto& state = self->state;
+  auto now = env::now_of(self);
+  if (now >= state.words_end)
+    state.core->forget_words();
+  else
+    state.split_alarm.set(self, state.words_end);
+  carry_out(self, state.split.tick(now));
+}
+
+} // namespace troupe::fencing
