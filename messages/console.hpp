@@ -292,7 +292,8 @@ struct member_line {
   resource_name runs_in{}; // of a guest
   bool unprovable = false; // if it were lost, nothing but an operator's word could prove its death
   bool rests = false;      // it was lost too often, and gets only what no other node can run
-  bool relayed = false;    // it hears the leader only through another node
+  bool shut_out = false;   // of the storage, until it is rebooted
+  node_name cut_from{};    // a voter that it reaches only through a third node; of two ends of a link one says so
   bool operator==(const member_line&) const = default;
 };
 struct voter_line {

@@ -186,7 +186,8 @@ static void fields(wire_fields& w, member_line& x) {
   w("runsIn", x.runs_in);
   w("unprovable", x.unprovable);
   w("rests", x.rests);
-  w("relayed", x.relayed);
+  w("shutOut", x.shut_out);
+  w("cutFrom", x.cut_from);
 }
 static void fields(wire_fields& w, voter_line& x) {
   w("node", x.node);

@@ -295,6 +295,13 @@ def form_with_witness(c):
     c.wait("both run", lambda: where(c, c["n1"]) == ["n1"] and where(c, c["n1"], "site") == ["n2"])
 
 
+def says_the_link_is_cut(node, one, other):
+    said = node.says()
+    link = f"the link between ({one} and {other}|{other} and {one}) is"
+    return (re.search(f"{link} cut", str(said["pending"]))
+            and re.match(f"one more loss can stop it: {link}", said["survives"]))
+
+
 def test_witness_and_the_link_between_the_two_is_cut(c):
     """It passes on what both say: nothing stops, nobody is shot, and what is ordered on either side is done."""
     form_with_witness(c)
@@ -308,14 +315,25 @@ def test_witness_and_the_link_between_the_two_is_cut(c):
     for name, other in (("n1", "n2"), ("n2", "n1")):
         said = f"{other} is not heard by this node"
         c.wait(f"{name} says so", lambda: said in " ".join((c[name].status() or {"pending": []})["pending"]))
-    if c.leader() != "w":
-        c.wait("the witness says what hangs on it", lambda: "w passes on what they say" in str(c["w"].says()["pending"])
-               and c["w"].says()["survives"].startswith("one more loss can stop it"))
+    c.wait("all say what hangs on the witness", lambda: all(says_the_link_is_cut(n, "n1", "n2") for n in c))
     for name in ("n1", "n2"):
         c[name].cable.isolate(False)
     c.wait("they hear each other", lambda: all(len(links(n)) == 2 for n in c))
     assert c.run_log.starts("db") == ["n1"], c.run_log.starts("db")
     assert shots(c) == [], shots(c)
+
+
+def test_witness_and_the_link_between_followers_is_cut(c):
+    """Both hear the leader, so nothing is passed on. All are told all the same: its loss would leave no majority."""
+    form_with_witness(c)
+    leader = c.leader()
+    followers = [n for n in c if n.name != leader]
+    for n in followers:
+        n.cable.isolate()
+    c.wait("all say so", lambda: all(says_the_link_is_cut(n, *(f.name for f in followers)) for n in c))
+    for n in followers:
+        n.cable.isolate(False)
+    c.wait("it is mended", lambda: all(n.says()["survives"] == "survives the loss of any one node" for n in c))
 
 
 def test_witness_is_lost_and_then_a_node(c):

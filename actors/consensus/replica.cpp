@@ -289,6 +289,9 @@ replica_status replica::status() const {
   } else if (!leader().empty()) {
     s.learners = mute_;
     if (watch_.via() != leader()) s.relay = watch_.via();
+    for (const auto& v : voters_.voters())
+      if (me() != nullptr && v.node != leader() && std::ranges::binary_search(vouched_, v.node))
+        s.fellows.push_back(v.node);
   } else {
     for (const auto& v : voters_.voters())
       if (tie_.has_given_up(v)) s.learners.push_back(v.node);

@@ -61,6 +61,7 @@ struct replica_status { // for people and for observers
   // without a leader they themselves.
   std::vector<node_name> learners{};
   node_name relay{}; // the leader is heard only through this voter; empty: directly
+  std::vector<node_name> fellows{}; // of a voter that follows: the other followers with a vote whom the leader hears
 };
 
 class replica {

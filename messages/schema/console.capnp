@@ -90,7 +90,8 @@ struct Member @0xf6d8b152a304c97e {
   runsIn @11 :Text;
   unprovable @12 :Bool;
   rests @13 :Bool;
-  relayed @14 :Bool;
+  shutOut @14 :Bool;
+  cutFrom @15 :Text;
 }
 
 struct Voter @0x87e9c263b415da8f {

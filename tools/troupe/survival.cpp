@@ -55,20 +55,31 @@ std::string but_services(const cluster_status& c) {
                        spared.front());
   auto waits = members_that(c, [&](const auto& m) { return m.unprovable && holds(m); });
   if (waits.empty()) return {};
-  return fmt::format("; but what runs on {} would wait for your word; what helps: a fence device that works",
-                     named_few(waits));
+  auto out = members_that(c, [](const auto& m) { return m.shut_out && m.here == presence::joined; });
+  return fmt::format("; but what runs on {} would wait for your word; what helps: {}", named_few(waits),
+                     out.empty() ? "a fence device that works" : "a reboot of " + out.front());
 }
 
-std::vector<std::string> voters_that_are(const cluster_status& c, bool console::member_line::*so) {
-  return members_that(c, [&](const auto& m) {
-    return m.*so && m.here == presence::joined && std::ranges::count(c.voters, m.node, &console::voter_line::node) > 0;
-  });
+bool is_present_voter(const cluster_status& c, const console::member_line& m) {
+  return m.here == presence::joined && std::ranges::count(c.voters, m.node, &console::voter_line::node) > 0;
+}
+
+std::vector<std::string> unprovable_voters(const cluster_status& c) {
+  return members_that(c, [&](const auto& m) { return m.unprovable && is_present_voter(c, m); });
+}
+
+// Each as "n1 and n2".
+std::vector<std::string> cut_links(const cluster_status& c) {
+  std::vector<std::string> links;
+  for (const auto& m : c.members)
+    if (!m.cut_from.empty() && is_present_voter(c, m)) links.push_back(m.node.text + " and " + m.cut_from.text);
+  return links;
 }
 
 } // namespace
 
 std::size_t voters_needed(const console::cluster_status& c) {
-  bool half = halves_go_on(c) && voters_that_are(c, &console::member_line::unprovable).empty();
+  bool half = halves_go_on(c) && unprovable_voters(c).empty();
   return c.voters.size() / 2 + (half ? 0 : 1);
 }
 
@@ -77,12 +88,11 @@ std::string survival_text(const console::node_status& s) {
   const auto& c = *s.cluster;
   auto votes = [&](const console::voter_line& v) { return v.as != console::standing::learner && is_here(c, v.node); };
   auto here = static_cast<std::size_t>(std::ranges::count_if(c.voters, votes));
-  auto unproved = voters_that_are(c, &console::member_line::unprovable);
+  auto unproved = unprovable_voters(c);
   auto needed = voters_needed(c);
-  if (auto cut = voters_that_are(c, &console::member_line::relayed); here > needed && !cut.empty()) {
+  if (auto cut = cut_links(c); here > needed && !cut.empty()) {
     if (here <= needed + cut.size())
-      return fmt::format("one more loss can stop it: the link between {} and the leader is to be mended first",
-                         named_few(cut));
+      return fmt::format("one more loss can stop it: the link between {} is to be mended first", named_few(cut));
     here -= cut.size();
   }
   if (here > needed) {

@@ -67,8 +67,8 @@ TEST_CASE("the voters may go on where services do not") {
   }
   SUBCASE("the witness passes on what both say") {
     add("w");
-    c.members[1].relayed = true;
-    CHECK(survival_text(s) == "one more loss can stop it: the link between n2 and the leader is to be mended first");
+    c.members[1].cut_from = node_name{"n1"};
+    CHECK(survival_text(s) == "one more loss can stop it: the link between n2 and n1 is to be mended first");
   }
   SUBCASE("no device works") {
     c.members[0].unprovable = true;
@@ -77,6 +77,8 @@ TEST_CASE("the voters may go on where services do not") {
     add("w");
     CHECK(survival_text(s) == "survives the loss of any one node; but what runs on n1 would wait for your word; what "
                               "helps: a fence device that works");
+    c.members[1].shut_out = true;
+    CHECK(survival_text(s).ends_with("would wait for your word; what helps: a reboot of n2"));
   }
 }
 

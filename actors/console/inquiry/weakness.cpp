@@ -58,8 +58,7 @@ public:
     for (auto& m : out_.members) {
       m.unprovable = m.configured && is_unprovable(m.node);
       m.rests = cluster::rests_until(s_, m.node).has_value();
-      m.relayed =
-          s_.find(cluster::attribute_key{m.node, command::lifetime::reboot, std::string(link_trouble_attribute)});
+      m.shut_out = cluster::access_of(s_, m.node).is == cluster::access::out;
     }
     if (!s_.all<failure_key>().empty()) kept_away();
     if (is_weakened()) next_losses();
@@ -147,11 +146,26 @@ private:
       if (!key.name.starts_with(trouble_attribute) || !is_joined(key.node)) continue;
       if (key.name.starts_with(fence_trouble_attribute))
         devices[key.name.substr(fence_trouble_attribute.size())][key.node] = a.value.value;
+      else if (key.name.starts_with(leader_link_attribute))
+        cut_link(key.node, node_name{key.name.substr(leader_link_attribute.size())}, a.value.value);
+      else if (key.name.starts_with(fellow_link_attribute))
+        unheard_fellow(key.node, node_name{key.name.substr(fellow_link_attribute.size())}, a.value.value);
       else
         say(a.value.value);
     }
     for (auto& d : s_.config().value.devices)
       if (auto found = devices.find(d.name.text); found != devices.end()) device(d, found->second);
+  }
+
+  void cut_link(const node_name& from, const node_name& to, const std::string& sentence) {
+    say(sentence);
+    for (auto& m : out_.members)
+      if (m.node == from) m.cut_from = to;
+  }
+
+  void unheard_fellow(const node_name& from, const node_name& to, const std::string& sentence) {
+    cluster::attribute_key back{to, command::lifetime::reboot, std::string(fellow_link_attribute) + from.text};
+    if (from < to && is_joined(to) && s_.find(back) != nullptr) cut_link(from, to, sentence);
   }
 
   void device(const config::fence_device& d, const std::map<node_name, std::string>& from) {

@@ -16,7 +16,10 @@ namespace troupe::console {
 // of a fence device that it cannot use the rest of the name is the device's, and the value says why.
 inline constexpr std::string_view trouble_attribute = "trouble/";
 inline constexpr std::string_view fence_trouble_attribute = "trouble/fence/";
-inline constexpr std::string_view link_trouble_attribute = "trouble/link"; // to the leader
+// The rest of these names is a node's: the leader, or a voter that follows it. The second counts when both ends say so,
+// for the other one may only have come back a moment ago.
+inline constexpr std::string_view leader_link_attribute = "trouble/link/leader/";
+inline constexpr std::string_view fellow_link_attribute = "trouble/link/fellow/";
 
 // "fence device power cannot be used from n1: no route"
 std::string fence_trouble_text(const std::string& device, const node_name& from, const std::string& why);

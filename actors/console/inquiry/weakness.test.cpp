@@ -237,6 +237,27 @@ TEST_CASE("who is shut out of the storage can shut nobody else out") {
   CHECK(n2_is_unprovable());
 }
 
+TEST_CASE("a cut link to the leader is told on one word, and one between followers on that of both") {
+  shop c;
+  auto cut_from = [&] {
+    cluster_status out;
+    for (const char* name : {"n1", "n2", "n3"}) out.members.push_back({.node = node_name{name}});
+    add_weaknesses(out, c.s, c.s.now());
+    std::string links;
+    for (const auto& m : out.members) links += m.cut_from.empty() ? "" : m.node.text + "-" + m.cut_from.text + " ";
+    return links;
+  };
+  c.note("n1", "trouble/link/fellow/n2", "as n1 says");
+  CHECK(c.told().empty());
+  CHECK(cut_from().empty());
+  c.note("n2", "trouble/link/fellow/n1", "as n2 says");
+  CHECK(c.told() == lines{"as n1 says"});
+  CHECK(cut_from() == "n1-n2 ");
+  c.note("n3", "trouble/link/leader/n1", "as n3 says");
+  CHECK(c.told() == lines{"as n1 says", "as n3 says"});
+  CHECK(cut_from() == "n1-n2 n3-n1 ");
+}
+
 TEST_CASE("what takes a watchdog's word is to be guarded by one") {
   auto c = shop::only_db();
   c.resources[0].accepts.insert(config::proof_kind::watchdog);

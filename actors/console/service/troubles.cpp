@@ -2,6 +2,7 @@
 
 #include "actors/consensus/messages.hpp"
 #include "actors/console/inquiry/weakness.hpp"
+#include "actors/links/messages.hpp"
 #include "actors/node/node_main.hpp"
 
 #include <fmt/format.h>
@@ -21,11 +22,13 @@ noted_troubles troubles_of(const node_name& self, const seen_troubles& now) {
     out["trouble/commands"] = text_of(finding{
         fmt::format("on {} {}; services whose agents call them are not started there", self.text, now.no_commands),
         "install them, then restart trouped"});
-  if (!now.relay.empty())
-    out[std::string(link_trouble_attribute)] =
-        text_of(finding{fmt::format("the link between {} and {} is cut: {} passes on what they say", self.text,
-                                    now.leader.text, now.relay.text),
-                        "mend it before anything else is lost"});
+  auto cut_from = [&](std::string_view kind, const node_name& other, const node_name& via) {
+    out[std::string(kind) + other.text] = text_of(finding{
+        fmt::format("the link between {} and {} is cut: {} passes on what they say", self.text, other.text, via.text),
+        "mend it before anything else is lost"});
+  };
+  if (!now.relay.empty()) cut_from(leader_link_attribute, now.leader, now.relay);
+  for (auto& voter : now.unheard) cut_from(fellow_link_attribute, voter, now.leader);
   return out;
 }
 
@@ -67,12 +70,25 @@ void recall(troubles_actor* self, const attribute_list& all) {
   state.knows_earlier = true;
 }
 
+void look_at_fellows(troubles_actor* self, const node::node_parts& parts, seen_troubles seen,
+                     std::vector<node_name> fellows) {
+  self->request(parts.links, patience_with_parts, links::ask_links{})
+      .then(
+          [self, parts, seen = std::move(seen), fellows = std::move(fellows)](const links::links_status& s) mutable {
+            for (auto& l : s.links)
+              if (!l.datagrams && std::ranges::count(fellows, l.peer) > 0) seen.unheard.push_back(l.peer);
+            tell(self, parts.attributes, troubles_of(self->state.self, seen));
+          },
+          [](const caf::error&) {});
+}
+
 void look_at_link(troubles_actor* self, const node::node_parts& parts, seen_troubles seen) {
   self->request(parts.replica, patience_with_parts, consensus::ask_status{})
       .then(
           [self, parts, seen = std::move(seen)](const consensus::replica_status& s) mutable {
             seen.leader = s.leader;
             seen.relay = s.relay;
+            if (!s.fellows.empty()) return look_at_fellows(self, parts, std::move(seen), s.fellows);
             tell(self, parts.attributes, troubles_of(self->state.self, seen));
           },
           [](const caf::error&) {});

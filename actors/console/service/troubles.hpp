@@ -1,5 +1,5 @@
 // What this node alone can see and every operator is to know: a fence device that it cannot use, a history that is not
-// written, commands that its agents lack, a cut link to the leader. It is noted as attributes of the node, which last
+// written, commands that its agents lack, a cut link to a voter. It is noted as attributes of the node, which last
 // until it starts anew, so that `status` tells it on every node (actors/console/inquiry/weakness.hpp reads them). An
 // actor beside the console: it looks now and then, and speaks only when something has changed.
 //
@@ -24,6 +24,7 @@ struct seen_troubles {                                     // why; empty: all is
   std::string history;
   std::string no_commands;
   node_name leader{}, relay{}; // the one is heard only through the other
+  std::vector<node_name> unheard{}; // voters whom the leader hears, and this one does not
 };
 noted_troubles troubles_of(const node_name& self, const seen_troubles& now);
 
