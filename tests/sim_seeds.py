@@ -224,6 +224,12 @@ class Plant:
         return code == 1 and f"VIOLATED {self.invariant}:" in out
 
 
+def finds_a_start_alone():
+    """The judge of who was the last shares its plant with others, which object first at most seeds."""
+    return any("and was not the last" in run("run", "--seed", str(seed), "--plant", "stand-after-boot")[1]
+               for seed in range(18, 118))
+
+
 def answers(first, nodes, out):
     """What a sweep says of each seed that it came to: it names those that fail, and stops after some of them."""
     failed = set(re.findall(r"^seed (\d+) FAILED", out, re.MULTILINE))
@@ -251,6 +257,7 @@ with contextlib.suppress(OSError):
 with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
     sweeps = [(what, pool.submit(sweep, *what)) for what in stretches()]
     planted = [pool.submit(plant.find) for plant in catalogue]
+    alone = pool.submit(finds_a_start_alone)
     asked = {what: pool.submit(without_plant, *what[:2], more=("--also", what[2])) for what in ASKED_FOR}
     singles = {(seed, shape): pool.submit(without_plant, seed, nodes, more=("--also", draw) if draw else ())
                for seed, shape in sorted(SINGLE - SWEPT) for nodes, _, draw in [shape.partition("+")]}
@@ -274,6 +281,7 @@ for plant, done in zip(catalogue, planted):
     check(f"{plant.name} is found within 200 seeds ({plant.seed}), by {plant.invariant}", found, out)
     good = (without[0] == 0, without[1]) if without else clean.get((plant.seed, plant.nodes), unknown)
     check(f"seed {plant.seed} without {plant.name} is clean", *good)
+check("who has just booted is found to start alone within 100 seeds", alone.result(), "")
 
 print(f"{sum(results)} passed, {len(results) - sum(results)} failed")
 sys.exit(0 if all(results) else 1)
