@@ -79,6 +79,7 @@ struct contact_list {
   instant leader_heard; // see replica::leader_heard
   std::vector<member_contact> members; // on the leader: all others; see contacts.hpp
   bool seeks_proof = false;            // half of the voters is left, and may go on as soon as the others are proved dead
+  std::optional<instant> search_ended{}; // the last time, with a proof or because the others spoke: an election follows
 };
 
 // --- tells those who watch ---

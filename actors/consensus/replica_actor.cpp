@@ -154,8 +154,13 @@ void carry_out_one(replica_actor* self, vouched_for& v) {
   for (auto& w : state.vouch_watchers) self->send(w, vouched_are{state.vouched});
 }
 
+bool seeks_proof(const replica_actor_state& state) {
+  return state.split.round != 0 && state.no_proof_in != state.split.round;
+}
+
 void carry_out_one(replica_actor* self, even_split& s) {
   auto& state = self->state;
+  if (seeks_proof(state)) state.search_ended = env::now_of(self);
   state.split = std::move(s);
   if (state.split_watcher) self->send(state.split_watcher, split_is{state.split});
 }
@@ -271,7 +276,10 @@ caf::behavior running(replica_actor* self) {
         s.core->proved_dead(o.round, o.who, now(), s.effects);
         carry_out(self);
       },
-      [=](no_proof n) { self->state.no_proof_in = n.round; },
+      [=](no_proof n) {
+        self->state.no_proof_in = n.round;
+        self->state.search_ended.reset();
+      },
       [=](applied_up_to a) { self->state.core->applied(a.slot); },
       [=](const snapshot_taken& s) {
         self->state.core->snapshot_made(s.slot, s.state, now(), self->state.effects);
@@ -312,8 +320,8 @@ caf::behavior running(replica_actor* self) {
       },
       [=](ask_contacts) {
         auto& s = self->state;
-        bool seeks = s.split.round != 0 && s.no_proof_in != s.split.round;
-        return contact_list{s.core->status().chosen, s.core->leader_heard(now()), s.core->leader_contact(), seeks};
+        return contact_list{s.core->status().chosen, s.core->leader_heard(now()), s.core->leader_contact(),
+                            seeks_proof(s), s.search_ended};
       },
       [=](ask_calendars) {
         auto& s = self->state;

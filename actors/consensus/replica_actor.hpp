@@ -50,6 +50,7 @@ struct replica_actor_state {
   caf::actor split_watcher;
   even_split split;
   std::uint64_t no_proof_in = 0; // the round in which every way has failed
+  std::optional<instant> search_ended; // see contact_list
   caf::actor candidates_watcher;
   std::vector<voter> candidates_known;
   std::unique_ptr<store> writing;

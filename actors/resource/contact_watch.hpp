@@ -48,11 +48,14 @@ public:
     asking_ = true;
     asked_at_ = now;
   }
-  // `seeks_proof`: half of the voters is left, and may go on at any moment.
-  void told(instant leader_heard, bool seeks_proof = false) {
+  // `seeks_proof`: half of the voters is left, and may go on at any moment. When that search has ended well, at
+  // `search_ended`, an election gets `tolerate`. Once in a silence: a link that works one way ends searches for ever.
+  void told(instant leader_heard, bool seeks_proof = false, std::optional<instant> search_ended = {}) {
     asking_ = false;
     seeks_proof_ = seeks_proof;
+    if (leader_heard > heard_) elects_until_.reset();
     heard_ = std::max(heard_, leader_heard);
+    if (search_ended && !elects_until_ && alone()) elects_until_ = *search_ended + 2 * lost_;
   }
   void unanswered() { asking_ = false; } // the replica itself hangs: as good as no leader
 
@@ -62,6 +65,7 @@ public:
   [[nodiscard]] bool fresh(instant now) const { return now <= heard_ + lost_; }
   // The bound of the policy `stop` is over, and that is not just because nobody has asked since.
   [[nodiscard]] bool alone() const {
+    if (elects_until_ && asked_at_ < *elects_until_) return false;
     return !asking_ && !seeks_proof_ && stop_after_ && asked_at_ >= heard_ + *stop_after_;
   }
   // Who catches up walks through states that are long over, such as the time between two maintenances. Not for ever:
@@ -73,6 +77,7 @@ private:
   std::optional<duration> stop_after_;
   instant heard_, asked_at_;
   instant reads_until_{};
+  std::optional<instant> elects_until_;
   bool asking_ = false;
   bool seeks_proof_ = false;
 };

@@ -136,7 +136,10 @@ void ask_for_contact(executor_actor* self) {
   self->request(state.set.replica, state.set.timers.contact_lost, consensus::ask_contacts{})
       .then(
           [self, judge](const consensus::contact_list& told) {
-            self->state.contact->told(told.leader_heard, told.seeks_proof && !holds_guarded(self));
+            if (holds_guarded(self))
+              self->state.contact->told(told.leader_heard);
+            else
+              self->state.contact->told(told.leader_heard, told.seeks_proof, told.search_ended);
             judge();
           },
           [self, judge](const caf::error&) {

@@ -200,6 +200,19 @@ TEST_CASE("contact: asked when something hangs on it, and only then") {
     c.told(start + 4900ms);
     CHECK_FALSE(c.alone());
   }
+  SUBCASE("a search for a proof has just ended well: an election has its time, once in a silence") {
+    c.told(start, false, start + 3500ms);
+    CHECK_FALSE(c.alone());
+    c.asked(start + 5499ms);
+    c.told(start, false, start + 5s);
+    CHECK_FALSE(c.alone());
+    c.asked(start + 5500ms);
+    c.told(start, false, start + 5s);
+    CHECK(c.alone());
+    c.asked(start + 10s);
+    c.told(start + 6s, false, start + 9s);
+    CHECK_FALSE(c.alone());
+  }
   SUBCASE("the replica says nothing") {
     c.unanswered();
     CHECK(c.alone());

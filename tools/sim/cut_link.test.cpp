@@ -55,10 +55,12 @@ struct pair final : observer {
   }
   void operation(const operation_event& op) override {
     if (op.began() && op.action == "off") shooters.insert(op.machine);
+    if (op.began() && op.action == "stop" && op.scope.starts_with("alone-")) ++stopped_alone;
   }
 
   std::set<instant> commands;
   std::set<machine_index> shooters;
+  int stopped_alone = 0;
   world w;
 };
 
@@ -83,6 +85,30 @@ TEST_CASE("it waits for a slower one, once that has been seen at work") {
   slow.w.run_until(instant{2min});
   REQUIRE(slow.shooters.size() == 1);
   CHECK(slow.cut(instant{2min}) == 1);
+}
+
+// db runs on n2. The search for a proof ends with the first word of n1, and the election takes a moment more.
+TEST_CASE("a daemon that is back within restart-grace stops nothing on the other node") {
+  for (duration away = 3s; away <= 4600ms; away += 200ms) { // the grace begins with its last word
+    CAPTURE(away / 1ms);
+    pair two(2s);
+    two.w.run_until(db_dies + 5s);
+    two.w.begin({(db_dies + 5s).time_since_epoch(), away, faults::daemon_restart{n1}});
+    two.w.begin({(db_dies + 5s).time_since_epoch(), 10s, faults::disk_slow{n2, 200ms}});
+    two.w.run_until(db_dies + 20s);
+    CHECK(two.stopped_alone == 0);
+    CHECK(two.shooters.empty());
+  }
+}
+
+TEST_CASE("who has the proof stops nothing while a slow disk takes his election") {
+  pair two(2s);
+  two.w.run_until(db_dies + 5s);
+  two.w.begin({(db_dies + 5s).time_since_epoch(), 20s, faults::disk_slow{n2, 400ms}});
+  two.w.begin({(db_dies + 5s).time_since_epoch(), 20s, faults::partition{{n1}, {n2}}});
+  two.w.run_until(db_dies + 20s);
+  CHECK(two.shooters == std::set{machine_index{1}});
+  CHECK(two.stopped_alone == 0);
 }
 
 } // namespace troupe::sim::cut_link_test
