@@ -1,7 +1,7 @@
 // How far a node had read the log when it began to stop by itself what it holds. It cannot heed what came later.
 #pragma once
 
-#include "tools/sim/observer.hpp"
+#include "tools/sim/judges/log_observer.hpp"
 
 #include <algorithm>
 #include <map>
@@ -13,15 +13,24 @@ class last_read {
 public:
   void reached(machine_index who, log_index index) { read_[who] = std::max(read_[who], index); }
 
-  // A daemon that ends in order has written down what it has read. Another one reads again what its journal has.
+  void fact(log_index index, const command::command& what) {
+    if (const auto* away = std::get_if<command::detach>(&what.what)) last_word_[machine_of(away->node)] = index;
+  }
+
+  // A daemon that ends in order has written down what it had read by its last word. Another one reads again what its
+  // journal has.
   void see(const truth_event& event) {
-    if (event.kind == truth_kind::daemon_down && event.detail != "left") read_.erase(event.machine);
+    if (event.kind != truth_kind::daemon_down) return;
+    if (auto word = last_word_.extract(event.machine))
+      read_[event.machine] = std::min(read_[event.machine], word.mapped());
+    if (event.detail != "left") read_.erase(event.machine);
   }
 
   void logged(const log_line& line) {
     auto says = [&](std::string_view what) { return line.text.find(what) != std::string_view::npos; };
     // Without its journal it reads the log from the beginning, and its executor may be anywhere in that.
     if (says("the journal cannot be trusted")) begins_anew_.insert(line.machine);
+    if (says("could not leave in order")) last_word_[line.machine] = read_[line.machine];
     if (says("joined in session")) begins_anew_.erase(line.machine);
     if (line.where == "executor" && says("by itself: "))
       when_alone_[line.machine] = begins_anew_.contains(line.machine) ? log_index{} : read_[line.machine];
@@ -33,7 +42,7 @@ public:
   }
 
 private:
-  std::map<machine_index, log_index> read_, when_alone_;
+  std::map<machine_index, log_index> read_, when_alone_, last_word_;
   std::set<machine_index> begins_anew_;
 };
 

@@ -89,6 +89,7 @@ private:
   }
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
+    read_.fact(newest(), what);
     std::set<std::string> now;
     for (auto& [key, d] : after.all<cluster::directive_key>())
       if (key.kind == command::directive_kind::maintenance) now.insert(key.subject);

@@ -86,6 +86,7 @@ private:
     for (auto& [subject, last] : maintenance_) // commands that were refused are no facts
       if (last == last_fact_) last = log_index{newest().value - 1};
     last_fact_ = newest();
+    read_.fact(newest(), what);
     if (configured_since() == at && configuration()) constrain(at, *configuration());
     if (!after.all<cluster::directive_key>().empty()) directed_at_ = at;
     for (auto& [key, d] : after.all<cluster::directive_key>())
