@@ -91,17 +91,43 @@ def test_the_lock_manager_waits_for_the_proof(c):
     assert shots(c) == ["n2"] and not c["n2"].machine.on()
 
 
-def test_who_asks_for_a_death_gets_no_proof_that_its_resource_refuses(c):
+def vouch_for_n2(c):
+    return subprocess.run([c.bin / "troupe", "fence", "n2", "--confirmed-off", "--reason", "it is dark", "--socket",
+                           c["n1"].control], input="n2\n", capture_output=True, text=True, timeout=60).returncode == 0
+
+
+def lose_what_accepts_only_power(c):
+    """db is left on n2, which is dead by an operator's word; its board does not answer. The configuration's file."""
     path = config(c, "n2")
     path.write_text(path.read_text().replace("[resource.db]\n", '[resource.db]\naccepts = ["power"]\n'))
     c.form(path)
     c.wait("db runs, and both vote", lambda: where(c, c["n1"]) == ["n2"] and voters(c["n1"]) == {"n1", "n2"})
     c.power.broken.add("n2")
     c["n2"].machine.crash()
-    c.wait("the word is taken", lambda: subprocess.run(
-        [c.bin / "troupe", "fence", "n2", "--confirmed-off", "--reason", "it is dark", "--socket", c["n1"].control],
-        input="n2\n", capture_output=True, text=True, timeout=60).returncode == 0)
+    c.wait("the word is taken", lambda: vouch_for_n2(c))
     c.wait("it counts", lambda: "n2 is dead" in c["n1"].troupe("history").out)
+    return path
+
+
+def test_a_device_proves_what_a_word_could_not(c):
+    lose_what_accepts_only_power(c)
+    c.wait("status names the way", lambda: "`troupe fence n2` has a device prove it" in str(c["n1"].says()["pending"]))
+    c.power.broken.clear()
+    c["n1"].order("fence", "n2")
+    c.wait("db is started", lambda: where(c, c["n1"]) == ["n1"])
+
+
+def test_an_operator_lets_a_service_accept_his_word(c):
+    path = lose_what_accepts_only_power(c)
+    c.wait("status names the way", lambda: 'add "operator" to its `accepts`' in " ".join(c["n1"].says()["pending"]))
+    path.write_text(path.read_text().replace('["power"]', '["power", "operator"]'))
+    c["n1"].order("apply", path)
+    assert vouch_for_n2(c)
+    c.wait("db is started", lambda: where(c, c["n1"]) == ["n1"])
+
+
+def test_who_asks_for_a_death_gets_no_proof_that_its_resource_refuses(c):
+    lose_what_accepts_only_power(c)
     for resource, dead in (("site", True), ("db", False)):
         asked = subprocess.run(["nsenter", "-t", str(c["n1"].machine.first), "--net", "--pid", "--mount", "env", "-i",
                                 f"OCF_RESOURCE_INSTANCE={resource}", c.bin / "agent-commands/stonith_admin",

@@ -48,6 +48,32 @@ TEST_CASE("K6: a proof frees only what accepts its kind") {
   CHECK(c.start("db", "n2") == refusal::would_run_twice);
 }
 
+TEST_CASE("K6: what did not accept an operator's word does not wait for a machine that never boots again") {
+  auto configuration = three_nodes();
+  configuration.fencing = config::fencing_policy::devices;
+  configuration.resources[0].accepts = {config::proof_kind::power};
+  script c(configuration);
+  c.assemble();
+  c.run("db", "n1");
+  c.lose("n1");
+  const node_name n1{"n1"};
+  command::fence_proof word{n1, c.node("n1").boot, config::proof_kind::operator_word, {}, "burnt"};
+  REQUIRE(c.operator_says(word) == refusal::none);
+  CHECK(c.attempt("n1") == refusal::no_need); // not unasked: it would be switched on afterwards
+  SUBCASE("a device proves it after all") {
+    REQUIRE(c.operator_says(command::fence_attempt{n1, word.boot, node_name{"n2"}, c.session("n2"), 1}) == refusal::none);
+    CHECK(c.prove("n1") == refusal::none);
+  }
+  SUBCASE("he lets it accept his word, and gives that again") {
+    configuration.resources[0].accepts.insert(config::proof_kind::operator_word);
+    REQUIRE(c.say(command::config_set{c.s.version_of(configuration_key{}), configuration}) == refusal::none);
+    CHECK(c.start("db", "n2") == refusal::would_run_twice);
+    CHECK(c.operator_says(word) == refusal::none);
+  }
+  CHECK(c.start("db", "n2") == refusal::none);
+  CHECK(c.attempt("n1") == refusal::boot_gone);
+}
+
 TEST_CASE("K6: what did not accept the proof of its boot is freed by an operator's word for it, also when that boot is "
           "gone") {
   auto configuration = three_nodes();

@@ -3,6 +3,7 @@
 // machine; [K7] one open attempt per target, and no acts there until late-margin after it closed.
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/left_over.hpp"
 #include "actors/cluster/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "messages/level.hpp"
@@ -20,11 +21,6 @@ const attempt* open_attempt(const state& s, const node_name& target) {
 }
 
 bool is_dead(const member& m, log_index boot) { return m.dead_up_to && boot <= *m.dead_up_to; }
-
-bool accepts(const state& s, const resource_name& resource, log_index defined_at, config::proof_kind kind) {
-  auto* d = definition_of(s, resource, defined_at);
-  return !d || d->accepts.contains(kind); // nobody defines it any more: nobody objects
-}
 
 refusal check_power(const state& s, const provenance& from, const command::fence_proof& c) {
   auto* open = open_attempt(s, c.target);
@@ -89,7 +85,7 @@ void prove_dead(transaction& t, const node_name& node, log_index boot, config::p
   for_each_holder_on(t.now(), node, [&](const holder_key& key, const holder& h) {
     if (key.boot > boot) return;
     if (is_to_be_stopped(h)) unstopped.insert({key.resource, node});
-    if (accepts(t.now(), key.resource, h.definition, kind)) freed.push_back(key);
+    if (accepts_proof(t.now(), key.resource, h.definition, kind)) freed.push_back(key);
   });
   if (t.now().constitution().level >= 2) {
     auto died = std::chrono::floor<std::chrono::seconds>(t.now().now());
@@ -108,7 +104,7 @@ void prove_dead(transaction& t, const node_name& node, log_index boot, config::p
     for (auto& resource : pending) {
       auto* configured = standing_of(t.now(), resource);
       holder_key key{resource, 0, node, of};
-      if (configured && !accepts(t.now(), resource, configured->defined_at, kind) && !t.now().find(key))
+      if (configured && !accepts_proof(t.now(), resource, configured->defined_at, kind) && !t.now().find(key))
         t.put(key, {unknown{}, config::role::promoted, std::nullopt, configured->defined_at});
     }
     put_inventory(t, node, of, {});
@@ -140,7 +136,7 @@ refusal check(const state& s, const provenance& from, const command::fence_attem
   if (executor->session != c.session) return refusal::stale_session;
   if (c.executor == c.target) return refusal::not_its_own;
   if (open_attempt(s, c.target)) return refusal::attempt_open;
-  if (c.boot != target->boot || is_dead(*target, c.boot)) return refusal::boot_gone;
+  if (c.boot != target->boot || is_past_fencing(s, c.target)) return refusal::boot_gone;
   // One that was proposed for an order which has been taken back since: nothing would end it any more.
   bool outdated = from.why == reason::operator_request && s.constitution().level >= level_of_kinds;
   bool revives = may_be_revived(s, c.target) && !outdated;
@@ -170,8 +166,9 @@ refusal check(const state& s, const provenance& from, const command::fence_proof
   if (!target) return refusal::unknown_node;
   if (c.note.size() > command::max_note) return refusal::too_large;
   // A boot that is dead already needs no proof, unless something is left on it that did not accept the first.
-  bool settled = is_dead(*target, c.boot) &&
-                 !(c.kind == config::proof_kind::operator_word && dead_but_held(s, c.target) == c.boot);
+  bool said_again = c.kind == config::proof_kind::operator_word && dead_but_held(s, c.target) == c.boot;
+  bool shot_after_all = c.kind == config::proof_kind::power && c.boot == target->boot && !is_past_fencing(s, c.target);
+  bool settled = is_dead(*target, c.boot) && !said_again && !shot_after_all;
   if (c.boot > target->boot || settled) return refusal::boot_gone;
   bool off = s.config().value.fencing == config::fencing_policy::off;
   switch (c.kind) {

@@ -1,6 +1,7 @@
 // What an operator has ordered for a node's machine, or for all: an ordered fencing stands until the boot that it was
 // meant for is dead; a shutdown puts every member that is here on a standby of its own.
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/left_over.hpp"
 #include "actors/cluster/rules.hpp"
 
 #include <algorithm>
@@ -14,9 +15,8 @@ static refusal check_fencing(const state& s, const provenance& from, const comma
   auto* m = member_of(s, node_name{c.subject});
   if (!m) return refusal::unknown_node;
   if (c.lifted) return fencing_ordered(s, node_name{c.subject}) ? refusal::none : refusal::no_directive;
-  bool dead = m->dead_up_to && m->boot <= *m->dead_up_to;
   bool meant = !from.causes.empty() && from.causes.front() == m->boot;
-  return meant && !dead ? refusal::none : refusal::boot_gone;
+  return meant && !is_past_fencing(s, node_name{c.subject}) ? refusal::none : refusal::boot_gone;
 }
 
 refusal check_order(const state& s, const provenance& from, const command::directive& c) {

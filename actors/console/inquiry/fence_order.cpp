@@ -2,6 +2,7 @@
 
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/left_over.hpp"
 #include "actors/supervisor/fence_plan.hpp"
 #include "messages/storage_fencing.hpp"
 
@@ -35,7 +36,7 @@ std::vector<log_index> grounds(const state& s, const node_name& target) {
 }
 
 result<fence_order> attempt(const state& s, const node_name& target, const member& m, const node_name& self) {
-  if (m.dead_up_to && m.boot <= *m.dead_up_to) return failure(target.text + " is proved dead already");
+  if (cluster::is_past_fencing(s, target)) return failure(target.text + " is proved dead already");
   auto level = cluster::is_guest(s, target) ? cluster::by_its_machine : first_level(s, target);
   if (!level && !config::storage_devices_of(s.config().value, target).empty())
     return failure(fmt::format("no fence device switches the power of {0}; it is shut out of the storage without an order, "

@@ -3,6 +3,7 @@
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/left_over.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
@@ -12,6 +13,8 @@
 #include "actors/supervisor/ready.hpp"
 #include "actors/supervisor/situation.hpp"
 #include "messages/types/assert.hpp"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
@@ -209,6 +212,19 @@ void hold(proof_line& line, const resource_name& r) {
     ++line.more;
 }
 
+// Empty: an operator's word does.
+std::string way_to_free(const cluster::state& s, const node_name& node) {
+  if (cluster::would_free_left_over(s, node, config::proof_kind::operator_word)) return {};
+  std::vector<std::string> ways;
+  if (cluster::would_free_left_over(s, node, config::proof_kind::power) && !cluster::is_past_fencing(s, node))
+    ways.push_back(fmt::format("`troupe fence {}` has a device prove it", node.text));
+  if (cluster::would_free_left_over(s, node, config::proof_kind::reboot)) ways.emplace_back("its next start frees it");
+  if (s.constitution().level >= level_of_kinds)
+    ways.push_back(fmt::format(
+        "add \"operator\" to its `accepts`, apply that, and say `troupe fence {} --confirmed-off --reason TEXT`", node.text));
+  return fmt::format("{}", fmt::join(ways, "; or "));
+}
+
 // What a proof of death did not free, because it accepts another kind only.
 void left_over(cluster_status& out, const cluster::state& s, const node_name& node) {
   auto boot = cluster::dead_but_held(s, node);
@@ -217,6 +233,7 @@ void left_over(cluster_status& out, const cluster::state& s, const node_name& no
   line.node = node;
   line.boot = *boot;
   line.left_over = true;
+  line.spared = way_to_free(s, node);
   for (auto& [at, h] : s.all<holder_key>())
     if (at.node == node && at.boot <= *boot) hold(line, at.resource);
   append(out.proofs, out.left_out, std::move(line));
