@@ -64,6 +64,19 @@ def test_dies_with_what_does_not_stop(c: Cluster) -> None:
     c.wait("n3 has joined again, and both run", lambda: (c.holders(c["n1"]) or {}).keys() == {"db", "site"})
 
 
+def test_what_was_stopped_in_maintenance_is_pending(c: Cluster) -> None:
+    start(c)
+    c["n1"].order("maintenance", "on")
+    c.wait("n3 knows", lambda: c["n3"].says()["cluster"]["directives"])
+    for n in c:
+        n.cable.cut()
+    c.wait("n3 stops db", lambda: any((name, act) == ("db", "stop") for _, _, name, act in c.run_log.lines()))
+    for n in c:
+        n.cable.mend()
+    c.wait("status tells that alone", lambda: [line.split(",")[0] for line in c["n1"].says()["pending"]] in (
+        ["db does not run"], ["db on n3 does not run"]))
+
+
 def one(case: object) -> None:
     with Cluster(sys.argv[1], switched=True, watchdogs=True, resource_agents=[SOURCE / "tests/resource.d"]) as c:
         case(c)  # type: ignore[operator]

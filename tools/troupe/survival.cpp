@@ -38,8 +38,14 @@ std::string named_few(const std::vector<std::string>& names) {
   return shown == names.size() ? text : fmt::format("{} and {} more", text, names.size() - shown);
 }
 
+bool is_in_maintenance(const cluster_status& c) {
+  return std::ranges::any_of(
+      c.directives, [](const auto& d) { return d.kind == command::directive_kind::maintenance && d.subject.empty(); });
+}
+
 // The voters would go on, and what runs would not.
 std::string but_services(const cluster_status& c) {
+  if (is_in_maintenance(c)) return "; but no service would move; what helps: `troupe maintenance off`";
   auto holds = [&](const console::member_line& m) {
     return m.here == presence::joined && std::ranges::count(c.holders, m.node, &console::holder_line::node) > 0;
   };
@@ -90,6 +96,11 @@ std::string survival_text(const console::node_status& s) {
   auto here = static_cast<std::size_t>(std::ranges::count_if(c.voters, votes));
   auto unproved = unprovable_voters(c);
   auto needed = voters_needed(c);
+  if (here > needed && is_in_maintenance(c)) {
+    needed = c.voters.size() / 2 + 1;
+    if (here <= needed)
+      return "one more loss stops it: nobody is proved dead in maintenance; what helps: `troupe maintenance off`";
+  }
   if (auto cut = cut_links(c); here > needed && !cut.empty()) {
     if (here <= needed + cut.size())
       return fmt::format("one more loss can stop it: the link between {} is to be mended first", named_few(cut));

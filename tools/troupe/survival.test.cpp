@@ -65,6 +65,14 @@ TEST_CASE("the voters may go on where services do not") {
     CHECK(survival_text(s) == "survives the loss of either node; but services have no other node than n1; what helps: "
                               "`troupe unstandby n2`");
   }
+  SUBCASE("the whole cluster is in maintenance") {
+    c.directives.push_back({.kind = command::directive_kind::maintenance});
+    CHECK(survival_text(s) ==
+          "one more loss stops it: nobody is proved dead in maintenance; what helps: `troupe maintenance off`");
+    add("w");
+    CHECK(survival_text(s) ==
+          "survives the loss of any one node; but no service would move; what helps: `troupe maintenance off`");
+  }
   SUBCASE("the witness passes on what both say") {
     add("w");
     c.members[1].cut_from = node_name{"n1"};

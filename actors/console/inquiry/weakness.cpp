@@ -14,6 +14,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -52,6 +53,7 @@ public:
     troubles();
     tickets();
     unguarded();
+    beyond_devices();
     hasty_watchdogs();
     for (auto& n : s_.config().value.nodes)
       if (auto found = storage_finding(s_, n.name)) add(out_.findings, std::move(*found));
@@ -225,6 +227,20 @@ private:
     for (auto& [node, names] : found)
       say(fmt::format("no watchdog of {} answers for {}, which would take its word", node.text, listed(names)),
           "write [watchdog] into its node.toml; what keeps it from arming one is in the log of its trouped");
+  }
+
+  // As configured, but "survives the loss of any one node" is not true of these.
+  void beyond_devices() {
+    using config::proof_kind;
+    auto& c = s_.config().value;
+    std::vector<std::string> names;
+    for (auto& r : c.resources)
+      if (std::ranges::none_of(std::array{proof_kind::power, proof_kind::watchdog, proof_kind::storage},
+                               [&](auto kind) { return r.accepts.contains(kind); }))
+        names.push_back(r.name.text);
+    if (c.fencing == config::fencing_policy::devices && !names.empty())
+      say("no fence device's word is accepted by " + listed(names) + ": that waits when its node is lost", {},
+          severity::remark);
   }
 
   // --- what failures keep from a node ---

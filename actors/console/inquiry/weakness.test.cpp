@@ -237,6 +237,13 @@ TEST_CASE("who is shut out of the storage can shut nobody else out") {
   CHECK(n2_is_unprovable());
 }
 
+TEST_CASE("what no device can free is named beside the devices") {
+  auto c = shop::only_db();
+  c.fencing = config::fencing_policy::devices;
+  c.resources[0].accepts = {config::proof_kind::operator_word};
+  CHECK(shop(c).told() == lines{"no fence device's word is accepted by db: that waits when its node is lost"});
+}
+
 TEST_CASE("a cut link to the leader is told on one word, and one between followers on that of both") {
   shop c;
   auto cut_from = [&] {
