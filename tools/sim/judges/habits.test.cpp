@@ -240,6 +240,23 @@ TEST_CASE("I7: who was switched off to prove him dead") {
   }
 }
 
+TEST_CASE("I7: a daemon that starts anew owes no `on` for a proof of its earlier life") {
+  court c(switched_on_again());
+  c.start("db", n1);
+  c.lose("n1");
+  c.log.attempt("n1");
+  auto id = c.log.attempt_id("n1");
+  device(c, n2, (std::to_string(id.value) + "-off.1").c_str(), "off", "n1");
+  c.now += 1s;
+  c.truth(truth_kind::daemon_down, n2);
+  c.truth(truth_kind::daemon_up, n2);
+  c.log.prove("n1");
+  c.tell(command::fence_proof{node_name{"n1"}, c.log.node("n1").boot, config::proof_kind::power, id, ""}, "n2");
+  c.now += 60s;
+  c.judge->actors(c.now, n2, {});
+  CHECK(c.verdict().empty());
+}
+
 TEST_CASE("I7: the vote of a journal that is gone") {
   court c(new_votes());
   c.judge->struck(c.now, {0s, 0s, faults::disk_replaced{node_name{"n2"}}});

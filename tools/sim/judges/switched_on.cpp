@@ -23,6 +23,7 @@ public:
     if (attempt && op.action == "off") {
       if (last.attempt != *attempt) last = {*attempt, {}};
       last.devices.insert(op.slice);
+      last.at = op.at;
     }
     if (op.action != "on") return;
     last.devices.erase(op.slice); // perhaps before the proof is in the log
@@ -53,14 +54,16 @@ private:
     if (!p || p->kind != config::proof_kind::power) return;
     auto off = tried_.find(p->target.text);
     bool reboots = std::ranges::all_of(c.devices, [](auto& d) { return d.reboot; });
-    if (off != tried_.end() && off->second.attempt == p->attempt && !off->second.devices.empty() && reboots)
-      owed_[p->target.text] = {at, machine_of(what.from.by.node)};
+    if (off == tried_.end() || off->second.attempt != p->attempt || off->second.devices.empty() || !reboots) return;
+    auto by = machine_of(what.from.by.node);
+    if (outside().changed(by) <= off->second.at) owed_[p->target.text] = {at, by}; // a proof may outlive its daemon
   }
 
   struct tries { // the attempt that last told devices to switch a target off, and those that have not been told "on"
                  // since
     log_index attempt;
     std::set<std::string> devices;
+    instant at{}; // of the last `off`
   };
   std::map<std::string, tries> tried_; // by target
   std::map<std::string, proof> owed_;  // by target
