@@ -24,8 +24,8 @@ void sort_as_list(std::vector<node_id>& nodes, Better better) {
 
 } // namespace
 
-assignment place(const facts& f, score_sheet scores) {
-  return placer{f, std::move(scores)}.run();
+assignment place(const facts& f, score_sheet scores, const std::set<unit_id>& torn) {
+  return placer{f, std::move(scores)}.run(torn);
 }
 
 placer::placer(const facts& f, score_sheet scores)
@@ -63,7 +63,8 @@ placer::placer(const facts& f, score_sheet scores)
   }
 }
 
-assignment placer::run() {
+assignment placer::run(const std::set<unit_id>& torn) {
+  find_who_hangs_on(torn);
   auto order = assignment_order();
   for (auto u : order)
     if (f_.resources[f_.units[u].what].remote_connection) assign(u, f_.now[u].migration_target);
@@ -75,6 +76,7 @@ assignment placer::run() {
     assign(order[i], {});
   }
   demote_without_quorum();
+  find_torn();
   return std::move(out_);
 }
 

@@ -11,6 +11,8 @@
 #include <string>
 #include <vector>
 
+#include <set>
+
 namespace troupe::scheduler {
 
 // A colocation between units, also those that groups and containers imply.
@@ -53,9 +55,11 @@ struct assignment {
   table<node_id, node_prospect> nodes;
   std::vector<unit_colocation> colocations;
   std::vector<unit_colocation> binding_primaries; // those that run in a circle: here the primary keeps to them
+  std::set<unit_id> torn;                         // of `top`: primaries that could not; see circles.cpp
   score_sheet considered;                         // the final scores
 };
 
-assignment place(const facts& f, score_sheet scores);
+// `torn`: as earlier runs on the same facts have answered.
+assignment place(const facts& f, score_sheet scores, const std::set<unit_id>& torn = {});
 
 } // namespace troupe::scheduler

@@ -240,7 +240,7 @@ void placer::follow_primaries(unit_id u, std::optional<bool> musts) {
     if (!is_asked_for(c, musts)) continue;
     bool may_undo = c.dependent_role == role::promoted || (c.weight > -score::limit && c.weight < 0);
     auto saved = may_undo ? row(u) : score_row{};
-    assign(c.primary, {});
+    if (!gives_way(c)) assign(c.primary, {});
     follow(u, c.primary, c);
     if (may_undo && !any_usable(row(u))) row(u) = saved;
   }
@@ -274,6 +274,7 @@ bool placer::binds_by_place(const unit_colocation& c) const {
 void placer::heed_placed_dependents(unit_id primary) {
   for (auto& c : others_with(primary)) {
     if (!binds_by_place(c)) continue;
+    overtaken_.push_back(c);
     auto there = location(c.dependent, false);
     auto saved = row(primary);
     bool apart = c.weight < 0;

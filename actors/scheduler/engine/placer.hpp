@@ -13,9 +13,15 @@ namespace troupe::scheduler {
 class placer {
 public:
   placer(const facts& f, score_sheet scores);
-  assignment run();
+  assignment run(const std::set<unit_id>& torn);
 
 private:
+  // --- circles.cpp ---
+  void find_who_hangs_on(const std::set<unit_id>& primaries);
+  void find_torn();
+  [[nodiscard]] bool gives_way(const unit_colocation& c) const;
+  [[nodiscard]] unit_id top_of(unit_id u) const;
+
   // --- assign.cpp ---
   node_id assign(unit_id u, node_id preferred);
   node_id assign_primitive(unit_id u, node_id preferred);
@@ -144,6 +150,8 @@ private:
   assignment out_;
   std::vector<std::vector<unit_colocation>> with_others_, others_with_; // by unit, best first
   std::vector<bool> busy_, merging_, promotion_added_, spoken_up_;
+  std::vector<unit_colocation> overtaken_;              // that bind, and whose dependent was placed first
+  std::map<unit_id, std::set<unit_id>> hangs_on_;       // by colocations that bind: on which of the torn ones
   std::size_t wish_steps_ = 0;                          // left of what begin_wishes allowed
   std::vector<std::vector<unit_id>> turns_;             // by unit (clone, bundle): its instances, see in_turn()
   std::vector<std::vector<std::int32_t>> instances_on_; // by unit (clone, bundle), by node

@@ -1,5 +1,6 @@
 // Who is placed with whom, and who apart.
 #include "actors/scheduler/native/fixture.hpp"
+#include "messages/types/random.hpp"
 
 #include <doctest/doctest.h>
 
@@ -40,6 +41,48 @@ TEST_CASE("in a circle, where the one that is placed first would also have liked
                                is("s6", "n2"), is("s8", "n3")}});
   CHECK(w.places("s1 s4") == "n2, n2");
   CHECK(w.places("s3 s8") == "n3, n3");
+}
+
+// Each depends on the next. At least one of these is a mere wish, so what binds can be kept.
+static config::cluster circle_with_a_wish(random_source& random) {
+  const std::vector<const char*> names{"a", "b", "c", "d", "e"}, nodes{"n1", "n2", "n3"};
+  auto any = [&](std::initializer_list<std::int64_t> of) { return of.begin()[random.below(of.size())]; };
+  auto count = 2 + random.below(4), wish = random.below(count);
+  std::vector<config::resource> resources;
+  for (std::size_t i = 0; i < count; ++i) {
+    resources.push_back(plain(names[i]));
+    resources.back().stickiness = score{any({0, 1, 150})};
+    resources.back().priority = static_cast<std::int32_t>(any({0, 0, 5}));
+  }
+  auto c = cluster_of(3, resources);
+  for (std::size_t i = 0; i < count; ++i) {
+    auto weight = i == wish ? any({37, -37}) : any({score::limit, score::limit, -score::limit, 37});
+    c.colocations.push_back(with(names[i], names[(i + 1) % count], weight));
+    for (const auto* node : nodes)
+      if (random.below(4) == 0) c.locations.push_back(prefers(names[i], node, any({-score::limit, 20, 500})));
+  }
+  return c;
+}
+
+TEST_CASE("a circle that cannot be kept whole gives way at its wish, and comes to rest") {
+  for (std::uint64_t seed = 1; seed <= 1000; ++seed) {
+    CAPTURE(seed);
+    random_source random(seed);
+    auto c = circle_with_a_wish(random);
+    world w(c);
+    w.direct(directive_kind::standby, "n1");
+    w.direct(directive_kind::standby, "n2");
+    for (const char* back : {"", "n1", "n2"}) {
+      if (*back != 0) w.lift(directive_kind::standby, back);
+      w.commit();
+      CHECK_FALSE(w.commit());
+      for (auto& k : c.colocations) {
+        auto here = w.at(k.what.c_str()), there = w.at(k.with.c_str());
+        if (here != "-" && k.weight.must()) CHECK(here == there);
+        if (here != "-" && k.weight.must_not()) CHECK(here != there);
+      }
+    }
+  }
 }
 
 TEST_CASE("who must be with a resource has a word before who merely dislikes it") {

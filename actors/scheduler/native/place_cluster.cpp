@@ -31,6 +31,8 @@ std::vector<command::assignment> placements(const facts& known, const assignment
 
 namespace {
 
+constexpr std::size_t max_circle_runs = 3; // more after the first, each for the colocations that the last one has torn
+
 using answer = std::vector<command::assignment>;
 
 std::vector<settlement> settlements_of(const facts& known, const assignment& chosen, std::size_t resources) {
@@ -50,6 +52,13 @@ placement_result place_once(const cluster::state& s, const situation& now, const
   auto made = facts_of(s, now, down, elsewhere);
   r.known = std::move(made.known);
   r.chosen = place(r.known, std::move(made.scores));
+  std::set<unit_id> torn;
+  for (std::size_t again = 0; again < max_circle_runs && !std::ranges::includes(torn, r.chosen.torn); ++again) {
+    torn.merge(r.chosen.torn);
+    r.chosen = place(r.known, facts_of(s, now, down, elsewhere).scores, torn);
+  }
+  for (auto u : ids_of(r.known.units)) // a count may have decided in a run that was given up
+    if (torn.contains(u) || torn.contains(r.known.units[u].parent)) r.chosen.units[u].by_count = true;
   r.items = placements(r.known, r.chosen, now);
   r.settlements = settlements_of(r.known, r.chosen, now.config().resources.size());
   return r;
