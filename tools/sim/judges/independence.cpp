@@ -75,12 +75,15 @@ private:
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     if (std::holds_alternative<command::report>(what.what) || std::holds_alternative<command::assigned>(what.what)) {
       given_up_.clear();
+      unstopped_.clear();
       for (auto& [key, h] : after.all<cluster::holder_key>()) {
         auto* configured = cluster::standing_of(after, key.resource);
         bool leaves = configured && configured->may.promoted_max > 0 &&
                       after.find(cluster::assignment_key{key.resource}) && !belongs_on(after, key.resource.text, key.node);
         if (leaves || std::holds_alternative<cluster::stop_failed>(h.value.now))
           given_up_.insert({key.resource.text, machine_of(key.node)});
+        if (std::holds_alternative<cluster::stop_failed>(h.value.now))
+          unstopped_.insert({key.resource.text, machine_of(key.node)});
       }
     }
     if (const auto* r = std::get_if<command::report>(&what.what))
@@ -126,10 +129,20 @@ private:
     }
     std::erase_if(waiting_, [&](auto& w) {
       if (w.second.due >= now) return false;
+      if (waits_for_failed_stop(w.first, w.second.where)) return true;
       report(now, "I8",
              fmt::format("{} {} on n{} at {} and nothing was done about it", w.first, w.second.how,
                          w.second.where.value + 1, show_time(w.second.at)));
       return true;
+    });
+  }
+
+  // What has to stop before it could not, and its node is spared: that is for an operator.
+  [[nodiscard]] bool waits_for_failed_stop(const std::string& slice, machine_index where) const {
+    auto* group = group_of(*configuration(), slice);
+    return std::ranges::any_of(unstopped_, [&](auto& other) {
+      bool of_another_instance = other.second != where && group && group == group_of(*configuration(), other.first);
+      return other.first != slice && !of_another_instance && comes_after(slice, other.first);
     });
   }
 
@@ -161,6 +174,7 @@ private:
   std::set<std::string> directed_;      // whom a directive or a fencing is for
   using instance = std::pair<std::string, machine_index>;
   std::set<instance> given_up_;      // no monitor looks: it could not be stopped, or may be demoted for its stop
+  std::set<instance> unstopped_;     // its stop has failed
   std::set<instance> acted_on_;      // and not reported yet
   std::map<instance, instant> busy_; // an act of it is under way
   std::map<std::string, death> waiting_, unseen_;

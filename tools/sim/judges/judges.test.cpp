@@ -313,6 +313,28 @@ TEST_CASE("I8: nothing is done on a node while the call of a fencing that was ta
   CHECK(c.verdict().empty());
 }
 
+TEST_CASE("I8: what has died waits for a failed stop only if that comes after it") {
+  auto with = cluster::test::three_nodes();
+  with.resources[0].monitors.push_back({10s, 5s, {}, 0});
+  std::string expected;
+  SUBCASE("it does") {
+    with.orders.push_back(
+        {"db", config::action::start, "redis", config::action::start, config::order_kind::mandatory, true});
+  }
+  SUBCASE("it does not") {
+    expected = "I8 db died on n1 at 61.000000s and nothing was done about it";
+  }
+  court c(independence(), with);
+  c.start("db", n1);
+  c.start("redis", n1);
+  c.act(config::action::stop, "redis", "n1");
+  c.done("redis", "n1", act_end::failed);
+  c.truth(truth_kind::service_stopped, n1, "db", "died");
+  c.begins(n1, "db", "monitor-1.1", "monitor");
+  pass(c, 60s);
+  CHECK(c.verdict() == expected);
+}
+
 TEST_CASE("I10 and I11: mailboxes, halts and broken assertions") {
   court busy(bounds());
   busy.judge->actors(instant{1s}, n2, {{"node/ledger", "ledger", 5'001, 0, {}}});
