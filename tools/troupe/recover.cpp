@@ -168,9 +168,11 @@ std::string question(const here& us, const node::estate& e, const std::vector<cl
                   us.who.node.text, e.whose.node.text, e.state.index().value, text_of(e.state.now()));
   for (const auto& g : gone) {
     auto ran = held_by(e, g.node);
-    out += fmt::format(
-        "{} is gone for good, by your word ({}){}\n", g.node.text, g.why,
-        ran.empty() ? "" : ": " + ran + " may start elsewhere at once, if it accepts an operator's word. If it still runs there, it runs twice");
+    out += fmt::format("{} is gone for good, by your word ({}){}\n", g.node.text, g.why,
+                       ran.empty() ? ""
+                                   : ": " + ran +
+                                         " may start elsewhere at once, if it accepts an operator's word. If it still "
+                                         "runs there, it runs twice");
   }
   return out +
          fmt::format("A node that was added after that command, and is not named here, must be wiped as well.\n"

@@ -23,7 +23,7 @@ struct seen_troubles {                                     // why; empty: all is
   fencing::device_troubles devices;
   std::string history;
   std::string no_commands;
-  node_name leader{}, relay{}; // the one is heard only through the other
+  node_name leader{}, relay{};      // the one is heard only through the other
   std::vector<node_name> unheard{}; // voters whom the leader hears, and this one does not
 };
 noted_troubles troubles_of(const node_name& self, const seen_troubles& now);

@@ -8,10 +8,9 @@
 #include "actors/scheduler/engine/scores.hpp"
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
-
-#include <set>
 
 namespace troupe::scheduler {
 
