@@ -125,6 +125,18 @@ TEST_CASE("an act waits for a probe") {
   CHECK(b.ends(exit_of(0)) == "probed started 0; turn back; turn? act");
 }
 
+TEST_CASE("a probe that ends when it is wanted no more does not count for the next one") {
+  bench b;
+  b.w.probe = true;
+  b.want();
+  b.turn(urgency::probe);
+  b.w.probe = false; // an earlier report has come into the log
+  b.want();
+  CHECK(b.ends(exit_of(7)) == "turn back");
+  b.w.probe = true; // a maintenance has ended
+  CHECK(b.want() == "turn? probe");
+}
+
 TEST_CASE("another session: what goes on is ended, never reported, and the new picture comes after it") {
   bench b;
   b.act(12, action::start);

@@ -150,8 +150,8 @@ void lifecycle::act_is_done(const act_job& j, act_end end, const verdict& v, eff
 }
 
 void lifecycle::probe_is_done(finding found, std::int32_t exit_code, effects& out) {
+  if (!wanted_.probe) return; // nobody is told, so it does not count for the next one that is wanted
   probed_ = {wanted_.session, wanted_.how ? wanted_.how->defined_at : log_index{}};
-  if (!wanted_.probe) return;
   out.push_back(tell{command::probed{what_.resource, what_.ordinal, found, exit_code}});
 }
 
