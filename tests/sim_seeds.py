@@ -131,6 +131,7 @@ ONCE_FAILED = [
     ("99601270", "4+always-even", "in a circle of colocations a mere wish kept apart two that must be together"),
     ("99601442", "4+always-even", "what died waited for a later member's failed stop (the judge's error)"),
     ("99401909", "2", "a probe that nobody wanted any more counted for the next one, which was never made"),
+    ("99402359", "2", "after a broken migration both nodes stopped at once, and the source's stop was a migrate_to"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.

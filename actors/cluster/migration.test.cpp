@@ -39,6 +39,7 @@ TEST_CASE("a migration: from one node to the other, both hold it, and there is n
   CHECK(c.places() == "n1 n2> ");
   CHECK(c.start("db", "n3") == refusal::would_run_twice);
   CHECK(c.start("db", "n2") == refusal::would_run_twice); // it has not left yet
+  CHECK(c.stop("db", "n2") == refusal::stale_if);         // it would land after that
   c.done("db", "n1");
   CHECK(c.places() == "n2> ");
   CHECK(c.start("db", "n3") == refusal::would_run_twice);

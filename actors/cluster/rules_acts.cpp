@@ -70,9 +70,19 @@ refusal check_promote(const state& s, const command::act& c, const holder* here)
   return refusal::none;
 }
 
+// The stop on its source hands it over. A good stop on its target would free the place, and it would land there after that.
+bool may_be_on_its_way(const state& s, const command::cell& target) {
+  bool leaves = false;
+  for_each_holder_of(s, target.resource, [&](const holder_key& key, const holder& h) {
+    leaves = leaves || (key.node != target.node && h.open);
+  });
+  return leaves;
+}
+
 // Two nodes hold it from then on, whatever becomes of it: so there is room for no third.
 refusal check_stop(const state& s, const command::act& c, const holder* here) {
   if (!here) return refusal::not_held;
+  if (arrives(*here) && may_be_on_its_way(s, c.at)) return refusal::stale_if;
   auto to = destination_of(c);
   if (!to) return refusal::none;
   auto* m = member_of(s, *to);

@@ -115,7 +115,7 @@ void node_view::row(const cluster::row_change<cluster::holder_key>& c) {
 void node_view::handed_over(const cluster::row_change<cluster::holder_key>& c) {
   if (auto* h = c.now ? nullptr : held({c.key.resource, 0}); h && cluster::arrives(*h))
     comes_from_.try_emplace(c.key.resource, c.key.node);
-  bool arrives = c.now && cluster::arrives(c.now->value);
+  bool arrives = c.now && cluster::arrives(c.now->value) && !c.now->value.open; // not where it is being stopped
   auto known = arrives_at_.find(c.key.resource);
   bool there = known != arrives_at_.end() && known->second == c.key.node;
   if (arrives == there) return;

@@ -399,4 +399,27 @@ TEST_CASE("a round of notices: each stage is asked for once, of us, in our sessi
   CHECK(f.changes() == "redis: watch-promoted");
 }
 
+TEST_CASE("nothing is handed to a node where it is being stopped") {
+  auto c = cluster::test::three_nodes();
+  c.resources[0].migrate = std::chrono::minutes{5};
+  script s(c);
+  s.assemble();
+  s.run("db", "n1");
+  auto goes_to = [&] {
+    node_view view{node_name{"n1"}, boot_id{mark(1)}};
+    view.take(s.s);
+    view.session_is(s.session("n1"));
+    return view.changes().at(0).now.to;
+  };
+  const node_name n2{"n2"};
+  REQUIRE(s.act(action::stop, "db", "n1", {{command::relies_on::what::cell, resource_name{"db"}, 0, n2, {}}}) ==
+          refusal::none);
+  CHECK(goes_to() == n2);
+  s.join("n1"); // its daemon has started anew, and that act is over
+  s.probe("n1", "db", command::finding::started);
+  REQUIRE(s.stop("db", "n2") == refusal::none);
+  REQUIRE(s.stop("db", "n1") == refusal::none);
+  CHECK(goes_to().empty());
+}
+
 } // namespace troupe::resource::view_test

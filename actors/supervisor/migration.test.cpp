@@ -38,6 +38,16 @@ TEST_CASE("a migration: it leaves, and when it has left the other node looks whe
     std::sort(all.begin(), all.end() - 1);
     CHECK(all == lines{"stop vm n1", "stop vm n2", "start vm n2"});
   }
+  SUBCASE("its daemon starts anew, and finds it still there: the target is cleared before it is tried again") {
+    c.join("n1");
+    c.note();
+    c.probe("n1", "vm", command::finding::started);
+    c.note();
+    CHECK(c.go() == lines{"stop vm n2"});
+    c.end("vm", "n2");
+    CHECK(c.go() == lines{"stop vm n1"});
+    CHECK(cluster::arrival_of(c.s, resource_name{"vm"}).has_value());
+  }
   SUBCASE("the node that it leaves is lost: the other one waits for the proof") {
     c.tell(&script::lose, "n1");
     CHECK(c.go().empty());

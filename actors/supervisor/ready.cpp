@@ -74,7 +74,15 @@ private:
     if (auto w = sees_.node_waits(at, stray)) return out_.waits.push_back(*w);
     if (auto* stuck = std::get_if<cluster::stop_failed>(&h.now); stuck && sees_.failures(r_, key.node) > 0)
       return hold_on(at, stuck->instead == config::consequence::usual ? hold::failed_stop : hold::not_touched);
+    if (auto target = good || stray ? std::nullopt : broken_off_on()) return hold_on(at, hold::active_elsewhere, *target);
     good ? change_role(at, h) : bring_down(at, h, stray);
+  }
+
+  // A migration that was broken off is ended on its target first. Then it can be tried again, whichever stop is quicker.
+  [[nodiscard]] std::optional<node_name> broken_off_on() {
+    auto to = cluster::arrival_of(s_, r_);
+    if (!to || !cluster::acting_session(s_, to->node) || !sees_.managed(r_, to->node)) return std::nullopt;
+    return sees_.node_waits({r_, 0, to->node}) ? std::nullopt : std::optional(to->node);
   }
 
   [[nodiscard]] bool fits(const cell& at, const cluster::holder& h) const {
