@@ -132,6 +132,7 @@ ONCE_FAILED = [
     ("99601442", "4+always-even", "what died waited for a later member's failed stop (the judge's error)"),
     ("99401909", "2", "a probe that nobody wanted any more counted for the next one, which was never made"),
     ("99402359", "2", "after a broken migration both nodes stopped at once, and the source's stop was a migrate_to"),
+    ("99503120", "3+witness", "a notice waited behind all acts of its node, and its instance's monitor behind it"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.
@@ -161,7 +162,7 @@ PLANTED = {
     "ignore-orders": "2",
     "failed-is-off": "19",
     "ring-while-waiting": "1",
-    "forget-promise": "43",
+    "forget-promise": "6",
     "tell-first-finding": "27",
     "proof-by-name": "86",
     "no-late-margin": "2",

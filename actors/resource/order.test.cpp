@@ -71,6 +71,23 @@ TEST_CASE("turns: while acts take all places, monitors go on, one at a time") {
   CHECK(names(t.next(true)) == "e");
 }
 
+TEST_CASE("turns: while acts take all places, notices go on, one at a time") {
+  turnstile t(4);
+  for (auto each : {"a", "b", "c", "d", "e"}) t.ask(named(each), urgency::act);
+  for (auto each : {"n0", "n1"}) t.ask(named(each), urgency::notice);
+  CHECK(names(t.next(true)) == "a b c d n0");
+  t.give_back(named("n0"));
+  CHECK(names(t.next(true)) == "n1");
+}
+
+TEST_CASE("turns: not even the first notice takes the last place of acts") {
+  turnstile t(4);
+  for (auto each : {"p0", "p1", "p2"}) t.ask(named(each), urgency::probe);
+  CHECK(names(t.next(true)) == "p0 p1 p2");
+  t.ask(named("n"), urgency::notice);
+  CHECK(names(t.next(true)) == "");
+}
+
 TEST_CASE("turns: monitors take half of the places, with probes three quarters; acts find the rest") {
   turnstile t(8);
   for (int i = 0; i < 8; ++i) t.ask(named("m" + std::to_string(i)), urgency::monitor);

@@ -40,10 +40,12 @@ std::size_t turnstile::count(urgency how) const {
       std::count_if(given_.begin(), given_.end(), [&](auto& g) { return g.second == how; }));
 }
 
-// Monitors take half of the places at most, all but acts together three quarters. The first monitor needs none.
+// Monitors take half of the places at most, all but acts together three quarters. The first monitor needs none,
+// and the first notice none that acts have taken.
 bool turnstile::room_for(urgency how) const {
   if (how == urgency::monitor && count(urgency::monitor) == 0) return true;
-  if (given_.size() >= at_once_) return false;
+  bool first_notice = how == urgency::notice && count(urgency::notice) == 0;
+  if (given_.size() >= at_once_ && !first_notice) return false;
   if (how == urgency::act) return true;
   if (how == urgency::monitor && count(urgency::monitor) >= at_once_ / 2) return false;
   return given_.size() - count(urgency::act) < at_once_ * 3 / 4;

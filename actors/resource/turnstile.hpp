@@ -5,7 +5,8 @@
 // All others leave room for acts, because a monitor that hangs holds its place until its timeout, and no recovery may
 // wait for that. Some places go to monitors before any probe: else nobody would look after what runs while thousands
 // are looked for. And one monitor may run even when all places are taken: slow starts can hold them for minutes, and
-// a death would go unseen for as long. Within one urgency: first come, first served.
+// a death would go unseen for as long. So may one notice: acts on other nodes wait for it, and so do the monitors of the
+// instance that is to be told. Within one urgency: first come, first served.
 // Acts can be held back: while no leader is heard none begins.
 #pragma once
 
