@@ -138,6 +138,8 @@ void world::heal() {
     bend_clock(m, 0);
     restore_power(m);
     machines_[i]->processes.come_loose();
+    // Leaving may take most of the quiet time; no absence begins in that.
+    if (auto& away = machines_[i]->stays_away) away = std::min<duration>(*away, std::chrono::seconds{1});
   }
 }
 
