@@ -211,7 +211,7 @@ std::string_view name_of(node_use u) {
   switch (u) {
   case node_use::candidate: return "joined";
   case node_use::keeps_only: return "expected back, gets nothing new";
-  case node_use::resting: return "was lost three times within an hour, gets what has no other place";
+  case node_use::resting: return "lost three times within an hour, gets what has no other place";
   case node_use::gated: return "gets nothing new yet: a fencing of it may still land";
   case node_use::standby: return "standby";
   case node_use::emptied: return "its machine is to be stopped, or does not run";

@@ -27,6 +27,11 @@ TEST_CASE("a witness gets nothing, also where a clone is everywhere, or somethin
   CHECK(w.why("db").nodes[2].out == ruled_out::by_use);
 }
 
+TEST_CASE("what is said of a node fits into an answer") {
+  for (auto u = node_use::candidate; u <= node_use::witness; u = static_cast<node_use>(static_cast<int>(u) + 1))
+    CHECK_MESSAGE(name_of(u).size() <= config::max_name, std::string(name_of(u)));
+}
+
 TEST_CASE("a node that was lost too often gets only what has no other place, and keeps what it has") {
   world w(cluster_of(3, {plain("db"), plain("only"), cloned("everywhere")}));
   for (int boot = 2; boot <= 4; ++boot) {
