@@ -177,15 +177,6 @@ void add_wait(const console::cluster_status& c, const console::wait_line& w, sen
           lifts.empty() ? "start it by hand" : fmt::format("start it by hand, or `{}`", lifts));
 }
 
-// Nothing is assigned to it and nothing waits, so no other line would tell. Its node may have stopped it, when cut off.
-void add_if_down_in_maintenance(const console::cluster_status& c, const service_line& s, sentences& say) {
-  auto is_its = [&](auto& line) { return line.resource == s.resource; };
-  if (c.left_out > 0 || std::ranges::any_of(c.waits, is_its) || std::ranges::any_of(c.holders, is_its)) return;
-  if (auto lifts = end_of_maintenance(c, {.resource = s.resource}); !lifts.empty())
-    say.add(s.resource.text + " does not run, and nobody starts it, as it is in maintenance",
-            fmt::format("start it by hand, or `{}`", lifts));
-}
-
 void states(const console::cluster_status& c, std::vector<console::finding>& out) {
   sentences say(out);
   for (auto& s : c.services) {
@@ -197,7 +188,6 @@ void states(const console::cluster_status& c, std::vector<console::finding>& out
     if (s.now == service_state::not_placed)
       say.add(name + " has no place yet: the leader decides when all nodes have been seen and have looked for it");
     if (s.now == service_state::due) due(c, s, say);
-    if (s.now == service_state::left_alone) add_if_down_in_maintenance(c, s, say);
   }
   for (auto& w : c.waits) add_wait(c, w, say);
   for (auto& d : c.directives)

@@ -553,10 +553,6 @@ TEST_CASE("what has died in maintenance says so, and how to end it") {
   CHECK(concerns(s) == std::vector<std::string>{"db on n2 is left alone"});
   c.holders.erase(c.holders.begin());
   CHECK(concerns(s).front().starts_with("db on n2 does not run, and nobody starts it, as it is in maintenance: "));
-  c.waits.clear(); // it is assigned nowhere
-  c.services = {service("db", {}, console::service_state::left_alone)};
-  CHECK(concerns(s) == std::vector<std::string>{"db does not run, and nobody starts it, as it is in maintenance: start "
-                                                "it by hand, or `troupe maintenance off db`"});
 }
 
 TEST_CASE("what this node has told the others is told once") {

@@ -50,6 +50,7 @@ public:
     gates();
     rests();
     locks();
+    down_in_maintenance();
     troubles();
     tickets();
     unguarded();
@@ -83,6 +84,30 @@ private:
     for (auto& [node, names] : waiting)
       say(fmt::format("down until {} is back, or shutdown-lock is over: {}", node.text, listed(names)),
           fmt::format("`troupe start NAME` starts one elsewhere now, `troupe standby {}` all", node.text));
+  }
+
+  // Nothing is assigned to it and nothing waits, so no other line would tell. Mostly that is the operator's doing, who
+  // added or stopped it. But what accepts a watchdog's proof its node stops unasked, when it is cut off.
+  void down_in_maintenance() {
+    std::set<resource_name> waiting;
+    for (auto& w : out_.waits) waiting.insert(w.resource);
+    std::map<std::pair<severity, std::string>, std::vector<std::string>> down; // by the subject of the maintenance
+    for (auto& line : out_.services) {
+      bool told = line.now != service_state::left_alone || waiting.contains(line.resource);
+      if (told || !line.places.empty() || cluster::may_be_active(s_, line.resource).active > 0) continue;
+      std::array subjects{std::string{}, line.group, line.resource.text};
+      auto subject = std::ranges::find_if(subjects, [&](auto& of) {
+        return s_.find(cluster::directive_key{directive_kind::maintenance, of}) != nullptr;
+      });
+      if (subject == subjects.end()) continue;
+      auto* d = cluster::definition_of(s_, line.resource, cluster::standing_of(s_, line.resource)->defined_at);
+      auto how = d->accepts.contains(config::proof_kind::watchdog) ? severity::pending : severity::remark;
+      down[{how, *subject}].push_back(line.resource.text);
+    }
+    for (auto& [of, names] : down)
+      say(listed(names) + (names.size() == 1 ? " does not run, and nobody starts it, as it is in maintenance"
+                                             : " do not run, and nobody starts them, as they are in maintenance"),
+          fmt::format("start by hand, or `{}`", lifting(directive_kind::maintenance, of.second)), of.first);
   }
 
   void recovered() {

@@ -1,6 +1,7 @@
 #include "actors/console/inquiry/weakness.hpp"
 
 #include "actors/cluster/storage_script.hpp"
+#include "actors/console/inquiry/services.hpp"
 #include "messages/ticket.hpp"
 
 #include <doctest/doctest.h>
@@ -242,6 +243,29 @@ TEST_CASE("what no device can free is named beside the devices") {
   c.fencing = config::fencing_policy::devices;
   c.resources[0].accepts = {config::proof_kind::operator_word};
   CHECK(shop(c).told() == lines{"no fence device's word is accepted by db: that waits when its node is lost"});
+}
+
+TEST_CASE("what is down in maintenance is told, and pending only if its node may have stopped it unasked") {
+  auto told = [](const config::cluster& c) {
+    script run(c);
+    for (auto name : {"n1", "n2", "n3"}) {
+      run.join(name);
+      run.probe(name, "db");
+    }
+    REQUIRE(run.operator_says(command::directive{.kind = directive_kind::maintenance, .subject = "db"}) ==
+            refusal::none);
+    cluster_status out;
+    add_services(out, run.s, run.clock);
+    add_weaknesses(out, run.s, run.clock);
+    return out.findings;
+  };
+  finding down{"db does not run, and nobody starts it, as it is in maintenance",
+               "start by hand, or `troupe maintenance off db`", severity::remark};
+  auto c = shop::only_db();
+  CHECK(told(c) == std::vector{down});
+  c.resources[0].accepts.insert(config::proof_kind::watchdog);
+  down.how = severity::pending;
+  CHECK(told(c) == std::vector{down});
 }
 
 TEST_CASE("a cut link to the leader is told on one word, and one between followers on that of both") {
