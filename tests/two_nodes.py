@@ -10,6 +10,7 @@ import re
 import signal
 import subprocess
 import sys
+import threading
 import time
 
 SOURCE = pathlib.Path(__file__).resolve().parents[1]
@@ -187,6 +188,38 @@ def test_the_link_is_cut(c):
     assert shots(c) == [rest], shots(c)
     assert c.run_log.starts("db") == ["n1"], c.run_log.starts("db")
     c.wait("how long that took is noted", lambda: "slowest-off" in c[rest].troupe("attributes").out)
+
+
+def test_the_shot_lands_after_the_link_is_back(c):
+    """Its target gets nothing to do meanwhile, and not the only vote either: somebody has to switch it on again."""
+    start(c, on="n1", action="reboot", no_quorum="freeze", late_margin="3s")
+    c["n1"].order("move", "site", "n1")
+    asked, lands, at_once = threading.Event(), threading.Event(), c.power.act
+
+    def slow_board(action, plug):
+        if action == "off":
+            asked.set()
+            lands.wait(120)
+        return at_once(action, plug)
+
+    def words():
+        return c["n1"].troupe("history").out.count("given while the voters were split, may still land")
+
+    c.power.act = slow_board
+    try:
+        c["n2"].cable.cut()
+        c.wait("n1 shoots", asked.is_set)
+        c["n2"].cable.mend()
+        c.wait("status says so", lambda: "n2 gets nothing to do" in str(c["n2"].says()["pending"]))
+        c["n1"].troupe("leave", "--wait", "1")
+        c.wait("n1 leaves", lambda: "n1 leaves" in str(c["n2"].says()["pending"]))
+        before = words()
+        c.wait("for longer than late-margin", lambda: words() > before + 3)
+        assert "n2" not in c.run_log.starts("db") and voters(c["n1"]) == {"n1", "n2"}
+    finally:
+        lands.set()
+    c.wait("n2 is back, and has it all", lambda: c["n2"].machine.boots == 2 and c["n2"].status()
+           and voters(c["n2"]) == {"n2"} and where(c, c["n2"]) == ["n2"])
 
 
 def test_work_on_the_network(c):

@@ -2,6 +2,7 @@
 
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/command_codec.hpp"
+#include "messages/late_shot.hpp"
 
 #include <fmt/format.h>
 
@@ -65,7 +66,9 @@ struct news::maker {
   void operator()(const command::node_lost& c) {
     add_node(c.node, "lost", with_note(c.node.text + " is lost", c.evidence));
   }
-  void operator()(const command::fence_failed& c) { add_fencing(c.target, false, c.note); }
+  void operator()(const command::fence_failed& c) {
+    if (!command::is_late_shot(c)) add_fencing(c.target, false, c.note);
+  }
   void operator()(const command::fence_proof& c) {
     if (c.kind != config::proof_kind::assumed) return add_fencing(c.target, true, c.note);
     add_node(c.target, "lost", c.target.text + " is taken for dead, without a proof: fencing is off");

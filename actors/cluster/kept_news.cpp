@@ -3,6 +3,7 @@
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "messages/command_codec.hpp"
+#include "messages/late_shot.hpp"
 #include "messages/secret_reference.hpp"
 #include "messages/storage_fencing.hpp"
 
@@ -21,7 +22,8 @@ std::optional<alert_event> kind_of(const command::body& what) {
   if (std::holds_alternative<command::node_joined>(what) || std::holds_alternative<command::node_left>(what) ||
       std::holds_alternative<command::node_lost>(what))
     return alert_event::node;
-  if (std::holds_alternative<command::fence_failed>(what) || std::holds_alternative<command::fence_proof>(what))
+  auto* failed = std::get_if<command::fence_failed>(&what);
+  if ((failed && !command::is_late_shot(*failed)) || std::holds_alternative<command::fence_proof>(what))
     return alert_event::fencing;
   if (std::holds_alternative<command::report>(what)) return alert_event::resource;
   if (std::holds_alternative<command::attributes>(what)) return alert_event::attribute;

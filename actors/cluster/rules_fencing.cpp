@@ -6,6 +6,7 @@
 #include "actors/cluster/left_over.hpp"
 #include "actors/cluster/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "messages/late_shot.hpp"
 #include "messages/level.hpp"
 
 #include <algorithm>
@@ -151,11 +152,17 @@ void effect(transaction& t, const provenance&, const command::fence_attempt& c) 
 
 refusal check(const state& s, const provenance&, const command::fence_failed& c) {
   if (c.note.size() > command::max_note) return refusal::too_large;
+  if (command::is_late_shot(c) && s.constitution().level >= level_of_kinds)
+    return member_of(s, c.target) ? refusal::none : refusal::unknown_node;
   auto* open = open_attempt(s, c.target);
   return open && open->id == c.attempt ? refusal::none : refusal::attempt_closed;
 }
 
 void effect(transaction& t, const provenance& from, const command::fence_failed& c) {
+  if (command::is_late_shot(c)) {
+    auto opens = t.now().now() + std::chrono::ceil<std::chrono::milliseconds>(t.now().config().value.late_margin);
+    return t.update(member_key{c.target}, [&](member& m) { m.acts_from = std::max(m.acts_from, opens); });
+  }
   bool its_own = from.by.node == open_attempt(t.now(), c.target)->executor;
   end_attempt(t, c.target, attempt::end::failed, c.note,
               its_own ? device_call::has_ended : device_call::may_go_on);

@@ -6,6 +6,7 @@
 #include "actors/fencing/fencing_split.hpp"
 #include "actors/fencing/slowest_off.hpp"
 #include "agents/alert/call.hpp"
+#include "messages/late_shot.hpp"
 #include "messages/node_kinds.hpp"
 
 #include <fmt/format.h>
@@ -145,6 +146,8 @@ const node_name& target_of(const command::command& c) {
 
 void heard(fencing_actor* self, const command::command& said, const outcome& answer) {
   if (std::holds_alternative<command::node_lost>(said.what)) return; // if it is refused, the leader was faster
+  const auto* failed = std::get_if<command::fence_failed>(&said.what);
+  if (failed != nullptr && command::is_late_shot(*failed)) return;
   const auto* proof = std::get_if<command::fence_proof>(&said.what);
   bool storage = proof != nullptr && proof->kind == config::proof_kind::storage;
   auto what = proof ? fmt::format("{} is {}", target_of(said).text, storage ? "shut out of the storage" : "proved dead")

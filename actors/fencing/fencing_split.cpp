@@ -3,6 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/fencing/precedence.hpp"
 #include "actors/fencing/slowest_off.hpp"
+#include "messages/late_shot.hpp"
 #include "messages/storage_fencing.hpp"
 
 #include <fmt/format.h>
@@ -19,6 +20,14 @@ void do_for_half(fencing_actor* self, const split_duties::proved& p) {
 
 void do_for_half(fencing_actor* self, const split_duties::gave_up& g) {
   self->send(self->state.set.replica, consensus::no_proof{g.round});
+}
+
+void do_for_half(fencing_actor* self, const split_duties::may_land& m) {
+  command::command c;
+  c.from.why = reason::result;
+  c.from.by.node = self->state.set.self;
+  c.what = command::late_shot_at(m.target);
+  carry_out(self, duties::outputs{duties::say{std::move(c)}});
 }
 
 // Orders, withdrawals and remarks are those of an attempt in the log.
@@ -72,6 +81,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   // What was said meanwhile lies unread if we stood still: it is read long before half of `tolerate` is over.
   r.shoot_from = std::max(sought.heard + state.timers.lost_if_suspected, now + state.timers.tolerate / 2);
   r.only_reads = !ordered && holds_fire(s, state.set.self);
+  r.late_margin = s.config().value.late_margin;
   r.turn = turn_to_shoot(s, ours, sought.others, sought.behind);
   r.turn_lasts = slowest_off(s) + state.timers.tolerate / 2; // the halves do not begin to count in the same moment
   remark_on(self, false,

@@ -33,8 +33,27 @@ split_duties::outputs split_duties::begin(instant now, round r) {
     w.pause = first_split_pause;
     take_level(now, w, 0, out);
   }
+  tell_of_shots(now, out);
   restore(out);
   return out;
+}
+
+void split_duties::tell_of_shots(instant now, outputs& out) {
+  for (auto at = shots_.begin(); at != shots_.end();) {
+    auto& [target, s] = *at;
+    auto is_its_call = [&of = target](const work& w) { return w.what.target == of && w.shoots && busy(w); };
+    if (boot_of(target)) { // this round wants it dead as well
+      s.tell_at.reset();
+    } else if (!std::ranges::any_of(old_ones_, is_its_call)) {
+      if (now < s.ended + s.margin) out.emplace_back(may_land{target});
+      at = shots_.erase(at);
+      continue;
+    } else if (now >= s.tell_at.value_or(now)) {
+      out.emplace_back(may_land{target});
+      s.tell_at = now + std::max(s.margin / 2, least_between_words);
+    }
+    ++at;
+  }
 }
 
 // Not what the present round wants dead, and not before the calls of earlier ones are over: an `off` may still land.
@@ -88,6 +107,7 @@ void split_duties::take_level(instant now, work& w, std::uint32_t after, outputs
 void split_duties::order_all(instant now, work& w, aim what, phase at, outputs& out) {
   w.at = at;
   w.since = now;
+  w.shoots = what == aim::off;
   for (auto& [name, p] : w.parts) {
     if (!p.proves) continue;
     p.outstanding = true;
@@ -109,11 +129,14 @@ split_duties::outputs split_duties::over(instant now, const device_name& device,
     auto has_it = [&](const config::fence_device& d) { return d.name == device && d.reboot; };
     if (how.what.what == aim::off && how.called && std::ranges::any_of(w->what.devices, has_it))
       gone_off_[w->what.target].insert(device);
+    if (auto s = shots_.find(w->what.target); s != shots_.end() && how.what.what == aim::off && how.called)
+      s->second.ended = now;
     if (busy(*w)) return out;
     if (all == &works_) {
       all_over(now, *w, out);
     } else {
       old_ones_.erase(w);
+      tell_of_shots(now, out);
       restore(out);
     }
     return out;
@@ -132,6 +155,7 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
     return order_all(now, w, aim::confirm_off, phase::confirming, out);
   if (reached) {
     w.at = phase::proved;
+    shots_.erase(w.what.target);
     out.emplace_back(duties::remark{false, fmt::format("{} is off", w.what.target.text)});
     out.emplace_back(proved{round_.number, w.what.target});
     return;
@@ -181,6 +205,7 @@ void split_duties::shoot(instant now, work& w, outputs& out) {
   out.emplace_back(duties::remark{
       true, fmt::format("switches {} off: it is silent, half of the voters with it, and not known to be off",
                         w.what.target.text)});
+  shots_[w.what.target].margin = round_.late_margin;
   order_all(now, w, aim::off, phase::off, out);
 }
 
@@ -191,6 +216,7 @@ split_duties::outputs split_duties::tick(instant now) {
     if (w.at == phase::waiting && now >= w.again_at) order_all(now, w, aim::confirm_off, phase::reading, out);
     if (w.at == phase::pausing && now >= w.again_at) take_level(now, w, 0, out);
   }
+  tell_of_shots(now, out);
   return out;
 }
 
@@ -201,6 +227,8 @@ std::optional<instant> split_duties::next_deadline() const {
     auto due = w.at == phase::waiting ? std::min(may_shoot(w), w.again_at) : w.again_at;
     at = at ? std::min(*at, due) : due;
   }
+  for (const auto& [target, s] : shots_)
+    if (s.tell_at) at = std::min(at.value_or(*s.tell_at), *s.tell_at);
   return at;
 }
 

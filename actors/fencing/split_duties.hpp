@@ -12,7 +12,8 @@
 //
 // A round that ends, because it was won or because a voter of the other half was heard, ends its calls. What may have
 // gone off by them is switched on again, unless the next round wants it dead as well. The attempt in the log that
-// follows a round that was won is told which boot was off, and asks nobody a second time.
+// follows a round that was won is told which boot was off, and asks nobody a second time. Of an `off` that has proved
+// nothing the log is told, for as long as it may still land (messages/late_shot.hpp).
 //
 // After all levels have failed there is a pause. From then on nobody holds on to what runs here for the sake of a proof
 // (seeks()): the policy `no-quorum` counts.
@@ -29,6 +30,7 @@ inline constexpr int off_by_readings = 4;                              // and so
 inline constexpr duration read_again = std::chrono::seconds{5};        // while others have their turn
 inline constexpr duration first_split_pause = std::chrono::seconds{2}; // after every level has failed; doubles
 inline constexpr duration longest_split_pause = std::chrono::minutes{1};
+inline constexpr duration least_between_words = std::chrono::milliseconds{500}; // that an `off` may still land
 
 class split_duties {
 public:
@@ -44,6 +46,7 @@ public:
     int turn = 0;            // so many come before ours
     duration turn_lasts{};   // at least
     bool only_reads = false; // nothing is switched off, however long the silence lasts
+    duration late_margin{};  // for so long after its call an `off` may land
   };
 
   // --- outputs ---
@@ -56,7 +59,11 @@ public:
     std::uint64_t round = 0;
     bool operator==(const gave_up&) const = default;
   };
-  using output = std::variant<duties::order, duties::withdraw, duties::remark, proved, gave_up>;
+  struct may_land { // an `off` for one who is not wanted dead any more; into the log
+    node_name target;
+    bool operator==(const may_land&) const = default;
+  };
+  using output = std::variant<duties::order, duties::withdraw, duties::remark, proved, gave_up, may_land>;
   using outputs = std::vector<output>;
 
   outputs begin(instant now, round r);                                       // ends the one before
@@ -94,6 +101,12 @@ private:
     instant spared_until{};
     instant again_at{}; // its power is read
     duration pause{};
+    bool shoots = false; // its last order was `off`
+  };
+  struct shot { // that has proved nothing
+    duration margin{};
+    instant ended{};                  // its last call
+    std::optional<instant> tell_at{}; // again
   };
 
   void take_level(instant now, work& w, std::uint32_t after, outputs& out);
@@ -102,6 +115,7 @@ private:
   void wait_for_turn(instant now, work& w, outputs& out);
   void shoot(instant now, work& w, outputs& out);
   void restore(outputs& out);
+  void tell_of_shots(instant now, outputs& out);
   [[nodiscard]] instant may_shoot(const work& w) const;
   [[nodiscard]] std::string wait_text(instant now, const work& w) const;
   static bool busy(const work& w);
@@ -111,6 +125,7 @@ private:
   std::vector<work> works_;    // of the round
   std::vector<work> old_ones_; // of rounds before, until their calls are over; and what comes on again
   std::map<node_name, std::set<device_name>> gone_off_; // perhaps, and is to come on again
+  std::map<node_name, shot> shots_;
   std::map<device_name, std::string> failures_;
   bool given_up_ = false;
 };

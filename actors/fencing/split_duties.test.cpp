@@ -27,6 +27,7 @@ struct scene {
   }
   void round(std::uint64_t number, bool second = false) {
     split_duties::round r{number, {}, now + seconds{2}, second ? 1 : 0};
+    r.late_margin = seconds{10};
     if (number != 0) r.targets.push_back({node_name{"n2"}, log_index{5}, all});
     see(mine.begin(now, std::move(r)));
   }
@@ -41,6 +42,8 @@ struct scene {
         said += "PROVED(" + std::to_string(p->round) + ") ";
       } else if (std::holds_alternative<split_duties::gave_up>(each)) {
         said += "GAVE_UP ";
+      } else if (std::holds_alternative<split_duties::may_land>(each)) {
+        ++may_land;
       }
     }
   }
@@ -59,6 +62,7 @@ struct scene {
   split_duties mine;
   job last;
   std::string said;
+  int may_land = 0; // so often the log was told
 };
 
 } // namespace
@@ -141,6 +145,49 @@ TEST_CASE("a host that answers is spared for as long as its daemon may be away")
   CHECK(c.take() == "");
   c.pass(seconds{1});
   CHECK(c.take() == "off:ipmi ");
+}
+
+TEST_CASE("the log is told of an off that has proved nothing, for as long as it may land") {
+  scene c({device("ipmi")});
+  c.over("ipmi", false);
+  SUBCASE("none was given") {
+    c.round(0);
+    CHECK(c.may_land == 0);
+  }
+  SUBCASE("it has proved a death") {
+    c.pass(seconds{2});
+    c.over("ipmi", true);
+    c.round(0);
+    CHECK(c.may_land == 0);
+  }
+  SUBCASE("it has failed") {
+    c.pass(seconds{2});
+    c.over("ipmi", false);
+    bool long_ago = false;
+    SUBCASE("just now") {}
+    SUBCASE("long ago") {
+      long_ago = true;
+      c.now += seconds{10};
+    }
+    c.round(0);
+    CHECK(c.may_land == (long_ago ? 0 : 1));
+    CHECK(!c.mine.next_deadline());
+  }
+  SUBCASE("its call goes on, through another round") {
+    c.pass(seconds{2});
+    auto off = c.last;
+    c.round(8);
+    CHECK(c.may_land == 0);
+    c.round(0);
+    CHECK(c.may_land == 1);
+    CHECK(c.mine.next_deadline() == c.now + seconds{5});
+    c.pass(seconds{5});
+    CHECK(c.may_land == 2);
+    c.last = off;
+    c.over("ipmi", false);
+    CHECK(c.may_land == 3);
+    CHECK(!c.mine.next_deadline());
+  }
 }
 
 TEST_CASE("two supplies are off at the same moment, or nothing is proved") {

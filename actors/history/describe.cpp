@@ -1,5 +1,6 @@
 #include "actors/history/describe.hpp"
 
+#include "messages/late_shot.hpp"
 #include "messages/migration.hpp"
 #include "messages/promotion.hpp"
 #include "messages/secret_reference.hpp"
@@ -97,6 +98,8 @@ struct teller {
     return fmt::format("fencing of {} by {}, level {}", c.target.text, c.executor.text, c.level);
   }
   std::string operator()(const command::fence_failed& c) {
+    if (command::is_late_shot(c))
+      return fmt::format("an off for {}, given while the voters were split, may still land", c.target.text);
     return with_note(fmt::format("fencing of {} failed", c.target.text), c.note);
   }
   std::string operator()(const command::fence_proof& c) {
@@ -186,7 +189,9 @@ struct causes_of {
   }
   void operator()(const command::withdraw& c) { out.push_back(c.act); }
   void operator()(const command::notice_turned& c) { out.push_back(c.round); }
-  void operator()(const command::fence_failed& c) { out.push_back(c.attempt); }
+  void operator()(const command::fence_failed& c) {
+    if (!command::is_late_shot(c)) out.push_back(c.attempt);
+  }
   void operator()(const command::fence_proof& c) { out.push_back(c.attempt); }
   template <class Other>
   void operator()(const Other&) {}

@@ -209,6 +209,12 @@ bool concerns_voters(const cluster::delta& d) {
   });
 }
 
+// He may wait for the other one's gate, which opens with time alone.
+bool one_of_two_leaves(const cluster::state& s) {
+  auto& voters = s.constitution().voters;
+  return voters.size() == 2 && std::ranges::any_of(voters, [&](auto& v) { return cluster::leaves_alone(s, v.node); });
+}
+
 void elect(director_actor* self, const consensus::contact_list& c) {
   auto& state = self->state;
   auto& present = seen(self).constitution().voters;
@@ -312,7 +318,7 @@ void follow(director_actor* self, const cluster::delta_ptr& what) {
   keep_for_planner(self, what);
   state.ready.note(seen(self), d);
   state.places.note(seen(self), d);
-  if (concerns_voters(d)) reconsider_voters(self);
+  if (concerns_voters(d) || one_of_two_leaves(seen(self))) reconsider_voters(self);
   for (auto& told : d.told) on_told(self, told);
 }
 

@@ -32,7 +32,11 @@ static void let_one_go(const cluster::state& s, const std::vector<voter>& presen
     bool leaves = cluster::leaves_alone(s, v->node) || is_detached(s, v->node);
     if (leaves && (gone == next.end() || find(present, v->node) == nullptr)) gone = v;
   }
-  if (gone != next.end()) next.erase(gone);
+  if (gone == next.end()) return;
+  // Not to one alone who may still be shot [K7]: nobody would be left to switch him on. Who is here waits for that.
+  auto is_gated = [&](const voter& v) { return &v != &*gone && s.now() < cluster::member_of(s, v.node)->acts_from; };
+  if (next.size() == 2 && next == present && !is_detached(s, gone->node) && std::ranges::any_of(next, is_gated)) return;
+  next.erase(gone);
 }
 
 // Silence is no proof of death, and nothing else proves a witness dead. So while there is a majority it goes, where half of

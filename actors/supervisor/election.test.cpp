@@ -1,6 +1,7 @@
 #include "actors/supervisor/election.hpp"
 
 #include "actors/cluster/script.hpp"
+#include "messages/late_shot.hpp"
 
 #include <doctest/doctest.h>
 
@@ -188,6 +189,19 @@ TEST_CASE("who leaves in order gives up his vote first, where the others bear no
   auto d = cluster_of({"n1", "n2", "n3"});
   REQUIRE(d.say(own_standby("n2"), "n2") == refusal::none);
   CHECK(wanted_voters(d.s, {}) == formed);
+}
+
+TEST_CASE("of two, nobody leaves his vote to one at whom a shot may still land") {
+  auto c = two_nodes();
+  REQUIRE(c.operator_says(command::voters_elected{{v("n1", 1), v("n2", 2)}}) == refusal::none);
+  REQUIRE(c.say(command::late_shot_at(node_name{"n2"}), "n1") == refusal::none);
+  auto opens = c.s.now() + c.s.config().value.late_margin;
+  CHECK(cluster::member_of(c.s, node_name{"n2"})->acts_from == opens);
+  REQUIRE(c.say(own_standby("n1"), "n1") == refusal::none);
+  CHECK(wanted_voters(c.s, {}) == voters{v("n1", 1), v("n2", 2)});
+  c.clock = cluster::member_of(c.s, node_name{"n2"})->acts_from;
+  REQUIRE(c.say(command::tick{}, "n1") == refusal::none);
+  CHECK(wanted_voters(c.s, {}) == voters{v("n2", 2)});
 }
 
 TEST_CASE("who is away for a planned restart is not elected, although its standby was lifted") {
