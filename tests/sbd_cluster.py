@@ -89,10 +89,11 @@ def test_two_nodes(c: Cluster) -> None:
 
 
 def test_three_nodes_and_a_broken_disk(c: Cluster) -> None:
-    """Of three disks one may fail."""
-    start(c, on="n3")
+    """Of three disks one may fail, and is named."""
     disks.fail(2)
+    start(c, on="n3")
     elsewhere(c, "n3", "db", c["n3"].cable.cut)
+    c.wait("status names it", lambda: f"does without {disks.paths[2]}" in str(c["n1"].says()["pending"]))
 
 
 COUNTS = {"test_two_nodes": (2, 1), "test_three_nodes_and_a_broken_disk": (3, 3)}  # machines, disks

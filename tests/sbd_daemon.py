@@ -86,6 +86,9 @@ def case(count, failing):
             for number in range(count - failing, count):
                 disks.fail(number)
             enough = count - failing > count // 2
+            if enough and failing:
+                found = ask(disks, "monitor", self="n1")
+                check(f"{name}: it is named", found[0] == 0 and found[1].startswith(disks.paths[-1] + ": "), found)
             sent = ask(disks, "off", plug="N1", self="n2")
             check(f"{name}: off", (sent[0] == 0) == enough, sent)
             began = time.monotonic()
@@ -105,6 +108,15 @@ def case(count, failing):
             check(f"{name}: it is on again",
                   wait_for(lambda: ask(disks, "status", plug="n1", rejoin="1") == (0, "Status: ON")),
                   node.log.read_text())
+            with open(disks.paths[0], "r+b", buffering=0) as disk:  # as `sbd message n1 exit` does
+                disk.seek(2 * 512)
+                disk.write(b"\x04n2".ljust(512, b"\0"))
+                os.fsync(disk.fileno())
+            check(f"{name}: the daemon ends in order", wait_for(lambda: "command exit" in node.log.read_text()),
+                  node.log.read_text())
+            sent = ask(disks, "off", plug="n1", self="n2")
+            check(f"{name}: nobody is shot who would not obey", sent[0] == 1 and "told to exit" in sent[1], sent)
+            check(f"{name}: nor proved dead", ask(disks, "status", plug="n1") == (0, "Status: ON"))
         finally:
             if node:
                 node.end()

@@ -61,7 +61,11 @@ void device_work::launch(instant now, std::optional<call>& which, outputs& out) 
 void device_work::conclude(instant now, std::optional<call>& which, const agents::outcome& how, outputs& out) {
   auto over = *std::exchange(which, std::nullopt);
   if (over.what == fence::action::metadata) return described(now, how, out);
-  if (over.what == fence::action::monitor) return checked(now, fence::failure_of(how), out);
+  if (over.what == fence::action::monitor) {
+    auto trouble = fence::failure_of(how);
+    bool tells = trouble.empty() && device_.agent == fence::own_agent;
+    return checked(now, std::move(trouble), out, tells ? std::get<agents::exited>(how).output : std::string());
+  }
   auto& at = std::get<working>(now_);
   carry(now, at.core->answered(now, over.of_core, how), out);
 }
@@ -91,17 +95,18 @@ void device_work::check(instant now, outputs& out) {
   start(now, {.what = fence::action::monitor, .timeout = device_.timeout, .stem = "monitor"}, out);
 }
 
-void device_work::checked(instant now, std::string trouble, outputs& out) {
+void device_work::checked(instant now, std::string trouble, outputs& out, std::string weakness) {
   bool complete = !std::get<checking>(now_).gives_way; // else it is made after the jobs
   now_ = idle{};
   if (complete) {
     bool good = trouble.empty();
-    bool news = good_ != good || trouble_ != trouble;
+    bool news = good_ != good || trouble_ != trouble || weakness_ != weakness;
     good_ = good;
     trouble_ = std::move(trouble);
+    weakness_ = std::move(weakness);
     checked_ = now;
-    check_at_ = now + (good ? check_every : check_again);
-    if (news) out.push_back(health{good, trouble_});
+    check_at_ = now + (device_.agent == fence::own_agent ? check_sbd_every : good ? check_every : check_again);
+    if (news) out.push_back(health{good, trouble_, weakness_});
   }
   go_on(now, out);
 }

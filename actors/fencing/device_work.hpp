@@ -17,7 +17,8 @@
 // and then every check_every, and every check_again while it fails. Rejected: a short interval, as for services. What a
 // check can gain is the time for which a device is broken and nobody knows: with an hour, a node that is lost once a
 // year meets it in one of 8,760 cases, and every node logs in to every device at each check (it asks from where it
-// would shoot). A check gives way: it is ended when a job comes.
+// would shoot). A check gives way: it is ended when a job comes. That of SBD is made every check_sbd_every: it logs in
+// nowhere, and a proof rests on it (obedience.hpp).
 #pragma once
 
 #include "agents/fence/attempt.hpp"
@@ -33,6 +34,7 @@ namespace troupe::fencing {
 
 inline constexpr duration check_every = std::chrono::hours{1};
 inline constexpr duration check_again = std::chrono::minutes{5};
+inline constexpr duration check_sbd_every = std::chrono::minutes{1};
 // Between TERM and KILL. Short: an `off` that lives on may still shoot, and the gate counts from its `timeout` [K7].
 inline constexpr duration call_grace = std::chrono::milliseconds{200};
 inline constexpr std::size_t max_jobs = 2 * config::max_nodes;  // waiting: one off and one on a target
@@ -83,6 +85,7 @@ public:
   struct health { // at first, and when it has changed
     bool good = false;
     std::string trouble;
+    std::string weakness{}; // of a good one: disks of SBD that it does without
     bool operator==(const health&) const = default;
   };
   using output = std::variant<start_call, end_call, job_over, health>;
@@ -141,7 +144,7 @@ private:
   void launch(instant now, std::optional<call>& which, outputs& out);
   void conclude(instant now, std::optional<call>& which, const agents::outcome& how, outputs& out);
   void described(instant now, const agents::outcome& how, outputs& out);
-  void checked(instant now, std::string trouble, outputs& out);
+  void checked(instant now, std::string trouble, outputs& out, std::string weakness = {});
   void carry(instant now, const std::vector<agents::fence::attempt::output>& said, outputs& out);
   void end_job(instant now, bool reached, bool called, std::string note, outputs& out, bool proves = true);
 
@@ -163,7 +166,7 @@ private:
 
   instant check_at_;
   std::optional<bool> good_;
-  std::string trouble_;
+  std::string trouble_, weakness_;
   instant checked_{};
   std::optional<job_over> last_;
 };

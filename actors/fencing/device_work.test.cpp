@@ -339,6 +339,22 @@ TEST_CASE("checks: at first, every hour while good, sooner while bad; only news 
   CHECK(c.told() == "metadata.1 metadata.2 bad:fence_x is not installed: no such file; no such file ");
 }
 
+TEST_CASE("SBD is checked every minute, and what it does without is news") {
+  bench b;
+  auto d = ipmi();
+  d.agent = "sbd";
+  b.work = device_work(d, {{"/a"}, "/bin"}, b.now);
+  b.at_deadline();
+  b.answer(describes("plug"));
+  b.answer(exited{0, false, "", ""});
+  CHECK(b.told() == "metadata.1 monitor.2 good ");
+  CHECK(b.work.next_deadline() == b.now + check_sbd_every);
+  b.at_deadline();
+  auto said = b.work.answered(b.now, b.number, exited{0, false, "/dev/c: it does not answer", ""});
+  REQUIRE(said.size() == 1);
+  CHECK(std::get<device_work::health>(said[0]) == device_work::health{true, "", "/dev/c: it does not answer"});
+}
+
 TEST_CASE("a check gives way to a job, and is made after it") {
   bench b{instant{103s}};
   b.at_deadline();

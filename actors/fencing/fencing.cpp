@@ -92,6 +92,7 @@ void follow_devices(fencing_actor* self, const config::cluster& c) {
     if (wanted.contains(each.first)) return false;
     self->send(each.second.second, retire_device{});
     state.troubles.why.erase(each.first);
+    state.troubles.weaknesses.erase(each.first);
     state.obeys.erase(each.first);
     return true;
   });
@@ -381,6 +382,8 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
           s.troubles.why.erase(h.device);
         else
           s.troubles.why[h.device] = h.trouble;
+        s.troubles.weaknesses.erase(h.device);
+        if (!h.weakness.empty() && s.devices.contains(h.device)) s.troubles.weaknesses[h.device] = h.weakness;
         auto there = s.devices.find(h.device);
         if (there == s.devices.end() || !needs_obedience(there->second.first)) return;
         s.obeys[h.device] = h.trouble.empty();

@@ -33,6 +33,7 @@ struct ask_troubles {}; // answered with device_troubles
 struct device_troubles { // as of each device's last check from this node; none: in order, or not checked yet
   std::map<device_name, std::string> why;
   std::vector<std::string> waits{}; // whom half of the voters does not switch off yet, and for how long
+  std::map<device_name, std::string> weaknesses{}; // of those that work
 };
 
 // --- asked of a device's actor ---
@@ -53,6 +54,7 @@ struct retire_device {}; // it was removed: ends when nothing is under way
 struct device_health { // at each check; empty: in order
   device_name device;
   std::string trouble;
+  std::string weakness{}; // of one that works all the same
 };
 struct device_said {
   device_name device;

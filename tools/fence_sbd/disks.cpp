@@ -54,6 +54,16 @@ bool listen_to(child& c) {
   return true;
 }
 
+// False: nobody has said anything within so many milliseconds; -1 is no limit.
+bool hear_some(std::vector<child>& children, int limit, std::vector<answer>& answers) {
+  std::vector<pollfd> open;
+  for (const auto& c : children) open.push_back({c.from, POLLIN, 0});
+  if (::poll(open.data(), open.size(), limit) == 0) return false;
+  for (std::size_t i = 0; i < open.size(); ++i)
+    if (open[i].revents != 0 && listen_to(children[i])) answers.push_back(heard(children[i]));
+  return true;
+}
+
 } // namespace disks_detail
 
 using namespace disks_detail;
@@ -65,24 +75,31 @@ bool decided(const std::vector<answer>& answers, std::size_t disks, poll_of_disk
     if (count >= needed) out.is = is;
   }
   if (out.is == verdict::unknown && answers.size() < disks) return false;
+  out.text.clear();
+  out.yes.clear();
   for (const auto& a : answers)
-    if (!a.text.empty()) out.text += (out.text.empty() ? "" : "; ") + a.text;
+    if (a.is == verdict::yes)
+      out.yes.push_back(a.text);
+    else if (!a.text.empty())
+      out.text += (out.text.empty() ? "" : "; ") + a.text;
   return true;
 }
 
-poll_of_disks ask_all(const errand& what, const std::vector<std::string>& disks) {
+poll_of_disks ask_all(const errand& what, const std::vector<std::string>& disks, std::chrono::seconds patience) {
   std::vector<child> children;
   for (const auto& d : disks) children.push_back(begin(what, d));
   std::vector<answer> answers;
   poll_of_disks out;
   for (const auto& c : children)
     if (c.id < 0) answers.push_back(heard(c));
-  while (!decided(answers, disks.size(), out)) {
-    std::vector<pollfd> open;
-    for (const auto& c : children) open.push_back({c.from, POLLIN, 0});
-    if (::poll(open.data(), open.size(), -1) <= 0) continue;
-    for (std::size_t i = 0; i < open.size(); ++i)
-      if (open[i].revents != 0 && listen_to(children[i])) answers.push_back(heard(children[i]));
+  while (!decided(answers, disks.size(), out)) hear_some(children, -1, answers);
+  if (patience.count() > 0) {
+    auto limit = static_cast<int>(std::chrono::milliseconds(patience).count());
+    while (answers.size() < disks.size() && hear_some(children, limit, answers)) {
+    }
+    for (const auto& c : children)
+      if (c.from >= 0) answers.push_back({verdict::unknown, c.disk + ": it does not answer"});
+    decided(answers, disks.size(), out);
   }
   // Nobody waits for one that its disk holds.
   for (const auto& c : children)

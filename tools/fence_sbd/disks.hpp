@@ -3,6 +3,7 @@
 
 #include "tools/fence_sbd/errand.hpp"
 
+#include <chrono>
 #include <string>
 #include <vector>
 
@@ -10,11 +11,13 @@ namespace troupe::fence_sbd {
 
 struct poll_of_disks {
   verdict is = verdict::unknown; // what a majority says
-  std::string text;              // what each of the others, or of those that made it so, has to say
+  std::string text;              // what those that have not said yes have to say
+  std::vector<std::string> yes;  // and those that have
 };
 
-// Ends as soon as the outcome is known.
-poll_of_disks ask_all(const errand& what, const std::vector<std::string>& disks);
+// Ends as soon as the outcome is known. With `patience` the other disks have so long after that; who stays silent is
+// named.
+poll_of_disks ask_all(const errand& what, const std::vector<std::string>& disks, std::chrono::seconds patience = {});
 
 // Pure. False: it hangs on those that have not answered yet.
 bool decided(const std::vector<answer>& answers, std::size_t disks, poll_of_disks& out);

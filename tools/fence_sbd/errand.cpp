@@ -23,6 +23,8 @@ answer trouble(const error& e) {
 }
 
 answer send(const disk& d, std::uint32_t slot, const std::string& self) {
+  auto there = d.read(slot); // it lies there until an sbd starts again
+  if (there && *there == message::exit) return {verdict::no, "its sbd was told to exit, and would not obey"};
   auto back = d.write(slot, message::reset, self);
   if (!back) return trouble(back.error());
   if (*back != message::reset) return {verdict::unknown, "another message was read back"};

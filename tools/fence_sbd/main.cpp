@@ -4,7 +4,7 @@
 //   off      writes the message and reads it back, on a majority of the disks; on none, if no majority answers
 //   status   off: the message has lain there for msgwait, and still does, on a majority. on: there is none
 //   on       nothing: a machine that was reset starts by itself. The message stays until its sbd takes it away
-//   monitor  this node's own sbd obeys, and has a watchdog
+//   monitor  this node's own sbd obeys, and has a watchdog. Disks that fail, and are too few to matter, are printed
 //
 // `status` waits for msgwait itself, whoever has written the message: nobody has to remember when that was.
 #include "agents/fence/sbd/layout.hpp"
@@ -52,7 +52,8 @@ int describe(const std::vector<std::string>& disks, std::uint32_t rejoin) {
   auto wait = usual_wait;
   if (!disks.empty())
     if (auto times = ask_all({task::times}, disks); times.is == verdict::yes)
-      wait = std::max(wait, static_cast<std::uint32_t>(std::stoul(times.text.substr(times.text.rfind(' ') + 1))));
+      for (const auto& said : times.yes)
+        wait = std::max(wait, static_cast<std::uint32_t>(std::stoul(said.substr(said.rfind(' ') + 1))));
   std::cout << fmt::format(R"(<?xml version="1.0"?>
 <resource-agent name="sbd" shortdesc="Ends a machine by a message on shared disks">
 <parameters>
@@ -77,10 +78,12 @@ int status(const std::vector<std::string>& disks, const errand& what) {
 
 int monitor(const std::vector<std::string>& disks, const std::string& self) {
   // Who is shot by nobody over these disks has no sbd, and only needs to read them.
-  auto found = ask_all({self.empty() ? task::times : task::listen, self, self}, disks);
+  auto found =
+      ask_all({self.empty() ? task::times : task::listen, self, self}, disks, std::chrono::seconds{longest_test});
   if (found.is != verdict::yes) return fail(found.text);
   if (!self.empty() && !sbd_has_watchdog())
     return fail("sbd runs on this node without a watchdog: if it cannot read its disks, nothing ends the machine");
+  std::cout << found.text;
   return good;
 }
 

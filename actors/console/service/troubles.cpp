@@ -14,6 +14,10 @@ noted_troubles troubles_of(const node_name& self, const seen_troubles& now) {
   noted_troubles out;
   for (auto& [device, why] : now.devices.why)
     out[std::string(fence_trouble_attribute) + device.text] = shortened(why, max_noted);
+  for (auto& [device, why] : now.devices.weaknesses)
+    out["trouble/disk/" + device.text] = text_of(
+        finding{fmt::format("on {} fence device {} does without {}", self.text, device.text, shortened(why, max_noted)),
+                "mend that disk before another one fails"});
   if (!now.history.empty())
     out["trouble/history"] = text_of(finding{
         fmt::format("the history of {} is not written any more: {}", self.text, shortened(now.history, max_noted)),

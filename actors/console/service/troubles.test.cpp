@@ -23,6 +23,10 @@ TEST_CASE("what a node notes of its troubles is what status reads") {
   auto long_one = troubles_of(n1, {{{{device_name{"power"}, std::string(5000, 'x') + " no route"}}}, "", ""});
   CHECK(long_one.begin()->second.size() == max_noted);
   CHECK(long_one.begin()->second.ends_with(" no route"));
+  CHECK(
+      troubles_of(n1, {{.why = {}, .weaknesses = {{device_name{"disk"}, "/dev/c: it does not answer"}}}, "", ""}) ==
+      noted_troubles{{"trouble/disk/disk", "on n1 fence device disk does without /dev/c: it does not answer; mend that "
+                                           "disk before another one fails"}});
 }
 
 } // namespace troupe::console_troubles_test
