@@ -4,6 +4,7 @@
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/left_over.hpp"
 #include "actors/cluster/new_lineage.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
@@ -214,15 +215,26 @@ private:
   [[nodiscard]] bool is_unprovable(const node_name& n) const {
     auto& c = s_.config().value;
     if (c.fencing == config::fencing_policy::off || config::is_witness(c, n) || cluster::is_guest(s_, n)) return false;
-    bool needs_power = s_.constitution().voters.size() == 2;
-    if (!needs_power && s_.find(cluster::lease_key{n}) != nullptr) return false;
-    return std::ranges::none_of(c.devices, [&](const config::fence_device& d) {
-      if (!std::ranges::binary_search(d.targets, n) || (needs_power && config::shuts_out(d))) return false;
-      return std::ranges::any_of(c.nodes, [&](const config::node& by) {
-        if (config::shuts_out(d) && cluster::access_of(s_, by.name).is == cluster::access::out) return false;
-        return by.name != n && !by.light && !by.witness && is_joined(by.name) && !has_trouble_with(by.name, d);
-      });
+    auto can_be_used = [&](const config::fence_device& d) {
+      return std::ranges::binary_search(d.targets, n) && std::ranges::any_of(c.nodes, [&](const config::node& by) {
+               if (config::shuts_out(d) && cluster::access_of(s_, by.name).is == cluster::access::out) return false;
+               return by.name != n && !by.light && !by.witness && is_joined(by.name) && !has_trouble_with(by.name, d);
+             });
+    };
+    std::set<config::proof_kind> kinds; // that free only what accepts them, and change no votes
+    for (auto& d : c.devices) {
+      if (!can_be_used(d)) continue;
+      if (!config::shuts_out(d)) return false;
+      kinds.insert(config::proof_kind::storage);
+    }
+    if (s_.find(cluster::lease_key{n}) != nullptr) kinds.insert(config::proof_kind::watchdog);
+    bool waits = kinds.empty() || s_.constitution().voters.size() == 2;
+    cluster::for_each_holder_on(s_, n, [&](const cluster::holder_key& key, const cluster::holder& h) {
+      waits = waits || std::ranges::none_of(kinds, [&](auto kind) {
+                return cluster::accepts_proof(s_, key.resource, h.definition, kind);
+              });
     });
+    return waits;
   }
 
   [[nodiscard]] bool has_trouble_with(const node_name& n, const config::fence_device& d) const {

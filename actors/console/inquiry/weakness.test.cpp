@@ -238,6 +238,20 @@ TEST_CASE("who is shut out of the storage can shut nobody else out") {
   CHECK(n2_is_unprovable());
 }
 
+TEST_CASE("a storage proves nothing for what does not accept its word") {
+  cluster::test::storage_script c;
+  auto n1_is_unprovable = [&] {
+    cluster_status out;
+    out.members.push_back({.node = node_name{"n1"}});
+    add_weaknesses(out, c.s, c.s.now());
+    return out.members[0].unprovable;
+  };
+  c.db_runs();
+  CHECK_FALSE(n1_is_unprovable());
+  c.run("redis", "n1");
+  CHECK(n1_is_unprovable());
+}
+
 TEST_CASE("what no device can free is named beside the devices") {
   auto c = shop::only_db();
   c.fencing = config::fencing_policy::devices;
