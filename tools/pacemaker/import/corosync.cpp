@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <set>
 
 namespace troupe::pacemaker::import_cib {
 
@@ -141,17 +142,35 @@ void add_corosync(const corosync& c, const std::vector<cib::node>& from, draft& 
            fmt::format("totem.token: {} is out of range; {} is written", conf::text_of(*c.token),
                        conf::text_of(cluster.tolerate)));
   }
+  std::set<const corosync::node*> met;
   for (auto& n : cluster.nodes) {
     auto* entry = entry_of(n.name, c, from);
     std::vector<config::address> known;
-    if (entry)
+    std::vector<std::string> left_out;
+    if (entry != nullptr) {
+      met.insert(entry);
       for (auto& [ring, host] : entry->addresses)
-        if (auto a = literal(host); a && known.size() < config::max_addresses) known.push_back(*a);
-    if (known.empty())
+        if (auto a = literal(host); a && known.size() < config::max_addresses)
+          known.push_back(*a);
+        else
+          left_out.push_back(host);
+    }
+    if (known.empty()) {
       note(false, "address", fmt::format("{}: corosync.conf has no literal address of it; a stand-in", n.name.text));
-    else
-      n.addresses = std::move(known), to.addresses_known = true;
+      continue;
+    }
+    n.addresses = std::move(known);
+    to.addresses_known = true;
+    for (auto& host : left_out)
+      note(true, "address",
+           fmt::format("{}: {} is left out; a node has up to {} addresses, as numbers", n.name.text, host,
+                       config::max_addresses));
   }
+  for (const auto& n : c.nodes)
+    if (!met.contains(&n))
+      note(true, "node",
+           fmt::format("{}: a node of corosync.conf that the CIB does not have; left out, and its vote with it",
+                       !n.name.empty() ? n.name : "nodeid " + n.id));
   if (c.weighted)
     note(true, "quorum_votes", "nodelist.node.quorum_votes: left out; a node has one vote, or none by `voter = false`");
   if (c.last_man_standing)

@@ -119,6 +119,16 @@ TEST_CASE("what two nodes lose of their quorum is told; rings go by their number
   CHECK(differ == "two_node wait_for_all ");
 }
 
+TEST_CASE("an address or a node that is not taken over is named") {
+  auto c = read_corosync("nodelist {\nnode {\nname: n1\nring0_addr: 10.0.0.1\nring1_addr: n1-back\n}\n"
+                         "node {\nname: n2\nring0_addr: 10.0.0.2\n}\nnode {\nname: n3\nring0_addr: 10.0.0.3\n}\n}\n");
+  auto d = two_nodes();
+  add_corosync(c.value(), {}, d);
+  REQUIRE(d.notes.size() == 2);
+  CHECK(d.notes[0].text.starts_with("n1: n1-back is left out"));
+  CHECK(d.notes[1].text.starts_with("n3: a node of corosync.conf that the CIB does not have"));
+}
+
 TEST_CASE("what is no corosync.conf is refused with its line") {
   auto wrong = [](const char* what) {
     auto c = read_corosync(what);

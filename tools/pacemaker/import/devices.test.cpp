@@ -198,6 +198,7 @@ TEST_CASE("SBD's agents become ours; without disks they use those of the machine
     CHECK(d.cluster.devices[0].params == config::parameters{{"devices", "/dev/a;/dev/b"}});
     CHECK(d.cluster.devices[0].targets.size() == 2);
     CHECK(notes(d).find("s: sbd_path=/usr/sbin/sbd: no counterpart") != std::string::npos);
+    CHECK(notes(d).find("SBD_DELAY_START=yes") != std::string::npos);
   }
   auto unnamed = drafted(cib_with(fence("s", "external/sbd", {{"pcmk_delay_max", "30s"}})));
   REQUIRE(unnamed.cluster.devices.size() == 1);

@@ -122,6 +122,9 @@ void drafter::device(const cib::resource& from) {
   }
   device_parameters(from, given, d);
   if (of_sbd) {
+    remark("sbd", fmt::format("{}: on each node /etc/default/sbd needs SBD_PACEMAKER=no, SBD_SYNC_RESOURCE_STARTUP=no "
+                              "and SBD_DELAY_START=yes, and trouped.service BindsTo=sbd.service",
+                              from.id));
     for (auto& [name, value] : keep_those_of_sbd(d.params))
       remark("sbd parameter", without_counterpart(from.id, name, value));
     if (!std::exchange(d.reboot, true))
