@@ -99,4 +99,37 @@ def test_from_a_copy(c):
     c.wait("it leads, and has joined", lambda: lineage(c["n1"]) and c["n1"].session())
 
 
+def test_who_gives_up_its_own_boot_is_told_to_reboot(c):
+    c.form()
+    c.wait("n2 knows the boot of n1", lambda: any(
+        m["node"] == "n1" and m["state"] == "joined" for m in c["n2"].status()["cluster"]["members"]))
+    for n in c:
+        n.kill()
+    shutil.rmtree(c["n1"].folder / "data")
+    gone = [word for n in c for word in ("--gone", f"{n.name}=wiped")]
+    status, out = recover(c["n1"], "--data", c["n2"].folder / "data", *gone)
+    assert status == 0 and "reboot this machine" in out, out
+
+
+def test_from_its_own_backup(c):
+    """A copy does not overwrite what is newer. It serves once that is lost."""
+    c.form()
+    data, copy = c["n1"].folder / "data", c.folder / "copy"
+    c["n1"].kill()
+    shutil.copytree(data, copy, ignore=shutil.ignore_patterns(".lock"))
+    c["n1"].start()
+    c.wait("it takes an order", lambda: c["n1"].troupe("standby", "n3").status == 0)
+    c.wait("it has applied it", lambda: c["n1"].status()["cluster"]["directives"])
+    for n in c:
+        n.kill()
+    gone = ("--gone", "n2=burnt", "--gone", "n3=burnt")
+    status, out = recover(c["n1"], "--data", copy, *gone)
+    assert status == 1 and "own data folder is newer than the copy" in out, out
+    shutil.rmtree(data)
+    status, out = recover(c["n1"], "--data", copy, *gone)
+    assert status == 0 and "start trouped" in out, out
+    c["n1"].start()
+    c.wait("it leads, and has joined", lambda: lineage(c["n1"]) and c["n1"].session())
+
+
 sys.exit(run_cases(globals(), sys.argv[3:], *sys.argv[1:3]))

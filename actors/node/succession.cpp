@@ -2,6 +2,7 @@
 
 #include "actors/cluster/apply.hpp"
 #include "actors/cluster/fold.hpp"
+#include "actors/cluster/holdings.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "messages/command_pieces.hpp"
 
@@ -30,7 +31,11 @@ result<estate> read_estate(const charter_on_disk& charter, const std::vector<std
   if (auto why = cluster::why_not(formed); !why.empty()) return failure(std::move(why));
   auto seen = consensus::store::look(names, files);
   if (!seen) return tl::unexpected(seen.error());
-  if (seen->whose.lineage != formed.lineage) return failure("its journal is of another lineage than its genesis");
+  if (seen->whose.lineage != formed.lineage) {
+    bool waits = formed.recovered && std::ranges::count(formed.recovered->after, seen->whose.lineage) > 0;
+    return failure(waits ? "its cluster has been recovered already: start trouped"
+                         : "its journal is of another lineage than its genesis");
+  }
   auto& log = seen->start.log;
   log.begin_with(consensus::make_configuration(formed.voters));
 
@@ -62,9 +67,11 @@ std::string why_not_recover(const estate& e, const cluster::heir& h, const std::
     if (!is_configured(g.node)) return "there is no node '" + g.node.text + "' in cluster " + c.name;
   if (!is_configured(h.node)) return "this node, " + h.node.text + ", is none of cluster " + c.name;
   if (config::is_witness(c, h.node))
-    return h.node.text + " is a witness, and could run nothing: go on with a node that can";
+    return h.node.text +
+           " is a witness, and could run nothing: go on with a node that can. If the command above is the "
+           "newest, take a copy of this data folder there: --data COPY";
   bool its_own = e.whose.node == h.node && e.whose.machine == h.machine;
-  if (its_own && named(gone, h.node)) return h.node.text + " is this node, and here";
+  if (its_own && named(gone, h.node)) return h.node.text + " is this node, and here: leave out its --gone";
   if (!its_own && !named(gone, e.whose.node))
     return "this is the data of " + e.whose.node.text + " on another machine: say that it is gone as well, --gone " +
            e.whose.node.text + "=WHY";
@@ -72,7 +79,7 @@ std::string why_not_recover(const estate& e, const cluster::heir& h, const std::
     return h.node.text + " has been a member with a journal of its own: say what became of that, --gone " +
            h.node.text + "=WHY";
 
-  bool votes = its_own && std::ranges::find(e.voters, voter{h.node, e.whose.journal}) != e.voters.end();
+  bool votes = its_own && !e.is_copy && std::ranges::find(e.voters, voter{h.node, e.whose.journal}) != e.voters.end();
   if (votes && e.voters.size() == 1)
     return h.node.text + " has the only vote. Start trouped here, and the cluster goes on by itself";
   std::vector<node_name> left; // of those who vote, beside this node
@@ -91,6 +98,19 @@ std::string why_not_recover(const estate& e, const cluster::heir& h, const std::
                             "trouped there, wipe its "
                             "data folder, and name it as well: --gone NODE=WHY";
   return {};
+}
+
+std::string why_not_replace(const estate& own, const estate& copy) {
+  if (own.state.index() <= copy.state.index()) return {};
+  return "this node's own data folder is newer than the copy, at command " + std::to_string(own.state.index().value) +
+         ": leave out --data, or empty that folder first";
+}
+
+bool must_reboot(const estate& e, const cluster::heir& h, const std::vector<cluster::gone_node>& gone,
+                 const boot_id& boot) {
+  const auto* m = cluster::member_of(e.state, h.node);
+  if (m == nullptr || m->machine != h.machine) return false;
+  return std::ranges::count(m->dead_marks, boot) > 0 || (named(gone, h.node) && m->boot_mark == boot);
 }
 
 result<genesis> begin_anew(estate e, const cluster::heir& h, const std::vector<cluster::gone_node>& gone,

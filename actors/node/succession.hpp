@@ -25,6 +25,7 @@ struct estate { // what a data folder has of its cluster
   slot_number last;          // that is in it
   std::vector<voter> voters; // as far as is known to be chosen
   std::string told;          // what was wrong with the journal, and did no harm; empty: nothing
+  bool is_copy = false;      // no daemon will be started on it, so its vote is none
 };
 // `names` are all files of the folder, `files` those that read_charter() and store::read(names) ask for.
 result<estate> read_estate(const charter_on_disk& charter, const std::vector<std::string>& names,
@@ -32,6 +33,13 @@ result<estate> read_estate(const charter_on_disk& charter, const std::vector<std
 
 // Empty: `h` may go on without `gone`. Else why not, and what to do.
 std::string why_not_recover(const estate& e, const cluster::heir& h, const std::vector<cluster::gone_node>& gone);
+
+// Empty: `copy` may take the place of what the node's `own` folder has.
+std::string why_not_replace(const estate& own, const estate& copy);
+
+// The new lineage takes `boot` of the heir's machine for dead: it joins, and starts anything, only after a reboot.
+bool must_reboot(const estate& e, const cluster::heir& h, const std::vector<cluster::gone_node>& gone,
+                 const boot_id& boot);
 
 struct operator_word {
   std::string user;

@@ -98,7 +98,7 @@ TEST_CASE("nobody goes on while the old cluster could") {
             .starts_with("a majority of the voters is left, as far as you have said: n3 and this node."));
   CHECK(why_not(f, {{n("n2"), "burnt"}, {n("n3"), "sold"}}).empty());
   CHECK(why_not(f, {{n("n4"), "burnt"}}) == "there is no node 'n4' in cluster test");
-  CHECK(why_not(f, {{n("n1"), "burnt"}}) == "n1 is this node, and here");
+  CHECK(why_not(f, {{n("n1"), "burnt"}}) == "n1 is this node, and here: leave out its --gone");
   folder two(formed(2));
   CHECK(why_not(two, {{n("n3"), "burnt"}})
             .starts_with("a majority of the voters is left, as far as you have said: n2 and this node."));
@@ -109,6 +109,24 @@ TEST_CASE("who did not vote as far as this node knows may have been elected sinc
   folder two(formed(2));
   CHECK(why_not(two, {{n("n2"), "burnt"}}).starts_with("n3 may have gone on without this node."));
   CHECK(why_not(two, {{n("n2"), "burnt"}, {n("n3"), "wiped"}}).empty());
+}
+
+TEST_CASE("the only voter goes on from a copy of its own folder, but not from one that is older than that") {
+  auto copy = folder{formed(1), 2, 4}.read();
+  copy.is_copy = true;
+  CHECK(why_not_recover(copy, heir(), {{n("n2"), "burnt"}, {n("n3"), "sold"}}).empty());
+  CHECK(why_not_replace(folder{}.read(), copy)
+            .starts_with("this node's own data folder is newer than the copy, at "
+                         "command 5"));
+  CHECK(why_not_replace(copy, folder{}.read()).empty());
+}
+
+TEST_CASE("who gives up its own present boot has to be rebooted") {
+  auto e = folder{}.read();
+  const boot_id joined{mark(1)}, later{mark(2)};
+  CHECK(must_reboot(e, heir(), {{n("n1"), "its disk was replaced"}}, joined));
+  CHECK_FALSE(must_reboot(e, heir(), {{n("n1"), "its disk was replaced"}}, later));
+  CHECK_FALSE(must_reboot(e, heir(), {{n("n2"), "burnt"}}, joined));
 }
 
 TEST_CASE("a node that was never seen is given up, too") {

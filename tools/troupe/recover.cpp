@@ -35,6 +35,7 @@ struct options : talk_options {
 struct here { // this node
   conf::node_file file;
   cluster::heir who;
+  boot_id boot;
 };
 
 void fill_random(std::span<std::byte> out) {
@@ -57,7 +58,7 @@ result<here> read_node(const std::string& path) {
   if (!identity) return tl::unexpected(identity.error());
   auto host = env::read_host(file->machine_id);
   if (!host) return tl::unexpected(host.error());
-  here out{*file, {file->name, {}, host->machine, identity->public_key(), file->listen}};
+  here out{*file, {file->name, {}, host->machine, identity->public_key(), file->listen}, host->boot};
   std::array<std::byte, 8> number{};
   fill_random(number);
   out.who.journal = journal_id{get_le<std::uint64_t>(number, 0) | 1}; // never 0
@@ -177,7 +178,8 @@ std::string question(const here& us, const node::estate& e, const std::vector<cl
   return out +
          fmt::format("A node that was added after that command, and is not named here, must be wiped as well.\n"
                      "Whoever returns to cluster {} can only follow from now on, unless it has its data and votes "
-                     "enough to go on by itself: then there are two clusters.\nIf that is what you want, type the "
+                     "enough to go on by itself: then there are two clusters, which switch each other off.\nIf that is "
+                     "what you want, type the "
                      "cluster's name: ",
                      e.state.config().value.name);
 }
@@ -190,6 +192,7 @@ int begin(const options& o, const here& us, env::posix_folder& to, node::estate 
   by.at = env::posix_calendar{}.now();
   by.when = text_of(by.at);
   fill_random(by.fresh.bytes);
+  bool reboot = node::must_reboot(e, us.who, gone, us.boot);
   auto made = node::begin_anew(std::move(e), us.who, gone, by);
   if (!made) return fail(o, made.error().text);
   // The journal's name first: with that alone the node is what it was.
@@ -197,9 +200,10 @@ int begin(const options& o, const here& us, env::posix_folder& to, node::estate 
     if (auto done = run_on(to, request); !done) return fail(o, done.error().text);
   auto lineage = to_hex(made->lineage.bytes);
   if (o.json)
-    print({{"cluster", name}, {"lineage", lineage}});
+    print({{"cluster", name}, {"lineage", lineage}, {"reboot", reboot}});
   else
-    std::printf("cluster %s goes on here, lineage %s: start trouped\n", name.c_str(), lineage.substr(0, 8).c_str());
+    std::printf("cluster %s goes on here, lineage %s: %s\n", name.c_str(), lineage.substr(0, 8).c_str(),
+                reboot ? "reboot this machine, whose present boot counts as dead" : "start trouped");
   return good;
 }
 
@@ -219,7 +223,11 @@ int run(const options& o) {
   }
   auto e = read_estate(copy ? *copy : **own);
   if (!e) return fail(o, (o.data.empty() ? us->file.data : o.data) + ": " + e.error().text);
-  auto why_not = node::why_not_recover(*e, us->who, *gone);
+  e->is_copy = copy != nullptr;
+  std::string why_not;
+  if (copy)
+    if (auto had = read_estate(**own)) why_not = node::why_not_replace(*had, *e);
+  if (why_not.empty()) why_not = node::why_not_recover(*e, us->who, *gone);
   if (gone->empty() || !why_not.empty()) {
     show(o, *us, *e, why_not);
     return why_not.empty() && !gone->empty() ? good : bad;

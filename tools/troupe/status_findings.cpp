@@ -166,19 +166,32 @@ constexpr duration still_at_the_door = std::chrono::minutes{1};
 
 constexpr std::string_view other_lineage = "wrong lineage"; // as transport says it
 
-// One who is awaited has perhaps been at the door.
+// By the story that the daemon tells of a recovery: "...; gone for good: n2 (burnt), n3 (sold)".
+bool was_given_up(const console::cluster_status& c, const std::string& node) {
+  return std::ranges::any_of(c.findings, [&](auto& f) {
+    auto from = f.what.find("; gone for good:");
+    return f.what.starts_with("this cluster was recovered") &&
+           f.what.find(" " + node + " (", from) != std::string::npos;
+  });
+}
+
+// One who is awaited has perhaps been at the door. Or one who was given up, under whatever key, member or not by now.
 void add_turned_away(const node_status& s, std::vector<finding>& out) {
-  for (auto& r : s.refused)
-    for (auto& m : s.cluster->members)
-      if (r.age <= still_at_the_door && r.last_who == m.node.text && m.here != console::presence::joined &&
-          !is_everyday(r))
-        out.push_back(
-            {fmt::format("who called itself {} was turned away by {}, last at {} from {}: {}", r.last_who, s.node.text,
-                         text_of(r.last), r.last_from, r.why),
-             r.why == other_lineage
-                 ? "it follows by itself, unless it has gone on alone, was recovered as well, or formed anew: then "
-                   "there are two clusters. End one, and empty its data folders"
-                 : ""});
+  for (auto& r : s.refused) {
+    auto m = std::ranges::find(s.cluster->members, node_name{r.last_who}, &console::member_line::node);
+    bool member = m != s.cluster->members.end(), given_up = was_given_up(*s.cluster, r.last_who);
+    if (r.age > still_at_the_door || is_everyday(r) || (member ? m->here == console::presence::joined : !given_up))
+      continue;
+    out.push_back(
+        {fmt::format("who called itself {} was turned away by {}, last at {} from {}: {}", r.last_who, s.node.text,
+                     text_of(r.last), r.last_from, r.why),
+         r.why == other_lineage
+             ? "it follows by itself, unless it has gone on alone, was recovered as well, or formed anew: then "
+               "there are two clusters. End one, and empty its data folders"
+         : given_up ? "it was called gone for good. If `troupe status` there shows a cluster, there are two "
+                      "clusters: end one, and empty its data folders"
+                    : ""});
+  }
 }
 
 // The node of a daemon that has died stays joined for restart-grace: until then only the links tell.

@@ -254,6 +254,22 @@ TEST_CASE("who was turned away is shown, but for what every crash leaves behind"
   CHECK(status_text(s).find("unexpected  2000 times") != std::string::npos);
 }
 
+TEST_CASE("who was called gone for good, and is at the door, may be a second cluster") {
+  auto s = healthy();
+  auto says_so = [&] { return status_text(s).find("there are two clusters") != std::string::npos; };
+  s.refused = {{"unknown node", 2, "10.0.0.9:1", "n4"}};
+  CHECK(concerns(s).empty());
+  s.cluster->findings = {{"this cluster was recovered today by root (0) on n1; gone for good: n3 (sold), n4 (burnt)",
+                          {},
+                          console::severity::remark}};
+  CHECK(says_so());
+  CHECK(concerns(s).size() == 1);
+  s.refused = {{"not for us", 2, "10.0.0.9:1", "n3"}};
+  CHECK_FALSE(says_so()); // it was replaced, and is here
+  s.cluster->members[2].here = console::presence::down;
+  CHECK(says_so());
+}
+
 TEST_CASE("what keeps this node out, broken fencing, and that nobody leads") {
   auto s = healthy();
   s.session.reset();
