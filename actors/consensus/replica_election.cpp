@@ -14,6 +14,7 @@ void replica::ask_for_votes(instant now, effects& out) {
   ++attempt_;
   record_progress(); // nobody could tell a daemon that starts anew: it would go by less than this one has shown
   const auto* mine = me();
+  if (mine != nullptr) tie_.mind_fellows(mine->journal, now - 3 * limits_.leader_silence / 2); // two questions and more
   auto round = mine == nullptr ? 0 : tie_.ask(attempt_, mine->journal);
   for (const auto& v : voters_.voters())
     if (v.node != self_) say(v.node, pre_vote{attempt_, log_.chosen(), round, !unfit_ && !gate_.closed()}, out);

@@ -88,6 +88,14 @@ std::optional<tie::sides> tie::found() const {
   return h;
 }
 
+void tie::mind_fellows(journal_id ours, instant silent_since) {
+  auto is_gone = [&](const voter& v) {
+    auto spoke = spoke_.find(v.node);
+    return v.journal != ours && answered_.has(v.journal) && spoke != spoke_.end() && spoke->second.at < silent_since;
+  };
+  if (found() && std::ranges::any_of(voters_.voters(), is_gone)) begin_anew();
+}
+
 void tie::proved_dead(std::uint64_t round, const node_name& who) {
   if (number_ != 0 && round == number_) dead_.push_back(who);
 }

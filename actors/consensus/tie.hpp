@@ -56,6 +56,8 @@ public:
   void proved_dead(std::uint64_t round, const node_name& who); // by a reading that began in this round
   [[nodiscard]] bool won() const;
   void begin_anew() { number_ = 0; } // the next question is for another round
+  // So it is if one who has answered is silent since then: who is less than half by now can win nothing by a shot.
+  void mind_fellows(journal_id ours, instant silent_since);
 
   [[nodiscard]] bool has_given_up(const voter& v) const;
 

@@ -52,6 +52,20 @@ TEST_CASE("the voter that is left elects itself once the other is proved dead, a
   CHECK(c.seen.violation() == "");
 }
 
+TEST_CASE("a half that has lost one of its own seeks no proof any more") {
+  auto c = ready(4);
+  c.crash(c.at("n1"));
+  c.crash(c.at("n2"));
+  c.pass(a_while);
+  auto round = c.at("n3").split.round;
+  REQUIRE(round != 0);
+  c.pass(a_while);
+  CHECK(c.at("n3").split.round == round);
+  c.crash(c.at("n4"));
+  c.pass(a_while);
+  CHECK(c.at("n3").split.round == 0);
+}
+
 TEST_CASE("who returns follows, and votes again when it is elected") {
   auto c = ready();
   c.crash(c.at("n1"));

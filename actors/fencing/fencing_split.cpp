@@ -83,7 +83,8 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   r.only_reads = !ordered && holds_fire(s, state.set.self);
   r.late_margin = s.config().value.late_margin;
   r.turn = turn_to_shoot(s, ours, sought.others, sought.behind);
-  r.turn_lasts = slowest_off(s) + state.timers.tolerate / 2; // the halves do not begin to count in the same moment
+  // The halves do not begin to count in the same moment.
+  r.turn_lasts = offs_in_a_row(s) * slowest_off(s) + state.timers.tolerate / 2;
   remark_on(self, false,
             fmt::format("half of the voters is left; reads whether {} {} power", r.targets.front().target.text,
                         r.targets.size() > 1 ? "and the others have" : "has"));
@@ -117,6 +118,8 @@ bool on_operators_word(fencing_actor* self, vouched_for word) {
   if (state.sought.round == 0 || std::ranges::count(state.sought.others, word.target) == 0) return false;
   state.words_end = env::now_of(self) + state.timers.lost_if_suspected;
   state.split_alarm.set(self, state.words_end);
+  state.split.vouched_for(word.target);
+  if (auto due = state.split.next_deadline()) state.split_alarm.set(self, *due);
   carry_out(self, state.core->vouched(word.target, {word.boot, std::move(word.user), std::move(word.note)}));
   self->send(state.set.replica, consensus::off_for_sure{state.sought.round, word.target});
   return true;

@@ -50,4 +50,14 @@ duration slowest_off(const cluster::state& s) {
   return std::min(slowest, max_slowest_off);
 }
 
+int offs_in_a_row(const cluster::state& s) {
+  const auto& voters = s.constitution().voters;
+  std::ptrdiff_t most = 0;
+  for (const auto& d : s.config().value.devices) {
+    auto is_target = [&](const voter& v) { return std::ranges::binary_search(d.targets, v.node); };
+    if (may_be_slow(d)) most = std::max(most, std::ranges::count_if(voters, is_target));
+  }
+  return std::max(1, static_cast<int>(std::min(most, std::ssize(voters) / 2)));
+}
+
 } // namespace troupe::fencing

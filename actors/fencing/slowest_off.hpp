@@ -24,4 +24,7 @@ std::optional<command::attributes> note_of_off(const cluster::state& s, const no
 
 duration slowest_off(const cluster::state& s);
 
+// A device makes one call at a time: so many a half may need of one device. At least 1.
+int offs_in_a_row(const cluster::state& s);
+
 } // namespace troupe::fencing

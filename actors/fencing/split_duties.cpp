@@ -84,6 +84,7 @@ void split_duties::take_level(instant now, work& w, std::uint32_t after, outputs
   w.parts.clear();
   w.level = 0;
   w.reading = {};
+  w.readable = false;
   for (const auto& d : w.what.devices)
     if (d.level > after && (w.level == 0 || d.level < w.level)) w.level = d.level;
   for (const auto& d : w.what.devices)
@@ -149,7 +150,13 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
   bool reached =
       any && std::ranges::all_of(w.parts, [](const auto& each) { return each.second.reached || !each.second.proves; });
   bool several = std::ranges::count_if(w.parts, [](const auto& each) { return each.second.proves; }) > 1;
-  if (w.at == phase::reading) w.reading = std::max(w.reading, now - w.since);
+  auto was_read = [](const auto& each) {
+    return each.second.reached || !each.second.proves || each.second.note == agents::fence::reads_as_on;
+  };
+  if (w.at == phase::reading) {
+    w.reading = std::max(w.reading, now - w.since);
+    w.readable = any && std::ranges::all_of(w.parts, was_read);
+  }
   // Readings that did not begin together say nothing of one moment: several are read once more.
   if (reached && several && w.at != phase::confirming)
     return order_all(now, w, aim::confirm_off, phase::confirming, out);
@@ -161,7 +168,7 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
     return;
   }
   if (round_.only_reads) return take_level(now, w, w.level, out);
-  if (any && w.at == phase::reading) return wait_for_turn(now, w, out);
+  if (any && w.at == phase::reading && (w.readable || works_.size() == 1)) return wait_for_turn(now, w, out);
   for (const auto& [name, p] : w.parts) {
     if (p.reached) continue;
     failures_[name] = p.note;
@@ -175,6 +182,11 @@ instant split_duties::may_shoot(const work& w) const {
   return from + round_.turn * std::max({off_at_least, round_.turn_lasts, off_by_readings * w.reading});
 }
 
+const split_duties::work* split_duties::unread_beside(const work& w) const {
+  auto other = std::ranges::find_if(works_, [&](const work& o) { return &o != &w && !o.readable && !o.vouched; });
+  return other == works_.end() ? nullptr : &*other;
+}
+
 std::string split_duties::wait_text(instant now, const work& w) const {
   return fmt::format("{} {}; else it is switched off in {}s", w.what.target.text,
                      round_.turn > 0 ? "may shoot first" : "may still answer",
@@ -186,6 +198,9 @@ std::vector<std::string> split_duties::waits(instant now) const {
   for (const auto& w : works_)
     if ((w.at == phase::waiting || w.at == phase::reading) && !round_.only_reads && now < may_shoot(w))
       out.push_back(wait_text(now, w));
+    else if (const auto* other = unread_beside(w); other != nullptr && w.at == phase::waiting)
+      out.push_back(fmt::format("{} is not switched off while the power of {} cannot be read: it takes both to go on",
+                                w.what.target.text, other->what.target.text));
   return out;
 }
 
@@ -201,7 +216,7 @@ void split_duties::wait_for_turn(instant now, work& w, outputs& out) {
 }
 
 void split_duties::shoot(instant now, work& w, outputs& out) {
-  if (now < may_shoot(w)) return;
+  if (now < may_shoot(w) || unread_beside(w) != nullptr) return;
   out.emplace_back(duties::remark{
       true, fmt::format("switches {} off: it is silent, half of the voters with it, and not known to be off",
                         w.what.target.text)});
@@ -224,7 +239,9 @@ std::optional<instant> split_duties::next_deadline() const {
   std::optional<instant> at;
   for (const auto& w : works_) {
     if (w.at != phase::waiting && w.at != phase::pausing) continue;
-    auto due = w.at == phase::waiting ? std::min(may_shoot(w), w.again_at) : w.again_at;
+    bool will_shoot = w.at == phase::waiting && unread_beside(w) == nullptr;
+    auto due = will_shoot ? std::min(may_shoot(w), w.again_at) : w.again_at;
+    if (due == instant::max()) continue;
     at = at ? std::min(*at, due) : due;
   }
   for (const auto& [target, s] : shots_)
@@ -235,6 +252,11 @@ std::optional<instant> split_duties::next_deadline() const {
 void split_duties::spare_until(const node_name& target, instant until) {
   for (auto& w : works_)
     if (w.what.target == target) w.spared_until = std::max(w.spared_until, until);
+}
+
+void split_duties::vouched_for(const node_name& target) {
+  for (auto& w : works_)
+    if (w.what.target == target) w.vouched = true;
 }
 
 } // namespace troupe::fencing

@@ -10,6 +10,9 @@
 // (precedence.hpp); the other one waits for as long as an `off` may take there, by the slowest that is known
 // (slowest_off.hpp) and by how long its reading took. So one of them is dead before the other would shoot.
 //
+// Of several nobody is switched off before the power of each could be read, or an operator has vouched for it. Else
+// this half could not go on, and would only take from the other one the chance to.
+//
 // A round that ends, because it was won or because a voter of the other half was heard, ends its calls. What may have
 // gone off by them is switched on again, unless the next round wants it dead as well. The attempt in the log that
 // follows a round that was won is told which boot was off, and asks nobody a second time. Of an `off` that has proved
@@ -72,6 +75,7 @@ public:
   [[nodiscard]] std::optional<instant> next_deadline() const;
   // A host has answered: the daemon is away, the machine is not. Nothing is switched off before.
   void spare_until(const node_name& target, instant until);
+  void vouched_for(const node_name& target); // by an operator, in this round
 
   [[nodiscard]] static bool is_ours(const job& j) { return j.attempt >= first_job; }
   [[nodiscard]] std::optional<log_index> boot_of(const node_name& target) const; // of the present round
@@ -101,7 +105,9 @@ private:
     instant spared_until{};
     instant again_at{}; // its power is read
     duration pause{};
-    bool shoots = false; // its last order was `off`
+    bool shoots = false;   // its last order was `off`
+    bool readable = false; // its power, at the last try on this level
+    bool vouched = false;
   };
   struct shot { // that has proved nothing
     duration margin{};
@@ -117,6 +123,7 @@ private:
   void restore(outputs& out);
   void tell_of_shots(instant now, outputs& out);
   [[nodiscard]] instant may_shoot(const work& w) const;
+  [[nodiscard]] const work* unread_beside(const work& w) const; // null: none
   [[nodiscard]] std::string wait_text(instant now, const work& w) const;
   static bool busy(const work& w);
 

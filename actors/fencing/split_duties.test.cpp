@@ -190,6 +190,39 @@ TEST_CASE("the log is told of an off that has proved nothing, for as long as it 
   }
 }
 
+TEST_CASE("of two, nobody is switched off while the power of the other one cannot be read") {
+  instant now{std::chrono::hours{1}};
+  split_duties mine;
+  std::map<std::string, job> last; // by target
+  auto see = [&](const split_duties::outputs& out) {
+    for (const auto& each : out)
+      if (const auto* o = std::get_if<duties::order>(&each)) last[o->what.target.text] = o->what;
+  };
+  auto read = [&](const char* target, std::string_view note) {
+    see(mine.over(now, device_name{"ipmi"}, {last.at(target), false, false, std::string(note)}));
+  };
+  see(mine.begin(now, {7, {{node_name{"n3"}, {}, {device("ipmi")}}, {node_name{"n4"}, {}, {device("ipmi")}}}, now}));
+  read("n4", agents::fence::reads_as_on);
+  read("n3", "its state cannot be read");
+  see(mine.tick(now));
+  CHECK(last.at("n3").what == aim::confirm_off);
+  CHECK(last.at("n4").what == aim::confirm_off);
+  CHECK(mine.next_deadline() == now + first_split_pause);
+  CHECK(mine.waits(now) == std::vector<std::string>{
+                               "n4 is not switched off while the power of n3 cannot be read: it takes both to go on"});
+  SUBCASE("its board answers again") {
+    see(mine.tick(now += first_split_pause));
+    read("n3", agents::fence::reads_as_on);
+    CHECK(last.at("n3").what == aim::off);
+  }
+  SUBCASE("an operator vouches for it") {
+    mine.vouched_for(node_name{"n3"});
+  }
+  CHECK(mine.next_deadline() <= now);
+  see(mine.tick(now));
+  CHECK(last.at("n4").what == aim::off);
+}
+
 TEST_CASE("two supplies are off at the same moment, or nothing is proved") {
   scene c({device("pdu-a"), device("pdu-b")});
   CHECK(c.take() == "confirm off:pdu-a confirm off:pdu-b ");

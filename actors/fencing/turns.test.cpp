@@ -35,6 +35,33 @@ static cluster::test::script two_voters(const std::string& agent = "fence_ipmila
   return s;
 }
 
+TEST_CASE("a turn has room for all offs that one device has to make") {
+  CHECK(offs_in_a_row(two_voters().s) == 1);
+  auto of_four = [](const std::vector<std::vector<node_name>>& targets) {
+    auto c = cluster::test::three_nodes();
+    c.nodes.push_back(c.nodes.back());
+    c.nodes.back().name = node_name{"n4"};
+    for (auto& n : c.nodes) n.voter = true;
+    c.devices.clear();
+    for (const auto& each : targets) {
+      c.devices.push_back(cluster::test::power_switch());
+      c.devices.back().name.text += each.front().text;
+      c.devices.back().targets = each;
+    }
+    cluster::test::script s(c);
+    cluster::transaction t(s.s, s.s.index().next(), s.s.now(), {});
+    t.update(cluster::charter_key{}, [&](cluster::charter& all) {
+      all.voters.clear();
+      for (const auto& n : c.nodes) all.voters.push_back({n.name, journal_id{all.voters.size() + 1}});
+    });
+    t.commit();
+    return offs_in_a_row(s.s);
+  };
+  const node_name n3{"n3"}, n4{"n4"};
+  CHECK(of_four({{n1}, {n2}, {n3}, {n4}}) == 1);
+  CHECK(of_four({{n1, n2, n3, n4}}) == 2);
+}
+
 TEST_CASE("the slowest off of all voters is remembered") {
   auto s = two_voters();
   CHECK(slowest_off(s.s) == untried_off);

@@ -147,7 +147,7 @@ std::vector<attempt::output> attempt::read_back(instant now, std::size_t plug, c
     return cancelled_ ? end(false, std::string(unwanted)) : next_call(now, action::status, plug + 1);
   }
   auto why = read.is == power::on ? std::string("it reads back as on") : "its state cannot be read: " + read.why;
-  if (rules_.what == aim::confirm_off && read.is == power::on) return end(false, "it is on again");
+  if (rules_.what == aim::confirm_off && read.is == power::on) return end(false, std::string(reads_as_on));
   if (!off_said_.empty()) why = "off failed: " + off_said_ + "; " + why;
   if (read.is == power::on && too_short_) {
     patience_ = std::max(patience_, std::min(2 * patience_, longest_off));

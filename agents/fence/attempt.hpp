@@ -38,6 +38,7 @@ inline constexpr duration wound_up = std::chrono::seconds{5};    // an `off` who
 inline constexpr duration longest_off = std::chrono::minutes{5}; // whatever a device says, unless `timeout` is more
 
 inline constexpr std::string_view reads_as_off = "it reads back as off"; // why confirm_on was not reached
+inline constexpr std::string_view reads_as_on = "it is on again";        // and confirm_off, though the device works
 
 // How long one at this target can take, grace aside, as far as the configuration tells. It needs no agent: who waits
 // for an attempt may have none.
