@@ -62,8 +62,9 @@ public:
 private:
   // --- the log of the copy ---
 
-  refusal say(command::body what, const node_name& by, std::optional<std::string> user = {}) {
+  refusal say(command::body what, const node_name& by, std::optional<std::string> user = {}, reason why = {}) {
     command::command c;
+    c.from.why = why;
     c.from.at = clock_;
     c.from.level = s_.constitution().level;
     c.from.by = {by, std::move(user)};
@@ -114,11 +115,14 @@ private:
     for (auto& n : asked.standby)
       if (auto bad = say(command::directive{.subject = n.text, .note = "what if"}, self_, by); bad != refusal::none)
         return fmt::format("{} cannot be on standby: {}", n.text, name_of(bad));
+    supposed_gone_.insert(asked.failing.begin(), asked.failing.end());
+    bool proved_first = half_may_go_on(); // the brake is not for a voter who was read as off [K8]
     for (auto& n : asked.failing) {
       auto* m = cluster::member_of(s_, n);
-      auto bad = m ? say(command::node_lost{n, m->session, "what if"}, self_) : refusal::unknown_node;
+      bool read = proved_first && std::ranges::count(s_.constitution().voters, n, &voter::node) > 0;
+      auto why = read ? reason::result : reason::none;
+      auto bad = m ? say(command::node_lost{n, m->session, "what if"}, self_, {}, why) : refusal::unknown_node;
       if (bad != refusal::none) return fmt::format("{} cannot be lost: {}", n.text, name_of(bad));
-      supposed_gone_.insert(n);
     }
     for (auto& n : asked.failing) lose_guests_of(n);
     begun_ = true;

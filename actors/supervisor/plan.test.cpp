@@ -412,6 +412,21 @@ TEST_CASE("a loss after a configuration has settled: its new nodes run and vote,
   CHECK(losing({n1, n3}, false).leaderless);
 }
 
+TEST_CASE("the brake is not for a voter whom the other half reads as off") {
+  auto c = shop();
+  c.nodes = cluster_of(4, {}).nodes;
+  c.devices.back().targets.push_back(node_name{"n4"});
+  world w(c);
+  w.commit();
+  w.log.run("db", "n1");
+  REQUIRE(w.log.operator_says(command::voters_elected{
+              {{node_name{"n1"}, journal_id{1}}, {node_name{"n2"}, journal_id{2}}}}) == refusal::none);
+  w.log.lose("n3");
+  w.log.lose("n4");
+  auto p = plan_of(w.log.s, {.configuration = {}, .failing = {node_name{"n1"}}, .standby = {}});
+  CHECK(std::ranges::any_of(p.steps, [](const planned_step& s) { return s.text.starts_with("fence n1"); }));
+}
+
 // Something that runs is found to have failed.
 void fail_one(world& w, random_source& random) {
   std::vector<cluster::holder_key> healthy;
