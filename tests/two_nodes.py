@@ -255,6 +255,8 @@ def test_its_board_is_lost_with_it(c):
     way = "troupe fence n1 --confirmed-off"
     c.wait("status names the way out", lambda: any(way in line for line in c[rest].says()["pending"]))
     c.wait("a proof is sought", lambda: "half of the voters is left" in c[rest].machine.log.read_text())
+    rehearsed = c[rest].troupe("rehearse")
+    assert rehearsed.status == 1 and rehearsed.out.startswith("NO LEADER IS HEARD"), rehearsed
     sites = c.run_log.starts("site")
     assert c.run_log.starts("db") == ["n1"], c.run_log.starts("db")
     told = subprocess.run([c.bin / "troupe", "fence", "n1", "--confirmed-off", "--reason", "both cords are out",

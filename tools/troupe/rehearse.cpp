@@ -4,6 +4,9 @@
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/rehearsal_text.hpp"
 #include "tools/troupe/simulated_storms.hpp"
+#include "tools/troupe/status_text.hpp"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <stdexcept>
@@ -57,6 +60,20 @@ public:
     pairs(out);
     for (const auto& d : config_.devices) out.push_back(without_device(d, out));
     for (const auto& n : networks_of(config_)) out.push_back(without_network(n));
+    return out;
+  }
+
+  [[nodiscard]] std::optional<stamp> unled() const { return calm_.unled; }
+
+  // A plan supposes that devices work. Of these nodes, which run something, the cluster in force knows better.
+  [[nodiscard]] std::vector<std::string> unprovable() const {
+    if (file_) return {};
+    auto s = asked<console::node_status>(options_, console::ask_status{});
+    std::vector<std::string> out;
+    if (!s.cluster) return out;
+    for (const auto& m : s.cluster->members)
+      if (m.unprovable && std::ranges::count(s.cluster->holders, m.node, &console::holder_line::node) > 0)
+        out.push_back(m.node.text);
     return out;
   }
 
@@ -138,17 +155,26 @@ int run(const options& o) {
   try {
     rehearsal rehearsed(o, std::move(configuration));
     auto all = rehearsed.all();
-    if (!o.json) std::fputs((rehearsal_text(all) + (o.simulate ? "\n" : "")).c_str(), stdout);
+    auto unprovable = rehearsed.unprovable();
+    std::string warnings = rehearsed.unled() ? unled_text(*rehearsed.unled()) + "\n" : "";
+    if (!unprovable.empty())
+      warnings +=
+          fmt::format("NOTHING COULD PROVE THE DEATH OF {} NOW: what follows takes for granted that fence devices "
+                      "work; see `troupe status`\n\n",
+                      fmt::join(unprovable, ", "));
+    if (!o.json) std::fputs((warnings + rehearsal_text(all) + (o.simulate ? "\n" : "")).c_str(), stdout);
     std::fflush(stdout); // to be read while the storms blow
     auto storms = o.simulate ? rehearsed.storms(*simulator, o.storms) : storms_told{"", true};
     if (o.json) {
       auto told = rehearsal_json(all);
+      told["led"] = !rehearsed.unled();
+      told["unprovable"] = unprovable;
       told["simulated"] = o.simulate ? nlohmann::ordered_json::parse(storms.verdict) : nullptr;
       print(told);
     } else {
       std::fputs(storms.verdict.c_str(), stdout);
     }
-    return bears_each_loss(all) && storms.weathered ? good : bad;
+    return warnings.empty() && bears_each_loss(all) && storms.weathered ? good : bad;
   } catch (const no_answer_to_it& e) {
     return fail(o, e.what(), e.status);
   }
