@@ -17,7 +17,8 @@ void add_cleanup(CLI::App& troupe, work& chosen) {
                       "  troupe cleanup db\n"
                       "  troupe cleanup db --node n2\n"
                       "  troupe cleanup\n"
-                      "That of a group is that of each of its members.");
+                      "That of a group is that of each of its members. Without a resource it also ends the rest of a\n"
+                      "node that was lost three times within an hour.");
   auto o = std::make_shared<cleanup_detail::options>();
   sub.add_option("RESOURCE", o->resource, "The resource or group; without it: all");
   sub.add_option("--node", o->node, "Only those on this node")->type_name("NODE");

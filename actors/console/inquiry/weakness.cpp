@@ -119,7 +119,7 @@ private:
   // [K7] Nothing tells of it else, as place() gives such a node nothing that could wait.
   void gates() {
     for (auto& [key, m] : s_.all<member_key>()) {
-      if (!is_joined(key.node) || s_.now() >= m.value.acts_from) continue;
+      if (!is_joined(key.node) || std::max(now_, s_.now()) >= m.value.acts_from) continue;
       auto left = std::max<stamp::duration>(m.value.acts_from - now_, {});
       say(fmt::format("{} gets nothing to do for another {}s: a fencing of it may still land", key.node.text,
                       std::chrono::ceil<std::chrono::seconds>(left).count()));
