@@ -93,7 +93,8 @@ def test_three_nodes_and_a_broken_disk(c: Cluster) -> None:
     disks.fail(2)
     start(c, on="n3")
     elsewhere(c, "n3", "db", c["n3"].cable.cut)
-    c.wait("status names it", lambda: f"does without {disks.paths[2]}" in str(c["n1"].says()["pending"]))
+    told = f"does without {disks.paths[2]}"
+    c.wait("status names it", lambda: told in str(c["n1"].says()["pending"]))
 
 
 COUNTS = {"test_two_nodes": (2, 1), "test_three_nodes_and_a_broken_disk": (3, 3)}  # machines, disks
