@@ -104,10 +104,13 @@ subdir('bin')
 subdir('tests')
 
 # What is tested is optimized as it is shipped; the tests themselves are compiled sooner with less: a check has no
-# try block of its own, so that an exception out of one ends its test case.
+# try block of its own, so that an exception out of one ends its test case. Lines for a debugger would be four fifths of
+# the programs' bytes, and are written while real daemons wait for the same disk: only a sanitized build has them.
+with_lines = get_option('b_sanitize') != 'none'
 foreach name, t : unit_tests
   test(name,
     executable('test-' + name, t[0], dependencies: [t[1], test_main_dep], include_directories: root_inc,
-      cpp_args: ['-DDOCTEST_CONFIG_SUPER_FAST_ASSERTS'], override_options: ['optimization=1']),
-    suite: t[2], timeout: 300, protocol: 'exitcode')
+      cpp_args: ['-DDOCTEST_CONFIG_SUPER_FAST_ASSERTS'] + (with_lines ? [] : ['-g0']),
+      link_args: with_lines ? [] : ['-Wl,--strip-debug'], override_options: ['optimization=1']),
+    suite: t[2] + ['after-build'], timeout: 300, protocol: 'exitcode')
 endforeach

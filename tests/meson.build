@@ -23,7 +23,8 @@ test('galera-evict', find_program('galera_evict.py'), args: [meson.project_sourc
 # Two run at a time, the longest first (`priority`), so that two processors are busy to the end. Real daemons are judged by
 # what happens and not by how soon, so they may have a neighbour; whose cases share something of the machine, measure, or
 # count how often somebody was lost within a short `tolerate` is alone (`is_parallel: false`). The suite `background` runs
-# beside all of them, on what they leave of the processors.
+# beside all of them, on what they leave of the processors. So does the compiler: who needs more than `tools/build --programs`
+# makes, or asks ninja, is in the suite `after-build`.
 test('sim-cli', find_program('sim_cli.py'), args: [built['troupe-sim']], suite: ['slow'], timeout: 300)
 test('sim-seeds', find_program('sim_seeds.py'), args: [built['troupe-sim']], suite: ['background'], timeout: 3000)
 test('troupe-command', find_program('troupe_command.py'),
@@ -73,7 +74,7 @@ test('released-data', find_program('released_data.py'), args: [meson.project_bui
 subdir('fuzz')
 # What `meson install` leaves, in a folder of its own.
 test('installation', find_program('installation.py'), args: [meson.project_build_root()], depends: installed,
-  suite: ['quick'])
+  suite: ['quick', 'after-build'])
 test('metrics', find_program('metrics.py'), args: [meson.project_build_root() / 'bin'],
   depends: [built['troupe'], built['trouped'], built['troupe-metrics']], is_parallel: false, timeout: 300)
 test('rehearse-and-report', find_program('rehearse_and_report.py'), args: [meson.project_build_root() / 'bin'],
