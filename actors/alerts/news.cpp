@@ -27,7 +27,7 @@ struct news::maker {
   const news& to;
   log_index at;
   const command::command& from;
-  const std::vector<config::action>& actions;
+  const cluster::kept_news& kept;
   std::size_t acts_ended = 0;
   std::vector<event> out{};
 
@@ -64,7 +64,9 @@ struct news::maker {
   void operator()(const command::node_joined& c) { add_node(c.node, "member", c.node.text + " has joined"); }
   void operator()(const command::node_left& c) { add_node(c.node, "lost", c.node.text + " has left in order"); }
   void operator()(const command::node_lost& c) {
-    add_node(c.node, "lost", with_note(c.node.text + " is lost", c.evidence));
+    auto text = with_note(c.node.text + " is lost", c.evidence);
+    if (kept.rests) text += "; that makes three times within an hour, so services keep off it for the next one";
+    add_node(c.node, "lost", std::move(text));
   }
   void operator()(const command::fence_failed& c) {
     if (!command::is_late_shot(c)) add_fencing(c.target, false, c.note);
@@ -89,7 +91,7 @@ struct news::maker {
     }
   }
   void ended(const node_name& node, const command::act_done& d) {
-    auto task = std::string(config::name_of(actions.at(acts_ended++)));
+    auto task = std::string(config::name_of(kept.actions.at(acts_ended++)));
     auto status = d.end == command::act_end::ok      ? status_done
                   : d.end == command::act_end::stuck ? status_timed_out
                                                      : status_error;
@@ -108,7 +110,7 @@ void news::configure(const std::vector<config::node>& nodes) {
 std::vector<event> news::of(log_index at, const cluster::kept_news& kept) const {
   auto c = command::decode(kept.what);
   TROUPE_ASSERT(c, "the kernel keeps only what it can read");
-  maker make{*this, at, *c, kept.actions};
+  maker make{*this, at, *c, kept};
   std::visit(make, c->what);
   return std::move(make.out);
 }

@@ -65,6 +65,20 @@ TEST_CASE("nodes come and go") {
   CHECK(l.one().facts.at("desc") == "member");
 }
 
+TEST_CASE("the loss after which services keep off a node says so") {
+  listener l;
+  for (unsigned boot : {2U, 3U}) {
+    l.lose("n2");
+    CHECK(l.one().text == "n2 is lost: silent");
+    l.join("n2", boot);
+  }
+  l.lose("n2");
+  CHECK(l.one().text ==
+        "n2 is lost: silent; that makes three times within an hour, so services keep off it for the next one");
+  l.lose("n3");
+  CHECK(l.one().text == "n3 is lost: silent");
+}
+
 TEST_CASE("an operation is told with the words of its act") {
   listener l;
   l.start("db", "n1");

@@ -64,6 +64,7 @@ static applied apply_one(state& s, log_index at, const command::command& c, std:
   if (result.answer.refused == refusal::none) {
     keep_news(t, c);
     std::visit([&](auto& body) { rules::effect(t, from, body); }, c.what);
+    note_rest(t, c);
     forget_told_news(t, c);
   }
   if (from.client.value != 0) remember_answer(t, from, result.answer);

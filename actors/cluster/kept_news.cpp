@@ -99,6 +99,12 @@ void keep_news(transaction& t, const command::command& c) {
   news_detail::drop_beyond_limits(t, large);
 }
 
+void note_rest(transaction& t, const command::command& c) {
+  const auto* loss = std::get_if<command::node_lost>(&c.what);
+  if (loss != nullptr && t.now().find(news_key{t.at()}) != nullptr && rests_until(t.now(), loss->node))
+    t.update(news_key{t.at()}, [](kept_news& n) { n.rests = true; });
+}
+
 void forget_told_news(transaction& t, const command::command& c) {
   const auto& s = t.now();
   const auto* noted = std::get_if<command::attributes>(&c.what);

@@ -16,8 +16,9 @@ inline constexpr std::size_t max_kept_news_bytes = std::size_t{8} << 20; // of a
 // Of the cluster, and the name of an alert behind it. Its value begins with the command up to which that has told all.
 inline constexpr std::string_view alert_progress_attribute = "alerts/";
 
-// Of a command that the rules have accepted: the first one before its effect, the other one after it.
+// Of a command that the rules have accepted: the first one before its effect, the others after it.
 void keep_news(transaction& t, const command::command& c);
+void note_rest(transaction& t, const command::command& c);
 void forget_told_news(transaction& t, const command::command& c);
 
 } // namespace troupe::cluster

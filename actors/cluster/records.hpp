@@ -330,6 +330,7 @@ struct kept_news {
   byte_buffer what{};                    // the command, encoded: with people's date, and only the items that are news
   std::vector<config::action> actions{}; // of the acts whose ends it reports, in their order
   bool after_gap = false;                // older ones were dropped untold
+  bool rests = false;                    // it tells of a loss after which its node does (rests_until)
   bool operator==(const kept_news&) const = default;
 };
 

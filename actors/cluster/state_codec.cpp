@@ -238,6 +238,7 @@ void fill(wire_entry::Builder e, const news_key& key, const kept_news& n) {
   auto actions = w.initActions(list_size(n.actions));
   for (unsigned i = 0; i < actions.size(); ++i) actions.set(i, to_wire(n.actions[i]));
   w.setAfterGap(n.after_gap);
+  w.setRests(n.rests);
 }
 
 // --- from the wire: each puts its record where it belongs ---
@@ -388,6 +389,7 @@ std::chrono::sys_seconds moment_from(std::uint32_t low, stamp now) {
 kept_news news_from(wire::state::News::Reader r) {
   auto* bytes = reinterpret_cast<const std::byte*>(r.getWhat().begin());
   kept_news n{enum_from(r.getKind(), config::alert_event::attribute, "event"), {bytes, bytes + r.getWhat().size()}, {}, r.getAfterGap()};
+  n.rests = r.getRests();
   bounded(r.getActions().size(), command::max_report_items, "actions");
   for (auto a : r.getActions()) n.actions.push_back(enum_from(a, config::action::demote, "action"));
   return n;

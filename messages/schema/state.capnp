@@ -186,6 +186,7 @@ struct News {
   what @2 :Data;
   actions @3 :List(UInt8);
   afterGap @4 :Bool;
+  rests @5 :Bool;
 }
 
 struct Attribute {
