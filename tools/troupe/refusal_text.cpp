@@ -71,6 +71,8 @@ std::string refusal_text(const console::request& asked, refusal why) {
 }
 
 std::string nothing_to_move(const console::cluster_status& c, const command::directive& move) {
+  if (std::ranges::any_of(c.members, [&](auto& m) { return m.node == move.to && m.witness; }))
+    return move.to.text + " is a witness, and runs nothing";
   bool known = false;
   for (auto& s : c.services) {
     if (s.resource.text != move.subject && s.group != move.subject) continue;

@@ -47,6 +47,9 @@ TEST_CASE("a move of a clone to where it has an instance among others changes no
   CHECK(said("both", "n1").starts_with("both is a clone and has an instance on n1,"));
   CHECK(said("web", "n3") == ""); // it may have fewer instances than there are nodes
   CHECK(said("db", "n1") == "");
+  c.members = {{.node = node_name{"n1"}}, {.node = node_name{"w"}, .witness = true}};
+  CHECK(said("db", "w") == "w is a witness, and runs nothing");
+  CHECK(said("db", "n1") == "");
   c.services[0].wanted = config::role::promoted;
   CHECK(said("web", "n2") == "");
   c.services[0] = line("web", {"n2"});
