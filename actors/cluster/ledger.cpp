@@ -1,7 +1,9 @@
 #include "actors/cluster/ledger.hpp"
 
 #include "actors/cluster/ledger_parts.hpp"
+#include "actors/cluster/new_lineage.hpp"
 #include "actors/cluster/status_view.hpp"
+#include "actors/history/messages.hpp"
 #include "messages/command_codec.hpp"
 
 namespace troupe::cluster {
@@ -85,6 +87,8 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
   self->set_down_handler([self](const caf::down_msg& down) {
     std::erase_if(self->state.watchers, [&](auto& w) { return w.asked.who.address() == down.source; });
   });
+  if (const auto* told = recovery_of(state.content); told != nullptr && state.set.history)
+    self->send(state.set.history, history::note_recovery{told->version, state.set.formed.at, told->value.value});
   tell_root(self, true);
 
   auto then = [self] { go_on(self); };

@@ -37,6 +37,20 @@ refusal give_up(state& s, const heir& h, const std::string& user, const gone_nod
 
 } // namespace
 
+const entry<attribute>* recovery_of(const state& s) {
+  return s.find(attribute_key{{}, command::lifetime::forever, recovery_attribute});
+}
+
+// A session has the number of its join.
+bool is_given_up(const state& s, const node_name& node) {
+  const auto* told = recovery_of(s);
+  const auto* m = member_of(s, node);
+  if (told == nullptr || m == nullptr || std::holds_alternative<never_seen>(m->here)) return false;
+  const auto& voters = s.constitution().voters;
+  bool goes_on = std::ranges::find(voters, node, &voter::node) != voters.end();
+  return !goes_on && m->session.value < told->version.value;
+}
+
 std::string begin_lineage(state& s, const lineage_id& fresh, const heir& h, const std::vector<gone_node>& gone,
                           const std::string& user, const std::string& story) {
   for (const auto& g : gone)

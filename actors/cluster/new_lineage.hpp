@@ -13,6 +13,11 @@ namespace troupe::cluster {
 // An attribute of the cluster, of this name, tells for ever that it was recovered, and on whose word.
 inline const std::string recovery_attribute = "troupe-recovered";
 
+const entry<attribute>* recovery_of(const state& s); // that attribute; nullptr: it never was
+
+// An operator has called it gone for good, and it has not come back since.
+bool is_given_up(const state& s, const node_name& node);
+
 struct heir { // the node that goes on
   node_name node;
   journal_id journal;

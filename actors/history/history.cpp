@@ -61,6 +61,13 @@ caf::behavior keeping(history_actor* self) {
         if (s.book.lost() > lost && lost == 0 && s.failed.empty())
           s.env->log.write(env::log_level::warning, "history", "the disk is too slow: lines of the history are lost");
       },
+      [=](const note_recovery& n) {
+        event e{.index = n.at,
+                .at = n.date,
+                .why = reason::operator_request,
+                .what = cut(new_lineage_begins + n.story, max_shown)};
+        if (self->state.book.note(std::move(e))) write_history(self);
+      },
       [=](const history_written& w) {
         if (history_failed(self, w.result)) return;
         self->state.book.written();

@@ -175,6 +175,21 @@ void history_book::opened(const env::disk_answer& files) {
   read_lines(files.results.at(0));
   size_ = read_lines(files.results.at(1));
   torn_ = size_ != files.results.at(1).size();
+  if (lineage_) heading_ = line_of(*lineage_);
+}
+
+bool history_book::keep(event e) {
+  if (e.what.starts_with(new_lineage_begins)) {
+    if (lineage_ && lineage_->index == e.index && lineage_->at == e.at) return false;
+    lineage_ = e;
+    while (!tail_.empty() && tail_.back().index >= e.index) tail_.pop_back();
+  } else if (e.index <= last_) {
+    return false;
+  }
+  last_ = e.index;
+  tail_.push_back(std::move(e));
+  if (tail_.size() > max_kept_events) tail_.pop_front();
+  return true;
 }
 
 std::uint64_t history_book::read_lines(byte_view content) {
@@ -183,27 +198,19 @@ std::uint64_t history_book::read_lines(byte_view content) {
   for (auto end = text.find('\n'); end != std::string_view::npos; end = text.find('\n', at)) {
     auto e = parse_line(text.substr(at, end - at));
     at = end + 1;
-    if (!e || e->index <= last_) {
-      ++damaged_;
-      continue;
-    }
-    last_ = e->index;
-    tail_.push_back(std::move(*e));
-    if (tail_.size() > max_kept_events) tail_.pop_front();
+    bool is_heading = e && e == lineage_;
+    if (!is_heading && !(e && keep(std::move(*e)))) ++damaged_;
   }
   return at;
 }
 
 bool history_book::note(event e) {
-  if (e.index <= last_) return false;
-  last_ = e.index;
-  auto line = line_of(e);
+  if (!keep(std::move(e))) return false;
+  auto line = line_of(tail_.back());
   if (waiting_.size() + line.size() <= max_unwritten)
     waiting_ += line;
   else
     ++lost_;
-  tail_.push_back(std::move(e));
-  if (tail_.size() > max_kept_events) tail_.pop_front();
   return true;
 }
 
@@ -215,7 +222,9 @@ std::optional<env::disk_request> history_book::next_write() {
     size_ = 0;
     unsynced_ = 0;
     torn_ = false;
+    waiting_.insert(0, heading_);
   }
+  if (lineage_) heading_ = line_of(*lineage_);
   if (std::exchange(torn_, false)) out.push_back(env::set_size{history_file, size_});
   auto bytes = view_of(waiting_);
   out.push_back(env::write_at{history_file, size_, {bytes.begin(), bytes.end()}});

@@ -2,6 +2,10 @@
 // older one goes. A line is a checksum and fields between tabs, with tabs, line ends and backslashes escaped; a
 // line that was damaged is left out and counted, a last one without its end is a torn write.
 //
+// Where a cluster was recovered, the commands of its new lineage take the numbers of those that this node alone had. A
+// line says so, and takes the place of all from its number on. It heads each later file as well: the ledger tells of
+// it at each start, and it must be known then.
+//
 // It serves people and is no part of what must be durable: lines are synced when sync_every bytes have come together.
 // What a power loss takes is told again by the ledger, which reads its log anew, unless a snapshot was made meanwhile.
 // Rejected: a sync for each line, on the thread where the journal's syncs wait; SQLite, for a file that is only
@@ -22,6 +26,8 @@ inline constexpr std::uint64_t max_history_file = std::uint64_t{4} << 20; // the
 inline constexpr std::size_t history_sync_every = std::size_t{64} << 10;
 inline constexpr std::size_t max_kept_events = 4096; // in memory: how far back `why` can look
 inline constexpr std::size_t max_unwritten = std::size_t{1} << 20; // bytes that wait for the disk; then lines are lost
+
+inline const std::string new_lineage_begins = "a new lineage begins: "; // how that line's `what` begins
 
 std::string line_of(const console::event& e);                    // with its end
 std::optional<console::event> parse_line(std::string_view line); // without its end
@@ -46,9 +52,12 @@ public:
 
 private:
   std::uint64_t read_lines(byte_view content); // the length of its whole lines
+  bool keep(console::event e);                 // false: it is known, or out of order
 
   std::deque<console::event> tail_; // at most max_kept_events, oldest first
   log_index last_;
+  std::optional<console::event> lineage_; // how the present one began, if by a recovery
+  std::string heading_;                   // the same as a line, as far as it is in the file
   std::string waiting_;
   std::uint64_t size_ = 0; // of the file, what waits not counted
   std::size_t unsynced_ = 0;

@@ -114,6 +114,44 @@ TEST_CASE("what was written is there after a start, and is not noted again") {
   CHECK(disk.open().damaged() == 0);
 }
 
+TEST_CASE("a new lineage takes the place of what this node alone had, once") {
+  folder disk;
+  auto book = disk.open();
+  for (std::uint64_t n = 1; n <= 9; ++n) book.note(numbered(n));
+  auto recovery = numbered(3, new_lineage_begins + "n2 is gone");
+  CHECK(book.note(recovery));
+  CHECK(book.note(numbered(4, "new")));
+  disk.write(book);
+  std::vector all{numbered(1), numbered(2), recovery, numbered(4, "new")};
+  CHECK(book.newest(99) == all);
+
+  book = disk.open();
+  CHECK_FALSE(book.note(recovery));
+  CHECK(book.newest(99) == all);
+  CHECK(book.damaged() == 0);
+
+  SUBCASE("a second recovery may begin before the first") {
+    auto again = numbered(2, new_lineage_begins + "n3 is gone");
+    CHECK(book.note(again));
+    disk.write(book);
+    CHECK(disk.open().newest(99) == std::vector{numbered(1), again});
+  }
+  SUBCASE("also when the file that it was written to has gone") {
+    const std::string long_text(max_shown, 'x');
+    std::uint64_t n = 5;
+    for (; n * long_text.size() < 3 * max_history_file; ++n) {
+      book.note(numbered(n, long_text));
+      disk.write(book);
+    }
+    book = disk.open();
+    auto& older = disk.files[history_older];
+    REQUIRE(std::string(reinterpret_cast<const char*>(older.data()), older.size()).find("\tnew\t") == std::string::npos);
+    CHECK_FALSE(book.note(recovery));
+    CHECK(book.kept().back().index == log_index{n - 1});
+    CHECK(book.damaged() == 0);
+  }
+}
+
 TEST_CASE("a torn end is cut at every byte, and what follows is whole") {
   folder disk;
   auto book = disk.open();

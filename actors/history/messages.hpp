@@ -17,6 +17,13 @@ struct note_command {
   refusal refused = refusal::none;
 };
 
+// The cluster was recovered, and goes on from `at`. Before any command of that lineage, at each start of a ledger.
+struct note_recovery {
+  log_index at;
+  stamp date;
+  std::string story; // on whose word, and who is gone
+};
+
 struct ask_kept_events {}; // answered with kept_events
 struct kept_events {
   std::shared_ptr<const std::vector<console::event>> events; // all that is in memory, oldest first
@@ -32,6 +39,7 @@ struct history_trouble {
 } // namespace troupe::history
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_command)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_recovery)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_kept_events)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::kept_events)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_history_trouble)
