@@ -112,8 +112,9 @@ void prove_dead(transaction& t, const node_name& node, log_index boot, config::p
   }
   auto* before = member_of(t.now(), node);
   auto present_dies = before->boot <= boot;
+  bool by_word = kind == config::proof_kind::operator_word && t.now().constitution().level >= level_of_kinds;
   if (auto* open = open_attempt(t.now(), node); open && open->boot <= boot)
-    end_attempt(t, node, attempt::end::proved, {},
+    end_attempt(t, node, attempt::end::proved, by_word ? "an operator's word" : "",
                 kind == config::proof_kind::power ? device_call::has_ended : device_call::may_go_on);
   if (present_dies) end_attempts_of(t, node, device_call::has_ended); // its processes have died with it
   if (present_dies) t.erase(directive_key{command::directive_kind::fence, node.text}); // it was meant for this boot

@@ -1,5 +1,6 @@
 #include "actors/supervisor/director.hpp"
 
+#include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/election.hpp"
 #include "actors/supervisor/moves.hpp"
@@ -202,7 +203,10 @@ void reconsider_voters(director_actor* self) {
 
 bool concerns_voters(const cluster::delta& d) {
   return std::ranges::any_of(d.changes, [](const cluster::change& c) {
+    if (auto* noted = std::get_if<cluster::row_change<cluster::attribute_key>>(&c))
+      return noted->key.name.starts_with(cluster::fence_trouble_attribute);
     return std::holds_alternative<cluster::row_change<cluster::member_key>>(c) ||
+           std::holds_alternative<cluster::row_change<cluster::attempt_key>>(c) ||
            std::holds_alternative<cluster::row_change<cluster::configuration_key>>(c) ||
            std::holds_alternative<cluster::row_change<cluster::directive_key>>(c) || // who leaves says so with one
            std::holds_alternative<cluster::row_change<cluster::charter_key>>(c);

@@ -1,5 +1,6 @@
 #include "actors/supervisor/election.hpp"
 
+#include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "messages/level.hpp"
 
@@ -52,6 +53,17 @@ static void let_witness_go(const cluster::state& s, std::vector<voter>& next) {
   if (std::ranges::all_of(next, can_be_proved_dead)) next.erase(gone);
 }
 
+// Half of the voters needs a fresh proof for each other one, also for one that is long dead. Where none is to be had,
+// that vote only raises the majority: without it the others bear one more loss.
+static void let_unprovable_go(const cluster::state& s, std::vector<voter>& next) {
+  if (next.size() % 2 != 0 || next.size() < 4) return;
+  auto gone = std::ranges::find_if(next, [&](const voter& v) {
+    auto* m = cluster::member_of(s, v.node);
+    return m && cluster::is_lost_or_dead(*m) && !cluster::death_can_be_proved_again(s, v.node);
+  });
+  if (gone != next.end()) next.erase(gone);
+}
+
 std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter> candidates) {
   auto& present = s.constitution().voters;
   if (s.constitution().level < level_of_elections) return present;
@@ -84,6 +96,7 @@ std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter>
   std::ranges::sort(next);
   if (s.constitution().level >= level_of_kinds) let_witness_go(s, next);
   if (s.constitution().level >= level_of_halves) let_one_go(s, present, next);
+  if (s.constitution().level >= level_of_kinds) let_unprovable_go(s, next);
   return fault_of(next).empty() ? next : present;
 }
 

@@ -9,7 +9,8 @@
 // Votes follow life: who leaves in order gives his up first where no fewer losses can be borne afterwards (2 to 1, 4 to
 // 3, not 3 to 2), and has it again when he is back.
 //
-// A witness that is lost goes as well, while there is a majority: it cannot be proved dead, and the others can.
+// A witness that is lost goes as well, while there is a majority: it cannot be proved dead, and the others can. So
+// does a lost one of four or six whose death no device would prove again.
 //
 // A newcomer is elected once it has the log, because from then on its memory counts. A change that leaves less to lose
 // than there was before waits until all who would vote are well: an operator may want fewer voters, but not just now.

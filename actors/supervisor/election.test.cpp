@@ -1,5 +1,6 @@
 #include "actors/supervisor/election.hpp"
 
+#include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/script.hpp"
 #include "messages/late_shot.hpp"
 
@@ -211,6 +212,46 @@ TEST_CASE("who is away for a planned restart is not elected, although its standb
   CHECK(wanted_voters(c.s, second) == voters{v("n1", 1), v("n2", 2)});
   REQUIRE(c.say(command::detach{node_name{"n2"}, c.session("n2"), c.s.now() + 1min}, "n2") == refusal::none);
   CHECK(wanted_voters(c.s, second) == voters{v("n1", 1)});
+}
+
+TEST_CASE("of four, who is lost keeps his vote only while a device would prove his death") {
+  auto config = nodes({"n1", "n2", "n3", "n4"});
+  config::fence_device power;
+  power.name = device_name{"power"};
+  for (auto& n : config.nodes) n.voter = true, power.targets.push_back(n.name);
+  config.devices = {power};
+  script c(config);
+  for (auto name : {"n1", "n2", "n3", "n4"}) REQUIRE(c.join(name) == refusal::none);
+  const voters all{v("n1", 1), v("n2", 2), v("n3", 3), v("n4", 4)};
+  REQUIRE(c.operator_says(command::voters_elected{all}) == refusal::none);
+  const node_name n4{"n4"};
+  REQUIRE(c.lose("n4") == refusal::none);
+  REQUIRE(c.attempt("n4", "n1") == refusal::none);
+  CHECK(wanted_voters(c.s, {}) == all);
+
+  SUBCASE("his board does not answer; he votes again when he is back") {
+    REQUIRE(c.say(command::fence_failed{n4, c.attempt_id("n4"), "no answer"}, "n1") == refusal::none);
+    CHECK(wanted_voters(c.s, {}) == formed);
+    REQUIRE(c.operator_says(command::voters_elected{formed}) == refusal::none);
+    REQUIRE(c.join("n4", 2) == refusal::none);
+    CHECK(wanted_voters(c.s, voters{v("n4", 4)}) == all);
+  }
+  SUBCASE("only an operator could tell") {
+    REQUIRE(c.operator_says(command::fence_proof{n4, c.node("n4").boot, config::proof_kind::operator_word, {}, "dark"}) ==
+            refusal::none);
+    CHECK(wanted_voters(c.s, {}) == formed);
+  }
+  SUBCASE("his board told, and was unplugged later") {
+    REQUIRE(c.say(command::fence_proof{n4, c.node("n4").boot, config::proof_kind::power, c.attempt_id("n4"), {}}, "n1") ==
+            refusal::none);
+    auto trouble = std::string(cluster::fence_trouble_attribute) + "power";
+    for (auto name : {"n1", "n2", "n3"}) {
+      CHECK(wanted_voters(c.s, {}) == all);
+      REQUIRE(c.say(command::attributes{{{node_name{name}, command::lifetime::reboot, trouble, "no route"}}}, name) ==
+              refusal::none);
+    }
+    CHECK(wanted_voters(c.s, {}) == formed);
+  }
 }
 
 TEST_CASE("an operator's standby takes no vote") {

@@ -218,7 +218,8 @@ private:
     auto can_be_used = [&](const config::fence_device& d) {
       return std::ranges::binary_search(d.targets, n) && std::ranges::any_of(c.nodes, [&](const config::node& by) {
                if (config::shuts_out(d) && cluster::access_of(s_, by.name).is == cluster::access::out) return false;
-               return by.name != n && !by.light && !by.witness && is_joined(by.name) && !has_trouble_with(by.name, d);
+               return by.name != n && !by.light && !by.witness && is_joined(by.name) &&
+                      !cluster::has_trouble_with(s_, by.name, d);
              });
     };
     std::set<config::proof_kind> kinds; // that free only what accepts them, and change no votes
@@ -235,11 +236,6 @@ private:
               });
     });
     return waits;
-  }
-
-  [[nodiscard]] bool has_trouble_with(const node_name& n, const config::fence_device& d) const {
-    auto name = std::string(fence_trouble_attribute) + d.name.text;
-    return s_.find(cluster::attribute_key{n, command::lifetime::reboot, name}) != nullptr;
   }
 
   // It keeps its time while it is armed.

@@ -7,15 +7,15 @@
 // count as configured.
 #pragma once
 
-#include "actors/cluster/state.hpp"
+#include "actors/cluster/device_reach.hpp"
 #include "messages/console.hpp"
 
 namespace troupe::console {
 
 // What a node alone can see and everybody is to know it notes as attributes of its own that begin so, each a sentence;
-// of a fence device that it cannot use the rest of the name is the device's, and the value says why.
+// but see cluster::fence_trouble_attribute.
 inline constexpr std::string_view trouble_attribute = "trouble/";
-inline constexpr std::string_view fence_trouble_attribute = "trouble/fence/";
+using cluster::fence_trouble_attribute;
 // The rest of these names is a node's: the leader, or a voter that follows it. The second counts when both ends say so,
 // for the other one may only have come back a moment ago.
 inline constexpr std::string_view leader_link_attribute = "trouble/link/leader/";

@@ -1,0 +1,19 @@
+// Which fence devices can be used, as far as the nodes have said. No rule of the kernel reads it.
+#pragma once
+
+#include "actors/cluster/state.hpp"
+
+#include <string_view>
+
+namespace troupe::cluster {
+
+// A node that cannot use a device has an attribute of this name, with the device's behind it. The value says why.
+inline constexpr std::string_view fence_trouble_attribute = "trouble/fence/";
+
+bool has_trouble_with(const state& s, const node_name& node, const config::fence_device& device);
+
+// Of a node that is lost or dead: a device would say again that it is off. Not where the last one failed, or where
+// only an operator could tell.
+bool death_can_be_proved_again(const state& s, const node_name& node);
+
+} // namespace troupe::cluster
