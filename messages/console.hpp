@@ -293,6 +293,7 @@ struct member_line {
   bool unprovable = false; // if it were lost, nothing but an operator's word could prove its death
   bool rests = false;      // it was lost too often, and gets only what no other node can run
   bool shut_out = false;   // of the storage, until it is rebooted
+  bool given_up = false;   // when the cluster was recovered, and has not come back since
   node_name cut_from{};    // a voter that it reaches only through a third node; of two ends of a link one says so
   bool operator==(const member_line&) const = default;
 };
@@ -478,6 +479,7 @@ struct node_status {
   agent_folders agents{};
   std::vector<finding> findings{}; // of this node itself
   std::optional<duration> unled{}; // it hears no leader, for so long; unset: it does
+  std::vector<node_name> unproved{}; // its half of the voters needs their deaths; first who needs an operator's word
   bool operator==(const node_status&) const = default;
 };
 

@@ -204,7 +204,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "9f2c6895d0e7371b8f1f4b7c472e442286003fa33db84364a18c0cd3c50ad33c"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "6110ec6dec5b50cd75e3c21a0c8b0f6098da426f48230b99802bcee3a883d584"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);

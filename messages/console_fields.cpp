@@ -187,6 +187,7 @@ static void fields(wire_fields& w, member_line& x) {
   w("unprovable", x.unprovable);
   w("rests", x.rests);
   w("shutOut", x.shut_out);
+  w("givenUp", x.given_up);
   w("cutFrom", x.cut_from);
 }
 static void fields(wire_fields& w, voter_line& x) {
@@ -333,6 +334,7 @@ static void fields(wire_fields& w, node_status& x) {
   w("fenceAgents", x.agents.fence);
   w("findings", x.findings, max_findings);
   w("noAgentCommands", x.agents.no_commands);
+  w("unproved", x.unproved, config::max_nodes);
   w.maybe("isUnled", "unled", x.unled);
 }
 

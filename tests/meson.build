@@ -67,6 +67,8 @@ test('whole-cluster', find_program('whole_cluster.py'), args: [meson.project_bui
   depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], is_parallel: false, timeout: 900, suite: ['slow'])
 test('two-nodes', find_program('two_nodes.py'), args: [meson.project_build_root() / 'bin'],
   depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], is_parallel: false, timeout: 600, suite: ['slow'])
+test('four-voters', find_program('four_voters.py'), args: [meson.project_build_root() / 'bin'],
+  depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], priority: 5, timeout: 600, suite: ['slow'])
 test('light-nodes', find_program('light_nodes.py'), args: [meson.project_build_root() / 'bin'],
   depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], priority: 5, timeout: 600, suite: ['slow'])
 test('released-data', find_program('released_data.py'), args: [meson.project_build_root() / 'bin'],

@@ -41,10 +41,34 @@ def test_one_goes_on_and_who_returns_follows(c):
     s = c["n1"].status()
     assert any("gone for good: n2 (its disk burnt), n3 (sold)" in line for line in s["notices"]), s["notices"]
     assert [d["note"] for d in s["cluster"]["directives"]] == ["kept"], s["cluster"]["directives"]
+    assert any(line.startswith("n2 was called gone for good: replace") for line in s["pending"]), s["pending"]
+    assert s["survives"] == "one more loss stops it: n2, n3 are to be replaced first", s["survives"]
+    why = c["n1"].troupe("why", "n2").out
+    assert "a new lineage begins: recovered" in why and "n2 (its disk burnt)" in why, why
 
     c["n3"].start()  # it was not sold after all, and has the old log
     c.wait("it follows", lambda: lineage(c["n3"]) == lineage(c["n1"])
            and "was recovered, and this node follows" in c["n3"].log.read_text())
+
+
+def test_who_follows_has_the_history_of_the_new_lineage(c):
+    """The old one had gone further, so its commands have the numbers that those of the new one get."""
+    c.form()
+    c["n1"].kill()
+    for number in range(10):
+        c.wait("the others go on", lambda: c["n3"].troupe("standby", "n2", "--reason", f"lost {number}").status == 0)
+    c.wait("n3 has written it", lambda: "lost 9" in (c["n3"].folder / "data/history").read_text())
+    for name in ("n2", "n3"):
+        c[name].kill()
+    status, out = recover(c["n1"], "--gone", "n2=burnt", "--gone", "n3=burnt, they say")
+    assert status == 0, out
+    c["n1"].start()
+    c.wait("it takes an order", lambda: c["n1"].troupe("standby", "n3", "--reason", "anew").status == 0)
+    c["n3"].start()
+    c.wait("it follows", lambda: lineage(c["n3"]) == lineage(c["n1"]))
+    c.wait("it tells of the order", lambda: "standby n3: anew" in c["n3"].troupe("history").out)
+    told = c["n3"].troupe("history").out
+    assert "a new lineage begins" in told and "lost 9" not in told, told
 
 
 def test_who_runs_something_does_not_follow(c):

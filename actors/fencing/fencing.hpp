@@ -79,7 +79,8 @@ struct fencing_state {
   env::alarm split_alarm;
   env::alarm entry_alarm;
   env::alarm rest_alarm; // the maintenance of the whole cluster ends, during which no proof is sought
-  instant words_end{}; // of operators: see messages.hpp
+  instant words_end{};        // of operators: see messages.hpp
+  std::uint64_t words_of = 0; // the round in which they were given
 };
 using fencing_actor = caf::stateful_actor<fencing_state, watching::observed<caf::event_based_actor>>;
 

@@ -12,8 +12,22 @@ namespace troupe::fencing {
 
 namespace {
 
+// Any proof may be the one that wins the round: its words last as long again as a loss takes.
+void renew_words(fencing_actor* self) {
+  auto& state = self->state;
+  state.words_end = env::now_of(self) + state.timers.lost_if_suspected;
+  state.split_alarm.set(self, state.words_end);
+}
+
+// While their round goes on, none of those whom they call dead has spoken.
+void forget_old_words(fencing_actor* self) {
+  auto& state = self->state;
+  if (env::now_of(self) >= state.words_end && state.words_of != state.sought.round) state.core->forget_words();
+}
+
 void do_for_half(fencing_actor* self, const split_duties::proved& p) {
   auto& state = self->state;
+  if (p.round == state.words_of) renew_words(self);
   if (auto boot = state.split.boot_of(p.target)) state.core->was_off(p.target, *boot);
   self->send(state.set.replica, consensus::off_for_sure{p.round, p.target});
 }
@@ -102,6 +116,7 @@ void carry_out(fencing_actor* self, split_duties::outputs all) {
 void on_split(fencing_actor* self, const consensus::even_split& s) {
   auto& state = self->state;
   state.sought = s;
+  forget_old_words(self);
   if (s.round == 0 || state.first) return carry_out(self, state.split.begin(env::now_of(self), {}));
   self->request(state.set.ledger, state_patience, cluster::ask_state{})
       .then(
@@ -116,8 +131,8 @@ void on_split(fencing_actor* self, const consensus::even_split& s) {
 bool on_operators_word(fencing_actor* self, vouched_for word) {
   auto& state = self->state;
   if (state.sought.round == 0 || std::ranges::count(state.sought.others, word.target) == 0) return false;
-  state.words_end = env::now_of(self) + state.timers.lost_if_suspected;
-  state.split_alarm.set(self, state.words_end);
+  if (std::exchange(state.words_of, state.sought.round) != state.sought.round) state.core->forget_words();
+  renew_words(self);
   state.split.vouched_for(word.target);
   if (auto due = state.split.next_deadline()) state.split_alarm.set(self, *due);
   carry_out(self, state.core->vouched(word.target, {word.boot, std::move(word.user), std::move(word.note)}));
@@ -134,10 +149,8 @@ void on_host_answer(fencing_actor* self, const node_name& node, instant at) {
 void on_split_alarm(fencing_actor* self) {
   auto& state = self->state;
   auto now = env::now_of(self);
-  if (now >= state.words_end)
-    state.core->forget_words();
-  else
-    state.split_alarm.set(self, state.words_end);
+  forget_old_words(self);
+  if (now < state.words_end) state.split_alarm.set(self, state.words_end);
   carry_out(self, state.split.tick(now));
 }
 

@@ -16,8 +16,8 @@ struct follow_detector { // by the root, when it has started one: it knows which
   caf::actor who;
 };
 // By an operator, while half of the voters is left and nobody leads. Answered with a bool: false if no proof is sought for
-// that node. It counts for this silence alone: if the node is not found lost within what a loss takes, it may have spoken
-// since, and the operator is asked again.
+// that node. It counts for this silence alone: if the node is not found lost within what a loss takes after the last proof
+// of that round, it may have spoken since, and the operator is asked again.
 struct vouched_for {
   node_name target;
   log_index boot;
@@ -34,6 +34,7 @@ struct device_troubles { // as of each device's last check from this node; none:
   std::map<device_name, std::string> why;
   std::vector<std::string> waits{}; // whom half of the voters does not switch off yet, and for how long
   std::map<device_name, std::string> weaknesses{}; // of those that work
+  std::vector<node_name> unproved{};               // whose deaths that half still needs
 };
 
 // --- asked of a device's actor ---

@@ -187,6 +187,14 @@ const split_duties::work* split_duties::unread_beside(const work& w) const {
   return other == works_.end() ? nullptr : &*other;
 }
 
+std::vector<node_name> split_duties::unproved() const {
+  std::vector<node_name> out;
+  for (bool readable : {false, true})
+    for (const auto& w : works_)
+      if (w.readable == readable && w.at != phase::proved && !w.vouched) out.push_back(w.what.target);
+  return out;
+}
+
 std::string split_duties::wait_text(instant now, const work& w) const {
   return fmt::format("{} {}; else it is switched off in {}s", w.what.target.text,
                      round_.turn > 0 ? "may shoot first" : "may still answer",

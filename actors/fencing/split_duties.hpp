@@ -81,6 +81,8 @@ public:
   [[nodiscard]] std::optional<log_index> boot_of(const node_name& target) const; // of the present round
   // Why devices have failed in it: there is no log to tell that.
   [[nodiscard]] const std::map<device_name, std::string>& failures() const { return failures_; }
+  // For whom the round has neither a proof nor a word; first those whose power could not be read.
+  [[nodiscard]] std::vector<node_name> unproved() const;
   // For people: a sentence for each target that is not switched off yet.
   [[nodiscard]] std::vector<std::string> waits(instant now) const;
 

@@ -92,6 +92,7 @@ struct Member @0xf6d8b152a304c97e {
   rests @13 :Bool;
   shutOut @14 :Bool;
   cutFrom @15 :Text;
+  givenUp @16 :Bool;
 }
 
 struct Voter @0x87e9c263b415da8f {
@@ -269,6 +270,7 @@ struct Status @0x8f614aeb3c9d5207 {
   noAgentCommands @17 :Text; # why there are none
   isUnled @18 :Bool;
   unled @19 :Int64;
+  unproved @20 :List(Text);
 }
 
 struct ActorList @0xa0725bfc4dae6318 {

@@ -74,6 +74,10 @@ class Switch:
     def cable(self, number):
         return Cable(self, number)
 
+    def split(self, cables):
+        """These hear each other, and nobody else."""
+        self.ip("link add br1 type bridge", "link set br1 up", *(f"link set {each.end} master br1" for each in cables))
+
     def end(self):
         self.holder.stdin.close()
         self.holder.wait()

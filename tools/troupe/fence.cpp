@@ -57,7 +57,7 @@ int vouch(const options& o) {
       if (!confirmed(*s.cluster, *found, found->boot)) return fail(o, "not confirmed; nothing was done");
       auto word = o.what;
       word.vouched = found->boot;
-      return give_request(o, word, found->node.text + " is taken for dead, by your word: this half of the voters goes on");
+      return give_request(o, word, word_for_half_text(s, found->node));
     }
     auto& proofs = s.cluster->proofs;
     auto left = std::find_if(proofs.begin(), proofs.end(),

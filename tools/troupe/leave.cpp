@@ -3,6 +3,7 @@
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/danger_text.hpp"
 #include "tools/troupe/status_text.hpp"
+#include "tools/troupe/survival.hpp"
 
 namespace troupe::cli {
 
@@ -24,6 +25,8 @@ int run(const options& o) {
     auto cost = console::cost_of_going(voters, heard_by(s), s.node);
     if (!cost.empty() && !o.force)
       return fail(o, "refused: " + cost + ". `troupe shutdown --all` ends all nodes in order; --force ends this one");
+    if (auto cut = cost_across_cut(*s.cluster, s.node); !cut.empty() && !o.force)
+      return fail(o, "refused: " + cut + ". Mend that first; --force ends this one all the same");
     if (s.unled && *s.unled > an_election && !o.force)
       return fail(o, "refused: nobody leads, so nothing can be moved, and the others would take this node for lost; "
                      "--force ends it as it is");

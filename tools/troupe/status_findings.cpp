@@ -69,16 +69,35 @@ void add_voters(const node_status& s, std::vector<finding>& out) {
   if (halves && voters.size() == 1)
     for (auto& m : s.cluster->members) // it had a vote, or would have one
       if (s.cluster->members.size() == 2 && m.configured && m.here != console::presence::joined)
-        return out.push_back({"one more loss stops the cluster: " + m.node.text + " is away", "bring it back"});
+        return out.push_back({"one more loss stops the cluster: " + m.node.text + " is away",
+                              m.given_up ? "replace it" : "bring it back"});
   if (!away.empty() && here <= needed)
     out.push_back({fmt::format("one more loss stops the cluster: {} of {} voters are here, and {} must be", here,
                                voters.size(), needed),
                    "bring back " + away});
 }
 
-void add_member_concerns(const console::cluster_status& c, std::vector<finding>& out) {
+// Only a leader can take it back, so its return does not help where there is none.
+finding about_lost_witness(const node_status& s, const console::member_line& m) {
+  auto is_heard = [&](auto& l) { return l.peer == m.node && l.datagrams; };
+  if (s.replica.leader.empty() && (m.node == s.node || std::ranges::any_of(s.links, is_heard)) &&
+      std::ranges::count(s.cluster->voters, m.node, &console::voter_line::node) == 0)
+    return {"the witness " + m.node.text + " is back, but has no vote before the others have a leader again"};
+  return {fmt::format("the witness {} is lost ({}): no service hangs on it, but its vote is missing", m.node.text,
+                      m.evidence),
+          "start it, or mend the way to it"};
+}
+
+void add_member_concerns(const node_status& s, std::vector<finding>& out) {
+  auto& c = *s.cluster;
   for (auto& m : c.members) {
     auto& name = m.node.text;
+    if (m.given_up) {
+      out.push_back({name + " was called gone for good",
+                     "replace its machine, or take it out of cluster.toml; one that is left takes part again when it "
+                     "has booted anew"});
+      continue;
+    }
     switch (m.here) {
     case console::presence::never_seen:
       out.push_back({name + " was never seen", "start trouped there, with a member among its seeds"});
@@ -89,9 +108,7 @@ void add_member_concerns(const console::cluster_status& c, std::vector<finding>&
       break;
     case console::presence::lost:
       if (m.witness) {
-        out.push_back({fmt::format("the witness {} is lost ({}): no service hangs on it, but its vote is missing", name,
-                                   m.evidence),
-                       "start it, or mend the way to it"});
+        out.push_back(about_lost_witness(s, m));
         break;
       }
       if (!is_waited_for(c, m.node)) {
@@ -243,9 +260,15 @@ finding about_even_split(const node_status& s) {
             "start " + names + ", or mend the network to it; if it is lost for good: `troupe recover`"};
   bool rests = std::ranges::any_of(
       c.directives, [](auto& d) { return d.kind == command::directive_kind::maintenance && d.subject.empty(); });
-  return {"no leader is known: this half of the voters goes on as soon as " + names + " is proved dead" +
-              (rests ? ", and no device is asked while the whole cluster is in maintenance" : ""),
-          "if you know that it is off: `troupe fence " + silent.front() + " --confirmed-off --reason TEXT`"};
+  auto unproved = s.unproved.empty() ? silent : std::vector<std::string>{};
+  for (auto& n : s.unproved) unproved.push_back(n.text);
+  auto was_down = [&](auto& m) { return m.node.text == unproved.front() && m.here == console::presence::down; };
+  return {fmt::format("no leader is known: this half of the voters goes on as soon as {} {} proved dead{}{}",
+                      fmt::join(unproved, ", "), unproved.size() == 1 ? "is" : "are",
+                      std::ranges::any_of(c.members, was_down) ? " anew, as it may have booted since" : "",
+                      rests ? ", and no device is asked while the whole cluster is in maintenance" : ""),
+          fmt::format("if you know that it is off: `troupe fence {} --confirmed-off --reason TEXT`{}", unproved.front(),
+                      silent.size() > 1 ? ", on the same node for each" : "")};
 }
 
 // So many have lost their journals that no waiting helps. Half is enough for who has joined since he booted.
@@ -300,7 +323,7 @@ void add_known(const node_status& s, std::vector<finding>& out) {
   add_calendars(c, out);
   add_own_trouble(s, out);
   add_voters(s, out);
-  add_member_concerns(c, out);
+  add_member_concerns(s, out);
   if (s.session || !s.replica.leader.empty()) add_departures(c, out); // else they are those of before its start
   add_turned_away(s, out);
   add_unheard_members(s, out);

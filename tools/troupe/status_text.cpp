@@ -127,7 +127,9 @@ ordered_json cluster_json(const console::cluster_status& c) {
                         {"not_probed", m.not_probed},
                         {"witness", m.witness},
                         {"light", m.light},
-                        {"runs_in", m.runs_in.text}};
+                        {"runs_in", m.runs_in.text},
+                        {"rests", m.rests},
+                        {"given_up", m.given_up}};
   });
   out["voters"] = list_of(c.voters, [](auto& v) {
     return ordered_json{{"node", v.node.text}, {"standing", name_of(v.as)}};

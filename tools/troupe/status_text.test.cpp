@@ -541,6 +541,24 @@ TEST_CASE("two voters without a leader say what they wait for") {
     s.links = {{.peer = node_name{"n2"}, .stream = true}};
     CHECK(concerns(s).front().starts_with("no leader is known: this half of the voters goes on as soon as n2"));
   }
+  SUBCASE("of two that are silent, one is proved dead already") {
+    c.voters.push_back({node_name{"n3"}, standing::votes});
+    c.voters.push_back({node_name{"n4"}, standing::votes});
+    c.members.push_back(member("n4", presence::down));
+    s.links = {{node_name{"n3"}}, {node_name{"n4"}}};
+    s.unproved = {node_name{"n4"}};
+    CHECK(concerns(s).front() == "no leader is known: this half of the voters goes on as soon as n4 is proved dead "
+                                 "anew, as it may have booted since; if you know that it is off: `troupe fence n4 "
+                                 "--confirmed-off --reason TEXT`, on the same node for each");
+  }
+  SUBCASE("their witness is back, and nobody can give it its vote") {
+    c.members[2].witness = true;
+    c.members[2].here = presence::lost;
+    s.links = {{node_name{"n2"}}, {node_name{"n3"}}};
+    CHECK(status_text(s).find("the witness n3 is lost") != std::string::npos);
+    s.links[1].datagrams = true;
+    CHECK(status_text(s).find("the witness n3 is back, but has no vote before") != std::string::npos);
+  }
   SUBCASE("fencing is disarmed") {
     s.links = {{node_name{"n2"}}};
     c.directives.push_back({.kind = command::directive_kind::maintenance});

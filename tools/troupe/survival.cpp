@@ -89,6 +89,18 @@ std::size_t voters_needed(const console::cluster_status& c) {
   return c.voters.size() / 2 + (half ? 0 : 1);
 }
 
+std::string cost_across_cut(const console::cluster_status& c, const node_name& going) {
+  std::vector<node_name> left;
+  for (const auto& m : c.members)
+    if (is_present_voter(c, m) && m.node != going) left.push_back(m.node);
+  for (const auto& m : c.members)
+    if (left.size() == 2 && std::ranges::count(left, m.node) + std::ranges::count(left, m.cut_from) == 2)
+      return fmt::format("the link between {} and {} is cut: without {} they have no majority, and one may switch the "
+                         "other off",
+                         m.node.text, m.cut_from.text, going.text);
+  return {};
+}
+
 std::string survival_text(const console::node_status& s) {
   if (!s.cluster || s.replica.leader.empty()) return {};
   const auto& c = *s.cluster;
@@ -112,6 +124,9 @@ std::string survival_text(const console::node_status& s) {
                                       : fmt::format("any {} nodes", here - needed);
     return "survives the loss of " + lost + but_services(c);
   }
+  if (auto gone = members_that(c, [](const auto& m) { return m.given_up; }); !gone.empty())
+    return fmt::format("one more loss stops it: {} {} to be replaced first", named_few(gone),
+                       gone.size() == 1 ? "is" : "are");
   if (auto away = members_that(c, [](const auto& m) { return m.here != presence::joined; }); !away.empty())
     return fmt::format("one more loss stops it: {} {} to come back first", named_few(away),
                        away.size() == 1 ? "is" : "are");

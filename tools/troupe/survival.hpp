@@ -14,4 +14,7 @@ std::size_t voters_needed(const console::cluster_status& c);
 // Nobody leads, or there is no cluster: empty, for `status` begins with that.
 std::string survival_text(const console::node_status& s);
 
+// What it costs if a node goes through which the last two voters talk; empty: it is none such.
+std::string cost_across_cut(const console::cluster_status& c, const node_name& going);
+
 } // namespace troupe::cli

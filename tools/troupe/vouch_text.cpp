@@ -45,4 +45,12 @@ std::string vouch_text(const console::cluster_status& c, const console::member_l
       n, name_of(m.here), seen, evidence, vouch_detail::at_stake(c, m.node, boot), n, boot.value);
 }
 
+std::string word_for_half_text(const console::node_status& s, const node_name& target) {
+  std::string others;
+  for (const auto& n : s.unproved)
+    if (n != target) others += (others.empty() ? "" : ", ") + n.text;
+  return target.text + " is taken for dead, by your word: this half of the voters " +
+         (others.empty() ? "goes on" : "still needs a proof for " + others + ", or your word on this node");
+}
+
 } // namespace troupe::cli

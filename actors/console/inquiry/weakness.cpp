@@ -63,6 +63,7 @@ public:
       m.unprovable = m.configured && is_unprovable(m.node);
       m.rests = cluster::rests_until(s_, m.node).has_value();
       m.shut_out = cluster::access_of(s_, m.node).is == cluster::access::out;
+      m.given_up = m.configured && cluster::is_given_up(s_, m.node);
     }
     if (!s_.all<failure_key>().empty()) kept_away();
     if (is_weakened()) next_losses();
@@ -112,8 +113,7 @@ private:
   }
 
   void recovered() {
-    auto* told = s_.find(cluster::attribute_key{{}, command::lifetime::forever, cluster::recovery_attribute});
-    if (told) say("this cluster was " + told->value.value, {}, severity::remark);
+    if (auto* told = cluster::recovery_of(s_)) say("this cluster was " + told->value.value, {}, severity::remark);
   }
 
   // [K7] Nothing tells of it else, as place() gives such a node nothing that could wait.

@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/new_lineage.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/causes.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
@@ -154,6 +155,7 @@ public:
     if (!m) return std::nullopt;
     member(n);
     dead_boot(n, m->value.boot);
+    spared(n, m->value);
     directives({"", subject_});
     std::vector<std::string> runs;
     cluster::for_each_holder_on(s_, n, [&](const holder_key& key, const cluster::holder& h) {
@@ -250,6 +252,8 @@ private:
     if (!members_.insert(n).second) return;
     auto* m = s_.find(cluster::member_key{n});
     if (!m) return;
+    if (cluster::is_given_up(s_, n))
+      return say(n.text + " was called gone for good when this cluster was recovered", cluster::recovery_of(s_)->version);
     // A member's record is written by its reports as well: who has joined is explained by the join.
     bool here = std::holds_alternative<cluster::joined>(m->value.here);
     say(std::visit(presence_text{n, s_}, m->value.here), here ? log_index{m->value.session.value} : m->version);
@@ -260,13 +264,25 @@ private:
     using end = cluster::attempt::end;
     auto ended = a->value.ended;
     auto text = ended == end::open     ? "under way"
-                : ended == end::proved ? (dead ? "a proof of death" : "a proof that it is shut out of the storage")
+                : ended == end::proved ? (dead ? "a proof of death" + note_of(a->value.note)
+                                               : "a proof that it is shut out of the storage")
                 : ended == end::failed ? "a failure" + note_of(a->value.note)
                                        : "nothing: " + a->value.note;
     say(fmt::format("fencing of {} by {} (attempt {}, level {}): {}", n.text, a->value.executor.text, a->value.id.value,
                     a->value.level, text),
         a->version);
     back_.from(a->value.id);
+  }
+
+  // It is here, and gets less than other nodes.
+  void spared(const node_name& n, const cluster::member& m) {
+    if (std::holds_alternative<cluster::joined>(m.here) && s_.now() < m.acts_from)
+      say(fmt::format("{} gets nothing to do until {}: a fencing of it may still land", n.text, when(s_, m.acts_from)), {});
+    if (auto until = cluster::rests_until(s_, n))
+      say(fmt::format("{0} was lost three times within an hour: until {1} it gets only what no other node can run; "
+                      "`troupe cleanup --node {0}` ends that at once",
+                      n.text, when(s_, *until)),
+          {});
   }
 
   // Whoever asks about a node that is back wants to know why it was gone.

@@ -1,7 +1,9 @@
 #include "actors/console/inquiry/why.hpp"
 
+#include "actors/cluster/new_lineage.hpp"
 #include "actors/cluster/script.hpp"
 #include "actors/history/describe.hpp"
+#include "messages/late_shot.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -158,6 +160,39 @@ TEST_CASE("why a node was gone that is back: what its last boot died of") {
   CHECK(why->now[0] == "n1 has joined");
   CHECK(why->now[1] == fmt::format("its boot {} was proved dead: fencing of n1 by n2 (attempt {})", boot.value, attempt.value));
   CHECK(c.chain(*why, zero) == lines{"+3 boot 1 of n1 is dead (power) <- 2", "+2 fencing of n1 by n2, level 1 <- 1", "+1 n1 is lost: silent"});
+}
+
+TEST_CASE("why a node that is here gets less than others") {
+  told c;
+  auto says = [&](const char* node, const char* words) {
+    return std::ranges::any_of(explain(c.s, c.history, node).value().now, [&](auto& l) { return l.starts_with(words); });
+  };
+  c.with(command::late_shot_at(node_name{"n3"}), reason::result, {});
+  CHECK(says("n3", "n3 gets nothing to do until "));
+  c.clock += 11s; // late-margin
+  for (unsigned boot : {2U, 3U, 4U}) {
+    CHECK_FALSE(says("n1", "n1 was lost three times"));
+    c.lose("n1");
+    c.join("n1", boot);
+  }
+  CHECK(says("n1", "n1 was lost three times within an hour: until "));
+  CHECK(explain(c.s, c.history, "n3")->now == lines{"n3 has joined"});
+}
+
+TEST_CASE("why a node is away that was called gone for good, until it is back") {
+  told c;
+  cluster::heir n1{node_name{"n1"}, journal_id{7}, c.node("n1").machine, c.s.config().value.nodes[0].key,
+                   c.s.config().value.nodes[0].addresses};
+  REQUIRE(cluster::begin_lineage(c.s, {}, n1, {{node_name{"n2"}, "burnt"}, {node_name{"n3"}, "sold"}}, "root", "so") == "");
+  c.history.push_back({.index = c.s.index(), .what = "the recovery"});
+  auto why = explain(c.s, c.history, "n2").value();
+  CHECK(why.now == lines{"n2 was called gone for good when this cluster was recovered"});
+  REQUIRE(why.chain.size() == 1);
+  CHECK(why.chain[0].what == "the recovery");
+  CHECK(explain(c.s, c.history, "n1")->now == lines{"n1 has joined"});
+  REQUIRE(c.join("n2", 2) == refusal::none);
+  c.lose("n2");
+  CHECK(explain(c.s, c.history, "n2")->now.at(0).starts_with("n2 is lost since "));
 }
 
 TEST_CASE("and if no device could prove it dead") {

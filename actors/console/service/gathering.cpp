@@ -100,6 +100,7 @@ void take_links(gathering& g, links::links_status& s) {
 }
 
 void take_troubles(gathering& g, fencing::device_troubles& found) {
+  g.so_far.unproved = std::move(found.unproved);
   for (auto& wait : found.waits) add(g.so_far.findings, {std::move(wait)});
   for (auto& [device, why] : found.why) {
     if (g.so_far.fence_troubles.size() == max_rows) return;
