@@ -151,12 +151,14 @@ loss judge_device(const device_name& device, const std::vector<target_loss>& tar
   loss out{lost_thing::device, device.text};
   std::set<resource_name> down;
   for (const auto& t : targets) {
-    auto before = down.size();
+    bool waits = false;
     for (const auto& s : t.without.harmed) {
       auto same = std::ranges::find(t.with.harmed, s.service, &service_fate::service);
-      if (s.is == fate::down && (same == t.with.harmed.end() || same->is != fate::down)) down.insert(s.service);
+      if (s.is != fate::down || (same != t.with.harmed.end() && same->is == fate::down)) continue;
+      down.insert(s.service);
+      waits = true;
     }
-    if (down.size() > before) out.waiting.push_back(t.target);
+    if (waits) out.waiting.push_back(t.target);
   }
   for (const auto& service : down) out.harmed.push_back({service, fate::down});
   return out;

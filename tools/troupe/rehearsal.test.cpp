@@ -165,6 +165,11 @@ TEST_CASE("a device is as good as what would wait without it; the n-th addresses
   CHECK(power.waiting == std::vector<node_name>{n1});
   CHECK(cli::rehearsal_text({power}).find("without it db, site would wait for your word when n1 is lost") !=
         std::string::npos);
+  CHECK(cli::judge_device(device_name{"power"}, {{n1, with, without}, {n2, with, without}}).waiting ==
+        std::vector{n1, n2}); // also where the same services wait for both
+  cli::loss away{.kind = lost_thing::node, .name = "n3", .not_rehearsed = "it has not joined"};
+  CHECK_FALSE(cli::bears_each_loss({with, away}));
+  CHECK(cli::rehearsal_text({with, away}).find("\nNOT EVERY LOSS COULD BE REHEARSED\n") != std::string::npos);
   CHECK(cli::judge_device(device_name{"power"}, {{n1, with, with}}).harmed.empty());
   CHECK(cli::bears_each_loss({with, power})); // its loss alone stops nothing
   CHECK(cli::rehearsal_text({with, power}).starts_with("each single loss is borne; without device power, "));

@@ -127,6 +127,8 @@ bool bears_each_loss(const std::vector<loss>& all) {
 std::string rehearsal_text(const std::vector<loss>& all) {
   using namespace rehearsal_detail;
   std::string out = weakest_text(all);
+  if (std::ranges::any_of(all, [](const loss& l) { return is_single(l) && !l.not_rehearsed.empty(); }))
+    out += "NOT EVERY LOSS COULD BE REHEARSED\n";
   for (auto [kind, title] :
        {std::pair{lost_thing::node, "nodes"}, std::pair{lost_thing::pair, "two nodes at once"},
         std::pair{lost_thing::device, "fence devices"}, std::pair{lost_thing::network, "networks"}}) {
