@@ -1,5 +1,6 @@
 // troupe recover: a majority of the voters is lost for good; this node goes on with the log that it has. It works on
 // the data folder, while no trouped does.
+#include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/env/posix_basics.hpp"
 #include "actors/env/posix_folder.hpp"
@@ -110,6 +111,10 @@ result<std::vector<cluster::gone_node>> gone_nodes(const options& o) {
 
 // --- what there is ---
 
+std::string date_text(const node::estate& e) {
+  return text_of(cluster::date_of(e.state, e.state.now()));
+}
+
 bool votes(const node::estate& e, const node_name& n) {
   return std::ranges::find(e.voters, n, &voter::node) != e.voters.end();
 }
@@ -143,13 +148,12 @@ void show(const options& o, const here& us, const node::estate& e, const std::st
                   {"lineage", to_hex(e.formed.lineage.bytes)},
                   {"of", e.whose.node.text},
                   {"command", e.state.index().value},
-                  {"at", text_of(e.state.now())},
+                  {"at", date_text(e)},
                   {"members", members},
                   {"why_not", why_not}});
   }
   std::printf("cluster %s, lineage %s, as %s last knew it: command %llu of %s\n\n", c.name.c_str(), of.c_str(),
-              e.whose.node.text.c_str(), static_cast<unsigned long long>(e.state.index().value),
-              text_of(e.state.now()).c_str());
+              e.whose.node.text.c_str(), static_cast<unsigned long long>(e.state.index().value), date_text(e).c_str());
   std::vector<table_row> rows{{"NODE", "VOTES", "WAS", "MAY HAVE RUN"}};
   for (const auto& [key, m] : e.state.all<cluster::member_key>())
     rows.push_back({key.node.text + (key.node == us.who.node ? " (this node)" : ""), votes(e, key.node) ? "yes" : "no",
@@ -166,7 +170,7 @@ void show(const options& o, const here& us, const node::estate& e, const std::st
 std::string question(const here& us, const node::estate& e, const std::vector<cluster::gone_node>& gone) {
   std::string out =
       fmt::format("{} goes on with what {} last knew: command {} of {}. What was decided after that is lost.\n",
-                  us.who.node.text, e.whose.node.text, e.state.index().value, text_of(e.state.now()));
+                  us.who.node.text, e.whose.node.text, e.state.index().value, date_text(e));
   for (const auto& g : gone) {
     auto ran = held_by(e, g.node);
     out += fmt::format("{} is gone for good, by your word ({}){}\n", g.node.text, g.why,
