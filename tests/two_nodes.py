@@ -190,6 +190,18 @@ def test_the_link_is_cut(c):
     c.wait("how long that took is noted", lambda: "slowest-off" in c[rest].troupe("attributes").out)
 
 
+def test_a_daemon_that_starts_anew_gives_up_the_first_shot(c):
+    """For it the maintenance ends later, so its turn might come in the same moment as that of the other one."""
+    start(c, on="n1")
+    c["n1"].order("maintenance", "on", "--expires", "8s")
+    c.wait("neither is behind", lambda: c["n1"].says()["cluster"]["index"] == c["n2"].says()["cluster"]["index"])
+    c["n2"].cable.cut()
+    c.wait("it holds its fire", lambda: any("no device is asked" in line for line in c["n1"].says()["pending"]))
+    c["n1"].machine.restart_daemon()
+    c.wait("one has gone on", lambda: shots(c) and any(voters(n) == {n.name} for n in c.up()))
+    assert shots(c) == ["n1"], shots(c)
+
+
 def test_the_shot_lands_after_the_link_is_back(c):
     """Its target gets nothing to do meanwhile, and not the only vote either: somebody has to switch it on again."""
     start(c, on="n1", action="reboot", no_quorum="freeze", late_margin="3s")

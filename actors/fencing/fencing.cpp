@@ -391,9 +391,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       },
       [=](ask_troubles) {
         auto all = self->state.troubles;
-        for (const auto& [device, why] : self->state.split.failures()) all.why.emplace(device, why);
-        all.waits = self->state.split.waits(env::now_of(self));
-        all.unproved = self->state.split.unproved();
+        tell_of_split(self, all);
         return all;
       },
       [=](ask_devices) {

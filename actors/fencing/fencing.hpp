@@ -81,6 +81,7 @@ struct fencing_state {
   env::alarm rest_alarm; // the maintenance of the whole cluster ends, during which no proof is sought
   instant words_end{};        // of operators: see messages.hpp
   std::uint64_t words_of = 0; // the round in which they were given
+  std::uint64_t rested_in = 0; // the round that asks no device, because of a maintenance
 };
 using fencing_actor = caf::stateful_actor<fencing_state, watching::observed<caf::event_based_actor>>;
 

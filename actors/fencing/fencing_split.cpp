@@ -62,6 +62,7 @@ void rest(fencing_actor* self, const cluster::state_is& told) {
   auto now = env::now_of(self);
   remark_on(self, false,
             "half of the voters is left, and nobody is fenced for it: the whole cluster is in maintenance");
+  state.rested_in = state.sought.round;
   carry_out(self, state.split.begin(now, {}));
   self->send(state.set.replica, consensus::no_proof{state.sought.round});
   const auto* all = told.whole->find(cluster::directive_key{command::directive_kind::maintenance, ""});
@@ -78,6 +79,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   auto now = env::now_of(self);
   const auto& s = *told.whole;
   const auto& sought = state.sought;
+  state.rested_in = 0;
   split_duties::round r{.number = sought.round};
   std::vector<node_name> ours;
   for (const auto& v : s.constitution().voters)
@@ -96,7 +98,8 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   r.shoot_from = std::max(sought.heard + state.timers.lost_if_suspected, now + state.timers.tolerate / 2);
   r.only_reads = !ordered && holds_fire(s, state.set.self);
   r.late_margin = s.config().value.late_margin;
-  r.turn = turn_to_shoot(s, ours, sought.others, sought.behind);
+  // A daemon that has never heard them cannot tell since when they count: as one who is behind, it comes after them.
+  r.turn = turn_to_shoot(s, ours, sought.others, sought.behind || sought.heard == instant{});
   // The halves do not begin to count in the same moment.
   r.turn_lasts = offs_in_a_row(s) * slowest_off(s) + state.timers.tolerate / 2;
   remark_on(self, false,
@@ -138,6 +141,16 @@ bool on_operators_word(fencing_actor* self, vouched_for word) {
   carry_out(self, state.core->vouched(word.target, {word.boot, std::move(word.user), std::move(word.note)}));
   self->send(state.set.replica, consensus::off_for_sure{state.sought.round, word.target});
   return true;
+}
+
+void tell_of_split(fencing_actor* self, device_troubles& to) {
+  const auto& state = self->state;
+  for (const auto& [device, why] : state.split.failures()) to.why.emplace(device, why);
+  to.waits = state.split.waits(env::now_of(self));
+  to.unproved = state.split.unproved();
+  if (state.sought.round == 0 || state.rested_in != state.sought.round) return;
+  to.waits = {"no device is asked while the whole cluster is in maintenance"};
+  to.unproved = state.sought.others;
 }
 
 void on_host_answer(fencing_actor* self, const node_name& node, instant at) {

@@ -7,7 +7,8 @@
 namespace troupe::fencing {
 
 void on_split(fencing_actor* self, const consensus::even_split& s);
-bool on_operators_word(fencing_actor* self, vouched_for word);               // false: no proof is sought for that node
+bool on_operators_word(fencing_actor* self, vouched_for word); // false: no proof is sought for that node
+void tell_of_split(fencing_actor* self, device_troubles& to);
 void on_host_answer(fencing_actor* self, const node_name& node, instant at); // its machine has, its daemon has not
 void on_split_alarm(fencing_actor* self);
 void carry_out(fencing_actor* self, split_duties::outputs all);

@@ -255,18 +255,15 @@ finding about_even_split(const node_status& s) {
   if (!halves || 2 * silent.size() != c.voters.size()) return {};
   std::string names;
   for (auto& n : silent) names += (names.empty() ? "" : ", ") + n;
-  if (!s.session)
+  if (!s.session && s.unproved.empty()) // a daemon that has only started anew may still go on
     return {"no leader is known: " + names + " may have gone on without this node, which starts nothing alone",
             "start " + names + ", or mend the network to it; if it is lost for good: `troupe recover`"};
-  bool rests = std::ranges::any_of(
-      c.directives, [](auto& d) { return d.kind == command::directive_kind::maintenance && d.subject.empty(); });
   auto unproved = s.unproved.empty() ? silent : std::vector<std::string>{};
   for (auto& n : s.unproved) unproved.push_back(n.text);
   auto was_down = [&](auto& m) { return m.node.text == unproved.front() && m.here == console::presence::down; };
-  return {fmt::format("no leader is known: this half of the voters goes on as soon as {} {} proved dead{}{}",
+  return {fmt::format("no leader is known: this half of the voters goes on as soon as {} {} proved dead{}",
                       fmt::join(unproved, ", "), unproved.size() == 1 ? "is" : "are",
-                      std::ranges::any_of(c.members, was_down) ? " anew, as it may have booted since" : "",
-                      rests ? ", and no device is asked while the whole cluster is in maintenance" : ""),
+                      std::ranges::any_of(c.members, was_down) ? " anew, as it may have booted since" : ""),
           fmt::format("if you know that it is off: `troupe fence {} --confirmed-off --reason TEXT`{}", unproved.front(),
                       silent.size() > 1 ? ", on the same node for each" : "")};
 }

@@ -559,10 +559,11 @@ TEST_CASE("two voters without a leader say what they wait for") {
     s.links[1].datagrams = true;
     CHECK(status_text(s).find("the witness n3 is back, but has no vote before") != std::string::npos);
   }
-  SUBCASE("fencing is disarmed") {
+  SUBCASE("this daemon has started anew, and its machine has not") {
     s.links = {{node_name{"n2"}}};
-    c.directives.push_back({.kind = command::directive_kind::maintenance});
-    CHECK(concerns(s).front().find("no device is asked while the whole cluster is in maintenance") != std::string::npos);
+    s.session.reset();
+    s.unproved = {node_name{"n2"}};
+    CHECK(concerns(s).front().starts_with("no leader is known: this half of the voters goes on as soon as n2"));
   }
 }
 
