@@ -125,7 +125,8 @@ struct memory {
   bool operator==(const memory&) const = default;
 
   void take(const journal_record& r) {
-    if (r.kind == record_kind::promise) promise = r.payload;
+    // Not assigned: there g++ 14 finds bounds broken where the payload has one byte.
+    if (r.kind == record_kind::promise) promise.emplace(r.payload.begin(), r.payload.end());
     if (r.kind == record_kind::accepted && r.slot > snapshot) accepted[r.slot] = r.payload;
     if (r.kind == record_kind::chosen) chosen = std::max(chosen, r.slot);
     if (r.kind == record_kind::snapshot && r.slot > snapshot) snapshot = r.slot;
