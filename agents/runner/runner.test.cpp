@@ -56,8 +56,9 @@ TEST_CASE("a child gets what it was given and nothing else") {
     CHECK(b.run(b.script("cut -d' ' -f6 /proc/$$/stat; echo $$")).output.size() > 2);
     CHECK(b.run(b.script("[ $(cut -d' ' -f6 /proc/$$/stat) = $$ ]")).status == 0);
     CHECK(b.run(b.script("pwd; umask")).output == "/\n0022\n");
-    CHECK(b.run(b.script("grep -E 'Sig(Blk|Ign)' /proc/$$/status | tr -d '\\t\\n'")).output ==
-          "SigBlk:0000000000000000SigIgn:0000000000000000");
+    // Not by a child of the shell, which blocks all signals while it makes one.
+    CHECK(b.run(b.script("exec grep -E 'Sig(Blk|Ign)' /proc/self/status")).output ==
+          "SigBlk:\t0000000000000000\nSigIgn:\t0000000000000000\n");
   }
 }
 

@@ -51,7 +51,7 @@ struct open_network {
 };
 
 bool has_v6() {
-  auto address = to_sockaddr(*make_endpoint("::1", 0));
+  auto address = to_sockaddr(endpoint{make_endpoint("::1", 1).value().address, 0}); // any port
   int s = ::socket(AF_INET6, SOCK_DGRAM, 0);
   bool there = ::bind(s, reinterpret_cast<const sockaddr*>(&address), sizeof(sockaddr_in6)) == 0;
   ::close(s);
