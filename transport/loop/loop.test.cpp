@@ -214,7 +214,7 @@ TEST_CASE("network: what cannot be bound or reached is said, by its reason") {
   std::vector<stream_closed> closed;
   REQUIRE(a.events.wait<stream_closed>(1, &closed));
   CHECK(closed[0].why == close_reason::refused);
-  a.net->connect(*parse_endpoint("[fe80::1]:1")); // needs a scope: the kernel knows no way
+  a.net->connect(*parse_endpoint("[ff0e::1]:1")); // no stream goes to a group: the kernel knows no way
   REQUIRE(a.events.wait<stream_closed>(2, &closed));
   CHECK(closed[1].why == close_reason::unreachable);
   a.net->connect(*parse_endpoint("255.255.255.255:1"));
