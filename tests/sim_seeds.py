@@ -138,7 +138,7 @@ ONCE_FAILED = [
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.
 PLANTED = {
-    "stand-after-boot": "12",
+    "stand-after-boot": "78",
     "silence-is-proof": "2",
     "keep-old-proof": "1",
     "half-goes-on": "122",
