@@ -68,6 +68,8 @@ class rank_observer final : public weather_observer {
       auto* up = std::get_if<cluster::running>(&h.value.now);
       if (!up || !up->healthy || h.value.open || s.find(cluster::failure_key{r.name, key.node})) return {};
       if (s.now() < s.find(cluster::member_key{key.node})->value.acts_from) return {}; // nothing is done there [K7]
+      if (auto* shot = s.find(cluster::attempt_key{key.node}); shot && shot->value.ended == cluster::attempt::end::open)
+        return {};                                                  // nor while it is fenced
       if (cluster::not_inventoried(s, r.name, key.node)) return {}; // its node has joined, and has not looked yet
       auto own = cluster::promotion_score(s, r.name, key.node);
       if (!own && r.promotable->score) own = score{*r.promotable->score};
