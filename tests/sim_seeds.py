@@ -135,6 +135,7 @@ ONCE_FAILED = [
     ("99503120", "3+witness", "a notice waited behind all acts of its node, and its instance's monitor behind it"),
     ("99403185", "2", "a daemon that was slow to leave stayed away beyond the end of the run (the simulator's error)"),
     ("99421358", "2", "nothing is promoted on a node whose fencing is under way (the judge's error)"),
+    ("99422943", "2", "a lost role waited for the slow stop after a dependent's migrate_to (the judge's error)"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.

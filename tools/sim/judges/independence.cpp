@@ -56,7 +56,7 @@ public:
     if (auto died = unseen_.find(op.slice); died != unseen_.end() && died->second.where == op.machine)
       unseen_.erase(died);
     bool act = op.scope.find_first_not_of("0123456789") == std::string::npos;
-    if (!act) return;
+    if (!act && !op.scope.ends_with("-stop")) return; // the one after migrate_to
     acted_on_.insert({op.slice, op.machine});
     if (!op.began()) return void(busy_.erase({op.slice, op.machine}));
     busy_[{op.slice, op.machine}] = op.at;
