@@ -39,6 +39,8 @@ add_project_link_arguments(cxx.get_supported_link_arguments('-Wl,-z,pack-relativ
 add_project_arguments(
   '-Wconversion', '-Wshadow', '-Wnon-virtual-dtor', '-Woverloaded-virtual', '-Wold-style-cast',
   '-D_GLIBCXX_ASSERTIONS', '-g1', language: 'cpp')
+# Object files do not contain the path of the checkout, so ccache shares them between clones (see tools/build).
+add_project_arguments('-ffile-prefix-map=' + meson.project_source_root() + '=.', language: 'cpp')
 if cxx.get_id() == 'gcc'
   # g++ 12 reports these in its own string and optional when it inlines at -O2 (GCC bugs 105329, 80635 and kin).
   add_project_arguments('-Wno-restrict', '-Wno-stringop-overread', '-Wno-dangling-pointer',
