@@ -17,17 +17,24 @@
 //    what moves while it runs. Light nodes and guests; capacity and health; numbered clones; what is not looked for.
 //    Alerts, kept versions, orders that were denied or have lapsed; a look after maintenance; a stray primary is demoted.
 //    Services that wait for a node that has left; what is released when it is removed.
+// 9: stricter kernel rules for partial failures. Each has a constant below.
 #pragma once
 
 #include <cstdint>
 
 namespace troupe {
 
-inline constexpr std::uint32_t known_level = 8; // what this program can apply
+inline constexpr std::uint32_t known_level = 9; // what this program can apply
 inline constexpr std::uint32_t level_of_elections = 5;
 inline constexpr std::uint32_t level_of_watched_maintenance = 6;
 inline constexpr std::uint32_t level_of_orders = 6; // command::directive_kind::fence and shutdown
 inline constexpr std::uint32_t level_of_halves = 7;
 inline constexpr std::uint32_t level_of_kinds = 8; // of voters, proofs and notices
+inline constexpr std::uint32_t level_of_serial_fencing = 9;      // a node that is being fenced does not fence
+inline constexpr std::uint32_t level_of_unprobed_nodes = 9;      // a lost node that is not fenced counts as not probed
+inline constexpr std::uint32_t level_of_strict_leases = 9;       // what a watchdog's proof may free
+inline constexpr std::uint32_t level_of_reserved_attributes = 9; // one list of attribute names that users cannot set
+inline constexpr std::uint32_t level_of_stalls = 9;              // a node whose log does not advance is lost
+inline constexpr std::uint32_t level_of_fork_checks = 9;         // peers compare their logs
 
 } // namespace troupe
