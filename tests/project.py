@@ -1,0 +1,9 @@
+"""Paths of the source tree and of the build under test. TROUPE_BUILD selects another build directory."""
+import os
+import pathlib
+
+SOURCE = pathlib.Path(__file__).resolve().parents[1]
+BUILD = (SOURCE / os.environ.get("TROUPE_BUILD", "build")).resolve()
+BIN = BUILD / "bin"
+TROUPE, TROUPED, SIM = (str(BIN / name) for name in ("troupe", "trouped", "troupe-sim"))
+TEST_AGENTS = SOURCE / "tests/resource.d"
