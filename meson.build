@@ -93,8 +93,9 @@ tcmalloc_dep = get_option('b_sanitize') == 'none' ? dependency('libtcmalloc_mini
 # A room's headers are included as <room>/<file>.hpp from the root of the tree.
 root_inc = include_directories('.')
 
-# name -> [sources, dependencies, suite]; filled by the rooms, built at the end of this file
-unit_tests = {}
+# [program, sources, dependencies], added by each directory. Entries with the same name become one program,
+# test-NAME, because a program spends seconds on headers before it compiles its first test.
+unit_tests = []
 
 subdir('messages')
 subdir('conf')
@@ -105,14 +106,19 @@ subdir('tools')
 subdir('bin')
 subdir('tests')
 
-# What is tested is optimized as it is shipped; the tests themselves are compiled sooner with less: a check has no
-# try block of its own, so that an exception out of one ends its test case. Lines for a debugger would be four fifths of
-# the programs' bytes, and are written while real daemons wait for the same disk: only a sanitized build has them.
+test_programs = {}
+foreach entry : unit_tests
+  before = test_programs.get(entry[0], [[], []])
+  test_programs += {entry[0]: [before[0] + entry[1], before[1] + entry[2]]}
+endforeach
+
+# The libraries under test are optimized as shipped. The tests are built for short compile times: no optimization, no
+# try block per check (an exception ends its test case), and line numbers only in a sanitized build.
 with_lines = get_option('b_sanitize') != 'none'
-foreach name, t : unit_tests
+foreach name, t : test_programs
   test(name,
     executable('test-' + name, t[0], dependencies: [t[1], test_main_dep], include_directories: root_inc,
       cpp_args: ['-DDOCTEST_CONFIG_SUPER_FAST_ASSERTS'] + (with_lines ? [] : ['-g0']),
-      link_args: with_lines ? [] : ['-Wl,--strip-debug'], override_options: ['optimization=1']),
-    suite: t[2] + ['after-build'], timeout: 300, protocol: 'exitcode')
+      link_args: with_lines ? [] : ['-Wl,--strip-debug'], override_options: ['optimization=0']),
+    timeout: 900)
 endforeach

@@ -1,7 +1,7 @@
 # The actors and their pure cores. Each folder has a library NAME_core (no CAF), and adds its actors to the one library
 # `actors`: CAF and what every actor makes of its templates are compiled once a batch of files, not once a folder.
 actor_sources = []
-actor_tests = {} # name -> sources, of tests that need the actors
+actor_tests = [] # sources of tests that need the actors
 subdir('env')
 subdir('watching')
 subdir('threads')
@@ -28,6 +28,4 @@ actor_needs = [alerts_core_dep, attributes_core_dep, cluster_core_dep, consensus
 actors_lib = static_library('actors', actor_sources, include_directories: root_inc, dependencies: actor_needs,
   override_options: ['unity_size=20'])
 actors_dep = declare_dependency(link_with: actors_lib, include_directories: root_inc, dependencies: actor_needs)
-foreach name, sources : actor_tests
-  unit_tests += {name: [sources, [actors_dep], ['quick']]}
-endforeach
+unit_tests += [['actors', actor_tests, [actors_dep]]]

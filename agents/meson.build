@@ -22,14 +22,4 @@ agents_lib = static_library('agents', 'alert/call.cpp', 'metadata.cpp', 'paramet
 agents_dep = declare_dependency(link_with: agents_lib, include_directories: root_inc,
   dependencies: [exit_codes_dep, processes_dep, conf_dep, pugixml_dep, fmt_dep])
 
-unit_tests += {
-  'secret-processes': [files('secret_processes.test.cpp'), [agents_dep], ['quick']],
-  'sbd': [files('fence/sbd/layout.test.cpp'), [sbd_dep], ['quick']],
-  'fence': [files('fence/fence.test.cpp'), [agents_dep], ['quick']],
-  'alert-call': [files('alert/call.test.cpp'), [agents_dep, json_dep], ['quick']],
-  'real-agents': [files('real_agents.test.cpp'), [agents_dep, runner_dep, declare_dependency(
-    compile_args: '-DTROUPE_AGENTS="' + meson.current_source_dir() + '"')], ['quick']],
-  'systemd': [files('systemd/systemd.test.cpp', 'systemd/boot_units.test.cpp'), [agents_dep], ['quick']],
-  'ocf': [files('ocf/ocf.test.cpp', 'ocf/cluster_commands.test.cpp', 'lsb/script.test.cpp', 'metadata.test.cpp', 'text.test.cpp'), [agents_dep], ['quick']],
-  'runner': [files('runner/pure.test.cpp', 'runner/runner.test.cpp', 'runner/blind.test.cpp', 'runner/claim.test.cpp', 'runner/stuck.test.cpp'), [runner_dep], ['quick']],
-}
+unit_tests += [['agents', files(), [agents_dep, sbd_dep, json_dep, runner_dep]]]

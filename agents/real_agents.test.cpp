@@ -50,7 +50,7 @@ struct site : bench {
     return !found;
   }
 
-  ocf::installation where{{"/usr/lib/ocf/resource.d", TROUPE_AGENTS "/resource.d"}};
+  ocf::installation where{{"/usr/lib/ocf/resource.d", std::filesystem::absolute("agents/resource.d").string()}};
 };
 
 std::size_t errors_in(const std::vector<conf::finding>& all) {
@@ -175,7 +175,7 @@ struct pid_site : site {
   }
   // As a node's start does it.
   static std::string recorded(const std::string& name, const std::string& pid) {
-    return TROUPE_AGENTS "/fence/fence_pid --record $T/nodes " + name + " " + pid + "; ";
+    return std::filesystem::absolute("agents/fence/fence_pid").string() + " --record $T/nodes " + name + " " + pid + "; ";
   }
   outcome ask(fence::action what, const std::string& plug) {
     auto made = fence::call(devices, {program, what, "n1", plug, params, nullptr, generous, 5s});
@@ -201,8 +201,8 @@ struct pid_site : site {
   }
 
   const std::string apart = "unshare --user --map-root-user --pid --fork --kill-child --mount-proc";
-  fence::installation devices{{TROUPE_AGENTS "/fence"}};
-  std::string program = TROUPE_AGENTS "/fence/fence_pid";
+  fence::installation devices{{std::filesystem::absolute("agents/fence").string()}};
+  std::string program = std::filesystem::absolute("agents/fence/fence_pid").string();
   config::parameters params;
   std::vector<std::string> around; // a program that runs the agent
 };

@@ -28,7 +28,7 @@ std::string written(const config::cluster& c) {
 TEST_CASE("every example is read, written and read again: equal values, and nothing to complain of") {
   for (auto name : {"cluster.toml", "control-plane.toml", "redis.toml", "sites.toml", "storage-pair.toml"}) {
     INFO(name);
-    auto c = read(read_file(std::filesystem::path(TROUPE_EXAMPLES) / name, max_file).value().text);
+    auto c = read(read_file(std::filesystem::path("conf/examples") / name, max_file).value().text);
     auto text = written(c);
     diagnostics d;
     CHECK(parse_cluster_file(text, d) == c);

@@ -13,7 +13,7 @@
 
 namespace troupe::conf::examples_test {
 
-const std::filesystem::path folder = TROUPE_EXAMPLES;
+const std::filesystem::path folder = "conf/examples";
 
 std::string text_of_example(const char* name) {
   return read_file(folder / name, max_file).value().text;

@@ -25,25 +25,13 @@ conf_secrets_lib = static_library('conf_secrets', 'secrets.cpp', include_directo
   dependencies: [config_values_dep, json_dep])
 conf_secrets_dep = declare_dependency(link_with: conf_secrets_lib, include_directories: root_inc,
   dependencies: config_values_dep)
-unit_tests += {'conf-secrets': [files('secrets.test.cpp'), [conf_secrets_dep], ['quick']]}
 # Secrets that only one node can read.
 conf_sealed_lib = static_library('conf_sealed', 'sealed.cpp', include_directories: root_inc, dependencies: conf_dep)
 conf_sealed_dep = declare_dependency(link_with: conf_sealed_lib, include_directories: root_inc, dependencies: conf_dep)
-unit_tests += {'conf-sealed': [files('sealed.test.cpp'), [conf_sealed_dep], ['quick']]}
 # What a new configuration changes.
 conf_difference_lib = static_library('conf_difference', 'difference.cpp', include_directories: root_inc,
   dependencies: [conf_dep, conf_secrets_dep, fmt_dep])
 conf_difference_dep = declare_dependency(link_with: conf_difference_lib, include_directories: root_inc,
   dependencies: [conf_dep, conf_secrets_dep])
-unit_tests += {'conf-difference': [files('difference.test.cpp'), [conf_difference_dep], ['quick']]}
-unit_tests += {'timers': [files('timers.test.cpp'), [conf_timers_dep], ['quick']]}
-unit_tests += {
-  'conf': [
-    files('diagnostics.test.cpp', 'keys.test.cpp', 'node_file.test.cpp', 'pacemaker_words.test.cpp', 'tree.test.cpp', 'units.test.cpp'),
-    [conf_dep], ['quick']],
-  'conf-storage': [files('storage.test.cpp'), [conf_dep], ['quick']],
-  'conf-cluster': [
-    files('cluster_faults.test.cpp', 'cluster_file.test.cpp', 'cluster_writer.test.cpp', 'examples.test.cpp'),
-    [conf_dep, declare_dependency(
-      compile_args: '-DTROUPE_EXAMPLES="' + meson.current_source_dir() / 'examples' + '"')], ['quick']],
-}
+
+unit_tests += [['conf', files(), [conf_secrets_dep, conf_sealed_dep, conf_difference_dep, conf_timers_dep, conf_dep]]]

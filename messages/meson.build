@@ -19,16 +19,10 @@ capnp_guard_lib = static_library('capnp_guard', 'capnp_guard.cpp', include_direc
 capnp_guard_dep = declare_dependency(link_with: capnp_guard_lib, include_directories: root_inc,
   dependencies: [types_dep, schema_dep])
 
-unit_tests += {'condition': [files('condition.test.cpp'), [config_values_dep], ['quick']]}
-unit_tests += {'types': [files('types/types.test.cpp'), [types_dep], ['quick']]}
-unit_tests += {'capnp-guard': [files('capnp_guard.test.cpp'), [capnp_guard_dep], ['quick']]}
-
 config_codec_lib = static_library('config_codec', 'config_decode.cpp', 'config_encode.cpp', 'config_more.cpp',
   include_directories: root_inc, dependencies: [config_values_dep, capnp_guard_dep])
 config_codec_dep = declare_dependency(link_with: config_codec_lib, include_directories: root_inc,
   dependencies: [config_values_dep, capnp_guard_dep])
-
-unit_tests += {'config-codec': [files('config_codec.test.cpp'), [config_codec_dep], ['quick']]}
 
 packed_lib = static_library('packed', 'packed.cpp', include_directories: root_inc, dependencies: types_dep)
 packed_dep = declare_dependency(link_with: packed_lib, include_directories: root_inc, dependencies: types_dep)
@@ -37,7 +31,6 @@ command_lib = static_library('command', 'command.cpp', 'outcome.cpp', 'command_c
   include_directories: root_inc, dependencies: [config_codec_dep, packed_dep])
 command_dep = declare_dependency(link_with: command_lib, include_directories: root_inc,
   dependencies: [config_codec_dep, packed_dep])
-unit_tests += {'command-pieces': [files('command_pieces.test.cpp'), [command_dep], ['quick']]}
 
 consensus_values_lib = static_library('consensus_values', 'consensus.cpp',
   include_directories: root_inc, dependencies: types_dep)
@@ -50,16 +43,18 @@ gossip_codec_lib = static_library('gossip_codec', 'gossip_codec.cpp', include_di
   dependencies: [gossip_dep, config_values_dep, capnp_guard_dep, packed_dep])
 gossip_codec_dep = declare_dependency(link_with: gossip_codec_lib, include_directories: root_inc,
   dependencies: [gossip_dep, capnp_guard_dep, packed_dep])
-unit_tests += {'gossip-codec': [files('gossip_codec.test.cpp'), [gossip_codec_dep], ['quick']]}
 consensus_codec_lib = static_library('consensus_codec', 'consensus_codec.cpp',
   include_directories: root_inc, dependencies: [consensus_values_dep, capnp_guard_dep])
 consensus_codec_dep = declare_dependency(link_with: consensus_codec_lib, include_directories: root_inc,
   dependencies: [consensus_values_dep, capnp_guard_dep])
-unit_tests += {'consensus-codec': [files('consensus_codec.test.cpp'), [consensus_codec_dep], ['quick']]}
 
 # The conversation over the control socket.
 console_codec_lib = static_library('console_codec', 'console.cpp', 'console_codec.cpp', 'console_fields.cpp',
   include_directories: root_inc, dependencies: command_dep)
 console_codec_dep = declare_dependency(link_with: console_codec_lib, include_directories: root_inc,
   dependencies: command_dep)
-unit_tests += {'console-codec': [files('console_codec.test.cpp'), [console_codec_dep], ['quick']]}
+
+unit_tests += [['messages',
+  files(),
+  [config_values_dep, types_dep, capnp_guard_dep, config_codec_dep, command_dep, gossip_codec_dep, consensus_codec_dep,
+    console_codec_dep]]]

@@ -126,7 +126,7 @@ TEST_CASE("guests: machines whose end proves nothing are refused") {
 }
 
 TEST_CASE("conf/examples/cloud.toml: machines go where they fit, and the one with priority takes the last room") {
-  std::ifstream file(TROUPE_EXAMPLES "/cloud.toml");
+  std::ifstream file("conf/examples/cloud.toml");
   auto written = read_text({std::istreambuf_iterator<char>{file}, {}});
   world c(written);
   c.go();

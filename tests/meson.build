@@ -1,16 +1,14 @@
 # What crosses rooms: the main() of the unit tests, the source rules, whole-system tests.
 
-test_main_lib = static_library('test_main', 'test_main.cpp', include_directories: root_inc)
+# The only source that contains the path of the checkout. All others are the same for ccache in every clone.
+source_root = configure_file(input: 'source_root.cpp.in', output: 'source_root.cpp',
+  configuration: {'path': meson.project_source_root()})
+test_main_lib = static_library('test_main', 'test_main.cpp', source_root, override_options: ['unity=off'])
 test_main_dep = declare_dependency(link_whole: test_main_lib, include_directories: root_inc)
 
 # The executor against the kernel, on the simulator's scheduler.
-unit_tests += {'executor': [files('executor/executor.test.cpp', 'executor/stage.cpp'), [sim_dep],
-  ['quick']]}
 
 # Keys of cluster.toml, carried out by the leader's cores and the kernel.
-unit_tests += {'as-written': [files('as_written_absence.test.cpp', 'as_written_nodes.test.cpp', 'as_written_orders.test.cpp', 'as_written_places.test.cpp'),
-  [supervisor_core_dep, conf_dep,
-    declare_dependency(compile_args: '-DTROUPE_EXAMPLES="' + meson.project_source_root() / 'conf/examples"')], ['quick']]}
 
 test('source-rules', find_program('source_rules.py'), args: [meson.project_source_root()],
   suite: ['quick'])
@@ -42,7 +40,7 @@ test('real-cluster', find_program('real_cluster.py'), args: [built['troupe'], bu
 # Needs root, to become another user.
 test('access-rights', find_program('access_rights.py'), args: [built['troupe'], built['trouped']],
   depends: built['troupe-agent-commands'], is_parallel: false, timeout: 300)
-test('secrets', find_program('secrets.py'), args: [built['troupe'], built['trouped']], is_parallel: false, timeout: 300)
+test('secrets', find_program('secret_values.py'), args: [built['troupe'], built['trouped']], is_parallel: false, timeout: 300)
 test('recover', find_program('recover.py'), args: [built['troupe'], built['trouped']], is_parallel: false, timeout: 300)
 test('console-screen', find_program('console_screen.py'), args: [built['troupe'], built['trouped']], is_parallel: false,
   timeout: 300)
@@ -57,8 +55,6 @@ test('operator-orders', find_program('operator_orders.py'), args: [built['troupe
   timeout: 300)
 
 # Actors on simulated machines: they may know the simulator, which no room may.
-unit_tests += {'fencing-actors': [files('fencing.test.cpp'), [sim_dep], ['quick']]}
-unit_tests += {'late-orders': [files('late_orders.test.cpp'), [sim_dep], ['quick']]}
 test('lab', find_program('lab_test.py'), is_parallel: false, timeout: 300)
 test('demo', find_program('demo.py'), args: [meson.project_build_root() / 'bin'],
   depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], is_parallel: false, timeout: 600)
@@ -110,3 +106,5 @@ test('storage-cluster', find_program('storage_cluster.py'), args: [meson.project
 # Needs root and /dev/fuse.
 test('watchdogs', find_program('watchdogs.py'), args: [meson.project_build_root() / 'bin'],
   depends: [built['troupe'], built['trouped'], built['troupe-agent-commands']], priority: 5, timeout: 600, suite: ['slow'])
+
+unit_tests += [['integration', files('executor/stage.cpp'), [sim_dep, supervisor_core_dep, conf_dep]]]

@@ -4,6 +4,9 @@
 #include <doctest/doctest.h>
 
 #include <cstdio>
+#include <filesystem>
+
+extern const char* const troupe_source_root;
 
 namespace {
 
@@ -41,6 +44,7 @@ struct counter : doctest::IReporter {
 REGISTER_LISTENER("counter", 1, counter);
 
 int main(int argc, char** argv) {
+  std::filesystem::current_path(troupe_source_root); // tests open the project's files by relative paths
   doctest::Context context(argc, argv);
   int status = context.run();
   if (context.shouldExit()) return status; // --help, --list-test-cases

@@ -14,9 +14,6 @@ cli_text_lib = static_library('cli_text', 'troupe/actors_text.cpp', 'troupe/agen
   include_directories: root_inc, dependencies: [exit_codes_dep, conf_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 cli_text_dep = declare_dependency(link_with: cli_text_lib, include_directories: root_inc,
   dependencies: [exit_codes_dep, conf_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
-unit_tests += {'cli-text': [files('troupe/actors_text.test.cpp', 'troupe/answer_text.test.cpp', 'troupe/config_text.test.cpp', 'troupe/danger_text.test.cpp', 'troupe/failovers.test.cpp', 'troupe/refusal_text.test.cpp', 'troupe/rehearsal.test.cpp', 'troupe/status_text.test.cpp', 'troupe/set_key.test.cpp', 'troupe/silence.test.cpp', 'troupe/survival.test.cpp', 'troupe/versions_text.test.cpp', 'troupe/view.test.cpp', 'troupe/vouch_text.test.cpp'), [cli_text_dep, history_core_dep], ['quick']]}
-unit_tests += {'status-json': [files('troupe/status_json.test.cpp'),
-  [cli_text_dep, declare_dependency(compile_args: '-DTROUPE_DOCS="' + meson.project_source_root() / 'docs"')], ['quick']]}
 
 subdir('screens')
 
@@ -31,7 +28,6 @@ programs += {'troupe': [
 metrics_lib = static_library('metrics', 'metrics/corosync.cpp', 'metrics/metrics.cpp', 'metrics/own.cpp', 'metrics/pacemaker.cpp',
   include_directories: root_inc, dependencies: cli_text_dep)
 metrics_dep = declare_dependency(link_with: metrics_lib, include_directories: root_inc, dependencies: cli_text_dep)
-unit_tests += {'metrics': [files('metrics/metrics.test.cpp'), [metrics_dep], ['quick']]}
 programs += {'troupe-metrics': [files('metrics/main.cpp', 'troupe/ask.cpp') + manual_sources,
   [metrics_dep, conf_dep, prometheus_dep, cli11_dep]]}
 
@@ -43,8 +39,6 @@ agent_commands_lib = static_library('agent_commands', 'agent_commands/arguments.
   include_directories: root_inc, dependencies: [agents_dep, console_codec_dep, conf_words_dep, pugixml_dep, fmt_dep])
 agent_commands_dep = declare_dependency(link_with: agent_commands_lib, include_directories: root_inc,
   dependencies: [agents_dep, console_codec_dep, conf_words_dep, fmt_dep])
-unit_tests += {'agent-commands': [files('agent_commands/agent_commands.test.cpp', 'agent_commands/calls.test.cpp', 'agent_commands/drbd_peers.test.cpp'),
-  [agent_commands_dep, declare_dependency(compile_args: '-DTROUPE_AGENT_CALLS="' + meson.current_source_dir() / 'agent_commands/calls.txt"')], ['quick']]}
 programs += {'troupe-agent-commands': [
   files('agent_commands/commands.cpp', 'agent_commands/drbd_handlers.cpp', 'agent_commands/main.cpp', 'agent_commands/monitor.cpp', 'troupe/ask.cpp'), [agent_commands_dep, console_codec_dep]]}
 
@@ -63,3 +57,5 @@ executable('bench-journal', 'bench-journal.cpp', include_directories: root_inc,
 # The daemon.
 programs += {'trouped': [files('trouped/daemon.cpp', 'trouped/keyring.cpp', 'trouped/late_addresses.cpp', 'trouped/main.cpp', 'trouped/name_lists.cpp', 'trouped/precedence.cpp', 'trouped/settings.cpp') + manual_sources,
   [actors_dep, loop_scheduler_dep, env_posix_dep, loop_dep, runner_dep, agents_dep, conf_dep, conf_sealed_dep, cli11_dep, sbd_dep]]}
+
+unit_tests += [['tools', files(), [cli_text_dep, history_core_dep, metrics_dep, agent_commands_dep]]]

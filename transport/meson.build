@@ -11,10 +11,6 @@ transport_lib = static_library('transport',
 transport_dep = declare_dependency(link_with: transport_lib, include_directories: root_inc,
   dependencies: [types_dep, sodium_dep])
 
-unit_tests += {'transport': [
-  files('doorman.test.cpp', 'endpoint.test.cpp', 'handshake.test.cpp', 'sealed.test.cpp', 'switchboard.test.cpp',
-    'switchboard_hostile.test.cpp', 'switchboard_paths.test.cpp',
-    'test_world.cpp'),
-  [transport_dep], ['quick']]}
-
 subdir('loop')
+
+unit_tests += [['transport', files('test_world.cpp'), [transport_dep]]]

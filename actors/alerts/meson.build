@@ -3,6 +3,7 @@ alerts_core_lib = static_library('alerts_core', 'mailroom.cpp', 'mark.cpp', 'new
   dependencies: [cluster_core_dep, agents_dep, fmt_dep])
 alerts_core_dep = declare_dependency(link_with: alerts_core_lib, include_directories: root_inc,
   dependencies: [cluster_core_dep, agents_dep, fmt_dep])
-unit_tests += {'alerts': [files('mailroom.test.cpp', 'mark.test.cpp', 'news.test.cpp'), [alerts_core_dep], ['quick']]}
 
 actor_sources += files('alerts.cpp')
+
+unit_tests += [['actors', files(), [alerts_core_dep]]]

@@ -3,6 +3,7 @@ attributes_core_lib = static_library('attributes_core', 'book.cpp', include_dire
   dependencies: cluster_core_dep)
 attributes_core_dep = declare_dependency(link_with: attributes_core_lib, include_directories: root_inc,
   dependencies: cluster_core_dep)
-unit_tests += {'attributes': [files('book.test.cpp'), [attributes_core_dep], ['quick']]}
 
 actor_sources += files('attributes.cpp')
+
+unit_tests += [['actors', files(), [attributes_core_dep]]]

@@ -9,8 +9,6 @@ cluster_core_lib = static_library('cluster_core',
 cluster_core_dep = declare_dependency(link_with: cluster_core_lib, include_directories: root_inc,
   dependencies: [console_codec_dep, consensus_values_dep, exit_codes_dep])
 
-unit_tests += {'cluster': [files('kernel.test.cpp', 'kernel_fencing.test.cpp', 'leases.test.cpp', 'maintenance.test.cpp', 'one_node.test.cpp', 'refusals.test.cpp', 'state.test.cpp', 'golden.test.cpp', 'attributes.test.cpp',
-  'witness.test.cpp', 'front_desk.test.cpp', 'wishes.test.cpp', 'orders.test.cpp', 'proposer.test.cpp', 'arrivals.test.cpp', 'cluster_clock.test.cpp', 'calendar_watch.test.cpp', 'versions.test.cpp', 'failures.test.cpp', 'migration.test.cpp'), [cluster_core_dep], ['quick']]}
-unit_tests += {'storage-access': [files('storage_access.test.cpp'), [cluster_core_dep], ['quick']]}
-
 actor_sources += files('ledger.cpp', 'ledger_apply.cpp', 'ledger_calendars.cpp', 'ledger_leader.cpp', 'ledger_orders.cpp')
+
+unit_tests += [['cluster', files(), [cluster_core_dep]]]

@@ -15,13 +15,7 @@ consensus_testing_lib = static_library('consensus_testing', 'testing/cluster.cpp
 consensus_testing_dep = declare_dependency(link_with: consensus_testing_lib, include_directories: root_inc,
   dependencies: consensus_core_dep)
 
-unit_tests += {
-  'consensus-safety': [files('safety.test.cpp'), [consensus_testing_dep], ['quick']],
-  'consensus-replica': [files('replica.test.cpp', 'ticks.test.cpp', 'calendars.test.cpp'), [consensus_testing_dep], ['quick']],
-  'consensus-elections': [files('elections.test.cpp'), [consensus_testing_dep], ['quick']],
-  'consensus-tie': [files('tie.test.cpp', 'tie_schedule.test.cpp'), [consensus_testing_dep], ['quick']],
-  'consensus-schedule': [files('schedule.test.cpp'), [consensus_testing_dep], ['quick']],
-}
-
 actor_sources += files('replica_actor.cpp')
-actor_tests += {'consensus-actor': files('replica_actor.test.cpp')}
+actor_tests += files('replica_actor.test.cpp')
+
+unit_tests += [['consensus', files(), [consensus_testing_dep]]]

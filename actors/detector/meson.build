@@ -6,9 +6,7 @@ detector_core_lib = static_library('detector_core',
 detector_core_dep = declare_dependency(link_with: detector_core_lib, include_directories: root_inc,
   dependencies: [gossip_dep, conf_timers_dep, config_values_dep, trace_dep])
 
-unit_tests += {'detector-rules': [files('rules.test.cpp', 'swim.test.cpp'), [detector_core_dep], ['quick']]}
-unit_tests += {'detector-cluster': [files('test_cluster.cpp', 'cluster.test.cpp'),
-  [detector_core_dep, gossip_codec_dep], ['quick']]}
-
 actor_sources += files('detector.cpp')
-actor_tests += {'detector': files('detector.test.cpp')}
+actor_tests += files('detector.test.cpp')
+
+unit_tests += [['actors', files('test_cluster.cpp'), [detector_core_dep, gossip_codec_dep]]]

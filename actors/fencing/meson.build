@@ -5,8 +5,6 @@ fencing_core_lib = static_library('fencing_core', 'device_calls.cpp', 'device_wo
 fencing_core_dep = declare_dependency(link_with: fencing_core_lib, include_directories: root_inc,
   dependencies: [cluster_core_dep, agents_dep, conf_dep, fmt_dep])
 
-unit_tests += {'fencing': [files('device_work.test.cpp', 'duties.test.cpp', 'obedience.test.cpp', 'split_duties.test.cpp',
-  'turns.test.cpp'), [fencing_core_dep], ['quick']]}
-unit_tests += {'storage-fencing': [files('storage.test.cpp'), [fencing_core_dep], ['quick']]}
-
 actor_sources += files('device.cpp', 'fencing.cpp', 'fencing_split.cpp')
+
+unit_tests += [['fencing', files(), [fencing_core_dep]]]

@@ -8,7 +8,6 @@ succession_lib = static_library('succession', 'succession.cpp', include_director
   dependencies: [node_core_dep, cluster_core_dep, consensus_core_dep])
 succession_dep = declare_dependency(link_with: succession_lib, include_directories: root_inc,
   dependencies: [node_core_dep, cluster_core_dep, consensus_core_dep])
-unit_tests += {'succession': [files('succession.test.cpp'), [succession_dep], ['quick']]}
 actor_sources += files('root.cpp', 'root_formation.cpp', 'root_leaving.cpp', 'root_membership.cpp', 'root_services.cpp', 'root_succession.cpp')
 
-unit_tests += {'node': [files('founder.test.cpp', 'charter_files.test.cpp'), [node_core_dep], ['quick']]}
+unit_tests += [['actors', files(), [succession_dep, node_core_dep]]]

@@ -6,7 +6,6 @@ resource_core_lib = static_library('resource_core',
 resource_core_dep = declare_dependency(link_with: resource_core_lib, include_directories: root_inc,
   dependencies: [cluster_core_dep, agents_dep, env_dep, fmt_dep])
 
-unit_tests += {'resource': [files('act_text.test.cpp', 'effect_text.test.cpp', 'calls.test.cpp', 'lifecycle.test.cpp', 'checks.test.cpp', 'glances.test.cpp', 'hang.test.cpp', 'order.test.cpp', 'view.test.cpp',
-  'reporter.test.cpp', 'unit.test.cpp'), [resource_core_dep], ['quick']]}
-
 actor_sources += files('executor.cpp', 'executor_modes.cpp', 'executor_units.cpp', 'resource_actor.cpp')
+
+unit_tests += [['resource', files(), [resource_core_dep]]]

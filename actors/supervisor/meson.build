@@ -8,11 +8,4 @@ supervisor_core_dep = declare_dependency(link_with: supervisor_core_lib, include
   dependencies: supervisor_needs)
 actor_sources += files('supervisor.cpp', 'planner.cpp', 'director.cpp')
 
-unit_tests += {
-  'ready': [files('ready.test.cpp', 'ready_orders.test.cpp', 'ready_roles.test.cpp', 'ready_ways.test.cpp', 'turns.test.cpp', 'notices.test.cpp',
-    'on_fail.test.cpp', 'migration.test.cpp', 'passages.test.cpp', 'standstill.test.cpp', 'pacing.test.cpp', 'placing.test.cpp', 'moves.test.cpp'), [supervisor_core_dep], ['quick']],
-  'fence-plan': [files('fence_plan.test.cpp', 'fence_spared.test.cpp', 'fence_orders.test.cpp', 'fence_unseen.test.cpp', 'fence_on_fail.test.cpp', 'fence_watchdog.test.cpp', 'fence_storage.test.cpp'), [supervisor_core_dep], ['quick']],
-  'plan': [files('plan.test.cpp'), [supervisor_core_dep], ['quick']],
-  'loss-watch': [files('loss_watch.test.cpp'), [supervisor_core_dep], ['quick']],
-  'election': [files('election.test.cpp'), [supervisor_core_dep], ['quick']],
-}
+unit_tests += [['supervisor', files(), [supervisor_core_dep]]]

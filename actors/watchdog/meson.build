@@ -3,5 +3,6 @@ watchdog_core_lib = static_library('watchdog_core', 'guard.cpp', include_directo
   dependencies: [cluster_core_dep, conf_timers_dep])
 watchdog_core_dep = declare_dependency(link_with: watchdog_core_lib, include_directories: root_inc,
   dependencies: [cluster_core_dep, conf_timers_dep])
-unit_tests += {'watchdog': [files('guard.test.cpp'), [watchdog_core_dep], ['quick']]}
 actor_sources += files('watchdog.cpp')
+
+unit_tests += [['actors', files(), [watchdog_core_dep]]]

@@ -11,7 +11,7 @@ namespace troupe::fuzz::kept_inputs_test {
 
 TEST_CASE("the kept CIBs are refused or planned for") {
   std::size_t count = 0;
-  for (auto& entry : std::filesystem::directory_iterator{TROUPE_KEPT_CIBS}) {
+  for (auto& entry : std::filesystem::directory_iterator{"tests/fuzz/cib"}) {
     INFO(entry.path().string());
     std::ifstream file{entry.path(), std::ios::binary};
     CHECK_NOTHROW(any_cib(std::string{std::istreambuf_iterator<char>{file}, {}}));

@@ -3,10 +3,10 @@
 any_cib_lib = static_library('any_cib', 'any_cib.cpp', include_directories: root_inc,
   dependencies: [import_cib_dep, simulate_parts_dep])
 any_cib_dep = declare_dependency(link_with: any_cib_lib, include_directories: root_inc,
-  dependencies: [import_cib_dep, simulate_parts_dep,
-    declare_dependency(compile_args: '-DTROUPE_KEPT_CIBS="' + meson.current_source_dir() / 'cib' + '"')])
-unit_tests += {'kept-inputs': [files('kept_inputs.test.cpp'), [any_cib_dep], ['quick']]}
+  dependencies: [import_cib_dep, simulate_parts_dep])
 if get_option('fuzz')
   executable('fuzz-cib', 'fuzz_cib.cpp', dependencies: any_cib_dep, link_args: '-fsanitize=fuzzer',
     include_directories: root_inc)
 endif
+
+unit_tests += [['pacemaker', files(), [any_cib_dep]]]

@@ -23,7 +23,7 @@ struct row {
 
 std::vector<row> table() {
   std::vector<row> all;
-  std::ifstream file(TROUPE_AGENT_CALLS);
+  std::ifstream file("tools/agent_commands/calls.txt");
   REQUIRE(file);
   for (std::string line; std::getline(file, line);) {
     if (line.empty() || line[0] == '#') continue;

@@ -5,7 +5,6 @@ pacemaker_cib_lib = static_library('pacemaker_cib',
   'cib/values.cpp', 'cib/expectation.cpp', 'cib/unreadable.cpp',
   override_options: for_speed, include_directories: root_inc, dependencies: [types_dep, pugixml_dep, fmt_dep])
 pacemaker_cib_dep = declare_dependency(link_with: pacemaker_cib_lib, include_directories: root_inc, dependencies: [types_dep, fmt_dep])
-unit_tests += {'conf-cib': [files('cib/cib.test.cpp', 'cib/reading.test.cpp', 'cib/unreadable.test.cpp'), [pacemaker_cib_dep], ['quick']]}
 
 pacemaker_transition_lib = static_library('pacemaker_transition',
   'facts/units.cpp', 'facts/nodes.cpp', 'facts/history.cpp', 'facts/operations.cpp', 'facts/failure_policy.cpp',
@@ -18,9 +17,6 @@ pacemaker_transition_lib = static_library('pacemaker_transition',
   override_options: for_speed, include_directories: root_inc, dependencies: [scheduler_engine_dep, fmt_dep])
 pacemaker_transition_dep = declare_dependency(link_with: pacemaker_transition_lib, include_directories: root_inc,
   dependencies: [scheduler_engine_dep, fmt_dep])
-unit_tests += {'scheduler': [files('transition/rules.test.cpp', 'transition/peer_rules.test.cpp',
-  'transition/execution.test.cpp', 'facts/migrations.test.cpp', 'facts/peer_order.test.cpp',
-  'transition/properties.test.cpp', 'transition/transition.test.cpp'), [pacemaker_transition_dep], ['quick']]}
 
 simulate_parts_lib = static_library('simulate_parts',
   'cib/from_cib.cpp', 'cib/import_resources.cpp', 'cib/import_bundles.cpp', 'cib/bundle_parameters.cpp',
@@ -31,9 +27,6 @@ simulate_parts_lib = static_library('simulate_parts',
   include_directories: root_inc, dependencies: [pacemaker_transition_dep, pacemaker_cib_dep, nettle_dep, json_dep, fmt_dep])
 simulate_parts_dep = declare_dependency(link_with: simulate_parts_lib, include_directories: root_inc,
   dependencies: [pacemaker_transition_dep, pacemaker_cib_dep])
-unit_tests += {'simulate': [files('cib/digests.test.cpp', 'cib/from_cib.test.cpp', 'cib/unusable.test.cpp',
-  'cib/constraints.test.cpp', 'cib/order_loops.test.cpp', 'simulate/why.test.cpp', 'simulate/simulate.test.cpp',
-  'simulate/execution.test.cpp', 'simulate/left_over.test.cpp', 'simulate/status_json.test.cpp'), [simulate_parts_dep, json_dep], ['quick']]}
 
 # `troupe import-cib`; and back, for `simulate --config`.
 import_cib_lib = static_library('import_cib', 'import/containers.cpp', 'import/corosync.cpp', 'import/draft.cpp', 'import/draft_alerts.cpp', 'import/draft_nodes.cpp', 'import/draft_operations.cpp', 'import/draft_resources.cpp', 'import/draft_constraints.cpp',
@@ -41,8 +34,6 @@ import_cib_lib = static_library('import_cib', 'import/containers.cpp', 'import/c
   include_directories: root_inc, dependencies: [simulate_parts_dep, agents_dep, conf_dep, fmt_dep])
 import_cib_dep = declare_dependency(link_with: import_cib_lib, include_directories: root_inc,
   dependencies: [simulate_parts_dep, agents_dep, conf_dep])
-unit_tests += {'import-cib': [files('import/import.test.cpp', 'import/containers.test.cpp', 'import/corosync.test.cpp',
-  'import/devices.test.cpp', 'import/meaning.test.cpp', 'import/nodes.test.cpp'), [import_cib_dep], ['quick']]}
 
 simulate_lib = static_library('simulate', 'simulate/command.cpp', include_directories: root_inc,
   dependencies: [import_cib_dep, json_dep, fmt_dep])
@@ -51,3 +42,7 @@ simulate_dep = declare_dependency(link_with: simulate_lib, include_directories: 
 simulate_options = files('simulate/options.cpp')
 # A program of its own, so that cases are run without the rest of `troupe`.
 programs += {'troupe-simulate': [files('simulate/simulate_main.cpp') + simulate_options, [simulate_dep, cli11_dep]]}
+
+unit_tests += [['pacemaker',
+  files(),
+  [pacemaker_cib_dep, pacemaker_transition_dep, simulate_parts_dep, json_dep, import_cib_dep]]]

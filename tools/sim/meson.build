@@ -21,17 +21,4 @@ sim_lib = static_library('sim',
 sim_dep = declare_dependency(link_with: sim_lib, include_directories: root_inc,
   dependencies: [sim_core_dep, actors_dep, one_thread_dep])
 
-unit_tests += {
-  'sim-core': [files('disk_image.test.cpp', 'kernel.test.cpp', 'process_table.test.cpp', 'scenario.test.cpp',
-      'sim_network.test.cpp'), [sim_core_dep], ['quick']],
-  'sim-judges': [files('drawn_cluster.test.cpp', 'judges/devices.test.cpp', 'judges/habits.test.cpp', 'judges/heard.test.cpp',
-      'judges/judges.test.cpp', 'judges/late_starts.test.cpp', 'judges/losses.test.cpp', 'judges/memory.test.cpp',
-      'judges/operators.test.cpp', 'judges/order.test.cpp', 'judges/going_alone.test.cpp'), [sim_dep, conf_dep], ['quick']],
-  'sim-run': [files('run.test.cpp'), [sim_dep], ['quick']],
-  'sim-world': [files('world.test.cpp'), [sim_dep], ['quick']],
-  'sim-cluster-time': [files('cluster_time.test.cpp'), [sim_dep], ['quick']],
-  'sim-cut-link': [files('cut_link.test.cpp'), [sim_dep, conf_dep], ['quick']],
-  'sim-leaving': [files('leaving.test.cpp'), [sim_dep], ['quick']],
-  'sim-large-command': [files('large_command.test.cpp'), [sim_dep], ['quick']],
-  'sim-unreadable-command': [files('unreadable_command.test.cpp'), [sim_dep], ['quick']],
-}
+unit_tests += [['sim', files(), [sim_core_dep, sim_dep, conf_dep]]]

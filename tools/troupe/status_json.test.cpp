@@ -12,7 +12,7 @@ namespace troupe::status_json_test {
 using paths = std::set<std::string>; // "status.cluster.members.node"
 
 paths documented() {
-  std::ifstream page(std::filesystem::path(TROUPE_DOCS) / "JSON.md");
+  std::ifstream page("docs/JSON.md");
   paths out;
   std::string heading;
   for (std::string line; std::getline(page, line);) {

@@ -4,8 +4,4 @@ journal_core_lib = static_library('journal_core', 'frame.cpp', 'segment.cpp', 'w
 journal_core_dep = declare_dependency(link_with: journal_core_lib, include_directories: root_inc,
   dependencies: [types_dep, fmt_dep])
 
-unit_tests += {
-  'journal': [files('journal.test.cpp', 'tear.test.cpp', 'damage.test.cpp', 'life.test.cpp', 'snapshot_file.test.cpp'),
-    [journal_core_dep], ['quick']],
-  'journal-real-disk': [files('real_disk.test.cpp'), [journal_core_dep, env_posix_dep], ['quick']],
-}
+unit_tests += [['consensus', files(), [journal_core_dep, env_posix_dep]]]
