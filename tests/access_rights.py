@@ -1,19 +1,18 @@
-#!/usr/bin/env python3
 """Who may do what, with three real daemons on loopback: commands are given by a user who may only look, by one who has
 single rights, and by one who may not even look.
-
-Usage: access_rights.py TROUPE TROUPED. Needs root, to become another user. Closes with `N passed, N failed`.
 """
 import os
 import pathlib
 import subprocess
-import sys
 
-from real_nodes import DEADLINE, run_cases  # which knows where lab is
-from lab import cases
+import pytest
+
 from lab.cluster import Answer
+from project import TROUPE
+from real_nodes import DEADLINE
 
-TROUPE, TROUPED = sys.argv[1:3]
+pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root, to become another user")
+
 GROUP = "nogroup"  # every machine has it
 NOBODY = ["setpriv", "--reuid", "nobody", "--clear-groups", "--regid"]
 # As many conversations as it can get, each with the beginning of a question that never ends.
@@ -32,10 +31,6 @@ sys.stdin.read()
 POWER = ('[fence.power]\nagent = "fence_pid"\ntargets = ["n1", "n2", "n3"]\nparams = {{ password = "{0}" }}\n'
          '[resource.note]\nagent = "ocf:heartbeat:Dummy"\ntarget = "stopped"\nmonitor = {{ interval = "9s" }}\n'
          'params = {{ fake = "{0}" }}\n')
-
-
-def equal(got, wanted):
-    assert got == wanted, f"got {got!r}, wanted {wanted!r}"
 
 
 def as_nobody(node, *args, group=GROUP):
@@ -82,14 +77,14 @@ def test_a_viewer_looks_and_changes_nothing(c):
                          (["move", "note", "n2"], "move"), (["start", "note"], "start"),
                          (["maintenance", "on"], "maintenance"), (["attribute", "set", "n2", "a", "b"], "attributes")):
         answer = as_nobody(n1, *order)
-        equal(answer.status, 1)
+        assert answer.status == 1
         assert f'nobody (65534) has no right to that; root gives it in cluster.toml: [access] {right} = ["nobody"]' in \
             answer.err, answer
     for order in (["apply", path, "--no-agents"], ["raise-level"]):
         answer = as_nobody(n1, *order)
         assert answer.status == 1 and "only root and the user of the daemon may" in answer.err, answer
-    equal(n1.version(), version)
-    equal(n1.status()["cluster"]["directives"], [])
+    assert n1.version() == version
+    assert n1.status()["cluster"]["directives"] == []
     line = history(c, "standby n2")
     assert "nobody (65534)" in line and "refused: this user has no right to it" in line, line
 
@@ -97,7 +92,7 @@ def test_a_viewer_looks_and_changes_nothing(c):
 def test_a_viewer_sees_no_password_of_the_past(c):
     path = formed(c, POWER.format("hunter2") + '[alert.chat]\nurl = "http://127.0.0.1:1/Zx9"\nevents = ["fencing"]\n')
     path.write_text(path.read_text().replace("hunter2", "other", 1).replace("/Zx9", "/Qq7"))
-    equal(c["n1"].troupe("apply", path, "--no-agents", "-m", "it was hunter2").status, 0)
+    assert c["n1"].troupe("apply", path, "--no-agents", "-m", "it was hunter2").status == 0
     for question, shown in ((["history"], "it was (secret)"), (["history", "--versions"], "url changed"),
                             (["config"], "127.0.0.1:1/(secret)")):
         told = as_nobody(c["n1"], *question).out.replace('fake = "hunter2"', "")
@@ -109,11 +104,11 @@ def test_a_viewer_sees_no_password_of_the_past(c):
 def test_single_rights(c):
     formed(c, f'[access]\nstandby = ["nobody"]\ncleanup = ["%{GROUP}"]\nmove = ["somebody-else", "%tty"]\n')
     n1 = c["n1"]
-    equal(as_nobody(n1, "standby", "n2").status, 0)
+    assert as_nobody(n1, "standby", "n2").status == 0
     line = history(c, "standby n2")
     assert "nobody (65534)" in line and "refused" not in line, line
-    equal(as_nobody(n1, "unstandby", "n2").status, 0)
-    equal(as_nobody(n1, "cleanup").status, 0)
+    assert as_nobody(n1, "unstandby", "n2").status == 0
+    assert as_nobody(n1, "cleanup").status == 0
     answer = as_nobody(n1, "move", "note", "n2")
     assert answer.status == 1 and "[access] move" in answer.err, answer
 
@@ -126,7 +121,7 @@ def test_an_agent_that_has_become_its_services_user(c):
              "-l", "reboot", "-n", "master-db"]
     for more, out in ((["-v", "50"], ""), (["-G", "-q"], "50\n")):
         answer = Answer(subprocess.run([*score, *more], capture_output=True, text=True, timeout=DEADLINE))
-        equal((answer.status, answer.out), (0, out))
+        assert (answer.status, answer.out) == (0, out)
     assert "nobody (65534)" in history(c, "master-db of n1 = 50")
 
 
@@ -134,16 +129,11 @@ def test_strangers_are_kept_out_and_viewers_keep_nobody_out(c):
     formed(c)
     n1 = c["n1"]
     answer = as_nobody(n1, "status", group="tty")
-    equal(answer.status, 3)
+    assert answer.status == 3
     assert "adduser NAME troupe" in answer.err, answer
     with subprocess.Popen([*NOBODY, GROUP, "python3", "-c", TAKES_ALL, n1.control], stdin=subprocess.PIPE,
                           stdout=subprocess.PIPE, text=True) as many:
-        equal(many.stdout.readline(), "ready\n")
-        equal(n1.troupe("attributes").status, 0)
+        assert many.stdout.readline() == "ready\n"
+        assert n1.troupe("attributes").status == 0
         many.stdin.close()
-        equal(many.wait(DEADLINE), 0)
-
-
-if os.geteuid() != 0:
-    sys.exit(cases.skip_all("only root becomes another user"))
-sys.exit(run_cases(globals(), sys.argv[3:], TROUPE, TROUPED))
+        assert many.wait(DEADLINE) == 0

@@ -1,18 +1,14 @@
-#!/usr/bin/env python3
 """Alerts of a real cluster: programs with Pacemaker's contract, a web hook, and a leader that dies with news untold.
-
-Usage: alerts.py TROUPE TROUPED. Closes with `N passed, N failed`.
 """
 import http.server
 import json
 import pathlib
-import sys
 import threading
 
-from json_page import assert_documented
-from real_nodes import run_cases  # which knows where lab is
+import pytest
 
-TROUPE, TROUPED = sys.argv[1:3]
+from json_page import assert_documented
+
 SAMPLE = pathlib.Path("/usr/share/pacemaker/alerts/alert_file.sh.sample")
 # As that sample does it, where Pacemaker's package is not installed.
 WRITER = """#!/bin/sh
@@ -61,6 +57,11 @@ def apply(cluster, text):
     path.write_text(path.read_text() + text)
     answer = next(iter(cluster)).troupe("apply", path)
     assert answer.status == 0, answer
+
+
+@pytest.fixture
+def cluster(loopback):
+    return loopback
 
 
 def test_programs_and_hooks_are_told(cluster):
@@ -130,6 +131,3 @@ def test_a_trial_says_who_cannot_be_told(cluster):
     assert tried.status == 1 and f"file to {log}: told\n" in tried.out, tried
     assert "/nowhere/log: exit status" in tried.out, tried
     assert "trial of the alert file" in log.read_text()
-
-
-sys.exit(run_cases(globals(), sys.argv[3:], TROUPE, TROUPED))

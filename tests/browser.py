@@ -10,11 +10,11 @@ import pathlib
 import shutil
 import subprocess
 import tempfile
-import time
 import urllib.error
 import urllib.request
 
 from lab.network import free_ports
+from lab.waiting import wait_for
 
 DEADLINE = 60  # seconds for anything that is awaited
 FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
@@ -88,13 +88,7 @@ class Browser:
         return self.run("return document.body.innerText")
 
     def wait(self, what, so):
-        deadline = time.monotonic() + DEADLINE
-        while time.monotonic() < deadline:
-            if result := so():
-                return result
-            time.sleep(0.05)
-        seen = f" on\n{self.text()}" if self.session else ""
-        raise AssertionError(f"not within {DEADLINE}s: {what}{seen}")
+        return wait_for(what, so, details=lambda: self.text() if self.session else "")
 
     def see(self, *texts):
         """Until all of them are on the page."""

@@ -1,22 +1,13 @@
-#!/usr/bin/env python3
-"""Changes of the configuration, and their undoing, on three real daemons on loopback: set, edit, diff, rollback.
-
-Usage: changes_undone.py TROUPE TROUPED. Closes with `N passed, N failed`.
-"""
+"""Changes of the configuration, and their undoing, on three real daemons on loopback: set, edit, diff, rollback."""
 import os
 import pathlib
 import subprocess
-import sys
 
 from json_page import assert_documented
-from real_nodes import DEADLINE, run_cases  # which knows where lab is
+from project import TROUPE
+from real_nodes import DEADLINE
 
-TROUPE, TROUPED = sys.argv[1:3]
 NOTE = '[resource.note]\nagent = "ocf:heartbeat:Dummy"\ntarget = "stopped"\nmonitor = { interval = "7s" }\n'
-
-
-def equal(got, wanted):
-    assert got == wanted, f"got {got!r}, wanted {wanted!r}"
 
 
 def tolerate(node):
@@ -30,16 +21,16 @@ def test_set_diff_and_rollback(c):
     done = one.troupe("set", "cluster.tolerate", "600ms", "-m", "a slow switch")
     assert done.status == 0 and "tolerate: 500ms -> 600ms" in done.out and "applied: version" in done.out, done
     first = c.wait("n2 has it", lambda: two.version() != formed and two.version())
-    equal(tolerate(two), "600ms")
+    assert tolerate(two) == "600ms"
     same = two.troupe("set", "cluster.tolerate", "600ms")
-    equal((same.status, same.out), (0, f"nothing changed: version {first} is the same\n"))
+    assert (same.status, same.out) == (0, f"nothing changed: version {first} is the same\n")
 
     shown = two.troupe("diff")
-    equal(shown.status, 1)
-    equal(shown.out.splitlines()[0], f"from version {formed} to version {first}")
+    assert shown.status == 1
+    assert shown.out.splitlines()[0] == f"from version {formed} to version {first}"
     versions = two.troupe("history", "--versions", "--json").json["versions"]
-    equal([(v["version"], v["in_force"], v["message"]) for v in versions],
-          [(first, True, "a slow switch"), (formed, False, None)])
+    assert [(v["version"], v["in_force"], v["message"]) for v in versions] == [
+        (first, True, "a slow switch"), (formed, False, None)]
     assert_documented("history --versions", two.troupe("history", "--versions", "--json").json)
     assert_documented("versions", versions[0])
     assert_documented("versions.changes", versions[0]["changes"][0])
@@ -51,27 +42,27 @@ def test_set_diff_and_rollback(c):
     assert f"`troupe rollback {formed}`" in two.troupe("config", "--version", formed).out
 
     path = c.config(tolerate="700ms")
-    equal(two.troupe("apply", path, "-m", "slower still").status, 0)
+    assert two.troupe("apply", path, "-m", "slower still").status == 0
     second = c.wait("n1 has it", lambda: one.version() != first and one.version())
     back = one.troupe("rollback")
-    equal(back.status, 0)
+    assert back.status == 0
     c.wait("n2 is back", lambda: tolerate(two) == "600ms")
-    equal(two.troupe("diff", first, two.version()).status, 0)
-    equal(two.troupe("rollback", formed, "--json").json["applied"], True)
-    equal(tolerate(two), "500ms")
+    assert two.troupe("diff", first, two.version()).status == 0
+    assert two.troupe("rollback", formed, "--json").json["applied"] is True
+    assert tolerate(two) == "500ms"
     newest = two.troupe("history", "--versions", "--json").json["versions"][0]
-    equal((newest["message"], len(newest["changes"])), (f"back to version {formed}", 1))
-    equal(second in [v["version"] for v in two.troupe("history", "--versions", "--json").json["versions"]], True)
+    assert (newest["message"], len(newest["changes"])) == (f"back to version {formed}", 1)
+    assert second in [v["version"] for v in two.troupe("history", "--versions", "--json").json["versions"]]
 
 
 def test_a_new_interval_is_told(c):
     c.form()
     path = c.config()
     path.write_text(path.read_text() + NOTE)
-    equal(c["n1"].troupe("apply", path).status, 0)
-    equal(c["n1"].troupe("set", "resource.note.monitor.interval", "5s").status, 0)
+    assert c["n1"].troupe("apply", path).status == 0
+    assert c["n1"].troupe("set", "resource.note.monitor.interval", "5s").status == 0
     newest = c["n1"].troupe("history", "--versions", "--json").json["versions"][0]
-    equal(newest["changes"][0]["details"], ["monitor.interval: 7s -> 5s"])
+    assert newest["changes"][0]["details"] == ["monitor.interval: 7s -> 5s"]
 
 
 def test_what_cannot_be_set_or_brought_back(c):
@@ -86,10 +77,10 @@ def test_what_cannot_be_set_or_brought_back(c):
                       (["config", "--version", "77"], "version 77 is not kept"),
                       (["diff", "/nonexistent"], "/nonexistent")):
         done = node.troupe(*args)
-        equal((args, done.status), (args, 1))
+        assert (args, done.status) == (args, 1)
         assert why in done.err, (args, done)
-    equal(node.troupe("set", "cluster.tolerate").status, 2)
-    equal(node.version(), version)
+    assert node.troupe("set", "cluster.tolerate").status == 2
+    assert node.version() == version
 
 
 def edit(c, node, script):
@@ -106,21 +97,14 @@ def test_edit(c):
     c.form()
     node = c["n2"]
     done = edit(c, node, f"stat -c %a \"$1\" > {c.folder}/mode\ncat >> \"$1\" <<'end'\n{NOTE}end")
-    equal(done.returncode, 0)
+    assert done.returncode == 0
     assert "+ resource note" in done.stdout, done
-    equal((c.folder / "mode").read_text(), "600\n")
+    assert (c.folder / "mode").read_text() == "600\n"
     assert "note" in node.troupe("config").out
-    equal(list(c.folder.glob("troupe-*")), [])
-    equal(edit(c, node, "true").stderr, "troupe: nothing was changed\n")  # and nothing was checked
-    equal(edit(c, node, "exit 3").returncode, 1)
+    assert list(c.folder.glob("troupe-*")) == []
+    assert edit(c, node, "true").stderr == "troupe: nothing was changed\n"  # and nothing was checked
+    assert edit(c, node, "exit 3").returncode == 1
     bad = edit(c, node, "echo '[resource.x]' >> \"$1\"")  # which has no agent
-    equal(bad.returncode, 1)
+    assert bad.returncode == 1
     kept = pathlib.Path(bad.stderr.splitlines()[-1].split(" stays in ")[1])
     assert "[resource.x]" in kept.read_text(), bad
-
-
-def main():
-    return run_cases(globals(), sys.argv[3:], TROUPE, TROUPED)
-
-
-sys.exit(main())

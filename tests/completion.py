@@ -1,18 +1,15 @@
-#!/usr/bin/env python3
 """What bash and fish offer on a command line of `troupe`, with a real cluster behind it; zsh only reads its file.
 
-Usage: completion.py TROUPE TROUPED. A shell that is not installed is left out. Closes with `N passed, N failed`.
+A shell that is not installed is left out.
 """
 import os
-import pathlib
 import shlex
 import shutil
 import subprocess
-import sys
 
-from real_nodes import DEADLINE, run_cases  # which knows where lab is
+from project import BIN
+from real_nodes import DEADLINE
 
-TROUPE, TROUPED = (pathlib.Path(p).resolve() for p in sys.argv[1:3])
 CONFIG = ('[resource.db]\nagent = "ocf:heartbeat:Dummy"\ntarget = "stopped"\nparams = { fake = { secret = "ipmi" } }\n'
           '[group.shop]\nmembers = ["db"]\n[alert.pager]\nprogram = "/bin/true"\n'
           '[[ticket]]\nname = "payments"\nresource = "shop"\n')
@@ -52,7 +49,7 @@ def test_each_value_is_offered_what_it_takes(c):
     here = c.folder / "here"
     (here / "a-folder").mkdir(parents=True)
     (here / "a-file").touch()
-    environment = {"PATH": f"{TROUPE.parent}:{os.environ['PATH']}", "TROUPE_SOCKET": str(c["n1"].control),
+    environment = {"PATH": f"{BIN}:{os.environ['PATH']}", "TROUPE_SOCKET": str(c["n1"].control),
                    "HOME": str(c.folder)}
 
     def said(command):
@@ -66,6 +63,3 @@ def test_each_value_is_offered_what_it_takes(c):
     assert not wrong, wrong
     if shutil.which("zsh"):
         said(["sh", "-c", "troupe completion zsh | zsh -n"])
-
-
-sys.exit(run_cases(globals(), sys.argv[3:], TROUPE, TROUPED))

@@ -1,14 +1,35 @@
 """Cluster fixtures for all tests."""
 import contextlib
+import pathlib
+import tempfile
 
 import pytest
 
 import real_nodes
-from lab import network
+from lab import network, sbd
 from lab.cluster import Cluster
 from project import BIN, TEST_AGENTS, TROUPE, TROUPED
 
+pytest_plugins = ["runner"]
+collect_ignore = ["readme_picture.py", "model"]  # programs, not tests
 LABS = pytest.StashKey()
+
+
+@pytest.fixture
+def folder():
+    """A temporary directory. Unlike tmp_path, its path is short enough for Unix sockets."""
+    with tempfile.TemporaryDirectory(prefix="troupe-") as name:
+        yield pathlib.Path(name)
+
+
+@pytest.fixture
+def sbd_disks(request, folder):
+    """Loop devices that are formatted for SBD. The parameter is their number."""
+    if reason := sbd.missing():
+        pytest.skip(reason)
+    disks = sbd.Disks(folder, request.param)
+    yield disks
+    disks.end()
 
 
 @pytest.fixture
@@ -16,6 +37,12 @@ def loopback():
     """Three daemons on loopback, not started yet."""
     with real_nodes.own_cluster(TROUPE, TROUPED) as cluster:
         yield cluster
+
+
+@pytest.fixture
+def c(loopback):
+    """The cluster under test. A file that needs lab machines overrides this fixture."""
+    return loopback
 
 
 @pytest.fixture
@@ -31,6 +58,7 @@ def make_lab(request):
         def make(clones=(), **options):
             cluster = cleanup.enter_context(
                 Cluster(BIN, **{"switched": True, "resource_agents": [TEST_AGENTS], **options}))
+            cluster.poll_interval = 0.1  # each poll starts a process, and several clusters run at once
             labs.append((cluster, clones))
             return cluster
         yield make

@@ -1,8 +1,4 @@
-#!/usr/bin/env python3
-"""`troupe console` in a real terminal (tmux), and `status --follow`, against real daemons on loopback.
-
-Usage: console_screen.py TROUPE TROUPED. Closes with `N passed, N failed`.
-"""
+"""`troupe console` in a real terminal (tmux), and `status --follow`, against real daemons on loopback."""
 import json
 import os
 import re
@@ -10,18 +6,16 @@ import shlex
 import shutil
 import signal
 import subprocess
-import sys
 
-from real_nodes import DEADLINE, run_cases  # which knows where lab is
-from lab import cases
+import pytest
 
-TROUPE, TROUPED = sys.argv[1:3]
+from project import TROUPE
+from real_nodes import DEADLINE
+
+pytestmark = pytest.mark.skipif(not shutil.which("tmux"), reason="tmux is not installed")
+
 COLOUR = re.compile(r"\x1b\[(\d+;)*[34][0-7]m")  # 39 and 49 are the terminal's own
 SERVICES = "".join(f'[resource.web-{i:03}]\nagent = "ocf:heartbeat:Dummy"\ntarget = "stopped"\n' for i in range(100))
-
-
-def equal(got, wanted):
-    assert got == wanted, f"got {got!r}, wanted {wanted!r}"
 
 
 class Terminal:
@@ -74,19 +68,19 @@ def test_live_and_with_actions(c):
     t = console(c, "n1")
     try:
         t.wait("loopback  all is well", "● n1", "● n3", "joined", "survives the loss of any one node")
-        equal(c["n2"].troupe("standby", "n3", "--reason", "new disk").status, 0)
+        assert c["n2"].troupe("standby", "n3", "--reason", "new disk").status == 0
         t.wait("joined, standby", "standby n3: new disk")  # nobody has pressed a key
         t.press("Down", "Down")  # n3
         t.type("b")
         t.wait("$ troupe unstandby n3", "This is run")
         t.press("Escape")
         t.wait("Enter open")
-        equal({d["subject"] for d in c["n1"].status()["cluster"]["directives"]}, {"n3"})
+        assert {d["subject"] for d in c["n1"].status()["cluster"]["directives"]} == {"n3"}
         t.type("b")
         t.wait("$ troupe unstandby n3")
         t.press("Enter")
         t.wait("n3 is no longer on standby (command ")
-        equal(c["n1"].status()["cluster"]["directives"], [])
+        assert c["n1"].status()["cluster"]["directives"] == []
         t.press("Enter")
         t.wait("› n3", "WHOM IT HEARS", "HOW IT CAME TO THAT")
         t.type("4")
@@ -106,7 +100,7 @@ def test_live_and_with_actions(c):
         t.wait("WHAT IS WRONG", "n3")
         t.type("q")
         c.wait("it has ended", lambda: t.ended.exists() and t.ended.read_text())
-        equal(t.ended.read_text(), "0\n")
+        assert t.ended.read_text() == "0\n"
     finally:
         t.end()
 
@@ -133,7 +127,7 @@ def test_a_hundred_services_fit(c):
     c.form()
     path = c.config()
     path.write_text(path.read_text() + SERVICES)
-    equal(c["n1"].troupe("apply", path, "--no-agents").status, 0)
+    assert c["n1"].troupe("apply", path, "--no-agents").status == 0
     t = console(c, "n2")
     try:
         t.wait("100 services", "stopped, as wanted")
@@ -159,12 +153,12 @@ def test_status_follows(c):
                         return
                 raise AssertionError("it has ended")
             until(lambda cluster: cluster["directives"] == [])
-            equal(c["n2"].troupe("standby", "n3").status, 0)
+            assert c["n2"].troupe("standby", "n3").status == 0
             until(lambda cluster: [d["subject"] for d in cluster["directives"]] == ["n3"])
             c["n1"].kill()
             for _ in process.stdout:
                 pass
-            equal(process.wait(DEADLINE), 3)
+            assert process.wait(DEADLINE) == 3
         finally:
             process.kill()
 
@@ -192,15 +186,6 @@ def test_status_of_what_is_not_there(c):
     c.form()
     for more in ((), ("--follow",)):
         answer = c["n1"].troupe("status", "--node", "n9", *more)
-        equal((answer.status, answer.out), (1, ""))
+        assert (answer.status, answer.out) == (1, "")
         assert "there is no node 'n9'" in answer.err, answer
     assert c["n1"].troupe("status", "--node", "n2", "--state", "running").out.count("n2"), "it is refused"
-
-
-def main():
-    if not shutil.which("tmux"):
-        return cases.skip_all("tmux is not installed (tools/packages-tests)")
-    return run_cases(globals(), sys.argv[3:], TROUPE, TROUPED)
-
-
-sys.exit(main())

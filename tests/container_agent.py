@@ -1,18 +1,13 @@
-#!/usr/bin/env python3
 """ocf:troupe:container against an engine that keeps containers in a folder, and runs what is inside on this machine.
-
-Usage: container_agent.py ROOT. Closes with `N passed, N failed`.
 """
 import os
-import pathlib
 import subprocess
-import sys
-import tempfile
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "tools"))
-from lab import cases  # noqa: E402
+import pytest
 
-AGENT = pathlib.Path(sys.argv[1]) / "agents/resource.d/troupe/container"
+from project import SOURCE
+
+AGENT = SOURCE / "agents/resource.d/troupe/container"
 
 # What podman does with `ps`, `run`, `exec`, `stop`, `rm` and `logs`, as far as the agent asks for it.
 ENGINE = r"""#!/bin/sh
@@ -69,56 +64,57 @@ class Box:
         return (self.folder / "calls").read_text()
 
 
-def equal(got, wanted):
-    assert got == wanted, f"got {got!r}, wanted {wanted!r}"
+@pytest.fixture
+def c(folder):
+    return Box(folder)
 
 
 def test_a_life(c):
-    equal([c.call(a) for a in ("monitor", "start", "monitor", "start", "promote")], [7, 0, 0, 0, 0])
+    assert [c.call(a) for a in ("monitor", "start", "monitor", "start", "promote")] == [7, 0, 0, 0, 0]
     assert (f"run --detach --name web --volume {c.folder}/data:/data:ro --volume /etc:/etc --publish 80:80 "
             "--publish 443:8443 --publish 3000-3010:3000-3010 --stop-signal KILL --user root i:1 tail -f /dev/null\n"
             in c.calls()), c.calls()
-    equal(c.calls().count("run "), 1)
+    assert c.calls().count("run ") == 1
     assert (c.folder / "data").is_dir()
-    equal((c.inside.parent / "on.log").read_text().splitlines()[0], "start httpd a b = c")
-    equal([c.call(a) for a in ("stop", "monitor", "stop")], [0, 7, 0])
+    assert (c.inside.parent / "on.log").read_text().splitlines()[0] == "start httpd a b = c"
+    assert [c.call(a) for a in ("stop", "monitor", "stop")] == [0, 7, 0]
 
 
 def test_who_has_failed_is_not_called_stopped(c):
-    equal(c.call("start"), 0)
+    assert c.call("start") == 0
     (c.inside.parent / "on").unlink()
-    equal(c.call("monitor"), 1)
+    assert c.call("monitor") == 1
     assert "the service in it does not" in c.said
     (c.folder / "state").write_text("Exited (137)")
-    equal(c.call("monitor"), 1)
-    equal([c.call("start"), c.call("monitor")], [0, 0])
+    assert c.call("monitor") == 1
+    assert [c.call("start"), c.call("monitor")] == [0, 0]
 
 
 def test_silence_proves_nothing(c):
-    equal(c.call("start"), 0)
+    assert c.call("start") == 0
     (c.folder / "dumb").touch()
-    equal([c.call(a) for a in ("monitor", "stop")], [1, 1])
+    assert [c.call(a) for a in ("monitor", "stop")] == [1, 1]
     (c.folder / "dumb").unlink()
     (c.folder / "sticks").touch()
-    equal(c.call("stop"), 1)
+    assert c.call("stop") == 1
     assert "still there" in c.said
 
 
 def test_without_an_agent_inside_the_container_is_the_service(c):
     c.params.update(inside="", command="serve --all")
-    equal([c.call(a) for a in ("start", "monitor", "promote")], [0, 0, 3])
+    assert [c.call(a) for a in ("start", "monitor", "promote")] == [0, 0, 3]
     assert c.calls().count("i:1 serve --all\n") == 1 and "exec" not in c.calls()
 
 
 def test_a_number_gives_it_a_name_and_folders_of_its_own(c):
     c.params.update(CRM_meta_globally_unique="true", CRM_meta_clone="2", storage=f"{c.folder}/data-{{n}}:/data")
-    equal(c.call("start"), 0)
+    assert c.call("start") == 0
     assert f"--name web-2 --volume {c.folder}/data-2:/data " in c.calls(), c.calls()
 
 
 def test_commands_inside_need_those_of_the_node(c):
     c.params.update(commands="true", name="box")
-    equal(c.call("start"), 5)
+    assert c.call("start") == 5
     assert "this node has none" in c.said and "name=^box$" in c.calls()
 
 
@@ -128,17 +124,9 @@ def test_what_cannot_work_says_why(c):
                                ({"engine": "no-such-engine"}, 5, "no-such-engine is not installed")):
         before = dict(c.params)
         c.params.update(changed)
-        equal(c.call("start"), code)
+        assert c.call("start") == code
         assert why in c.said, c.said
         c.params = before
     (c.folder / "refuses").touch()
-    equal(c.call("start"), 1)
+    assert c.call("start") == 1
     assert "run: no such image" in c.said, c.said
-
-
-def one(test):
-    with tempfile.TemporaryDirectory() as folder:
-        test(Box(pathlib.Path(folder)))
-
-
-sys.exit(cases.run(globals(), sys.argv[2:], one))

@@ -1,24 +1,23 @@
-#!/usr/bin/env python3
 """tools/demo as a newcomer runs it: it ends well, tells what it should, and leaves nothing behind; also without root.
-
-Usage: demo.py BIN. Closes with `N passed, N failed`.
 """
 import os
 import pathlib
 import re
 import subprocess
-import sys
-import traceback
 
-SOURCE = pathlib.Path(__file__).resolve().parents[1]
-DEMO, BIN = SOURCE / "tools/demo", pathlib.Path(sys.argv[1]).resolve()
+import pytest
+
+from lab.cluster import cgroup2
+from project import BIN, SOURCE
+
+DEMO = SOURCE / "tools/demo"
 NOBODY = 65534
 LIMIT = 300
 
 
 def left_behind(user):
     files = [pathlib.Path(f"/tmp/troupe-demo-{user}")]
-    groups = list(pathlib.Path("/sys/fs/cgroup").glob("**/troupe-lab-*-troupe-demo-*"))
+    groups = list(mount.glob(f"troupe-lab-*-troupe-demo-{user}")) if (mount := cgroup2()) else []
     mine = []
     for p in pathlib.Path("/proc").iterdir():
         try:
@@ -48,9 +47,10 @@ def test_it_ends_well():
     assert left_behind(os.getuid()) == [], left_behind(os.getuid())
 
 
-def test_kept_and_ended():
+def test_kept_and_ended(request):
     done = run("--keep")
     assert done.returncode == 0, done.stdout + done.stderr
+    request.addfinalizer(lambda: run("--stop"))
     node = f"/tmp/troupe-demo-{os.getuid()}/n2/troupe"
     assert node + " status" in done.stdout.replace("n1/", "n2/")
     assert "joined" in subprocess.run([node, "status"], capture_output=True, text=True).stdout
@@ -64,31 +64,13 @@ def test_kept_and_ended():
 
 def test_without_root():
     if os.geteuid() != 0:
-        return  # so were the others
+        pytest.skip("the other demo tests already ran without root")
     if subprocess.run(["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", "test", "-x",
                        BIN / "trouped"]).returncode != 0:
-        print(f"skipped: user {NOBODY} cannot run {BIN}/trouped")
-        return
+        pytest.skip(f"user {NOBODY} cannot run {BIN}/trouped")
     done = run(user=NOBODY)
     if "refuses user namespaces" in done.stderr:
-        print(f"skipped: {done.stderr}")
-        return
+        pytest.skip(done.stderr)
     assert done.returncode == 0, done.stdout + done.stderr
     check_story(done.stdout)
     assert left_behind(NOBODY) == [], left_behind(NOBODY)
-
-
-def main():
-    tests = [(name, f) for name, f in globals().items() if name.startswith("test_")]
-    failed = 0
-    for name, test in tests:
-        try:
-            test()
-        except Exception:  # whatever it was, the others are still to be run
-            print(f"{name}:\n{traceback.format_exc()}", flush=True)
-            failed += 1
-    print(f"{len(tests) - failed} passed, {failed} failed")
-    return 1 if failed else 0
-
-
-sys.exit(main())

@@ -1,18 +1,12 @@
-#!/usr/bin/env python3
-"""fence_aws_tag against an `aws` that keeps instances in a file.
-
-Usage: fence_aws_tag.py ROOT. Closes with `N passed, N failed`.
-"""
+"""fence_aws_tag against an `aws` that keeps instances in a file."""
 import os
-import pathlib
 import subprocess
-import sys
-import tempfile
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "tools"))
-from lab import cases  # noqa: E402
+import pytest
 
-AGENT = pathlib.Path(sys.argv[1]) / "agents/fence/fence_aws_tag"
+from project import SOURCE
+
+AGENT = SOURCE / "agents/fence/fence_aws_tag"
 
 # Each line of `instances`: id, state, tag, value. One that is told to stop or start is under way for two looks.
 AWS = r"""#!/bin/sh
@@ -61,45 +55,38 @@ class Cloud:
                     if line.startswith(name))
 
 
-def equal(got, wanted):
-    assert got == wanted, f"got {got!r}, wanted {wanted!r}"
+@pytest.fixture
+def c(folder):
+    return Cloud(folder)
 
 
 def test_off_is_read_back_and_on_again(c):
-    equal((c.call("status"), c.said), (0, "Status: ON\n"))
-    equal(c.call("off"), 0)
-    equal([c.state(i) for i in ("i-1", "i-2", "i-4")], ["stopped", "running", "running"])
-    equal((c.call("status"), c.said), (2, "Status: OFF\n"))
-    equal((c.call("on"), c.state("i-1")), (0, "running"))
+    assert (c.call("status"), c.said) == (0, "Status: ON\n")
+    assert c.call("off") == 0
+    assert [c.state(i) for i in ("i-1", "i-2", "i-4")] == ["stopped", "running", "running"]
+    assert (c.call("status"), c.said) == (2, "Status: OFF\n")
+    assert (c.call("on"), c.state("i-1")) == (0, "running")
     calls = (c.folder / "calls").read_text()
     assert "stop-instances --output text --profile default --force --instance-ids i-1\n" in calls, calls
 
 
 def test_who_is_stopping_may_still_run(c):
     c.has("i-1 stopping Cluster n1")
-    equal((c.call("status"), c.said), (0, "Status: ON\n"))
+    assert (c.call("status"), c.said) == (0, "Status: ON\n")
 
 
 def test_a_name_that_does_not_tell_which_proves_nothing(c):
-    equal(c.call("status", "n2"), 0)  # the other one is gone for good
+    assert c.call("status", "n2") == 0  # the other one is gone for good
     c.has("i-1 stopped Cluster n1", "i-2 running Cluster n1")
-    equal((c.call("status"), c.call("off")), (1, 1))
+    assert (c.call("status"), c.call("off")) == (1, 1)
     assert "several instances" in c.said and c.state("i-2") == "running"
-    equal(c.call("status", "n9"), 1)
+    assert c.call("status", "n9") == 1
     assert "no instance has the tag Cluster = n9" in c.said
-    equal(c.call("status", "i-1"), 2)  # by its id
+    assert c.call("status", "i-1") == 2  # by its id
     c.has("i-1 terminated Cluster n1")
-    equal(c.call("status"), 2)
+    assert c.call("status") == 2
 
 
 def test_silence_proves_nothing(c):
     (c.folder / "dumb").touch()
-    equal([c.call(a) for a in ("status", "off", "monitor")], [1, 1, 1])
-
-
-def one(test):
-    with tempfile.TemporaryDirectory() as folder:
-        test(Cloud(pathlib.Path(folder)))
-
-
-sys.exit(cases.run(globals(), sys.argv[2:], one))
+    assert [c.call(a) for a in ("status", "off", "monitor")] == [1, 1, 1]

@@ -1,31 +1,29 @@
-#!/usr/bin/env python3
 """docs/FIRST_CLUSTER.md, word for word: each of its blocks is typed or written on three machines that have a small
 Debian and the packages, and nothing of the source. Then the packages are upgraded and removed below the web server.
 
-Usage: first_cluster.py PACKAGES [RELEASE] [--keep]. Needs root, and takes minutes; all that is typed is printed.
-The release is that of this computer, if none is named. --keep leaves the machines on until a line is typed.
-Closes with `N passed, N failed`.
+Needs root and the packages in build-package, or in TROUPE_PACKAGES. TROUPE_RELEASE selects another Debian release.
+With --pdb the machines stay on after a failure.
 """
 import concurrent.futures
 import json
-import pathlib
+import os
 import platform
 import re
 import shutil
 import subprocess
-import sys
-import tempfile
 import textwrap
 import time
 
-SOURCE = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(SOURCE / "tools"))
-from lab import cases, network, systemd_machine  # noqa: E402
-from lab.debian_machine import DebianMachine, wait  # noqa: E402
+import pytest
 
-WORDS = [word for word in sys.argv[1:] if word != "--keep"]
-DEBS = [p.resolve() for p in pathlib.Path(WORDS[0]).glob("*.deb") if "dbgsym" not in p.name]
-RELEASE = WORDS[1] if len(WORDS) > 1 else platform.freedesktop_os_release()["VERSION_CODENAME"]
+from lab import network, systemd_machine
+from lab.debian_machine import DebianMachine, wait
+from project import PACKAGES, SOURCE
+
+pytestmark = [pytest.mark.manual, pytest.mark.timeout(3600)]
+
+DEBS = [p.resolve() for p in PACKAGES.glob("*.deb") if "dbgsym" not in p.name]
+RELEASE = os.environ.get("TROUPE_RELEASE") or platform.freedesktop_os_release().get("VERSION_CODENAME")
 BASE = SOURCE / f"build-other/machine-{RELEASE}"
 PAGE = (SOURCE / "docs/FIRST_CLUSTER.md").read_text()
 BLOCKS = [textwrap.dedent(b).strip("\n") + "\n" for b in re.findall(r"(?<=\n\n)(?: {4}.*\n|\n(?= {4}))+", PAGE)]
@@ -168,6 +166,23 @@ def upgrade_and_remove(machines):
     assert f"WARNING: without {other.name} only 1 of 3 voters are left" in told, told
 
 
+@pytest.fixture
+def machines(folder, request):
+    assert DEBS, f"no packages in {PACKAGES}: run tools/package"
+    if reason := network.check_possible() or systemd_machine.check_possible():
+        pytest.skip(reason)
+    fill_base()
+    switch = network.Switch()
+    request.addfinalizer(switch.end)
+    made = {f"n{i}": DebianMachine(f"n{i}", BASE, folder / f"n{i}", switch.cable(i - 1), f"10.0.0.{i}")
+            for i in (1, 2, 3)}
+    for m in made.values():
+        request.addfinalizer(m.power_off)
+        m.power_on()
+        print(f"{m.name}: nsenter -t {m.first} --all")
+    return made
+
+
 def test_the_page_can_be_followed(machines):
     form(machines)
     lose_a_machine(machines)
@@ -176,29 +191,3 @@ def test_the_page_can_be_followed(machines):
     watch(machines["n1"])
     assert not BLOCKS, f"not followed: {BLOCKS}"
     upgrade_and_remove(machines)
-
-
-def one(case):
-    fill_base()
-    switch = network.Switch()
-    with tempfile.TemporaryDirectory(prefix="troupe-first-") as folder:
-        machines = {f"n{i}": DebianMachine(f"n{i}", BASE, pathlib.Path(folder) / f"n{i}", switch.cable(i - 1),
-                                           f"10.0.0.{i}") for i in (1, 2, 3)}
-        try:
-            for m in machines.values():
-                m.power_on()
-            case(machines)
-        finally:
-            if "--keep" in sys.argv:
-                print(sys.exc_info(), *(f"{m.name}: nsenter -t {m.first} --all" for m in machines.values()),
-                      sep="\n", flush=True)
-                sys.stdin.readline()
-            for m in machines.values():
-                m.power_off()
-            switch.end()
-
-
-assert DEBS, f"no packages in {WORDS[0]}"
-if why := network.check_possible() or systemd_machine.check_possible():
-    sys.exit(cases.skip_all(why))
-sys.exit(cases.run(globals(), [], one))

@@ -1,18 +1,10 @@
-#!/usr/bin/env python3
-"""Four voters, each with a fence device: half of them goes on, and nothing runs twice. On machines of the lab.
-
-Usage: four_voters.py BIN [CASE...]. Needs root; elsewhere it says why it skips (status 77). Closes with
-`N passed, N failed`.
-"""
-import pathlib
+"""Four voters, each with a fence device: half of them goes on, and nothing runs twice. On machines of the lab."""
 import re
 import subprocess
-import sys
 
-SOURCE = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(SOURCE / "tools"))
-from lab import cases, network  # noqa: E402
-from lab.cluster import Cluster, toml  # noqa: E402
+import pytest
+
+from lab.cluster import toml
 
 NAMES = ["n1", "n2", "n3", "n4"]
 SERVICES = {"site": ("n1", 0), "db": ("n4", 5)}  # where each likes to run, and its priority
@@ -44,6 +36,11 @@ def all_runs_on(c, *names):
 
 def shot(c):
     return {name for _, action, name in c.power.acts if action == "off"}
+
+
+@pytest.fixture
+def c(make_lab):
+    return make_lab(names=NAMES)
 
 
 def test_two_lose_their_power_and_return(c):
@@ -112,18 +109,3 @@ def test_words_for_two_add_up(c):
     assert asks_for("n4"), c["n2"].says()["pending"]
     assert "goes on" in vouch(c, "n4")
     c.wait("the other two have it all", lambda: all_runs_on(c, "n2", "n3"))
-
-
-def one(case):
-    with Cluster(sys.argv[1], switched=True, names=NAMES, resource_agents=[SOURCE / "tests/resource.d"]) as c:
-        case(c)
-        assert c.run_log.faults() == [], c.run_log.faults()
-
-
-def main():
-    if why := network.check_possible():
-        return cases.skip_all(why)
-    return cases.run(globals(), sys.argv[2:], one)
-
-
-sys.exit(main())

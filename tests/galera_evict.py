@@ -1,20 +1,15 @@
-#!/usr/bin/env python3
 """ocf:troupe:galera-evict with stand-ins for the server's client and for the attributes.
 `tools/test-services galera` has the real ones.
-
-Usage: galera_evict.py ROOT. Closes with `N passed, N failed`.
 """
 import os
-import pathlib
 import shutil
 import subprocess
-import sys
-import tempfile
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "tools"))
-from lab import cases  # noqa: E402
+import pytest
 
-AGENT = pathlib.Path(sys.argv[1]) / "agents/resource.d/troupe/galera-evict"
+from project import SOURCE
+
+AGENT = SOURCE / "agents/resource.d/troupe/galera-evict"
 ID = "3abe8353-0316-11f2-ab98-5a479df52695"
 
 # After an eviction it gathers its members until it has been asked twice.
@@ -73,7 +68,7 @@ class Pair:
 
     def told(self, when="post", of="stop"):
         (self.folder / "told").write_text("")
-        equal(self.call("notify", "n2", notify_type=when, notify_operation=of, notify_stop_uname="n1 n3"), 0)
+        assert self.call("notify", "n2", notify_type=when, notify_operation=of, notify_stop_uname="n1 n3") == 0
         return (self.folder / "told").read_text().split()
 
     def kill(self):
@@ -82,67 +77,58 @@ class Pair:
         os.waitid(os.P_PID, self.server.pid, os.WEXITED | os.WNOWAIT)
 
 
-def equal(got, wanted):
-    assert got == wanted, f"got {got!r}, wanted {wanted!r}"
+@pytest.fixture
+def c(folder):
+    pair = Pair(folder)
+    yield pair
+    pair.server.kill()
+    pair.server.wait()
 
 
 def test_who_has_died_is_evicted_and_forgotten_when_the_others_go_on(c):
-    equal([c.call(a) for a in ("monitor", "start", "monitor")], [7, 0, 0])
+    assert [c.call(a) for a in ("monitor", "start", "monitor")] == [7, 0, 0]
     c.kill()
-    equal([c.call(a) for a in ("stop", "monitor", "stop")], [0, 7, 0])
-    equal(c.told(when="pre"), [])
-    equal(c.told(), EVICTION)
+    assert [c.call(a) for a in ("stop", "monitor", "stop")] == [0, 7, 0]
+    assert c.told(when="pre") == []
+    assert c.told() == EVICTION
 
 
 def test_who_lives_is_not_evicted(c):
     (c.folder / "of-n1").write_text(ID)  # of an earlier death
-    equal([c.call(a) for a in ("start", "stop")], [0, 0])
-    equal(c.told(), [])
+    assert [c.call(a) for a in ("start", "stop")] == [0, 0]
+    assert c.told() == []
 
 
 def test_the_monitor_follows_to_the_next_server(c):
-    equal(c.call("start"), 0)
+    assert c.call("start") == 0
     c.kill()
     (c.folder / "dumb").touch()
-    equal(c.call("monitor"), 0)
+    assert c.call("monitor") == 0
     (c.folder / "dumb").unlink()
     c.server.wait()
     c.serve()
-    equal([c.call(a) for a in ("monitor", "stop")], [0, 0])
-    equal(c.told(), [])
+    assert [c.call(a) for a in ("monitor", "stop")] == [0, 0]
+    assert c.told() == []
 
 
 def test_only_an_id_reaches_the_server(c):
     (c.folder / "of-n1").write_text(f"{ID};pc.bootstrap=1")
-    equal(c.told(), [])
+    assert c.told() == []
 
 
 def test_what_a_joiner_has_learned_is_forgotten_at_its_start(c):
-    equal(c.told(of="start"), [])
+    assert c.told(of="start") == []
     (c.folder / "evicted").write_text(ID)
-    equal(c.told(of="start"), EVICTION[-2:])
+    assert c.told(of="start") == EVICTION[-2:]
 
 
 def test_what_cannot_work_says_why(c):
-    equal(c.call("start", notify="false"), 6)
+    assert c.call("start", notify="false") == 6
     assert "notify = true" in c.said, c.said
     (c.folder / "pid").write_text(str(os.getpid()))
-    equal(c.call("start"), 1)
+    assert c.call("start") == 1
     assert "cannot be seen from here" in c.said, c.said
     (c.folder / "dumb").touch()
-    equal(c.call("start"), 1)
+    assert c.call("start") == 1
     assert "no member of Galera answers" in c.said, c.said
-    equal([c.call(a) for a in ("monitor", "stop")], [7, 0])
-
-
-def one(test):
-    with tempfile.TemporaryDirectory() as folder:
-        pair = Pair(pathlib.Path(folder))
-        try:
-            test(pair)
-        finally:
-            pair.server.kill()
-            pair.server.wait()
-
-
-sys.exit(cases.run(globals(), sys.argv[2:], one))
+    assert [c.call(a) for a in ("monitor", "stop")] == [7, 0]

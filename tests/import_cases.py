@@ -1,22 +1,21 @@
-#!/usr/bin/env python3
 """`troupe import-cib` on the shared cases of a peer, where they lie beside the project.
 
-Usage: import_cases.py ROOT BUILD [--list] [CASE...]. Two claims are tested on each case without failed history:
+Two claims are tested on each case without failed history:
   what it writes passes `troupe check`;
   `simulate --config WRITTEN --status CIB` decides the same as `simulate --cib CIB`, unless the file says at its head that
   something is handled otherwise. Such cases are counted apart, by what cluster.toml cannot say.
-The cases are ROOT/../shared/scheduler-cases; without them the test is skipped. Closes with `N passed, N failed`.
+With -rP, pytest prints the verdict of each case.
 """
-import argparse
 import collections
-import concurrent.futures
 import json
-import os
 import pathlib
 import subprocess
-import sys
 import tempfile
 import xml.etree.ElementTree as ET
+
+import pytest
+
+from project import SCHEDULER_CASES, TROUPE
 
 FINE = {"0", "7", "8"}  # of a probe: what it found is no failure
 PLACED = "# note: fence device: "  # only a simulation gives devices a place, and counts them where services are spread
@@ -83,35 +82,9 @@ def judge(troupe, path):
         return Verdict(name, ("differs" if told else "same") + (", as told" if features else ""), features, told)
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("root", type=pathlib.Path)
-    parser.add_argument("build", type=pathlib.Path)
-    parser.add_argument("cases", nargs="*")
-    parser.add_argument("--list", action="store_true", help="tell of each case")
-    o = parser.parse_intermixed_args()
-    folder = pathlib.Path(os.environ.get("TROUPE_SCHEDULER_CASES", o.root / "../shared/scheduler-cases")) / "xml"
-    if not folder.is_dir():
-        print("skipped: no folder ../shared/scheduler-cases beside the project")
-        print("0 passed, 0 failed")
-        return 0
-    paths = sorted(p for p in folder.glob("*.xml") if not o.cases or p.stem in o.cases)
-    with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        verdicts = list(pool.map(lambda p: judge(o.build / "bin/troupe", p), paths))
-    bad = [v for v in verdicts if v.kind in ("refused", "check fails", "not read back", "differs")]
-    for v in verdicts if o.list else bad:
-        print(f"{v.name}: {v.kind} {', '.join(v.features)}")
-        for line in v.told[:12] if v in bad or o.cases else []:
-            print(f"    {line}")
-    count = collections.Counter(v.kind for v in verdicts)
-    whole = count["same"] + count["differs"]
-    print(f"{len(verdicts)} cases: {count['failed history']} with a failed history; {whole} that cluster.toml can say all of, "
-          f"{count['same']} of them decided the same; {count['same, as told'] + count['differs, as told']} with something it "
-          f"cannot say, {count['same, as told']} of them decided the same all the same")
-    features = collections.Counter(f for v in verdicts for f in v.features)
-    print("what it cannot say, and in how many: " + ", ".join(f"{f} {n}" for f, n in features.most_common()))
-    print(f"{len(verdicts) - len(bad)} passed, {len(bad)} failed")
-    return 1 if bad else 0
-
-
-sys.exit(main())
+@pytest.mark.skipif(not SCHEDULER_CASES.is_dir(), reason="needs ../shared/scheduler-cases")
+@pytest.mark.parametrize("name", sorted(p.stem for p in SCHEDULER_CASES.glob("xml/*.xml")))
+def test_import(name):
+    verdict = judge(TROUPE, SCHEDULER_CASES / f"xml/{name}.xml")
+    print(f"verdict: {verdict.kind}", *(f"not expressible: {f}" for f in verdict.features), *verdict.told[:12], sep="\n")
+    assert verdict.kind not in ("refused", "check fails", "not read back", "differs")

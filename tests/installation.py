@@ -1,20 +1,13 @@
-#!/usr/bin/env python3
-"""`meson install` of a build that has only what `tools/build --programs` makes, as `tools/demo` leaves it.
-
-Usage: installation.py BUILD. Closes with `N passed, N failed`.
-"""
+"""`meson install` of a build that has only what `tools/build --programs` makes, as `tools/demo` leaves it."""
 import os
 import pathlib
 import re
 import subprocess
-import sys
 import tempfile
 
-SOURCE = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(SOURCE / "tools"))
-from lab import cases  # noqa: E402
+import pytest
 
-BUILD = pathlib.Path(sys.argv[1]).resolve()
+from project import BUILD, SOURCE
 
 
 def install(root):
@@ -22,6 +15,11 @@ def install(root):
                           text=True)
     assert done.returncode == 0, done.stdout + done.stderr
     return pathlib.Path(root)
+
+
+@pytest.fixture
+def root(folder):
+    return folder
 
 
 def test_it_is_complete(root):
@@ -54,7 +52,7 @@ def test_shells_and_man_find_their_files(root):
     assert done.stdout == "node cluster\n", done
 
 
-def test_packages_get_the_same_programs(_):
+def test_packages_get_the_same_programs():
     """A build of those of another one has nothing to compile, and installs into any prefix."""
     with tempfile.TemporaryDirectory(prefix="troupe-install-") as folder:
         there = pathlib.Path(folder)
@@ -68,7 +66,7 @@ def test_packages_get_the_same_programs(_):
         assert f"ExecStart={daemon}\n" in (there / "units/trouped.service").read_text()
 
 
-def test_what_is_built_without_tests_is_what_is_installed(_):
+def test_what_is_built_without_tests_is_what_is_installed():
     asked = subprocess.run(["ninja", "-C", BUILD, "-t", "query", "programs"], capture_output=True, text=True,
                            check=True)
     built = set(re.findall(r"^ +(?:\| )?(bin/\S+)$", asked.stdout, re.MULTILINE))
@@ -76,11 +74,3 @@ def test_what_is_built_without_tests_is_what_is_installed(_):
     wanted = {f"bin/{pathlib.Path(p).name}" for p in re.findall(r'"([^"]+)": ', planned.stdout)
               if pathlib.Path(p).parent == BUILD / "bin" and pathlib.Path(p).suffix == ""}
     assert wanted and wanted <= built, (wanted, built)
-
-
-def one(case):
-    with tempfile.TemporaryDirectory(prefix="troupe-install-") as root:
-        case(root)
-
-
-sys.exit(cases.run(globals(), sys.argv[2:], one))

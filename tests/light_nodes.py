@@ -1,18 +1,11 @@
-#!/usr/bin/env python3
 """Light nodes, guests and numbered clones on machines of the lab; that nothing ran twice is checked after each case.
-
-Usage: light_nodes.py BIN [CASE...]. Needs root; elsewhere it says why it skips (status 77). Closes with
-`N passed, N failed`.
 """
-import pathlib
 import select
 import subprocess
-import sys
 
-SOURCE = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(SOURCE / "tools"))
-from lab import cases, network  # noqa: E402
-from lab.cluster import DEADLINE, FENCE_AGENTS, Cluster, toml  # noqa: E402
+import pytest
+
+from lab.cluster import DEADLINE, FENCE_AGENTS, toml
 
 FULL = ["n1", "n2", "n3"]
 
@@ -43,6 +36,11 @@ def runs(c, **where):
 
 def written(node):
     return {f.name: f.read_bytes() for f in (node.folder / "data").rglob("*") if "journal" in str(f) and f.is_file()}
+
+
+@pytest.fixture
+def c(make_lab):
+    return make_lab(names=[*FULL, "x1", "x2"])
 
 
 def test_light_node_is_served_by_whoever_leads_and_is_fenced(c):
@@ -141,19 +139,3 @@ def test_numbered_instances_share_a_node(c):
     assert sum(len(c.run_log.starts(name)) for name in numbers) == 7
     assert "numbered = true" in c["n3"].order("config").out
     assert c["n3"].troupe("why", "ip:0").status == 0
-
-
-def one(case):
-    with Cluster(sys.argv[1], switched=True, names=[*FULL, "x1", "x2"],
-                 resource_agents=[SOURCE / "tests/resource.d"]) as c:
-        case(c)
-        assert c.run_log.faults() == [], c.run_log.faults()
-
-
-def main():
-    if why := network.check_possible():
-        return cases.skip_all(why)
-    return cases.run(globals(), sys.argv[2:], one)
-
-
-sys.exit(main())

@@ -1,7 +1,4 @@
-#!/usr/bin/env python3
 """Metrics of a real daemon, read by Debian's Prometheus with the queries of dashboards that were made for Pacemaker.
-
-Usage: metrics.py BIN. Skipped where `prometheus` is not installed. Closes with `N passed, N failed`.
 """
 import contextlib
 import json
@@ -9,18 +6,18 @@ import pathlib
 import re
 import shutil
 import subprocess
-import sys
-import tempfile
-import time
 import urllib.parse
 import urllib.request
 
-import real_nodes
-from lab import cases
-from lab.network import free_ports
+import pytest
 
-BIN = pathlib.Path(sys.argv[1]).resolve()
-SOURCE = pathlib.Path(__file__).resolve().parents[1]
+import real_nodes
+from lab.network import free_ports
+from lab.waiting import wait_for
+from project import BIN, SOURCE
+
+pytestmark = pytest.mark.skipif(not shutil.which("prometheus"), reason="prometheus is not installed")
+
 RULES = SOURCE / "conf/prometheus/troupe.rules.yml"
 # What dashboards, workbooks and scripts ask for, and what this cluster of one node answers.
 QUERIES = {
@@ -59,13 +56,13 @@ score = "infinity"
 """
 
 
-def test_rules_wake_for_what_matters(_):
+def test_rules_wake_for_what_matters():
     done = subprocess.run(["promtool", "test", "rules", SOURCE / "tests/alert_rules.yml"], capture_output=True,
                           text=True)
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def test_each_link_of_an_alert_leads_somewhere(_):
+def test_each_link_of_an_alert_leads_somewhere():
     headings = re.findall(r"^#+ (.*)$", (SOURCE / "docs/OPERATING.md").read_text(), re.MULTILINE)
     anchors = {re.sub(r"[^\w -]", "", h).strip().lower().replace(" ", "-") for h in headings}
     for anchor in re.findall(r"OPERATING.md#([\w-]+)", RULES.read_text()):
@@ -91,14 +88,11 @@ def ask(port, query):
 
 
 def await_value(port, query, wanted, log):
-    deadline, got = time.monotonic() + real_nodes.DEADLINE, None
-    while time.monotonic() < deadline:
-        with contextlib.suppress(OSError):  # it is not there yet
-            got = ask(port, query)
-            if got == [wanted]:
-                return
-        time.sleep(0.1)
-    raise AssertionError(f"{query}: {got}, wanted {wanted}\n{log.read_text()[-3000:]}")
+    def values():
+        with contextlib.suppress(OSError):  # Prometheus is still starting
+            return ask(port, query)
+    wait_for(f"{query} is {wanted}", lambda: values() == [wanted],
+             details=lambda: f"got {values()}\n{log.read_text()[-3000:]}")
 
 
 def test_dashboards_read_a_real_cluster(folder):
@@ -128,13 +122,3 @@ def test_dashboards_read_a_real_cluster(folder):
         assert "\ntroupe_up 0" in told, told
     finally:
         cluster.end()
-
-
-def one(case):
-    with tempfile.TemporaryDirectory(prefix="troupe-metrics-") as folder:
-        case(pathlib.Path(folder))
-
-
-if not shutil.which("prometheus"):
-    sys.exit(cases.skip_all("Debian's package prometheus is not installed"))
-sys.exit(cases.run(globals(), sys.argv[2:], one))

@@ -1,20 +1,13 @@
-#!/usr/bin/env python3
-"""Orders of an operator to three real daemons on loopback: at a terminal, in a script, and while nobody leads.
-
-Usage: operator_orders.py TROUPE TROUPED. Closes with `N passed, N failed`.
-"""
+"""Orders of an operator to three real daemons on loopback: at a terminal, in a script, and while nobody leads."""
 import os
 import pathlib
 import pty
 import signal
 import subprocess
-import sys
-import tempfile
 
-from real_nodes import DEADLINE, Cluster  # which knows where lab is
-from lab import cases
+from project import TROUPE
+from real_nodes import DEADLINE
 
-TROUPE, TROUPED = sys.argv[1:3]
 NOTE = '[resource.note]\nagent = "ocf:heartbeat:Dummy"\ntarget = "stopped"\nmonitor = { interval = "7s" }\n'
 DEAF_SWITCH = """#!/bin/sh
 case "$* $(cat)" in
@@ -23,10 +16,6 @@ case "$* $(cat)" in
 *action=off*) echo $$ >> {shots}; exec sleep 300 ;;
 esac
 """
-
-
-def equal(got, wanted):
-    assert got == wanted, f"got {got!r}, wanted {wanted!r}"
 
 
 def at_terminal(node, *args, types=""):
@@ -62,34 +51,34 @@ def resources(node):
 def test_apply_at_a_terminal(c):
     c.form()
     n1, n2 = c["n1"], c["n2"]
-    equal(at_terminal(n1, "apply", with_note(c))[0], 0)  # nothing is lost: no question
+    assert at_terminal(n1, "apply", with_note(c))[0] == 0  # nothing is lost: no question
     cut = c.config()
     status, seen = at_terminal(n1, "apply", cut, types="no\n")
-    equal(status, 1)
+    assert status == 1
     assert "  removes resource note\n" in seen and "type yes: " in seen, seen
-    equal(resources(n1), {"note"})
+    assert resources(n1) == {"note"}
     mine = c.folder / "mine.toml"
     mine.write_text(n1.troupe("config").out)
     before = n1.version()
-    equal(at_terminal(n1, "apply", c.config(tolerate="600ms"), types="yes\n")[0], 0)
+    assert at_terminal(n1, "apply", c.config(tolerate="600ms"), types="yes\n")[0] == 0
     c.wait("n2 has it", lambda: n2.version() != before)
     # A file that was made from an older version undoes nothing: its first line counts.
     status, seen = at_terminal(n2, "apply", mine)
-    equal(status, 1)
+    assert status == 1
     assert f"version {before} is not the present one" in seen, seen
     # A script goes on as it always did, and is warned.
     done = n2.troupe("apply", mine)
-    equal(done.status, 0)
+    assert done.status == 0
     assert f"was made from version {before}, and " in done.err, done
     done = n2.troupe("apply", cut)
-    equal(done.status, 0)
+    assert done.status == 0
     assert "removes resource note" in done.err, done
 
 
 def test_fence_asks_for_who_is_well(c):
     c.form()
     status, seen = at_terminal(c["n1"], "fence", "n2", types="n3\n")
-    equal(status, 1)
+    assert status == 1
     assert "n2 is joined: nothing is known to be wrong with it." in seen, seen
     assert "not confirmed; nothing was done" in seen, seen
 
@@ -101,22 +90,22 @@ def test_orders_without_a_leader(c):
     c["n2"].kill()
     c.wait("it knows no leader", lambda: n3.status()["leader"] is None)
     void = n3.troupe("standby", "n3", "--wait", "2")
-    equal(void.status, 1)
+    assert void.status == 1
     first, last = void.err.strip().split("\n")
     assert first.startswith("troupe: no leader is known since ") and first.endswith("; waiting up to 2 s more"), void
     assert last.startswith("troupe: no answer within 2s: "), last
     assert 'he order "standby n3" ' in last and "void" in last, last
     vouched = n3.troupe("fence", "n2", "--confirmed-off", "--reason", "seen")
-    equal(vouched.status, 1)
+    assert vouched.status == 1
     assert "not even by your word. What n3 knows of n2 is that old: joined" in vouched.err, vouched
     stays = n3.troupe("leave")
-    equal(stays.status, 1)
+    assert stays.status == 1
     assert "refused: nobody leads, so nothing can be moved" in stays.err, stays
     c["n1"].start()
     c.wait("there is a leader", lambda: c.leader(among=[c["n1"], n3]))
-    equal(n3.troupe("maintenance", "on").status, 0)  # so far the log has come
+    assert n3.troupe("maintenance", "on").status == 0  # so far the log has come
     kept = {(d["kind"], d["subject"]) for d in n3.status()["cluster"]["directives"]}
-    equal(kept, {("maintenance", "")})
+    assert kept == {("maintenance", "")}
     told = c.wait("each history says what became of it",
                   lambda: [line for line in c["n1"].troupe("history").out.split("\n") if "standby n3" in line])
     assert len(told) == 1 and "void: its author had stopped waiting" in told[0], told
@@ -125,26 +114,26 @@ def test_orders_without_a_leader(c):
 def test_leave(c):
     c.form()
     n1, n2, n3 = c
-    equal(n1.troupe("leave").status, 0)
-    equal(n1.process.wait(DEADLINE), 0)  # so that nobody starts it again
+    assert n1.troupe("leave").status == 0
+    assert n1.process.wait(DEADLINE) == 0  # so that nobody starts it again
     c.wait("it has left", lambda: [m for m in n2.status()["cluster"]["members"]
                                    if (m["node"], m["state"]) == ("n1", "left")])
     refused = n3.troupe("leave")
-    equal(refused.status, 1)
+    assert refused.status == 1
     assert "refused: without n3 only 1 of 3 voters are left, which is no majority" in refused.err, refused
-    equal(n3.end(), 0)  # whoever has it end by a signal is not asked, but can read it
+    assert n3.end() == 0  # whoever has it end by a signal is not asked, but can read it
     assert "without n3 only 1 of 3 voters are left" in n3.log.read_text()
     n3.start()
     c.wait("n3 is back", lambda: n3.session() and c.leader(among=[n2, n3]))
-    equal(n3.troupe("leave", "--force").status, 0)
-    equal(n3.process.wait(DEADLINE), 0)
+    assert n3.troupe("leave", "--force").status == 0
+    assert n3.process.wait(DEADLINE) == 0
 
 
 def test_two_leave_at_once(c):
     c.form()
     both = [subprocess.Popen([TROUPE, "leave", "--socket", str(c[name].control)], stdout=subprocess.DEVNULL,
                              stderr=subprocess.DEVNULL) for name in ("n1", "n2")]
-    equal(sorted(p.wait(DEADLINE) for p in both), [0, 1])
+    assert sorted(p.wait(DEADLINE) for p in both) == [0, 1]
 
 
 def lives(pid):
@@ -170,8 +159,8 @@ def test_an_off_ends_with_its_daemon(c):
     c["n1"].troupe("fence", "n3", "--wait", "2")
     c.wait("somebody shoots", lambda: shots.exists() and shots.read_text().endswith("\n"))
     try:
-        equal([c[name].end() for name in ("n1", "n2")], [0, 0])
-        equal([pid for pid in shots.read_text().split() if lives(pid)], [])
+        assert [c[name].end() for name in ("n1", "n2")] == [0, 0]
+        assert [pid for pid in shots.read_text().split() if lives(pid)] == []
     finally:
         for pid in filter(lives, shots.read_text().split()):
             os.kill(int(pid), signal.SIGKILL)
@@ -179,31 +168,15 @@ def test_an_off_ends_with_its_daemon(c):
 
 def test_shutdown_and_back(c):
     c.form()
-    equal(c["n2"].troupe("shutdown").status, 2)
+    assert c["n2"].troupe("shutdown").status == 2
     refused = c["n2"].troupe("shutdown", "--all")
-    equal(refused.status, 1)
+    assert refused.status == 1
     assert "refused: All of cluster loopback stops: no service runs." in refused.err, refused
-    equal(at_terminal(c["n2"], "shutdown", "--all", types="n2\n")[0], 1)
-    equal(at_terminal(c["n2"], "shutdown", "--all", types="loopback\n")[0], 0)
+    assert at_terminal(c["n2"], "shutdown", "--all", types="n2\n")[0] == 1
+    assert at_terminal(c["n2"], "shutdown", "--all", types="loopback\n")[0] == 0
     for n in c:
-        equal(n.process.wait(DEADLINE), 0)
+        assert n.process.wait(DEADLINE) == 0
     for n in c:
         n.start()
     c.settled()
     c.wait("nobody is on standby", lambda: not c["n1"].status()["cluster"]["directives"])
-
-
-def one(test):
-    with tempfile.TemporaryDirectory() as folder:
-        c = Cluster(TROUPE, TROUPED, folder)
-        try:
-            test(c)
-        finally:
-            c.end()
-
-
-def main():
-    return cases.run(globals(), sys.argv[3:], one)
-
-
-sys.exit(main())

@@ -1,21 +1,20 @@
-#!/usr/bin/env python3
 """Debian packages as their users meet them: installed on this computer, a cluster formed from /usr, upgraded, removed.
 
-Usage: packages.py FOLDER. Needs root; installs the packages in FOLDER, and purges them at the end.
-Closes with `N passed, N failed`.
+Needs root. Installs the packages in build-package, or in TROUPE_PACKAGES, and purges them at the end.
 """
 import os
 import pathlib
 import re
 import subprocess
-import sys
-import tempfile
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-import real_nodes  # noqa: E402
-from lab import cases  # noqa: E402
+import pytest
 
-DEBS = [str(p.resolve()) for p in pathlib.Path(sys.argv[1]).glob("*.deb") if "dbgsym" not in p.name]
+import real_nodes
+from project import PACKAGES
+
+pytestmark = pytest.mark.manual
+
+DEBS = [str(p.resolve()) for p in PACKAGES.glob("*.deb") if "dbgsym" not in p.name]
 NAMES = sorted({pathlib.Path(p).name.split("_")[0] for p in DEBS})
 RESOURCE = '[resource.{0}]\nagent = "ocf:heartbeat:Dummy"\nparams = {{ state = "{1}/{0}.state" }}\n'
 
@@ -52,6 +51,21 @@ class Services:
         status = self.n1.status()
         holders = status["cluster"]["holders"] if status else []
         return any(h["resource"] == "first" and h["phase"] == "running" for h in holders)
+
+
+@pytest.fixture(scope="module", autouse=True)
+def installed():
+    assert DEBS, f"no packages in {PACKAGES}: run tools/package"
+    if os.geteuid() != 0 or not real_nodes.cgroup_base():
+        pytest.skip("needs root, to install packages, and a cgroup2 that is mounted")
+    if subprocess.run(["dpkg-query", "-W", "troupe-server"], capture_output=True).returncode == 0:
+        pytest.skip("troupe-server is installed here, and would be purged in the end")
+    had_group = subprocess.run(["getent", "group", "troupe"], capture_output=True).returncode == 0
+    apt("install", *DEBS)
+    yield
+    apt("purge", *NAMES)
+    if not had_group:  # a purge leaves it, and the daemons of later tests would use it
+        subprocess.run(["groupdel", "troupe"], check=False)
 
 
 def test_a_cluster_forms_and_outlives_an_upgrade(folder):
@@ -93,7 +107,7 @@ def test_removal_names_what_runs_here(folder):
         apt("install", *DEBS)
 
 
-def test_every_program_has_its_page(_):
+def test_every_program_has_its_page():
     for page in ("troupe", "trouped", "node.toml", "cluster.toml"):
         found = subprocess.run(["dpkg-query", "-S", f"*/{page}.[158].gz"], capture_output=True, text=True)
         assert found.returncode == 0, page
@@ -107,24 +121,3 @@ def test_the_links_of_the_installed_pages_lead_somewhere(folder):
     dead = [(page.name, link) for page in pages for link in re.findall(r"\]\(([^)#:]+)[)#]", page.read_text())
             if not (page.parent / link).exists()]
     assert pages and not dead, dead
-
-
-def one(case):
-    with tempfile.TemporaryDirectory(prefix="troupe-packages-") as folder:
-        case(folder)
-
-
-assert DEBS, f"no packages in {sys.argv[1]}"
-if os.geteuid() != 0 or not real_nodes.cgroup_base():
-    sys.exit(cases.skip_all("needs root, to install packages, and a cgroup2 that is mounted"))
-if subprocess.run(["dpkg-query", "-W", "troupe-server"], capture_output=True).returncode == 0:
-    sys.exit(cases.skip_all("troupe-server is installed here, and would be purged in the end"))
-HAD_GROUP = subprocess.run(["getent", "group", "troupe"], capture_output=True).returncode == 0
-apt("install", *DEBS)
-try:
-    STATUS = cases.run(globals(), sys.argv[2:], one)
-finally:
-    apt("purge", *NAMES)
-    if not HAD_GROUP:  # a purge leaves it, and the daemons of later tests would use it
-        subprocess.run(["groupdel", "troupe"], check=False)
-sys.exit(STATUS)

@@ -7,3 +7,5 @@ BUILD = (SOURCE / os.environ.get("TROUPE_BUILD", "build")).resolve()
 BIN = BUILD / "bin"
 TROUPE, TROUPED, SIM = (str(BIN / name) for name in ("troupe", "trouped", "troupe-sim"))
 TEST_AGENTS = SOURCE / "tests/resource.d"
+PACKAGES = SOURCE / os.environ.get("TROUPE_PACKAGES", "build-package")
+SCHEDULER_CASES = SOURCE / os.environ.get("TROUPE_SCHEDULER_CASES", "../shared/scheduler-cases")

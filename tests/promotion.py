@@ -1,20 +1,14 @@
-#!/usr/bin/env python3
 """Promotable resources with real agents, on three machines, each a PID and a network namespace: one is promoted, and
 what happens to that when its node goes. ocf:pacemaker:Stateful keeps a word in a file; ocf:heartbeat:redis runs a real
 primary with its replicas. Both speak to us through the commands that they know from Pacemaker.
-
-Usage: promotion.py BIN [CASE...]. Needs root and the agents' packages; elsewhere it says why it skips (status 77).
-Closes with `N passed, N failed`.
 """
 import os
 import pathlib
 import subprocess
-import sys
 
-SOURCE = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(SOURCE / "tools"))
-from lab import cases, network  # noqa: E402
-from lab.cluster import Cluster, toml  # noqa: E402
+import pytest
+
+from lab.cluster import toml
 
 NODES = ("n1", "n2", "n3")
 STATEFUL = {"/usr/lib/ocf/resource.d/pacemaker/Stateful": "pacemaker-resource-agents"}
@@ -26,10 +20,6 @@ dir /run/redis
 save ""
 repl-diskless-sync-delay 0
 """
-
-
-def equal(got, wanted):
-    assert got == wanted, f"got {got!r}, wanted {wanted!r}"
 
 
 # --- what the cluster says ---
@@ -114,29 +104,37 @@ def notices(c, on, since=0):
             if e.get("name") == "notify" and e["on_node"] == on]
 
 
+@pytest.fixture
+def c(make_lab):
+    if reason := missing(STATEFUL):
+        pytest.skip(reason)
+    return make_lab()
+
+
 def test_one_is_promoted(c):
     c.form(settings(c, stateful(c)))
     one = wait_promoted(c, "db")
     for n in NODES:
-        equal(word_of(c, n), "Promoted" if n == one else "Unpromoted")
-        equal(inside(c, n, "env", f"TROUPE_CONTROL=/run/troupe/control.sock", f"OCF_RESKEY_CRM_meta_on_node={n}",
-                     str(c.bin / "agent-commands/crm_attribute"), "-G", "-q", "-l", "reboot", "-n", "master-db"),
-              "10" if n == one else "5")
-    equal({a["node"]: a["value"] for a in c[one].troupe("attributes", "--json").json["attributes"]
-           if (a["lasts"], a["name"]) == ("reboot", "master-db")}, {n: "10" if n == one else "5" for n in NODES})
+        assert word_of(c, n) == ("Promoted" if n == one else "Unpromoted")
+        assert inside(c, n, "env", f"TROUPE_CONTROL=/run/troupe/control.sock", f"OCF_RESKEY_CRM_meta_on_node={n}",
+                      str(c.bin / "agent-commands/crm_attribute"), "-G", "-q", "-l", "reboot", "-n", "master-db") == (
+            "10" if n == one else "5")
+    assert {a["node"]: a["value"] for a in c[one].troupe("attributes", "--json").json["attributes"]
+            if (a["lasts"], a["name"]) == ("reboot", "master-db")} == {n: "10" if n == one else "5" for n in NODES}
     def updater(*words):
         return inside(c, one, "env", "TROUPE_CONTROL=/run/troupe/control.sock", f"OCF_RESKEY_CRM_meta_on_node={one}",
                       str(c.bin / "agent-commands/attrd_updater"), *words)
 
     for node, value in [("n1", "value++"), ("n1", "value+=4"), ("n3", "value++")]:
         updater("-n", "tries", "-N", node, "-U", value)
-    equal(updater("-n", "tries", "-Q", "-A"), 'name="tries" host="n1" value="5"\nname="tries" host="n3" value="1"')
+    assert updater("-n", "tries", "-Q", "-A") == 'name="tries" host="n1" value="5"\nname="tries" host="n3" value="1"'
     members = inside(c, one, "env", "TROUPE_CONTROL=/run/troupe/control.sock", str(c.bin / "agent-commands/cibadmin"),
                      "-Q", "--xpath", "//node_state[@crmd='online']//nvpair[@name='master-db']")
-    equal([line.strip() for line in members.splitlines()], [
+    assert [line.strip() for line in members.splitlines()] == [
+        
         "<xpath-query>",
         *(f'<nvpair id="status-{n}-master-db" name="master-db" value="{10 if n == one else 5}"/>' for n in sorted(NODES)),
-        "</xpath-query>"])
+        "</xpath-query>"]
     status = c[one].troupe("status")
     assert f"{one} (promoted)" in status.out or "promoted" in status.out, status
 
@@ -148,11 +146,11 @@ def test_told_of_each_promotion(c):
     c.wait("all rounds are over", lambda: notices(c, other)[-1:] == ["post-promote"])
     assert "pre-promote" in notices(c, other), notices(c, other)
     after = next(e for e in reversed(calls(c)) if e.get("name") == "notify" and e["on_node"] == other)
-    equal(after["notify_promote_uname"], one)
-    equal(sorted(after["notify_active_uname"].split()), sorted(NODES))
-    equal(after["notify_promoted_uname"], " ")  # before the promotion there was none
-    equal(after["notify_demote_uname"], " ")
-    equal((after["notify"], after["promoted_max"], after["master_max"], after["clone_max"]), ("true", "1", "1", "3"))
+    assert after["notify_promote_uname"] == one
+    assert sorted(after["notify_active_uname"].split()) == sorted(NODES)
+    assert after["notify_promoted_uname"] == " "  # before the promotion there was none
+    assert after["notify_demote_uname"] == " "
+    assert (after["notify"], after["promoted_max"], after["master_max"], after["clone_max"]) == ("true", "1", "1", "3")
 
 
 def test_holder_killed(c):
@@ -166,8 +164,8 @@ def test_holder_killed(c):
              told(c[rest[0]], f"promote db on {other}"))
     c.wait("the strip switched it on again", c[gone].machine.on)
     c.settled()
-    equal(wait_promoted(c, "db"), other)  # it stays where it is: the one that came back has a lower score
-    equal(word_of(c, gone), "Unpromoted")
+    assert wait_promoted(c, "db") == other  # it stays where it is: the one that came back has a lower score
+    assert word_of(c, gone) == "Unpromoted"
 
 
 def test_standby_demotes_first(c):
@@ -181,7 +179,7 @@ def test_standby_demotes_first(c):
     wanted = {"pre-demote", "post-demote", "pre-promote", "post-promote", "pre-stop", "post-stop"}
     c.wait("the replicas have been told of all of it", lambda: all(wanted <= set(notices(c, n)) for n in rest))
     c[one].order("unstandby", one)
-    equal(wait_promoted(c, "db"), other)
+    assert wait_promoted(c, "db") == other
 
 
 def test_daemon_restarted_keeps_the_scores(c):
@@ -190,8 +188,8 @@ def test_daemon_restarted_keeps_the_scores(c):
     acts = len(told(c[one], "demote db"))
     c[one].machine.restart_daemon()
     c.settled()
-    equal(wait_promoted(c, "db"), one)
-    equal(len(told(c[one], "demote db")), acts)
+    assert wait_promoted(c, "db") == one
+    assert len(told(c[one], "demote db")) == acts
 
 
 def test_start_promotes(c):
@@ -246,18 +244,18 @@ def test_drbd_promotes_no_old_data(c):
                                    'score = "-infinity"\n')))
     one = wait_promoted(c, "db")
     stale, other = (n for n in NODES if n != one)
-    equal(drbd_calls(c, one, "fence-peer", [one], [n if n != stale else "stranger" for n in NODES]), 1)
-    equal(drbd_calls(c, one, "fence-peer", [one, other]), 4)
-    equal(outdated(c, one), [stale])
+    assert drbd_calls(c, one, "fence-peer", [one], [n if n != stale else "stranger" for n in NODES]) == 1
+    assert drbd_calls(c, one, "fence-peer", [one, other]) == 4
+    assert outdated(c, one) == [stale]
     c.wait("it knows", lambda: outdated(c, stale))
-    equal(drbd_calls(c, stale, "fence-peer", [stale]), 1)
-    equal(outdated(c, stale), [stale])
+    assert drbd_calls(c, stale, "fence-peer", [stale]) == 1
+    assert outdated(c, stale) == [stale]
     c[one].order("standby", one)
-    equal(wait_promoted(c, "db", (stale, other)), other)
-    equal(drbd_calls(c, other, "unfence-peer", NODES), 0)
-    equal(outdated(c, other), [])
+    assert wait_promoted(c, "db", (stale, other)) == other
+    assert drbd_calls(c, other, "unfence-peer", NODES) == 0
+    assert outdated(c, other) == []
     c[one].order("standby", other)
-    equal(wait_promoted(c, "db", (stale,)), stale)
+    assert wait_promoted(c, "db", (stale,)) == stale
 
 
 # --- a real Redis ---
@@ -289,6 +287,12 @@ def replicate_from(c, nodes, one):
     c.wait(f"all replicate from {one}", so, PATIENCE)
 
 
+def missing(needed):
+    return next((f"{path} is missing: install {package}" for path, package in needed.items()
+                 if not pathlib.Path(path).exists()), None)
+
+
+@pytest.mark.skipif(bool(missing(REDIS)), reason=str(missing(REDIS)))
 def test_redis(c):
     c.form(settings(c, redis(c)))
     one = wait_promoted(c, "redis")
@@ -301,37 +305,17 @@ def test_redis(c):
         (n for n, role in (instances(c, "redis", c[rest[0]]) or {}).items() if role == "promoted" and n != one), None), PATIENCE)
     in_order(told(c[rest[0]], f"of {one} is dead", "power"), told(c[rest[0]], f"promote redis on {other}"))
     replicate_from(c, rest, other)
-    equal(ask(c, other, "GET", "before"), "1")
+    assert ask(c, other, "GET", "before") == "1"
     c.wait("another value is written", lambda: written(c, other, "after", "2"))
 
     c.wait("the strip switched it on again", c[one].machine.on)
     c.settled()
-    equal(wait_promoted(c, "redis"), other)
+    assert wait_promoted(c, "redis") == other
     replicate_from(c, NODES, other)
-    equal((ask(c, one, "GET", "before"), ask(c, one, "GET", "after")), ("1", "2"))
+    assert (ask(c, one, "GET", "before"), ask(c, one, "GET", "after")) == ("1", "2")
 
     c[other].order("standby", other)
     last = wait_promoted(c, "redis", tuple(n for n in NODES if n != other))
     in_order(told(c[last], f"demote redis on {other}"), told(c[last], f"promote redis on {last}"))
-    equal((ask(c, last, "GET", "before"), ask(c, last, "GET", "after")), ("1", "2"))
+    assert (ask(c, last, "GET", "before"), ask(c, last, "GET", "after")) == ("1", "2")
     c.wait("a last value is written", lambda: written(c, last, "last", "3"))
-
-
-def missing(needed):
-    return next((f"{path} is missing: install {package}" for path, package in needed.items()
-                 if not pathlib.Path(path).exists()), None)
-
-
-def one(case):
-    with Cluster(sys.argv[1], switched=True) as c:
-        case(c)
-        equal(c.run_log.faults(), [])
-
-
-def main():
-    if why := network.check_possible() or missing(STATEFUL):
-        return cases.skip_all(why)
-    return cases.run(globals(), sys.argv[2:], one, lambda case: case is test_redis and missing(REDIS))
-
-
-sys.exit(main())

@@ -6,10 +6,11 @@ Usage: readme_picture.py BIN docs/page.png. Needs Debian's chromium and chromium
 import pathlib
 import sys
 
-from web_client import Web  # which knows where lab is
-import browser
-from lab import demo_story, network
-from lab.cluster import Cluster
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tools"))
+import browser  # noqa: E402
+from lab import demo_story, network  # noqa: E402
+from lab.cluster import Cluster  # noqa: E402
+from web_client import Web  # noqa: E402
 
 BIN = pathlib.Path(sys.argv[1]).resolve()
 SIZE = (1100, 481)

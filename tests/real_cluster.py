@@ -1,26 +1,14 @@
-#!/usr/bin/env python3
-"""Three real daemons on loopback: forming, commands, crashes, restarts, a lost disk, a wrong key.
-
-Usage: real_cluster.py TROUPE TROUPED. Closes with `N passed, N failed`.
-"""
+"""Three real daemons on loopback: forming, commands, crashes, restarts, a lost disk, a wrong key."""
 import concurrent.futures
 import pathlib
 import shutil
 import socket
 import struct
 import subprocess
-import sys
-import tempfile
 import threading
 
-from real_nodes import DEADLINE, Cluster  # which knows where lab is
-from lab import cases
-
-TROUPE, TROUPED = sys.argv[1:3]
-
-
-def equal(got, wanted):
-    assert got == wanted, f"got {got!r}, wanted {wanted!r}"
+from project import TROUPE, TROUPED
+from real_nodes import DEADLINE
 
 
 def standby(node, whom, reason="for the test"):
@@ -35,25 +23,25 @@ def on_standby(node):
 def test_before_a_cluster(c):
     c["n1"].start()
     s = c["n1"].troupe("status")
-    equal(s.status, 1)
+    assert s.status == 1
     assert "belongs to no cluster" in s.out, s
     refused = standby(c["n1"], "n2")
-    equal(refused.status, 1)
+    assert refused.status == 1
     assert "see `troupe init`" in refused.err, refused
-    equal(c["n2"].troupe("status").status, 3)  # nobody there
+    assert c["n2"].troupe("status").status == 3  # nobody there
 
 
 def test_form_and_agree(c):
     leader = c.form()
     states = [n.status() for n in c]
-    equal({s["leader"] for s in states}, {leader})
-    equal(len({s["cluster"]["lineage"] for s in states}), 1)
+    assert {s["leader"] for s in states} == {leader}
+    assert len({s["cluster"]["lineage"] for s in states}) == 1
     for s in states:
-        equal([m["node"] for m in s["cluster"]["members"]], ["n1", "n2", "n3"])
+        assert [m["node"] for m in s["cluster"]["members"]] == ["n1", "n2", "n3"]
     seen = {v["node"]: v["standing"] for v in c[leader].status()["cluster"]["voters"]}
-    equal(seen, {"n1": "votes", "n2": "votes", "n3": "votes"})
+    assert seen == {"n1": "votes", "n2": "votes", "n3": "votes"}
     again = c["n2"].troupe("init", c.folder / "cluster.toml")
-    equal(again.status, 1)
+    assert again.status == 1
     assert "belongs to a cluster already" in again.err, again
 
 
@@ -63,27 +51,27 @@ def test_init_on_all_nodes_at_once_forms_one_cluster(c):
     file = c.config()
     with concurrent.futures.ThreadPoolExecutor() as pool:
         answers = list(pool.map(lambda n: n.troupe("init", file), c))
-    equal(sorted(a.status for a in answers), [0, 1, 1])
+    assert sorted(a.status for a in answers) == [0, 1, 1]
     assert all(a.status == 0 or "belongs to a cluster already" in a.err for a in answers), answers
     c.settled()
-    equal(len({n.status()["cluster"]["lineage"] for n in c}), 1)
+    assert len({n.status()["cluster"]["lineage"] for n in c}) == 1
 
 
 def test_apply_from_any_node(c):
     c.form()
     before = c["n2"].version()
     done = c["n2"].troupe("apply", c.config(tolerate="600ms"), "--json")
-    equal(done.status, 0)
-    equal((done.json["applied"], done.json["replaced"]), (True, before))
+    assert done.status == 0
+    assert (done.json["applied"], done.json["replaced"]) == (True, before)
     version = done.json["index"]
     for n in c:
         c.wait(f"{n.name} has the new version", lambda: n.version() == version)
     timers = {t["name"]: t["ms"] for t in c["n1"].troupe("timers", "--json").json["timers"]}
-    equal(timers["tolerate"], 600.0)  # the cluster's own, not the default
+    assert timers["tolerate"] == 600.0  # the cluster's own, not the default
     stale = c["n3"].troupe("apply", c.config(tolerate="700ms"), "--version", before)
-    equal(stale.status, 1)
+    assert stale.status == 1
     assert "is not the present one" in stale.err, stale
-    equal({n.version() for n in c}, {version})
+    assert {n.version() for n in c} == {version}
 
 
 def test_config_is_what_is_in_force(c):
@@ -94,25 +82,25 @@ def test_config_is_what_is_in_force(c):
         f.write('[resource.note]\nagent = "ocf:heartbeat:Dummy"\ntarget = "stopped"\nmonitor = { interval = "7s" }\n'
                 'params = { state = "a \\"b\\"\\nc" }\n')
     done = c["n1"].troupe("apply", path, "--json", "--no-agents")
-    equal(done.status, 0)
+    assert done.status == 0
     version = done.json["index"]
     c.wait("n3 has the new version", lambda: c["n3"].version() == version)
     printed = c["n3"].troupe("config")
-    equal(printed.status, 0)
+    assert printed.status == 0
     head = printed.out.splitlines()[:4]
     assert head[0].endswith(f": version {version}."), head
     assert head[1].startswith("# Applied 2") and head[1].endswith(" at n1."), head
-    equal(head[3], f"# To change it: edit, then `troupe apply FILE --version {version}`.")
+    assert head[3] == f"# To change it: edit, then `troupe apply FILE --version {version}`."
     copy = c.folder / "printed.toml"
     copy.write_text(printed.out)
-    equal(subprocess.run([TROUPE, "check", "--no-agents", copy], stdout=subprocess.DEVNULL, timeout=60).returncode, 0)
+    assert subprocess.run([TROUPE, "check", "--no-agents", copy], stdout=subprocess.DEVNULL, timeout=60).returncode == 0
     again = c["n3"].troupe("apply", copy, "--no-agents")
-    equal((again.status, again.out), (0, f"nothing changed: version {version} is the same\n"))
-    equal({n.version() for n in c}, {version})
+    assert (again.status, again.out) == (0, f"nothing changed: version {version} is the same\n")
+    assert {n.version() for n in c} == {version}
     told = c["n2"].troupe("config", "--json").json
-    equal((told["version"], told["node"]), (version, "n1"))
-    equal(told["configuration"]["cluster"]["tolerate"], "600ms")
-    equal(told["configuration"]["resource"]["note"]["params"], {"state": 'a "b"\nc'})
+    assert (told["version"], told["node"]) == (version, "n1")
+    assert told["configuration"]["cluster"]["tolerate"] == "600ms"
+    assert told["configuration"]["resource"]["note"]["params"] == {"state": 'a "b"\nc'}
 
 
 def test_configuration_far_larger_than_a_slot(c):
@@ -165,7 +153,7 @@ def test_leader_killed(c):
     c[old].kill()
     rest = [n for n in c if n.name != old]
     c.wait("another leads", lambda: (name := c.leader(rest)) != old and name)
-    equal(standby(rest[0], old).status, 0)
+    assert standby(rest[0], old).status == 0
     c[old].start()
     c.wait("it joins in a new session", lambda: (c[old].session() or 0) > session)
     c.wait("it has caught up", lambda: old in on_standby(c[old]))
@@ -174,7 +162,7 @@ def test_leader_killed(c):
 
 def test_all_killed(c):
     c.form()
-    equal(standby(c["n1"], "n2").status, 0)
+    assert standby(c["n1"], "n2").status == 0
     version, lineage = c["n1"].version(), c["n1"].status()["cluster"]["lineage"]
     sessions = {n.name: n.session() for n in c}
     for n in c:
@@ -184,9 +172,9 @@ def test_all_killed(c):
     c.settled()
     for n in c:
         c.wait("what was decided is there", lambda: on_standby(n) == {"n2"})
-        equal((n.version(), n.status()["cluster"]["lineage"]), (version, lineage))
+        assert (n.version(), n.status()["cluster"]["lineage"]) == (version, lineage)
         assert n.session() > sessions[n.name]
-    equal(c["n3"].troupe("unstandby", "n2").status, 0)
+    assert c["n3"].troupe("unstandby", "n2").status == 0
 
 
 def votes(seen_by, name):
@@ -196,7 +184,7 @@ def votes(seen_by, name):
 
 def test_voter_lost_its_disk(c):
     c.form()
-    equal(standby(c["n1"], "n2").status, 0)
+    assert standby(c["n1"], "n2").status == 0
     leader = c.leader()
     wiped = next(n for n in c if n.name != leader)
     wiped.kill()
@@ -208,35 +196,35 @@ def test_voter_lost_its_disk(c):
     # Its vote counts: without it there is no majority.
     other = next(n for n in c if n.name not in (wiped.name, c.leader()))
     other.kill()
-    equal(standby(wiped, "n1").status, 0)
+    assert standby(wiped, "n1").status == 0
 
 
 def test_a_node_is_added_and_replaced(c):
     c.form()
     late = c.add("n4")
     late.start()
-    equal(c["n2"].troupe("apply", c.config()).status, 0)
+    assert c["n2"].troupe("apply", c.config()).status == 0
 
     def all_see_it():
         return all(any(m["node"] == "n4" and m["state"] == "joined" for m in n.status()["cluster"]["members"]) for n in c)
     c.wait("it has joined", lambda: late.session() and all_see_it())
-    equal(standby(late, "n1").status, 0)  # it speaks for the cluster like any other
+    assert standby(late, "n1").status == 0  # it speaks for the cluster like any other
     # Its machine is replaced: another identity, an empty data folder.
-    equal(late.end(), 0)
+    assert late.end() == 0
     del c.nodes["n4"]
-    equal(c["n2"].troupe("apply", c.config()).status, 0)
+    assert c["n2"].troupe("apply", c.config()).status == 0
     shutil.rmtree(late.folder / "data")
     late.new_machine()
     c.nodes["n4"] = late
     late.start()
-    equal(c["n3"].troupe("apply", c.config()).status, 0)
+    assert c["n3"].troupe("apply", c.config()).status == 0
     c.wait("the new machine has joined", lambda: late.session() and all_see_it())
     # So may a voter's, in one step, and the new one votes.
     voter = next(n for n in c if n.name not in ("n4", c.leader()))
-    equal(voter.end(), 0)
+    assert voter.end() == 0
     shutil.rmtree(voter.folder / "data")
     voter.new_machine()
-    equal(late.troupe("apply", c.config()).status, 0)
+    assert late.troupe("apply", c.config()).status == 0
     voter.start()
     c.wait("the new machine votes", lambda: all(votes(n, voter.name) for n in c))
 
@@ -245,17 +233,17 @@ def test_all_founders_are_replaced(c):
     """Who comes then has a configuration to begin with that names machines which are gone, under the names of others."""
     c.form()
     for founder in list(c):
-        equal(founder.end(), 0)
+        assert founder.end() == 0
         shutil.rmtree(founder.folder / "data")
         founder.new_machine()
         founder.write_config()
         other = next(n for n in c if n is not founder)
-        equal(other.troupe("apply", c.config()).status, 0)
+        assert other.troupe("apply", c.config()).status == 0
         founder.start()
         c.wait(f"the new {founder.name} votes", lambda: all(votes(n, founder.name) for n in c))
     late = c.add("n4")
     late.start()
-    equal(c["n1"].troupe("apply", c.config()).status, 0)
+    assert c["n1"].troupe("apply", c.config()).status == 0
     c.wait("it has joined", late.session)
 
 
@@ -263,14 +251,14 @@ def test_another_node_votes_for_one_that_is_gone(c):
     c.form()
     late = c.add("n4")
     late.start()
-    equal(c["n2"].troupe("apply", c.config()).status, 0)
+    assert c["n2"].troupe("apply", c.config()).status == 0
     c.wait("it has joined", late.session)
     gone = next(n for n in c if n.name not in ("n4", c.leader()))
-    equal(gone.end(), 0)
+    assert gone.end() == 0
     del c.nodes[gone.name]
-    equal(late.troupe("apply", c.config()).status, 0)
+    assert late.troupe("apply", c.config()).status == 0
     c.wait("n4 votes in its place", lambda: all(votes(n, "n4") for n in c))
-    equal({v["node"] for v in late.status()["cluster"]["voters"]}, {n.name for n in c})
+    assert {v["node"] for v in late.status()["cluster"]["voters"]} == {n.name for n in c}
 
 
 def test_wrong_key(c):
@@ -288,29 +276,29 @@ def test_wrong_key(c):
     line = text.split("turned away at the door of")[1].split("wrong key")[1].splitlines()[0]
     assert line.endswith(f", as {other.name}"), text
     c.wait("the pending say it", lambda: f"who called itself {other.name} was turned away by {leader}" in c[leader].troupe("status").out)
-    equal(other.session(), None)
+    assert other.session() is None
     told = c.wait("it says what may be wrong", lambda: (t := other.troupe("status").out) and "turning this node away" in t and t)
     assert "no answer from " in told, told
 
 
 def test_history(c):
     c.form()
-    equal(standby(c["n1"], "n2", "new disk").status, 0)
+    assert standby(c["n1"], "n2", "new disk").status == 0
     refused = standby(c["n1"], "n9")
-    equal(refused.status, 1)
+    assert refused.status == 1
     assert "there is no node 'n9'" in refused.err, refused
 
     def told(node):
         return [e for e in node.troupe("history", "--json").json if e["what"] == "standby n2: new disk"]
     for n in c:
         event = c.wait(f"{n.name} tells it", lambda: told(n))[0]
-        equal((event["node"], event["reason"], event["outcome"]), ("n1", "operator request", "applied"))
+        assert (event["node"], event["reason"], event["outcome"]) == ("n1", "operator request", "applied")
         assert event["user"].endswith(")") and "(" in event["user"], event
     c["n3"].kill()
     c["n3"].start()
-    equal(len(c.wait("a restart keeps it", lambda: told(c["n3"]))), 1)
+    assert len(c.wait("a restart keeps it", lambda: told(c["n3"]))) == 1
     last = c["n1"].troupe("history", "--last", "1")
-    equal(len(last.out.splitlines()), 1)
+    assert len(last.out.splitlines()) == 1
 
 
 def test_trace(c):
@@ -332,7 +320,7 @@ def test_trace(c):
         with open(path, "a") as f:
             f.write('[resource.web]\nagent = "ocf:troupe:nameplate"\nparams = { file = "/x" }\ntarget = "stopped"\n'
                     'monitor = { interval = "10s" }\n')
-        equal(asked.troupe("apply", path).status, 0)
+        assert asked.troupe("apply", path).status == 0
         c.wait("the executor looks for it", lambda: "  web: probe" in told("executor"))
         c.wait("another node's decisions", lambda: " is chosen\n" in told("consensus"))
         lost.kill()
@@ -343,9 +331,9 @@ def test_trace(c):
         for process in looking:
             process.kill()
             process.wait(DEADLINE)
-    equal(asked.troupe("trace", "weather").status, 2)
+    assert asked.troupe("trace", "weather").status == 2
     refused = asked.troupe("trace", "detector", "--node", "n9")
-    equal(refused.status, 1)
+    assert refused.status == 1
     assert "there is no node n9" in refused.err, refused
 
 
@@ -356,7 +344,7 @@ def test_fence_and_move_are_refused_with_the_way_out(c):
              ("move", "db", "n2", "--expires", "1h"): "no resource or group 'db'", ("unmove", "db"): "db was not moved"}
     for args, why in cases.items():
         done = c["n1"].troupe(*args)
-        equal((args, done.status), (args, 1))
+        assert (args, done.status) == (args, 1)
         assert why in done.err, done
 
 
@@ -368,17 +356,18 @@ def test_cleanup_of_a_group_is_that_of_its_members(c):
             f.write(f'[resource.{name}]\nagent = "ocf:troupe:nameplate"\nparams = {{ file = "/x" }}\ntarget = "stopped"\n'
                     'monitor = { interval = "10s" }\n')
         f.write('[group.g]\nmembers = ["b", "a"]\n')
-    equal(c["n1"].troupe("apply", path).status, 0)
+    assert c["n1"].troupe("apply", path).status == 0
     version = c["n1"].version()
     c.wait("n2 knows the group", lambda: c["n2"].version() == version)
     done = c["n2"].troupe("cleanup", "g", "--node", "n3")
-    equal(done.status, 0)
+    assert done.status == 0
     assert done.out.startswith("failures of g on n3 are forgotten"), done
     events = c["n2"].troupe("history", "--json").json
-    equal([e["what"] for e in events if e["what"].startswith("cleanup")], ["cleanup of b on n3", "cleanup of a on n3"])
+    assert [e["what"] for e in events if e["what"].startswith("cleanup")] == [
+        "cleanup of b on n3", "cleanup of a on n3"]
     for args, why in {("h",): "there is no resource or group 'h'", ("g", "--node", "n9"): "there is no node 'n9'"}.items():
         refused = c["n2"].troupe("cleanup", *args)
-        equal(refused.status, 1)
+        assert refused.status == 1
         assert why in refused.err, refused
 
 
@@ -389,22 +378,22 @@ def test_a_service_goes_by_what_is_said_of_nodes_and_a_failure_empties_one(c):
         f.write(f'[resource.plate]\nagent = "ocf:troupe:nameplate"\nparams = {{ file = "{plate}" }}\n'
                 'monitor = { interval = "500ms", on-fail = "standby" }\n'
                 '[[location]]\nresource = "plate"\nwhere = "site != berlin"\nscore = "-infinity"\n')
-    equal(c["n2"].troupe("apply", path).status, 0)
+    assert c["n2"].troupe("apply", path).status == 0
     c.wait("nobody may run it", lambda: "no node may run it" in c["n1"].troupe("why", "plate").out)
     for node in ("n3", "n2"):
-        equal(c["n1"].troupe("attribute", "set", node, "site", "Berlin").out, f"site of {node} is Berlin\n")
+        assert c["n1"].troupe("attribute", "set", node, "site", "Berlin").out == f"site of {node} is Berlin\n"
     at = c.wait("it follows", lambda: plate.exists() and plate.read_text().strip())
     other = {"n2": "n3", "n3": "n2"}[at]
-    equal(c["n1"].troupe("attribute", "unset", at, "site").status, 0)
+    assert c["n1"].troupe("attribute", "unset", at, "site").status == 0
     c.wait("it leaves a node that has moved", lambda: plate.exists() and plate.read_text().strip() == other)
     c.wait("it is watched", lambda: "plate runs on" in c["n1"].troupe("why", "plate").out)
-    equal(c["n1"].troupe("attribute", "set", at, "site", "berlin").status, 0)
+    assert c["n1"].troupe("attribute", "set", at, "site", "berlin").status == 0
     plate.unlink()
     c.wait("its failure empties the node", lambda: other in on_standby(c["n1"]))
     assert f"plate failed on {other}" in c["n1"].troupe("why", other).out
     c.wait("it goes on elsewhere", lambda: plate.exists() and plate.read_text().strip() == at)
-    equal(c["n1"].troupe("attribute", "set", at, "site").status, 1)
-    equal([c["n1"].troupe("attribute", "set", at, "slowest-off", t).status for t in ("45", "1h", "45s")], [1, 1, 0])
+    assert c["n1"].troupe("attribute", "set", at, "site").status == 1
+    assert [c["n1"].troupe("attribute", "set", at, "slowest-off", t).status for t in ("45", "1h", "45s")] == [1, 1, 0]
 
 
 def failed_plate(c, on_fail, more=""):
@@ -413,7 +402,7 @@ def failed_plate(c, on_fail, more=""):
     path, plate = c.config(), c.folder / "plate"
     path.write_text(path.read_text() + f'[resource.plate]\nagent = "ocf:troupe:nameplate"\nparams = {{ file = "{plate}" }}\n'
                     f'monitor = {{ interval = "500ms", on-fail = "{on_fail}" }}\n' + more)
-    equal(c["n2"].troupe("apply", path).status, 0)
+    assert c["n2"].troupe("apply", path).status == 0
     c.wait("it is watched", lambda: "plate runs on" in c["n1"].troupe("why", "plate").out)
     plate.unlink()
     return plate
@@ -428,7 +417,7 @@ def test_what_is_blocked_was_not_stopped(c):
 def test_start_lifts_what_on_fail_has_stopped_in_a_group(c):
     plate = failed_plate(c, "stop", '[group.door]\nmembers = ["plate"]\n')
     c.wait("it is stopped for that", lambda: "by on-fail" in c["n1"].troupe("status").out)
-    equal(c["n1"].troupe("start", "door").status, 0)
+    assert c["n1"].troupe("start", "door").status == 0
     c.wait("it runs again", plate.exists)
 
 
@@ -441,25 +430,25 @@ def test_tickets(c):
                     'monitor = { interval = "500ms" }\n')
         f.write('[[ticket]]\nname = "berlin"\nresource = "plate"\n'
                 '[[ticket]]\nname = "berlin"\nresource = "frozen"\non-loss = "freeze"\n')
-    equal(c["n2"].troupe("apply", path).status, 0)
+    assert c["n2"].troupe("apply", path).status == 0
     c.wait("both wait for it", lambda: "ticket berlin is not granted here: frozen does not run, plate does not run" in
            c["n1"].troupe("status").out)
     assert "did you mean 'berlin'" in c["n1"].troupe("ticket", "grant", "berlim").err
-    equal(c["n1"].troupe("ticket", "grant", "berlin").out, "ticket berlin is granted\n")
+    assert c["n1"].troupe("ticket", "grant", "berlin").out == "ticket berlin is granted\n"
     assert any((e["user"] or "").startswith("root") for e in c["n1"].troupe("history", "--json").json
                if "ticket:berlin" in e["what"])
     c.wait("both run", lambda: all(f.exists() for f in files.values()))
     c.wait("all know", lambda: "frozen runs on" in c["n3"].troupe("why", "frozen").out)
-    equal(c["n3"].troupe("ticket", "revoke", "berlin", "--json").json["left_alone"], ["frozen"])
+    assert c["n3"].troupe("ticket", "revoke", "berlin", "--json").json["left_alone"] == ["frozen"]
     c.wait("one of them stops", lambda: not files["plate"].exists())
     assert files["frozen"].exists()
     c.wait("status tells them apart", lambda: "frozen STILL RUNS, plate does not run" in c["n1"].troupe("status").out)
-    equal([t["is"] for t in c["n2"].troupe("ticket", "--json").json["tickets"]], ["revoked"] * 2)
-    equal(c["n2"].troupe("ticket", "standby", "berlin").status, 0)
+    assert [t["is"] for t in c["n2"].troupe("ticket", "--json").json["tickets"]] == ["revoked"] * 2
+    assert c["n2"].troupe("ticket", "standby", "berlin").status == 0
     c.wait("standby stops what was frozen", lambda: not files["frozen"].exists())
-    equal(c["n2"].troupe("ticket", "grant", "berlin").status, 0)
+    assert c["n2"].troupe("ticket", "grant", "berlin").status == 0
     c.wait("it runs again", lambda: files["plate"].exists())
-    equal(on_standby(c["n2"]), set())  # no order stands any more
+    assert on_standby(c["n2"]) == set()  # no order stands any more
 
 
 STRIP = r"""#!/bin/sh
@@ -491,12 +480,12 @@ def test_a_ticket_whose_loss_fences(c):
                 'monitor = { interval = "500ms" }\n'
                 '[fence.strip]\nagent = "fence_strip"\ntargets = ["n1", "n2", "n3"]\n'
                 '[[ticket]]\nname = "berlin"\nresource = "plate"\non-loss = "fence"\n')
-    equal(c["n2"].troupe("apply", path).status, 0)
-    equal(c["n2"].troupe("ticket", "grant", "berlin").status, 0)
+    assert c["n2"].troupe("apply", path).status == 0
+    assert c["n2"].troupe("ticket", "grant", "berlin").status == 0
     at = c.wait("it runs", lambda: plate.exists() and plate.read_text().strip())
     other = next(n for n in c if n.name != at)
     c.wait("all know", lambda: f"plate runs on {at}" in other.troupe("why", "plate").out)
-    equal(other.troupe("ticket", "revoke", "berlin", "--json").json["fenced"], [at])
+    assert other.troupe("ticket", "revoke", "berlin", "--json").json["fenced"] == [at]
     log = pathlib.Path(f"{strip}.log")
     c.wait("its node is switched off", lambda: log.exists() and log.read_text() == at + "\n")
 
@@ -513,22 +502,22 @@ def test_a_group_is_promoted_as_a_whole(c):
             f.write(f'[resource.{name}]\nagent = "ocf:troupe-test:role"\nparams = {{ file = "{file}" }}\n'
                     'monitor = { interval = "500ms" }\npromotable = { score = 1 }\n')
         f.write('[group.disks]\nmembers = ["z-disk", "a-log"]\nclone = {}\n')
-    equal(c["n1"].troupe("apply", path).status, 0)
+    assert c["n1"].troupe("apply", path).status == 0
 
     def roles(word):
         lines = log.read_text().splitlines() if log.exists() else []
         return [line.split()[1:] for line in lines if line.startswith(word)]
 
     first = c.wait("both are promoted", lambda: len(roles("promote")) == 2 and roles("promote"))
-    equal([name for name, _ in first], ["z-disk", "a-log"])
+    assert [name for name, _ in first] == ["z-disk", "a-log"]
     at = first[0][1]
-    equal(first[1][1], at)
+    assert first[1][1] == at
     other = next(n for n in c if n.name != at)
-    equal(other.troupe("standby", at).status, 0)
+    assert other.troupe("standby", at).status == 0
     then = c.wait("both are promoted elsewhere", lambda: len(roles("promote")) == 4 and roles("promote")[2:])
-    equal([name for name, _ in then], ["z-disk", "a-log"])
+    assert [name for name, _ in then] == ["z-disk", "a-log"]
     assert then[0][1] == then[1][1] != at, then
-    equal(roles("demote"), [["a-log", at], ["z-disk", at]])
+    assert roles("demote") == [["a-log", at], ["z-disk", at]]
 
 
 def test_a_guest_moves_while_it_runs(c):
@@ -540,48 +529,49 @@ def test_a_guest_moves_while_it_runs(c):
     with open(path, "a") as f:
         f.write(f'[resource.vm]\nagent = "ocf:troupe-test:guest"\nparams = {{ file = "{vm}" }}\nmigrate = {{}}\n'
                 'monitor = { interval = "500ms" }\n')
-    equal(c["n1"].troupe("apply", path).status, 0)
+    assert c["n1"].troupe("apply", path).status == 0
     c.wait("it runs", lambda: "vm runs on" in c["n1"].troupe("why", "vm").out)
     at = vm.read_text().strip()
     to = next(n.name for n in c if n.name != at)
     plan = c[at].troupe("plan", "--standby", at, "--json").json["steps"]
     assert any(s["what"].startswith(f"move vm from {at} to ") for s in plan), plan
-    equal(c["n1"].troupe("move", "vm", to).status, 0)
+    assert c["n1"].troupe("move", "vm", to).status == 0
     log = pathlib.Path(f"{vm}.log")
     c.wait("it has come", lambda: f"migrate_from on {to}" in log.read_text() and
            f"vm runs on {to}" in c["n2"].troupe("why", "vm").out)
-    equal(log.read_text().splitlines(), [f"start on {at}", f"migrate_to on {at}", f"stop on {at}", f"migrate_from on {to}"])
-    equal(vm.read_text().strip(), to)
-    equal(pathlib.Path(f"{vm}.source").read_text().strip(), at)
+    assert log.read_text().splitlines() == [
+        f"start on {at}", f"migrate_to on {at}", f"stop on {at}", f"migrate_from on {to}"]
+    assert vm.read_text().strip() == to
+    assert pathlib.Path(f"{vm}.source").read_text().strip() == at
 
 
 def test_why_and_plan(c):
     c.form()
-    equal(standby(c["n1"], "n2", "new disk").status, 0)
+    assert standby(c["n1"], "n2", "new disk").status == 0
     why = c.wait("n3 knows it", lambda: (told := c["n3"].troupe("why", "n2")).out.count("new disk") == 2 and told)
-    equal(why.status, 0)
+    assert why.status == 0
     lines = why.out.splitlines()
-    equal(lines[0], "n2 has joined")
+    assert lines[0] == "n2 has joined"
     assert lines[1].startswith("n2 is on standby, by ") and lines[1].endswith(": new disk"), why
     told = c["n3"].troupe("why", "n2", "--json").json
-    equal([e["reason"] for e in told["chain"]], ["operator request", "node joined"])  # and its join
-    equal(c["n1"].troupe("why", "n9").status, 1)
+    assert [e["reason"] for e in told["chain"]] == ["operator request", "node joined"]  # and its join
+    assert c["n1"].troupe("why", "n9").status == 1
 
-    equal(c["n1"].troupe("plan").out.splitlines()[-1], "nothing is to be done")
+    assert c["n1"].troupe("plan").out.splitlines()[-1] == "nothing is to be done"
     more = c.config()
     more.write_text(more.read_text() + '[resource.db]\nagent = "ocf:heartbeat:Dummy"\n')
     plan = c["n3"].troupe("plan", more, "--json")
-    equal(plan.status, 0)
-    equal([(s["wave"], s["what"]) for s in plan.json["steps"]],
-          [(1, f"look on {n} whether db runs there already") for n in ("n1", "n2", "n3")] +
-          [(1, "db: new -> n1"), (2, "start db on n1")])
-    equal([c["subject"] for c in plan.json["changes"]], ["resource db"])
-    equal(c["n1"].version(), c["n2"].version())
+    assert plan.status == 0
+    assert [(s["wave"], s["what"]) for s in plan.json["steps"]] == (
+        ([(1, f"look on {n} whether db runs there already") for n in ("n1", "n2", "n3")] +
+         [(1, "db: new -> n1"), (2, "start db on n1")]))
+    assert [c["subject"] for c in plan.json["changes"]] == ["resource db"]
+    assert c["n1"].version() == c["n2"].version()
     lost = c["n3"].troupe("plan", more, "--fail", "n1", "--fail", "n2", "--json").json
     assert "NO FENCING" in " ".join(lost["notices"]), lost
-    equal(lost["steps"], [])
+    assert lost["steps"] == []
     assert lost["others"][0].startswith("1 of 3 voters would be left"), lost
-    equal(c["n3"].troupe("plan", "--standby", "n9").status, 1)
+    assert c["n3"].troupe("plan", "--standby", "n9").status == 1
 
 
 def test_init_with_a_wrong_key_of_its_own_forms_nothing(c):
@@ -590,10 +580,10 @@ def test_init_with_a_wrong_key_of_its_own_forms_nothing(c):
     wrong = c.config()
     wrong.write_text(wrong.read_text().replace(c["n1"].key, c["n1"].new_key("other.key")))
     refused = c["n1"].troupe("init", wrong)
-    equal(refused.status, 1)
+    assert refused.status == 1
     assert "gives this node another key" in refused.err, refused
     answer = c["n1"].troupe("init", c.config())  # and nobody has kept anything of the first one
-    equal(answer.status, 0)
+    assert answer.status == 0
     c.settled()
 
 
@@ -601,15 +591,16 @@ def test_what_an_apply_must_not_do(c):
     c.form()
     version = c["n1"].version()
     same = c["n2"].troupe("apply", c.config())
-    equal((same.status, same.out), (0, f"nothing changed: version {version} is the same\n"))
+    assert (same.status, same.out) == (0, f"nothing changed: version {version} is the same\n")
     wrong = c.config()
     wrong.write_text(wrong.read_text().replace(c["n2"].key, c["n2"].new_key("other.key")))
     for command in ("plan", "apply"):
         refused = c["n1"].troupe(command, wrong)
-        equal(refused.status, 1)
+        assert refused.status == 1
         assert "changes the key of a node that is a member" in refused.out + refused.err, refused
-    equal(c["n1"].troupe("apply", "/nonexistent", "--json").json["error"], "/nonexistent cannot be used; nothing was done")
-    equal(c["n1"].version(), version)
+    assert c["n1"].troupe("apply", "/nonexistent", "--json").json["error"] == (
+        "/nonexistent cannot be used; nothing was done")
+    assert c["n1"].version() == version
 
 
 def test_what_agents_would_refuse_is_not_applied(c):
@@ -621,19 +612,19 @@ def test_what_agents_would_refuse_is_not_applied(c):
                 'monitor = { interval = "10s" }\n')
     for command in ("plan", "apply"):
         refused = c["n2"].troupe(command, path)
-        equal((refused.status, refused.out), (1, ""))
+        assert (refused.status, refused.out) == (1, "")
         assert "resource.plate.params.fil: no parameter of ocf:troupe:nameplate; did you mean 'file'?" in refused.err, refused
         assert "--no-agents goes on" in refused.err, refused
-    equal(c["n2"].version(), version)
-    equal(c["n2"].troupe("apply", path, "--no-agents").status, 0)
+    assert c["n2"].version() == version
+    assert c["n2"].troupe("apply", path, "--no-agents").status == 0
     c.wait("it is applied", lambda: c["n2"].version() != version)
     path.write_text(path.read_text().replace("ocf:troupe:nameplate", "ocf:nobody:nothing"))
     done = c["n2"].troupe("apply", path)
-    equal(done.status, 0)  # it need not run here
+    assert done.status == 0  # it need not run here
     assert "not compared with the agent on this machine: ocf:nobody:nothing: " in done.err, done
-    equal(c["n2"].troupe("attributes", "n3").out, "nothing is kept of n3\n")
+    assert c["n2"].troupe("attributes", "n3").out == "nothing is kept of n3\n"
     nobody = c["n2"].troupe("attributes", "n4")
-    equal((nobody.status, nobody.err), (1, "troupe: there is no node 'n4'; did you mean 'n1'?\n"))
+    assert (nobody.status, nobody.err) == (1, "troupe: there is no node 'n4'; did you mean 'n1'?\n")
 
 
 def test_a_device_that_proves_nothing_is_refused_where_it_is_new(c):
@@ -642,12 +633,12 @@ def test_a_device_that_proves_nothing_is_refused_where_it_is_new(c):
     disks = '[fence.disks]\nagent = "fence_scsi"\ntargets = ["n1", "n2", "n3"]\n'
     path.write_text(path.read_text() + disks)
     refused = c["n2"].troupe("apply", path)
-    equal(refused.status, 1)
+    assert refused.status == 1
     assert "error: fence.disks.agent: fence_scsi shuts a node out of a storage or a network" in refused.err, refused
-    equal(c["n2"].troupe("apply", path, "--no-agents").status, 0)  # as an earlier version has let it in
+    assert c["n2"].troupe("apply", path, "--no-agents").status == 0  # as an earlier version has let it in
     path.write_text(c.config(tolerate="600ms").read_text() + disks)
     on = c["n2"].troupe("apply", path)
-    equal(on.status, 0)
+    assert on.status == 0
     assert "warning: fence.disks.agent: fence_scsi shuts a node out of a storage or a network" in on.err, on
 
 
@@ -663,7 +654,7 @@ def test_a_boot_that_was_proved_dead_says_so(c):
     c.leader([n for n in c if n is not other])  # only with one a word counts
     word = subprocess.run([TROUPE, "fence", other.name, "--confirmed-off", "--reason", "unplugged", "--socket", one.control],
                           input=other.name + "\n", text=True, capture_output=True, timeout=60)
-    equal((word.returncode, word.stderr[-200:] if word.returncode else ""), (0, ""))
+    assert (word.returncode, word.stderr[-200:] if word.returncode else "") == (0, "")
     other.start()
     told = c.wait("it says why it does not join", lambda: (s := other.status()) and s["kept-out"])
     assert "proved dead" in told, told
@@ -675,10 +666,10 @@ def test_a_boot_that_was_proved_dead_says_so(c):
 def test_ends_in_order(c):
     c.form()
     for n in c:
-        equal(n.end(), 0)
+        assert n.end() == 0
         assert not n.control.exists()
         assert "ended in order" in n.log.read_text()
-        equal(n.troupe("status").status, 3)
+        assert n.troupe("status").status == 3
 
 
 def test_no_majority(c):
@@ -687,13 +678,13 @@ def test_no_majority(c):
     c["n2"].kill()
     c.wait("it knows no leader", lambda: c["n3"].status()["leader"] is None)
     waits = c["n3"].troupe("standby", "n3", "--wait", "1")
-    equal(waits.status, 1)
+    assert waits.status == 1
     assert "no answer within 1s" in waits.err, waits
     for question in (["why", "n3"], ["plan"]):
         told = c["n3"].troupe(*question)
         assert told.out.startswith("NO LEADER IS HEARD: what follows is the state of "), told
         assert c["n3"].troupe(*question, "--json").json["unled_as_of"], question
-    equal(c["n3"].troupe("plan").status, 1)
+    assert c["n3"].troupe("plan").status == 1
 
 
 def test_start_refused(c):
@@ -718,22 +709,6 @@ def test_start_refused(c):
         with open(two.log, "wb") as log:
             done = subprocess.run([TROUPED, "--config", two.folder / "node.toml"], stderr=log, timeout=60)
         text = two.log.read_text()
-        equal((key, done.returncode), (key, status))
+        assert (key, done.returncode) == (key, status)
         assert why in text, (key, text)
-    equal(one.troupe("actors").status, 0)
-
-
-def one(test):
-    with tempfile.TemporaryDirectory() as folder:
-        c = Cluster(TROUPE, TROUPED, folder)
-        try:
-            test(c)
-        finally:
-            c.end()
-
-
-def main():
-    return cases.run(globals(), sys.argv[3:], one)
-
-
-sys.exit(main())
+    assert one.troupe("actors").status == 0

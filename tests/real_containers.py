@@ -1,17 +1,16 @@
-#!/usr/bin/env python3
 """An agent inside of a real container sets its promotion score and is promoted: podman, and an image that has nothing
 but a static shell. By hand, as root: it needs Debian's podman, runc and busybox-static, and keeps its images to itself.
-
-Usage: real_containers.py BIN. Closes with `N passed, N failed`.
 """
 import os
-import pathlib
 import shutil
 import subprocess
-import sys
-import tempfile
 
-from real_nodes import Cluster, cases
+import pytest
+
+from project import TROUPE, TROUPED
+from real_nodes import own_cluster
+
+pytestmark = pytest.mark.manual
 
 AGENT = """#!/bin/sh
 case $1 in
@@ -46,6 +45,14 @@ def make_image(folder, engine):
     subprocess.run([engine, "import", "--quiet", folder / "image.tar", "localhost/primary"], check=True)
 
 
+@pytest.fixture
+def c():
+    if os.geteuid() != 0 or not all(map(shutil.which, ("podman", "runc", "busybox"))):
+        pytest.skip("needs root, podman, runc and busybox-static")
+    with own_cluster(TROUPE, TROUPED, names=("n1",)) as cluster:
+        yield cluster
+
+
 def test_it_is_promoted_by_its_own_score(c):
     engine = engine_in(c.folder)
     make_image(c.folder, engine)
@@ -72,19 +79,3 @@ promotable = {{}}
         c.wait("it is gone", lambda: held() == [])
     finally:
         subprocess.run([engine, "rm", "--all", "--force", "--time", "0"], capture_output=True)
-
-
-def one(case):
-    programs = pathlib.Path(sys.argv[1]).resolve()
-    with tempfile.TemporaryDirectory(prefix="troupe-") as folder:
-        cluster = Cluster(programs / "troupe", programs / "trouped", folder, names=("n1",))
-        try:
-            case(cluster)
-        finally:
-            cluster.end()
-
-
-missing = [name for name in ("podman", "runc", "busybox") if not shutil.which(name)]
-if missing or os.geteuid() != 0:
-    sys.exit(cases.skip_all(f"it needs root, podman, runc and busybox-static; missing: {missing}"))
-sys.exit(cases.run(globals(), sys.argv[2:], one))

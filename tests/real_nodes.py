@@ -8,14 +8,11 @@ import os
 import pathlib
 import signal
 import subprocess
-import sys
 import tempfile
-import time
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "tools"))
-from lab import cases  # noqa: E402
-from lab.cluster import Answer  # noqa: E402
-from lab.network import free_ports  # noqa: E402
+from lab.cluster import Answer
+from lab.network import free_ports
+from lab.waiting import wait_for
 
 DEADLINE = 60  # seconds for anything that is awaited
 AGENTS = pathlib.Path(__file__).resolve().parent.parent / "agents"
@@ -37,9 +34,7 @@ def clear_cgroup(top):
     for folder, _, _ in os.walk(top, topdown=False):
         folder = pathlib.Path(folder)
         (folder / "cgroup.kill").write_text("1")
-        deadline = time.monotonic() + DEADLINE
-        while "populated 1" in (folder / "cgroup.events").read_text() and time.monotonic() < deadline:
-            time.sleep(0.01)
+        wait_for(f"{folder} is empty", lambda: "populated 0" in (folder / "cgroup.events").read_text(), interval=0.01)
         folder.rmdir()
 
 
@@ -133,13 +128,8 @@ class Cluster:
         return self.nodes[name]
 
     def wait(self, what, so):
-        deadline = time.monotonic() + DEADLINE
-        while time.monotonic() < deadline:
-            if result := so():
-                return result
-            time.sleep(0.02)
-        states = "\n".join(f"--- {n.name}\n{n.troupe('status')}{n.log.read_text()[-1500:]}" for n in self)
-        raise AssertionError(f"not within {DEADLINE}s: {what}\n{states}")
+        return wait_for(what, so, interval=0.05, details=lambda: "\n".join(
+            f"--- {n.name}\n{n.troupe('status')}{n.log.read_text()[-1500:]}" for n in self))
 
     def add(self, name):
         """One more, which the others do not know of yet."""
@@ -188,20 +178,11 @@ class Cluster:
 
 
 @contextlib.contextmanager
-def own_cluster(troupe, trouped):
-    """Three nodes in a folder of their own; both are gone at the end."""
+def own_cluster(troupe, trouped, **options):
+    """Nodes in a folder of their own; both are gone at the end."""
     with tempfile.TemporaryDirectory(prefix="troupe-") as folder:
-        cluster = Cluster(troupe, trouped, folder)
+        cluster = Cluster(troupe, trouped, folder, **options)
         try:
             yield cluster
         finally:
             cluster.end()
-
-
-def run_cases(found, named, troupe, trouped):
-    """The cases of a script (lab/cases.py), each with a cluster of its own. Returns the exit status."""
-    def one(case):
-        with own_cluster(troupe, trouped) as cluster:
-            case(cluster)
-
-    return cases.run(found, named, one)

@@ -1,13 +1,8 @@
-#!/usr/bin/env python3
-"""A majority of the voters is lost for good: `troupe recover`, with real daemons on loopback.
-
-Usage: recover.py TROUPE TROUPED [CASE...]. Closes with `N passed, N failed`.
-"""
+"""A majority of the voters is lost for good: `troupe recover`, with real daemons on loopback."""
 import shutil
 import subprocess
-import sys
 
-from real_nodes import DEADLINE, run_cases
+from real_nodes import DEADLINE
 
 
 def recover(node, *args, typed="loopback\n"):
@@ -154,6 +149,3 @@ def test_from_its_own_backup(c):
     assert status == 0 and "start trouped" in out, out
     c["n1"].start()
     c.wait("it leads, and has joined", lambda: lineage(c["n1"]) and c["n1"].session())
-
-
-sys.exit(run_cases(globals(), sys.argv[3:], *sys.argv[1:3]))

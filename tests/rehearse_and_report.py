@@ -1,19 +1,13 @@
-#!/usr/bin/env python3
-"""`troupe rehearse` and `troupe report` against real daemons on loopback.
-
-Usage: rehearse_and_report.py BIN [test_NAME]. Closes with `N passed, N failed`.
-"""
+"""`troupe rehearse` and `troupe report` against real daemons on loopback."""
 import io
 import os
 import pathlib
 import subprocess
-import sys
 import tarfile
 
-from real_nodes import DEADLINE, run_cases  # which knows where lab is
-from web_client import equal
+from project import BIN
+from real_nodes import DEADLINE
 
-BIN = pathlib.Path(sys.argv[1]).resolve()
 PASSWORD = "correct-horse-battery"
 
 
@@ -46,20 +40,20 @@ def test_each_loss_is_gone_through(c):
     path = with_services(c, dummy(c, "db") + dummy(c, "site"), fencing='"off"')
     all_run(c)
     fine = c["n2"].troupe("rehearse", "--json")
-    equal((fine.status, fine.json["bears_each_loss"]), (1, False))  # the only network is a single thing, too
+    assert (fine.status, fine.json["bears_each_loss"]) == (1, False)  # the only network is a single thing, too
     losses = {(loss["kind"], loss["name"]): loss for loss in fine.json["losses"]}
-    equal(sorted(kind for kind, _ in losses), ["network"] + 3 * ["node"] + 3 * ["pair"])
+    assert sorted(kind for kind, _ in losses) == ["network"] + 3 * ["node"] + 3 * ["pair"]
     site = next(s for s in c["n1"].status()["cluster"]["services"] if s["resource"] == "site")["places"][0]["node"]
     moved = next(s for s in losses["node", site]["services"] if s["resource"] == "site")
-    equal((moved["fate"], moved["assumed"], len(moved["to"])), ("moves", False, 1))
+    assert (moved["fate"], moved["assumed"], len(moved["to"])) == ("moves", False, 1)
     assert 500 < moved["away_ms"] < 20_000, moved  # `tolerate`, and what its start took
-    equal({s["fate"] for s in losses["pair", "n1 and n2"]["services"]}, {"down"})
+    assert {s["fate"] for s in losses["pair", "n1 and n2"]["services"]} == {"down"}
 
     path.write_text(path.read_text() + only_n1)
     worse = c["n2"].troupe("rehearse", path, "--no-agents")
-    equal(worse.status, 1)
+    assert worse.status == 1
     assert "down: db" in worse.out and "nodes\n  n1 " in worse.out, worse
-    equal(c["n1"].version(), 0)  # nothing was applied
+    assert c["n1"].version() == 0  # nothing was applied
 
 
 def test_a_file_is_rehearsed_as_it_would_have_settled(c):
@@ -70,18 +64,18 @@ def test_a_file_is_rehearsed_as_it_would_have_settled(c):
     path.write_text(path.read_text() + dummy(c, "db") + dummy(c, "mail") +
                     '[[location]]\nresource = "mail"\nnode = "n5"\nscore = 100\n')
     losses = {loss["name"]: loss for loss in c["n1"].troupe("rehearse", path, "--no-agents", "--json").json["losses"]}
-    equal([name for name, loss in losses.items() if loss["not_rehearsed"]], [])
+    assert [name for name, loss in losses.items() if loss["not_rehearsed"]] == []
     fates = {name: {s["resource"]: s["fate"] for s in loss["services"]} for name, loss in losses.items()}
-    equal({n.name: fates[n.name]["mail"] for n in c if "mail" in fates[n.name]}, {"n5": "moves"})
-    equal(fates["n1 and n2"].get("mail"), None)  # three of five are a majority
+    assert {n.name: fates[n.name]["mail"] for n in c if "mail" in fates[n.name]} == {"n5": "moves"}
+    assert fates["n1 and n2"].get("mail") is None  # three of five are a majority
 
 
 def test_storms_blow_through_what_is_in_force(c):
     with_services(c, dummy(c, "db"), fencing='"off"')
     all_run(c)
     told = c["n2"].troupe("rehearse", "--simulate", "--storms", 2, "--json").json["simulated"]
-    equal((told["storms"], [(s["resource"], s["ran"], s["not_back_after"]) for s in told["services"]]),
-          (2, [("db", True, 0)]))
+    assert (told["storms"], [(s["resource"], s["ran"], s["not_back_after"]) for s in told["services"]]) == (
+        2, [("db", True, 0)])
     text = c["n2"].troupe("rehearse", "--simulate", "--storms", 1).out
     assert text.startswith("but for the only network") and "\n\n1 simulated storm: " in text, text
 
@@ -98,8 +92,8 @@ def test_what_waits_without_a_device(c):
     all_run(c)
     where = c["n1"].status()["cluster"]["services"][0]["places"][0]["node"]
     losses = {loss["name"]: loss for loss in c["n1"].troupe("rehearse", "--json").json["losses"]}
-    equal([s["fate"] for s in losses[where]["services"]], ["moves"])
-    equal((losses["power"]["kind"], losses["power"]["waiting"]), ("device", [where]))
+    assert [s["fate"] for s in losses[where]["services"]] == ["moves"]
+    assert (losses["power"]["kind"], losses["power"]["waiting"]) == ("device", [where])
     told = c["n1"].troupe("rehearse").out
     assert f"without it db would wait for your word when {where} is lost" in told, told
 
@@ -120,10 +114,10 @@ def test_a_report_has_all_and_no_password(c):
     assert PASSWORD in c["n1"].troupe("config").out
     to = c.folder / "report.tar.gz"
     answer = c["n1"].troupe("report", "--output", to)
-    equal((answer.status, answer.out), (0, f"{to}\n"))
-    equal(os.stat(to).st_mode & 0o777, 0o600)
+    assert (answer.status, answer.out) == (0, f"{to}\n")
+    assert os.stat(to).st_mode & 0o777 == 0o600
     again = c["n1"].troupe("report", "--output", to)
-    equal(again.status, 1)
+    assert again.status == 1
     assert "exists" in again.err, again
     piped = subprocess.run([BIN / "troupe", "report", "--output", "-", "--socket", c["n2"].control],
                            capture_output=True, timeout=DEADLINE, check=True).stdout
@@ -135,6 +129,3 @@ def test_a_report_has_all_and_no_password(c):
         assert "n3" in parts["nodes.txt"] and parts["kernel.txt"].startswith("Linux"), parts["nodes.txt"]
         for name, text in parts.items():
             assert PASSWORD not in text, f"{name}:\n{text}"
-
-
-sys.exit(run_cases(globals(), sys.argv[2:], BIN / "troupe", BIN / "trouped"))

@@ -1,7 +1,5 @@
-#!/usr/bin/env python3
 """This version opens, whole, what released ones have stored: journals, snapshots, history and genesis of real clusters,
-kept beside the project. Usage: released_data.py BIN. Needs root. Where there are none it says so and skips (status 77).
-Closes with `N passed, N failed`.
+kept beside the project.
 
 An archive holds the folder that a cluster of the lab had below /tmp, and was made while everything ran and n3 was on
 standby. Only where agents are is put right: what was stored stays as it was.
@@ -10,15 +8,18 @@ import datetime
 import os
 import pathlib
 import re
+import subprocess
 import sys
 import tarfile
-import traceback
 
-SOURCE = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(SOURCE / "tools"))
-from lab import cases, cluster  # noqa: E402
+import pytest
+
+from lab import cluster
+from project import BIN, SOURCE
 
 KEPT = SOURCE.parent / "shared/released"
+pytestmark = pytest.mark.skipif(not KEPT.is_dir() or os.geteuid() != 0, reason="needs root and ../shared/released")
+
 CLONES = ("cache",)
 STANDBY_LASTS = datetime.timedelta(hours=100)
 
@@ -39,12 +40,14 @@ def standby_stands(c):
     return datetime.datetime.now(datetime.timezone.utc) < stored + STANDBY_LASTS
 
 
-def opens(archive, programs):
+@pytest.mark.parametrize("name", ["822ad3b.tar.gz"])
+def test_opens(name):
+    archive = KEPT / name
     with tarfile.open(archive) as stored:
         folder = pathlib.Path("/tmp") / stored.getnames()[0].split("/")[0]
     assert not folder.exists(), f"{folder} is in the way"
     folder.mkdir()
-    with cluster.Cluster(programs, folder=folder, switched=True) as c:
+    with cluster.Cluster(BIN, folder=folder, switched=True) as c:
         unpack(archive, c)
         c.boot()
         c.settled()
@@ -64,21 +67,7 @@ def opens(archive, programs):
         assert not c.run_log.faults(CLONES), c.run_log.faults(CLONES)
 
 
-def main():
-    stored = sorted(KEPT.glob("*.tar.gz"))
-    if not stored:
-        return cases.skip_all(f"{KEPT} has no data of released versions")
-    if os.geteuid() != 0:
-        return cases.skip_all("needs root")
-    failed = 0
-    for archive in stored:
-        try:
-            opens(archive, sys.argv[1])
-        except Exception:  # whatever it was, the others are still to be opened
-            failed += 1
-            print(f"{archive.name}:\n{traceback.format_exc()}")
-    print(f"{len(stored) - failed} passed, {failed} failed")
-    return 1 if failed else 0
-
-
-sys.exit(main())
+def test_level_8_data_and_interfaces():
+    done = subprocess.run([sys.executable, KEPT / "release.py", "check", KEPT / "084a5d7"], cwd=SOURCE,
+                          capture_output=True, text=True)
+    assert done.returncode == 0 and "compatible" in done.stdout.split(), done.stdout + done.stderr

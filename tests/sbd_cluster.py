@@ -1,19 +1,14 @@
-#!/usr/bin/env python3
 """A whole cluster that is fenced by messages on shared disks, with Debian's own sbd daemon on each machine of the lab.
-
-Usage: sbd_cluster.py BIN [CASE...]. Needs root, loop devices and the package sbd; elsewhere it says why it skips
-(status 77). Closes with `N passed, N failed`.
 """
 import pathlib
-import sys
-import tempfile
 import time
 from collections.abc import Callable
 
-SOURCE = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(SOURCE / "tools"))
-from lab import cases, network, sbd  # noqa: E402
-from lab.cluster import Cluster, toml  # noqa: E402
+import pytest
+
+from lab import sbd
+from lab.cluster import Cluster, toml
+from project import SOURCE
 
 TOLERATE = 2  # seconds
 EXAMPLE = SOURCE / "conf/examples/sbd.toml"
@@ -75,9 +70,11 @@ def returns(c: Cluster, lost: str) -> None:
     wait_until_well(c)
 
 
-def test_two_nodes(c: Cluster) -> None:
+@pytest.mark.parametrize("sbd_disks", [1], indirect=True)
+def test_two_nodes(sbd_disks, make_lab) -> None:
     """A cut link costs the one where less runs, and nobody else. Who returns is as good as before: it is the one that
     is left when the other loses its power."""
+    c = make_lab(names=("n1", "n2"), disks=sbd_disks.paths)
     start(c, on="n1")
     c["n1"].order("move", "site", "n2")
     c.wait("site has moved", lambda: where(c, "n1", "site") == ["n2"])
@@ -88,37 +85,12 @@ def test_two_nodes(c: Cluster) -> None:
     returns(c, "n1")
 
 
-def test_three_nodes_and_a_broken_disk(c: Cluster) -> None:
+@pytest.mark.parametrize("sbd_disks", [3], indirect=True)
+def test_three_nodes_and_a_broken_disk(sbd_disks, make_lab) -> None:
     """Of three disks one may fail, and is named."""
-    disks.fail(2)
+    c = make_lab(disks=sbd_disks.paths)
+    sbd_disks.fail(2)
     start(c, on="n3")
     elsewhere(c, "n3", "db", c["n3"].cable.cut)
-    told = f"does without {disks.paths[2]}"
+    told = f"does without {c.disks[2]}"
     c.wait("status names it", lambda: told in str(c["n1"].says()["pending"]))
-
-
-COUNTS = {"test_two_nodes": (2, 1), "test_three_nodes_and_a_broken_disk": (3, 3)}  # machines, disks
-disks: sbd.Disks
-
-
-def one(case: Callable[[Cluster], None]) -> None:
-    global disks
-    machines, count = COUNTS[case.__name__]
-    with tempfile.TemporaryDirectory() as folder:
-        disks = sbd.Disks(pathlib.Path(folder), count)
-        try:
-            with Cluster(sys.argv[1], switched=True, names=("n1", "n2", "n3")[:machines], disks=disks.paths) as c:
-                case(c)
-                assert c.run_log.faults() == [], c.run_log.faults()
-        finally:
-            disks.end()
-
-
-def main() -> int:
-    if why := sbd.missing() or network.check_possible():
-        return cases.skip_all(why)
-    return cases.run(globals(), sys.argv[2:], one)
-
-
-if __name__ == "__main__":
-    sys.exit(main())

@@ -1,16 +1,12 @@
-#!/usr/bin/env python3
 """Secrets in parameters, with three real daemons on loopback: agents get them, and nothing that can be read has them.
-
-Usage: secrets.py TROUPE TROUPED. Closes with `N passed, N failed`.
 """
 import io
 import subprocess
-import sys
 import tarfile
 
-from real_nodes import AGENTS, DEADLINE, run_cases  # which knows where lab is
+from project import TROUPE
+from real_nodes import AGENTS, DEADLINE
 
-TROUPE, TROUPED = sys.argv[1:3]
 VALUE, NEW, PLAIN = "planted-hunter2", "planted-correct-horse", "planted-in-the-file"
 # Both write down what they got, and are as talkative as agents are when something is wrong.
 SERVICE = """#!/bin/sh
@@ -44,10 +40,6 @@ CONFIG = ('[resource.db]\nagent = "ocf:test:talkative"\nparams = {{ password = {
           'monitor = {{ interval = "1s" }}\n'
           '[fence.power]\nagent = "fence_talkative"\ntargets = ["n1", "n2", "n3"]\n'
           'params = {{ folder = "{0}", passwd = {{ secret = "ipmi" }} }}\n')
-
-
-def equal(got, wanted):
-    assert got == wanted, f"got {got!r}, wanted {wanted!r}"
 
 
 def seal(node, name, value, readers=3):
@@ -101,11 +93,11 @@ def test_agents_get_them_and_nobody_else(c):
     n1 = c["n1"]
     c.wait("status says who cannot read it", lambda: "secret db cannot be read by n1, n2, n3: `troupe secret set db`" in
            n1.troupe("status").out)
-    equal(got(kept / "service-got", "start "), False)  # nothing begins without its password
+    assert got(kept / "service-got", "start ") is False  # nothing begins without its password
     c.wait("its start has failed", lambda: n1.status()["cluster"]["failures"])
     assert "`troupe cleanup db`" in seal(n1, "db", VALUE)
     assert "cleanup" not in seal(c["n2"], "ipmi", NEW)
-    equal(n1.troupe("cleanup").status, 0)
+    assert n1.troupe("cleanup").status == 0
     c.wait("the service has started with it", lambda: got(kept / "service-got", f"start {VALUE}"))
     c.wait("the device was asked with it", lambda: got(kept / "power-got", f"passwd={NEW}"))
     assert "cannot be read" not in n1.troupe("status").out
@@ -142,7 +134,7 @@ def test_a_value_that_was_replaced_stays_masked(c):
     path = c.config(fencing='"off"')
     path.write_text(path.read_text() + '[resource.db]\nagent = "ocf:test:resentful"\nmonitor = { interval = "1s" }\n'
                     f'params = {{ password = {{ secret = "db" }}, token = "{PLAIN}" }}\n')
-    equal(n1.troupe("apply", path, "--no-agents").status, 0)
+    assert n1.troupe("apply", path, "--no-agents").status == 0
     c.wait("it has started", kept.exists)
     seal(n1, "db", NEW)
     c.wait("the failure is told", lambda: "started with" in n1.troupe("history", "--last", 1000).out)
@@ -156,11 +148,11 @@ def test_a_witness_gets_none(c):
         n.start()
     path = c.config()
     path.write_text(path.read_text() + "witness = true\n")  # n3
-    equal(c["n1"].troupe("init", path).status, 0)
+    assert c["n1"].troupe("init", path).status == 0
     c.settled()
     seal(c["n1"], "db", VALUE, readers=2)
     told = c["n1"].troupe("attributes").out
-    equal([line.split()[0] for line in told.splitlines() if "(sealed)" in line], ["n1", "n2"])
+    assert [line.split()[0] for line in told.splitlines() if "(sealed)" in line] == ["n1", "n2"]
 
 
 def test_what_cannot_be_one(c):
@@ -170,6 +162,3 @@ def test_what_cannot_be_one(c):
         done = subprocess.run([TROUPE, "secret", "set", name, "--socket", c["n1"].control], input=value, text=True,
                               capture_output=True, timeout=DEADLINE)
         assert done.returncode == 1 and why in done.stderr, done
-
-
-sys.exit(run_cases(globals(), sys.argv[3:], TROUPE, TROUPED))

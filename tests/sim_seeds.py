@@ -1,23 +1,23 @@
-#!/usr/bin/env python3
 """Fixed seeds of the simulator: a sweep that must be clean, and each planted bug at a seed that finds it.
 
-A seed that ever failed stays here for good. Each seed is run once without a plant: what lies inside of a sweep is judged
-by what the sweep says of it. Usage: sim_seeds.py PATH-OF-TROUPE-SIM; closes with `N passed, N failed`.
+A seed that ever failed stays here for good.
 """
-import concurrent.futures
-import contextlib
-import os
 import re
 import subprocess
-import sys
+import warnings
+
+import pytest
+
+from project import SIM
 
 # Few, and always the same: fresh ones are for `tools/sweep`.
+SHORT = [(str(seed), shape) for seed in (1, 2, 3) for shape in ("2", "3", "3+witness", "4+always-even", "5")]
+# A sweep also fails if a kind of fault never had an effect, so each needs many seeds in one process.
 SWEEPS = [(61, 130, "5"), (1001, 1032, "3")]  # (first, last, nodes)
 # What no seed draws by itself: (seed, nodes, draw).
 ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
              for nodes, draw in (("5", "guests"), ("3", "capacity"), ("3", "convoys"), ("3", "shutdown-lock"),
                                  ("3", "only-watchdogs"))]
-STRETCH = 70  # seeds of one process: so many that a fault which is seldom drawn is (a sweep fails for one without effect)
 # Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.
 ONCE_FAILED = [
     ("1032", "3", "a backlog was sent again as a whole until nothing else got through"),
@@ -184,114 +184,77 @@ PLANTED = {
 DRAW_OF = {"storage-for-death": "storage", "forget-shut-out": "storage", "let-in-unasked": "storage",
            "watchdog-for-death": "only-watchdogs"}
 
-results = []
+SHORT_PLANTS = ("skip-fence-wait", "silence-is-proof", "needless-fence", "ignore-orders", "watchdog-for-death")
 
 
 def run(*arguments):
-    done = subprocess.run([sys.argv[1], *arguments], capture_output=True, text=True, timeout=3600, check=False)
+    done = subprocess.run([SIM, *arguments], capture_output=True, text=True, check=False)
     return done.returncode, done.stdout + done.stderr
 
 
-def check(what, good, seen):
-    results.append(bool(good))
-    if not good:
-        print(f"FAILED: {what}\n{seen}")
+def assert_clean(seed, shape, *more):
+    nodes, *draws = shape.split("+")
+    code, out = run("run", "--seed", seed, "--nodes", nodes, *(f"--also={draw}" for draw in draws), *more)
+    assert code == 0, out
 
 
-def stretches():
-    for first, last, nodes in SWEEPS:
-        for seed in range(first, last + 1, STRETCH):
-            yield seed, min(seed + STRETCH - 1, last), nodes
+@pytest.fixture(scope="module")
+def catalogue():
+    """{plant: (invariant, nodes, theme)}"""
+    rows = [re.match(r"(\S+) +(I\d+) +(\d+) nodes, (\S+) ", line) for line in run("--list-plants")[1].splitlines()]
+    return {row[1]: row.groups()[1:] for row in rows}
 
 
-def sweep(first, last, nodes):
-    return run("sweep", "--seeds", f"{first}..{last}", "--nodes", nodes)
+@pytest.mark.parametrize("seed, shape", SHORT)
+def test_seed(seed, shape):
+    assert_clean(seed, shape)
 
 
-def without_plant(seed, nodes, theme="-", more=()):
-    return run("run", "--seed", seed, "--nodes", nodes, *more, *(() if theme == "-" else ("--theme", theme)))
+@pytest.mark.slow
+@pytest.mark.timeout(3600)
+@pytest.mark.parametrize("first, last, nodes", SWEEPS)
+def test_sweep(first, last, nodes):
+    code, out = run("sweep", "--seeds", f"{first}..{last}", "--nodes", nodes)
+    assert code == 0, out
 
 
-class Plant:
-    """A line of the catalogue: its seed, what its invariant's judge says there, and the same seed without it."""
-
-    def __init__(self, line):
-        self.name, self.invariant, self.nodes, self.theme = re.match(r"(\S+) +(I\d+) +(\d+) nodes, (\S+) ", line).groups()
-        self.seed = PLANTED.get(self.name, "1")
-
-    def find(self):
-        code, out = run("run", "--seed", self.seed, "--plant", self.name)
-        if not self.seen(code, out):
-            code, out = run("sweep", "--seeds", "1..200", "--plant", self.name)
-            if found := re.findall(r"^seed (\d+) FAILED", out, re.MULTILINE):
-                self.seed = found[-1]  # those before were found by others
-                print(f"{self.name} is not found at its seed any more; it is at {self.seed}: write that into PLANTED")
-        more = ("--also", DRAW_OF[self.name]) if self.name in DRAW_OF else ()
-        swept = self.theme == "-" and not more and (self.seed, self.nodes) in SWEPT
-        return self.seen(code, out), out, None if swept else without_plant(self.seed, self.nodes, self.theme, more)
-
-    def seen(self, code, out):
-        return code == 1 and f"VIOLATED {self.invariant}:" in out
+@pytest.mark.parametrize("seed, nodes, draw", [
+    pytest.param(*row, marks=() if row[0] == "2" else pytest.mark.slow) for row in ASKED_FOR])
+def test_draw(seed, nodes, draw):
+    assert_clean(seed, f"{nodes}+{draw}")
 
 
-def finds_a_start_alone():
+@pytest.mark.slow
+@pytest.mark.parametrize("seed, shape, bug", ONCE_FAILED, ids=[f"{seed}-{shape}" for seed, shape, _ in ONCE_FAILED])
+def test_regression(seed, shape, bug):
+    print(f"This seed once found: {bug}")
+    assert_clean(seed, shape)
+
+
+def test_every_plant_has_a_seed(catalogue):
+    assert set(catalogue) == set(PLANTED)
+
+
+@pytest.mark.timeout(3600)
+@pytest.mark.parametrize("name", [
+    pytest.param(name, marks=() if name in SHORT_PLANTS else pytest.mark.slow) for name in PLANTED])
+def test_plant(name, catalogue):
+    """The plant violates its invariant within 200 seeds, and the same seed is clean without it."""
+    invariant, nodes, theme = catalogue[name]
+    seed = PLANTED[name]
+    code, out = run("run", "--seed", seed, "--plant", name)
+    if f"VIOLATED {invariant}:" not in out:
+        code, out = run("sweep", "--seeds", "1..200", "--plant", name)
+        if found := re.findall(r"^seed (\d+) FAILED", out, re.MULTILINE):
+            seed = found[-1]  # the earlier ones violated other invariants
+            warnings.warn(f"{name} has moved to seed {seed}: update PLANTED")
+    assert code == 1 and f"VIOLATED {invariant}:" in out, out
+    shape = f"{nodes}+{DRAW_OF[name]}" if name in DRAW_OF else nodes
+    assert_clean(seed, shape, *(() if theme == "-" else ("--theme", theme)))
+
+
+@pytest.mark.slow
+def test_a_booted_node_that_starts_alone_is_found():
     """The judge of who was the last shares its plant with others, which object first at most seeds."""
-    return any("and was not the last" in run("run", "--seed", str(seed), "--plant", "stand-after-boot")[1]
+    assert any("and was not the last" in run("run", "--seed", str(seed), "--plant", "stand-after-boot")[1]
                for seed in range(18, 118))
-
-
-def answers(first, nodes, out):
-    """What a sweep says of each seed that it came to: it names those that fail, and stops after some of them."""
-    failed = set(re.findall(r"^seed (\d+) FAILED", out, re.MULTILINE))
-    came_to = re.search(r"^(\d+) seeds, \d+ failed", out, re.MULTILINE)
-    seeds = map(str, range(first, first + int(came_to[1]))) if came_to else ()
-    return {(seed, nodes): (seed not in failed, "see its sweep, above") for seed in seeds}
-
-
-SWEPT = {(str(seed), nodes) for first, last, nodes in SWEEPS for seed in range(first, last + 1)}
-SINGLE = {(seed, nodes) for seed, nodes, _ in ONCE_FAILED}
-
-code, out = run("--list-plants")
-catalogue = [Plant(line) for line in out.splitlines()]
-check("every plant has its seed here", {p.name for p in catalogue} == set(PLANTED), out)
-
-# It keeps all processors busy, and real daemons are tested beside it. Where Linux shares time between sessions first, ours
-# has to stand back as well (sched(7), autogroup).
-os.nice(19)
-with contextlib.suppress(OSError):
-    os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))
-    if os.getsid(0) == os.getpid():
-        with open("/proc/self/autogroup", "w", encoding="ascii") as session:
-            session.write("19")
-# The long ones first, so that all processors have something to do until the end.
-with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-    sweeps = [(what, pool.submit(sweep, *what)) for what in stretches()]
-    planted = [pool.submit(plant.find) for plant in catalogue]
-    alone = pool.submit(finds_a_start_alone)
-    asked = {what: pool.submit(without_plant, *what[:2], more=("--also", what[2])) for what in ASKED_FOR}
-    singles = {(seed, shape): pool.submit(without_plant, seed, nodes, more=("--also", draw) if draw else ())
-               for seed, shape in sorted(SINGLE - SWEPT) for nodes, _, draw in [shape.partition("+")]}
-
-clean = {}  # (seed, nodes): whether it is, and what was seen
-for (first, last, nodes), done in sweeps:
-    code, out = done.result()
-    check(f"seeds {first}..{last} with {nodes} nodes are clean", code == 0, out)
-    clean |= answers(first, nodes, out)
-for what, done in singles.items():
-    code, out = done.result()
-    clean[what] = code == 0, out
-for (seed, nodes, draw), done in asked.items():
-    code, out = done.result()
-    check(f"seed {seed} with {nodes} nodes and {draw} is clean", code == 0, out)
-unknown = False, "its sweep did not come to it"
-for seed, nodes, bug in ONCE_FAILED:
-    check(f"seed {seed}, which found: {bug}", *clean.get((seed, nodes), unknown))
-for plant, done in zip(catalogue, planted):
-    found, out, without = done.result()
-    check(f"{plant.name} is found within 200 seeds ({plant.seed}), by {plant.invariant}", found, out)
-    good = (without[0] == 0, without[1]) if without else clean.get((plant.seed, plant.nodes), unknown)
-    check(f"seed {plant.seed} without {plant.name} is clean", *good)
-check("who has just booted is found to start alone within 100 seeds", alone.result(), "")
-
-print(f"{sum(results)} passed, {len(results) - sum(results)} failed")
-sys.exit(0 if all(results) else 1)

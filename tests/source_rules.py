@@ -1,11 +1,10 @@
-#!/usr/bin/env python3
-"""Rules of the source that no compiler checks. Each is a pattern, where it holds, and why.
-
-Usage: source_rules.py ROOT. Prints every offence as file:line, closes with `N passed, N failed`.
-"""
+"""Rules of the source that no compiler checks. Each is a pattern, where it holds, and why."""
 import pathlib
 import re
-import sys
+
+import pytest
+
+from project import SOURCE
 
 ROOMS = ("messages", "conf", "transport", "agents", "actors", "tools")
 # (name, pattern, path prefixes where it must not occur, path prefixes that are exempt, reason)
@@ -59,12 +58,6 @@ def above(path, included):
     return LAYERS.index(included.split("/")[1]) > LAYERS.index(path.parts[1])
 
 
-def check(name, offences):
-    for line in offences:
-        print(f"{name}: {line}")
-    return not offences
-
-
 # Of the timers that `troupe timers` prints: those that nobody under actors/ reads.
 def idle_timers(texts):
     header = "\n".join(texts[pathlib.Path("conf/timers.hpp")])
@@ -76,19 +69,23 @@ def idle_timers(texts):
             if n not in kept and not re.search(rf"(\.|->){n}\b", actors)]
 
 
-def main(root):
-    root = pathlib.Path(root)
-    texts = {p: (root / p).read_text(encoding="utf-8").splitlines() for p in sources(root)}
-    results = []
-    for name, pattern, where, exempt, reason in RULES:
-        found = []
-        for path, lines in texts.items():
-            p = path.as_posix()
-            if not p.startswith(tuple(w + "/" for w in where)) or (exempt and p.startswith(exempt)):
-                continue
-            found += [f"{p}:{n}: {reason}" for n, line in enumerate(lines, 1)
-                      if re.search(pattern, line.split("//")[0])]
-        results.append(check(name, found))
+@pytest.fixture(scope="module")
+def texts():
+    return {p: (SOURCE / p).read_text(encoding="utf-8").splitlines() for p in sources(SOURCE)}
+
+
+@pytest.mark.parametrize("pattern, where, exempt, reason", [pytest.param(*rule, id=name) for name, *rule in RULES])
+def test_pattern(texts, pattern, where, exempt, reason):
+    found = []
+    for path, lines in texts.items():
+        p = path.as_posix()
+        if not p.startswith(tuple(w + "/" for w in where)) or (exempt and p.startswith(exempt)):
+            continue
+        found += [f"{p}:{n}" for n, line in enumerate(lines, 1) if re.search(pattern, line.split("//")[0])]
+    assert not found, f"{reason}: {found}"
+
+
+def test_dependencies_point_one_way(texts):
     wrong = []
     for path, lines in texts.items():
         room = path.parts[0]
@@ -100,13 +97,12 @@ def main(root):
                 wrong.append(f"{path}:{n}: {m.group(1)} lies above it")
             if m and m.group(1).startswith(PACEMAKER) and not path.as_posix().startswith(USES_PACEMAKER):
                 wrong.append(f"{path}:{n}: only `troupe simulate` and `import-cib` know {m.group(1)}")
-    results.append(check("arrows point one way", wrong))
-    untested = [f"{p}: header without #pragma once" for p, t in texts.items()
-                if p.suffix == ".hpp" and "#pragma once" not in t]
-    results.append(check("headers guard themselves", untested))
-    results.append(check("every timer has somebody who waits by it", idle_timers(texts)))
-    print(f"{sum(results)} passed, {len(results) - sum(results)} failed")
-    return 0 if all(results) else 1
+    assert not wrong, "\n".join(wrong)
 
 
-sys.exit(main(sys.argv[1]))
+def test_headers_have_pragma_once(texts):
+    assert [p for p, t in texts.items() if p.suffix == ".hpp" and "#pragma once" not in t] == []
+
+
+def test_every_timer_is_used(texts):
+    assert idle_timers(texts) == []

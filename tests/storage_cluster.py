@@ -1,19 +1,15 @@
-#!/usr/bin/env python3
 """A node that is shut out of a disk writes no more, whatever lives on there: conf/examples/scsi.toml with Debian's
 fence_scsi and fence_mpath on machines of the lab. The disk is a stand-in; tools/test-storage has a real one.
-
-Usage: storage_cluster.py BIN [CASE...]. Needs root; elsewhere it says why it skips (status 77). Closes with
-`N passed, N failed`.
 """
 import pathlib
 import re
-import sys
 
-SOURCE = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(SOURCE / "tools"))
-from lab import cases, network, reservations  # noqa: E402
-from lab.cluster import Cluster, toml  # noqa: E402
-from lab.reservations import STAND_IN, Disk  # noqa: E402
+import pytest
+
+from lab import reservations
+from lab.cluster import Cluster, toml
+from lab.reservations import STAND_IN, Disk
+from project import SOURCE
 
 EXAMPLE = (SOURCE / "conf/examples/scsi.toml").read_text()
 SCSI = f'sg_persist_path = {toml(STAND_IN)}, sg_turs_path = "/bin/true"'
@@ -54,6 +50,18 @@ def cut_off(c: Cluster, disk: Disk) -> None:
     c["n1"].cable.cut()
     c.wait("n2 writes, and n1 tries in vain", lambda: "n2" in disk.writers() and ("n1", "refused") in disk.story())
     assert disk.writers() == ["n1", "n2"] and disk.registered() == ["n2"], disk.story()
+
+
+@pytest.fixture
+def c(make_lab):
+    if reason := reservations.missing():
+        pytest.skip(reason)
+    return make_lab(names=("n1", "n2", "w"))
+
+
+@pytest.fixture
+def disk(c):
+    return Disk(c)
 
 
 def test_is_shut_out_until_it_boots(c: Cluster, disk: Disk) -> None:
@@ -108,19 +116,3 @@ def test_what_cannot_be_stopped_loses_its_disk(c: Cluster, disk: Disk) -> None:
     c["n2"].order("standby", "n1")
     c.wait("n2 writes, and n1 tries in vain", lambda: "n2" in disk.writers() and ("n1", "refused") in disk.story())
     assert disk.writers() == ["n1", "n2"], disk.story()
-
-
-def one(case: object) -> None:
-    with Cluster(sys.argv[1], switched=True, names=("n1", "n2", "w"),
-                 resource_agents=[SOURCE / "tests/resource.d"]) as c:
-        case(c, Disk(c))  # type: ignore[operator]
-
-
-def main() -> int:
-    if why := network.check_possible() or reservations.missing():
-        return cases.skip_all(why)
-    return cases.run(globals(), sys.argv[2:], one)
-
-
-if __name__ == "__main__":
-    sys.exit(main())

@@ -1,22 +1,17 @@
-#!/usr/bin/env python3
-"""Resources that are units of systemd, under a real systemd: the daemon is a unit of it, as on a real machine.
-
-Usage: systemd_units.py BIN [CASE...]. Needs root and systemd's package; elsewhere it says why it skips (status 77).
-Closes with `N passed, N failed`.
-"""
+"""Resources that are units of systemd, under a real systemd: the daemon is a unit of it, as on a real machine."""
 import json
 import os
 import pathlib
 import re
 import subprocess
-import sys
 import tempfile
 
-SOURCE = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(SOURCE / "tools"))
-from lab import cases, systemd_machine  # noqa: E402
-from lab.cluster import Answer  # noqa: E402
-from lab.network import free_ports  # noqa: E402
+import pytest
+
+from lab import systemd_machine
+from lab.cluster import Answer
+from lab.network import free_ports
+from project import BIN, SOURCE
 
 CONTROL = "/run/troupe/control.sock"
 DROP_IN = "/run/systemd/system/web.service.d/zz-troupe.conf"
@@ -51,10 +46,6 @@ sys.exit(1)
 AGENTS = {"login": "ocf:troupe-test:login"}  # of resources that are no unit
 
 
-def equal(got, wanted):
-    assert got == wanted, f"got {got!r}, wanted {wanted!r}"
-
-
 class Node(systemd_machine.SystemdMachine):
     """A cluster of one node on such a machine."""
 
@@ -83,7 +74,7 @@ class Node(systemd_machine.SystemdMachine):
 
     def install_viewers(self):
         """Their units see neither /tmp nor /home, where a build may lie."""
-        equal(self.run("install", *(self.bin / name for name in VIEWERS), "/run").returncode, 0)
+        assert self.run("install", *(self.bin / name for name in VIEWERS), "/run").returncode == 0
 
     def config(self, **resources):
         """`resources`: name = more lines of it; without an agent the unit of that name."""
@@ -133,10 +124,22 @@ class Node(systemd_machine.SystemdMachine):
                           *(log.read_text(errors="replace")[-6000:] for log in sorted(self.folder.glob("*.log")))])
 
 
+@pytest.fixture
+def n():
+    if reason := systemd_machine.check_possible():
+        pytest.skip(reason)
+    node = Node(BIN)
+    yield node
+    try:
+        print(node.story())  # shown if the test has failed
+    finally:
+        node.end()
+
+
 def test_runs_and_is_recovered(n):
     n.form(web="")
     n.await_phase("web", "running")
-    equal((n.show("web", "ActiveState"), n.show("web", "Restart")), ("active", "no"))
+    assert (n.show("web", "ActiveState"), n.show("web", "Restart")) == ("active", "no")
     assert "trouped.service" in n.show("web", "Before").split(), n.show("web", "Before")
     first = n.show("web", "MainPID")
     n.run("kill", "-9", first)
@@ -155,12 +158,12 @@ def test_stopped_and_started(n):
         n.order("stop", name)
     n.await_phase("slow", "none")
     n.await_phase("web", "none")
-    equal([n.show(name, "ActiveState") for name in ("web", "slow")], ["inactive", "inactive"])
+    assert [n.show(name, "ActiveState") for name in ("web", "slow")] == ["inactive", "inactive"]
     assert not n.path(DROP_IN).exists()
-    equal(n.show("web", "Restart"), "always")
+    assert n.show("web", "Restart") == "always"
     n.order("start", "web")
     n.await_phase("web", "running")
-    equal(n.show("web", "ActiveState"), "active")
+    assert n.show("web", "ActiveState") == "active"
 
 
 def test_what_a_unit_stands_for(n):
@@ -169,15 +172,15 @@ def test_what_a_unit_stands_for(n):
     n.await_phase("shell", "running")
     n.systemctl("start", "user")
     parts = ("shell", "shell@main", "user")
-    equal([n.show(u, "ActiveState") for u in parts], ["active"] * 3)
+    assert [n.show(u, "ActiveState") for u in parts] == ["active"] * 3
     n.order("stop", "shell")
     n.await_phase("shell", "none")
-    equal([n.show(u, "ActiveState") for u in parts], ["inactive"] * 3)
+    assert [n.show(u, "ActiveState") for u in parts] == ["inactive"] * 3
     n.order("start", "shell")
     n.await_phase("shell", "running")
     n.systemctl("start", "user")
     n.systemctl("stop", "trouped")
-    equal([n.show(u, "ActiveState") for u in parts], ["inactive"] * 3)
+    assert [n.show(u, "ActiveState") for u in parts] == ["inactive"] * 3
     assert "ended in order" in (n.folder / "trouped.log").read_text(errors="replace")
 
 
@@ -191,7 +194,7 @@ def test_daemon_killed(n):
     n.wait("it answers", lambda: n.troupe("actors").status == 0)
     n.wait("it has joined", lambda: n.troupe("status", "--json").json["session"])
     n.await_phase("web", "running")
-    equal(n.show("web", "MainPID"), unit)
+    assert n.show("web", "MainPID") == unit
 
 
 def test_what_cannot_start_says_why(n):
@@ -220,7 +223,7 @@ def test_daemon_stopped(n):
     n.await_phase("web", "running")
     n.await_phase("slow", "running")
     n.systemctl("stop", "trouped")
-    equal([n.show(u, "ActiveState") for u in ("web", "slow", "trouped")], ["inactive"] * 3)
+    assert [n.show(u, "ActiveState") for u in ("web", "slow", "trouped")] == ["inactive"] * 3
     log = (n.folder / "trouped.log").read_text(errors="replace")
     assert "ended in order" in log, log
 
@@ -231,10 +234,10 @@ def test_shutdown_of_the_machine(n):
     n.await_phase("web", "running")
     n.await_phase("slow", "running")
     n.systemctl("start", "--job-mode=replace-irreversibly", "shutdown.target")
-    equal([n.show(u, "ActiveState") for u in ("web", "slow", "trouped")], ["inactive"] * 3)
+    assert [n.show(u, "ActiveState") for u in ("web", "slow", "trouped")] == ["inactive"] * 3
     log = (n.folder / "trouped.log").read_text(errors="replace")
     assert "ended in order" in log, log
-    equal(n.path("/run/daemon-at-stop").read_text(), "deactivating\n")
+    assert n.path("/run/daemon-at-stop").read_text() == "deactivating\n"
 
 
 def of_process(n, pid):
@@ -264,8 +267,8 @@ def test_service_of_another_user(n):
     where = n.path(f"/proc/{service}/cgroup").read_text()
     assert "/login.slice/" in where, where
     last = -1000 if may_lower_score(n) else 0
-    equal(of_process(n, n.show("trouped", "MainPID")), (True, last, 2))
-    equal(of_process(n, service), (False, 0, 0))
+    assert of_process(n, n.show("trouped", "MainPID")) == (True, last, 2)
+    assert of_process(n, service) == (False, 0, 0)
     assert open_files(n, n.show("trouped", "MainPID")) > 4096
     n.order("stop", "login")
     n.await_phase("login", "none")
@@ -286,9 +289,9 @@ def test_early_start(n):
     n.run("ip", "address", "add", f"{LATE}/32", "dev", "lo")
     n.wait("the address is seen", lambda: f"has {LATE}:{n.port} now" in n.logged())
     call = n.run("python3", "-c", f"import socket; socket.create_connection(('{LATE}', {n.port}), 10)")
-    equal((call.stderr, n.show("trouped", "MainPID")), ("", daemon))
+    assert (call.stderr, n.show("trouped", "MainPID")) == ("", daemon)
     status = n.troupe("status")
-    equal(status.status, 1)
+    assert status.status == 1
     assert "the cluster's commands are missing: no crm_attribute in /run/none" in status.out, status
 
 
@@ -297,7 +300,7 @@ def test_who_only_looks(n):
     groups = n.folder / "group"
     others = [line for line in pathlib.Path("/etc/group").read_text().splitlines() if not line.startswith("troupe:")]
     groups.write_text("\n".join([*others, "troupe:x:47110:\n"]))
-    equal(n.run("mount", "--bind", groups, "/etc/group").returncode, 0)  # of this machine alone
+    assert n.run("mount", "--bind", groups, "/etc/group").returncode == 0  # of this machine alone
     n.install_viewers()
     n.form()
     for name, (where, told) in VIEWERS.items():
@@ -312,12 +315,12 @@ def test_unit_file(n):
     n.install_viewers()
     for name in ("trouped", *VIEWERS):
         said = n.run("systemd-analyze", "verify", f"{systemd_machine.UNITS}/{name}.service")
-        equal((said.returncode, said.stdout, said.stderr), (0, "", ""))
+        assert (said.returncode, said.stdout, said.stderr) == (0, "", "")
 
 
 def test_check(n):
     answer = Answer(n.run(n.bin / "troupe", "check", n.config(eager="", wep="")))
-    equal(answer.status, 0)
+    assert answer.status == 0
     for part in ("systemd:wep: wep.service is not known to systemd on this machine", "did you mean 'web'?",
                  "systemd gives eager.service 5m to stop before it kills it; the node would be fenced after 100s"):
         assert part in answer.out, answer
@@ -343,23 +346,3 @@ def test_started_at_boot(n):
     assert any(said in line for line in told["notices"]) and not any(said in line for line in told["pending"]), told
     n.systemctl("disable", "--runtime", "eager")
     n.wait("it is told no more", lambda: said not in n.troupe("status").out)
-
-
-def one(case):
-    node = Node(sys.argv[1])
-    try:
-        case(node)
-    except Exception:
-        print(node.story())
-        raise
-    finally:
-        node.end()
-
-
-def main():
-    if why := systemd_machine.check_possible():
-        return cases.skip_all(why)
-    return cases.run(globals(), sys.argv[2:], one)
-
-
-sys.exit(main())

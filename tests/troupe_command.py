@@ -1,18 +1,14 @@
-#!/usr/bin/env python3
-"""The `troupe` command as a user runs it: exit statuses, what is on which stream, files left behind.
-
-Usage: troupe_command.py TROUPE EXAMPLES. Closes with `N passed, N failed`.
-"""
+"""The `troupe` command as a user runs it: exit statuses, what is on which stream, files left behind."""
 import json
 import os
 import pathlib
 import re
 import stat
 import subprocess
-import sys
-import tempfile
 
-TROUPE, EXAMPLES = sys.argv[1], pathlib.Path(sys.argv[2])
+from project import SOURCE, TROUPE
+
+EXAMPLES = SOURCE / "conf/examples"
 KEY = re.compile(r"troupe-ed25519:[A-Za-z0-9+/]{43}=\n")
 
 
@@ -21,22 +17,18 @@ def run(*args, text=None):
     return done.returncode, done.stdout, done.stderr
 
 
-def equal(got, wanted):
-    assert got == wanted, f"got {got!r}, wanted {wanted!r}"
-
-
 def test_usage(folder):
     for args in ([], ["chekc"], ["check"], ["check", "a", "b"], ["check", "--jsn", "a"], ["keygen"],
                  ["check", "--as", "both", "a"], ["fence", "n1", "--confirmed-off"], ["fence", "n1", "--reason", "x"],
                  ["fence", "n1", "--confirmed-off", "--reason", ""], ["move", "db", "n1", "--expires", "soon"],
                  ["unmove", "db", "--expires", "1h"], ["simulate"], ["simulate", "--cib", "a", "--status", "b"]):
         status, out, err = run(*args)
-        equal((status, out), (2, ""))
+        assert (status, out) == (2, "")
         assert err, args
-    equal(run("chekc")[2], "troupe: no command 'chekc'; did you mean 'check'?\n")
+    assert run("chekc")[2] == "troupe: no command 'chekc'; did you mean 'check'?\n"
     for args, why in (["stats"], "no command 'stats'; did you mean 'status'?"), (["standby"], "NODE is required"):
         status, out, err = run(*args, "--json")
-        equal((status, json.loads(out)), (2, {"error": why}))
+        assert (status, json.loads(out)) == (2, {"error": why})
         assert why in err, err
 
 
@@ -50,16 +42,16 @@ def test_what_is_no_cib_or_no_time(folder):
     for time in ("", "tomorrow", "9999999999", "2026-13-01"):
         for command in (["simulate", "--cib", cib], ["import-cib", cib]):
             status, out, err = run(*command, "--now", time)
-            equal((status, out), (2, ""))
+            assert (status, out) == (2, "")
             assert f'--now: "{time}" is no date; write for example 2026-11-24T12:00:00Z\n' in err, err
-    equal(run("simulate", "--cib", folder), (1, "", f"troupe simulate: {folder} is a directory, no CIB\n"))
-    equal(run("import-cib", folder), (1, "", f"troupe import-cib: {folder} is a directory, no CIB\n"))
+    assert run("simulate", "--cib", folder) == (1, "", f"troupe simulate: {folder} is a directory, no CIB\n")
+    assert run("import-cib", folder) == (1, "", f"troupe import-cib: {folder} is a directory, no CIB\n")
     status, out, err = run("simulate", "--cib", cib, "--now", "2026-11-24T12:00:00Z", "--json")
-    equal((status, err, json.loads(out)["warnings"]), (0, f"warning: {loop}\n", [loop]))
+    assert (status, err, json.loads(out)["warnings"]) == (0, f"warning: {loop}\n", [loop])
     status, out, err = run("simulate", "--cib", cib, "--why", "a", "--why", "b", "--json")
-    equal((status, [answer["resource"] for answer in json.loads(out)]), (0, ["a", "b"]))
-    equal(run("simulate", "--cib", cib, "--why", "ab")[::2],
-          (1, f"warning: {loop}\ntroupe simulate: there is no resource ab; did you mean 'a'?\n"))
+    assert (status, [answer["resource"] for answer in json.loads(out)]) == (0, ["a", "b"])
+    assert run("simulate", "--cib", cib, "--why", "ab")[::2] == (
+        1, f"warning: {loop}\ntroupe simulate: there is no resource ab; did you mean 'a'?\n")
     status, out, _ = run("import-cib", cib, "--now", "2026-11-24T12:00:00Z")
     assert status == 0 and "o1, o2: a loop of orders" in out, out
 
@@ -80,11 +72,11 @@ def test_socket_from_the_environment(folder):
 
 def test_help(folder):
     status, out, _ = run("--help")
-    equal(status, 0)
+    assert status == 0
     for command in ("check", "keygen"):
         assert re.search(rf"^  {command} ", out, re.M), out
         status, out_of_command, _ = run(command, "--help")
-        equal(status, 0)
+        assert status == 0
         assert f"Examples:\n  troupe {command} " in out_of_command, out_of_command
         assert "--json" in out_of_command
     assert re.fullmatch(r"troupe \d+\.\d+\.\d+\n", run("--version")[1])
@@ -93,14 +85,14 @@ def test_help(folder):
 def test_check_good(folder):
     for example in sorted(EXAMPLES.iterdir()):
         status, out, err = run("check", "--no-agents", example)
-        equal((status, err), (0, ""))
+        assert (status, err) == (0, "")
         kind = "node" if example.name == "node.toml" else "cluster"
-        equal(out, f"{example}: {kind} file, 0 errors, 0 warnings\n")
+        assert out == f"{example}: {kind} file, 0 errors, 0 warnings\n"
 
 
 def test_check_with_the_agents_of_this_machine(folder):
     for example in EXAMPLES.iterdir():  # if it has them; else they are named
-        equal(run("check", example)[0], 0)
+        assert run("check", example)[0] == 0
     agents = EXAMPLES.parent.parent / "agents"
     slow = folder / "slow" / "t" / "hangs"
     slow.parent.mkdir(parents=True)
@@ -127,14 +119,15 @@ params = { foldr = "/x" }
     where = ["--resource-agents", agents / "resource.d", "--resource-agents", folder / "slow",
              "--fence-agents", agents / "fence"]
     status, out, err = run("check", path, *where)
-    equal((status, err), (1, ""))
+    assert (status, err) == (1, "")
     assert ": error: resource.d.params.fil: no parameter of ocf:troupe:nameplate; did you mean 'file'?" in out, out
     assert ": error: resource.p.promotable: ocf:troupe:nameplate has no actions promote and demote; " in out, out
     assert ": error: fence.f.params.foldr: no parameter of fence_pid; did you mean 'folder'?" in out, out
     assert "\n  ocf:nobody:nothing: " in out, out
     assert "\n  ocf:t:hangs: does not say what it takes: no answer in time\n" in out, out
-    equal(json.loads(run("check", path, "--json", *where)[1])["agents"]["compared"], ["ocf:troupe:nameplate", "fence_pid"])
-    equal(run("check", path, "--no-agents")[0], 0)
+    assert json.loads(run("check", path, "--json", *where)[1])["agents"]["compared"] == [
+        "ocf:troupe:nameplate", "fence_pid"]
+    assert run("check", path, "--no-agents")[0] == 0
     path.write_text(path.read_text() + "[resource.e]\nagnet = 1\n")  # one run names the faults of both kinds
     status, out, _ = run("check", path, *where)
     assert "error: resource.e.agnet" in out and "error: resource.d.params.fil" in out, out
@@ -144,12 +137,12 @@ def test_check_bad(folder):
     bad = folder / "node.toml"
     bad.write_text('name = "n1"\nlisten = ["10.0.0.1"]\ndta = 1\n')
     status, out, err = run("check", bad)
-    equal((status, err), (1, ""))
+    assert (status, err) == (1, "")
     lines = out.splitlines()
-    equal(len(lines), 4)
+    assert len(lines) == 4
     assert lines[1].startswith(f"{bad}:2:11: error: listen[0]: not an address; "), lines[1]
-    equal(lines[2], f"{bad}:3:1: error: dta: unknown key; did you mean 'data'?")
-    equal(lines[3], f"{bad}: node file, 2 errors, 1 warning")
+    assert lines[2] == f"{bad}:3:1: error: dta: unknown key; did you mean 'data'?"
+    assert lines[3] == f"{bad}: node file, 2 errors, 1 warning"
 
 
 def test_check_names_what_is_not_on_this_machine(folder):
@@ -160,8 +153,8 @@ def test_check_names_what_is_not_on_this_machine(folder):
     path.write_text('name = "n1"\nlisten = ["127.0.0.1:1"]\n' + rest)
     status, out, _ = run("check", path)
     missing = [line.split("; ")[0] for line in out.splitlines() if "not on this machine" in line]
-    equal((status, missing), (0, [f"{path}:5:1: warning: data: {folder}/disk is not on this machine",
-                                  f"{path}:6:1: warning: resource-agents: {folder}/agents is not on this machine"]))
+    assert (status, missing) == (0, [f"{path}:5:1: warning: data: {folder}/disk is not on this machine",
+                                     f"{path}:6:1: warning: resource-agents: {folder}/agents is not on this machine"])
     path.write_text('name = "n1"\nlisten = ["192.0.2.1:1"]\n' + rest)  # of another machine
     assert "not on this machine" not in run("check", path)[1]
 
@@ -169,17 +162,17 @@ def test_check_names_what_is_not_on_this_machine(folder):
 def test_check_warnings_are_good(folder):
     lone = folder / "lone.toml"
     lone.write_text('name = "n1"\nlisten = ["10.0.0.1:1"]\n')
-    equal(run("check", lone)[0], 0)
+    assert run("check", lone)[0] == 0
 
 
 def test_check_json(folder):
     bad = folder / "cluster.toml"
     bad.write_text('[cluster]\nnmae = "c"\n')
     status, out, err = run("check", "--json", bad)
-    equal((status, err), (1, ""))
+    assert (status, err) == (1, "")
     answer = json.loads(out)
-    equal({k: v for k, v in answer.items() if k not in ("diagnostics", "agents")},
-          {"file": str(bad), "kind": "cluster", "good": False, "errors": 3, "warnings": 1})
+    assert {k: v for k, v in answer.items() if k not in ("diagnostics", "agents")} == {
+        "file": str(bad), "kind": "cluster", "good": False, "errors": 3, "warnings": 1}
     assert {"severity": "error", "line": 2, "column": 1, "key": "cluster.nmae", "what": "unknown key",
             "fix": "did you mean 'name'?"} in answer["diagnostics"], answer
 
@@ -190,14 +183,14 @@ def test_what_cannot_be_used_is_told_as_json_too(folder):
     for command in ("apply", "plan", "init"):
         status, out, err = run(command, "--json", "--no-agents", bad)
         answer = json.loads(out)
-        equal((status, answer["error"]), (1, f"{bad} cannot be used; nothing was done"))
+        assert (status, answer["error"]) == (1, f"{bad} cannot be used; nothing was done")
         assert {"severity": "error", "line": 2, "column": 1, "key": "cluster.nmae", "what": "unknown key",
                 "fix": "did you mean 'name'?"} in answer["diagnostics"], answer
         assert f"{bad}:2:1: error: cluster.nmae: unknown key" in err, err
     status, out, err = run("apply", "--json", folder / "none")
-    equal((status, [d["what"] for d in json.loads(out)["diagnostics"]]),
-          (1, [f"{folder}/none: cannot be opened: No such file or directory"]))
-    equal(err.splitlines()[0], f"troupe: {folder}/none: cannot be opened: No such file or directory")
+    assert (status, [d["what"] for d in json.loads(out)["diagnostics"]]) == (
+        1, [f"{folder}/none: cannot be opened: No such file or directory"])
+    assert err.splitlines()[0] == f"troupe: {folder}/none: cannot be opened: No such file or directory"
 
 
 def test_a_misspelt_agent(folder):
@@ -215,8 +208,9 @@ def test_a_misspelt_agent(folder):
     status, out, _ = run("check", "--json", "--resource-agents", folder / "agents", "--fence-agents", folder, path)
     found = {d["key"]: (d["severity"], d["what"], d["fix"]) for d in json.loads(out)["diagnostics"]}
     fix = "did you mean '{}'? One that is installed elsewhere alone is no fault"
-    equal(found.get("resource.web.agent"), ("warning", "ocf:mine:apche is not on this machine", fix.format("apache")))
-    equal(found.get("fence.ipmi.agent"), ("warning", "fence_ipmiln is not on this machine", fix.format("fence_ipmilan")))
+    assert found.get("resource.web.agent") == ("warning", "ocf:mine:apche is not on this machine", fix.format("apache"))
+    assert found.get("fence.ipmi.agent") == (
+        "warning", "fence_ipmiln is not on this machine", fix.format("fence_ipmilan"))
     assert "resource.far.agent" not in found, found
 
 
@@ -232,11 +226,11 @@ def test_an_agent_that_is_not_executable(folder):
                       'addresses = ["10.0.0.1:1"]\n[resource.web]\nagent = "ocf:mine:nox"\nmonitor = { interval = "10s" }\n'
                       '[fence.ipmi]\nagent = "fence_nox"\ntargets = ["n1"]\n')
     status, out, _ = run("check", "--json", "--resource-agents", folder, "--fence-agents", folder, config)
-    equal(status, 0)
+    assert status == 0
     answer = json.loads(out)
     found = {d["key"]: (d["severity"], d["what"], d["fix"]) for d in answer["diagnostics"]}
     for key, (name, path) in closed.items():
-        equal(found.get(key), ("warning", f"{name} is on this machine and is not executable", f"chmod +x {path}"))
+        assert found.get(key) == ("warning", f"{name} is on this machine and is not executable", f"chmod +x {path}")
         assert any(why.startswith(name) and f"{path}, which is not executable" in why
                    for why in answer["agents"]["not_compared"]), answer
 
@@ -247,7 +241,7 @@ def test_a_file_that_is_too_large_as_a_whole(folder):
     path.write_text((EXAMPLES / "cluster.toml").read_text() +
                     f'[resource.long]\nagent = "ocf:nobody:nothing"\nmonitor = {{ interval = "10s" }}\n[resource.long.params]\n{long}\n')
     status, out, _ = run("check", "--no-agents", path)
-    equal(status, 1)
+    assert status == 1
     assert "error: too large as a whole: the command takes " in out, out[-500:]
 
 
@@ -274,7 +268,7 @@ def device_faults(folder, device):
     config.write_text(config.read_text().split("[fence.f]\n")[0] + "[fence.f]\n" + device)
     status, out, _ = run("check", "--json", "--fence-agents", folder, config)
     found = [(d["severity"], d["key"], d["what"]) for d in json.loads(out)["diagnostics"] if d["key"].startswith("fence")]
-    equal(status, 1 if any(severity == "error" for severity, _, _ in found) else 0)
+    assert status == (1 if any(severity == "error" for severity, _, _ in found) else 0)
     return found
 
 
@@ -286,8 +280,8 @@ def test_what_switches_no_power_is_no_fence_device(folder):
              "fence_ping": "cannot tell whether a machine is off", "fence_kdump": "cannot tell whether a machine is off",
              "fence_sbd": "asks a machine to end itself, and nobody reads back that it has"}
     for agent, why in cases.items():  # fence_kdump is known by its name: it is not here
-        equal(device_faults(folder, f'agent = "{agent}"\ntargets = ["n1", "n2", "n3"]\n'),
-              [("error", "fence.f.agent", f"{agent} {why}: it proves no death, and is not used")])
+        assert device_faults(folder, f'agent = "{agent}"\ntargets = ["n1", "n2", "n3"]\n') == [
+            ("error", "fence.f.agent", f"{agent} {why}: it proves no death, and is not used")]
 
 
 def test_old_names_of_a_fence_agent_s_parameters(folder):
@@ -296,32 +290,34 @@ def test_old_names_of_a_fence_agent_s_parameters(folder):
                 '<parameter name="username" required="1" obsoletes="login"/>'
                 '<parameter name="plug" required="1" obsoletes="port"/><parameter name="port" deprecated="1"/>', SWITCHES)
     device = 'agent = "fence_mine"\ntargets = ["n1", "n2", "n3"]\nparams = { ipaddr = "h", login = "x" }\n'
-    equal(device_faults(folder, device), [("warning", f"fence.f.params.{old}", "fence_mine calls it deprecated")
-                                          for old in ("ipaddr", "login")])
+    assert device_faults(folder, device) == [("warning", f"fence.f.params.{old}", "fence_mine calls it deprecated")
+                                             for old in ("ipaddr", "login")]
     one_for_all = device.replace('"x"', '"x", port = "server-17"')
-    equal([fault for fault in device_faults(folder, one_for_all) if fault[0] == "error"],
-          [("error", "fence.f.params.port", "it names one machine, and this device has 3 targets")])
-    equal([fault for fault in device_faults(folder, one_for_all.replace('"n1", "n2", ', "")) if fault[0] == "error"], [])
+    assert [fault for fault in device_faults(folder, one_for_all) if fault[0] == "error"] == [
+        ("error", "fence.f.params.port", "it names one machine, and this device has 3 targets")]
+    assert [fault for fault in device_faults(folder, one_for_all.replace('"n1", "n2", ', "")) if fault[0] == "error"] == [
+        ]
 
 
 def test_one_board_cannot_switch_several_nodes(folder):
     fence_agent(folder, "fence_board", '<parameter name="ip"/><parameter name="plug"/><parameter name="port_as_ip"/>',
                 SWITCHES)
     device = 'agent = "fence_board"\ntargets = ["n1", "n2", "n3"]\n'
-    equal(device_faults(folder, device + 'params = { ip = "h" }\n'),
-          [("error", "fence.f.targets",
-            "fence_board switches the one machine at its address, whichever of these 3 is lost")])
-    equal(device_faults(folder, device + 'params = { port_as_ip = "1" }\nplugs = { n1 = "a", n2 = "b", n3 = "c" }\n'), [])
+    assert device_faults(folder, device + 'params = { ip = "h" }\n') == [
+        ("error", "fence.f.targets",
+         "fence_board switches the one machine at its address, whichever of these 3 is lost")]
+    assert device_faults(folder, device + 'params = { port_as_ip = "1" }\nplugs = { n1 = "a", n2 = "b", n3 = "c" }\n') == [
+        ]
 
 
 def test_a_plug_that_two_nodes_share(folder):
     fence_agent(folder, "fence_strip", '<parameter name="plug"/>', SWITCHES)
     device = 'agent = "fence_strip"\ntargets = ["n1", "n2", "n3"]\nplugs = { n1 = "1,2", n2 = "3, 4", n3 = "4 ,5" }\n'
-    equal(device_faults(folder, device),
-          [("warning", "fence.f.plugs.n3",
-            "one of them is also that of 'n2': whoever of them is lost, both are switched off")])
+    assert device_faults(folder, device) == [
+        ("warning", "fence.f.plugs.n3",
+         "one of them is also that of 'n2': whoever of them is lost, both are switched off")]
     fence_agent(folder, "fence_strip", '<parameter name="plug"/><parameter name="plug_separator"/>', SWITCHES)
-    equal(device_faults(folder, device + 'params = { plug_separator = ";" }\n'), [])
+    assert device_faults(folder, device + 'params = { plug_separator = ";" }\n') == []
 
 
 def test_check_unreadable(folder):
@@ -333,9 +329,9 @@ def test_check_unreadable(folder):
     if os.geteuid() != 0:  # root reads everything
         cases[closed] = "cannot be opened: Permission denied"
     for path, why in cases.items():
-        equal(run("check", path), (1, "", f"troupe: {path}: {why}\n"))
+        assert run("check", path) == (1, "", f"troupe: {path}: {why}\n")
         status, out, err = run("check", "--json", path)
-        equal((status, err, json.loads(out)["good"]), (1, "", False))
+        assert (status, err, json.loads(out)["good"]) == (1, "", False)
 
 
 def test_check_any_bytes(folder):
@@ -345,20 +341,20 @@ def test_check_any_bytes(folder):
         path = folder / name
         path.write_bytes(content)
         status, out, err = run("check", path)
-        equal(status, 1)
-        equal("error" in out or path.name in err, True)
+        assert status == 1
+        assert ("error" in out or path.name in err) is True
 
 
 def test_check_pipe(folder):
     status, out, _ = run("check", "/dev/stdin", text=(EXAMPLES / "node.toml").read_text())
-    equal((status, out), (0, "/dev/stdin: node file, 0 errors, 0 warnings\n"))
+    assert (status, out) == (0, "/dev/stdin: node file, 0 errors, 0 warnings\n")
 
 
 def test_check_odd_name(folder):
     path = os.fsencode(folder) + b"/\xff.toml"
     pathlib.Path(os.fsdecode(path)).write_text('name = "n1"\nlisten = ["10.0.0.1:1"]\n')
     done = subprocess.run([TROUPE, "check", "--json", path], capture_output=True, timeout=60)
-    equal(done.returncode, 0)
+    assert done.returncode == 0
     assert json.loads(done.stdout)["file"].endswith("/\ufffd.toml")
 
 
@@ -367,7 +363,7 @@ def test_check_as(folder):
     path.write_text("")
     for kind in ("node", "cluster"):
         status, out, _ = run("check", "--as", kind, path)
-        equal(status, 1)
+        assert status == 1
         assert f"{path}: {kind} file, " in out, out
 
 
@@ -375,27 +371,28 @@ def test_keygen(folder):
     os.umask(0)
     path = folder / "identity.key"
     status, out, err = run("keygen", path)
-    equal((status, err), (0, ""))
+    assert (status, err) == (0, "")
     assert KEY.fullmatch(out), out
-    equal(stat.S_IMODE(path.stat().st_mode), 0o600)
+    assert stat.S_IMODE(path.stat().st_mode) == 0o600
     content = path.read_text()
     assert content.endswith("\n" + out), content
-    equal(run("keygen", path), (1, "", f"troupe: {path}: exists already and is not overwritten; remove it first, or choose "
-                                       "another name\n"))
-    equal(path.read_text(), content)
+    assert run("keygen", path) == (
+        1, "", f"troupe: {path}: exists already and is not overwritten; remove it first, or choose "
+               "another name\n")
+    assert path.read_text() == content
     status, out_of_other, _ = run("keygen", "--json", folder / "other.key")
     other = json.loads(out_of_other)
-    equal(other["file"], str(folder / "other.key"))
+    assert other["file"] == str(folder / "other.key")
     assert KEY.fullmatch(other["key"] + "\n") and other["key"] != out.strip(), other
 
 
 def test_keygen_nowhere(folder):
     status, out, err = run("keygen", folder / "no" / "key")
-    equal((status, out), (1, ""))
+    assert (status, out) == (1, "")
     assert err.endswith("cannot be made: No such file or directory\n"), err
     status, out, again = run("keygen", "--json", folder / "no" / "key")
-    equal((status, again), (1, err))
-    equal(json.loads(out), {"error": err.removeprefix("troupe: ").strip()})
+    assert (status, again) == (1, err)
+    assert json.loads(out) == {"error": err.removeprefix("troupe: ").strip()}
 
 
 def test_keygen_touches_nothing_that_exists(folder):
@@ -404,15 +401,15 @@ def test_keygen_touches_nothing_that_exists(folder):
     link = folder / "link"
     link.symlink_to(target)
     for path in (target, link, folder):
-        equal(run("keygen", path)[:2], (1, ""))
-    equal((target.read_text(), link.is_symlink()), ("precious", True))
+        assert run("keygen", path)[:2] == (1, "")
+    assert (target.read_text(), link.is_symlink()) == ("precious", True)
 
 
 def test_key_fits_files(folder):
     key = run("keygen", folder / "n.key")[1].strip()
     path = folder / "node.toml"
     path.write_text(f'name = "n1"\nlisten = ["10.0.0.1:1"]\n[seed.n2]\naddresses = ["10.0.0.2:1"]\nkey = "{key}"\n')
-    equal(run("check", path)[0], 0)
+    assert run("check", path)[0] == 0
 
 
 def test_no_daemon(folder):
@@ -422,7 +419,7 @@ def test_no_daemon(folder):
                  ["plan", EXAMPLES / "cluster.toml"], ["plan", "--fail", "n1"],
                  ["fence", "n1", "--confirmed-off", "--reason", "unplugged"], ["init", EXAMPLES / "cluster.toml"], ["apply", EXAMPLES / "cluster.toml"]):
         status, out, err = run(*args, "--socket", socket)
-        equal((args, status, out), (args, 3, ""))
+        assert (args, status, out) == (args, 3, "")
         assert f"cannot reach the daemon at {socket}: No such file" in err, err
 
 
@@ -431,36 +428,19 @@ def test_bad_cluster_reaches_no_daemon(folder):
     path.write_text('[cluster]\nnmae = "c"\n')
     for command in ("init", "apply", "plan"):
         status, out, err = run(command, path, "--socket", folder / "none.sock")
-        equal((status, out), (1, ""))
+        assert (status, out) == (1, "")
         assert "did you mean 'name'?" in err and "nothing was done" in err, err
 
 
 def test_timers(folder):
     status, out, err = run("timers", "--tolerate", "500ms", "--json")
-    equal((status, err), (0, ""))
+    assert (status, err) == (0, "")
     answer = json.loads(out)
     assert {"tolerate": 500.0}.items() <= {t["name"]: t["ms"] for t in answer["timers"]}.items(), answer["timers"][0]
     assert all(c["holds"] for c in answer["checks"])
-    equal(run("timers", "--tolerate", "1ms")[0], 1)
-    equal(run("timers", "--tolerate", "soon")[0], 2)
-    equal(run("timers", EXAMPLES / "cluster.toml")[0], 0)
+    assert run("timers", "--tolerate", "1ms")[0] == 1
+    assert run("timers", "--tolerate", "soon")[0] == 2
+    assert run("timers", EXAMPLES / "cluster.toml")[0] == 0
     status, out, err = run("timers", "--socket", folder / "none.sock")
-    equal((status, err), (0, "troupe: no daemon answers here: these are the timers of the default `tolerate`\n"))
+    assert (status, err) == (0, "troupe: no daemon answers here: these are the timers of the default `tolerate`\n")
     assert "2s" in out, out
-
-
-def main():
-    tests = [(name, f) for name, f in globals().items() if name.startswith("test_")]
-    failed = 0
-    for name, test in tests:
-        with tempfile.TemporaryDirectory() as folder:
-            try:
-                test(pathlib.Path(folder))
-            except (AssertionError, subprocess.TimeoutExpired, ValueError) as e:
-                print(f"{name}: {e}")
-                failed += 1
-    print(f"{len(tests) - failed} passed, {failed} failed")
-    return 1 if failed else 0
-
-
-sys.exit(main())

@@ -1,22 +1,17 @@
-#!/usr/bin/env python3
 """Two nodes, each with a fence device: either goes on alone, and nothing runs twice; and two with a witness.
 On machines of the lab.
-
-Usage: two_nodes.py BIN [CASE...]. Needs root; elsewhere it says why it skips (status 77). Closes with
-`N passed, N failed`.
 """
 import pathlib
 import re
 import signal
 import subprocess
-import sys
 import threading
 import time
 
-SOURCE = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(SOURCE / "tools"))
-from lab import cases, network  # noqa: E402
-from lab.cluster import Cluster, toml  # noqa: E402
+import pytest
+
+from lab.cluster import toml
+from project import SOURCE
 
 
 def config(c, on, agent="ocf:troupe:service", action="off", **settings):
@@ -65,6 +60,11 @@ for n in 1 2; do
   echo "nodelist.node.$((2 - n)).nodeid (u32) = $n"
 done
 """
+
+
+@pytest.fixture
+def c(make_lab, request):
+    return make_lab(names=("n1", "n2", "w") if request.node.name.startswith("test_witness") else ("n1", "n2"))
 
 
 def test_the_lock_manager_waits_for_the_proof(c):
@@ -455,19 +455,3 @@ def test_witness_as_in_the_example(c):
     c[lost].machine.crash()
     c.wait("it runs on the other one", lambda: where(c, c["w"]) == list({"n1", "n2"} - {lost}))
     assert shots(c) == [lost], shots(c)
-
-
-def one(case):
-    names = ("n1", "n2", "w") if case.__name__.startswith("test_witness") else ("n1", "n2")
-    with Cluster(sys.argv[1], switched=True, names=names, resource_agents=[SOURCE / "tests/resource.d"]) as c:
-        case(c)
-        assert c.run_log.faults() == [], c.run_log.faults()
-
-
-def main():
-    if why := network.check_possible():
-        return cases.skip_all(why)
-    return cases.run(globals(), sys.argv[2:], one)
-
-
-sys.exit(main())

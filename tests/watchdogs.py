@@ -1,19 +1,12 @@
-#!/usr/bin/env python3
 """Nobody can switch a node off, but its own watchdog can: what accepts that word starts elsewhere, and never twice.
 On machines of the lab, each with a simulated watchdog.
-
-Usage: watchdogs.py BIN [CASE...]. Needs root; elsewhere it says why it skips (status 77). Closes with
-`N passed, N failed`.
 """
-import pathlib
-import sys
 import time
 
-SOURCE = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(SOURCE / "tools"))
-from lab import cases, network, watchdog  # noqa: E402
-from lab.cluster import Cluster, toml  # noqa: E402
+import pytest
 
+from lab import watchdog
+from lab.cluster import Cluster, toml
 
 TOLERATE, WATCHDOG = 1, 5  # seconds; the second one follows from the first (`troupe timers`)
 
@@ -38,6 +31,13 @@ def db_is_elsewhere(c: Cluster, since: float) -> None:
     more = last - since - TOLERATE - WATCHDOG
     print(f"db was started elsewhere {more:.1f} s after tolerate and watchdog", flush=True)
     assert c.run_log.starts("site") == ["n3"], c.run_log.starts("site")
+
+
+@pytest.fixture
+def c(make_lab):
+    if reason := watchdog.missing():
+        pytest.skip(reason)
+    return make_lab(watchdogs=True)
 
 
 def test_stops_in_time(c: Cluster) -> None:
@@ -75,19 +75,3 @@ def test_what_was_stopped_in_maintenance_is_pending(c: Cluster) -> None:
         n.cable.mend()
     c.wait("status tells that alone", lambda: [line.split(",")[0] for line in c["n1"].says()["pending"]] in (
         ["db does not run"], ["db on n3 does not run"]))
-
-
-def one(case: object) -> None:
-    with Cluster(sys.argv[1], switched=True, watchdogs=True, resource_agents=[SOURCE / "tests/resource.d"]) as c:
-        case(c)  # type: ignore[operator]
-        assert c.run_log.faults() == [], c.run_log.faults()
-
-
-def main() -> int:
-    if why := network.check_possible() or watchdog.missing():
-        return cases.skip_all(why)
-    return cases.run(globals(), sys.argv[2:], one)
-
-
-if __name__ == "__main__":
-    sys.exit(main())

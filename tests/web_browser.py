@@ -1,19 +1,17 @@
-#!/usr/bin/env python3
 """The page of `troupe-web` in a headless Chromium, while a cluster of real daemons fails over.
 
-Usage: web_browser.py BIN [FOLDER], where the pictures go that it takes. Skipped where Debian's chromium and
-chromium-driver are not installed. Closes with `N passed, N failed`.
+Set TROUPE_SCREENSHOTS to a directory to keep screenshots.
 """
+import os
 import pathlib
-import sys
 
-from real_nodes import own_cluster  # which knows where lab is
+import pytest
+
 import browser
-from lab import cases
-from web_client import Web, equal
+from project import BIN
+from web_client import Web
 
-BIN = pathlib.Path(sys.argv[1]).resolve()
-PICTURES = pathlib.Path(sys.argv[2]) if len(sys.argv) > 2 else None
+PICTURES = pathlib.Path(os.environ["TROUPE_SCREENSHOTS"]) if "TROUPE_SCREENSHOTS" in os.environ else None
 SIZES = ((1400, 900), (800, 900), (360, 740))
 PAGES = ("", "timeline", "fencing", "links", "actors/n1", "actor/n1/node%2Fledger", "service/db", "node/n2")
 MARK = '<img src="x" onerror="document.title = 1">'  # a text of an operator
@@ -40,10 +38,19 @@ def look(page, address, name):
             page.wait("nothing glides", lambda: page.run("return document.getAnimations().every((a) => "
                                                          "!(a instanceof CSSTransition))"))
             wide = page.run("return document.documentElement.scrollWidth - document.documentElement.clientWidth")
-            equal((where, width, wide), (where, width, 0))
+            assert (where, width, wide) == (where, width, 0)
             if PICTURES:
                 page.picture(PICTURES / f"{name}-{where.replace('/', '-') or 'overview'}-{width}.png")
     page.open(f"{address}#/")
+
+
+@pytest.fixture
+def page():
+    if packages := browser.missing():
+        pytest.skip(f"not installed: {', '.join(packages)}")
+    chromium = browser.Browser()
+    yield chromium
+    chromium.end()
 
 
 def test_a_failover_is_seen(c, page):
@@ -55,13 +62,13 @@ def test_a_failover_is_seen(c, page):
     assert answer.status == 0, answer
     c.settled()
     for name in ("db", "mail"):
-        equal(c["n1"].troupe("move", name, "n2", "--reason", MARK).status, 0)
+        assert c["n1"].troupe("move", name, "n2", "--reason", MARK).status == 0
     with Web(BIN, c["n1"].control) as web:
         address = f"http://127.0.0.1:{web.port}/"
         page.open(address)
         page.see("all is well", "survives the loss of any one node")
-        equal(page.run("return document.querySelector('.map a[href=\"#/service/db\"]').getAttribute('aria-label')"),
-              "db on n2: running")
+        label = page.run("return document.querySelector('.map a[href=\"#/service/db\"]').getAttribute('aria-label')")
+        assert label == "db on n2: running"
         if PICTURES:
             look(page, address, "well")
         page.run("window.stays = true")
@@ -69,7 +76,7 @@ def test_a_failover_is_seen(c, page):
         page.see("n2 is down", "LAST FAILOVER", "n2 was lost: what it ran was back after", "it is taken for dead")
         page.size(*SIZES[-1])
         assert "one more loss stops the cluster" in first_line(page), first_line(page)
-        equal(page.run("return window.stays"), True)  # it was not loaded again
+        assert page.run("return window.stays") is True  # it was not loaded again
         where = page.run("return document.querySelector('.map a[href=\"#/service/db\"]').getAttribute('aria-label')")
         assert where in ("db on n1: running", "db on n3: running"), where
         look(page, address, "lost")
@@ -80,22 +87,8 @@ def test_a_failover_is_seen(c, page):
         page.open(f"{address}#/timeline")
         page.see(MARK, "it is taken for dead")
         assert "fenced" not in page.run("return document.body.innerText")  # fencing is off
-        equal(page.run("return document.querySelectorAll('img').length"), 0)
+        assert page.run("return document.querySelectorAll('img').length") == 0
         foreign = page.run("return performance.getEntriesByType('resource').map((e) => e.name)"
                            ".filter((name) => !name.startsWith(location.origin))")
-        equal(foreign, [])
-        equal(page.complaints(), [])
-
-
-def one(test):
-    page = browser.Browser()
-    try:
-        with own_cluster(BIN / "troupe", BIN / "trouped") as c:
-            test(c, page)
-    finally:
-        page.end()
-
-
-if lacks := browser.missing():
-    sys.exit(cases.skip_all(f"Debian's packages {', '.join(lacks)} are not installed"))
-sys.exit(cases.run(globals(), [], one))
+        assert foreign == []
+        assert page.complaints() == []

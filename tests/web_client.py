@@ -6,12 +6,8 @@ import signal
 import subprocess
 import time
 
-from real_nodes import DEADLINE  # which knows where lab is
 from lab.network import free_ports
-
-
-def equal(got, wanted):
-    assert got == wanted, f"got {got!r}, wanted {wanted!r}"
+from real_nodes import DEADLINE
 
 
 class Web:
@@ -21,7 +17,7 @@ class Web:
         self.port = free_ports(1)[0]
         self.process = subprocess.Popen([programs / "troupe-web", "--socket", control, "--listen",
                                          f"127.0.0.1:{self.port}", *args], stderr=subprocess.PIPE, text=True)
-        equal(self.process.stderr.readline(), f"troupe-web: http://127.0.0.1:{self.port}/\n")
+        assert self.process.stderr.readline() == f"troupe-web: http://127.0.0.1:{self.port}/\n"
 
     def __enter__(self):
         return self
@@ -29,7 +25,7 @@ class Web:
     def __exit__(self, *_):
         self.process.send_signal(signal.SIGTERM)
         try:
-            equal(self.process.wait(DEADLINE), 0)
+            assert self.process.wait(DEADLINE) == 0
         finally:
             self.process.kill()
             self.process.stderr.close()
@@ -47,7 +43,7 @@ class Web:
     @contextlib.contextmanager
     def live(self, query="", tab=None):
         with self.ask(f"/live?{query}" + (f"&tab={tab}" if tab else "")) as answer:
-            equal((answer.status, answer.getheader("Content-Type")), (200, "text/event-stream"))
+            assert (answer.status, answer.getheader("Content-Type")) == (200, "text/event-stream")
             yield Stream(answer)
 
 

@@ -1,18 +1,13 @@
-#!/usr/bin/env python3
 """What `troupe-web` answers and tells, without a browser: HTTP, its stream of events, refusals; against real daemons.
-
-Usage: web_page.py BIN. Closes with `N passed, N failed`.
 """
 import contextlib
-import pathlib
 import signal
 import subprocess
-import sys
 
-from real_nodes import DEADLINE, run_cases  # which knows where lab is
-from web_client import Web, equal
+from project import BIN
+from real_nodes import DEADLINE
+from web_client import Web
 
-BIN = pathlib.Path(sys.argv[1]).resolve()
 MOST = 48  # pages that may be open at once
 
 
@@ -23,22 +18,22 @@ def test_answers_and_refusals(c):
             assert b"<!doctype html>" in answer.read()
             policy = answer.getheader("Content-Security-Policy")
             assert "default-src 'none'" in policy and "unsafe" not in policy and "http" not in policy, policy
-        equal(web.status("/main.js"), 200)
-        equal(web.status("/", Host="n1.example.org:7631"), 200)
-        equal(web.status("/", Host="evil.example"), 421)
-        equal(web.status("/live", Host="evil.example"), 421)
-        equal(web.status("/", Sec_Fetch_Site="cross-site"), 403)
-        equal(web.status("/", "POST"), 405)
+        assert web.status("/main.js") == 200
+        assert web.status("/", Host="n1.example.org:7631") == 200
+        assert web.status("/", Host="evil.example") == 421
+        assert web.status("/live", Host="evil.example") == 421
+        assert web.status("/", Sec_Fetch_Site="cross-site") == 403
+        assert web.status("/", "POST") == 405
         for path in ("/page.html", "/../../etc/passwd", "/%2e%2e/%2e%2e/etc/passwd", "/index.html/"):
-            equal((path, web.status(path)), (path, 404))
-        equal(web.status("/live?page=shell"), 400)
-        equal(web.status("/live?page=service&subject=" + "a" * 600), 400)
+            assert (path, web.status(path)) == (path, 404)
+        assert web.status("/live?page=shell") == 400
+        assert web.status("/live?page=service&subject=" + "a" * 600) == 400
         taken = subprocess.run([BIN / "troupe-web", "--listen", f"127.0.0.1:{web.port}"], capture_output=True,
                                text=True, timeout=DEADLINE)
-        equal(taken.returncode, 1)
+        assert taken.returncode == 1
         assert "cannot listen on 127.0.0.1" in taken.stderr and "the port is taken" in taken.stderr, taken
     wrong = subprocess.run([BIN / "troupe-web", "--listen", "n1:80"], capture_output=True, text=True, timeout=DEADLINE)
-    equal(wrong.returncode, 2)
+    assert wrong.returncode == 2
     assert "write a literal address and a port" in wrong.stderr, wrong
 
 
@@ -46,15 +41,15 @@ def test_tells_what_changes_as_it_changes(c):
     c.form()
     with Web(BIN, c["n1"].control) as web, web.live() as stream, web.live("page=node&subject=n3") as of_node:
         told = stream.await_event("cluster", lambda told: told.get("is") == "good")
-        equal((told["name"], [n["name"] for n in told["nodes"]]), ("loopback", ["n1", "n2", "n3"]))
+        assert (told["name"], [n["name"] for n in told["nodes"]]) == ("loopback", ["n1", "n2", "n3"])
         of_node.await_event("why", lambda told: told.get("subject") == "n3")
         of_node.await_event("facts", lambda told: told["about"] == "links" and told.get("paths"))
         text = '<img src=x onerror="alert(1)">'
-        equal(c["n2"].troupe("standby", "n3", "--reason", text).status, 0)
+        assert c["n2"].troupe("standby", "n3", "--reason", text).status == 0
         events = stream.await_event("events", lambda told: any("standby" in e["what"] for e in told["events"]))
-        equal(events["events"][0]["what"], f"standby n3: {text}")
+        assert events["events"][0]["what"] == f"standby n3: {text}"
         of_node.await_event("why", lambda told: any("standby" in line for line in told["now"]))
-        equal(c["n2"].troupe("unstandby", "n3").status, 0)
+        assert c["n2"].troupe("unstandby", "n3").status == 0
         c["n1"].kill()
         stream.await_event("cluster", lambda told: "the daemon" in told["trouble"])
         c["n1"].start()
@@ -67,9 +62,9 @@ def test_a_daemon_that_hangs_is_told_first(c):
         calm = stream.await_event("cluster", lambda told: told.get("findings"))
         c["n1"].process.send_signal(signal.SIGSTOP)
         told = stream.await_event("cluster", lambda told: "the daemon is silent" in told["trouble"])
-        equal((told["headline"], told["is"]), (told["trouble"], "danger"))
+        assert (told["headline"], told["is"]) == (told["trouble"], "danger")
         c["n1"].process.send_signal(signal.SIGCONT)
-        equal(stream.await_event("cluster", lambda told: told["trouble"] == "")["headline"], calm["headline"])
+        assert stream.await_event("cluster", lambda told: told["trouble"] == "")["headline"] == calm["headline"]
 
 
 def test_who_browses_quickly_takes_the_room_of_one(c):
@@ -79,7 +74,7 @@ def test_who_browses_quickly_takes_the_room_of_one(c):
         for turn in range(2 * MOST):
             last = pages.enter_context(web.live(f"page=service&subject=s{turn}", tab=f"mine.{turn}"))
         last.await_event("why", lambda told: f"s{turn}" in told["why_not"])
-        equal(web.status("/live?tab=mine.0"), 503)  # overtaken on its way
+        assert web.status("/live?tab=mine.0") == 503  # overtaken on its way
 
 
 def test_many_look_and_the_daemon_hears_one(c):
@@ -88,10 +83,7 @@ def test_many_look_and_the_daemon_hears_one(c):
         streams = [pages.enter_context(web.live()) for _ in range(MOST)]
         for stream in streams:
             stream.await_event("cluster", lambda told: told["findings"])
-        equal(web.status("/live"), 503)
-        equal(web.status("/"), 200)
+        assert web.status("/live") == 503
+        assert web.status("/") == 200
         actors = c["n1"].troupe("actors", "--json").json["actors"]
-        equal(len([a for a in actors if a["path"].endswith("/live")]), 1)
-
-
-sys.exit(run_cases(globals(), sys.argv[2:], BIN / "troupe", BIN / "trouped"))
+        assert len([a for a in actors if a["path"].endswith("/live")]) == 1

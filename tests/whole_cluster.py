@@ -1,9 +1,5 @@
-#!/usr/bin/env python3
 """The main job with real processes: three machines, each a PID and a network namespace, services that leave a log of
 their starts and stops, and what happens to clusters. Whatever a case does: the log must show that nothing ran twice.
-
-Usage: whole_cluster.py BIN [CASE...]. Needs root; elsewhere it says why it skips (status 77). Closes with
-`N passed, N failed`.
 """
 import concurrent.futures
 import errno
@@ -11,18 +7,13 @@ import pathlib
 import random
 import signal
 import subprocess
-import sys
 
-SOURCE = pathlib.Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(SOURCE / "tools"))
-from lab import cases, network  # noqa: E402
-from lab.cluster import Cluster, toml  # noqa: E402
+import pytest
+
+from lab.cluster import toml
+from project import SOURCE
 
 CLONES = ("cache", "worker")
-
-
-def equal(got, wanted):
-    assert got == wanted, f"got {got!r}, wanted {wanted!r}"
 
 
 def service(c, name, agent="ocf:troupe:service", more=""):
@@ -97,10 +88,15 @@ def lost_and_fenced(c, gone):
                 ((gone, "is lost"), (f"of {gone} is dead", "power"), (f"start db on {other}",))]
     lost, dead, again = c.wait("all of it is told", lambda: all(found := story()) and found)
     assert lost[-1] < dead[-1] < again[-1], (lost, dead, again, rest[0].history())
-    equal(shots(c), [gone])
+    assert shots(c) == [gone]
     c.wait("the strip switched it on again", c[gone].machine.on)
     c.settled()
     all_run(c)
+
+
+@pytest.fixture
+def c(make_lab):
+    return make_lab(clones=CLONES)
 
 
 def test_holder_killed(c):
@@ -126,7 +122,7 @@ def test_leader_killed_that_does_not_hold_it(c):
     c.wait("it is fenced and back", lambda: shots(c) == [leader] and c[leader].machine.on())
     c.settled()
     all_run(c)
-    equal(len(c.run_log.starts("db")), starts)
+    assert len(c.run_log.starts("db")) == starts
 
 
 def test_holder_cut_off(c):
@@ -159,7 +155,7 @@ def test_apply_where_the_news_has_not_come(c):
         c.wait("it asks the others", lambda: asked.done() or cut.troupe("actors").out.count("console/") > 1)
         cut.cable.mend()
         done = asked.result()
-    equal((done.status, "is not the present one" in done.err), (1, True))
+    assert (done.status, "is not the present one" in done.err) == (1, True)
     assert "extra" in cut.order("config").out
 
 
@@ -174,7 +170,7 @@ def by_hand(c, node, resource, action, log=None):
              f"OCF_RESKEY_CRM_meta_on_node={node}"]
     done = subprocess.run(["nsenter", "-t", str(c[node].machine.first), "--net", "--pid", "--mount", "env", *given,
                            agent, action], capture_output=True, text=True, timeout=60)
-    equal((done.returncode, done.stderr), (0, ""))
+    assert (done.returncode, done.stderr) == (0, "")
 
 
 def test_started_elsewhere_in_maintenance(c):
@@ -201,7 +197,7 @@ def test_started_after_the_first_look(c):
             other.order("cleanup", "db")
         c.wait("it was stopped there", lambda: len(told(c, other, f"stop db on {other.name}")) == times, limit=120)
         c.wait("it runs where it did", lambda: where(c) == holder)
-    equal((c.run_log.starts("db"), shots(c)), ([holder], []))
+    assert (c.run_log.starts("db"), shots(c)) == ([holder], [])
 
 
 def test_all_down_and_one_stays_away(c):
@@ -229,8 +225,8 @@ def test_daemon_restarted(c):
     c[node].machine.restart_daemon()
     c.wait("it joins anew", lambda: (s := c[node].status()) and s["session"] and s["session"] > before[2])
     all_run(c, db_on=node)
-    equal((process_of(c, node, "db"), c.run_log.lines()), before[:2])
-    equal(shots(c), [])
+    assert (process_of(c, node, "db"), c.run_log.lines()) == before[:2]
+    assert shots(c) == []
 
 
 def test_all_down_and_up(c):
@@ -241,7 +237,7 @@ def test_all_down_and_up(c):
         n.machine.boot()
     c.settled()
     all_run(c)
-    equal(shots(c), [])
+    assert shots(c) == []
 
 
 def test_apply_from_any_node(c):
@@ -254,7 +250,7 @@ def test_apply_from_any_node(c):
     n.order("apply", config(c))
     c.wait("what is no longer wanted is stopped", lambda: not any(r.startswith("by-") for r in c.run_log.running()))
     all_run(c)
-    equal(shots(c), [])
+    assert shots(c) == []
 
 
 def test_failed_stop_is_fenced(c):
@@ -263,7 +259,7 @@ def test_failed_stop_is_fenced(c):
     c[gone].machine.path("/run/refuse-stop").touch()
     c[gone].order("standby", gone)
     c.wait("db runs elsewhere", lambda: c.run_log.running().get("db", [gone]) != [gone])
-    equal(shots(c), [gone])
+    assert shots(c) == [gone]
     c.wait("it is on again", c[gone].machine.on)
     c.settled()
     c[gone].order("unstandby", gone)
@@ -278,9 +274,9 @@ def test_process_dies(c):
     c[node].machine.kill_inside(dead)
     c.wait("it is started again", lambda: len(c.run_log.starts("db")) > len(starts))
     all_run(c, db_on=node)
-    equal(c.run_log.starts("db"), starts + [node])
+    assert c.run_log.starts("db") == starts + [node]
     assert process_of(c, node, "db") != dead
-    equal(shots(c), [])
+    assert shots(c) == []
 
 
 def test_process_dies_long_before_its_monitor(c):
@@ -303,7 +299,7 @@ def test_standby_moves(c):
     assert all(node not in nodes for nodes in c.run_log.running().values()), c.run_log.running()
     c[node].order("unstandby", node)
     all_run(c)
-    equal(shots(c), [])
+    assert shots(c) == []
 
 
 def test_group_keeps_its_order(c):
@@ -312,8 +308,9 @@ def test_group_keeps_its_order(c):
     c[node].order("standby", node)
     all_run(c, nodes=tuple(n.name for n in c if n.name != node))
     acts = [(what, act) for _, _, what, act in c.run_log.lines() if what in ("address", "site")]
-    equal(acts, [("address", "start"), ("site", "start"), ("site", "stop"), ("address", "stop"), ("address", "start"),
-                 ("site", "start")])
+    assert acts == [
+        ("address", "start"), ("site", "start"), ("site", "stop"), ("address", "stop"), ("address", "start"),
+        ("site", "start")]
 
 
 def test_asked_to_end(c):
@@ -321,15 +318,15 @@ def test_asked_to_end(c):
     start(c)
     node = where(c)
     rest = tuple(n.name for n in c if n.name != node)
-    equal(c[node].machine.signal_daemon(signal.SIGTERM), 0)
+    assert c[node].machine.signal_daemon(signal.SIGTERM) == 0
     assert all(node not in nodes for nodes in c.run_log.running().values()), c.run_log.running()
     all_run(c, nodes=rest)
     c[node].machine.start_daemon()
     c.settled()
     all_run(c)
-    equal(shots(c), [])
+    assert shots(c) == []
     refused = [e for n in c for e in n.history() if e["outcome"] != "applied"]
-    equal(refused, [])  # of an everyday restart nothing reads like a fault
+    assert refused == []  # of an everyday restart nothing reads like a fault
 
 
 def test_services_wait_for_a_reboot(c):
@@ -340,7 +337,7 @@ def test_services_wait_for_a_reboot(c):
     other = next(n for n in c if n.name != node)
 
     def leave():
-        equal(c[node].machine.signal_daemon(signal.SIGTERM), 0)
+        assert c[node].machine.signal_daemon(signal.SIGTERM) == 0
         c.wait("the status tells who waits", lambda: any(p.startswith(f"down until {node} is back") and "site" in p
                                                          for p in other.says()["pending"]))
         assert f"it waits for {node}" in other.troupe("why", "site").out
@@ -348,11 +345,11 @@ def test_services_wait_for_a_reboot(c):
     c[node].machine.crash()
     c[node].machine.boot()
     all_run(c)
-    equal(c.run_log.starts("site"), [node, node])
+    assert c.run_log.starts("site") == [node, node]
     leave()
     other.order("start", "front")
     c.wait("it runs elsewhere", lambda: where(c, "site", other) not in (None, node))
-    equal(shots(c), [])
+    assert shots(c) == []
 
 
 def test_released_and_taken_up_again(c):
@@ -362,13 +359,13 @@ def test_released_and_taken_up_again(c):
     without = c.config(services(c).removeprefix(service(c, "db", "ocf:troupe-test:stubborn")), on_removal="release")
     assert "it is not stopped" in c[node].order("plan", without).out
     c[node].order("apply", "--yes", without)
-    equal(c[node].machine.signal_daemon(signal.SIGTERM), 0)
+    assert c[node].machine.signal_daemon(signal.SIGTERM) == 0
     c[node].machine.start_daemon()
     c.settled()
-    equal(list(c.run_log.running()["db"]), [node])
+    assert list(c.run_log.running()["db"]) == [node]
     c[node].order("apply", config(c))
     all_run(c, db_on=node)
-    equal(c.run_log.starts("db"), [node])
+    assert c.run_log.starts("db") == [node]
 
 
 def test_leaves_although_its_standby_is_lifted(c):
@@ -389,10 +386,10 @@ def test_leaves_although_its_standby_is_lifted(c):
     other.order("unstandby", node)
     c.wait("it leaves all the same", lambda: pending(f"{node} leaves"))
     hold.unlink()
-    equal(int(c[node].machine.expect("ended")), 0)
+    assert int(c[node].machine.expect("ended")) == 0
     c.wait("it has left", lambda: {m["node"]: m["state"] for m in other.says()["cluster"]["members"]}[node] == "left")
     all_run(c, nodes=rest)
-    equal(shots(c), [])
+    assert shots(c) == []
     c[node].machine.start_daemon()
     c.settled()
     all_run(c)
@@ -414,10 +411,10 @@ def test_found_lost_while_it_leaves(c):
     c.wait("it is lost", lambda: state() == "lost")
     c[node].machine.tell(str(int(signal.SIGCONT)))
     c.wait("it has left", lambda: state() == "left")
-    equal(int(c[node].machine.expect("ended")), 0)
+    assert int(c[node].machine.expect("ended")) == 0
     refused = [e for e in other.history() if e["outcome"] != "applied"]
     assert len(refused) <= 3, refused
-    equal(shots(c), [])
+    assert shots(c) == []
 
 
 def test_daemon_exchanged_in_maintenance(c):
@@ -429,7 +426,7 @@ def test_daemon_exchanged_in_maintenance(c):
     acts = list(c.run_log.lines())
 
     def ends_for_a_while():
-        equal(c[node].machine.signal_daemon(signal.SIGTERM), 0)
+        assert c[node].machine.signal_daemon(signal.SIGTERM) == 0
         c.wait("the others know that it comes back", lambda: {m["node"]: m["state"] for m in other.says()["cluster"][
             "members"]}[node] == "detached")
     other.order("maintenance", "on")
@@ -439,8 +436,8 @@ def test_daemon_exchanged_in_maintenance(c):
     c.wait("it is on standby no more", lambda: "standby" not in other.troupe("status").out)
     other.order("maintenance", "off")
     all_run(c)
-    equal(list(c.run_log.lines()), acts)
-    equal(shots(c), [])
+    assert list(c.run_log.lines()) == acts
+    assert shots(c) == []
     other.order("maintenance", "on")
     ends_for_a_while()
     other.order("maintenance", "off")
@@ -454,7 +451,7 @@ def fill_disk(c, node):
             while True:
                 fill.write(bytes(4096))
         except OSError as e:
-            equal(e.errno, errno.ENOSPC)
+            assert e.errno == errno.ENOSPC
 
 
 def grow_journals(c, node):
@@ -490,15 +487,15 @@ def test_full_disk(c):
             c[other].order("maintenance", state, "cache")
         return f"the history of {node} is not written any more: " in c[node].troupe("status").out
     c.wait("its status says that the history ends", history_is_told_off)
-    equal(c[node].troupe("status").status, 1)
+    assert c[node].troupe("status").status == 1
     grow_journals(c, other)
-    equal(c[node].machine.expect("ended"), "1")
+    assert c[node].machine.expect("ended") == "1"
     rest = [n for n in c if n.name != node]
     c.wait("db runs elsewhere", lambda: where(c, node=rest[0]) not in (None, node))  # and stays: `node` is away
     assert told(c, rest[0], f"standby {node}", "its data disk is full"), rest[0].history()
     assert "its data disk is full" in rest[0].troupe("why", node).out
     said = rest[0].troupe("status")
-    equal(said.status, 1)
+    assert said.status == 1
     assert f"{node} has left: its data disk is full" in said.out and "one more loss stops the cluster" in said.out, said
     (c[node].folder / "data/fill").unlink()
     c[node].machine.start_daemon()
@@ -508,7 +505,7 @@ def test_full_disk(c):
         return {v["node"]: v["standing"] for v in c[leader].says()["cluster"]["voters"]}
     c.wait("all vote again", lambda: standings() == {"n1": "votes", "n2": "votes", "n3": "votes"})
     c.wait("it is on standby no more", lambda: not rest[0].says()["cluster"]["directives"])
-    equal(shots(c), [])
+    assert shots(c) == []
 
 
 def test_broken_configuration(c):
@@ -523,7 +520,7 @@ def test_broken_configuration(c):
     leader = c[c.settled()]
     c.wait("all else runs", lambda: {s: len(on) for s, on in c.run_log.running().items()} ==
            {"db": 1, "address": 1, "site": 1, "cache": 3})
-    equal(len(shots(c)), 1)
+    assert len(shots(c)) == 1
     stopped = next(p["node"] for p in leader.says()["cluster"]["holders"] if p["resource"] == "broken")
     assert "is not fenced for it" in leader.troupe("why", stopped).out, (spared, leader.troupe("why", stopped))
     leader.order("fence", stopped)  # an operator may
@@ -546,11 +543,11 @@ def test_agent_gone(c):
     c.settled()
     c.wait("all else runs", lambda: {s: len(on) for s, on in c.run_log.running().items() if s != "worker"} ==
            {"db": 1, "address": 1, "site": 1, "cache": 3})
-    equal(len(shots(c)), 1)
+    assert len(shots(c)) == 1
     pathlib.Path(f"{c.run_log.path}.gone").unlink()  # mended: what is held is stopped, and nobody else fenced
     c[c.leader()].order("cleanup", "worker")
     c.wait("it runs everywhere again", lambda: len((c.holders() or {}).get("worker", [])) == 3)
-    equal(len(shots(c)), 1)
+    assert len(shots(c)) == 1
 
 
 def test_agent_broken(c):
@@ -572,11 +569,11 @@ def test_agent_broken(c):
     c.wait("its next boot cannot be asked either, and is not held up by that", lambda: not held_up())
     c.wait("all else runs", lambda: {s: len(on) for s, on in c.run_log.running().items() if s != "worker"} ==
            {"db": 1, "address": 1, "site": 1, "cache": 3})
-    equal(len(shots(c)), 1)
+    assert len(shots(c)) == 1
     pathlib.Path(f"{c.run_log.path}.gone").unlink()
     c[c.leader()].order("cleanup", "worker")
     c.wait("it runs everywhere again", lambda: len((c.holders() or {}).get("worker", [])) == 3)
-    equal(len(shots(c)), 1)
+    assert len(shots(c)) == 1
 
 
 def test_started_by_its_system(c):
@@ -591,9 +588,9 @@ def test_started_by_its_system(c):
     leader = c[c.settled()]
     c.wait("it was stopped there", lambda: told(c, leader, f"stop db on {back.name}"))
     c.wait("db runs where it did", lambda: where(c) == holder)
-    equal(c.run_log.starts("db"), [holder])
-    equal([e for e in leader.history() if f"stop db on {holder}" in e["what"]], [])
-    equal(shots(c), [back.name])
+    assert c.run_log.starts("db") == [holder]
+    assert [e for e in leader.history() if f"stop db on {holder}" in e["what"]] == []
+    assert shots(c) == [back.name]
 
 
 def test_short_partition(c):
@@ -625,21 +622,6 @@ def test_short_partition(c):
         if stuck():
             break
     assert stuck(), leader.machine.log.read_text()
-    equal(told(c, leader, follower.name, "is lost"), [])
-    equal(shots(c), [])
+    assert told(c, leader, follower.name, "is lost") == []
+    assert shots(c) == []
     all_run(c)
-
-
-def one(case):
-    with Cluster(sys.argv[1], switched=True, resource_agents=[SOURCE / "tests/resource.d"]) as c:
-        case(c)
-        equal(c.run_log.faults(CLONES), [])
-
-
-def main():
-    if why := network.check_possible():
-        return cases.skip_all(why)
-    return cases.run(globals(), sys.argv[2:], one)
-
-
-sys.exit(main())

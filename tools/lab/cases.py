@@ -13,6 +13,9 @@ def skip_all(why):
 def run(found, named, one, why_not=lambda case: None):
     """`found`: the script's globals(). `one(case)` runs a case and raises what is wrong; `why_not(case)` says why it
     cannot be run here. Returns the script's exit status."""
+    if unknown := [name for name in named if not name.startswith("test_") or name not in found]:
+        print(f"no such case: {', '.join(unknown)}")
+        return 2
     cases = [(name, f) for name, f in found.items() if name.startswith("test_") and (not named or name in named)]
     passed = failed = skipped = 0
     for name, case in cases:

@@ -10,9 +10,8 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 
-from . import machine, network, power, run_log, watchdog
+from . import machine, network, power, run_log, waiting, watchdog
 
 DEADLINE = 60  # seconds for anything that is awaited
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
@@ -106,6 +105,8 @@ def cgroup2():
 
 
 class Cluster:
+    poll_interval = 0.02  # seconds; short, because benchmarks measure with wait()
+
     def __init__(self, programs, folder=None, switched=False, root=None, names=("n1", "n2", "n3"), resource_agents=(),
                  fence_agents=(), daemon_options=(), launcher=lambda folder: (), disks=(), watchdogs=False):
         """`switched`: a network namespace a machine (needs root). `root`: plain namespaces; by default if we are root.
@@ -189,12 +190,7 @@ class Cluster:
         return self.settled()
 
     def wait(self, what, so, limit=DEADLINE):
-        deadline = time.monotonic() + limit
-        while time.monotonic() < deadline:
-            if result := so():
-                return result
-            time.sleep(0.02)
-        raise AssertionError(f"not within {limit}s: {what}")
+        return waiting.wait_for(what, so, limit, self.poll_interval)
 
     def story(self):
         """For whoever has to find out what went wrong."""

@@ -9,12 +9,12 @@ import re
 import select
 import signal
 import subprocess
-import time
 from collections.abc import Callable
 from typing import TypeVar
 
 from .cluster import cgroup2
 from .network import Cable
+from .waiting import wait_for
 
 PATIENCE = 600  # seconds for anything that is awaited: apt, too
 # The kernel is this computer's: its settings, modules, clock and devices are kept from the machine.
@@ -39,11 +39,7 @@ T = TypeVar("T")
 
 
 def wait(what: str, so: Callable[[], T]) -> T:
-    deadline = time.monotonic() + PATIENCE
-    while not (result := so()):
-        assert time.monotonic() < deadline, f"not within {PATIENCE}s: {what}"
-        time.sleep(0.1)
-    return result
+    return wait_for(what, so, PATIENCE)
 
 
 class DebianMachine:

@@ -4,6 +4,7 @@ A cable has `address` (with its prefix, or None), `hosts` (the names of all, or 
 connect(pid of process 1), cut(), mend(), remove(). On loopback nothing can be cut.
 """
 import os
+import random
 import socket
 import subprocess
 
@@ -33,21 +34,29 @@ class LooseCable:
     cut = mend = remove = lambda self: None
 
 
+PORTS = range(20000, 32000)  # below Linux's ephemeral range, so that no outgoing connection takes one
+RESERVATIONS = []            # the newest MAX_RESERVATIONS of this process
+MAX_RESERVATIONS = 128
+
+
 def free_ports(count):
-    """On which nobody listens, TCP and UDP. Bound together, so that no two are the same."""
-    held, ports = [], []
-    while len(ports) < count:
-        tcp, udp = socket.socket(), socket.socket(type=socket.SOCK_DGRAM)
-        held += [tcp, udp]
-        tcp.bind(("127.0.0.1", 0))
-        try:
-            udp.bind(tcp.getsockname())
-        except OSError:
-            continue
-        ports.append(tcp.getsockname()[1])
-    for each in held:
-        each.close()
-    return ports
+    """Loopback ports that are free for TCP and UDP. An abstract socket reserves each one against other labs."""
+    ports = []
+    for port in random.SystemRandom().sample(PORTS, 1000):
+        with socket.socket(socket.AF_UNIX) as lock, socket.socket() as tcp, socket.socket(type=socket.SOCK_DGRAM) as udp:
+            try:
+                lock.bind(f"\0troupe-lab-port-{port}")
+                tcp.bind(("127.0.0.1", port))
+                udp.bind(("127.0.0.1", port))
+            except OSError:
+                continue
+            RESERVATIONS.append(lock.detach())
+        if len(RESERVATIONS) > MAX_RESERVATIONS:
+            os.close(RESERVATIONS.pop(0))
+        ports.append(port)
+        if len(ports) == count:
+            return ports
+    raise OSError(f"cannot find {count} free ports in {PORTS}")
 
 
 GONE = ("Cannot find device", "No such device")  # found missing by ip, and by the kernel

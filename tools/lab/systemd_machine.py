@@ -6,9 +6,9 @@ import pathlib
 import shutil
 import signal
 import subprocess
-import time
 
 from .cluster import cgroup2
+from .waiting import wait_for
 
 SYSTEMD = "/usr/lib/systemd/systemd"
 UNITS = "/run/systemd/system"
@@ -89,12 +89,7 @@ class SystemdMachine:
 
     def wait(self, what, so):
         """Asked for again until it is so."""
-        deadline = time.monotonic() + PATIENCE
-        while time.monotonic() < deadline:
-            if result := so():
-                return result
-            time.sleep(0.02)
-        raise AssertionError(f"not within {PATIENCE}s: {what}")
+        return wait_for(what, so, PATIENCE)
 
     def end(self):
         """All of its processes die with its first one."""

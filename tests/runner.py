@@ -1,0 +1,65 @@
+"""The pytest plugin behind tools/test: selection by name, scheduling on workers, and the closing line."""
+import os
+import zlib
+
+import pytest
+from xdist.scheduler import LoadScopeScheduling
+
+PROCESSORS = len(os.sched_getaffinity(0))
+CLUSTERS_AT_ONCE = 5
+# These tests keep a processor busy, so they share one worker per processor. All others mostly wait.
+CPU_BOUND = {"even_split_model.py", "import_cases.py", "scheduler_cases.py", "sim_cli.py", "sim_seeds.py",
+             "source_rules.py", "unit.py"}
+# The tests of each of these files share a path or installed packages, so they run one after another.
+SERIAL = {"demo.py", "packages.py", "released_data.py"}
+
+
+class Scheduler(LoadScopeScheduling):
+    def _split_scope(self, nodeid):
+        """Tests with the same scope run on the same worker."""
+        file = os.path.basename(nodeid.partition("::")[0])
+        if file in CPU_BOUND:
+            return f"processor {zlib.crc32(nodeid.encode()) % PROCESSORS}"
+        return file if file in SERIAL else nodeid
+
+
+def pytest_xdist_make_scheduler(config, log):
+    return Scheduler(config, log)
+
+
+def pytest_xdist_auto_num_workers():
+    return PROCESSORS + CLUSTERS_AT_ONCE
+
+
+def pytest_addoption(parser):
+    parser.addoption("--name", action="append", default=[], help="run the tests whose id contains this text")
+    parser.addoption("--manual", action="store_true", help="include the tests that are marked manual")
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(config, items):
+    if not config.option.manual:
+        items[:] = [item for item in items if not item.get_closest_marker("manual")]
+    for name in config.option.name:
+        if not any(name in item.nodeid for item in items):
+            raise pytest.UsageError(f"no test matches '{name}'. List the tests with: tools/test --list")
+    if config.option.name:
+        items[:] = [item for item in items if any(name in item.nodeid for name in config.option.name)]
+    # Long work starts first, so that the workers finish together.
+    items.sort(key=lambda item: (item.path.name not in CPU_BOUND, not item.get_closest_marker("slow"),
+                                 "make_lab" not in item.fixturenames))
+
+
+@pytest.hookimpl(hookwrapper=True, tryfirst=True)
+def pytest_sessionfinish(session):
+    """Prints the closing line. A test that fails in its setup or teardown counts once, as failed."""
+    yield
+    terminal = session.config.pluginmanager.get_plugin("terminalreporter")
+    if terminal is None or session.config.option.collectonly:
+        return
+
+    def tests(*outcomes):
+        return {report.nodeid for outcome in outcomes for report in terminal.stats.get(outcome, [])}
+    failed = tests("failed", "error")
+    terminal.write_line(f"{len(tests('passed') - failed)} passed, {len(failed)} failed, "
+                        f"{len(tests('skipped') - failed)} skipped")

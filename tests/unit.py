@@ -1,0 +1,33 @@
+"""Runs each doctest case of the C++ test programs as one pytest test. The doctest suite "slow" is marked slow."""
+import json
+import re
+import subprocess
+import xml.etree.ElementTree as ET
+
+import pytest
+
+from project import BUILD
+
+ORDER = "--order-by=file"
+
+
+def all_cases():
+    for program in (test["cmd"][0] for test in json.loads((BUILD / "meson-info/intro-tests.json").read_text())):
+        listing = subprocess.run([program, ORDER, "--list-test-cases", "--reporters=xml"], capture_output=True,
+                                 check=True)
+        cases = ET.fromstring(listing.stdout).findall("TestCase")
+        assert cases, f"{program} has no test cases"
+        for number, case in enumerate(cases, 1):
+            yield pytest.param(program, number, id=f"{case.get('filename').rpartition('../')[2]}: {case.get('name')}",
+                               marks=pytest.mark.slow if case.get("testsuite") == "slow" else ())
+
+
+@pytest.mark.parametrize("program, number", all_cases())
+def test_case(program, number):
+    # Selected by number, because names are not unique and may contain doctest's wildcards.
+    done = subprocess.run([program, ORDER, f"--first={number}", f"--last={number}"], stdin=subprocess.DEVNULL,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace")
+    if done.returncode != 0:
+        pytest.fail(f"exit status {done.returncode}\n{done.stdout}", pytrace=False)
+    if skipped := re.search(r"\bskipped: (.*)", done.stdout):
+        pytest.skip(skipped[1])
