@@ -22,4 +22,10 @@ agents_lib = static_library('agents', 'alert/call.cpp', 'metadata.cpp', 'paramet
 agents_dep = declare_dependency(link_with: agents_lib, include_directories: root_inc,
   dependencies: [exit_codes_dep, processes_dep, conf_dep, pugixml_dep, fmt_dep])
 
-unit_tests += [['agents', files(), [agents_dep, sbd_dep, json_dep, runner_dep]]]
+unit_tests += [['agents',
+  files('alert/call.test.cpp', 'fence/fence.test.cpp', 'fence/sbd/layout.test.cpp', 'lsb/script.test.cpp',
+    'metadata.test.cpp', 'ocf/cluster_commands.test.cpp', 'ocf/ocf.test.cpp', 'real_agents.test.cpp',
+    'runner/blind.test.cpp', 'runner/claim.test.cpp', 'runner/pure.test.cpp', 'runner/runner.test.cpp',
+    'runner/stuck.test.cpp', 'secret_processes.test.cpp', 'systemd/boot_units.test.cpp', 'systemd/systemd.test.cpp',
+    'text.test.cpp'),
+  [agents_dep, sbd_dep, json_dep, runner_dep]]]

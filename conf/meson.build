@@ -34,4 +34,8 @@ conf_difference_lib = static_library('conf_difference', 'difference.cpp', includ
 conf_difference_dep = declare_dependency(link_with: conf_difference_lib, include_directories: root_inc,
   dependencies: [conf_dep, conf_secrets_dep])
 
-unit_tests += [['conf', files(), [conf_secrets_dep, conf_sealed_dep, conf_difference_dep, conf_timers_dep, conf_dep]]]
+unit_tests += [['conf',
+  files('cluster_faults.test.cpp', 'cluster_file.test.cpp', 'cluster_writer.test.cpp', 'diagnostics.test.cpp',
+    'difference.test.cpp', 'examples.test.cpp', 'keys.test.cpp', 'node_file.test.cpp', 'pacemaker_words.test.cpp',
+    'sealed.test.cpp', 'secrets.test.cpp', 'storage.test.cpp', 'timers.test.cpp', 'tree.test.cpp', 'units.test.cpp'),
+  [conf_secrets_dep, conf_sealed_dep, conf_difference_dep, conf_timers_dep, conf_dep]]]

@@ -55,6 +55,7 @@ console_codec_dep = declare_dependency(link_with: console_codec_lib, include_dir
   dependencies: command_dep)
 
 unit_tests += [['messages',
-  files(),
+  files('capnp_guard.test.cpp', 'command_pieces.test.cpp', 'condition.test.cpp', 'config_codec.test.cpp',
+    'consensus_codec.test.cpp', 'console_codec.test.cpp', 'gossip_codec.test.cpp', 'types/types.test.cpp'),
   [config_values_dep, types_dep, capnp_guard_dep, config_codec_dep, command_dep, gossip_codec_dep, consensus_codec_dep,
     console_codec_dep]]]

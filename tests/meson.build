@@ -8,4 +8,8 @@ test_main_dep = declare_dependency(link_whole: test_main_lib, include_directorie
 
 subdir('fuzz')
 
-unit_tests += [['integration', files('executor/stage.cpp'), [sim_dep, supervisor_core_dep, conf_dep]]]
+unit_tests += [['integration',
+  files('as_written_absence.test.cpp', 'as_written_nodes.test.cpp', 'as_written_orders.test.cpp',
+    'as_written_places.test.cpp', 'executor/executor.test.cpp', 'executor/stage.cpp', 'fencing.test.cpp',
+    'late_orders.test.cpp'),
+  [sim_dep, supervisor_core_dep, conf_dep]]]

@@ -6,7 +6,7 @@ import xml.etree.ElementTree as ET
 
 import pytest
 
-from project import BUILD
+from project import BUILD, SOURCE
 
 ORDER = "--order-by=file"
 
@@ -22,7 +22,16 @@ def all_cases():
                                marks=pytest.mark.slow if case.get("testsuite") == "slow" else ())
 
 
-@pytest.mark.parametrize("program, number", all_cases())
+CASES = list(all_cases())
+
+
+def test_every_test_file_is_built():
+    files = {str(file.relative_to(SOURCE)) for top in SOURCE.glob("*/meson.build")
+             for file in top.parent.rglob("*.test.cpp")}
+    assert files == {case.id.partition(":")[0] for case in CASES}
+
+
+@pytest.mark.parametrize("program, number", CASES)
 def test_case(program, number):
     # Selected by number, because names are not unique and may contain doctest's wildcards.
     done = subprocess.run([program, ORDER, f"--first={number}", f"--last={number}"], stdin=subprocess.DEVNULL,

@@ -58,4 +58,11 @@ executable('bench-journal', 'bench-journal.cpp', include_directories: root_inc,
 programs += {'trouped': [files('trouped/daemon.cpp', 'trouped/keyring.cpp', 'trouped/late_addresses.cpp', 'trouped/main.cpp', 'trouped/name_lists.cpp', 'trouped/precedence.cpp', 'trouped/settings.cpp') + manual_sources,
   [actors_dep, loop_scheduler_dep, env_posix_dep, loop_dep, runner_dep, agents_dep, conf_dep, conf_sealed_dep, cli11_dep, sbd_dep]]}
 
-unit_tests += [['tools', files(), [cli_text_dep, history_core_dep, metrics_dep, agent_commands_dep]]]
+unit_tests += [['tools',
+  files('agent_commands/agent_commands.test.cpp', 'agent_commands/calls.test.cpp', 'agent_commands/drbd_peers.test.cpp',
+    'metrics/metrics.test.cpp', 'troupe/actors_text.test.cpp', 'troupe/answer_text.test.cpp',
+    'troupe/config_text.test.cpp', 'troupe/danger_text.test.cpp', 'troupe/failovers.test.cpp',
+    'troupe/refusal_text.test.cpp', 'troupe/rehearsal.test.cpp', 'troupe/set_key.test.cpp', 'troupe/silence.test.cpp',
+    'troupe/status_json.test.cpp', 'troupe/status_text.test.cpp', 'troupe/survival.test.cpp',
+    'troupe/versions_text.test.cpp', 'troupe/view.test.cpp', 'troupe/vouch_text.test.cpp'),
+  [cli_text_dep, history_core_dep, metrics_dep, agent_commands_dep]]]

@@ -13,4 +13,7 @@ transport_dep = declare_dependency(link_with: transport_lib, include_directories
 
 subdir('loop')
 
-unit_tests += [['transport', files('test_world.cpp'), [transport_dep]]]
+unit_tests += [['transport',
+  files('doorman.test.cpp', 'endpoint.test.cpp', 'handshake.test.cpp', 'sealed.test.cpp', 'switchboard.test.cpp',
+    'switchboard_hostile.test.cpp', 'switchboard_paths.test.cpp', 'test_world.cpp'),
+  [transport_dep]]]

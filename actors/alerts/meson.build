@@ -6,4 +6,4 @@ alerts_core_dep = declare_dependency(link_with: alerts_core_lib, include_directo
 
 actor_sources += files('alerts.cpp')
 
-unit_tests += [['actors', files(), [alerts_core_dep]]]
+unit_tests += [['actors', files('mailroom.test.cpp', 'mark.test.cpp', 'news.test.cpp'), [alerts_core_dep]]]

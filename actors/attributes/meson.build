@@ -6,4 +6,4 @@ attributes_core_dep = declare_dependency(link_with: attributes_core_lib, include
 
 actor_sources += files('attributes.cpp')
 
-unit_tests += [['actors', files(), [attributes_core_dep]]]
+unit_tests += [['actors', files('book.test.cpp'), [attributes_core_dep]]]

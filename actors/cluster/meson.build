@@ -11,4 +11,10 @@ cluster_core_dep = declare_dependency(link_with: cluster_core_lib, include_direc
 
 actor_sources += files('ledger.cpp', 'ledger_apply.cpp', 'ledger_calendars.cpp', 'ledger_leader.cpp', 'ledger_orders.cpp')
 
-unit_tests += [['cluster', files(), [cluster_core_dep]]]
+unit_tests += [['cluster',
+  files('arrivals.test.cpp', 'attributes.test.cpp', 'calendar_watch.test.cpp', 'cluster_clock.test.cpp',
+    'failures.test.cpp', 'front_desk.test.cpp', 'golden.test.cpp', 'kernel.test.cpp', 'kernel_fencing.test.cpp',
+    'leases.test.cpp', 'maintenance.test.cpp', 'migration.test.cpp', 'one_node.test.cpp', 'orders.test.cpp',
+    'proposer.test.cpp', 'refusals.test.cpp', 'state.test.cpp', 'storage_access.test.cpp', 'versions.test.cpp',
+    'wishes.test.cpp', 'witness.test.cpp'),
+  [cluster_core_dep]]]

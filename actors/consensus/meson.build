@@ -18,4 +18,7 @@ consensus_testing_dep = declare_dependency(link_with: consensus_testing_lib, inc
 actor_sources += files('replica_actor.cpp')
 actor_tests += files('replica_actor.test.cpp')
 
-unit_tests += [['consensus', files(), [consensus_testing_dep]]]
+unit_tests += [['consensus',
+  files('calendars.test.cpp', 'elections.test.cpp', 'replica.test.cpp', 'safety.test.cpp', 'schedule.test.cpp',
+    'ticks.test.cpp', 'tie.test.cpp', 'tie_schedule.test.cpp'),
+  [consensus_testing_dep]]]

@@ -8,4 +8,6 @@ env_posix_lib = static_library('env_posix', 'posix_folder.cpp', 'posix_disk.cpp'
 env_posix_dep = declare_dependency(link_with: env_posix_lib, include_directories: root_inc,
   dependencies: [env_dep, fmt_dep, threads_dep])
 
-unit_tests += [['actors', files(), [env_dep, caf_dep, env_posix_dep]]]
+unit_tests += [['actors',
+  files('caf.test.cpp', 'posix_basics.test.cpp', 'posix_disk.test.cpp', 'posix_faults.test.cpp'),
+  [env_dep, caf_dep, env_posix_dep]]]

@@ -7,4 +7,7 @@ fencing_core_dep = declare_dependency(link_with: fencing_core_lib, include_direc
 
 actor_sources += files('device.cpp', 'fencing.cpp', 'fencing_split.cpp')
 
-unit_tests += [['fencing', files(), [fencing_core_dep]]]
+unit_tests += [['fencing',
+  files('device_work.test.cpp', 'duties.test.cpp', 'obedience.test.cpp', 'split_duties.test.cpp', 'storage.test.cpp',
+    'turns.test.cpp'),
+  [fencing_core_dep]]]

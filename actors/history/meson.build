@@ -5,4 +5,4 @@ history_core_dep = declare_dependency(link_with: history_core_lib, include_direc
   dependencies: [console_codec_dep, env_dep, fmt_dep])
 actor_sources += files('history.cpp')
 
-unit_tests += [['actors', files(), [history_core_dep]]]
+unit_tests += [['actors', files('describe.test.cpp', 'history_file.test.cpp'), [history_core_dep]]]

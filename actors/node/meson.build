@@ -10,4 +10,6 @@ succession_dep = declare_dependency(link_with: succession_lib, include_directori
   dependencies: [node_core_dep, cluster_core_dep, consensus_core_dep])
 actor_sources += files('root.cpp', 'root_formation.cpp', 'root_leaving.cpp', 'root_membership.cpp', 'root_services.cpp', 'root_succession.cpp')
 
-unit_tests += [['actors', files(), [succession_dep, node_core_dep]]]
+unit_tests += [['actors',
+  files('charter_files.test.cpp', 'founder.test.cpp', 'succession.test.cpp'),
+  [succession_dep, node_core_dep]]]

@@ -8,4 +8,7 @@ resource_core_dep = declare_dependency(link_with: resource_core_lib, include_dir
 
 actor_sources += files('executor.cpp', 'executor_modes.cpp', 'executor_units.cpp', 'resource_actor.cpp')
 
-unit_tests += [['resource', files(), [resource_core_dep]]]
+unit_tests += [['resource',
+  files('act_text.test.cpp', 'calls.test.cpp', 'checks.test.cpp', 'effect_text.test.cpp', 'glances.test.cpp',
+    'hang.test.cpp', 'lifecycle.test.cpp', 'order.test.cpp', 'reporter.test.cpp', 'unit.test.cpp', 'view.test.cpp'),
+  [resource_core_dep]]]

@@ -8,4 +8,10 @@ supervisor_core_dep = declare_dependency(link_with: supervisor_core_lib, include
   dependencies: supervisor_needs)
 actor_sources += files('supervisor.cpp', 'planner.cpp', 'director.cpp')
 
-unit_tests += [['supervisor', files(), [supervisor_core_dep]]]
+unit_tests += [['supervisor',
+  files('election.test.cpp', 'fence_on_fail.test.cpp', 'fence_orders.test.cpp', 'fence_plan.test.cpp',
+    'fence_spared.test.cpp', 'fence_storage.test.cpp', 'fence_unseen.test.cpp', 'fence_watchdog.test.cpp',
+    'loss_watch.test.cpp', 'migration.test.cpp', 'moves.test.cpp', 'notices.test.cpp', 'on_fail.test.cpp',
+    'pacing.test.cpp', 'passages.test.cpp', 'placing.test.cpp', 'plan.test.cpp', 'ready.test.cpp',
+    'ready_orders.test.cpp', 'ready_roles.test.cpp', 'ready_ways.test.cpp', 'standstill.test.cpp', 'turns.test.cpp'),
+  [supervisor_core_dep]]]

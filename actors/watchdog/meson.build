@@ -5,4 +5,4 @@ watchdog_core_dep = declare_dependency(link_with: watchdog_core_lib, include_dir
   dependencies: [cluster_core_dep, conf_timers_dep])
 actor_sources += files('watchdog.cpp')
 
-unit_tests += [['actors', files(), [watchdog_core_dep]]]
+unit_tests += [['actors', files('guard.test.cpp'), [watchdog_core_dep]]]

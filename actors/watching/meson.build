@@ -5,4 +5,4 @@ watching_lib = static_library('watching', 'directory.cpp', include_directories: 
 watching_dep = declare_dependency(link_with: watching_lib, include_directories: root_inc,
   dependencies: [trace_dep, threads_dep])
 
-unit_tests += [['actors', files(), [watching_dep, caf_dep]]]
+unit_tests += [['actors', files('observed.test.cpp'), [watching_dep, caf_dep]]]

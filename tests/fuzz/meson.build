@@ -9,4 +9,4 @@ if get_option('fuzz')
     include_directories: root_inc)
 endif
 
-unit_tests += [['pacemaker', files(), [any_cib_dep]]]
+unit_tests += [['pacemaker', files('kept_inputs.test.cpp'), [any_cib_dep]]]

@@ -44,5 +44,12 @@ simulate_options = files('simulate/options.cpp')
 programs += {'troupe-simulate': [files('simulate/simulate_main.cpp') + simulate_options, [simulate_dep, cli11_dep]]}
 
 unit_tests += [['pacemaker',
-  files(),
+  files('cib/cib.test.cpp', 'cib/constraints.test.cpp', 'cib/digests.test.cpp', 'cib/from_cib.test.cpp',
+    'cib/order_loops.test.cpp', 'cib/reading.test.cpp', 'cib/unreadable.test.cpp', 'cib/unusable.test.cpp',
+    'facts/migrations.test.cpp', 'facts/peer_order.test.cpp', 'import/containers.test.cpp', 'import/corosync.test.cpp',
+    'import/devices.test.cpp', 'import/import.test.cpp', 'import/meaning.test.cpp', 'import/nodes.test.cpp',
+    'simulate/execution.test.cpp', 'simulate/left_over.test.cpp', 'simulate/simulate.test.cpp',
+    'simulate/status_json.test.cpp', 'simulate/why.test.cpp', 'transition/execution.test.cpp',
+    'transition/peer_rules.test.cpp', 'transition/properties.test.cpp', 'transition/rules.test.cpp',
+    'transition/transition.test.cpp'),
   [pacemaker_cib_dep, pacemaker_transition_dep, simulate_parts_dep, json_dep, import_cib_dep]]]

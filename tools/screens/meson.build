@@ -8,4 +8,4 @@ curses_lib = static_library('curses_terminal', 'curses.cpp', include_directories
   dependencies: [screens_dep, ncurses_dep], override_options: ['unity=off'])
 curses_dep = declare_dependency(link_with: curses_lib, dependencies: [screens_dep, ncurses_dep])
 
-unit_tests += [['tools', files(), [screens_dep]]]
+unit_tests += [['tools', files('canvas.test.cpp', 'screen.test.cpp'), [screens_dep]]]

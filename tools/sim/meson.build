@@ -21,4 +21,11 @@ sim_lib = static_library('sim',
 sim_dep = declare_dependency(link_with: sim_lib, include_directories: root_inc,
   dependencies: [sim_core_dep, actors_dep, one_thread_dep])
 
-unit_tests += [['sim', files(), [sim_core_dep, sim_dep, conf_dep]]]
+unit_tests += [['sim',
+  files('cluster_time.test.cpp', 'cut_link.test.cpp', 'disk_image.test.cpp', 'drawn_cluster.test.cpp',
+    'judges/devices.test.cpp', 'judges/going_alone.test.cpp', 'judges/habits.test.cpp', 'judges/heard.test.cpp',
+    'judges/judges.test.cpp', 'judges/late_starts.test.cpp', 'judges/losses.test.cpp', 'judges/memory.test.cpp',
+    'judges/operators.test.cpp', 'judges/order.test.cpp', 'kernel.test.cpp', 'large_command.test.cpp',
+    'leaving.test.cpp', 'process_table.test.cpp', 'run.test.cpp', 'scenario.test.cpp', 'sim_network.test.cpp',
+    'unreadable_command.test.cpp', 'world.test.cpp'),
+  [sim_core_dep, sim_dep, conf_dep]]]

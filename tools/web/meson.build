@@ -10,4 +10,4 @@ web_dep = declare_dependency(link_with: web_lib, include_directories: root_inc, 
 programs += {'troupe-web': [[files('feed.cpp', 'hub.cpp', 'main.cpp', 'server.cpp', '../troupe/conversation.cpp'), page_source, manual_sources],
   [web_dep, conf_dep, console_codec_dep, env_posix_dep, civetweb_dep, cli11_dep]]}
 
-unit_tests += [['tools', files(), [web_dep]]]
+unit_tests += [['tools', files('request.test.cpp', 'told.test.cpp'), [web_dep]]]

@@ -5,4 +5,4 @@ loop_lib = static_library('loop',
 loop_dep = declare_dependency(link_with: loop_lib, include_directories: root_inc,
   dependencies: [transport_dep, uv_dep, threads_dep])
 
-unit_tests += [['transport', files(), [loop_dep]]]
+unit_tests += [['transport', files('loop.test.cpp', 'loop_control.test.cpp', 'waking.test.cpp'), [loop_dep]]]

@@ -6,4 +6,8 @@ inquiry_core_dep = declare_dependency(link_with: inquiry_core_lib, include_direc
   dependencies: [supervisor_core_dep, conf_difference_dep, conf_sealed_dep, console_codec_dep, fmt_dep])
 actor_sources += files('inquiry.cpp')
 
-unit_tests += [['console', files(), [inquiry_core_dep, history_core_dep]]]
+unit_tests += [['console',
+  files('causes.test.cpp', 'cleanup_orders.test.cpp', 'departures.test.cpp', 'fence_order.test.cpp',
+    'new_faults.test.cpp', 'own_knowledge.test.cpp', 'plan_view.test.cpp', 'positions.test.cpp', 'postgresql.test.cpp',
+    'services.test.cpp', 'unreadable_secrets.test.cpp', 'versions.test.cpp', 'weakness.test.cpp', 'why.test.cpp'),
+  [inquiry_core_dep, history_core_dep]]]

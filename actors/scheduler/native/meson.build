@@ -5,4 +5,7 @@ scheduler_native_lib = static_library('scheduler_native',
 scheduler_native_dep = declare_dependency(link_with: scheduler_native_lib, include_directories: root_inc,
   dependencies: [cluster_core_dep, scheduler_engine_dep, agents_dep])
 
-unit_tests += [['scheduler', files(), [scheduler_native_dep]]]
+unit_tests += [['scheduler',
+  files('colocations.test.cpp', 'drawbacks.test.cpp', 'failures.test.cpp', 'locations.test.cpp', 'nodes.test.cpp',
+    'promotion.test.cpp', 'rules.test.cpp', 'stability.test.cpp', 'standing_placement.test.cpp'),
+  [scheduler_native_dep]]]
