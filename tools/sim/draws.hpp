@@ -74,6 +74,8 @@ public:
     return std::find(held_back.begin(), held_back.end(), d) == held_back.end() || also_.contains("all") ||
            also_.contains(std::string(draw_names[static_cast<std::size_t>(d)]));
   }
+  // A draw of optional_draws.cpp.
+  [[nodiscard]] bool has(std::string_view name) const { return also_.contains(std::string(name)); }
   [[nodiscard]] const std::set<std::string>& also() const { return also_; }
   // What this seed draws of its own.
   [[nodiscard]] draws of(std::uint64_t seed) const {
@@ -82,9 +84,6 @@ public:
     if (random.below(8) == 0 && !has(draw::light)) all.insert("witness");
     if (random.below(4) == 0) all.insert("migration");
     return draws(std::move(all));
-  }
-  static bool known(const std::string& name) {
-    return name == "all" || std::find(draw_names.begin(), draw_names.end(), name) != draw_names.end();
   }
 
 private:

@@ -49,7 +49,8 @@ enum class effect : std::uint8_t {
 inline constexpr std::size_t effect_count = static_cast<std::size_t>(effect::count_);
 
 // What a node must do before an effect can be seen: write to its disk all the time, run agents, fence.
-enum class reach : std::uint8_t { always, journal, agents, fencing };
+// A sweep does not require the effects of optional draws.
+enum class reach : std::uint8_t { always, journal, agents, fencing, optional_draw };
 
 std::string_view name_of(effect e);
 reach reach_of(effect e);

@@ -315,7 +315,11 @@ using fault_kind =
                  faults::agent_missing, faults::stop_leaves, faults::boot_starts, faults::service_dies,
                  faults::fence_fails, faults::fence_lies, faults::fence_hangs, faults::fence_late,
                  faults::disk_sync_fails, faults::disk_full, faults::disk_slow, faults::disk_bit_flip,
-                 faults::disk_replaced, faults::heal>;
+                 faults::disk_replaced,
+                 // From here on only optional draws and scenario files use a kind. One kind per line.
+                 faults::heal>;
+inline constexpr std::size_t default_fault_kinds = 28; // the first kinds of the variant, which every seed may draw
+static_assert(std::is_same_v<std::variant_alternative_t<default_fault_kinds - 1, fault_kind>, faults::disk_replaced>);
 
 struct fault {
   duration at{};

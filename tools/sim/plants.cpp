@@ -48,6 +48,19 @@ static constexpr std::array all{
     plant{"one-proof-for-all", "I1", "the proof for one of the other half counts for all of it", 4},
     plant{"watchdog-for-death", "I4", "a watchdog's word frees all that its node holds", 3, {}, "only-watchdogs"},
     plant{"witness-looks", "I6", "a witness that joins has to look for services", 3},
+
+    // Fencing
+
+    // Stalled nodes
+
+    // Networks
+
+    // Restored snapshots and recovery
+
+    // Resources in an unknown state
+
+    // Watchdogs and live migration
+
 };
 
 std::span<const plant> plants() {

@@ -2,6 +2,7 @@
 
 #include "messages/types/random.hpp"
 #include "tools/sim/everyday.hpp"
+#include "tools/sim/optional_draws.hpp"
 
 #include <fmt/format.h>
 
@@ -73,7 +74,7 @@ public:
   }
 
 private:
-  static constexpr std::size_t kind_count = std::variant_size_v<fault_kind> - 1; // without heal
+  static constexpr std::size_t kind_count = default_fault_kinds;
 
   duration between(duration least, duration most) {
     auto span = static_cast<std::uint64_t>((most - least) / 1ms);
@@ -349,6 +350,7 @@ scenario plan_from_seed(std::uint64_t seed, std::size_t machines, duration fault
   s.plan = planner{seed, machines, asked, drawn}.draw(faults_for);
   if (!asked && drawn.has(draw::everyday)) add_everyday(s, seed);
   if (drawn.has(draw::only_watchdogs)) leave_it_to_watchdogs(s, seed);
+  add_optional_draws(s, seed, drawn);
   return s;
 }
 

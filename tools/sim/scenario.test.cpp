@@ -33,7 +33,7 @@ TEST_CASE("two hundred seeds know every kind, and each leaves some out") {
     for (const auto& f : plan_from_seed(seed, 5, 120s, 60s, {}, draws{{"all"}}).plan) ++here[name_of(f)];
     for (auto [kind, count] : here) ++seeds_with[kind];
   }
-  CHECK(seeds_with.size() == std::variant_size_v<fault_kind>);
+  CHECK(seeds_with.size() == default_fault_kinds + 1); // and heal
   for (auto [named, count] : seeds_with)
     if (auto kind = named; kind != "heal") { // clang 14 lets no lambda, which a message is, capture a binding
       CHECK_MESSAGE(count < 160, kind);

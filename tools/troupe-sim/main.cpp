@@ -1,6 +1,7 @@
 // troupe-sim: whole clusters in virtual time, from a seed.
 #include "tools/crowd/crowd.hpp"
 #include "tools/crowd/meter.hpp"
+#include "tools/sim/optional_draws.hpp"
 #include "tools/sim/plants.hpp"
 #include "tools/sim/sweep.hpp"
 #include "tools/storms/command.hpp"
@@ -199,7 +200,10 @@ void common_options(CLI::App& command, arguments& a, bool with_plants, std::int6
   command.add_option("--quiet", a.quiet, "virtual seconds of quiet after them")->check(CLI::Range(0, 6'000));
   command.add_option("--also", a.also, "draw this as well, which shows faults that are not mended yet; or all")
       ->check([](const std::string& name) {
-        return draws::known(name) ? "" : fmt::format("'{}' is no draw; {}, or all", name, fmt::join(draw_names, ", "));
+        auto names = optional_draw_names();
+        names.insert(names.begin(), draw_names.begin(), draw_names.end());
+        bool known = name == "all" || std::ranges::count(names, name) != 0;
+        return known ? "" : fmt::format("'{}' is no draw; {}, or all", name, fmt::join(names, ", "));
       });
   if (with_plants)
     command.add_option("--plant", a.plants, "plant this bug (see --list-plants)")->check([](const std::string& name) {

@@ -1,0 +1,61 @@
+#include "tools/sim/optional_draws.hpp"
+
+#include "messages/types/assert.hpp"
+
+#include <algorithm>
+
+namespace troupe::sim {
+
+namespace {
+
+struct optional_draw {
+  std::string_view name;
+  // Gets the plan without its final heal. Null if the draw only changes the cluster or the world.
+  void (*change_plan)(scenario&, random_source&) = nullptr;
+};
+
+std::vector<optional_draw> optional_draws() {
+  return {
+      // Fencing
+
+      // Stalled nodes
+
+      // Networks
+
+      // Restored snapshots and recovery
+
+      // Resources in an unknown state
+
+      // Watchdogs and live migration
+
+  };
+}
+
+random_source stream_of_draw(std::uint64_t seed, std::string_view name) {
+  constexpr std::uint64_t fnv_prime = 0x100'0000'01b3;
+  for (char c : name) seed = (seed ^ static_cast<unsigned char>(c)) * fnv_prime;
+  return random_source{seed};
+}
+
+} // namespace
+
+std::vector<std::string_view> optional_draw_names() {
+  std::vector<std::string_view> names;
+  for (const auto& d : optional_draws()) names.push_back(d.name);
+  return names;
+}
+
+void add_optional_draws(scenario& s, std::uint64_t seed, const draws& drawn) {
+  for (const auto& d : optional_draws()) {
+    if (d.change_plan == nullptr || !drawn.has(d.name)) continue;
+    TROUPE_ASSERT(!s.plan.empty() && std::holds_alternative<faults::heal>(s.plan.back().what), "a plan ends with heal");
+    s.plan.pop_back();
+    auto random = stream_of_draw(seed, d.name);
+    d.change_plan(s, random);
+    std::erase_if(s.plan, [&](const fault& f) { return f.at >= s.faults_for; });
+    std::ranges::stable_sort(s.plan, {}, &fault::at);
+    s.plan.push_back({s.faults_for, {}, faults::heal{}});
+  }
+}
+
+} // namespace troupe::sim
