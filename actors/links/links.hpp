@@ -16,6 +16,7 @@ struct settings {
   std::vector<transport::endpoint> listen;
   transport::directory_of_keys keys; // at first: the seeds
   transport::terms ours;
+  std::set<std::string> plants;
 };
 
 struct links_state {

@@ -29,6 +29,7 @@ struct watch_streams { // stream_lost goes to `to`
 };
 struct keys_changed {
   transport::directory_of_keys keys;
+  std::size_t own_networks = 1; // the number of addresses that the configuration gives this node
 };
 struct timers_are { // those of the configuration that is now in force
   conf::timers timers;

@@ -37,7 +37,10 @@ void live_by(root_actor* self, const config::cluster& c) {
   auto near = config::neighbours(c, state.options.name);
   for (auto& n : c.nodes) {
     members.members.push_back(n.name);
-    if (n.name == self->state.options.name) continue;
+    if (n.name == self->state.options.name) {
+      known.own_networks = n.addresses.size();
+      continue;
+    }
     transport::pinned_node peer{n.name, n.key, {}, !near.contains(n.name)};
     for (auto& a : n.addresses)
       if (auto where = transport::make_endpoint(a.host, a.port)) peer.addresses.push_back(*where);
