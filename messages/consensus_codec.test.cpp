@@ -8,6 +8,7 @@
 namespace troupe::consensus_codec_test {
 
 using namespace troupe::consensus;
+using consensus::refusal;
 
 const ballot b1{7, journal_id{11}};
 

@@ -9,6 +9,8 @@
 namespace troupe::sim::process_test {
 
 using namespace agents;
+using agents::command;
+using agents::outcome;
 using namespace std::chrono_literals;
 
 constexpr machine_index n1{0}, n2{1};
