@@ -88,6 +88,9 @@ void plants::after(state& s, const command::command& c, applied& done) const {
     if (a->action == config::action::demote)
       t.update(holder_key{a->at.resource, a->at.ordinal, a->at.node, member_of(s, a->at.node)->boot},
                [](holder& h) { h.role = config::role::started; });
+  if (has(plant::lost_is_probed))
+    for (auto& key : keys_of<inventory_key>(s))
+      if (s.version_of(key) == s.index() && is_lost_or_dead(*member_of(s, key.node))) t.erase(key);
   if (has(plant::no_late_margin)) open_all_gates(t);
   if (std::holds_alternative<command::tick>(c.what) && has(plant::forget_failures))
     for (auto& key : keys_of<failure_key>(t.now())) t.erase(key);

@@ -2,6 +2,7 @@
 #include "actors/cluster/apply.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/reprobe.hpp"
 #include "actors/cluster/rules.hpp"
 #include "messages/node_kinds.hpp"
 
@@ -134,6 +135,7 @@ void install_resources(transaction& t, const config::cluster& next) {
       unsought[n.name] = config::never_on(before->value.value, n.name);
     }
   configuration record{next, {}};
+  std::vector<redefinition> redefined;
   for (auto& r : next.resources) {
     auto found = old.find(r.name);
     auto* same = found == old.end() ? nullptr : t.now().find(definition_key{r.name, found->second.defined_at});
@@ -141,6 +143,8 @@ void install_resources(transaction& t, const config::cluster& next) {
     t.put(definition_key{r.name, defined_at}, r);
     if (same && defined_at == t.at() && config::is_same_service(same->value, r))
       move_holders(t, r.name, found->second.defined_at, defined_at);
+    if (same && defined_at == t.at())
+      redefined.push_back({r.name, !config::is_same_service(same->value, r), r.managed && !same->value.managed});
     record.resources[r.name] = {defined_at, allowance_of(next, r)};
   }
   t.put(configuration_key{}, record);
@@ -158,15 +162,20 @@ void install_resources(transaction& t, const config::cluster& next) {
   // What is new may run wherever somebody has not looked yet. Who is lost looks for everything when it joins again.
   bool suspects_too = t.now().constitution().level >= 4;
   for (auto& [key, m] : std::map(t.now().all<member_key>())) {
-    if (!is_trusted(m.value) && !(suspects_too && is_present(m.value))) continue;
+    bool offline = is_unfenced_offline(t.now(), key.node) && config::find_node(next, key.node);
+    if (!offline && !is_trusted(m.value) && !(suspects_too && is_present(m.value))) continue;
     if (config::is_witness(next, key.node)) continue;
     auto* open = t.now().find(inventory_key{key.node});
-    auto pending = open ? open->value.pending : std::vector<resource_name>{};
+    auto pending = open && !offline ? open->value.pending : std::vector<resource_name>{};
     for (auto& [name, standing] : record.resources)
       if (!old.contains(name) || witnesses.contains(key.node) || unsought[key.node].contains(name))
         pending.push_back(name);
-    put_inventory(t, key.node, m.value.boot, std::move(pending));
+    if (offline)
+      await_offline_probes(t, key.node, std::move(pending));
+    else
+      put_inventory(t, key.node, m.value.boot, std::move(pending));
   }
+  after_redefinitions(t, redefined);
 }
 
 void install_members(transaction& t, const config::cluster& next) {

@@ -2,6 +2,7 @@
 // failure, as somebody works on it. When the maintenance ends nobody acts on what they found last, because it may have
 // been mended since: they begin anew, and what they find then counts.
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/reprobe.hpp"
 #include "actors/cluster/rules.hpp"
 #include "messages/level.hpp"
 
@@ -27,7 +28,7 @@ static void look_again(transaction& t, const std::string& subject) {
            (group != c.groups.end() && std::ranges::find(group->members, r) != group->members.end());
   };
   for (auto& [key, m] : std::map(t.now().all<member_key>())) {
-    if (!is_present(m.value) || config::is_witness(c, key.node)) continue;
+    if (!(is_present(m.value) || is_unfenced_offline(t.now(), key.node)) || config::is_witness(c, key.node)) continue;
     std::set<resource_name> held;
     for_each_holder_on(t.now(), key.node, [&](const holder_key& at, const holder&) { held.insert(at.resource); });
     bool all = subject.empty() || key.node.text == subject;

@@ -2,6 +2,7 @@
 // session, frees a holder: a monitor that finds nothing frees nothing.
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/reprobe.hpp"
 #include "actors/cluster/restart_pauses.hpp"
 #include "actors/cluster/rules.hpp"
 #include "agents/ocf/exit_codes.hpp"
@@ -127,6 +128,7 @@ void item(reading& in, const command::act_done& done) {
     // be stopped.
     if (done.exit_code != 0 && bans_nodes_alone(t.now()))
       count_failure(t, done.resource, r.node, done.exit_code, done.note, {.start = true});
+    if (action == action::stop) reprobe_after_stop(t, key);
     return free_holder(t, key);
   }
   bool went_wrong = done.end == act_end::failed || done.end == act_end::stuck;

@@ -70,7 +70,12 @@ console::holder_line line_of(const holder_key& key, const holder& h) {
 }
 
 void fill_services(const state& s, console::cluster_status& out) {
-  for (auto& [key, found] : s.all<holder_key>()) append(out.holders, out.left_out, line_of(key, found.value));
+  for (auto& [key, found] : s.all<holder_key>()) {
+    auto line = line_of(key, found.value);
+    auto* m = member_of(s, key.node);
+    if (m && m->boot != key.boot && line.now == console::phase::running) line.now = console::phase::unknown;
+    append(out.holders, out.left_out, std::move(line));
+  }
   for (auto& [key, found] : s.all<failure_key>()) {
     auto& f = found.value;
     append(out.failures, out.left_out,

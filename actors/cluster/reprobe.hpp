@@ -1,0 +1,27 @@
+// Kernel rules for the cases in which the state of a resource on a node becomes unknown and must be probed again.
+// None of them has an effect below level_of_unprobed_nodes.
+#pragma once
+
+#include "actors/cluster/state.hpp"
+
+namespace troupe::cluster::rules {
+
+// The node is offline but not fenced, so any resource may be active there.
+bool is_unfenced_offline(const state& s, const node_name& node);
+
+// Marks newly configured resources as not probed on a node for which is_unfenced_offline() is true.
+void await_offline_probes(transaction& t, const node_name& node, std::vector<resource_name> added);
+
+// Called when a resource gets a new definition, after the new configuration is installed.
+struct redefinition {
+  resource_name resource;
+  bool parameters_changed = false;
+  bool becomes_managed = false;
+};
+void after_redefinitions(transaction& t, const std::vector<redefinition>& changes);
+
+// Called when `stopped` has stopped, before its holder is freed. If the instance had a removed or outdated definition,
+// a newer resource that a probe found on the same node may have been the same service.
+void reprobe_after_stop(transaction& t, const holder_key& stopped);
+
+} // namespace troupe::cluster::rules
