@@ -96,6 +96,11 @@ caf::actor spawn_director(root_actor* self) {
   s.ledger = state.ledger;
   s.replica = state.replica;
   s.detector = find_service(self, service::detector);
+  s.just_started = !state.session;
+  s.planning = {.ignores_replacements = planted(self, "ignore-replacements"),
+                .unprobed_is_stopped = planted(self, "unprobed-is-stopped"),
+                .trusts_late_nodes = planted(self, "trust-late-nodes"),
+                .waits_for_any_dependent = planted(self, "wait-for-any-dependent")};
   s.ignores_orders = planted(self, "ignore-orders");
   s.ignores_hosts = planted(self, "needless-fence");
   s.rings_while_waiting = planted(self, "ring-while-waiting");

@@ -141,6 +141,9 @@ instant happened_at(director_actor* self, stamp when) {
 
 void advise_all(director_actor* self) {
   auto& state = self->state;
+  auto late = state.late.update(seen(self), env::now_of(self));
+  if (!late) return; // the replica's first list of contacts is on its way
+  state.ready.set_late_nodes(std::move(*late));
   for (auto& a : state.ready.take(seen(self))) {
     if (a.steps.empty() && !state.supervisors.contains(a.resource)) continue;
     if (a.steps.empty() && !cluster::standing_of(seen(self), a.resource) && !cluster::is_held(seen(self), a.resource)) {
@@ -188,6 +191,7 @@ void ask_contacts(director_actor* self) {
       .then(
           [self](const consensus::contact_list& contacts) {
             self->state.contacts_asked = false;
+            self->state.late.heard(seen(self), contacts.members, env::now_of(self));
             on_contacts(self, contacts);
             go_on(self);
           },
@@ -254,6 +258,7 @@ void rearm(director_actor* self) {
   auto& state = self->state;
   if (!state.contacts_asked) state.alarm.set(self, state.losses->next_look());
   state.alarm.set(self, state.fences.next_deadline());
+  state.alarm.set(self, state.late.next_deadline());
   if (election_due(self)) state.alarm.set(self, state.elect_at);
   // While an Assigned is on its way its outcome is what wakes us: an alarm that is due would only ring again at once.
   bool waits = state.assigned_on_its_way && !state.set.rings_while_waiting;
@@ -276,6 +281,7 @@ void begin(director_actor* self, const cluster::state_is& s) {
   state.time.saw(std::max(s.now, seen(self).now()), env::now_of(self), false);
   planner_forgets(self);
   state.ready.begin(seen(self));
+  state.late.begin(seen(self));
   state.places.begin(seen(self));
   reconsider_voters(self);
   state.elect_at = env::now_of(self) + elect_again; // until then it is known who follows with which journal
@@ -336,7 +342,8 @@ caf::behavior director(director_actor* self, env::environment* env, const watchi
   state.directory = directory;
   state.losses.emplace(set.self, set.ignores_hosts);
   state.losses->trace_to(directory->decisions(watching::area::loss_watch));
-  state.ready = readiness(set.ignores_orders);
+  state.ready = readiness(set.ignores_orders, set.planning);
+  state.late = late_nodes(set.just_started);
   state.set = std::move(set);
   state.client = client_id{env->entropy.number() | 1};
   auto here = caf::actor_cast<caf::actor>(self);

@@ -16,6 +16,7 @@
 #include "actors/env/clock.hpp"
 #include "actors/env/env.hpp"
 #include "actors/supervisor/fence_plan.hpp"
+#include "actors/supervisor/late_nodes.hpp"
 #include "actors/supervisor/loss_watch.hpp"
 #include "actors/supervisor/placing.hpp"
 #include "actors/supervisor/supervisor.hpp"
@@ -27,7 +28,9 @@ namespace troupe::supervisor {
 struct director_settings {
   node_name self;
   caf::actor ledger, replica, detector;
+  bool just_started = false;   // this daemon has not joined yet
   bool ignores_orders = false; // plants
+  planner_plants planning{};
   bool ignores_hosts = false;
   bool rings_while_waiting = false;
 };
@@ -39,6 +42,7 @@ struct director_state {
   std::optional<cluster::mirror> follows;
   cluster::cluster_clock time;
   readiness ready;
+  late_nodes late;
   placing places;
   std::optional<loss_watch> losses;
   fence_plan fences;

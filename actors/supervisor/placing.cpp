@@ -7,6 +7,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/companions.hpp"
+#include "actors/supervisor/adoption.hpp"
 #include "messages/types/assert.hpp"
 
 #include <algorithm>
@@ -84,6 +85,7 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
     } else if (auto* f = std::get_if<cluster::row_change<cluster::failure_key>>(&one)) {
       dirty(f->now ? f->now->version : changed.at);
     } else if (auto* h = std::get_if<cluster::row_change<cluster::holder_key>>(&one)) {
+      if (running_ && h->now && h->now->value.found) found_late_.insert(h->key.resource);
       // Where something is matters if it is nowhere assigned, or left alone; that it cannot be stopped, to its node;
       // and whether a clone's instance is up, to who is where it runs.
       bool condemns = h->now && std::holds_alternative<cluster::stop_failed>(h->now->value.now);
@@ -131,6 +133,7 @@ bool placing::wanted(const cluster::state& s) const {
 std::vector<log_index> placing::started() {
   TROUPE_ASSERT(!running_, "one placement at a time");
   running_ = true;
+  found_late_.clear();
   dirty_ = false;
   return std::exchange(causes_, {});
 }
@@ -146,6 +149,10 @@ std::vector<command::assignment> placing::changes(const cluster::state& s,
     bool first = s.find(cluster::assignment_key{a.resource}) == nullptr;
     return first && !looked_for_everywhere(s, a.resource);
   });
+  if (!answer.empty()) {
+    auto waiting = awaiting_adoption(s, found_late_);
+    std::erase_if(answer, [&](const command::assignment& a) { return waiting.contains(a.resource); });
+  }
   // Whether a guest stays is known when its machine has its new place, and all is placed again. Until then nothing is sent
   // there, but for what frees capacity that others were given.
   std::set<node_name> unsure;

@@ -7,6 +7,7 @@
 // Two cases wait, so that the first placement of something is not made in the dark and then lived with:
 //   - a cluster that has just been formed: until every node was seen, or is given up
 //   - a resource without an assignment: until all joined nodes have looked whether it runs there already
+//     (resources that are placed together with it wait too: adoption.hpp)
 #pragma once
 
 #include "actors/cluster/changes.hpp"
@@ -53,6 +54,7 @@ private:
   static seen seen_of(const cluster::state& s, const node_name& node, const cluster::member& m);
   std::map<node_name, seen> nodes_;
   std::set<resource_name> followed_; // clones: others are where their instances run
+  std::set<resource_name> found_late_; // by probes, since the last run began
   std::set<resource_name> machines_; // of guests
   std::set<std::string> spoken_of_;  // attributes in the conditions of locations
   std::optional<stamp> turns_at_;    // when a date makes one of these count otherwise; none: never

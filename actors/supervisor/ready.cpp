@@ -129,6 +129,10 @@ private:
     auto* failed = std::get_if<cluster::failed>(&h.now);
     bool beyond_demotion = (failed && failed->demote) || std::holds_alternative<cluster::stop_failed>(h.now);
     bool demote = h.role == role::promoted && !beyond_demotion;
+    if (auto w = sees_.retirement_waits(at, h)) {
+      out_.waits_for_what_comes = true;
+      return out_.waits.push_back(*w);
+    }
     if (auto w = destination_waits(at, h); w && !stray) return out_.waits.push_back(*w);
     if (auto w = round_waits(at, h); w && !stray) return out_.waits.push_back(*w);
     auto to = demote || stray ? std::nullopt : sees_.bound_for(at);
@@ -195,7 +199,7 @@ private:
     auto* up = std::get_if<cluster::running>(&h.now);
     if (!up || !up->healthy) return reason::recovery;
     if (!sees_.place(r_, at.node)) return reason::placement;
-    if (sees_.outdated(r_, h)) return reason::configuration_changed;
+    if (sees_.outdated(r_, h) || sees_.replacement_waits(at)) return reason::configuration_changed;
     return sees_.lost_support(r_, at.node) ? reason::predecessor : reason::placement;
   }
 
@@ -295,7 +299,27 @@ advice advise(situation& sees, const resource_name& resource) {
 
 // --- following changes ---
 
+void readiness::set_late_nodes(std::set<node_name> late) {
+  if (late == context_.late) return;
+  context_.late = std::move(late);
+  for (auto& [name, waits] : waiting_) dirty_.insert(name);
+}
+
+// No order constraint leads from a retired instance to the resources that replace it.
+void readiness::note_replacements(const cluster::state& s) {
+  auto& replaced = context_.replaced;
+  if (!replaced) replaced = std::make_shared<const replacements>(s);
+  std::set<std::size_t> handovers;
+  for (auto& name : changed_)
+    for (auto one : replaced->from(name)) handovers.insert(one);
+  for (auto one : handovers) changed_.insert(replaced->at(one).to.begin(), replaced->at(one).to.end());
+  // The last retired instance has stopped.
+  if (!handovers.empty() && s.all<cluster::definition_key>().size() == s.config().resources.size())
+    replaced = std::make_shared<const replacements>(s);
+}
+
 void readiness::know(const config::cluster& c) {
+  context_.replaced.reset();
   if (!ignores_orders_) return void(known_.emplace(c));
   auto without = c;
   without.orders.clear();
@@ -399,6 +423,7 @@ void add_what_freed_it(const cluster::state& s, advice& now, const std::vector<w
 
 std::vector<advice> readiness::take(const cluster::state& s) {
   std::vector<advice> out;
+  note_replacements(s);
   // These wait for something to which no order leads.
   auto aside = [](const wait& w) { return w.why == hold::no_room || w.why == hold::serial || w.why == hold::guest_in_use; };
   if (!changed_.empty())
@@ -406,7 +431,7 @@ std::vector<advice> readiness::take(const cluster::state& s) {
       if (std::ranges::any_of(waits, aside)) dirty_.insert(name);
   if (!changed_.empty() || !dirty_.empty()) changed_.merge(std::exchange(hopeful_, {}));
   for (auto& name : known_->concerned(std::exchange(changed_, {}))) dirty_.insert(name);
-  situation sees(s, *known_);
+  situation sees(s, *known_, context_);
   for (auto& name : std::exchange(dirty_, {})) {
     auto one = adviser(sees, name).run();
     if (auto before = waiting_.find(name); before != waiting_.end()) add_what_freed_it(s, one, before->second);

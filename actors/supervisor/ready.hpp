@@ -15,6 +15,7 @@
 
 #include "actors/cluster/changes.hpp"
 #include "actors/supervisor/ordering.hpp"
+#include "actors/supervisor/planner_plants.hpp"
 #include "actors/supervisor/wait.hpp"
 
 #include <map>
@@ -25,7 +26,15 @@
 
 namespace troupe::supervisor {
 
+class replacements;
 class situation;
+
+// What the leader knows in addition to the state.
+struct planning_context {
+  std::shared_ptr<const replacements> replaced{}; // null: computed from the state when needed
+  std::set<node_name> late{};                     // see late_nodes.hpp
+  planner_plants plants{};
+};
 
 struct step { // a command that is due: an Act or a Withdraw; of a round of notices, whose cell has no node
   command::cell at;
@@ -50,11 +59,13 @@ advice advise(situation& sees, const resource_name& resource);
 class readiness {
 public:
   // `ignores_orders` is a plant.
-  explicit readiness(bool ignores_orders = false)
-    : ignores_orders_(ignores_orders) {}
+  explicit readiness(bool ignores_orders = false, planner_plants plants = {})
+    : ignores_orders_(ignores_orders)
+    , context_{.plants = plants} {}
   void begin(const cluster::state& s);                               // everything is to be looked at
   void note(const cluster::state& s, const cluster::delta& changed); // `s` is the state after it
   void again(const resource_name& resource) { dirty_.insert(resource); }
+  void set_late_nodes(std::set<node_name> late);
 
   // Advice for every resource that was concerned since the last call, also when nothing is due for it any more.
   std::vector<advice> take(const cluster::state& s);
@@ -75,7 +86,9 @@ private:
   };
   void know(const config::cluster& c);
   static seen seen_of(const cluster::state& s, const cluster::member& m);
+  void note_replacements(const cluster::state& s);
   bool ignores_orders_;
+  planning_context context_;
   std::optional<ordering> known_;
   std::map<node_name, seen> nodes_;
   std::map<node_name, std::vector<resource_name>> unprobed_;

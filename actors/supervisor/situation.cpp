@@ -95,6 +95,7 @@ std::optional<bool> situation::begin_staying(const cell& at, Ask ask) {
   if (!managed(r, n)) return true; // nobody touches it
   if (is_shot(r)) return false;
   if (!place(r, n)) return undecided(r);
+  if (alias_on(r, n) == alias::of_removed) return false;
   if (outdated(r, *h) || (h->found && cluster::is_stray(s_, {r, 0, n, m->boot}))) return false;
   for (auto& e : known_.predecessors(r)) {
     if (!supports(e) || waits_for_going(e)) continue;
@@ -108,7 +109,9 @@ std::optional<bool> situation::begin_staying(const cell& at, Ask ask) {
 
 const edge* situation::lost_support(const resource_name& r, const node_name& n, action then) {
   for (auto& e : known_.predecessors(r))
-    if (supports(e, then) && !(e.choice != 0 ? has_enough(r, e, false) : keeps_up(e, n))) return &e;
+    if (supports(e, then) && !(e.choice != 0 ? has_enough(r, e, false) : keeps_up(e, n)) &&
+        !support_is_unknown(e, {r, 0, n}))
+      return &e;
   return nullptr;
 }
 
@@ -129,7 +132,14 @@ bool situation::up(const edge& e, const node_name& n) {
 }
 
 bool situation::surely_up(const edge& e, const node_name& n) {
-  return up(e, n) && !cluster::not_inventoried(s_, e.other, n);
+  return up(e, n) && !cluster::not_inventoried(s_, e.other, n) && !is_unconfirmed(n) &&
+         alias_on(e.other, n) == alias::none;
+}
+
+bool situation::is_unconfirmed(const node_name& n) const {
+  if (context_.plants.trusts_late_nodes) return false;
+  auto* m = cluster::member_of(s_, n);
+  return context_.late.contains(n) || (m && std::holds_alternative<cluster::under_suspicion>(m->here));
 }
 
 bool situation::keeps_up(const edge& e, const node_name& n) {
@@ -147,7 +157,7 @@ bool situation::comes_up(const edge& e, const node_name& n) {
     if (e.first_action == action::promote && p.role != role::promoted) continue;
     bool is_up = surely_up(e, p.node);
     any |= is_up;
-    if (is_up || failures(e.other, p.node) > 0 || !cluster::acting_session(s_, p.node)) continue;
+    if (is_up || failures(e.other, p.node) > 0 || !cluster::acting_session(s_, p.node) || is_unconfirmed(p.node)) continue;
     return false; // this one was not tried in vain
   }
   auto on = held_on(e.other);
@@ -267,12 +277,21 @@ std::optional<resource_name> situation::goes_behind(const cell& stuck) {
   return std::nullopt;
 }
 
+// The dependent at the end of `to` has what this edge requires from instances that are already up.
+bool situation::has_other_support(const resource_name& first, const edge& to, const node_name& on) {
+  if (context_.plants.waits_for_any_dependent) return false;
+  auto back = to;
+  back.other = first;
+  return to.choice != 0 ? has_enough(to.other, back, false) : keeps_up(back, on);
+}
+
 std::optional<wait> situation::bereft_waits(const cell& at, action first, bool only_placed) {
   for (auto& e : known_.successors(at.resource)) {
     if (!supports(e) || e.first_action != first) continue;
     for (auto& on : held_on(e.other)) {
       auto* h = holder(e.other, on);
       if (!h || (e.same_node && on != at.node) || !managed(e.other, on) || stays(e.other, on)) continue;
+      if (has_other_support(at.resource, e, on)) continue;
       if (only_placed && !place(e.other, on)) continue;
       bool can_stop = !std::holds_alternative<cluster::stop_failed>(h->now) && !node_waits({e.other, 0, on});
       if (auto goes = can_stop ? e.other : goes_behind({e.other, 0, on})) return wait{at, hold::ordered_stop, *goes, {}};
@@ -371,6 +390,7 @@ template <class Ask>
 std::optional<situation::delay> situation::begin_starting(const cell& at, Ask ask) {
   if (auto w = node_waits(at)) return w;
   if (auto w = room_waits(at, false)) return w;
+  if (auto w = replacement_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = company_waits(at)) return w;
   if (auto w = capacity_waits(at)) return w;
@@ -390,6 +410,7 @@ std::optional<wait> situation::promote_waits(const resource_name& r, const node_
   if (auto w = node_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = room_waits(at, true)) return w;
+  if (auto w = replacement_waits(at)) return w;
   if (auto w = bereft_waits(at, action::promote)) return w;
   if (auto w = later_one_waits(at)) return w;
   return order_waits(at, action::promote);
@@ -413,6 +434,8 @@ std::optional<wait> situation::stop_waits(const resource_name& r, const node_nam
       bool in_the_way = e.then_action == action::start || (h && h->role == role::promoted);
       if (in_the_way && (e.mandatory || !stays(e.other, on))) return wait{at, hold::ordered_stop, e.other, {}};
     }
+    if (auto node = e.mandatory && !stray ? may_be_found(e, at) : std::nullopt)
+      return wait{at, hold::not_probed, e.other, *node};
   }
   return stray ? std::nullopt : going_waits(at, only_demote);
 }

@@ -4,17 +4,20 @@
 #pragma once
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/supervisor/adoption.hpp"
 #include "actors/supervisor/answers.hpp"
 #include "actors/supervisor/ready.hpp"
+#include "actors/supervisor/replacements.hpp"
 #include "actors/supervisor/standstill.hpp"
 
 namespace troupe::supervisor {
 
 class situation {
 public:
-  situation(const cluster::state& s, const ordering& known)
+  situation(const cluster::state& s, const ordering& known, planning_context context = {})
     : s_(s)
-    , known_(known) {}
+    , known_(known)
+    , context_(std::move(context)) {}
 
   [[nodiscard]] const cluster::state& state() const { return s_; }
   [[nodiscard]] const ordering& known() const { return known_; }
@@ -70,6 +73,10 @@ public:
   [[nodiscard]] const edge* lost_support(const resource_name& r, const node_name& n,
                                          config::action then = config::action::start);
 
+  // handover_waits.cpp: what delays the start or promotion of a replacement, and the stop of a retired instance.
+  [[nodiscard]] std::optional<wait> replacement_waits(const command::cell& at);
+  [[nodiscard]] std::optional<wait> retirement_waits(const command::cell& at, const cluster::holder& h);
+
   // How often an instance was looked at for all that was asked: once for each of the two.
   [[nodiscard]] std::size_t worked_out() const { return stays_.worked_out() + starts_.worked_out(); }
   // For the second half of a migration, as for a start. Not for a convoy: that follows afterwards.
@@ -118,8 +125,26 @@ private:
   template <class Ask>
   std::optional<delay> begin_starting(const command::cell& at, Ask ask);
 
+  // The node is silent but not lost yet, so its resources may have ended long ago.
+  [[nodiscard]] bool is_unconfirmed(const node_name& n) const;
+  [[nodiscard]] bool has_other_support(const resource_name& first, const edge& to, const node_name& on);
+
+  // probe_waits.cpp: a node whose outstanding probe may find the other end of the edge.
+  [[nodiscard]] std::optional<node_name> may_be_found(const edge& e, const command::cell& at) const;
+  [[nodiscard]] bool support_is_unknown(const edge& e, const command::cell& at) const;
+
+  // handover_waits.cpp
+  enum class alias : std::uint8_t { none, of_changed, of_removed };
+  [[nodiscard]] alias alias_on(const resource_name& r, const node_name& n);
+  [[nodiscard]] const replacements& replaced();
+  [[nodiscard]] const std::multimap<node_name, resource_name>& retired_in(std::size_t handover);
+  [[nodiscard]] std::optional<wait> handover_waits(std::size_t handover, const node_name& n, bool removed);
+
   const cluster::state& s_;
   const ordering& known_;
+  planning_context context_;
+  std::map<std::size_t, std::multimap<node_name, resource_name>> retired_;    // cache of retired_in()
+  std::map<std::tuple<std::size_t, node_name, bool>, delay> handover_delays_; // cache of handover_waits()
   struct load { // of a node: what is there or is to be
     std::map<std::string, std::int64_t> used;
     resource_name leaving; // one that uses something, and is not to stay

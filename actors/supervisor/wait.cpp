@@ -25,6 +25,7 @@ std::string_view name_of(hold why) {
   case hold::serial: return "serial";
   case hold::guest_in_use: return "guest-in-use";
   case hold::guest_alive: return "guest-alive";
+  case hold::replaces: return "replaces";
   }
   return "unknown";
 }
@@ -52,6 +53,9 @@ std::string text_of(const wait& w) {
   case hold::active_elsewhere: return subject + " waits: it may be active on " + w.other.text;
   case hold::predecessor: return subject + " waits: " + w.resource.text + " must be up first";
   case hold::ordered_stop: return subject + " waits: " + w.resource.text + " must stop first";
+  case hold::replaces:
+    return subject + " waits: " + w.resource.text + " must stop on " + w.other.text +
+           " first, because it was started with matching parameters and may be the same service";
   case hold::kept_apart: return subject + " waits: " + w.resource.text + " is there and must not be beside it";
   case hold::failed_stop:
     return subject + " could not be stopped: it waits for a proof that the node is dead, or for `troupe cleanup`";

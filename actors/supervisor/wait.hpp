@@ -30,6 +30,7 @@ enum class hold : std::uint8_t {
   serial,           // `resource` is started or stopped just now, or first
   guest_in_use,     // it is the machine of `other`, where `resource` must stop first
   guest_alive,      // it is the machine of `other`, which is not known to be dead
+  replaces,         // `resource` may be the same service under an earlier definition, and is active on `other`
 };
 struct wait {
   command::cell at;

@@ -147,6 +147,7 @@ private:
       nowhere_.emplace();
       for (auto& item : scheduler::place_cluster(s_).items)
         if (item.places.empty()) nowhere_->insert(item.resource);
+      for (auto& name : supervisor::awaiting_adoption(s_)) nowhere_->erase(name);
     }
     return nowhere_->contains(r);
   }
