@@ -39,7 +39,17 @@ bool is_promoted(const console::holder_line& h) {
   return h.role == config::role::promoted && h.open != config::action::promote;
 }
 
+// Nobody can confirm that the instance runs. Agents must not rely on it, for example as a primary to join.
+bool is_unconfirmed(const console::node_status& s, const console::holder_line& h) {
+  auto& members = members_of(s);
+  auto m = std::ranges::find(members, h.node, &console::member_line::node);
+  bool offline = m != members.end() && m->here != presence::joined && m->here != presence::detached;
+  return offline || h.now == console::phase::unknown;
+}
+
 std::string role_of(const console::node_status& s, const console::holder_line& h) {
+  // A lost primary keeps its role until it is fenced: the pgsql agent elects a successor as soon as it sees none.
+  if (h.now == console::phase::unknown) return "Unknown";
   if (is_promoted(h)) return "Promoted";
   auto* service = service_of(s, h.resource);
   return service && service->wanted == config::role::promoted ? "Unpromoted" : "Started";
@@ -52,7 +62,7 @@ bool directed(const console::node_status& s, command::directive_kind kind, const
 
 std::string node_xml(const console::node_status& s, const console::member_line& m) {
   bool online = m.here == presence::joined;
-  bool unclean = m.here == presence::lost;
+  bool unclean = m.here == presence::lost || m.here == presence::suspected;
   return fmt::format(
       R"(    <node name="{0}" id="{6}" online="{1}" standby="{2}" maintenance="{3}" pending="false" unclean="{4}" expected_up="{1}" is_dc="{5}" type="member"/>)"
       "\n",
@@ -65,7 +75,7 @@ std::string node_xml(const console::node_status& s, const console::member_line& 
 std::string resource_xml(const console::node_status& s, const console::holder_line& h) {
   auto* service = service_of(s, h.resource);
   bool failed = h.now == console::phase::failed || h.now == console::phase::stop_failed;
-  bool active = h.now != console::phase::starting;
+  bool active = h.now != console::phase::starting && !is_unconfirmed(s, h);
   return fmt::format(
       R"(    <resource id="{}" nodes_running_on="1" role="{}" active="{}" orphaned="{}" blocked="{}" managed="{}" failed="{}"><node name="{}" id="{}"/></resource>)"
       "\n",
@@ -140,7 +150,8 @@ std::optional<std::vector<std::string>> where_is(const console::node_status& s, 
   if (meant.empty() && s.cluster->left_out == 0) return std::nullopt;
   std::map<node_name, bool> promoted;
   for (auto& h : holders_of(s))
-    if (h.resource.text == resource || meant.contains(h.resource)) promoted[h.node] |= is_promoted(h);
+    if ((h.resource.text == resource || meant.contains(h.resource)) && !is_unconfirmed(s, h))
+      promoted[h.node] |= is_promoted(h);
   for (auto& [node, is] : promoted)
     out.push_back(quiet ? node.text
                         : fmt::format("resource {} is running on: {}{}", resource, node.text, is ? " Master Promoted" : ""));
