@@ -3,7 +3,7 @@ serves it in a thread, and ends when nobody has fed it in time; that is the rese
 /dev/fuse.
 
 The kernel's own (softdog) would reset the whole computer. The protocol is that of linux/fuse.h, with a regular file in
-the place of the root folder.
+the place of the root folder. The behaviour is that of drivers/watchdog/watchdog_dev.c.
 """
 import ctypes
 import errno
@@ -21,7 +21,12 @@ MODE = stat.S_IFREG | 0o600
 USUAL = 60  # seconds, as softdog has it
 FORGET, GETATTR, OPEN, WRITE, RELEASE, FLUSH, INIT, INTERRUPT, DESTROY, IOCTL = 2, 3, 14, 16, 18, 25, 26, 36, 38, 39
 UNANSWERED = (FORGET, INTERRUPT, DESTROY)
-KEEPALIVE, SETTIMEOUT, GETTIMEOUT = 5, 6, 7  # numbers of the ioctls of the type 'W'
+GETSUPPORT, SETOPTIONS, KEEPALIVE, SETTIMEOUT, GETTIMEOUT = 0, 4, 5, 6, 7  # numbers of the ioctls of the type 'W'
+CAN_SET_TIMEOUT, MAGIC_CLOSE, CAN_PING = 0x80, 0x100, 0x8000  # WDIOF_*
+LONGEST = 65535  # seconds, softdog's limit
+# Create these files on a machine, before its daemon opens the device, to get another kind of driver.
+NOWAYOUT = pathlib.Path("/run/watchdog.nowayout")
+NO_MAGIC_CLOSE = pathlib.Path("/run/watchdog.no-magic-close")
 HEAD = struct.Struct("=IIQQIIII")
 BUFFER = 1 << 17
 
@@ -67,16 +72,16 @@ class Watchdog:
         if what == GETATTR:
             return struct.pack("=QIIQQQQQQIIIIIIIIII", 1, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, MODE, 1, 0, 0, 0, 512, 0)
         if what == OPEN:
-            self.may_stop = False
-            self.feed()
+            if self.due is None:
+                self.due = time.monotonic() + self.timeout
             return struct.pack("=QII", 0, 1, 0)  # what is written comes here at once
         if what == WRITE:
             size, = struct.unpack_from("=I", asked, 16)
             self.may_stop = b"V" in asked[40:40 + size]
             self.feed()
             return struct.pack("=II", size, 0)
-        if what == RELEASE and self.may_stop:
-            self.due = None
+        if what == RELEASE:
+            self.release()
         if what in (RELEASE, FLUSH):
             return b""
         return self.control(asked) if what == IOCTL else errno.ENOSYS
@@ -84,13 +89,36 @@ class Watchdog:
     def control(self, asked: bytes) -> bytes | int:
         command, = struct.unpack_from("=I", asked, 12)
         number = command & 0xFF
+        if number == GETSUPPORT:
+            options = CAN_SET_TIMEOUT | CAN_PING | (0 if NO_MAGIC_CLOSE.exists() else MAGIC_CLOSE)
+            return struct.pack("=iIIIII32s", 0, 0, 0, 0, options, 0, b"lab")
+        if number == SETOPTIONS:  # declared as a read, so FUSE does not pass its argument: assume WDIOS_DISABLECARD
+            return struct.pack("=iIII", 0, 0, 0, 0) if self.stop() else errno.EBUSY
         if number not in (KEEPALIVE, SETTIMEOUT, GETTIMEOUT):
             return errno.ENOTTY
         if number == SETTIMEOUT:
-            self.timeout, = struct.unpack_from("=i", asked, 32)
+            timeout, = struct.unpack_from("=i", asked, 32)
+            if not 1 <= timeout <= LONGEST:
+                return errno.EINVAL
+            self.timeout = timeout
         if number != GETTIMEOUT:
             self.feed()
         return struct.pack("=iIIIi", 0, 0, 0, 0, self.timeout)
 
+    def release(self) -> None:
+        """A close that does not stop a running watchdog feeds it."""
+        if self.due is None:
+            return
+        if self.may_stop or NO_MAGIC_CLOSE.exists():
+            self.stop()
+        self.may_stop = False
+        self.feed()
+
+    def stop(self) -> bool:
+        if not NOWAYOUT.exists():
+            self.due = None
+        return self.due is None
+
     def feed(self) -> None:
-        self.due = time.monotonic() + self.timeout
+        if self.due is not None:
+            self.due = time.monotonic() + self.timeout
