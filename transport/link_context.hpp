@@ -18,12 +18,18 @@ struct link_timing {
   bool operator==(const link_timing&) const = default;
 };
 
+// Bugs that the simulator can switch on.
+struct link_plants {
+  bool redial_blocked_address = false;
+};
+
 struct link_context {
   const identity* me = nullptr; // outlives the link
   pinned_node peer;
   terms ours;
   link_timing timing;
   std::uint16_t number = 0; // of this link on this node; never 0
+  link_plants plants{};
 
   // When both ends opened a session at the same time, the one that the lower key opened stays.
   [[nodiscard]] bool ours_wins() const { return me->key() < peer.key; }

@@ -5,7 +5,8 @@ network_dep = declare_dependency(include_directories: root_inc, dependencies: ty
 
 transport_lib = static_library('transport',
   'cookie.cpp', 'datagram_link.cpp', 'doorman.cpp', 'endpoint.cpp', 'envelope.cpp', 'handshake.cpp',
-  'handshake_messages.cpp', 'identity.cpp', 'peer_link.cpp', 'refusal.cpp', 'sealed_datagrams.cpp', 'sealed_stream.cpp',
+  'handshake_messages.cpp', 'identity.cpp', 'path_monitor.cpp', 'path_probe.cpp', 'peer_addresses.cpp', 'peer_link.cpp',
+  'refusal.cpp', 'sealed_datagrams.cpp', 'sealed_stream.cpp',
   'stream_link.cpp', 'switchboard.cpp',
   override_options: for_speed, include_directories: root_inc, dependencies: [types_dep, sodium_dep])
 transport_dep = declare_dependency(link_with: transport_lib, include_directories: root_inc,
@@ -15,5 +16,6 @@ subdir('loop')
 
 unit_tests += [['transport',
   files('doorman.test.cpp', 'endpoint.test.cpp', 'handshake.test.cpp', 'sealed.test.cpp', 'switchboard.test.cpp',
-    'switchboard_hostile.test.cpp', 'switchboard_paths.test.cpp', 'test_world.cpp'),
+    'switchboard_hostile.test.cpp', 'switchboard_paths.test.cpp', 'path_monitor.test.cpp', 'switchboard_failover.test.cpp',
+    'test_world.cpp'),
   [transport_dep]]]

@@ -11,6 +11,17 @@ peer_link::peer_link(const identity& me, pinned_node peer, const terms& ours, se
   , datagrams_(context_)
   , stream_(context_) {
   TROUPE_ASSERT(number != 0, "channel 0 means a handshake");
+  addresses_.set_configured(context_.peer.addresses);
+}
+
+void peer_link::set_addresses(std::vector<endpoint> addresses) {
+  addresses_.set_configured(std::move(addresses));
+  context_.peer.addresses = addresses_.to_dial();
+}
+
+void peer_link::set_seed_addresses(std::vector<endpoint> addresses) {
+  addresses_.set_seed(std::move(addresses));
+  context_.peer.addresses = addresses_.to_dial();
 }
 
 void peer_link::send(const moment& m, route by, message_kind kind, byte_view payload, effects& out) {
@@ -36,6 +47,7 @@ void peer_link::receive(route via, byte_view text, effects& out) {
                                      context_.peer.addresses.empty() ? endpoint{} : context_.peer.addresses.front(),
                                      context_.peer.name});
   ++counted;
+  peer_level_ = message->head.level;
   out.emplace_back(message_received{context_.peer.name, via, message->head, std::move(message->payload)});
 }
 
@@ -48,8 +60,10 @@ void peer_link::say_changes(instant now, effects& out) {
 
 void peer_link::look_at_path(const moment& m, bool was_silent, effects& out) {
   if (datagrams_.silent(m.now)) return;
+  auto where = datagrams_.remote();
+  if (where && addresses_.found_at(*where)) context_.peer.addresses = addresses_.to_dial();
   if (!was_silent) return stream_.path_passes(m, out);
-  if (auto where = datagrams_.remote()) stream_.path_is_back(m, *where, out);
+  if (where) stream_.path_is_back(m, *where, out);
 }
 
 void peer_link::set_terms(const terms& ours, session_id session) {
@@ -126,6 +140,11 @@ void peer_link::on_data(const moment& m, stream_id stream, byte_view data, effec
 
 void peer_link::on_closed(const moment& m, stream_id stream, close_reason why, effects& out) {
   stream_.on_closed(m, stream, why, out);
+  // A refusal extends the wait for a silent peer to restart-grace, so it must not come from another machine.
+  std::erase_if(out, [this](const effect& e) {
+    const auto* refused = std::get_if<host_answered>(&e);
+    return refused != nullptr && refused->peer == context_.peer.name && !addresses_.belongs_to_peer(refused->at);
+  });
   say_changes(m.now, out);
 }
 

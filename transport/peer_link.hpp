@@ -4,6 +4,7 @@
 #pragma once
 
 #include "transport/datagram_link.hpp"
+#include "transport/peer_addresses.hpp"
 #include "transport/stream_link.hpp"
 
 namespace troupe::transport {
@@ -35,7 +36,9 @@ public:
   void stop(const moment& m, effects& out);
 
   // Addresses are used from the next attempt on; the key of a peer never changes within a link.
-  void set_addresses(std::vector<endpoint> addresses) { context_.peer.addresses = std::move(addresses); }
+  void set_addresses(std::vector<endpoint> addresses);
+  void set_seed_addresses(std::vector<endpoint> addresses);
+  void set_plants(link_plants plants) { context_.plants = plants; }
   // What is said from now on; what has been agreed on stands.
   void set_terms(const terms& ours, session_id session);
   // From the next wait on.
@@ -53,6 +56,8 @@ public:
   void on_closed(const moment& m, stream_id stream, close_reason why, effects& out);
 
   [[nodiscard]] const pinned_node& peer() const { return context_.peer; }
+  [[nodiscard]] const peer_addresses& addresses() const { return addresses_; }
+  [[nodiscard]] std::uint32_t peer_level() const { return peer_level_; } // of its last message
   [[nodiscard]] const link_state& state() const { return state_; }
   [[nodiscard]] link_counters counters() const;
   [[nodiscard]] const datagram_link& datagrams() const { return datagrams_; }
@@ -68,6 +73,8 @@ private:
   session_id session_;
   datagram_link datagrams_;
   stream_link stream_;
+  peer_addresses addresses_;
+  std::uint32_t peer_level_ = 0;
   link_state state_;
   link_counters counters_;
 };

@@ -21,6 +21,10 @@ std::optional<stream_id> stream_link::open_stream() const {
   return open_ ? std::optional(open_->stream) : std::nullopt;
 }
 
+std::optional<endpoint> stream_link::remote() const {
+  return open_ ? std::optional(open_->remote) : std::nullopt;
+}
+
 void stream_link::turn_away(refusal why, const endpoint& from, effects& out) const {
   out.emplace_back(turned_away{why, from, context_->peer.name});
 }
@@ -70,8 +74,29 @@ void stream_link::dial_failed(const moment& m) {
   if (address_ % count == 0) may_dial_ = m.now + back_off_.next(context_->timing, m.random);
 }
 
+bool stream_link::has_spare_address() const {
+  return context_->peer.addresses.size() > 1 && !context_->plants.redial_blocked_address;
+}
+
+instant stream_link::dial_due() const {
+  const auto& timing = context_->timing;
+  bool hurry = !dialling_->connected && has_spare_address();
+  return dialling_->begun + (hurry ? accept_retries * timing.handshake_retry : timing.connect_limit);
+}
+
+// The port of an accepted stream is not the one that the peer listens on, so only hosts are compared.
+void stream_link::avoid_address(const endpoint& stalled) {
+  if (!has_spare_address()) return;
+  const auto& addresses = context_->peer.addresses;
+  auto at = std::ranges::find(addresses, stalled.address, &endpoint::address);
+  if (at != addresses.end()) address_ = static_cast<std::size_t>(at - addresses.begin());
+  ++address_;
+}
+
 void stream_link::on_connected(stream_id stream, effects& out) {
-  if (dialling_ && dialling_->stream == stream) out.emplace_back(write_stream{stream, dialling_->hand.hello_message()});
+  if (!dialling_ || dialling_->stream != stream) return;
+  dialling_->connected = true;
+  out.emplace_back(write_stream{stream, dialling_->hand.hello_message()});
 }
 
 void stream_link::on_welcome_bytes(const moment& m, byte_view data, std::vector<byte_buffer>& texts, effects& out) {
@@ -226,6 +251,7 @@ void stream_link::on_closed(const moment& m, stream_id stream, close_reason why,
   if (!open_ || open_->stream != stream) return;
   if (why == close_reason::by_peer) turn_away(refusal::truncated, open_->remote, out); // its final frame never came
   tell_broken(out, why == close_reason::stuck);
+  if (why == close_reason::stuck && !open_->outage_ended) avoid_address(open_->remote);
   lose_open(m);
 }
 
@@ -233,8 +259,11 @@ void stream_link::path_is_back(const moment& m, const endpoint& where, effects& 
   const auto& addresses = context_->peer.addresses;
   auto at = std::find(addresses.begin(), addresses.end(), where);
   if (at != addresses.end()) address_ = static_cast<std::size_t>(at - addresses.begin());
-  if (open_ && (at == addresses.end() || open_->remote.address == where.address))
+  if (open_ && (at == addresses.end() || open_->remote.address == where.address)) {
+    open_->outage_ended = true;
+    if (has_spare_address()) next_look_ = m.now + look_every;
     return out.push_back(end_if_stuck{open_->stream});
+  }
   if (open_) {
     out.emplace_back(close_stream{open_->stream});
     tell_broken(out);
@@ -248,7 +277,8 @@ void stream_link::path_is_back(const moment& m, const endpoint& where, effects& 
 void stream_link::path_passes(const moment& m, effects& out) {
   if (!open_ || m.now < next_look_ || m.now >= watched_until_) return;
   next_look_ = m.now + look_every;
-  out.emplace_back(end_if_stuck{open_->stream, stalled_after});
+  open_->outage_ended = false;
+  out.emplace_back(end_if_stuck{open_->stream, has_spare_address() ? stalled_with_spare : stalled_after});
 }
 
 void stream_link::stop(effects& out) {
@@ -267,7 +297,7 @@ void stream_link::stop(effects& out) {
 // --- time ---
 
 void stream_link::tick(const moment& m, effects& out) {
-  if (dialling_ && dialling_->begun + context_->timing.connect_limit <= m.now) {
+  if (dialling_ && dial_due() <= m.now) {
     if (dialling_->stream) out.emplace_back(close_stream{*dialling_->stream});
     dial_failed(m);
   }
@@ -287,6 +317,7 @@ void stream_link::tick(const moment& m, effects& out) {
     turn_away(refusal::too_slow, open_->remote, out);
     out.emplace_back(close_stream{open_->stream});
     tell_broken(out);
+    avoid_address(open_->remote);
     lose_open(m);
   }
   bool wanted = !open_ && !dialling_ && !context_->peer.addresses.empty();
@@ -296,7 +327,7 @@ void stream_link::tick(const moment& m, effects& out) {
 std::optional<instant> stream_link::deadline() const {
   std::optional<instant> first;
   auto at_most = [&](instant at) { first = first ? std::min(*first, at) : at; };
-  if (dialling_) at_most(dialling_->begun + context_->timing.connect_limit);
+  if (dialling_) at_most(dial_due());
   for (const auto& a : answers_) at_most(a.begun + context_->timing.connect_limit);
   for (const auto& d : draining_) at_most(d.until);
   if (auto due = open_ ? frame_due(*open_) : std::nullopt) at_most(*due);

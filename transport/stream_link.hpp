@@ -18,6 +18,9 @@
 //
 // A path that loses much is never silent, and stalls a stream all the same. So while datagrams pass, a stream is looked
 // at now and then after something was written, and given up when TCP has come to wait for seconds.
+//
+// A firewall may block TCP on one network and pass datagrams. If the peer has several addresses, a stalled stream is
+// therefore given up sooner, the next address is dialled first, and an address gets little time to accept.
 #pragma once
 
 #include "transport/back_off.hpp"
@@ -38,6 +41,8 @@ public:
   static constexpr duration look_every = std::chrono::milliseconds(500);
   static constexpr duration watched_for = std::chrono::seconds(10); // after a write
   static constexpr unsigned stalled_after = 3; // retransmissions: 1.4 s have passed, and the next one is 1.6 s away
+  static constexpr unsigned stalled_with_spare = 2; // the same if there is another address: 0.6 s
+  static constexpr int accept_retries = 7; // times handshake_retry: as long as a datagram handshake tries one address
   static constexpr std::size_t frame_rate = std::size_t{512} << 10;
 
   // `context` outlives this.
@@ -66,6 +71,7 @@ public:
   [[nodiscard]] const terms& theirs() const { return theirs_; }
   [[nodiscard]] std::uint64_t dropped() const { return dropped_; }
   [[nodiscard]] std::optional<stream_id> open_stream() const;
+  [[nodiscard]] std::optional<endpoint> remote() const; // of the open stream
 
 private:
   struct dialling {
@@ -74,6 +80,7 @@ private:
     endpoint to;
     instant begun;
     byte_buffer partial;
+    bool connected = false;
   };
   struct unfinished {
     stream_id stream;
@@ -91,6 +98,7 @@ private:
     stream_sealer sealer;
     stream_opener opener;
     std::optional<instant> frame_begun{}; // of the one that is not whole yet
+    bool outage_ended = false;            // if the stream is stuck now, its address is not the cause
   };
   struct drain {
     sealed stream;
@@ -100,6 +108,9 @@ private:
 
   void start(const moment& m, effects& out);
   void dial_failed(const moment& m);
+  [[nodiscard]] bool has_spare_address() const;
+  [[nodiscard]] instant dial_due() const;
+  void avoid_address(const endpoint& stalled);
   void on_welcome_bytes(const moment& m, byte_view data, std::vector<byte_buffer>& texts, effects& out);
   void on_finish_bytes(const moment& m, std::size_t which, byte_view data, std::vector<byte_buffer>& texts,
                        effects& out);

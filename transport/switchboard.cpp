@@ -1,5 +1,7 @@
 #include "transport/switchboard.hpp"
 
+#include "transport/path_probe.hpp"
+
 namespace troupe::transport {
 
 const peer_link* switchboard::link(const node_name& name) const {
@@ -63,8 +65,21 @@ switchboard::numbered_link& switchboard::begin_link(pinned_node with) {
   auto& l = links_[with.name];
   l = {number, std::make_unique<peer_link>(me_, std::move(with), ours_, session_, timing_, number)};
   by_number_[number] = &l;
+  l.link->set_plants(plants_);
+  give_seed(*l.link);
   touch(l);
   return l;
+}
+
+void switchboard::give_seed(peer_link& to) const {
+  auto seed = seeds_.find(to.peer().name);
+  to.set_seed_addresses(seed != seeds_.end() ? seed->second.addresses : std::vector<endpoint>{});
+}
+
+void switchboard::set_seeds(std::map<node_name, pinned_node> seeds) {
+  seeds_ = std::move(seeds);
+  for (auto& [name, l] : links_) give_seed(*touch(l));
+  file_touched();
 }
 
 // Whoever calls it erases the link.
@@ -184,7 +199,8 @@ static std::optional<node_name> claimed(const admitted<hello>& first) {
 }
 
 void switchboard::on_hello(const moment& m, const datagram_received& event, effects& out) {
-  auto first = parse_hello(event.data);
+  byte_view data = event.data;
+  auto first = parse_hello(is_padded_probe(data) ? data.first(hello_size) : data);
   if (first && first->what != purpose::datagrams) first = tl::unexpected(refusal::wrong_purpose);
   auto who = first.and_then([&](const hello& h) { return recognize(h, me_, directory_, ours_); });
   if (!who) return out.push_back(turned_away{who.error(), event.from, claimed(first)});
@@ -218,8 +234,9 @@ void switchboard::introduce(const moment& m, stream_id stream, const doorman::in
 }
 
 void switchboard::on(const moment& m, stream_closed& event, effects& out) {
-  if (auto* link = link_of(event.stream)) return link->on_closed(m, event.stream, event.why, out);
-  doorman_.on_closed(event.stream);
+  // The doorman comes first: each TCP probe ends here, and the search for an unknown stream visits all links.
+  if (doorman_.holds(event.stream)) return doorman_.on_closed(event.stream);
+  if (auto* link = link_of(event.stream)) link->on_closed(m, event.stream, event.why, out);
 }
 
 void switchboard::tick(const moment& m, effects& out) {

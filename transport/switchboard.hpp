@@ -31,6 +31,9 @@ public:
 
   // Links to nodes that are gone, have another key or are revoked end; new ones begin. Our own entry is left out.
   void set_directory(const moment& m, directory_of_keys directory, effects& out);
+  // Further addresses for the nodes of any directory (peer_addresses.hpp). The keys of the seeds are not used.
+  void set_seeds(std::map<node_name, pinned_node> seeds);
+  void set_plants(link_plants plants) { plants_ = plants; } // for links that begin later
   void set_terms(const terms& ours, session_id session);
   void set_timing(const link_timing& timing);
   [[nodiscard]] const link_timing& timing() const { return timing_; }
@@ -63,6 +66,7 @@ private:
   void on_hello(const moment& m, const datagram_received& event, effects& out);
   void introduce(const moment& m, stream_id stream, const doorman::introduction& who, effects& out);
   numbered_link& begin_link(pinned_node with);
+  void give_seed(peer_link& to) const;
   void end_link(const moment& m, const node_name& name, numbered_link& l, effects& out);
   peer_link* link_for(const moment& m, const node_name& name, bool to_send); // begins one on demand
   void note_use(const moment& m, std::size_t from, const effects& out);
@@ -80,6 +84,8 @@ private:
   link_timing timing_;
   doorman doorman_;
   directory_of_keys directory_;
+  std::map<node_name, pinned_node> seeds_;
+  link_plants plants_;
   std::map<node_name, numbered_link> links_;
   // A hub has a thousand links, and an event concerns one: none may cost a walk over all of them.
   std::map<std::uint16_t, numbered_link*> by_number_;

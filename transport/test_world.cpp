@@ -46,12 +46,15 @@ void test_world::boot(std::string_view name, terms ours) {
   auto& n = at(name);
   n.random = seeded(random_.next());
   n.board = std::make_unique<switchboard>(test_identity(name), ours, session_id{7}, draw_secret<32>(n.random));
+  n.network = std::make_unique<wire>(*this, n);
+  n.monitor = std::make_unique<path_monitor>(*n.board, *n.network);
   set_directory(name, directory_);
 }
 
 void test_world::crash(std::string_view name) {
   auto& n = at(name);
   ++n.life;
+  n.monitor.reset();
   n.board.reset();
   std::vector<stream_id> ends;
   for (const auto& [id, p] : pipes_)
@@ -78,6 +81,7 @@ void test_world::perform(node& n, effects& out) {
 }
 
 void test_world::input(node& n, network_event event) {
+  if (n.monitor->consume(event)) return;
   effects out;
   n.board->on_event({now, n.random}, std::move(event), out);
   perform(n, out);

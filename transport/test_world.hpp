@@ -2,6 +2,7 @@
 // datagrams and carries streams in order. (The simulator has a bigger one; this knows nothing but this room.)
 #pragma once
 
+#include "transport/path_monitor.hpp"
 #include "transport/switchboard.hpp"
 #include "transport/test_nodes.hpp"
 
@@ -15,6 +16,8 @@ public:
     node_name name;
     transport::endpoint at;
     std::unique_ptr<transport::switchboard> board;
+    std::unique_ptr<transport::network> network;
+    std::unique_ptr<transport::path_monitor> monitor;
     std::vector<transport::message_received> got;
     std::vector<transport::link_changed> changes;
     std::vector<transport::host_answered> answered;

@@ -75,6 +75,7 @@ void set_directory(links_actor* self, transport::directory_of_keys keys) {
 links_status status_of(links_actor* self) {
   auto& board = *self->state.board;
   links_status out;
+  out.problems = self->state.paths->problems();
   for (auto& name : self->state.known)
     if (auto* link = board.link(name))
       out.links.push_back({name, link->state().datagrams, link->state().stream});
@@ -115,6 +116,9 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
   transport::seed_bytes seed(s.identity_seed);
   state.board = std::make_unique<transport::switchboard>(transport::identity(s.name, seed), s.ours, session_id{},
                                                          transport::secret_bytes<32>(cookie_key));
+  state.board->set_plants({.redial_blocked_address = s.plants.contains("redial-blocked-address")});
+  if (!s.plants.contains("ignore-seed-addresses")) state.board->set_seeds(s.keys.nodes);
+  state.paths = std::make_unique<transport::path_monitor>(*state.board, env->network);
   if (auto wrong = open(self, s.listen); !wrong.empty()) {
     env->log.write(env::log_level::error, "links", wrong);
     self->quit(caf::exit_reason::user_shutdown);
@@ -133,6 +137,7 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
         carry_out(self);
       },
       [=](network_said& n) {
+        if (self->state.paths->consume(n.event)) return;
         self->state.board->on_event(moment_of(self), std::move(n.event), self->state.effects);
         carry_out(self);
       },
@@ -148,7 +153,14 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
           self->state.watchers.push_back(s2.to);
       },
       [=](watch_streams& w) { self->state.stream_watchers.push_back(std::move(w.to)); },
-      [=](keys_changed& k) { set_directory(self, std::move(k.keys)); },
+      [=](keys_changed& k) {
+        self->state.paths->set_own_networks(k.own_networks);
+        set_directory(self, std::move(k.keys));
+      },
+      [=](probe_paths) {
+        self->state.paths->next_round(self->state.known);
+        return status_of(self);
+      },
       [=](ask_links) { return status_of(self); },
       [=](const timers_are& t) {
         self->state.board->set_timing(timing_from(t.timers));

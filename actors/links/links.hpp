@@ -22,6 +22,7 @@ struct settings {
 struct links_state {
   env::environment* env = nullptr;
   std::unique_ptr<transport::switchboard> board;
+  std::unique_ptr<transport::path_monitor> paths;
   std::set<node_name> known; // to whom there are links
   transport::fill_random random;
   std::map<transport::message_kind, caf::actor> readers;

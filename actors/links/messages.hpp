@@ -3,6 +3,7 @@
 
 #include "actors/env/caf.hpp"
 #include "conf/timers.hpp"
+#include "transport/path_monitor.hpp"
 #include "transport/switchboard.hpp"
 
 namespace troupe::links {
@@ -40,6 +41,7 @@ struct terms_changed {
 };
 
 struct ask_links {}; // answered with links_status
+struct probe_paths {}; // starts the next round of the path monitor; answered with links_status
 
 // --- tells ---
 struct delivered { // authenticated, not decoded
@@ -75,6 +77,7 @@ struct links_status { // for people
   std::vector<link> links;
   std::vector<node_name> on_demand{};  // all other nodes: a link is made when there is something to say
   std::vector<refused> refused_so_far; // kinds that occurred
+  std::vector<transport::path_problem> problems{};
 };
 
 // --- from env.network ---
@@ -96,6 +99,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::keys_changed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::timers_are)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::terms_changed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::ask_links)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::probe_paths)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::links_status)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::delivered)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::link_is)

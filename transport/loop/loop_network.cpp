@@ -2,9 +2,12 @@
 
 #include "transport/endpoint.hpp"
 #include "transport/loop/addresses.hpp"
+#include "transport/packet_sizes.hpp"
+#include "transport/path_probe.hpp"
 
 #include <bit>
 #include <netinet/tcp.h>
+#include <unistd.h>
 
 namespace troupe::loop {
 
@@ -48,6 +51,25 @@ void make_room(const uv_udp_t& handle) {
   int bytes = loop_network::max_unread;
   if (setsockopt(descriptor, SOL_SOCKET, SO_RCVBUFFORCE, &bytes, sizeof bytes) != 0)
     setsockopt(descriptor, SOL_SOCKET, SO_RCVBUF, &bytes, sizeof bytes);
+}
+
+// Has an effect only before listen() or connect(). Accepted sockets inherit it.
+void limit_segments(const uv_tcp_t& handle) {
+  uv_os_fd_t descriptor = -1;
+  if (uv_fileno(reinterpret_cast<const uv_handle_t*>(&handle), &descriptor) == 0)
+    setsockopt(descriptor, IPPROTO_TCP, TCP_MAXSEG, &stream_segment_size, sizeof stream_segment_size);
+}
+
+// libuv would create the socket only as it connects. After a failure here it tries again and reports the error.
+void create_socket(uv_tcp_t& handle, int family) {
+  int descriptor = ::socket(family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+  if (descriptor >= 0 && uv_tcp_open(&handle, descriptor) != 0) ::close(descriptor);
+}
+
+// A segment that the local firewall drops is never in flight. Linux retries it with the probe timer, and counts no
+// retransmission. Any acknowledgement resets the probe count, so a peer with a full window does not count as stuck.
+unsigned unanswered_retries(const tcp_info& info) {
+  return std::max(info.tcpi_retransmits, std::min(info.tcpi_probes, info.tcpi_backoff));
 }
 
 std::string not_bound(const char* what, const endpoint& at, int failed) {
@@ -121,12 +143,13 @@ std::string loop_network::listen_datagrams(const endpoint& at) {
   int failed = uv_udp_bind(&s->handle, reinterpret_cast<const sockaddr*>(&address), only_v6);
   auto give = [](uv_handle_t* h, std::size_t, uv_buf_t* into) {
     auto& scratch = static_cast<udp_socket*>(h->data)->network.loop_.scratch();
-    *into = uv_buf_init(scratch.data(), max_datagram + 1); // one more tells a longer one
+    *into = uv_buf_init(scratch.data(), full_probe_v4 + 1); // one more tells a longer one
   };
   auto take = [](uv_udp_t* h, ssize_t size, const uv_buf_t* data, const sockaddr* from, unsigned flags) {
     if (size < 0 || from == nullptr || (flags & UV_UDP_PARTIAL) != 0) return;
-    if (static_cast<std::size_t>(size) > max_datagram) return; // nothing of ours is that long
     const auto* first = reinterpret_cast<const std::byte*>(data->base);
+    byte_view bytes(first, static_cast<std::size_t>(size));
+    if (bytes.size() > max_datagram && !is_padded_probe(bytes)) return; // nothing else of ours is that long
     static_cast<udp_socket*>(h->data)->network.on_event_(
         datagram_received{to_endpoint(from), byte_buffer(first, first + size)});
   };
@@ -144,6 +167,7 @@ std::string loop_network::listen_streams(const endpoint& at) {
   auto* l = new tcp_listener{{}, *this};
   uv_tcp_init_ex(loop_.uv(), &l->handle, is_v4(at) ? AF_INET : AF_INET6);
   allow_absent(l->handle, at);
+  limit_segments(l->handle);
   l->handle.data = l;
   listeners_.push_back(l);
   auto address = to_sockaddr(at);
@@ -219,6 +243,8 @@ void loop_network::connect_now(stream_id id, const endpoint& to) {
     stream->abort();
     lose(id, failed == UV_ECONNREFUSED ? close_reason::refused : close_reason::unreachable);
   };
+  create_socket(*stream->tcp(), address.ss_family);
+  limit_segments(*stream->tcp());
   stream->connect(reinterpret_cast<const sockaddr*>(&address));
 }
 
@@ -258,7 +284,7 @@ void loop_network::end_if_stuck(stream_id stream, unsigned retransmits) {
     socklen_t size = sizeof known;
     bool told = uv_fileno(reinterpret_cast<const uv_handle_t*>(at->second->tcp()), &descriptor) == 0 &&
                 getsockopt(descriptor, IPPROTO_TCP, TCP_INFO, &known, &size) == 0;
-    if (!told || known.tcpi_retransmits < retransmits) return;
+    if (!told || unanswered_retries(known) < retransmits) return;
     linger at_once{1, 0}; // the peer is told by a reset, not by an end that waits behind what is stuck
     setsockopt(descriptor, SOL_SOCKET, SO_LINGER, &at_once, sizeof at_once);
     at->second->abort();
