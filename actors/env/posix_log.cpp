@@ -21,8 +21,22 @@ posix_log::posix_log(int fd, log_level least)
   , journal_(goes_to_journal(fd))
   , least_(least) {}
 
-void posix_log::put(stamp when, log_level level, std::string_view where, std::string_view text) const {
-  auto line = (journal_ ? std::string(journal_prefix(level)) : std::string()) + log_line(when, level, where, text);
+static std::string prefixed_line(bool journal, stamp when, log_level level, std::string_view where, std::string_view text) {
+  return (journal ? std::string(journal_prefix(level)) : std::string()) + log_line(when, level, where, text);
+}
+
+void posix_log::start_writer() {
+  std::lock_guard lock(guard_);
+  writer_.emplace(fd_, [journal = journal_](std::uint64_t count) {
+    auto when = std::chrono::floor<std::chrono::milliseconds>(std::chrono::system_clock::now());
+    return prefixed_line(journal, when, log_level::warning, "log",
+                         fmt::format("{} lines were dropped because standard error was blocked", count));
+  });
+}
+
+void posix_log::put(stamp when, log_level level, std::string_view where, std::string_view text) {
+  auto line = prefixed_line(journal_, when, level, where, text);
+  if (writer_) return writer_->write(std::move(line));
   [[maybe_unused]] auto n = ::write(fd_, line.data(), line.size());
 }
 

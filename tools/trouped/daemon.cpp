@@ -4,6 +4,7 @@
 #include "actors/env/caf.hpp"
 #include "actors/env/posix_basics.hpp"
 #include "actors/env/posix_disk.hpp"
+#include "actors/env/posix_disk_space.hpp"
 #include "actors/env/posix_watchdog.hpp"
 #include "actors/threads/loop_scheduler.hpp"
 #include "agents/ocf/operation.hpp"
@@ -128,7 +129,8 @@ result<claims> claim(const std::string& scopes, const std::string& cgroup) {
   return out;
 }
 
-ending live(caf::actor_system& system, loop::event_loop& on, world& real, settings& what, env::log_sink& log) {
+ending live(caf::actor_system& system, loop::event_loop& on, world& real, settings& what, env::log_sink& log,
+            const env::disk_space_reader& data_space) {
   keyring keys(what.node.name, conf::identity(what.node.identity_seed));
   agents::secret_processes processes(real.processes, [&keys](const std::string& name) { return keys.find(name); });
   what.node.on_applied = [&keys](const node::applied_command& c) { keys.follow(c); };
@@ -141,7 +143,7 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
   on_end_of(root, end);
   auto talk = system.spawn(console::console, &environment, directory,
                            console::console_settings{&real.control, what.control, what.node.name, root, masters(),
-                                                     {name_of_user, number_of_group}});
+                                                     {name_of_user, number_of_group}, data_space});
   on_end_of(talk, end);
 
   // The first signal asks the node to leave, which takes as long as its services need; the second one ends it at once.
@@ -182,9 +184,15 @@ static void tell_of_shortcomings(const settings& what, const precedence& ours, e
     log.write(env::log_level::warning, "trouped", why + "; services whose agents call them are not started here");
 }
 
-result<ending> run(settings what, env::log_sink& log) {
+result<ending> run(settings what, env::posix_log& log) {
   std::signal(SIGPIPE, SIG_IGN); // a caller that goes while it is written to
   precedence ours;
+  // The event loop shares a mutex with each of these threads, so they need its priority.
+  env::disk_space_reader data_space;
+  ours.over_others([&] {
+    log.start_writer();
+    data_space = env::watch_disk_space(what.data);
+  });
   result<std::unique_ptr<env::posix_disk>> disk = failure("not opened");
   ours.over_others([&] { disk = env::posix_disk::open(what.data); });
   if (!disk) return tl::unexpected(disk.error());
@@ -212,7 +220,7 @@ result<ending> run(settings what, env::log_sink& log) {
                   real.processes.confinement());
   tell_of_shortcomings(what, ours, log);
   late_addresses late(on, what.node.listen, log);
-  auto how = live(system, on, real, what, log);
+  auto how = live(system, on, real, what, log, data_space);
   log.write(env::log_level::info, "trouped", how == ending::asked ? "ended in order" : "the node gave up");
   return how;
 }

@@ -1,6 +1,7 @@
 // One life of the daemon: the real environment around the node, from the first file opened to the last one closed.
 #pragma once
 
+#include "actors/env/posix_log.hpp"
 #include "messages/types/result.hpp"
 #include "tools/trouped/settings.hpp"
 
@@ -13,6 +14,6 @@ enum class ending : std::uint8_t {
 
 // Runs until a signal asks it to end (TERM, INT) or the node gives up. An error: it could not start. A second signal
 // ends the process at once.
-result<ending> run(settings what, env::log_sink& log);
+result<ending> run(settings what, env::posix_log& log);
 
 } // namespace troupe::daemon

@@ -10,21 +10,29 @@
 
 #include <cstdio>
 #include <exception>
+#include <system_error>
 
 namespace troupe::daemon {
 
 enum exit_status : int { ended = 0, failed = 1, wrong = 2 };
 
 static int say(int status, const std::string& why) {
-  std::fprintf(stderr, "trouped: %s\n", why.c_str());
+  auto line = "trouped: " + why + "\n";
+  try {
+    env::posix_line_writer(2).write(line); // a blocked standard error must not prevent the exit
+  } catch (const std::system_error&) {     // no thread can be started
+    std::fputs(line.c_str(), stderr);
+  }
   return status;
 }
 
 static int start(const std::string& file, bool verbose) {
   auto what = read_settings(file);
   if (!what) return say(wrong, what.error().text);
-  env::posix_log log(2, verbose ? env::log_level::debug : env::log_level::info);
-  auto how = run(std::move(*what), log);
+  auto how = [&] { // the log is flushed before the last message
+    env::posix_log log(2, verbose ? env::log_level::debug : env::log_level::info);
+    return run(std::move(*what), log);
+  }();
   if (!how) return say(failed, how.error().text);
   return *how == ending::asked ? ended : failed;
 }

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "actors/env/caf.hpp"
+#include "actors/env/disk_space.hpp"
 #include "actors/env/env.hpp"
 #include "actors/console/service/doorkeeper.hpp"
 #include "actors/console/service/refusals.hpp"
@@ -23,6 +24,7 @@ struct console_settings {
   caf::actor root;
   std::map<std::uint32_t, std::string> masters; // who may do everything: "root (0)" and the daemon's own user
   name_lists lists;
+  env::disk_space_reader data_space;
   // By the console itself:
   caf::actor console{};
   caf::actor doorkeeper{};

@@ -4,6 +4,7 @@
 #include "actors/consensus/messages.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/console/inquiry/weakness.hpp"
+#include "actors/console/service/host_warnings.hpp"
 #include "actors/console/service/summary.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/fencing/messages.hpp"
@@ -32,6 +33,7 @@ struct gathering {
   node_status so_far;
   std::optional<consensus::replica_status> replica;
   std::optional<instant> leader_heard;
+  host_warnings paths;
   int missing = 0;
 };
 
@@ -49,9 +51,17 @@ void gathered(caf::event_based_actor*, const std::shared_ptr<knowing>& k) {
 
 using gathering_ptr = std::shared_ptr<gathering>;
 
+// A node with a broken link may be unable to publish its warning. A published one is not shown twice.
+void add_unpublished(node_status& out, const host_warnings& warnings) {
+  for (const auto& [name, warning] : warnings)
+    if (!out.cluster || std::ranges::count(out.cluster->findings, finding{text_of(warning)}) == 0)
+      add(out.findings, warning);
+}
+
 void gathered(caf::event_based_actor* self, const gathering_ptr& g) {
   if (--g->missing > 0) return;
   auto& out = g->so_far;
+  add_unpublished(out, g->paths);
   if (g->replica) {
     out.replica = line_of(*g->replica);
     if (out.cluster) set_standings(out.cluster->voters, out.node, *g->replica);
@@ -94,6 +104,7 @@ void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g, const 
 }
 
 void take_links(gathering& g, links::links_status& s) {
+  g.paths = path_warnings(g.so_far.node, s.problems);
   for (auto& l : s.links) g.so_far.links.push_back({l.peer, l.datagrams, l.stream});
   for (auto& r : s.refused_so_far)
     g.so_far.refused.push_back({r.why, r.count, transport::to_text(r.last_from), r.last_who.text, r.last, r.age});

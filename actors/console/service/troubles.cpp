@@ -59,7 +59,9 @@ void note(troubles_actor* self, const caf::actor& attributes, const std::string&
           [](const caf::error&) {});
 }
 
-void tell(troubles_actor* self, const caf::actor& attributes, const noted_troubles& now) {
+void tell(troubles_actor* self, const caf::actor& attributes, noted_troubles now) {
+  for (auto& [name, warning] : self->state.warnings)
+    if (warning.how != severity::remark) now[name] = text_of(warning);
   auto& noted = self->state.noted;
   for (auto& [name, why] : now) note(self, attributes, name, why);
   for (auto& name : std::exchange(noted, {}))
@@ -119,20 +121,48 @@ void look(troubles_actor* self, const node::node_parts& parts) {
           [](const caf::error&) {});
 }
 
+// Returns true if the warnings have changed.
+bool update_warnings(troubles_state& state, const links::links_status& status) {
+  auto current = path_warnings(state.self, status.problems);
+  if (auto space = state.data_space()) current.merge(disk_warnings(state.self, *space, state.warnings));
+  for (auto& [name, warning] : current)
+    if (auto old = state.warnings.find(name); old == state.warnings.end() || old->second != warning)
+      state.log->write(env::log_level::warning, "host", text_of(warning));
+  for (auto& [name, warning] : state.warnings)
+    if (!current.contains(name)) state.log->write(env::log_level::info, "host", "warning cleared: " + warning.what);
+  return std::exchange(state.warnings, current) != current;
+}
+
+void check_host(troubles_actor* self, const node::node_parts& parts, bool look_due) {
+  self->request(parts.links, patience_with_parts, links::probe_paths{})
+      .then(
+          [self, parts, look_due](const links::links_status& status) {
+            if (update_warnings(self->state, status) || look_due) look(self, parts);
+          },
+          [](const caf::error&) {});
+}
+
 } // namespace
 
 caf::behavior troubles(troubles_actor* self, const watching::directory_ptr& directory, node_name name,
-                       caf::actor root) {
+                       caf::actor root, env::environment* env, env::disk_space_reader data_space) {
   self->publish(directory, "node/console/troubles", "troubles");
   self->state.self = std::move(name);
   self->state.root = std::move(root);
-  self->state.alarm.set(self, env::now_of(self) + look_at_troubles);
+  self->state.log = &env->log;
+  self->state.data_space = std::move(data_space);
+  self->state.next_look = env::now_of(self) + look_at_troubles;
+  self->state.alarm.set(self, env::now_of(self) + host_check_interval);
   return {[=](env::wake w) {
     auto& state = self->state;
     if (!state.alarm.rang(w)) return;
-    state.alarm.set(self, env::now_of(self) + look_at_troubles);
+    auto now = env::now_of(self);
+    state.alarm.set(self, now + host_check_interval);
+    bool look_due = now >= state.next_look;
+    if (look_due) state.next_look = now + look_at_troubles;
     self->request(state.root, patience_with_parts, node::ask_parts{})
-        .then([self](const node::node_parts& parts) { look(self, parts); }, [](const caf::error&) {});
+        .then([self, look_due](const node::node_parts& parts) { check_host(self, parts, look_due); },
+              [](const caf::error&) {});
   }};
 }
 

@@ -7,6 +7,8 @@
 #pragma once
 
 #include "actors/attributes/attributes.hpp"
+#include "actors/console/service/host_warnings.hpp"
+#include "actors/env/env.hpp"
 #include "actors/fencing/messages.hpp"
 #include "actors/history/messages.hpp"
 #include "actors/watching/observed.hpp"
@@ -17,6 +19,8 @@
 namespace troupe::console {
 
 inline constexpr duration look_at_troubles = std::chrono::seconds{20};
+// Of the network paths and the data disk. Long enough for two retransmissions of a TCP SYN, after 1 s and 3 s.
+inline constexpr duration host_check_interval = std::chrono::seconds{4};
 
 using noted_troubles = std::map<std::string, std::string>; // by the attribute's name
 struct seen_troubles {                                     // why; empty: all is well
@@ -33,10 +37,15 @@ struct troubles_state {
   caf::actor root;
   std::set<std::string> noted; // names that have a value, as far as this life knows
   bool knows_earlier = false;  // those of an earlier life are among them
+  env::log_sink* log = nullptr;
+  env::disk_space_reader data_space;
+  host_warnings warnings;
+  instant next_look{};
   env::alarm alarm;
 };
 using troubles_actor = caf::stateful_actor<troubles_state, watching::observed<caf::event_based_actor>>;
 
-caf::behavior troubles(troubles_actor* self, const watching::directory_ptr& directory, node_name name, caf::actor root);
+caf::behavior troubles(troubles_actor* self, const watching::directory_ptr& directory, node_name name, caf::actor root,
+                       env::environment* env, env::disk_space_reader data_space);
 
 } // namespace troupe::console
