@@ -1,6 +1,9 @@
 // I4 and I6 as well, of shared disks. Who is said to be shut out has no key, and gets none before it has booted, if
 // that has freed anything. Nothing is looked for on a machine before it has tried to get its key, and nothing that
 // rests on the disks is started before it has had one.
+//
+// A node that has booted and finds no leader cannot ask for its key. It must still find and stop what its system has
+// started, so it may run monitors without a session. Their results never reach the log.
 #include "messages/storage_fencing.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
@@ -32,7 +35,8 @@ public:
     auto& it = machines_[op.machine];
     if (op.slice.starts_with(agents::device_slices)) {
       it.has_tried = it.has_tried || !op.began();
-    } else if (op.began() && op.action == "monitor" && !it.has_tried && has_disks(name_of(op.machine))) {
+    } else if (op.began() && op.action == "monitor" && !it.has_tried && !seeks_strays_alone(op) &&
+               has_disks(name_of(op.machine))) {
       report(op.at, "I6",
              fmt::format("{} is looked for on {} before that is let in", op.slice, name_of(op.machine).text));
     }
@@ -46,6 +50,8 @@ private:
     bool has_joined = false;
     bool robbed = false; // of what it held
   };
+
+  static bool seeks_strays_alone(const operation_event& op) { return op.scope.starts_with("glance-0."); } // session 0
 
   [[nodiscard]] bool has_disks(const node_name& n) const {
     return configuration() != nullptr && !config::storage_devices_of(*configuration(), n).empty();
