@@ -65,6 +65,7 @@ invariant_registry standard_invariants() {
   all.add("I3", "no more instances are promoted than may be", single_promoted);
   all.add("I3", "what the system starts twice is ended at once", found_twice);
   all.add("I3", "what the system starts late is looked for", late_starts);
+  all.add("I3", "every resource is probed after a reboot", probed_after_reboot);
   all.add("I4", "nothing that may still run on a lost machine starts elsewhere", fence_first);
   all.add("I4", "who was not the last never starts alone", only_the_last_starts);
   all.add("I4", "what may start elsewhere on a watchdog's word is guarded by one", guarded);
@@ -86,6 +87,8 @@ invariant_registry standard_invariants() {
   all.add("I8", "who falls silent is given up in time, and what ran there starts elsewhere", failover);
   all.add("I8", "who is to be proved dead is tried in all ways that there are", other_ways);
   all.add("I8", "in a calm world nothing goes away", calm_stays_calm);
+  all.add("I8", "no resource stays down beside a healthy quorum or a healthy one of two", serves_while_healthy);
+  all.add("I9", "fencing never powers off a majority of the voters", keeps_majority);
   all.add("I9", "whoever answered is not fenced", no_needless_fencing);
   all.add("I9", "a silence that is tolerated stops nothing", no_needless_stops);
   all.add("I9", "a monitor's failure that is tolerated costs nothing", monitors_borne);

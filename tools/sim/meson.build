@@ -18,6 +18,7 @@ sim_lib = static_library('sim',
   'load.cpp', 'log_invariants.cpp', 'operators.cpp', 'ping_daemons.cpp', 'run.cpp', 'scheduler.cpp', 'sweep.cpp', 'upgrades.cpp', 'world.cpp', 'world_faults.cpp', 'wrong_plans.cpp',
   'judges/keys.cpp', 'shared_storage.cpp', 'drawn_cloud.cpp', 'guest_machines.cpp', 'judges/scarcity.cpp', 'judges/lost_majority.cpp',
   'judges/going_alone.cpp',
+  'judges/boot_probes.cpp', 'judges/excuses.cpp', 'judges/health.cpp', 'judges/own_majority.cpp', 'judges/serving.cpp',
   override_options: for_speed, include_directories: root_inc, dependencies: [sim_core_dep, actors_dep, supervisor_core_dep, one_thread_dep])
 sim_dep = declare_dependency(link_with: sim_lib, include_directories: root_inc,
   dependencies: [sim_core_dep, actors_dep, one_thread_dep])
@@ -27,6 +28,7 @@ unit_tests += [['sim',
     'judges/devices.test.cpp', 'judges/going_alone.test.cpp', 'judges/habits.test.cpp', 'judges/heard.test.cpp',
     'judges/judges.test.cpp', 'judges/late_starts.test.cpp', 'judges/losses.test.cpp', 'judges/memory.test.cpp',
     'judges/operators.test.cpp', 'judges/order.test.cpp', 'kernel.test.cpp', 'large_command.test.cpp',
+    'judges/availability.test.cpp',
     'leaving.test.cpp', 'process_table.test.cpp', 'run.test.cpp', 'scenario.test.cpp', 'sim_network.test.cpp',
     'unreadable_command.test.cpp', 'world.test.cpp'),
   [sim_core_dep, sim_dep, conf_dep]]]

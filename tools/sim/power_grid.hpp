@@ -18,6 +18,7 @@
 namespace troupe::sim {
 
 inline constexpr duration fence_takes = std::chrono::milliseconds{300};
+inline constexpr std::string_view by_fencing = "fenced"; // why a machine lost its power
 
 struct program_run { // what a simulated program will do
   duration takes{};

@@ -1,5 +1,6 @@
 #include "tools/sim/judges/absence.hpp"
 
+#include "tools/sim/judges/excuses.hpp"
 #include "tools/sim/judges/judges.hpp"
 
 #include <fmt/format.h>
@@ -58,12 +59,13 @@ void absence_meter::fact(instant at, const command::command& what, const cluster
   bool may_change = std::holds_alternative<command::directive>(what.what) ||
                     std::holds_alternative<command::config_set>(what.what) || configured_since() == at ||
                     std::holds_alternative<command::tick>(what.what) ||
+                    std::holds_alternative<command::assigned>(what.what) ||
                     std::holds_alternative<command::node_left>(what.what);
   if (!may_change) return;
-  bool directed = !after.all<cluster::directive_key>().empty();
+  auto affected = affected_by_requests(after);
   auto& wanted = after.config().resources;
   for (auto& [name, s] : services_) {
-    bool excused = directed || !wanted.contains(resource_name{name});
+    bool excused = affected.contains(name) || !wanted.contains(resource_name{name});
     if (excused == s.excused) continue;
     count(name, s, at);
     s.excused = excused;

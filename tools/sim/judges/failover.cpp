@@ -4,6 +4,7 @@
 // Judged by services that nothing ties to others: these always have a place. What is disturbed meanwhile is judged no
 // more.
 #include "actors/cluster/holdings.hpp"
+#include "tools/sim/judges/excuses.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/weather.hpp"
 #include "tools/sim/trace.hpp"
@@ -84,7 +85,8 @@ private:
     if (auto* dead = std::get_if<command::fence_proof>(&what.what)) silent_.erase(machine_of(dead->target));
     if (auto* left = std::get_if<command::node_left>(&what.what))
       silent_.erase(machine_of(left->node)); // its last word
-    directed_ = !after.all<cluster::directive_key>().empty();
+    if (!missing_.empty())
+      for (const auto& slice : affected_by_requests(after)) missing_.erase(slice);
     fencing_rests_ = cluster::fencing_rests(after, after.now());
     auto before = std::exchange(voters_, {});
     for (auto& v : after.constitution().voters) voters_.insert(machine_of(v.node));
@@ -125,7 +127,7 @@ private:
            weather_.others_well(but, now, calm_to_notice);
   }
   [[nodiscard]] bool all_calm(machine_index but, instant now) const {
-    return configuration() && configured_since() + long_calm <= now && !directed_ &&
+    return configuration() && configured_since() + long_calm <= now && !fencing_rests_ &&
            devices_until_ + long_calm <= now && weather_.network_calm(now, long_calm) &&
            weather_.disks_calm(now, long_calm) && weather_.others_well(but, now, long_calm);
   }
@@ -169,7 +171,6 @@ private:
   instant devices_until_{};
   bool first_fails_ = false;       // until the end of the faults
   std::set<node_name> cannot_ask_; // their way to the devices is cut, for as long
-  bool directed_ = false;
   bool fencing_rests_ = false; // the whole cluster is in maintenance
   std::set<machine_index> members_, voters_;
   std::set<std::string> failed_; // somewhere: their starts are paced

@@ -16,6 +16,8 @@ std::unique_ptr<observer> single_promoted();
 // I3: what the system has started by itself, beyond what may run, is ended as soon as the cluster knows of it.
 std::unique_ptr<observer> found_twice();
 std::unique_ptr<observer> late_starts();
+// I3: after a reboot, every resource is probed on the node.
+std::unique_ptr<observer> probed_after_reboot();
 // I6: a witness runs nothing, neither for a service nor against another machine.
 std::unique_ptr<observer> idle_witness();
 // I4: what ran on a machine when it was declared lost counts as running there until the power of that boot is off, or
@@ -36,6 +38,10 @@ std::unique_ptr<observer> recovery();
 std::unique_ptr<observer> independence();
 // I8: who falls silent is given up in time, and what ran there starts elsewhere.
 std::unique_ptr<observer> failover();
+// I8: no resource stays down while a healthy quorum, or a healthy one of two nodes, exists.
+std::unique_ptr<observer> serves_while_healthy();
+// I9: fencing never powers off a majority of the voters.
+std::unique_ptr<observer> keeps_majority();
 // I8: in a world without faults nothing goes away.
 std::unique_ptr<observer> calm_stays_calm();
 // I9: whoever answered is not fenced, and no boot is fenced that is known to be dead.

@@ -34,7 +34,7 @@ public:
           voter_lost_ |= std::is_same_v<K, disk_sync_fails> || std::is_same_v<K, disk_bit_flip> ||
                          std::is_same_v<K, disk_replaced>;
           if constexpr (std::is_same_v<K, disk_full>) voteless_.insert(machine_of(kind.node));
-          bool cuts = std::is_same_v<K, partition> || std::is_same_v<K, loss>;
+          bool cuts = requires { kind.from; } && !std::is_same_v<K, duplication>;
           if constexpr (std::is_same_v<K, delay>) cuts = slow(kind.by);
           if constexpr (std::is_same_v<K, reordering>) cuts = slow(kind.up_to);
           // Of what was lost TCP makes good the last after as long again, and nothing says that it is stuck.

@@ -5,6 +5,7 @@
 namespace troupe::sim {
 
 void weather::begins(const scenario& s) {
+  healed_at_ = instant{s.faults_for};
   for (std::uint32_t i = 0; i < s.machines.size(); ++i) machines_[machine_index{i}];
 }
 
@@ -33,13 +34,14 @@ void weather::see(const truth_event& event) {
 
 void weather::struck(instant at, const fault& f) {
   using namespace faults;
-  auto until = f.lasts == duration{} ? at : at + f.lasts;
+  bool momentary = std::holds_alternative<disk_bit_flip>(f.what) || std::holds_alternative<boot_starts>(f.what);
+  auto until = f.lasts != duration{} || momentary ? at + f.lasts : std::max(at, healed_at_);
   auto last = [&](instant& which) { which = std::max(which, until); };
   std::visit(
       [&]<class K>(const K& kind) {
-        if constexpr (std::is_same_v<K, partition> || std::is_same_v<K, loss> || std::is_same_v<K, delay> ||
-                      std::is_same_v<K, duplication> || std::is_same_v<K, reordering>)
-          last(network_until_);
+        if constexpr (requires { kind.from; }) last(network_until_);
+        if constexpr (requires { kind.node; }) // an optional kind impairs its node as a disk fault does
+          if (f.what.index() >= default_fault_kinds) last(disks_until_);
         if constexpr (std::is_same_v<K, disk_sync_fails> || std::is_same_v<K, disk_full> ||
                       std::is_same_v<K, disk_slow> || std::is_same_v<K, disk_bit_flip> ||
                       std::is_same_v<K, disk_replaced> || std::is_same_v<K, clock_drift>)

@@ -40,6 +40,7 @@ private:
     [[nodiscard]] bool answers() const { return on && !paused; }
   };
   std::map<machine_index, machine> machines_;
+  instant healed_at_{};
   instant network_until_{}, disks_until_{}, all_agents_until_{};
   std::map<std::string, instant> agents_until_;
 };
