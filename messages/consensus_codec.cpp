@@ -324,6 +324,7 @@ static message_body body_from(schema::Message::Body::Reader in) {
   case schema::Message::Body::SNAPSHOT_ASK:
     return snapshot_ask{slot_from(in.getSnapshotAsk().getSlot()), in.getSnapshotAsk().getOffset()};
   case schema::Message::Body::SNAPSHOT_CHUNK: return from(in.getSnapshotChunk());
+  case schema::Message::Body::FORK_NOTICE: break; // see decode_from_peer
   }
   throw malformed{"an unknown kind of message"};
 }
@@ -331,6 +332,60 @@ static message_body body_from(schema::Message::Body::Reader in) {
 result<message> decode(byte_view bytes) {
   return decode_message<schema::Message>(bytes, {.max_bytes = max_encoded_bytes}, [](schema::Message::Reader in) {
     return message{journal_from(in.getSender()), body_from(in.getBody())};
+  });
+}
+
+// --- with a log summary ---
+
+static void put_summary(schema::LogSummary::Builder b, const log_summary& s) {
+  b.setApplied(s.applied.value);
+  b.setMilestoneIndex(s.latest.index.value);
+  b.setMilestoneFingerprint(s.latest.fingerprint);
+  b.setSession(s.session.value);
+  b.setBoot({reinterpret_cast<const capnp::byte*>(s.boot.bytes.data()), s.boot.bytes.size()});
+  b.setBootIsRunning(s.boot_is_running);
+  b.setSoleVoter(s.sole_voter);
+  b.setChosen(s.chosen.value);
+  b.setEra(s.era);
+}
+
+static log_summary summary_from(schema::LogSummary::Reader in) {
+  return {.applied = log_index{in.getApplied()},
+          .latest = {log_index{in.getMilestoneIndex()}, in.getMilestoneFingerprint()},
+          .session = session_id{in.getSession()},
+          .boot = boot_id{bytes_from<16>(in.getBoot(), "boot")},
+          .boot_is_running = in.getBootIsRunning(),
+          .sole_voter = in.getSoleVoter(),
+          .chosen = up_to_from(in.getChosen()),
+          .era = in.getEra()};
+}
+
+byte_buffer encode_for_peer(const peer_message& m) {
+  return encode_short_message<schema::Message>([&](schema::Message::Builder b) {
+    if (m.summary) put_summary(b.initSummary(), *m.summary);
+    if (const auto* plain = std::get_if<message>(&m.body)) {
+      b.setSender(plain->sender.value);
+      return std::visit([&](const auto& body) { put(b.initBody(), body); }, plain->body);
+    }
+    const auto& notice = std::get<fork_notice>(m.body);
+    b.setSender(notice.sender.value);
+    auto out = b.initBody().initForkNotice();
+    out.setReceiver(notice.receiver.value);
+    out.setCanLead(notice.can_lead);
+    out.setOffer(notice.offer);
+    out.setAccepted(notice.accepted);
+  });
+}
+
+result<peer_message> decode_from_peer(byte_view bytes) {
+  return decode_message<schema::Message>(bytes, {.max_bytes = max_encoded_bytes}, [](schema::Message::Reader in) {
+    auto sender = journal_from(in.getSender());
+    auto summary = in.hasSummary() ? std::optional(summary_from(in.getSummary())) : std::nullopt;
+    if (!in.getBody().isForkNotice()) return peer_message{message{sender, body_from(in.getBody())}, summary};
+    if (!summary) throw malformed{"a fork notice without a log summary"};
+    auto n = in.getBody().getForkNotice();
+    return peer_message{
+        fork_notice{sender, journal_from(n.getReceiver()), n.getCanLead(), n.getOffer(), n.getAccepted()}, summary};
   });
 }
 

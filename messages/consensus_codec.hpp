@@ -4,11 +4,16 @@
 #pragma once
 
 #include "messages/consensus.hpp"
+#include "messages/log_summary.hpp"
 #include "messages/types/result.hpp"
 
 namespace troupe::consensus {
 
 byte_buffer encode(const message& m);
 result<message> decode(byte_view bytes);
+
+// The same format with a log summary, which decode() ignores.
+byte_buffer encode_for_peer(const peer_message& m);
+result<peer_message> decode_from_peer(byte_view bytes);
 
 } // namespace troupe::consensus

@@ -2,6 +2,7 @@
 subdir('journal')
 
 consensus_core_lib = static_library('consensus_core',
+  'boot_wait.cpp', 'fork_check.cpp', 'fork_resolution.cpp',
   'acceptor.cpp', 'calendars.cpp', 'campaign.cpp', 'catch_up.cpp', 'configuration.cpp', 'contacts.cpp', 'electorate.cpp',
   'leader_watch.cpp', 'proposals.cpp', 'records.cpp', 'replica.cpp', 'replica_election.cpp',
   'replica_follower.cpp', 'replica_leader.cpp', 'replica_log.cpp', 'sync_gate.cpp', 'store.cpp', 'tie.cpp',
@@ -15,7 +16,7 @@ consensus_testing_lib = static_library('consensus_testing', 'testing/cluster.cpp
 consensus_testing_dep = declare_dependency(link_with: consensus_testing_lib, include_directories: root_inc,
   dependencies: consensus_core_dep)
 
-actor_sources += files('replica_actor.cpp')
+actor_sources += files('fork_guard.cpp', 'replica_actor.cpp')
 actor_tests += files('replica_actor.test.cpp')
 
 unit_tests += [['consensus',

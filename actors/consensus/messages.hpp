@@ -18,8 +18,11 @@ struct propose { // answered with proposal_answer; what comes of one that is tak
 struct elect_half { // in answer to half_elects; not answered: if it is not taken, the half begins again
   shared_batch value;
 };
+struct history_update;
 struct applied_up_to {
   slot_number slot;
+  log_index index{};
+  std::shared_ptr<const history_update> history{}; // see fork_check.hpp; null: no change
 };
 struct snapshot_taken {
   slot_number slot;

@@ -109,6 +109,13 @@ public:
 
   void others_lead(bool first) { watch_.others_lead(first); }                     // see leader_watch
 
+  // For fork_guard. A sole voter that is held does not campaign.
+  void hold_sole_voter(bool held) { sole_voter_held_ = held; }
+  [[nodiscard]] const replica_log& log() const { return log_; }
+  [[nodiscard]] journal_id journal() const { return journal_; }
+  [[nodiscard]] const options& limits() const { return limits_; }
+  [[nodiscard]] std::uint64_t attempt() const { return attempt_; } // starts at random
+
   [[nodiscard]] const node_name& leader() const { return watch_.leader(); } // empty: none known
   [[nodiscard]] const node_name& via() const { return watch_.via(); }       // who relays its ticks to us
   [[nodiscard]] bool leader_lost(instant now) const; // it is still named, and was not heard for leader_silence
@@ -251,6 +258,7 @@ private:
   ballot highest_;              // of our era or before, that anybody told us of: the next campaign goes above it
   slot_number recorded_chosen_; // in the journal
   slot_number applied_;
+  bool sole_voter_held_ = false;
   bool snapshot_wanted_ = false;
   bool unfit_ = false;             // our log lacks an election: a program of a level that knows none has written it
   leader_known last_known_;        // as emitted

@@ -113,7 +113,7 @@ bool says_the_same(const message& a, const message& b) {
 void post_what_was_said(replica_actor* self) {
   auto& state = self->state;
   if (!state.said) return;
-  auto payload = encode(state.said->what);
+  auto payload = state.guard->encode(state.said->what);
   auto by = route_of(state.said->what.body, payload.size());
   state.said.reset();
   self->send(state.set.links, links::post_to_all{std::exchange(state.said_to, {}), by,
@@ -121,6 +121,7 @@ void post_what_was_said(replica_actor* self) {
 }
 void carry_out_one(replica_actor* self, send& s) {
   auto& state = self->state;
+  if (!state.guard->may_send_to(s.to)) return;
   if (auto* a = std::get_if<ack>(&s.what.body)) a->calendar = state.env->calendar.now();
   if (state.said && !says_the_same(state.said->what, s.what)) post_what_was_said(self);
   state.said_to.push_back(s.to);
@@ -204,7 +205,7 @@ void carry_out(replica_actor* self) {
   for (auto& e : std::exchange(state.effects, {})) std::visit([self](auto& one) { carry_out_one(self, one); }, e);
   post_what_was_said(self);
   tell_if_written_down(self);
-  auto next = state.core->next_deadline();
+  auto next = std::min(state.guard->step(), state.core->next_deadline());
   if (state.settle_at && !state.disk_busy && !state.disk_lost) next = std::min(next, *state.settle_at);
   state.alarm.move(self, next);
 }
@@ -225,16 +226,24 @@ void on_disk(replica_actor* self, const disk_said& said) {
 
 void receive(replica_actor* self, const links::delivered& d) {
   auto& state = self->state;
-  auto read = decode(d.payload);
-  if (!read) {
+  if (state.guard->defers(d)) return;
+  auto incoming = decode_from_peer(d.payload);
+  if (!incoming) {
     state.env->log.write(env::log_level::warning, "replica",
-                         fmt::format("refused a message of {}: {}", d.from.text, read.error().text));
+                         fmt::format("refused a message of {}: {}", d.from.text, incoming.error().text));
     return;
   }
+  const auto* read = state.guard->admit(d.from, *incoming);
+  if (read == nullptr) return carry_out(self);
   if (auto* a = std::get_if<ack>(&read->body); a && a->calendar)
     state.calendars.heard(d.from, *a->calendar, env::now_of(self));
   state.core->receive(d.from, *read, env::now_of(self), state.effects);
   carry_out(self);
+}
+
+void after_applying(replica_actor* self) {
+  for (const auto& d : self->state.guard->take_deferred()) receive(self, d);
+  if (auto next = self->state.guard->step(); next != instant::max()) self->state.alarm.set(self, next);
 }
 
 caf::behavior running(replica_actor* self) {
@@ -280,7 +289,13 @@ caf::behavior running(replica_actor* self) {
         self->state.no_proof_in = n.round;
         self->state.search_ended.reset();
       },
-      [=](applied_up_to a) { self->state.core->applied(a.slot); },
+      [=](const applied_up_to& a) {
+        self->state.core->applied(a.slot);
+        self->state.guard->applied(a);
+        after_applying(self);
+      },
+      [=](replay_halted) { self->state.guard->halted(), after_applying(self); },
+      [=](const peer_is_off& o) { self->state.guard->is_off(o.peer), carry_out(self); },
       [=](const snapshot_taken& s) {
         self->state.core->snapshot_made(s.slot, s.state, now(), self->state.effects);
         carry_out(self);
@@ -306,6 +321,7 @@ caf::behavior running(replica_actor* self) {
       [=](watch_split& w) {
         self->send(w.who, split_is{self->state.split});
         self->monitor(w.who);
+        self->state.guard->fencing_is(w.who);
         self->state.split_watcher = std::move(w.who);
       },
       [=](watch_candidates& w) {
@@ -369,6 +385,9 @@ void on_read(replica_actor* self, env::disk_answer& answer) {
       state.set.owner.node, journal, make_configuration(state.set.voters), state.set.limits, std::move(opened.start),
       random_source{state.env->entropy.number()}, env::now_of(self), state.set.planted);
   state.core->trace_to(state.trace);
+  state.guard = std::make_unique<fork_guard>(self, *state.env, *state.core,
+                                             fork_guard::settings{state.set.owner.node, state.set.links, state.set.root,
+                                                                  state.set.skips_boot_wait, state.set.merges_forks});
   if (!state.set.consumes.empty()) {
     opened.request.push_back(env::remove_file{state.set.consumes});
     opened.request.push_back(env::sync_folder{});

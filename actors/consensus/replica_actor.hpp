@@ -10,6 +10,7 @@
 #pragma once
 
 #include "actors/consensus/calendars.hpp"
+#include "actors/consensus/fork_guard.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/consensus/store.hpp"
 #include "actors/env/clock.hpp"
@@ -27,6 +28,8 @@ struct replica_settings {
   std::uint32_t segment_size = default_segment_size; // of a journal that begins now
   consensus::plants planted;
   bool ignores_failed_sync = false; // a plant
+  bool skips_boot_wait = false;     // a plant
+  bool merges_forks = false;        // a plant
   std::string consumes;             // a file that must be gone before the first word; empty: none
   caf::actor links;
   caf::actor root; // told: disk_failed
@@ -55,6 +58,7 @@ struct replica_actor_state {
   std::vector<voter> candidates_known;
   std::unique_ptr<store> writing;
   std::unique_ptr<replica> core;
+  std::unique_ptr<fork_guard> guard;
   consensus::effects effects;
   consensus::calendars calendars; // of those whose acks we get
   std::optional<send> said;       // the last send of these effects, not posted yet

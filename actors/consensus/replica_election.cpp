@@ -18,7 +18,7 @@ void replica::ask_for_votes(instant now, effects& out) {
   auto round = mine == nullptr ? 0 : tie_.ask(attempt_, mine->journal);
   for (const auto& v : voters_.voters())
     if (v.node != self_) say(v.node, pre_vote{attempt_, log_.chosen(), round, !unfit_ && !gate_.closed()}, out);
-  if (mine == nullptr) return;
+  if (mine == nullptr || (sole_voter_held_ && voters_.voters().size() == 1)) return;
   trace_(now, [] { return "hears no leader: asks the others whether they do"; });
   if (std::holds_alternative<asking>(state_)) return; // what was granted still counts
   asking a{{}, attempt_, now + limits_.leader_silence};

@@ -120,6 +120,25 @@ struct SnapshotChunk @0x8c4f71ea2b6d90f5 {
   voters @5 :List(Voter);
 }
 
+struct LogSummary @0xc3d1a7e45b9f2086 {
+  applied @0 :UInt64;
+  milestoneIndex @1 :UInt64;
+  milestoneFingerprint @2 :UInt64;
+  session @3 :UInt64;
+  boot @4 :Data;
+  bootIsRunning @5 :Bool;
+  soleVoter @6 :Bool;
+  chosen @7 :UInt64;
+  era @8 :UInt32;
+}
+
+struct ForkNotice @0xe8524f06a1c7d93b {
+  receiver @0 :UInt64;
+  canLead @1 :Bool;
+  offer @2 :UInt64;
+  accepted @3 :UInt64;
+}
+
 struct Message @0xf27b6a90d38e14c5 {
   sender @0 :UInt64;
   body :union {
@@ -136,5 +155,7 @@ struct Message @0xf27b6a90d38e14c5 {
     learned @11 :Learned;
     snapshotAsk @12 :SnapshotAsk;
     snapshotChunk @13 :SnapshotChunk;
+    forkNotice @14 :ForkNotice; # only to a peer that has sent a summary
   }
+  summary @15 :LogSummary;
 }
