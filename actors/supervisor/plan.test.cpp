@@ -180,6 +180,7 @@ TEST_CASE("a configuration: what is new is looked for first, what is gone is sto
   auto next = shop();
   std::erase_if(next.resources, [](auto& r) { return r.name.text == "redis"; });
   next.resources.push_back(plain("zed"));
+  next.resources.back().agent.type = "other"; // with the same agent it could be redis under a new name
   next.resources[0].params["port"] = "1";
   CHECK(text(plan_of(w.log.s, {.configuration = next, .failing = {}, .standby = {}})) ==
         lines{"1 look on n1 whether zed runs there already", "1 look on n2 whether zed runs there already",
