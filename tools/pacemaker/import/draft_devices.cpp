@@ -1,4 +1,5 @@
 // Fence devices, which with us are no resources.
+#include "agents/fence/network_fencing.hpp"
 #include "agents/fence/proof.hpp"
 #include "conf/defaults.hpp"
 #include "conf/own_agent.hpp"
@@ -119,6 +120,10 @@ void drafter::device(const cib::resource& from) {
       differs("fence agent", fmt::format("{}: its parameter {} has no counterpart in {}", from.id, name, agent));
     for (auto& left : next->to_do)
       differs("fence agent", fmt::format("{}: {} for {}: {}", from.id, agent, from.agent, left));
+  }
+  if (auto problem = agents::fence::network_fencing_problem(agent, given); !problem.empty()) {
+    proves_nothing_.emplace(from.id);
+    return leave_out(from, "no proof of death", problem);
   }
   device_parameters(from, given, d);
   if (of_sbd) {
