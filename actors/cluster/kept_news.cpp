@@ -2,10 +2,9 @@
 
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/reserved_attributes.hpp"
 #include "messages/command_codec.hpp"
 #include "messages/late_shot.hpp"
-#include "messages/secret_reference.hpp"
-#include "messages/storage_fencing.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -30,9 +29,9 @@ std::optional<alert_event> kind_of(const command::body& what) {
   return std::nullopt;
 }
 
-bool is_own(const command::attribute_item& i) {
-  return i.name.starts_with(alert_progress_attribute) || i.name.starts_with("trouble/") ||
-         i.name.starts_with(config::secret_attribute) || i.name == config::storage_attribute;
+bool is_own(const state& s, const command::attribute_item& i) {
+  const auto* reserved = find_reserved_attribute(i.name);
+  return reserved != nullptr && reserved->no_alert_since && s.constitution().level >= *reserved->no_alert_since;
 }
 
 // Leaves of a report the ends of acts that were tried, and what monitors say.
@@ -90,7 +89,7 @@ void keep_news(transaction& t, const command::command& c) {
     if (r->items.empty()) return;
   }
   if (auto* a = std::get_if<command::attributes>(&told.what)) {
-    std::erase_if(a->items, news_detail::is_own);
+    std::erase_if(a->items, [&](const auto& item) { return news_detail::is_own(s, item); });
     if (a->items.empty()) return;
   }
   kept.what = command::encode(told);

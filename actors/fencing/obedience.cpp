@@ -1,5 +1,6 @@
 #include "actors/fencing/obedience.hpp"
 
+#include "actors/cluster/reserved_attributes.hpp"
 #include "agents/fence/protocol.hpp"
 
 #include <fmt/format.h>
@@ -7,7 +8,7 @@
 namespace troupe::fencing {
 
 static cluster::attribute_key key_of(const node_name& node, const device_name& device) {
-  return {node, command::lifetime::forever, "sbd/" + device.text};
+  return {node, command::lifetime::forever, std::string(cluster::sbd_attribute) + device.text};
 }
 
 // Empty: it has never joined.

@@ -5,6 +5,7 @@
 // The slowest of all voters counts: all turns have to be of one length.
 #pragma once
 
+#include "actors/cluster/reserved_attributes.hpp"
 #include "actors/cluster/state.hpp"
 #include "messages/command.hpp"
 
@@ -12,7 +13,7 @@
 
 namespace troupe::fencing {
 
-inline constexpr std::string_view slowest_off_attribute = "slowest-off"; // a duration, as in cluster.toml
+using cluster::slowest_off_attribute;
 inline constexpr duration untried_off = std::chrono::seconds{10};        // is assumed of a node of which none is known
 inline constexpr duration max_slowest_off = std::chrono::minutes{5};     // no failover waits longer for a turn
 

@@ -1,8 +1,7 @@
 #include "actors/console/service/rights.hpp"
 
+#include "actors/cluster/reserved_attributes.hpp"
 #include "actors/history/describe.hpp"
-#include "messages/secret_reference.hpp"
-#include "messages/ticket.hpp"
 
 #include <fmt/format.h>
 
@@ -12,11 +11,8 @@ namespace troupe::console {
 
 namespace {
 
-// Those by which the cluster itself remembers something are not for users: on some of them a proof of death rests. Nor
-// is a ticket, for who grants one may have a service run in two clusters.
 need need_of_attribute(const command::attribute_item& item) {
-  constexpr std::string_view own[] = {"alerts/", "trouble/", "sbd/", config::secret_attribute, config::ticket_prefix};
-  if (std::ranges::any_of(own, [&](auto begin) { return item.name.starts_with(begin); })) return root_only{};
+  if (cluster::find_reserved_attribute(item.name) != nullptr) return root_only{};
   return config::right::attributes;
 }
 

@@ -60,6 +60,8 @@ TEST_CASE("each kind of order: those that no right covers are root's") {
   CHECK(need_of(order{command::level_set{}}) == need{root_only{}});
   CHECK(need_of(order{command::attributes{{noting("site").what}}}) == need{right::attributes});
   CHECK(need_of(order{command::attributes{{noting("site").what, noting("alerts/mail").what}}}) == need{root_only{}});
+  for (const char* name : {"slowest-off", "fencing/storage", "troupe-cleaned-up"})
+    CHECK(need_of(noting(name)) == need{root_only{}});
   CHECK(need_of(noting("secret/ipmi")) == need{root_only{}});
   CHECK(need_of(noting("alerts/mail")) == need{root_only{}});   // by which the cluster remembers who was told
   CHECK(need_of(noting("sbd/disk")) == need{root_only{}});      // on which a proof of death rests

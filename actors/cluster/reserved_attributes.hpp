@@ -1,0 +1,43 @@
+// The attributes that the cluster itself relies on. Only root may set or unset them: a wrong value can fake a fencing
+// proof, make two nodes fence each other, or start a resource in two clusters.
+#pragma once
+
+#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/kept_news.hpp"
+#include "messages/level.hpp"
+#include "messages/secret_reference.hpp"
+#include "messages/storage_fencing.hpp"
+#include "messages/ticket.hpp"
+
+#include <array>
+
+namespace troupe::cluster {
+
+inline constexpr std::string_view slowest_off_attribute = "slowest-off"; // a duration, as in cluster.toml
+inline constexpr std::string_view sbd_attribute = "sbd/";                // followed by the name of the device
+
+struct reserved_attribute {
+  std::string_view name;
+  bool is_prefix = false;
+  std::optional<std::uint32_t> no_alert_since{}; // a cluster level; unset: changes cause alerts
+};
+
+inline constexpr std::array reserved_attributes{
+    reserved_attribute{.name = alert_progress_attribute, .is_prefix = true, .no_alert_since = 1},
+    reserved_attribute{.name = "trouble/", .is_prefix = true, .no_alert_since = 1},
+    reserved_attribute{.name = config::secret_attribute, .is_prefix = true, .no_alert_since = 1},
+    reserved_attribute{.name = config::storage_attribute, .no_alert_since = 1},
+    reserved_attribute{.name = sbd_attribute, .is_prefix = true, .no_alert_since = level_of_reserved_attributes},
+    reserved_attribute{.name = cleanup_attribute, .no_alert_since = level_of_reserved_attributes},
+    reserved_attribute{.name = slowest_off_attribute},
+    reserved_attribute{.name = config::ticket_prefix, .is_prefix = true},
+};
+
+// nullptr: users and agents may use the name.
+constexpr const reserved_attribute* find_reserved_attribute(std::string_view name) {
+  for (const auto& each : reserved_attributes)
+    if (each.is_prefix ? name.starts_with(each.name) : name == each.name) return &each;
+  return nullptr;
+}
+
+} // namespace troupe::cluster
