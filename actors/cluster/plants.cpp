@@ -1,5 +1,6 @@
 #include "actors/cluster/plants.hpp"
 
+#include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
@@ -76,6 +77,11 @@ void plants::after(state& s, const command::command& c, applied& done) const {
     if (proof->kind == config::proof_kind::watchdog) free_all(t, proof->target);
   if (auto* join = std::get_if<command::node_joined>(&c.what); join && good && has(plant::witness_looks))
     if (config::is_witness(s.config().value, join->node)) let_look(t, join->node);
+  if (auto* a = std::get_if<command::fence_attempt>(&c.what); a && !done.repeated && has(plant::fence_each_other))
+    if (done.answer.refused == refusal::attempt_open && !is_being_fenced(s, a->target)) {
+      rules::effect(t, c.from, *a);
+      done.answer.refused = refusal::none;
+    }
   if (has(plant::free_by_deadline))
     free_where(t, [&](auto&, auto& h) { return h.open && h.open->id.value + too_long < s.index().value; });
   if (auto* proof = std::get_if<command::fence_proof>(&c.what); proof && !done.repeated && has(plant::proof_by_name))

@@ -29,13 +29,14 @@ enum class plant : std::uint8_t {
   storage_for_death, // who is shut out of the storage holds nothing any more
   forget_shut_out,   // a join forgets that its boot was shut out
   watchdog_for_death, // a watchdog's word frees all that its node holds
+  fence_each_other,   // fence attempts that conflict are accepted
   witness_looks,      // a witness that joins has to look for services
 };
 struct plant_name {
   plant what;
   std::string_view name;
 };
-inline constexpr std::array<plant_name, 17> all_plants{{
+inline constexpr auto all_plants = std::to_array<plant_name>({
     {plant::skip_fence_wait, "skip-fence-wait"},
     {plant::lost_is_probed, "lost-is-probed"},
     {plant::session_for_boot, "session-for-boot"},
@@ -52,8 +53,9 @@ inline constexpr std::array<plant_name, 17> all_plants{{
     {plant::storage_for_death, "storage-for-death"},
     {plant::forget_shut_out, "forget-shut-out"},
     {plant::watchdog_for_death, "watchdog-for-death"},
+    {plant::fence_each_other, "fence-each-other"},
     {plant::witness_looks, "witness-looks"},
-}};
+});
 
 class plants {
 public:

@@ -1,9 +1,11 @@
 // Fencing: [K6] a proof frees only boots up to the one it names, only what accepts its kind, and a device's counts only
 // for an open attempt; a watchdog's (rules_leases.cpp) and a storage's (rules_storage.cpp) free, and say nothing of the
 // machine; [K7] one open attempt per target, and no acts there until late-margin after it closed.
+#include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
+#include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "messages/late_shot.hpp"
@@ -28,6 +30,15 @@ refusal check_power(const state& s, const provenance& from, const command::fence
   if (!open || open->id != c.attempt) return refusal::attempt_closed;
   if (open->boot != c.boot) return refusal::boot_gone;
   return from.by.node == open->executor ? refusal::none : refusal::not_its_own;
+}
+
+// The target has rebooted and rejoined before the device's proof reached the log. Without that proof the target would
+// be power-cycled again.
+bool is_overtaken_power_proof(const state& s, const provenance& from, const command::fence_proof& c) {
+  auto* last = s.find(attempt_key{c.target});
+  if (s.constitution().level < level_of_serial_fencing || c.kind != config::proof_kind::power || !last) return false;
+  return last->value.id == c.attempt && last->value.boot == c.boot && last->value.executor == from.by.node &&
+         c.boot < member_of(s, c.target)->boot && would_free_left_over(s, c.target, c.kind);
 }
 
 } // namespace
@@ -143,7 +154,9 @@ refusal check(const state& s, const provenance& from, const command::fence_attem
   bool outdated = from.why == reason::operator_request && s.constitution().level >= level_of_kinds;
   bool revives = may_be_revived(s, c.target) && !outdated;
   bool wanted = needs_proof(s, c.target) || revives || fencing_ordered(s, c.target) || from.by.user;
-  return wanted ? refusal::none : refusal::no_need;
+  if (!wanted && !(needs_power_cycle(s, c.target) && is_drained(s, c.target))) return refusal::no_need;
+  bool conflicts = s.constitution().level >= level_of_serial_fencing && fence_conflict(s, c);
+  return conflicts ? refusal::attempt_open : refusal::none;
 }
 
 void effect(transaction& t, const provenance&, const command::fence_attempt& c) {
@@ -173,6 +186,7 @@ refusal check(const state& s, const provenance& from, const command::fence_proof
   auto* target = member_of(s, c.target);
   if (!target) return refusal::unknown_node;
   if (c.note.size() > command::max_note) return refusal::too_large;
+  if (is_overtaken_power_proof(s, from, c)) return refusal::none;
   // A boot that is dead already needs no proof, unless something is left on it that did not accept the first.
   bool said_again = c.kind == config::proof_kind::operator_word && dead_but_held(s, c.target) == c.boot;
   bool shot_after_all = c.kind == config::proof_kind::power && c.boot == target->boot && !is_past_fencing(s, c.target);

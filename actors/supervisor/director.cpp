@@ -342,6 +342,8 @@ caf::behavior director(director_actor* self, env::environment* env, const watchi
   state.directory = directory;
   state.losses.emplace(set.self, set.ignores_hosts);
   state.losses->trace_to(directory->decisions(watching::area::loss_watch));
+  state.fences.plant(set.fence_bugs);
+  state.fences.responding({});
   state.ready = readiness(set.ignores_orders, set.planning);
   state.late = late_nodes(set.just_started);
   state.set = std::move(set);
@@ -359,7 +361,11 @@ caf::behavior director(director_actor* self, env::environment* env, const watchi
       [=](const cluster::leader_is&) {}, // the root ends a director that does not lead any more
       [=](const detector::opinion_is& o) { self->state.losses->opinion(o.what), go_on(self); },
       [=](const detector::host_answer& h) { self->state.losses->host_answered(h.node, h.at), go_on(self); },
-      [=](consensus::vouched_are& v) { self->state.losses->vouched(std::move(v.members)), go_on(self); },
+      [=](consensus::vouched_are& v) {
+        self->state.fences.responding(v.members);
+        self->state.losses->vouched(std::move(v.members));
+        go_on(self);
+      },
       [=](consensus::candidates_are& c) {
         self->state.candidates = std::move(c.who);
         reconsider_voters(self);

@@ -33,6 +33,7 @@ struct director_settings {
   planner_plants planning{};
   bool ignores_hosts = false;
   bool rings_while_waiting = false;
+  fence_plants fence_bugs{};
 };
 
 struct director_state {

@@ -1,7 +1,9 @@
 #include "actors/supervisor/fence_plan.hpp"
 
 #include "actors/cluster/guests.hpp"
+#include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "actors/supervisor/fence_queue.hpp"
 #include "agents/fence/attempt.hpp"
 #include "messages/types/assert.hpp"
 
@@ -93,16 +95,13 @@ bool awaits_proof(const state& s, const node_name& node) {
 }
 
 // In order of preference.
-std::vector<node_name> executors(const state& s, const node_name& self, const node_name& target) {
+std::vector<node_name> executors(const state& s, const node_name& self, const node_name& target,
+                                 const std::vector<node_name>& among) {
   std::vector<node_name> sound, poor;
-  for (const auto& [key, found] : s.all<member_key>()) {
-    if (key.node == target || !acting_session(s, key.node)) continue;
-    if (config::is_witness(s.config().value, key.node)) continue; // it has no agents
-    if (config::is_light(s.config().value, key.node)) continue;
-    (awaits_proof(s, key.node) ? poor : sound).push_back(key.node);
-  }
+  for (const auto& node : among) (awaits_proof(s, node) ? poor : sound).push_back(node);
   auto& use = sound.empty() ? poor : sound;
   if (auto own = std::find(use.begin(), use.end(), self); own != use.end()) std::rotate(use.begin(), own, own + 1);
+  std::stable_partition(use.begin(), use.end(), [&](auto& n) { return !is_being_fenced(s, n); });
   if (worth_shutting_out(s, target)) // to take a key away one needs a key
     std::stable_partition(use.begin(), use.end(), [&](auto& n) { return access_of(s, n).is == access::in; });
   return use;
@@ -188,12 +187,20 @@ std::vector<command::command> fence_plan::look(const state& s, const node_name& 
   deadline_.reset();
   auto targets = candidates(s);
   std::erase_if(paces_, [&](const auto& each) { return !targets.contains(each.first); });
+  if (std::exchange(newest_stamp_, s.now()) != s.now()) newest_stamp_seen_ = now;
+  for (auto& [target, p] : paces_) {
+    if (!p.pending) continue;
+    bool arrived = s.version_of(attempt_key{target}) != p.pending_after;
+    if (arrived || acting_session(s, p.pending->executor) != p.pending->session) p.pending.reset();
+  }
   for (const auto& target : targets) {
     const auto* m = member_of(s, target);
     if (m == nullptr) continue;
     consider({s, self, target, *m, attempt_for(s, target, *m), std::holds_alternative<lost>(m->here),
               fencing_ordered(s, target)},
              now, out);
+    bool proposes = !waiting_.empty() && waiting_.back().target == target && waiting_.back().why == fence_wait::proposed;
+    if (auto p = paces_.find(target); p != paces_.end() && !proposes) p->second.pending.reset();
   }
   return out;
 }
@@ -212,6 +219,8 @@ void fence_plan::consider(const view& v, instant now, std::vector<command::comma
   bool guest = is_guest(v.s, v.target);
   if (open && guest && v.last->value.level == by_its_machine) return consider_machine(v, paces_[v.target], now, out);
   if (open) return consider_open(v, paces_[v.target], now, out);
+  if (v.order == nullptr && !bugs_.skips_power_cycle && needs_power_cycle(v.s, v.target))
+    return consider_power_cycle(v, now, out);
   if (dead_but_held(v.s, v.target))
     wait(v, fence_wait::dead_but_held,
          "it is proved dead, but not in a way that all resources accept which it held: they wait for its next start" +
@@ -361,7 +370,8 @@ void fence_plan::count_end(const view& v, pace& p, instant now) const {
   p.not_before = now;
   auto levels = levels_of(v.s, v.target);
   bool last_level = levels.upper_bound(a.level) == levels.end();
-  auto longest = needs_proof(v.s, v.target) ? longest_fence_pause : longest_revival_pause;
+  bool blocks = needs_proof(v.s, v.target) || needs_power_cycle(v.s, v.target);
+  auto longest = blocks ? longest_fence_pause : longest_revival_pause;
   if (a.ended == attempt::end::failed && last_level) p.not_before = now + pause_after(++p.rounds, longest);
 }
 
@@ -381,15 +391,85 @@ void fence_plan::consider_attempt(const view& v, pace& p, instant now, std::vect
                 fmt::format("every device has failed, {} times over; again in {}{}{}", p.rounds,
                             seconds_of(p.not_before - now), last_words(v.last), or_confirm(v.target)));
   }
-  auto all = executors(v.s, v.self, v.target);
-  if (all.empty()) return wait(v, fence_wait::no_executor, "no other node is here that could fence it");
+  auto level = next_level(levels, v.last);
+  auto all = executors(v.s, v.self, v.target, free_executors(v, level, now));
+  if (all.empty()) return p.vote_missing_since.reset();
   const auto& by = next_executor(all, v.last);
+  command::fence_attempt c{v.target, v.node.boot, by, *acting_session(v.s, by), level};
+  if (waits_for_quorum(v, p, c, now)) return;
   if (!acting_session(v.s, p.proposed_to)) p.proposed.reset(); // it is gone: the kernel refuses what names it
   if (!p.proposed) p.proposed_to = by;
-  command::fence_attempt c{v.target, v.node.boot, by, *acting_session(v.s, by), next_level(levels, v.last)};
-  auto why = v.order != nullptr ? reason::operator_request : v.lost ? reason::fence_unclean : reason::fence_failed_stop;
+  auto why = v.order != nullptr           ? reason::operator_request
+             : v.lost                     ? reason::fence_unclean
+             : needs_proof(v.s, v.target) ? reason::fence_failed_stop
+                                          : reason::recovery;
+  auto before = out.size();
   propose(v, p, now, c, why, out);
+  if (out.size() > before) {
+    p.pending = c;
+    p.pending_after = v.s.version_of(attempt_key{v.target});
+  }
   wait(v, fence_wait::proposed, fmt::format("{} is about to fence it", by.text));
+}
+
+// The nodes that may fence the target now. If there are none, the reason is recorded.
+std::vector<node_name> fence_plan::free_executors(const view& v, std::uint32_t level, instant now) {
+  std::vector<command::fence_attempt> proposed;
+  for (const auto& [target, p] : paces_)
+    if (p.pending && target != v.target) proposed.push_back(*p.pending);
+  auto time = newest_stamp_ + std::chrono::floor<stamp::duration>(now - newest_stamp_seen_);
+  std::vector<node_name> able;
+  std::optional<fence_obstacle> shortest;
+  for (const auto& [key, m] : v.s.all<member_key>()) {
+    if (key.node == v.target || !can_execute_fencing(v.s, key.node)) continue;
+    auto obstacle = fence_conflict_or_delay(v.s, {v.target, v.node.boot, key.node, m.value.session, level}, time, proposed);
+    if (!obstacle || bugs_.ignores_conflicts)
+      able.push_back(key.node);
+    else if (!shortest || obstacle->until.value_or(stamp::max()) < shortest->until.value_or(stamp::max()))
+      shortest = obstacle;
+  }
+  if (!able.empty()) return able;
+  if (!shortest) {
+    wait(v, fence_wait::no_executor, "no other node is here that could fence it");
+    return able;
+  }
+  if (shortest->until) wake_at(now + (*shortest->until - time));
+  if (!proposed.empty()) wake_at(now + propose_fencing_again); // a proposal may be dropped without a change of state
+  wait(v, shortest->until ? fence_wait::pausing : fence_wait::queued, obstacle_text(*shortest, v.target));
+  return able;
+}
+
+bool fence_plan::waits_for_quorum(const view& v, pace& p, const command::fence_attempt& wanted, instant now) {
+  if (bugs_.ignores_conflicts) return false;
+  if (v.order == nullptr && costs_a_vote(v.s, wanted) && fencing_would_end_quorum(v.s, v.target)) {
+    wait(v, fence_wait::costs_quorum, quorum_loss_text(v.target));
+    return true;
+  }
+  std::vector<node_name> silent;
+  for (const auto& each : v.s.constitution().voters)
+    if (responding_ && each.node != v.self && std::ranges::count(*responding_, each.node) == 0) silent.push_back(each.node);
+  auto missing = missing_vote(v.s, wanted, silent);
+  if (!missing) {
+    p.vote_missing_since.reset();
+    return false;
+  }
+  bool urgent = v.order != nullptr || needs_proof(v.s, v.target); // a power cycle never risks quorum
+  if (urgent) {
+    if (!p.vote_missing_since) p.vote_missing_since = now;
+    auto until = *p.vote_missing_since + v.s.config().value.boot_grace;
+    if (now >= until) return false;
+    wake_at(until);
+  }
+  wait(v, urgent ? fence_wait::pausing : fence_wait::queued,
+       fmt::format("fencing of {} is postponed: quorum needs the vote of {}", v.target.text, missing->text));
+  return true;
+}
+
+void fence_plan::consider_power_cycle(const view& v, instant now, std::vector<command::command>& out) {
+  if (is_drained(v.s, v.target)) return consider_attempt(v, paces_[v.target], now, out);
+  wait(v, fence_wait::draining,
+       fmt::format("{} will be drained and then fenced: a resource does not accept its reboot as proof{}", v.target.text,
+                   last_words(v.last)));
 }
 
 void fence_plan::consider_assumption(const view& v, pace& p, instant now, std::vector<command::command>& out) {

@@ -27,6 +27,9 @@
 // Executors are members that have joined and are neither witnesses nor light, but not the target, and not one that waits for a proof itself while there
 // are others. The leader's own node comes first, because it surely hears of the attempt; then by name.
 //
+// Attempts that conflict run one after another (cluster/fence_conflicts.hpp). A drained node is also fenced to get a
+// power proof for its earlier boot (cluster/power_cycle.hpp).
+//
 // Nothing is proposed for a node under suspicion [K8]; nor, while it lasts, for one that is away for a planned restart,
 // which may prove more than a device; nor for a boot that is known to be dead [I9].
 //
@@ -64,7 +67,7 @@ inline constexpr duration stop_tried_again_within = std::chrono::seconds{5};
 enum class fence_wait : std::uint8_t {
   under_way,       // an attempt is open
   proposed,        // one is about to be
-  pausing,         // all levels have failed; again soon
+  pausing,         // all levels have failed, or the attempt is delayed; again soon
   no_executor,     // no other node has joined
   not_covered,     // no device has it among its targets
   no_fencing,      // no device is configured at all
@@ -75,6 +78,9 @@ enum class fence_wait : std::uint8_t {
   suspected,       // its loss is beyond the brake
   away,            // for a planned restart
   dead_but_held,   // its boot is proved dead, by what not all of its resources accept
+  queued,          // until another attempt has ended, or a vote is available
+  costs_quorum,    // the node would stay off, and quorum depends on it
+  draining,        // its resources are moved away before a power cycle
 };
 // Why the node is not fenced for the stops that failed there, of which there are some, and what an operator can do.
 std::string spared_text(const std::vector<cluster::broken_resource>& why, const node_name& node);
@@ -86,11 +92,20 @@ struct fence_standing {
   bool operator==(const fence_standing&) const = default;
 };
 
+struct fence_plants {
+  bool ignores_conflicts = false;
+  bool skips_power_cycle = false;
+};
+
 class fence_plan {
 public:
   // `self` leads. Call it when the state has changed and at next_deadline(). The commands carry reason, causes and
   // principal; stamp, client and sequence are the caller's. What comes to nothing is proposed again by itself.
   std::vector<command::command> look(const cluster::state& s, const node_name& self, instant now);
+
+  // The members that answer the leader's heartbeat. Until the first call, all count as answering.
+  void responding(std::vector<node_name> members) { responding_ = std::move(members); }
+  void plant(fence_plants bugs) { bugs_ = bugs; }
 
   // As of the last look.
   [[nodiscard]] std::optional<instant> next_deadline() const { return deadline_; }
@@ -111,6 +126,9 @@ private:
     std::optional<instant> watchdog; // when its watchdog's proof was proposed
     bool machine_off = false; // of a guest: what was proposed last is its proof
     log_index ordered{};   // the operator's order that was seen last
+    std::optional<command::fence_attempt> pending; // proposed, and not yet in the state
+    log_index pending_after{};                     // the version of the target's attempt record at that time
+    std::optional<instant> vote_missing_since;
   };
   struct view { // one target in this look
     const cluster::state& s;
@@ -131,6 +149,9 @@ private:
   void consider_order(const view& v, pace& p, instant now, std::vector<command::command>& out);
   void consider_attempt(const view& v, pace& p, instant now, std::vector<command::command>& out);
   void consider_assumption(const view& v, pace& p, instant now, std::vector<command::command>& out);
+  void consider_power_cycle(const view& v, instant now, std::vector<command::command>& out);
+  std::vector<node_name> free_executors(const view& v, std::uint32_t level, instant now);
+  bool waits_for_quorum(const view& v, pace& p, const command::fence_attempt& wanted, instant now);
   void count_end(const view& v, pace& p, instant now) const;
   void propose(const view& v, pace& p, instant now, command::body what, reason why, std::vector<command::command>& out);
   void wait(const view& v, fence_wait why, std::string text);
@@ -139,6 +160,10 @@ private:
   std::map<node_name, pace> paces_;
   std::vector<fence_standing> waiting_;
   std::optional<instant> deadline_;
+  std::optional<std::vector<node_name>> responding_;
+  stamp newest_stamp_{}; // cluster time is counted on from here while the log is idle
+  instant newest_stamp_seen_{};
+  fence_plants bugs_;
 };
 
 } // namespace troupe::supervisor

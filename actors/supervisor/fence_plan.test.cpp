@@ -228,7 +228,7 @@ TEST_CASE("who waits for a proof itself shoots only if nobody else is there") {
   c.s.stop("redis", "n3");
   c.s.done("redis", "n3", command::act_end::failed, 1);
   c.s.lose("n1");
-  CHECK(c.look() == "n1 by n2 level 1; n3 by n2 level 1; ");
+  CHECK(c.look() == "n1 by n2 level 1; "); // quorum needs n3 until n1 is back
   c.s.say(command::detach{node_name{"n2"}, c.s.session("n2"), c.s.clock + 60s}, "n2");
   c.s.say(command::detach{node_name{"n4"}, c.s.session("n4"), c.s.clock + 60s}, "n4");
   c.plan = {};

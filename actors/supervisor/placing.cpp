@@ -2,9 +2,11 @@
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/conditions.hpp"
+#include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/health.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/companions.hpp"
 #include "actors/supervisor/adoption.hpp"
@@ -57,6 +59,7 @@ void placing::know(const cluster::state& s) {
 
 void placing::begin(const cluster::state& s) {
   know(s);
+  drains_at_ = cluster::next_power_cycle_retry(s);
   nodes_.clear();
   for (auto& [key, m] : s.all<cluster::member_key>()) nodes_[key.node] = seen_of(s, key.node, m.value);
   promotions_wait_.clear();
@@ -99,6 +102,7 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
     } else if (auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&one)) {
       // Of the attributes promotion scores matter to a place, and what locations speak of.
       if (cluster::promoted_by(s, a->key.name) || spoken_of_.contains(a->key.name) || cluster::is_storage_key(a->key) ||
+          a->key.name.starts_with(cluster::fence_trouble_attribute) || // it postpones a drain
           (s.config().value.health && a->key.name.starts_with(cluster::health_prefix)))
         dirty(a->now ? a->now->version : changed.at);
     } else if (std::holds_alternative<cluster::row_change<cluster::calendars_key>>(one)) {
@@ -112,6 +116,8 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       dirty(changed.at);
     }
   }
+  if (drains_at_ && *drains_at_ <= s.now()) dirty(changed.at);
+  drains_at_ = cluster::next_power_cycle_retry(s);
   if (turns_at_ && *turns_at_ <= s.now()) {
     turns_at_ = cluster::locations_change_at(s);
     dirty(changed.at);

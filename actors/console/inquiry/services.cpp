@@ -4,10 +4,12 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
+#include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "actors/supervisor/fence_plan.hpp"
+#include "actors/supervisor/fence_queue.hpp"
 #include "actors/supervisor/pacing.hpp"
 #include "actors/supervisor/placing.hpp"
 #include "actors/supervisor/ready.hpp"
@@ -215,6 +217,8 @@ void hold(proof_line& line, const resource_name& r) {
 
 // Empty: an operator's word does.
 std::string way_to_free(const cluster::state& s, const node_name& node) {
+  if (cluster::needs_power_cycle(s, node))
+    return fmt::format("{0} has rebooted, and will be drained and fenced to get a power proof. See `troupe why {0}`", node.text);
   if (cluster::would_free_left_over(s, node, config::proof_kind::operator_word)) return {};
   std::vector<std::string> ways;
   if (cluster::would_free_left_over(s, node, config::proof_kind::power) && !cluster::is_past_fencing(s, node))
@@ -251,6 +255,8 @@ void proofs(cluster_status& out, const cluster::state& s) {
     line.here = std::holds_alternative<cluster::joined>(m.value.here);
     if (auto broken = cluster::broken_beyond_node(s, key.node); !broken.empty())
       line.spared = cut(supervisor::spared_text(broken, key.node), max_noted);
+    else if (cluster::fencing_would_end_quorum(s, key.node))
+      line.spared = cut(supervisor::quorum_loss_text(key.node), max_noted);
     if (auto* a = s.find(cluster::attempt_key{key.node})) {
       line.attempt = a->value.ended == cluster::attempt::end::open;
       if (!line.attempt) line.last_failure = shortened(a->value.note, max_noted);

@@ -1,7 +1,9 @@
 #include "actors/scheduler/native/situation.hpp"
 
+#include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/power_cycle.hpp"
 
 #include <algorithm>
 
@@ -60,7 +62,7 @@ bool to_be_fenced(const cluster::state& s, const node_name& node, bool stop_fail
   if (attempt && attempt->value.ended == cluster::attempt::end::open) return true;
   return stop_failed && (s.config().value.fencing == config::fencing_policy::devices || cluster::is_guest(s, node)) &&
          cluster::broken_beyond_node(s, node).empty() && !cluster::failed_stops_are_left_alone(s, node) &&
-         !cluster::failed_stops_are_tried_again(s, node);
+         !cluster::failed_stops_are_tried_again(s, node) && !cluster::fencing_would_end_quorum(s, node);
 }
 
 } // namespace
@@ -70,6 +72,7 @@ void situation::read_nodes() {
   for (auto& [key, h] : state_.all<cluster::holder_key>())
     if (cluster::needs_death(h.value))
       if (auto n = node(key.node)) stop_failed[*n] = true;
+  auto drained = cluster::node_to_drain(state_);
   for (std::size_t i = 0; i < config_.nodes.size(); ++i) {
     auto& name = config_.nodes[i].name;
     auto* m = cluster::member_of(state_, name);
@@ -81,7 +84,7 @@ void situation::read_nodes() {
       use = node_use::condemned;
     else if (up && directive(directive_kind::standby, name.text))
       use = node_use::standby;
-    else if (up && cluster::is_to_be_emptied(state_, config_.nodes[i]))
+    else if (up && (name == drained || cluster::is_to_be_emptied(state_, config_.nodes[i])))
       use = node_use::emptied;
     if (directive(directive_kind::maintenance, name.text)) use = node_use::maintenance;
     if (config_.nodes[i].witness) use = node_use::witness;

@@ -1,0 +1,152 @@
+#include "actors/cluster/fence_conflicts.hpp"
+
+#include "actors/cluster/guests.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "messages/node_kinds.hpp"
+#include "messages/storage_fencing.hpp"
+
+#include <algorithm>
+
+namespace troupe::cluster {
+
+namespace conflict_detail {
+
+using cause = fence_obstacle::kind;
+
+bool has_vote(const state& s, const node_name& node) {
+  return std::ranges::count(s.constitution().voters, node, &voter::node) > 0;
+}
+
+bool is_majority(const state& s, const std::vector<node_name>& voters) {
+  return 2 * voters.size() > s.constitution().voters.size();
+}
+
+// Open and proposed attempts that call a device. A guest is fenced by stopping its machine instead.
+std::vector<command::fence_attempt> in_progress(const state& s, std::span<const command::fence_attempt> proposed) {
+  std::vector<command::fence_attempt> all(proposed.begin(), proposed.end());
+  for (const auto& [key, row] : s.all<attempt_key>()) {
+    const auto& a = row.value;
+    if (a.ended == attempt::end::open && a.level != by_its_machine)
+      all.push_back({key.target, a.boot, a.executor, a.session, a.level});
+  }
+  return all;
+}
+
+std::optional<fence_obstacle> late_off(const state& s, const node_name& node, stamp time) {
+  auto until = member_of(s, node)->acts_from;
+  if (time >= until) return std::nullopt;
+  return fence_obstacle{cause::late_off, node, until};
+}
+
+// A lost voter may be alive, and still be fencing the executor.
+bool was_fencing_executor(const state& s, const command::fence_attempt& wanted) {
+  return has_vote(s, wanted.target) && is_being_fenced(s, wanted.executor) &&
+         s.find(attempt_key{wanted.executor})->value.executor == wanted.target;
+}
+
+std::optional<fence_obstacle> powering_on(const state& s, const node_name& executor, stamp time) {
+  for (const auto& [key, row] : s.all<attempt_key>()) {
+    const auto* m = member_of(s, key.target);
+    if (row.value.executor == executor && m != nullptr && std::holds_alternative<down>(m->here) && time < m->acts_from)
+      return fence_obstacle{cause::powering_on, key.target, m->acts_from};
+  }
+  return std::nullopt;
+}
+
+std::optional<fence_obstacle> rebooting_voter(const state& s, stamp time) {
+  auto grace = std::chrono::ceil<stamp::duration>(s.config().value.boot_grace);
+  for (const auto& v : s.constitution().voters) {
+    const auto* m = member_of(s, v.node);
+    if (m == nullptr || !is_lost_or_dead(*m)) continue;
+    const auto* fenced = std::get_if<down>(&m->here);
+    auto until = (fenced != nullptr ? fenced->since : std::get<lost>(m->here).since) + grace;
+    if (time < until) return fence_obstacle{cause::voter_rebooting, v.node, until};
+  }
+  return std::nullopt;
+}
+
+// Counts the voters that are certain to stay on. If they are no majority, says what to wait for.
+// Without `time`, only attempts in progress count.
+std::optional<fence_obstacle> quorum_obstacle(const state& s, const command::fence_attempt& wanted,
+                                              const std::vector<command::fence_attempt>& others,
+                                              std::optional<stamp> time) {
+  if (!costs_a_vote(s, wanted)) return std::nullopt;
+  std::optional<fence_obstacle> found;
+  std::vector<node_name> staying;
+  for (const auto& node : other_online_voters(s, wanted.target)) {
+    if (std::ranges::any_of(others, [&](const auto& a) { return a.target == node && costs_a_vote(s, a); }))
+      found = fence_obstacle{cause::other_fencing, node};
+    else if (auto late = time ? late_off(s, node, *time) : std::nullopt)
+      found = late;
+    else
+      staying.push_back(node);
+  }
+  if (is_majority(s, staying)) return std::nullopt;
+  return found || !time ? found : rebooting_voter(s, *time);
+}
+
+} // namespace conflict_detail
+
+std::optional<fence_obstacle> fence_conflict(const state& s, const command::fence_attempt& wanted,
+                                             std::span<const command::fence_attempt> proposed) {
+  if (wanted.level == by_its_machine) return std::nullopt;
+  auto others = conflict_detail::in_progress(s, proposed);
+  for (const auto& other : others) {
+    if (other.executor == wanted.target) return fence_obstacle{fence_obstacle::kind::target_is_executor, other.target};
+    if (other.target == wanted.executor) return fence_obstacle{fence_obstacle::kind::executor_is_target, other.target};
+  }
+  return conflict_detail::quorum_obstacle(s, wanted, others, std::nullopt);
+}
+
+std::optional<fence_obstacle> fence_conflict_or_delay(const state& s, const command::fence_attempt& wanted, stamp time,
+                                                      std::span<const command::fence_attempt> proposed) {
+  if (auto conflict = fence_conflict(s, wanted, proposed)) return conflict;
+  bool online = acting_session(s, wanted.target).has_value();
+  if (online || conflict_detail::was_fencing_executor(s, wanted))
+    if (auto late = conflict_detail::late_off(s, wanted.executor, time)) return late;
+  if (!online) return std::nullopt;
+  if (auto busy = conflict_detail::powering_on(s, wanted.target, time)) return busy;
+  return conflict_detail::quorum_obstacle(s, wanted, conflict_detail::in_progress(s, proposed), time);
+}
+
+bool is_being_fenced(const state& s, const node_name& node) {
+  const auto* last = s.find(attempt_key{node});
+  const auto* m = member_of(s, node);
+  if (last == nullptr || m == nullptr || last->value.boot != m->boot) return false;
+  return last->value.ended == attempt::end::open || s.now() < m->acts_from;
+}
+
+bool can_execute_fencing(const state& s, const node_name& node) {
+  const auto& c = s.config().value;
+  return acting_session(s, node) && !config::is_witness(c, node) && !config::is_light(c, node);
+}
+
+bool costs_a_vote(const state& s, const command::fence_attempt& wanted) {
+  return conflict_detail::has_vote(s, wanted.target) && acting_session(s, wanted.target) &&
+         std::ranges::any_of(s.config().value.devices, [&](const auto& d) {
+           return d.level == wanted.level && config::switches_power_of(d, wanted.target);
+         });
+}
+
+std::vector<node_name> other_online_voters(const state& s, const node_name& target) {
+  std::vector<node_name> online;
+  for (const auto& v : s.constitution().voters)
+    if (v.node != target && acting_session(s, v.node)) online.push_back(v.node);
+  return online;
+}
+
+bool quorum_depends_on(const state& s, const node_name& node) {
+  return conflict_detail::has_vote(s, node) && acting_session(s, node) &&
+         2 * other_online_voters(s, node).size() < s.constitution().voters.size();
+}
+
+bool stays_off_when_fenced(const state& s, const node_name& node) {
+  return std::ranges::any_of(s.config().value.devices,
+                             [&](const auto& d) { return !d.reboot && config::switches_power_of(d, node); });
+}
+
+bool fencing_would_end_quorum(const state& s, const node_name& node) {
+  return quorum_depends_on(s, node) && stays_off_when_fenced(s, node);
+}
+
+} // namespace troupe::cluster
