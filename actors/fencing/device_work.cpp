@@ -135,7 +135,7 @@ void device_work::begin_job(instant now, outputs& out) {
   at.core.emplace(fence::attempt::rules{.what = at.what.what,
                                         .retries = lets_in ? 0 : device_.retries,
                                         .timeout = std::max(device_.timeout, asked.call),
-                                        .budget = device_.budget,
+                                        .budget = std::min(device_.budget, at.what.budget.value_or(device_.budget)),
                                         .delay = asked.delay,
                                         .plugs = fence::plugs_of(device_, at.what.target, description()).size(),
                                         .patience = patience_,

@@ -46,6 +46,7 @@ struct job {
   aim what = aim::off;
   node_name target{};
   bool storage = false; // it is meant for a device that shuts nodes out; no other does it, and that one does no other
+  std::optional<duration> budget{}; // for retries, if it must be shorter than the device's
   bool operator==(const job&) const = default;
 };
 struct job_over {

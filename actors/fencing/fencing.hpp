@@ -45,6 +45,7 @@ struct fencing_settings {
   bool trusts_failures = false; // a plant
   caf::actor replica{};         // asked for an even split of the voters; none in some tests
   bool asks_nobody = false;     // a plant
+  bool retries_out_of_turn = false; // a plant
 };
 
 struct clearing { // of agents that are nobody's

@@ -102,6 +102,9 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   r.turn = turn_to_shoot(s, ours, sought.others, sought.behind || sought.heard == instant{});
   // The halves do not begin to count in the same moment.
   r.turn_lasts = offs_in_a_row(s) * slowest_off(s) + state.timers.tolerate / 2;
+  if (sought.heard != instant{}) r.turns_from = sought.heard + state.timers.lost_if_suspected;
+  r.first_by_name = std::ranges::min(ours) < std::ranges::min(sought.others);
+  r.retries_out_of_turn = state.set.retries_out_of_turn;
   remark_on(self, false,
             fmt::format("half of the voters is left; reads whether {} {} power", r.targets.front().target.text,
                         r.targets.size() > 1 ? "and the others have" : "has"));

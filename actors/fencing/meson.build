@@ -9,5 +9,5 @@ actor_sources += files('device.cpp', 'fencing.cpp', 'fencing_split.cpp')
 
 unit_tests += [['fencing',
   files('device_work.test.cpp', 'duties.test.cpp', 'obedience.test.cpp', 'split_duties.test.cpp', 'storage.test.cpp',
-    'turns.test.cpp'),
+    'turn_schedule.test.cpp', 'turns.test.cpp'),
   [fencing_core_dep]]]

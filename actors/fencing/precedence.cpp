@@ -1,6 +1,8 @@
 #include "actors/fencing/precedence.hpp"
 
+#include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "messages/level.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -37,6 +39,9 @@ int turn_to_shoot(const cluster::state& s, const std::vector<node_name>& ours, c
                   bool behind) {
   auto a = load_of(s, ours), b = load_of(s, theirs);
   if (behind) return a.first < b.first ? 2 : 3;
+  auto is_target = [&](const node_name& node) { return cluster::is_being_fenced(s, node); };
+  bool we_are = std::ranges::any_of(ours, is_target), they_are = std::ranges::any_of(theirs, is_target);
+  if (we_are != they_are && s.constitution().level >= level_of_serial_fencing) return we_are ? 1 : 0;
   return std::tie(b.weight, b.services, a.first) < std::tie(a.weight, a.services, b.first) ? 0 : 1;
 }
 

@@ -6,6 +6,8 @@
 // in two steps: who has accepted a command has no claim until he knows it to be chosen. He comes after both turns that
 // the other one may have; two of that kind come by name.
 //
+// A half with a node that is being fenced comes second, whatever runs there: the `off` may already be on its way.
+//
 // Of two voters each accepts all that is chosen. Of four one may miss it altogether, and go by the state before.
 #pragma once
 

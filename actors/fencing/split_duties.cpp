@@ -113,7 +113,7 @@ void split_duties::order_all(instant now, work& w, aim what, phase at, outputs& 
     if (!p.proves) continue;
     p.outstanding = true;
     p.reached = false;
-    out.emplace_back(duties::order{name, {w.job, what, w.what.target}});
+    out.emplace_back(duties::order{name, {w.job, what, w.what.target, false, retry_budget(now, w)}});
   }
 }
 
@@ -168,7 +168,7 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
     return;
   }
   if (round_.only_reads) return take_level(now, w, w.level, out);
-  if (any && w.at == phase::reading && (w.readable || works_.size() == 1)) return wait_for_turn(now, w, out);
+  if (any && w.at == phase::reading && w.readable) return wait_for_turn(now, w, out);
   for (const auto& [name, p] : w.parts) {
     if (p.reached) continue;
     failures_[name] = p.note;
@@ -177,8 +177,32 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
   take_level(now, w, w.level, out);
 }
 
+turn_schedule split_duties::schedule() const {
+  return {round_.turns_from.value_or(round_.shoot_from), std::max(off_at_least, round_.turn_lasts), round_.turn,
+          round_.first_by_name};
+}
+
+// The other half stops fencing when one of its nodes is off.
+bool split_duties::takes_turns(const work& w) const {
+  auto is_off = [&](const work& other) { return &other != &w && (other.at == phase::proved || other.vouched); };
+  return !round_.retries_out_of_turn && std::ranges::none_of(works_, is_off);
+}
+
+// For how long the device may repeat a failed call of the present phase. A reading is not repeated if there is another
+// level to try, so that this level still gets the first turn.
+std::optional<duration> split_duties::retry_budget(instant now, const work& w) const {
+  if (!takes_turns(w)) return std::nullopt;
+  if (w.at == phase::off) {
+    auto turns = schedule();
+    return failures_.empty() ? turns.start_window() : turns.next_turn(now) + turns.start_window() - now;
+  }
+  bool has_fallback = std::ranges::any_of(w.what.devices, [&](const auto& d) { return d.level > w.level; });
+  return w.at == phase::reading && has_fallback && !given_up_ ? std::optional(duration{}) : std::nullopt;
+}
+
 instant split_duties::may_shoot(const work& w) const {
   auto from = std::max(round_.shoot_from, w.spared_until);
+  if (!failures_.empty() && takes_turns(w)) return std::max(from, schedule().next_turn(std::max(from, w.ready_at)));
   return from + round_.turn * std::max({off_at_least, round_.turn_lasts, off_by_readings * w.reading});
 }
 
@@ -197,7 +221,7 @@ std::vector<node_name> split_duties::unproved() const {
 
 std::string split_duties::wait_text(instant now, const work& w) const {
   return fmt::format("{} {}; else it is switched off in {}s", w.what.target.text,
-                     round_.turn > 0 ? "may shoot first" : "may still answer",
+                     round_.turn > 0 || !failures_.empty() ? "may shoot first" : "may still answer",
                      std::chrono::ceil<std::chrono::seconds>(may_shoot(w) - now).count());
 }
 
@@ -216,7 +240,8 @@ std::vector<std::string> split_duties::waits(instant now) const {
 void split_duties::wait_for_turn(instant now, work& w, outputs& out) {
   w.at = phase::waiting;
   w.again_at = instant::max();
-  if (round_.turn > 0 && now + read_again + 2 * w.reading < may_shoot(w)) {
+  w.ready_at = now;
+  if ((round_.turn > 0 || !failures_.empty()) && now + read_again + 2 * w.reading < may_shoot(w)) {
     w.again_at = now + read_again;
     out.emplace_back(duties::remark{false, wait_text(now, w)});
   }
@@ -224,6 +249,7 @@ void split_duties::wait_for_turn(instant now, work& w, outputs& out) {
 }
 
 void split_duties::shoot(instant now, work& w, outputs& out) {
+  w.ready_at = now;
   if (now < may_shoot(w) || unread_beside(w) != nullptr) return;
   out.emplace_back(duties::remark{
       true, fmt::format("switches {} off: it is silent, half of the voters with it, and not known to be off",

@@ -10,6 +10,9 @@
 // (precedence.hpp); the other one waits for as long as an `off` may take there, by the slowest that is known
 // (slowest_off.hpp) and by how long its reading took. So one of them is dead before the other would shoot.
 //
+// Once a device has failed, every further `off` waits for a turn of this half (turn_schedule.hpp). A device that cannot
+// read the power gets no `off`: the call could hang, and succeed during the other half's turn.
+//
 // Of several nobody is switched off before the power of each could be read, or an operator has vouched for it. Else
 // this half could not go on, and would only take from the other one the chance to.
 //
@@ -23,6 +26,7 @@
 #pragma once
 
 #include "actors/fencing/duties.hpp"
+#include "actors/fencing/turn_schedule.hpp"
 
 #include <set>
 
@@ -32,7 +36,7 @@ inline constexpr duration off_at_least = std::chrono::seconds{3};      // that a
 inline constexpr int off_by_readings = 4;                              // and so many times as long as the reading took
 inline constexpr duration read_again = std::chrono::seconds{5};        // while others have their turn
 inline constexpr duration first_split_pause = std::chrono::seconds{2}; // after every level has failed; doubles
-inline constexpr duration longest_split_pause = std::chrono::minutes{1};
+inline constexpr duration longest_split_pause = std::chrono::seconds{15};
 inline constexpr duration least_between_words = std::chrono::milliseconds{500}; // that an `off` may still land
 
 class split_duties {
@@ -50,6 +54,9 @@ public:
     duration turn_lasts{};   // at least
     bool only_reads = false; // nothing is switched off, however long the silence lasts
     duration late_margin{};  // for so long after its call an `off` may land
+    std::optional<instant> turns_from{}; // the same moment for both halves; unset: unknown, shoot_from is used
+    bool first_by_name = true;
+    bool retries_out_of_turn = false; // a plant
   };
 
   // --- outputs ---
@@ -105,6 +112,7 @@ private:
     instant since{};                     // this phase
     duration reading{};                  // how long it took, at most on this level
     instant spared_until{};
+    instant ready_at{}; // when it was last checked whether the `off` may start
     instant again_at{}; // its power is read
     duration pause{};
     bool shoots = false;   // its last order was `off`
@@ -124,6 +132,9 @@ private:
   void shoot(instant now, work& w, outputs& out);
   void restore(outputs& out);
   void tell_of_shots(instant now, outputs& out);
+  [[nodiscard]] turn_schedule schedule() const;
+  [[nodiscard]] bool takes_turns(const work& w) const;
+  [[nodiscard]] std::optional<duration> retry_budget(instant now, const work& w) const;
   [[nodiscard]] instant may_shoot(const work& w) const;
   [[nodiscard]] const work* unread_beside(const work& w) const; // null: none
   [[nodiscard]] std::string wait_text(instant now, const work& w) const;

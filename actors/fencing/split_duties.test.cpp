@@ -49,6 +49,7 @@ struct scene {
   }
   void over(const char* by, bool reached, bool proves = true) {
     auto how = job_over{last, reached, last.what != aim::confirm_off, reached ? "" : "no", proves};
+    if (!reached && last.what == aim::confirm_off) how.note = agents::fence::reads_as_on;
     see(mine.over(now, device_name{by}, how));
   }
   void pass(duration time) {
@@ -213,7 +214,8 @@ TEST_CASE("of two, nobody is switched off while the power of the other one canno
   SUBCASE("its board answers again") {
     see(mine.tick(now += first_split_pause));
     read("n3", agents::fence::reads_as_on);
-    CHECK(last.at("n3").what == aim::off);
+    CHECK(last.at("n3").what == aim::confirm_off); // the first turn is over
+    now += 2 * off_at_least - first_split_pause;
   }
   SUBCASE("an operator vouches for it") {
     mine.vouched_for(node_name{"n3"});

@@ -71,6 +71,7 @@ caf::actor spawn_fencing(root_actor* self) {
   s.replica = state.replica;
   s.agents = state.options.fence_agents;
   s.trusts_failures = planted(self, "failed-is-off");
+  s.retries_out_of_turn = planted(self, "retry-out-of-turn");
   s.asks_nobody = planted(self, "let-in-unasked");
   return self->spawn<caf::monitored>(fencing::fencing, state.env, state.directory, std::move(s));
 }
@@ -103,6 +104,8 @@ caf::actor spawn_director(root_actor* self) {
                 .waits_for_any_dependent = planted(self, "wait-for-any-dependent")};
   s.ignores_orders = planted(self, "ignore-orders");
   s.ignores_hosts = planted(self, "needless-fence");
+  s.fence_bugs = {.ignores_conflicts = planted(self, "fence-each-other"),
+                  .skips_power_cycle = planted(self, "skip-power-cycle")};
   s.rings_while_waiting = planted(self, "ring-while-waiting");
   return self->spawn<caf::monitored>(supervisor::director, state.env, state.directory, std::move(s));
 }
