@@ -91,7 +91,8 @@ TEST_CASE("what cannot be stopped here and there has one node fenced, and not th
     CHECK(c.look().empty());
     CHECK(c.why("n2") == fence_wait::tried_again);
     SUBCASE("and is not tried: something is in its way") {
-      c.pass(5s);
+      c.s.join("n1", 2); // quorum needs its vote
+      c.pass(10s);
       CHECK(c.look() == "n2 by n3 level 1; ");
       return;
     }
