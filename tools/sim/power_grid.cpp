@@ -18,6 +18,7 @@ constexpr std::string_view fence_metadata = R"(<?xml version="1.0" ?>
 <parameter name="supply"><content type="integer" default="1"/></parameter>
 <parameter name="supplies"><content type="integer" default="1"/></parameter>
 <parameter name="takes"><content type="integer" default="0"/></parameter>
+<parameter name="queues"><content type="boolean" default="0"/></parameter>
 <parameter name="replaceable"><content type="boolean" default="0"/></parameter>
 </parameters>
 <actions>
@@ -143,6 +144,9 @@ program_run power_grid::plan(const agents::command& call, machine_index asked_by
   run.output = "Success\n";
   if (action == "on")
     run.works = [this, target = *target] { switch_on(target); };
+  else if (given.contains("queues")) // the device completes the action even if its caller dies
+    kernel_.after(run.takes / 2, kernel_.world(),
+                  [this, target = *target, again = action == "reboot"] { switch_off(target, again); });
   else
     run.works = [this, target = *target, again = action == "reboot"] { switch_off(target, again); };
   return run;

@@ -143,7 +143,12 @@ private:
     bool stop_failed = false;
     for (auto& [key, h] : after.all<cluster::holder_key>())
       stop_failed |= key.node == shot.target && std::holds_alternative<cluster::stop_failed>(h.value.now);
-    if (!stop_failed && !ordered && !std::holds_alternative<cluster::lost>(m.here))
+    bool left_over = false, drained = true; // a power cycle needs both
+    for (auto& [key, h] : after.all<cluster::holder_key>()) {
+      left_over |= key.node == shot.target && key.boot < m.boot;
+      drained &= key.node != shot.target || key.boot < m.boot;
+    }
+    if (!stop_failed && !ordered && !(left_over && drained) && !std::holds_alternative<cluster::lost>(m.here))
       report(at, "I9", fmt::format("{} is fenced: it is not lost, and no stop failed there", shot.target.text));
   }
 
