@@ -82,6 +82,9 @@ void plants::after(state& s, const command::command& c, applied& done) const {
       rules::effect(t, c.from, *a);
       done.answer.refused = refusal::none;
     }
+  if (auto* join = std::get_if<command::node_joined>(&c.what); join && good && has(plant::skip_boot_probes))
+    if (join->replaces.value != 0 && member_of(t.now(), join->node)->boot == s.index())
+      rules::put_inventory(t, join->node, s.index(), {});
   if (has(plant::free_by_deadline))
     free_where(t, [&](auto&, auto& h) { return h.open && h.open->id.value + too_long < s.index().value; });
   if (auto* proof = std::get_if<command::fence_proof>(&c.what); proof && !done.repeated && has(plant::proof_by_name))

@@ -20,6 +20,7 @@ enum class plant : std::uint8_t {
   proof_by_name,    // a proof frees whatever boot its node is in by then
   monitor_frees,    // a monitor that finds nothing frees its holder
   withdraw_frees,   // a withdrawn start is taken for not run before its node has answered
+  skip_boot_probes, // a node that has rebooted counts as probed
   demote_frees,     // what is being demoted is taken for demoted
   no_late_margin,   // who was shot gets acts as soon as the attempt is closed
   forget_failures,  // each tick forgets them, old or not
@@ -44,6 +45,7 @@ inline constexpr auto all_plants = std::to_array<plant_name>({
     {plant::proof_by_name, "proof-by-name"},
     {plant::monitor_frees, "monitor-frees"},
     {plant::withdraw_frees, "withdraw-frees"},
+    {plant::skip_boot_probes, "skip-boot-probes"},
     {plant::demote_frees, "demote-frees"},
     {plant::no_late_margin, "no-late-margin"},
     {plant::forget_failures, "forget-failures"},
