@@ -114,6 +114,9 @@ TEST_CASE("availability: fencing must not power off a majority") {
   SUBCASE("two at once") {
     expected = "I9 the cluster has powered off its own majority: n1, n2 (2 of 3 voters)";
   }
+  SUBCASE("a reboot after boot-grace") {
+    c.now += config::default_boot_grace;
+  }
   SUBCASE("one after the other") {
     c.truth(truth_kind::power_on, n1);
   }

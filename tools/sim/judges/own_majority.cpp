@@ -3,6 +3,11 @@
 // A machine counts from the moment when a fence device takes its power until it gets power again. A machine that was
 // already off does not count. Neither does one whose device reported a failure and acted later: the cluster cannot know
 // when such an `off` lands.
+//
+// A fenced node that has not returned within boot-grace must not block all further fencing. The next node may then be
+// rebooted, or powered off at an operator's request.
+#include "actors/cluster/holdings.hpp"
+#include "messages/storage_fencing.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 #include "tools/sim/power_grid.hpp"
@@ -10,6 +15,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 namespace troupe::sim {
@@ -26,12 +32,17 @@ public:
   void see(const truth_event& event) override {
     if (event.kind == truth_kind::power_on) fenced_.erase(name_of(event.machine).text);
     if (event.kind != truth_kind::power_off || event.detail != by_fencing || lands_late(event)) return;
-    fenced_.insert(name_of(event.machine).text);
+    auto target = name_of(event.machine);
+    bool allowed =
+        fenced_.empty() || (boot_grace_is_over(event.at) && (requested_.contains(target) || reboots(target)));
+    fenced_[target.text] = event.at;
     auto off = std::ranges::count_if(voters_, [&](const voter& v) { return fenced_.contains(v.node.text); });
-    if (fenced_.size() > 1 && 2 * off > std::ssize(voters_))
-      report(event.at, "I9",
-             fmt::format("the cluster has powered off its own majority: {} ({} of {} voters)", fmt::join(fenced_, ", "),
-                         off, voters_.size()));
+    if (allowed || 2 * off <= std::ssize(voters_)) return;
+    std::string names;
+    for (const auto& [name, since] : fenced_) names += (names.empty() ? "" : ", ") + name;
+    report(
+        event.at, "I9",
+        fmt::format("the cluster has powered off its own majority: {} ({} of {} voters)", names, off, voters_.size()));
   }
 
 private:
@@ -40,8 +51,21 @@ private:
     instant from, to; // when its calls land
   };
 
-  void fact(instant, const command::command&, const cluster::state& after) override {
+  void fact(instant, const command::command& what, const cluster::state& after) override {
     if (voters_ != after.constitution().voters) voters_ = after.constitution().voters;
+    const auto* attempt = std::get_if<command::fence_attempt>(&what.what);
+    if (attempt == nullptr) return;
+    requested_.erase(attempt->target);
+    if (cluster::fencing_ordered(after, attempt->target) != nullptr) requested_.insert(attempt->target);
+  }
+
+  [[nodiscard]] bool boot_grace_is_over(instant now) const {
+    return std::ranges::all_of(fenced_, [&](const auto& f) { return f.second + configuration()->boot_grace <= now; });
+  }
+
+  [[nodiscard]] bool reboots(const node_name& target) const {
+    return std::ranges::all_of(configuration()->devices,
+                               [&](const auto& d) { return d.reboot || !config::switches_power_of(d, target); });
   }
 
   [[nodiscard]] bool lands_late(const truth_event& off) const {
@@ -52,7 +76,8 @@ private:
   }
 
   std::vector<voter> voters_;
-  std::set<std::string> fenced_;
+  std::map<std::string, instant> fenced_; // without power since
+  std::set<node_name> requested_;         // their latest fence attempt is for an operator
   std::vector<late_device> late_;
 };
 
