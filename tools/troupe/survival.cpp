@@ -38,9 +38,28 @@ std::string named_few(const std::vector<std::string>& names) {
   return shown == names.size() ? text : fmt::format("{} and {} more", text, names.size() - shown);
 }
 
-bool is_in_maintenance(const cluster_status& c) {
-  return std::ranges::any_of(
-      c.directives, [](const auto& d) { return d.kind == command::directive_kind::maintenance && d.subject.empty(); });
+// An empty subject is the whole cluster.
+bool is_in_maintenance(const cluster_status& c, std::string_view subject = {}) {
+  return std::ranges::any_of(c.directives, [&](const auto& d) {
+    return d.kind == command::directive_kind::maintenance && d.subject == subject;
+  });
+}
+
+// Maintenance of a node, a group or a resource that affects a running resource.
+std::string but_maintenance(const cluster_status& c) {
+  for (const auto& d : c.directives) {
+    if (d.kind != command::directive_kind::maintenance) continue;
+    auto is_affected = [&](const console::holder_line& h) {
+      if (h.node.text == d.subject || h.resource.text == d.subject) return true;
+      auto line = std::ranges::find(c.services, h.resource, &console::service_line::resource);
+      return line != c.services.end() && line->group == d.subject;
+    };
+    if (std::ranges::any_of(c.holders, is_affected))
+      return fmt::format("; but {0} is in maintenance, which can block a failover; what helps: "
+                         "`troupe maintenance off {0}`",
+                         d.subject);
+  }
+  return {};
 }
 
 // The voters would go on, and what runs would not.
@@ -54,13 +73,21 @@ std::string but_services(const cluster_status& c) {
       return d.kind == command::directive_kind::standby && d.subject == m.node.text;
     });
   };
-  auto takes = [&](const auto& m) { return m.here == presence::joined && !m.witness && !on_standby(m); };
-  auto spared = members_that(c, on_standby);
-  if (auto only = members_that(c, takes); only.size() == 1 && !spared.empty() && !c.holders.empty())
-    return fmt::format("; but services have no other node than {}; what helps: `troupe unstandby {}`", only.front(),
-                       spared.front());
+  auto maintained = [&](const console::member_line& m) { return !m.witness && is_in_maintenance(c, m.node.text); };
+  auto takes = [&](const auto& m) {
+    return m.here == presence::joined && !m.witness && !on_standby(m) && !maintained(m);
+  };
+  if (auto only = members_that(c, takes); only.size() == 1 && !c.holders.empty()) {
+    auto cure = [&](std::string_view verb, const std::string& node) {
+      return fmt::format("; but services have no other node than {}; what helps: `troupe {} {}`", only.front(), verb,
+                         node);
+    };
+    if (auto spared = members_that(c, on_standby); !spared.empty()) return cure("unstandby", spared.front());
+    if (auto spared = members_that(c, [&](const auto& m) { return maintained(m) && !holds(m); }); !spared.empty())
+      return cure("maintenance off", spared.front());
+  }
   auto waits = members_that(c, [&](const auto& m) { return m.unprovable && holds(m); });
-  if (waits.empty()) return {};
+  if (waits.empty()) return but_maintenance(c);
   auto out = members_that(c, [](const auto& m) { return m.shut_out && m.here == presence::joined; });
   return fmt::format("; but what runs on {} would wait for your word; what helps: {}", named_few(waits),
                      out.empty() ? "a fence device that works" : "a reboot of " + out.front());

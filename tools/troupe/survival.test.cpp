@@ -65,6 +65,18 @@ TEST_CASE("the voters may go on where services do not") {
     CHECK(survival_text(s) == "survives the loss of either node; but services have no other node than n1; what helps: "
                               "`troupe unstandby n2`");
   }
+  SUBCASE("the other node is in maintenance") {
+    c.directives.push_back({.kind = command::directive_kind::maintenance, .subject = "n2"});
+    CHECK(survival_text(s).ends_with("no other node than n1; what helps: `troupe maintenance off n2`"));
+    add("n3");
+    CHECK(survival_text(s) == "survives the loss of any one node");
+  }
+  SUBCASE("the resource or its node is in maintenance") {
+    for (std::string subject : {"db", "n1"}) {
+      c.directives = {{.kind = command::directive_kind::maintenance, .subject = subject}};
+      CHECK(survival_text(s).ends_with("can block a failover; what helps: `troupe maintenance off " + subject + "`"));
+    }
+  }
   SUBCASE("the whole cluster is in maintenance") {
     c.directives.push_back({.kind = command::directive_kind::maintenance});
     CHECK(survival_text(s) ==
