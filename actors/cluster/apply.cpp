@@ -3,6 +3,7 @@
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/kept_news.hpp"
+#include "actors/cluster/lease_coverage.hpp"
 #include "actors/cluster/rules.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "messages/types/assert.hpp"
@@ -62,10 +63,12 @@ static applied apply_one(state& s, log_index at, const command::command& c, std:
   }
   result.answer.refused = refused ? *refused : check(s, c);
   if (result.answer.refused == refusal::none) {
+    lease_coverage leases(s, c);
     keep_news(t, c);
     std::visit([&](auto& body) { rules::effect(t, from, body); }, c.what);
     note_rest(t, c);
     forget_told_news(t, c);
+    leases.carry_over(t);
   }
   if (from.client.value != 0) remember_answer(t, from, result.answer);
   result.touched = t.commit();

@@ -122,4 +122,93 @@ TEST_CASE("who may say what of a lease") {
   CHECK(old.say(command::lease{node_name{"n1"}, old.session("n1"), old.s.index(), 12s}, "n1") == refusal::bad_level);
 }
 
+// db and redis accept a watchdog's proof, and db can migrate. redis runs on n1, which has a lease.
+struct leased : script {
+  explicit leased(std::uint32_t level = known_level)
+    : script(both_guarded(), level) {
+    assemble();
+    run("redis", "n1");
+    renew(s.index());
+  }
+  static config::cluster both_guarded() {
+    auto c = guarded();
+    c.resources[0].accepts.insert(config::proof_kind::watchdog);
+    c.resources[0].migrate = 5min;
+    return c;
+  }
+  void renew(log_index seen) { REQUIRE(say(command::lease{n1, session("n1"), seen, 12s}) == refusal::none); }
+  void migrate_db_to_n1() {
+    run("db", "n2");
+    REQUIRE(act(config::action::stop, "db", "n2", {{command::relies_on::what::cell, resource_name{"db"}, 0, n1, {}}}) ==
+            refusal::none);
+  }
+  std::string covered() const {
+    std::string names;
+    for (const auto& key : leased_by(s, n1)) names += key.resource.text + " ";
+    return names;
+  }
+  node_name n1{"n1"};
+};
+
+TEST_CASE("a lease survives actions and configuration changes that its node has not read") {
+  leased c;
+  auto seen = c.s.index();
+  REQUIRE(c.start("db", "n1") == refusal::none);
+  REQUIRE(c.stop("redis", "n1") == refusal::none);
+  CHECK(c.covered() == "db redis ");
+  c.renew(seen); // was under way
+  c.lose("n1");
+  auto next = leased::both_guarded();
+  next.resources[1].stop_timeout = 1min;
+  REQUIRE(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), next}) == refusal::none);
+  CHECK(c.covered() == "db redis ");
+
+  leased old(8);
+  old.stop("redis", "n1");
+  CHECK(old.covered().empty());
+}
+
+TEST_CASE("a lease is not extended where the watchdog may be disarmed") {
+  leased c;
+  SUBCASE("withdrawn") {
+    c.renew({});
+    c.stop("redis", "n1");
+  }
+  SUBCASE("nothing ran in between") {
+    c.stop("redis", "n1");
+    c.done("redis", "n1");
+  }
+  c.run("db", "n1");
+  CHECK(c.covered().empty());
+}
+
+TEST_CASE("a lease does not cover a migration that its node has not read") {
+  leased c;
+  c.migrate_db_to_n1();
+  c.done("db", "n2", command::act_end::failed, 1);
+  CHECK(c.covered() == "redis ");
+}
+
+TEST_CASE("a lease covers the target of a migration only after the source has finished") {
+  leased c;
+  c.migrate_db_to_n1();
+  c.renew(c.s.index());
+  c.lose("n1");
+  CHECK(c.covered() == "redis ");
+  SUBCASE("it lands before the lease expires") {
+    c.done("db", "n2");
+    CHECK(c.covered() == "db redis ");
+  }
+  SUBCASE("it lands afterwards") {
+    c.clock += 12s;
+    c.done("db", "n2");
+    CHECK(c.covered().empty());
+  }
+  SUBCASE("it fails") {
+    c.clock += 12s;
+    c.done("db", "n2", command::act_end::failed, 1);
+    CHECK(c.covered() == "db redis ");
+  }
+}
+
 } // namespace troupe::cluster::leases_test

@@ -5,12 +5,23 @@
 // That frees what accepts 'watchdog' by name, and says nothing else of the machine: it may live, having stopped these
 // in time. So it stays lost, everything else there waits for a stronger proof, and no vote hangs on it.
 //
-// A lease answers only for records that its node had seen as they are (`seen`). So it need not be taken back: whatever
-// was started there later, or accepts 'watchdog' since later, is not in it.
+// A lease covers the holders whose version is at most `seen`; lease_coverage.hpp says when the kernel advances that
+// index. A lease with `seen` 0 covers nothing, and so withdraws the previous one.
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
+#include "actors/cluster/lease_coverage.cpp"
 
 namespace troupe::cluster {
+
+// The source of a live migration can still start the resource here, even after a reset.
+static bool may_still_land(const state& s, const holder_key& key, const holder& h) {
+  if (s.constitution().level < level_of_strict_leases || !arrives(h)) return false;
+  bool migrating = false;
+  for_each_holder_of(s, key.resource, [&](const holder_key& other, const holder& source) {
+    migrating = migrating || (other.node != key.node && source.open);
+  });
+  return migrating;
+}
 
 std::vector<holder_key> leased_by(const state& s, const node_name& node) {
   std::vector<holder_key> out;
@@ -19,6 +30,7 @@ std::vector<holder_key> leased_by(const state& s, const node_name& node) {
   if (answers == nullptr || m == nullptr || m->session != answers->value.session) return out;
   for (const auto& [key, found] : s.all<holder_key>()) {
     if (key.node != node || key.boot != m->boot || found.version > answers->value.seen) continue;
+    if (may_still_land(s, key, found.value)) continue;
     const auto* d = s.find(definition_key{key.resource, found.value.definition});
     if (d != nullptr && d->value.accepts.contains(config::proof_kind::watchdog)) out.push_back(key);
   }
@@ -46,7 +58,11 @@ refusal check(const state& s, const provenance& from, const command::lease& c) {
 }
 
 void effect(transaction& t, const provenance&, const command::lease& c) {
-  t.put(lease_key{c.node}, {c.session, c.seen, t.now().now(), c.lasts});
+  auto seen = c.seen;
+  const auto* before = t.now().find(lease_key{c.node});
+  if (t.now().constitution().level >= level_of_strict_leases && before != nullptr && seen != log_index{})
+    seen = std::max(seen, before->value.seen); // the kernel may have advanced it while this renewal was under way
+  t.put(lease_key{c.node}, {c.session, seen, t.now().now(), c.lasts});
 }
 
 refusal check_watchdog(const state& s, const command::fence_proof& c) {
