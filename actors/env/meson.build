@@ -1,4 +1,4 @@
-env_lib = static_library('env', 'disk.cpp', 'env.cpp', include_directories: root_inc, dependencies: [types_dep, fmt_dep])
+env_lib = static_library('env', 'disk.cpp', 'env.cpp', 'linux_watchdog.cpp', include_directories: root_inc, dependencies: [types_dep, fmt_dep])
 env_dep = declare_dependency(link_with: env_lib, include_directories: root_inc,
   dependencies: [types_dep, network_dep, processes_dep])
 

@@ -25,29 +25,47 @@ result<void> posix_watchdog::open() {
   return failure(fmt::format("{}: {}", device_, std::strerror(errno)));
 }
 
-result<std::chrono::seconds> posix_watchdog::arm(std::chrono::seconds timeout) {
-  if (auto opened = open(); !opened) return tl::unexpected(opened.error());
+void posix_watchdog::close() {
+  ::close(std::exchange(fd_, -1));
+}
+
+// After any other error the watchdog expires, which is safe.
+void posix_watchdog::write(char byte) {
+  while (::write(fd_, &byte, 1) < 0 && errno == EINTR) continue;
+}
+
+bool posix_watchdog::has_magic_close() {
+  watchdog_info info{};
+  return ::ioctl(fd_, WDIOC_GETSUPPORT, &info) == 0 && (info.options & WDIOF_MAGICCLOSE) != 0;
+}
+
+bool posix_watchdog::set_timeout(std::chrono::seconds timeout) {
   int value = static_cast<int>(timeout.count());
-  if (::ioctl(fd_, WDIOC_SETTIMEOUT, &value) != 0 && ::ioctl(fd_, WDIOC_GETTIMEOUT, &value) != 0) {
-    auto why = failure(fmt::format("{} does not say after how long it acts: {}", device_, std::strerror(errno)));
-    static_cast<void>(disarm());
-    return why;
-  }
-  feed();
+  return ::ioctl(fd_, WDIOC_SETTIMEOUT, &value) == 0;
+}
+
+std::optional<std::chrono::seconds> posix_watchdog::timeout() {
+  int value = 0;
+  if (::ioctl(fd_, WDIOC_GETTIMEOUT, &value) != 0 || value <= 0) return std::nullopt;
   return std::chrono::seconds{value};
 }
 
-void posix_watchdog::feed() {
-  if (fd_ >= 0)
-    static_cast<void>(::ioctl(fd_, WDIOC_KEEPALIVE, 0)); // one that takes no food resets the machine, in time
+// Some old drivers lack this ioctl. The close that follows is the only way to stop those.
+bool posix_watchdog::disable() {
+  int option = WDIOS_DISABLECARD;
+  return ::ioctl(fd_, WDIOC_SETOPTIONS, &option) == 0 || errno == ENOTTY;
 }
 
-result<void> posix_watchdog::disarm() {
-  if (auto opened = open(); !opened) return opened;
-  bool said = ::write(fd_, "V", 1) == 1; // else it takes the end for that of a daemon that has crashed
-  ::close(std::exchange(fd_, -1));
-  if (said) return {};
-  return failure(device_ + " cannot be disarmed, and resets the machine");
+// A missing marker can cost a needless reset after a crash, but never a false proof.
+void posix_watchdog::mark_running(bool running) {
+  if (!running)
+    ::unlink(marker_.c_str());
+  else if (int fd = ::open(marker_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600); fd >= 0)
+    ::close(fd);
+}
+
+bool posix_watchdog::marked_running() {
+  return ::access(marker_.c_str(), F_OK) == 0;
 }
 
 } // namespace troupe::env

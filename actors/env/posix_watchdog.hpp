@@ -1,28 +1,34 @@
-// A watchdog of Linux: Documentation/watchdog/watchdog-api.rst.
+// The system calls on a watchdog device of Linux.
 #pragma once
 
-#include "actors/env/watchdog.hpp"
+#include "actors/env/linux_watchdog.hpp"
 
 #include <string>
 
 namespace troupe::env {
 
-class posix_watchdog final : public watchdog {
+class posix_watchdog final : public watchdog_device {
 public:
-  explicit posix_watchdog(std::string device)
-    : device_(std::move(device)) {}
+  // `marker` is a file in a directory that a reboot empties.
+  posix_watchdog(std::string device, std::string marker)
+    : device_(std::move(device))
+    , marker_(std::move(marker)) {}
   ~posix_watchdog() override; // leaves it armed
   posix_watchdog(const posix_watchdog&) = delete;
   posix_watchdog& operator=(const posix_watchdog&) = delete;
 
-  result<std::chrono::seconds> arm(std::chrono::seconds timeout) override;
-  void feed() override;
-  result<void> disarm() override;
+  result<void> open() override;
+  void close() override;
+  void write(char byte) override;
+  bool has_magic_close() override;
+  bool set_timeout(std::chrono::seconds timeout) override;
+  std::optional<std::chrono::seconds> timeout() override;
+  bool disable() override;
+  void mark_running(bool running) override;
+  bool marked_running() override;
 
 private:
-  result<void> open();
-
-  std::string device_;
+  std::string device_, marker_;
   int fd_ = -1;
 };
 

@@ -33,13 +33,27 @@ bool is_to_go(const root_actor* self) {
   return m && s.session == m->session && cluster::is_told_to_go(s.seen->now(), *m);
 }
 
+// The last node to go cannot detach, so each node withdraws its watchdog lease while there is still a quorum. An older
+// daemon never does.
+bool has_lease_to_withdraw(const root_actor* self, const node_name& node) {
+  auto& s = self->state.seen->now();
+  if (self->state.options.plants.contains("disarm-under-lease")) return false;
+  auto& m = *cluster::member_of(s, node);
+  return m.max_level >= level_of_strict_leases && cluster::is_told_to_go(s, m) && !cluster::leased_by(s, node).empty();
+}
+
+template <class Message>
+void tell_watchdog(root_actor* self, Message message) {
+  if (auto guard = find_service(self, service::watchdog)) self->send(guard, message);
+}
+
 // Something has yet to stop elsewhere, or we lead and are not the last.
 bool is_needed(const root_actor* self) {
   auto& s = self->state.seen->now();
   for (auto& [key, m] : s.all<cluster::member_key>()) {
     // Who is away for a planned restart neither stops nor says anything.
     if (key.node == self->state.options.name || !std::holds_alternative<cluster::joined>(m.value.here)) continue;
-    if (self->state.leads) return true;
+    if (self->state.leads || has_lease_to_withdraw(self, key.node)) return true;
     if (cluster::holds_anything(s, key.node) && !cluster::holds_only_what_is_left_alone(s, key.node)) return true;
   }
   return false;
@@ -138,7 +152,7 @@ void write_down(root_actor* self, void (*then)(root_actor*)) {
 }
 
 void wave(root_actor* self) {
-  if (auto guard = find_service(self, service::watchdog)) self->send(guard, watchdog::let_go{});
+  tell_watchdog(self, watchdog::let_go_if_unleased{});
   write_down(self, say_goodbye);
 }
 
@@ -149,7 +163,10 @@ void go(root_actor* self, command::body last_word) {
   self->request(state.ledger, caf::infinite, cluster::submit{"node", spoken(self, std::move(last_word))})
       .then(
           [self](const cluster::told_outcome& told) {
-            if (told.answer.refused == refusal::none) return wave(self);
+            if (told.answer.refused == refusal::none) {
+              tell_watchdog(self, watchdog::let_go{}); // the command has ended the lease
+              return wave(self);
+            }
             say(self, env::log_level::warning,
                 fmt::format("leaves not yet: the cluster refuses it ({})", name_of(told.answer.refused)));
             self->state.leaving = leaving_step::draining; // something came here after all, or the session is another
@@ -172,7 +189,8 @@ void look_whether_gone(root_actor* self) {
   if (!standby) return drain(self); // so that nothing new comes here
   if (env::now_of(self) < state.may_go) return;
   if (is_to_go(self)) {
-    if (is_needed(self)) return;
+    if (cluster::holds_only_what_is_left_alone(now, name)) tell_watchdog(self, watchdog::withdraw_lease{});
+    if (is_needed(self) || has_lease_to_withdraw(self, name)) return;
     bool nothing = !cluster::holds_anything(now, name);
     if (state.leads && (nothing || cluster::holds_only_what_is_left_alone(now, name))) return wave(self);
   }
@@ -237,6 +255,7 @@ static void go_as_it_is(root_actor* self, const std::string& why) {
   bool nothing = state.seen && !cluster::holds_anything(state.seen->now(), state.options.name);
   say(self, nothing ? env::log_level::info : env::log_level::warning,
       fmt::format("could not leave in order: {}; {}", why, nothing ? "nothing runs here" : "what runs here goes on"));
+  tell_watchdog(self, watchdog::let_go_if_unleased{});
   write_down(self, [](root_actor* it) { end(it, caf::exit_reason::user_shutdown); });
 }
 

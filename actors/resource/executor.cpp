@@ -115,6 +115,7 @@ void send_report(executor_actor* self) {
 
 // Its machine is reset if that does not end in time.
 bool holds_guarded(executor_actor* self) {
+  if (self->state.view->lease_withdrawn()) return false;
   return std::ranges::any_of(self->state.view->holdings(), [](auto& h) {
     return h.how.definition->accepts.contains(config::proof_kind::watchdog);
   });

@@ -19,6 +19,7 @@ void node_view::take(const cluster::state& whole) {
   auto held = holdings();
   member_.reset();
   storage_.reset();
+  lease_withdrawn_ = false;
   pending_.clear();
   holders_.clear();
   definitions_.clear();
@@ -81,6 +82,10 @@ void node_view::row(const cluster::row_change<cluster::definition_key>& c) {
     definitions_[c.key] = std::make_shared<const config::resource>(c.now->value);
   else
     definitions_.erase(c.key);
+}
+
+void node_view::row(const cluster::row_change<cluster::lease_key>& c) {
+  if (c.key.node == self_) lease_withdrawn_ = c.now && c.now->value.seen == log_index{};
 }
 
 void node_view::row(const cluster::row_change<cluster::member_key>& c) {

@@ -70,6 +70,7 @@ public:
   // Also of an earlier life, also without a session; and what was taken from us when our boot was declared dead, until
   // forget_taken().
   [[nodiscard]] std::vector<holding> holdings() const;
+  [[nodiscard]] bool lease_withdrawn() const { return lease_withdrawn_; } // nobody relies on this node's watchdog
   void forget_taken() { taken_from_us_.clear(); }
   // Of these, what this node stops when it hears no leader: not what is left alone (maintenance, or managed = false).
   // But that as well if the others may take it for dead by time alone, counting on its end.
@@ -92,6 +93,7 @@ private:
   void row(const cluster::row_change<cluster::directive_key>& c);
   void row(const cluster::row_change<cluster::notices_key>& c);
   void row(const cluster::row_change<cluster::charter_key>& c);
+  void row(const cluster::row_change<cluster::lease_key>& c);
   void row(const cluster::row_change<cluster::assignment_key>& c);
   void row(const cluster::row_change<cluster::attribute_key>& c);
   template <class Key>
@@ -138,6 +140,7 @@ private:
   std::map<resource_name, node_name> comes_from_; // of what arrives here, and has left there
   std::set<node_name> present_;       // nodes that have joined
   std::uint32_t level_ = 1;
+  bool lease_withdrawn_ = false;
   struct open_round {
     std::shared_ptr<const notice_round> what;
     std::optional<telling> tell; // us, in our present session

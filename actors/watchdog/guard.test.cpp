@@ -28,7 +28,8 @@ struct scene {
     CHECK(look() == guard::outputs{guard::arm{10s}});
     CHECK(core.armed(now, 10s) == guard::outputs{lease()});
   }
-  guard::renew lease() const { return {{node_name{"n1"}, s.session("n1"), s.s.index(), 12500ms}}; }
+  guard::renew lease() const { return {{node_name{"n1"}, s.session("n1"), s.s.index(), 22500ms}}; }
+  guard::renew withdrawal() const { return {{node_name{"n1"}, s.session("n1"), {}, 22500ms}}; }
 
   cluster::test::script s;
   guard core{node_name{"n1"}};
@@ -98,12 +99,12 @@ TEST_CASE("a device that refuses is tried again, and one with a time of its own 
   scene c;
   c.s.run("redis", "n1");
   CHECK(c.look() == guard::outputs{guard::arm{10s}});
-  CHECK(c.core.armed(c.now, std::nullopt).empty());
+  CHECK(c.core.armed(c.now, std::nullopt) == guard::outputs{guard::disarm{}});
   CHECK(c.core.next_deadline() == c.now + watchdog::arm_again);
   c.now += watchdog::arm_again;
   CHECK(c.core.tick(c.now) == guard::outputs{guard::arm{10s}});
   auto longer = c.lease();
-  longer.what.lasts = 18500ms;
+  longer.what.lasts = 34500ms;
   CHECK(c.core.armed(c.now, 16s) == guard::outputs{longer});
 }
 
@@ -112,6 +113,45 @@ TEST_CASE("a node that leaves lets it go, with whatever still runs there") {
   c.arm();
   CHECK(c.core.let_go() == guard::outputs{guard::disarm{}});
   CHECK(c.look().empty());
+}
+
+TEST_CASE("watchdog: a device that cannot be stopped is fed by timer until it is armed again") {
+  scene c;
+  c.core.cannot_disarm(c.now);
+  for (int i = 0; i < 3; ++i) {
+    c.now = c.core.next_deadline().value();
+    CHECK(c.core.tick(c.now) == guard::outputs{guard::feed{}});
+  }
+  c.arm();
+  CHECK(c.core.tick(c.now + 5s) == guard::outputs{guard::look{}});
+}
+
+TEST_CASE("watchdog: it stays armed until the withdrawal of the lease is confirmed") {
+  scene c;
+  c.arm();
+  CHECK(c.core.withdraw_lease(c.now).empty());
+  CHECK(c.core.renewed(c.now += 1s, true) == guard::outputs{guard::feed{}, c.withdrawal()});
+  CHECK(c.core.renewed(c.now, false).empty());
+  CHECK(c.core.let_go_if_unleased().empty());
+  CHECK(c.core.tick(c.now += 1s) == guard::outputs{c.withdrawal()});
+  CHECK(c.core.renewed(c.now, true) == guard::outputs{guard::feed{}, guard::disarm{}});
+}
+
+TEST_CASE("watchdog: one of two voters withdraws its lease and feeds by timer") {
+  scene c;
+  c.arm();
+  c.core.renewed(c.now, true);
+  auto three = c.s.s.constitution().voters;
+  c.s.say(command::voters_elected{{three[0], three[1]}});
+  c.now += 1s;
+  CHECK(c.look() == guard::outputs{c.withdrawal()});
+  CHECK(c.core.tick(c.now += 3s) == guard::outputs{guard::look{}});
+  CHECK(c.core.renewed(c.now, true) == guard::outputs{guard::feed{}});
+  CHECK(c.core.next_deadline() == c.now + 2s);
+  CHECK(c.core.tick(c.now += 2s) == guard::outputs{guard::feed{}});
+  c.s.say(command::voters_elected{three});
+  CHECK(c.look() == guard::outputs{c.lease()});
+  CHECK(c.core.tick(c.now += 3s) == guard::outputs{guard::look{}});
 }
 
 } // namespace troupe::watchdog_test

@@ -17,9 +17,10 @@ void carry_out(keeper_actor* self, const guard::outputs& all);
 void carry_out_one(keeper_actor* self, const guard::arm& a) {
   auto& state = self->state;
   auto took = state.env->watchdog->arm(a.timeout);
+  if (took && *took > max_timeout)
+    took = failure(fmt::format("the device's timeout of {} s is too long. Use another device.", took->count()));
   if (took)
-    say(self, env::log_level::info,
-        fmt::format("armed: resets this machine {} s after the log has last heard of it", took->count()));
+    say(self, env::log_level::info, fmt::format("armed: resets this machine if it is not fed for {} s", took->count()));
   else if (took.error().text != state.trouble)
     say(self, env::log_level::error, "cannot be armed, so that it proves nothing: " + took.error().text);
   state.trouble = took ? std::string() : took.error().text;
@@ -31,8 +32,12 @@ void carry_out_one(keeper_actor* self, const guard::feed&) {
 }
 
 void carry_out_one(keeper_actor* self, const guard::disarm&) {
-  auto done = self->state.env->watchdog->disarm();
-  if (!done) say(self, env::log_level::error, done.error().text);
+  auto& state = self->state;
+  auto done = state.env->watchdog->disarm();
+  if (done) return state.disarm_trouble.clear();
+  if (std::exchange(state.disarm_trouble, done.error().text) != done.error().text)
+    say(self, env::log_level::warning, "cannot be disarmed: " + done.error().text);
+  state.core->cannot_disarm(env::now_of(self));
 }
 
 void carry_out_one(keeper_actor* self, const guard::renew& r) {
@@ -72,7 +77,7 @@ caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::
   auto& state = self->state;
   self->publish(directory, "node/watchdog", "watchdog's guard");
   state.env = env;
-  state.core = std::make_unique<guard>(set.self);
+  state.core = std::make_unique<guard>(set.self, set.bugs);
   state.set = std::move(set);
   self->send(state.set.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
   return {
@@ -84,6 +89,8 @@ caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::
         carry_out(self, self->state.core->session_is(env::now_of(self), s.session));
       },
       [=](const let_go&) { carry_out(self, self->state.core->let_go()); },
+      [=](const let_go_if_unleased&) { carry_out(self, self->state.core->let_go_if_unleased()); },
+      [=](const withdraw_lease&) { carry_out(self, self->state.core->withdraw_lease(env::now_of(self))); },
       [=](env::wake w) {
         if (self->state.alarm.rang(w)) carry_out(self, self->state.core->tick(env::now_of(self)));
       },

@@ -16,11 +16,15 @@ struct own_session { // from the root, at each join
   session_id session;
   caf::actor executor; // knows what was stopped without a leader
 };
-struct let_go {}; // from the root: this node leaves in order
+// From the root; see the functions of the guard with the same names.
+struct let_go {};
+struct let_go_if_unleased {};
+struct withdraw_lease {};
 
 struct keeper_settings {
   node_name self;
   caf::actor ledger;
+  planted_bugs bugs{};
 };
 struct keeper_state {
   env::environment* env = nullptr;
@@ -28,6 +32,7 @@ struct keeper_state {
   std::unique_ptr<guard> core;
   caf::actor executor;
   std::string trouble; // why the device cannot be armed
+  std::string disarm_trouble;
   env::alarm alarm;
 };
 using keeper_actor = caf::stateful_actor<keeper_state, watching::observed<caf::event_based_actor>>;
@@ -39,3 +44,5 @@ caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watchdog::own_session)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watchdog::let_go)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watchdog::let_go_if_unleased)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watchdog::withdraw_lease)

@@ -95,15 +95,16 @@ struct world {
   agents::process_runner processes;
   env::posix_entropy entropy;
   env::posix_calendar calendar;
-  env::posix_watchdog watchdog;
+  env::posix_watchdog watchdog_device;
+  env::linux_watchdog watchdog{watchdog_device};
 
   world(loop::event_loop& on, std::unique_ptr<env::posix_disk> opened, const agents::process_runner::options& places,
-        const std::string& device, std::optional<loop::admitted_group> others)
+        const settings& what, std::optional<loop::admitted_group> others)
     : network(on)
     , control(on, std::move(others))
     , disk(std::move(opened))
     , processes(on, places)
-    , watchdog(device) {}
+    , watchdog_device(what.watchdog, std::filesystem::path(what.control).replace_filename("watchdog-running")) {}
 };
 
 // What no other daemon may have meanwhile.
@@ -211,7 +212,7 @@ result<ending> run(settings what, env::posix_log& log) {
   if (claimed->no_cgroup) places = {scopes, {}, *claimed->no_cgroup};
   places.oom_score = ours.usual_score();
   places.open_files = ours.usual_files();
-  world real(on, std::move(*disk), places, what.watchdog, viewers(what.viewers, log)); // gone before the system
+  world real(on, std::move(*disk), places, what, viewers(what.viewers, log)); // gone before the system
   log.write(env::log_level::info, "trouped",
             fmt::format("{} starts, data in {}, {}", what.node.name.text, what.data, real.processes.confinement()));
   if (what.cgroup_was_named && !real.processes.exact())

@@ -240,9 +240,13 @@ private:
 
   // It keeps its time while it is armed.
   void hasty_watchdogs() {
-    auto due = conf::timers_of(s_.config().value).lease_lasts;
+    auto timers = conf::timers_of(s_.config().value);
+    auto due = [&](const node_name& n) { // an older daemon counts the device's timeout only once
+      bool older = cluster::member_of(s_, n)->max_level < level_of_strict_leases;
+      return older ? timers.lease_lasts - timers.watchdog : timers.lease_lasts;
+    };
     for (auto& [key, l] : s_.all<cluster::lease_key>())
-      if (is_joined(key.node) && l.value.lasts + std::chrono::seconds{1} <= due)
+      if (is_joined(key.node) && l.value.lasts + std::chrono::seconds{1} <= due(key.node))
         say(fmt::format("the watchdog of {} resets it sooner than `tolerate` allows", key.node.text),
             "restart its trouped; if that does not help, the device takes no longer time");
   }

@@ -313,7 +313,7 @@ TEST_CASE("what takes a watchdog's word is to be guarded by one") {
     return out.findings.empty() ? std::string() : out.findings[0].what;
   };
   CHECK(told() == "no watchdog of n1 answers for db, which would take its word");
-  REQUIRE(s.say(command::lease{node_name{"n1"}, s.session("n1"), s.s.index(), 12s}, "n1") == refusal::none);
+  REQUIRE(s.say(command::lease{node_name{"n1"}, s.session("n1"), s.s.index(), 22s}, "n1") == refusal::none);
   CHECK(told().empty());
   REQUIRE(s.say(command::lease{node_name{"n1"}, s.session("n1"), s.s.index(), 6s}, "n1") == refusal::none);
   CHECK(told() == "the watchdog of n1 resets it sooner than `tolerate` allows");

@@ -43,6 +43,11 @@ class guard_observer final : public weather_observer {
   }
   static bool is_guarded(const cluster::state& s, const cluster::holder_key& key, log_index version) {
     auto* l = s.find(cluster::lease_key{key.node});
+    // The manual has a node withdraw its lease if there is no quorum without it, and when the cluster shuts down.
+    auto& voters = s.constitution().voters;
+    bool withdraws = (voters.size() <= 2 && std::ranges::count(voters, key.node, &voter::node) > 0) ||
+                     cluster::is_told_to_go(s, *cluster::member_of(s, key.node));
+    if (withdraws && l && l->value.seen == log_index{}) return true;
     return l && l->value.session == s.find(cluster::member_key{key.node})->value.session && version <= l->value.seen &&
            s.now() < l->value.renewed + l->value.lasts;
   }
