@@ -261,7 +261,7 @@ void stream_link::path_is_back(const moment& m, const endpoint& where, effects& 
   if (at != addresses.end()) address_ = static_cast<std::size_t>(at - addresses.begin());
   if (open_ && (at == addresses.end() || open_->remote.address == where.address)) {
     open_->outage_ended = true;
-    if (has_spare_address()) next_look_ = m.now + look_every;
+    if (has_spare_address()) next_look_ = m.now + look_interval();
     return out.push_back(end_if_stuck{open_->stream});
   }
   if (open_) {
@@ -274,11 +274,21 @@ void stream_link::path_is_back(const moment& m, const endpoint& where, effects& 
   if (!addresses.empty()) start(m, out);
 }
 
+// With a spare address, a stream must move within silent_after. That is when a leader without progress steps down.
+duration stream_link::look_interval() const {
+  return has_spare_address() ? std::min(look_every, context_->timing.silent_after / 8) : look_every;
+}
+
+unsigned stream_link::retransmit_limit() const {
+  if (!has_spare_address()) return stalled_after;
+  return context_->timing.silent_after > two_retransmissions + look_interval() ? 2 : 1;
+}
+
 void stream_link::path_passes(const moment& m, effects& out) {
   if (!open_ || m.now < next_look_ || m.now >= watched_until_) return;
-  next_look_ = m.now + look_every;
+  next_look_ = m.now + look_interval();
   open_->outage_ended = false;
-  out.emplace_back(end_if_stuck{open_->stream, has_spare_address() ? stalled_with_spare : stalled_after});
+  out.emplace_back(end_if_stuck{open_->stream, retransmit_limit()});
 }
 
 void stream_link::stop(effects& out) {

@@ -41,7 +41,7 @@ public:
   static constexpr duration look_every = std::chrono::milliseconds(500);
   static constexpr duration watched_for = std::chrono::seconds(10); // after a write
   static constexpr unsigned stalled_after = 3; // retransmissions: 1.4 s have passed, and the next one is 1.6 s away
-  static constexpr unsigned stalled_with_spare = 2; // the same if there is another address: 0.6 s
+  static constexpr duration two_retransmissions = std::chrono::milliseconds(600); // with Linux's minimum timeout
   static constexpr int accept_retries = 7; // times handshake_retry: as long as a datagram handshake tries one address
   static constexpr std::size_t frame_rate = std::size_t{512} << 10;
 
@@ -110,6 +110,8 @@ private:
   void dial_failed(const moment& m);
   [[nodiscard]] bool has_spare_address() const;
   [[nodiscard]] instant dial_due() const;
+  [[nodiscard]] duration look_interval() const;
+  [[nodiscard]] unsigned retransmit_limit() const;
   void avoid_address(const endpoint& stalled);
   void on_welcome_bytes(const moment& m, byte_view data, std::vector<byte_buffer>& texts, effects& out);
   void on_finish_bytes(const moment& m, std::size_t which, byte_view data, std::vector<byte_buffer>& texts,
