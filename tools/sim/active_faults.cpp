@@ -39,6 +39,7 @@ void active_faults::each_link(const nodes& from, const nodes& to, auto&& change)
 
 void active_faults::work_out() {
   links_.assign(machines_.size() * machines_.size(), {});
+  networks_.fill({});
   disks_.assign(machines_.size(), {});
   auto disk_of = [&](const node_name& name) -> disk_trouble& {
     auto found = std::find(machines_.begin(), machines_.end(), name);
@@ -57,6 +58,12 @@ void active_faults::work_out() {
         max_rate(l.loss, x->of);
         l.loss_until = std::max(l.loss_until, until);
       });
+    } else if (auto* hole = std::get_if<faults::mtu_black_hole>(&f.what)) {
+      for (auto& n : networks_) n.mtu = std::min(n.mtu, hole->mtu);
+    } else if (auto* failed = std::get_if<faults::network_fails>(&f.what)) {
+      auto& n = networks_[failed->second ? 1 : 0];
+      n.drops_tcp = true;
+      n.drops_udp |= !failed->only_tcp;
     } else if (auto* d = std::get_if<faults::duplication>(&f.what)) {
       each_link(d->from, d->to, [&](link_state& l) { max_rate(l.duplication, d->of); });
     } else if (auto* s = std::get_if<faults::delay>(&f.what)) {

@@ -5,6 +5,7 @@
 #include "tools/sim/event_queue.hpp"
 #include "tools/sim/fault.hpp"
 
+#include <array>
 #include <optional>
 
 namespace troupe::sim {
@@ -17,6 +18,12 @@ struct link_state { // from one machine to another
   rate duplication;
   duration delay{};
   duration reordering{};
+};
+
+struct network_state { // of a whole network
+  bool drops_udp = false;
+  bool drops_tcp = false;
+  std::int64_t mtu = 1500;
 };
 
 struct agent_trouble { // what befalls one run of an agent
@@ -54,6 +61,7 @@ public:
   [[nodiscard]] const link_state& link(machine_index from, machine_index to) const {
     return links_[from.value * machines_.size() + to.value];
   }
+  [[nodiscard]] const network_state& network(bool second) const { return networks_[second ? 1 : 0]; }
   [[nodiscard]] const disk_trouble& disk(machine_index machine) const { return disks_[machine.value]; }
   [[nodiscard]] agent_trouble agent(machine_index machine, std::string_view slice, std::string_view action) const;
   // What the system starts by itself when this machine boots.
@@ -74,6 +82,7 @@ private:
   std::vector<node_name> machines_;
   std::vector<acting> active_;
   std::vector<link_state> links_;
+  std::array<network_state, 2> networks_;
   std::vector<disk_trouble> disks_;
   ticket last_ = 0;
 };

@@ -22,6 +22,15 @@ duration fabric::latency(machine_index from, machine_index to) {
   return latency_least + duration{static_cast<std::int64_t>(spread)} + late;
 }
 
+bool fabric::carries(bool second_network, bool tcp, std::size_t bytes) {
+  const auto& state = kernel_.faults().network(second_network);
+  auto packet = tcp ? std::min(bytes, segment_size_) + tcp_headers : bytes + udp_headers;
+  bool failed = tcp ? state.drops_tcp : state.drops_udp;
+  if (!failed && static_cast<std::int64_t>(packet) <= state.mtu) return true;
+  kernel_.effects().add(failed ? effect::network_failed : effect::packet_too_big);
+  return false;
+}
+
 // --- datagrams ---
 void fabric::send(network_card& from, const endpoint& to, byte_buffer data) {
   auto target = machine_at(to, cards_.size());
@@ -30,7 +39,8 @@ void fabric::send(network_card& from, const endpoint& to, byte_buffer data) {
     kernel_.record().story(kernel_.now(), kernel_.name(from.machine_), "a datagram beyond max_datagram was dropped");
     return;
   }
-  if (!target) return;
+  bool second = is_second_network(to);
+  if (!target || !from.is_on(second) || !carries(second, false, data.size())) return;
   const auto& link = kernel_.faults().link(from.machine_, *target);
   if (link.cut) {
     kernel_.effects().add(link.one_way ? effect::partitioned_one_way : effect::partitioned);
@@ -53,7 +63,7 @@ void fabric::send(network_card& from, const endpoint& to, byte_buffer data) {
     }
     auto copy = copies > 1 ? data : std::move(data);
     kernel_.after(delay, kernel_.world(),
-                  [this, a = from.machine_, b = *target, source = from.source(), port = to.port,
+                  [this, a = from.machine_, b = *target, source = from.source(second), port = to.port,
                    d = std::move(copy)]() mutable { arrive(a, b, source, port, std::move(d)); });
   }
 }
@@ -63,6 +73,7 @@ void fabric::arrive(machine_index from, machine_index to, const endpoint& source
   const auto& machine = kernel_.hardware(to);
   auto* card = cards_[to.value];
   if (machine.power != power::on || card == nullptr || !card->listens_on(port)) return;
+  if (!card->is_on(is_second_network(source))) return;
   if (machine.paused) {
     if (machine.held.size() >= max_held_packets) return;
     kernel_.after({}, kernel_.life_of(to), [this, from, to, source, port, d = std::move(data)]() mutable {

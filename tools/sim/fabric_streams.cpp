@@ -32,7 +32,8 @@ void fabric::connect(network_card& from, stream_id stream, const endpoint& to) {
   c.sides[0].stream = stream;
   from.streams_[stream] = id;
   auto target = machine_at(to, cards_.size());
-  if (!target) {
+  c.second_network = is_second_network(to);
+  if (!target || !from.is_on(c.second_network)) {
     kernel_.after({}, kernel_.world(), [this, id] { refuse(id, close_reason::unreachable); });
     return;
   }
@@ -54,7 +55,8 @@ void fabric::connect_arrives(connection_id id, std::uint16_t port) {
   auto& [a, b] = found->second.sides;
   auto* card = cards_[b.machine.value];
   auto back = stream_latency(b.machine, a.machine);
-  if (!kernel_.answers(b.machine)) {
+  bool second = found->second.second_network;
+  if (!kernel_.answers(b.machine) || !carries(second, true, 0) || (card != nullptr && !card->is_on(second))) {
     kernel_.after(connect_timeout, kernel_.world(), [this, id] { refuse(id, close_reason::unreachable); });
   } else if (card == nullptr || !card->listens_on(port)) {
     kernel_.after(back, kernel_.world(), [this, id] { refuse(id, close_reason::refused); });
@@ -64,7 +66,7 @@ void fabric::connect_arrives(connection_id id, std::uint16_t port) {
     card->streams_[b.stream] = id;
     kernel_.record().detail(kernel_.now(), kernel_.name(b.machine), "stream from", kernel_.name(a.machine), {});
     kernel_.after(back, kernel_.world(), [this, id] { establish(id); });
-    card->deliver(stream_accepted{b.stream, a.card->source()});
+    card->deliver(stream_accepted{b.stream, a.card->source(second)});
   }
 }
 
@@ -130,6 +132,7 @@ void fabric::end_if_stuck(network_card& from, stream_id stream, unsigned retrans
   auto other = c.sides[static_cast<std::size_t>(1 - me)].machine;
   kernel_.after({}, kernel_.life_of(mine.machine), [this, id, me] { break_side(id, me, close_reason::stuck); });
   if (!passes(mine.machine, other)) return; // the reset is lost
+  if (!carries(c.second_network, true, 0)) return;
   kernel_.after(stream_latency(mine.machine, other), kernel_.world(),
                 [this, id, me] { break_side(id, 1 - me, close_reason::by_peer); });
 }
@@ -169,6 +172,7 @@ void fabric::move_head(connection_id id, int from) {
   auto& other = found->second.sides[static_cast<std::size_t>(1 - from)];
   mine.moving = false;
   if (mine.sent.empty()) return forget_if_left(id);
+  if (!carries(found->second.second_network, true, mine.sent.front().data.size())) return stall(id, from);
   // Both ways: a segment whose acknowledgement is lost is not done with.
   bool there = kernel_.answers(other.machine) && passes(mine.machine, other.machine);
   if (!there || !passes(other.machine, mine.machine) || !kernel_.answers(mine.machine)) return stall(id, from);

@@ -87,6 +87,28 @@ struct partition { // nothing passes between the two sides; one_way: nothing fro
     field("one-way", one_way);
   }
 };
+// These three affect all links. The cluster must tolerate them, so no judge takes them as an excuse.
+struct mtu_black_hole { // larger IP packets are dropped silently
+  static constexpr std::string_view name = "mtu-black-hole";
+  std::int64_t mtu = 1400;
+  bool operator==(const mtu_black_hole&) const = default;
+  void visit(auto&& field) { field("mtu", mtu); }
+};
+struct network_fails { // one of two networks; needs `--also two-networks`
+  static constexpr std::string_view name = "network-fails";
+  bool second = false;
+  bool only_tcp = false;
+  bool operator==(const network_fails&) const = default;
+  void visit(auto&& field) {
+    field("second", second);
+    field("only-tcp", only_tcp);
+  }
+};
+struct renumbering { // daemons that start from now on have their own address and their seeds on the second network
+  static constexpr std::string_view name = "renumbering";
+  bool operator==(const renumbering&) const = default;
+  void visit(auto&&) {}
+};
 struct loss {
   static constexpr std::string_view name = "loss";
   nodes from;
@@ -317,6 +339,9 @@ using fault_kind =
                  faults::disk_sync_fails, faults::disk_full, faults::disk_slow, faults::disk_bit_flip,
                  faults::disk_replaced,
                  // From here on only optional draws and scenario files use a kind. One kind per line.
+                 faults::mtu_black_hole,
+                 faults::network_fails,
+                 faults::renumbering,
                  faults::heal>;
 inline constexpr std::size_t default_fault_kinds = 28; // the first kinds of the variant, which every seed may draw
 static_assert(std::is_same_v<std::variant_alternative_t<default_fault_kinds - 1, fault_kind>, faults::disk_replaced>);

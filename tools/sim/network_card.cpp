@@ -22,7 +22,8 @@ endpoint address_of(machine_index m, std::uint16_t port) {
 
 std::optional<machine_index> machine_at(const endpoint& e, std::size_t machines) {
   auto host = std::to_integer<std::uint32_t>(e.address[14]) << 8 | std::to_integer<std::uint32_t>(e.address[15]);
-  if (host == 0 || host > machines || e != address_of(machine_index{host - 1}, e.port)) return {};
+  if (host == 0 || host > machines) return {};
+  if (e != on_network(address_of(machine_index{host - 1}, e.port), is_second_network(e))) return {};
   return machine_index{host - 1};
 }
 
@@ -45,7 +46,7 @@ void network_card::shut() {
 std::string network_card::open(const std::vector<endpoint>& listen, handler on_event) {
   TROUPE_ASSERT(!on_event_, "open() is called once");
   for (const auto& e : listen)
-    if (e != address_of(machine_, e.port) || e.port == 0)
+    if (e != on_network(address_of(machine_, e.port), is_second_network(e)) || e.port == 0)
       return fmt::format("cannot bind {}:{}: not an address of this machine", to_hex(e.address), e.port);
   listen_ = listen;
   on_event_ = std::move(on_event);
@@ -56,8 +57,12 @@ bool network_card::listens_on(std::uint16_t port) const {
   return std::any_of(listen_.begin(), listen_.end(), [&](const endpoint& e) { return e.port == port; });
 }
 
-endpoint network_card::source() const {
-  return listen_.empty() ? address_of(machine_) : listen_.front();
+endpoint network_card::source(bool second_network) const {
+  return on_network(listen_.empty() ? address_of(machine_) : listen_.front(), second_network);
+}
+
+bool network_card::is_on(bool second_network) const {
+  return listen_.empty() ? !second_network : std::ranges::count(listen_, second_network, is_second_network) != 0;
 }
 
 void network_card::deliver(network_event event) {

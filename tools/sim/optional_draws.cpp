@@ -1,6 +1,7 @@
 #include "tools/sim/optional_draws.hpp"
 
 #include "messages/types/assert.hpp"
+#include "tools/sim/network_draws.hpp"
 
 #include <algorithm>
 
@@ -21,6 +22,9 @@ std::vector<optional_draw> optional_draws() {
       // Stalled nodes
 
       // Networks
+      {"mtu-black-hole", draw_mtu_black_hole},
+      {two_networks_draw, draw_network_failures},
+      {"renumbering", draw_renumbering},
 
       // Restored snapshots and recovery
 

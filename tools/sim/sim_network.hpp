@@ -2,7 +2,8 @@
 // order, streams that are none of that but may stall and break. `network_card` is env.network of one life of one
 // daemon.
 //
-// Addresses: machine k (from 0) is 10.0.0.(k+1); anything else has no route. What a connection finds:
+// Addresses: machine k (from 0) is 10.0.0.(k+1) and 10.1.0.(k+1); anything else has no route.
+// What a connection finds:
 //   the host is up, nobody listens there    refused, after a round trip
 //   the host is off, booting, paused or cut off: unreachable, after connect_timeout
 // A stream survives a partition as TCP does: segments are sent again, ever later, and after give_up without an answer
@@ -11,7 +12,9 @@
 #pragma once
 
 #include "tools/sim/kernel.hpp"
+#include "tools/sim/second_network.hpp"
 #include "transport/network.hpp"
+#include "transport/packet_sizes.hpp"
 
 #include <deque>
 #include <map>
@@ -54,7 +57,8 @@ private:
   friend class fabric;
   void deliver(transport::network_event event);
   [[nodiscard]] bool listens_on(std::uint16_t port) const;
-  [[nodiscard]] transport::endpoint source() const;
+  [[nodiscard]] transport::endpoint source(bool second_network) const;
+  [[nodiscard]] bool is_on(bool second_network) const;
 
   fabric& fabric_;
   machine_index machine_;
@@ -67,6 +71,7 @@ private:
 class fabric {
 public:
   explicit fabric(kernel& k);
+  void plant_full_size_segments() { segment_size_ = transport::ethernet_mtu - tcp_headers; }
 
   // How many datagrams were too long to be sent; a node that makes one has a bug.
   [[nodiscard]] std::uint64_t oversized() const { return oversized_; }
@@ -75,6 +80,7 @@ public:
 
 private:
   friend class network_card;
+  static constexpr std::size_t udp_headers = 28, tcp_headers = 40; // with IPv4
 
   struct segment { // data, or the end of the stream
     byte_buffer data;
@@ -95,6 +101,7 @@ private:
   struct connection {
     std::array<side, 2> sides; // [0] connected, [1] accepted
     bool open = false;
+    bool second_network = false;
   };
   using connection_id = std::uint64_t;
 
@@ -119,12 +126,15 @@ private:
   [[nodiscard]] duration latency(machine_index from, machine_index to);
   [[nodiscard]] duration time_lost(machine_index from, machine_index to);
   [[nodiscard]] duration stream_latency(machine_index from, machine_index to);
+  // Whether the network as a whole passes the packets for so many bytes.
+  [[nodiscard]] bool carries(bool second_network, bool tcp, std::size_t bytes);
 
   kernel& kernel_;
   random_source random_;
   std::vector<network_card*> cards_;
   std::map<connection_id, connection> connections_;
   connection_id last_connection_ = 0;
+  std::size_t segment_size_ = transport::stream_segment_size;
   std::uint64_t oversized_ = 0;
   std::uint64_t delivered_ = 0;
 };

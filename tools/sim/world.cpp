@@ -6,6 +6,7 @@
 #include "messages/node_kinds.hpp"
 #include "messages/types/assert.hpp"
 #include "tools/sim/drawn_cloud.hpp"
+#include "tools/sim/network_draws.hpp"
 #include "transport/endpoint.hpp"
 
 #include <fmt/format.h>
@@ -47,6 +48,13 @@ static config::cluster on_machines(config::cluster c, const std::vector<machine_
   return c;
 }
 
+static void add_second_addresses(config::cluster& c, const kernel& k) {
+  for (auto& n : c.nodes) {
+    auto text = transport::to_text(on_network(address_of(k.find(n.name)), true));
+    n.addresses.push_back({text.substr(0, text.rfind(':')), cluster_port});
+  }
+}
+
 world::world(world_options options)
   : options_(std::move(options))
   , kernel_({options_.seed, options_.plan.machines, options_.plan.tick, std::move(options_.trace_sink)})
@@ -61,6 +69,7 @@ world::world(world_options options)
   TROUPE_ASSERT(count > 0 && count <= config::max_nodes, "a world has machines, and a limit of them");
   auto times = (count + max_machines - 1) / max_machines;
   most_at_moment_ = max_at_one_moment * times * times; // all machines may apply what all have said
+  if (options_.plants.contains("full-size-segments")) fabric_.plant_full_size_segments();
   auto sizes = options_.sizes ? *options_.sizes : draw_sizes(kernel_);
   auto is_light = [this](std::uint32_t i) { return options_.given && config::is_light(*options_.given, identities_[i].name); };
   for (std::uint32_t i = 0; i < count; ++i) {
@@ -72,6 +81,10 @@ world::world(world_options options)
     for (std::uint32_t other = 0; other < count; ++other)
       if (other != i && !(is_light(i) && is_light(other)))
         how.seeds.push_back({identities_[other].name, identities_[other].key, {identities_[other].where}});
+    if (options_.drawn.has(two_networks_draw)) {
+      how.listen.push_back(on_network(how.listen.front(), true));
+      for (auto& seed : how.seeds) seed.addresses.push_back(on_network(seed.addresses.front(), true));
+    }
     how.sizes = sizes;
     how.plants = options_.plants;
     how.on_applied = [this, m](const node::applied_command& what) {
@@ -144,6 +157,7 @@ void world::let_operators_in() {
   if (options_.drawn.has(draw::capacity)) add_scarcity(configuration, cloud);
   if (options_.calm) configuration.tolerate = config::cluster{}.tolerate;
   if (options_.given) configuration = on_machines(*options_.given, identities_);
+  if (options_.drawn.has(two_networks_draw)) add_second_addresses(configuration, kernel_);
   for (auto& line : describe(configuration)) kernel_.record().aside(kernel_.now(), "cluster", line);
   guests_ = std::make_unique<guest_machines>(
       kernel_, configuration,

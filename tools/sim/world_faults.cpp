@@ -64,6 +64,15 @@ bool world::strike(const fault& f) {
                                  later([this, m] { wake(m); });
                                  return true;
                                },
+                               [&](const faults::renumbering&) {
+                                 kernel_.effects().add(effect::renumbered);
+                                 for (auto& m : machines_) {
+                                   m->options.listen = {on_network(m->options.listen.front(), true)};
+                                   for (auto& seed : m->options.seeds)
+                                     seed.addresses = {on_network(seed.addresses.front(), true)};
+                                 }
+                                 return true;
+                               },
                                [&](const faults::clock_drift& x) {
                                  auto m = find(x);
                                  kernel_.effects().add(effect::clock_drifted);
