@@ -4,7 +4,7 @@ cluster_core_lib = static_library('cluster_core',
   'apply.cpp', 'fold.cpp', 'new_lineage.cpp', 'unreadable.cpp', 'attributes.cpp', 'conditions.cpp', 'guests.cpp', 'health.cpp', 'kept_news.cpp', 'device_reach.cpp', 'migration.cpp', 'status_view.cpp', 'plants.cpp',
   'rules_membership.cpp', 'rules_config.cpp', 'rules_acts.cpp', 'rules_reports.cpp', 'rules_failures.cpp', 'rules_fencing.cpp', 'rules_leases.cpp', 'rules_denied.cpp',
   'rules_attributes.cpp', 'rules_calendars.cpp', 'rules_maintenance.cpp', 'rules_notices.cpp', 'rules_orders.cpp', 'rules_versions.cpp', 'cluster_clock.cpp', 'calendar_watch.cpp',
-  'rules_locks.cpp', 'rules_storage.cpp', 'storage_access.cpp', 'fence_conflicts.cpp', 'power_cycle.cpp',
+  'lease_coverage.cpp', 'rules_locks.cpp', 'rules_storage.cpp', 'storage_access.cpp', 'fence_conflicts.cpp', 'power_cycle.cpp',
   include_directories: root_inc, dependencies: [console_codec_dep, consensus_values_dep, exit_codes_dep])
 cluster_core_dep = declare_dependency(link_with: cluster_core_lib, include_directories: root_inc,
   dependencies: [console_codec_dep, consensus_values_dep, exit_codes_dep])

@@ -9,7 +9,6 @@
 // index. A lease with `seen` 0 covers nothing, and so withdraws the previous one.
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules.hpp"
-#include "actors/cluster/lease_coverage.cpp"
 
 namespace troupe::cluster {
 
