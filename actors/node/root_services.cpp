@@ -78,8 +78,13 @@ caf::actor spawn_fencing(root_actor* self) {
 
 caf::actor spawn_watchdog(root_actor* self) {
   auto& state = self->state;
+  watchdog::planted_bugs bugs{.ignores_close = planted(self, "ignore-watchdog-close"),
+                              .ignores_nowayout = planted(self, "ignore-nowayout"),
+                              .keeps_lease = planted(self, "disarm-under-lease"),
+                              .ignores_migration = planted(self, "disarm-during-migration"),
+                              .ignores_voters = planted(self, "lease-with-two-voters")};
   return self->spawn<caf::monitored>(watchdog::keeper, state.env, state.directory,
-                                     watchdog::keeper_settings{state.options.name, state.ledger});
+                                     watchdog::keeper_settings{state.options.name, state.ledger, bugs});
 }
 
 caf::actor spawn_alerts(root_actor* self) {
