@@ -67,6 +67,9 @@ void plants::after(state& s, const command::command& c, applied& done) const {
     if (std::holds_alternative<cluster::lost>(member_of(s, lost->node)->here)) free_all(t, lost->node);
   if (auto* lost = std::get_if<command::node_lost>(&c.what); lost && good && has(plant::trust_lease))
     rules::free_leased(t, lost->node);
+  if (auto* a = std::get_if<command::act>(&c.what); a && good && has(plant::stop_voids_lease))
+    if (lease_key key{a->at.node}; a->action == config::action::stop && s.version_of(key) == s.index())
+      t.update(key, [](lease& l) { --l.seen.value; });
   if (auto* join = std::get_if<command::node_joined>(&c.what); join && good && has(plant::session_for_boot))
     free_all(t, join->node);
   if (auto* proof = std::get_if<command::fence_proof>(&c.what); proof && good && has(plant::storage_for_death))

@@ -27,6 +27,7 @@ enum class plant : std::uint8_t {
   keep_attributes,  // what lasts until a reboot is there after it
   tell_nobody,      // a round of notices begins with its act
   trust_lease,      // what a watchdog guards is free as soon as its node is lost
+  stop_voids_lease, // a lease no longer covers a holder once a stop is ordered for it
   storage_for_death, // who is shut out of the storage holds nothing any more
   forget_shut_out,   // a join forgets that its boot was shut out
   watchdog_for_death, // a watchdog's word frees all that its node holds
@@ -52,6 +53,7 @@ inline constexpr auto all_plants = std::to_array<plant_name>({
     {plant::keep_attributes, "keep-attributes"},
     {plant::tell_nobody, "tell-nobody"},
     {plant::trust_lease, "trust-lease"},
+    {plant::stop_voids_lease, "stop-voids-lease"},
     {plant::storage_for_death, "storage-for-death"},
     {plant::forget_shut_out, "forget-shut-out"},
     {plant::watchdog_for_death, "watchdog-for-death"},
