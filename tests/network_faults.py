@@ -1,6 +1,7 @@
 """Partial network faults, changed addresses, a filling data disk and a blocked log, on lab machines."""
 import contextlib
 import os
+import pathlib
 import shutil
 import signal
 import subprocess
@@ -127,6 +128,12 @@ def test_dead_spare_network(lab):
         c.wait("the warning is cleared", lambda: not findings(c["n2"], "cannot reach"))
 
 
+def pending_connects(c):
+    """The local addresses of all sockets in the state SYN_SENT."""
+    tables = "".join(pathlib.Path(f"/proc/{node.machine.first}/net/tcp").read_text() for node in c)
+    return {row[1] for row in map(str.split, tables.splitlines()) if row[3] == "02"}
+
+
 def test_all_addresses_change(lab):
     c = lab()
     form(c)
@@ -144,6 +151,8 @@ def test_all_addresses_change(lab):
     c.boot()
     c.wait("each node has read the stored configuration",
            lambda: all(len((node.says()["cluster"] or {}).get("services", [])) == 2 for node in c))
+    early = pending_connects(c)  # these began before that, at the seed addresses
+    c.wait("the first connection attempts have ended", lambda: not early & pending_connects(c))
     drop_in_switch(c)
     c.wait("db runs again", lambda: c.run_log.running().get("db"))
 
