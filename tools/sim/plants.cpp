@@ -56,7 +56,7 @@ static constexpr std::array all{
     // Networks
     plant{"full-size-segments", "I9", "streams use the full Ethernet segment size", 3, {}, "mtu-black-hole"},
     plant{"redial-blocked-address", "I9", "a stalled stream is dialled again at the same address", 3, {}, "two-networks"},
-    plant{"ignore-seed-addresses", "I7", "stored addresses replace those of the seeds", 3, {}, "renumbering"},
+    plant{"ignore-seed-addresses", "I8", "stored addresses replace those of the seeds", 3, {}, "renumbering"},
 
     // Restored snapshots and recovery
 

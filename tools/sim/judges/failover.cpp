@@ -181,14 +181,20 @@ private:
 class steady_leader_observer final : public log_observer {
 public:
   void begins(const scenario& s) override { weather_.begins(s); }
-  void struck(instant at, const fault& f) override { weather_.struck(at, f); }
+  void struck(instant at, const fault& f) override {
+    weather_.struck(at, f);
+    // Datagrams move to the other network only after link-silent, which is also when an election begins. The move
+    // and the election each take less than tolerate. Blocked TCP is no excuse.
+    auto* failed = std::get_if<faults::network_fails>(&f.what);
+    if (failed && !failed->only_tcp && configuration()) moved_by_ = at + 2 * configuration()->tolerate;
+  }
   void see(const truth_event& event) override { weather_.see(event); }
   void logged(const log_line& line) override {
     if (line.where != "ledger" || line.text != "this node leads") return;
     auto before = std::exchange(leads_, line.machine);
     bool calm = weather_.network_calm(line.at, long_calm) && weather_.disks_calm(line.at, long_calm) &&
                 weather_.others_well(std::nullopt, line.at, long_calm) && elected_ + long_calm <= line.at;
-    if (!before || !calm) return;
+    if (!before || !calm || line.at < moved_by_) return;
     report(
         line.at, "I9",
         fmt::format("n{} leads after n{}, and all machines have been well", line.machine.value + 1, before->value + 1));
@@ -200,7 +206,7 @@ private:
     if (others_vote || std::holds_alternative<command::config_set>(what.what)) elected_ = at;
   }
   weather weather_;
-  instant elected_{};
+  instant elected_{}, moved_by_{};
   std::optional<machine_index> leads_;
 };
 
