@@ -155,7 +155,8 @@ static bool is(wire_fields& w, leave& x) {
   return w.member("leave");
 }
 static bool is(wire_fields& w, order& x) {
-  auto bytes = w.reads() ? byte_buffer{} : command::encode(command::command{{}, x.what});
+  // The daemon reads only the body. The level in the header is fixed, so that a new level does not change a request.
+  auto bytes = w.reads() ? byte_buffer{} : command::encode(command::command{{.level = level_of_kinds}, x.what});
   if (!w.member("order", bytes)) return false;
   if (!w.reads()) return true;
   auto read = command::decode(bytes);
