@@ -304,6 +304,16 @@ TEST_CASE("network: an oversized datagram is dropped, by sender and receiver, an
 }
 
 TEST_CASE("network: destroyed with everything open, nothing is left, no event comes after it") {
+  { event_loop first; } // libuv opens one pipe per process with its first loop
+  // A listener with a full backlog never answers.
+  int silent = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  sockaddr_in where{};
+  where.sin_family = AF_INET;
+  where.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  socklen_t size = sizeof where;
+  REQUIRE(::bind(silent, reinterpret_cast<sockaddr*>(&where), size) == 0);
+  REQUIRE(::listen(silent, 0) == 0);
+  getsockname(silent, reinterpret_cast<sockaddr*>(&where), &size);
   auto before = open_descriptors();
   {
     event_loop loop;
@@ -311,12 +321,13 @@ TEST_CASE("network: destroyed with everything open, nothing is left, no event co
     {
       open_network a(loop, "127.0.0.1");
       for (int i = 0; i < 50; ++i) a.net->write(a.net->connect(b.at), bytes("x"));
-      a.net->connect(*parse_endpoint("192.0.2.1:1")); // never answers
+      for (int i = 0; i < 4; ++i) a.net->connect(*make_endpoint("127.0.0.1", ntohs(where.sin_port)));
       for (int i = 0; i < 50; ++i) a.net->send(b.at, bytes("y"));
     }
     REQUIRE(b.events.wait<datagram_received>(40));
   }
   CHECK(open_descriptors() == before);
+  ::close(silent);
 }
 
 TEST_CASE("network: every descriptor is closed on exec") {
