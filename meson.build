@@ -115,10 +115,14 @@ endforeach
 # The libraries under test are optimized as shipped. The tests are built for short compile times: no optimization, no
 # try block per check (an exception ends its test case), and line numbers only in a sanitized build.
 with_lines = get_option('b_sanitize') != 'none'
+# These run long simulations. The linker takes each inline function from the test's object file, also for the libraries,
+# so at -O0 they would lose more time running than they save compiling.
+long_running = ['consensus', 'detector', 'sim', 'supervisor']
 foreach name, t : test_programs
   test(name,
     executable('test-' + name, t[0], dependencies: [t[1], test_main_dep], include_directories: root_inc,
       cpp_args: ['-DDOCTEST_CONFIG_SUPER_FAST_ASSERTS'] + (with_lines ? [] : ['-g0']),
-      link_args: with_lines ? [] : ['-Wl,--strip-debug'], override_options: ['optimization=0']),
+      link_args: with_lines ? [] : ['-Wl,--strip-debug'],
+      override_options: [name in long_running ? 'optimization=1' : 'optimization=0']),
     timeout: 900)
 endforeach

@@ -131,7 +131,7 @@ def test_strangers_are_kept_out_and_viewers_keep_nobody_out(c):
     answer = as_nobody(n1, "status", group="tty")
     assert answer.status == 3
     assert "adduser NAME troupe" in answer.err, answer
-    with subprocess.Popen([*NOBODY, GROUP, "python3", "-c", TAKES_ALL, n1.control], stdin=subprocess.PIPE,
+    with subprocess.Popen([*NOBODY, GROUP, "/usr/bin/python3", "-c", TAKES_ALL, n1.control], stdin=subprocess.PIPE,
                           stdout=subprocess.PIPE, text=True) as many:
         assert many.stdout.readline() == "ready\n"
         assert n1.troupe("attributes").status == 0

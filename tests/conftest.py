@@ -10,7 +10,7 @@ from lab import network, sbd
 from lab.cluster import Cluster
 from project import BIN, TEST_AGENTS, TROUPE, TROUPED
 
-pytest_plugins = ["runner"]
+pytest_plugins = ["suite_plugin"]
 collect_ignore = ["readme_picture.py", "model"]  # programs, not tests
 LABS = pytest.StashKey()
 

@@ -61,6 +61,7 @@ def test_the_half_with_the_database_shoots_first(c):
     assert shot(c) == {"n1", "n2"}, c.power.acts
 
 
+@pytest.mark.slow
 def test_a_half_that_a_dead_board_keeps_from_winning_shoots_nobody(c):
     """The first turn is that of n3 and n4. With n1 off, and n2 beyond their reach, neither half could go on."""
     start(c, no_quorum="freeze")

@@ -84,6 +84,7 @@ def judge(troupe, path):
 
 @pytest.mark.skipif(not SCHEDULER_CASES.is_dir(), reason="needs ../shared/scheduler-cases")
 @pytest.mark.parametrize("name", sorted(p.stem for p in SCHEDULER_CASES.glob("xml/*.xml")))
+@pytest.mark.slow
 def test_import(name):
     verdict = judge(TROUPE, SCHEDULER_CASES / f"xml/{name}.xml")
     print(f"verdict: {verdict.kind}", *(f"not expressible: {f}" for f in verdict.features), *verdict.told[:12], sep="\n")

@@ -9,6 +9,7 @@ import sys
 import pytest
 
 from lab import machine, network, power, run_log
+from lab.waiting import wait_for
 from project import SOURCE
 
 ROOT = os.geteuid() == 0
@@ -17,12 +18,6 @@ SLEEPER = ["/bin/sh", "-c", 'trap "exit 7" TERM; sleep 1000 & echo $! > /run/chi
 
 def make(folder, name="m1", cable=None, program=SLEEPER):
     return machine.Machine(name, folder / name, program, ROOT, cable or network.LooseCable(1))
-
-
-def until(so):
-    """What comes by itself, soon: asked for again and again, by the clock of the test's own time limit."""
-    while not so():
-        pass
 
 
 @pytest.fixture(autouse=True)
@@ -61,7 +56,7 @@ def test_crash_takes_everything(folder):
     m.on_death = deaths.append
     m.boot()
     first = pathlib.Path(f"/proc/{m.first}/stat")
-    until(m.path("/run/child").exists)
+    wait_for("the child runs", m.path("/run/child").exists)
     started = first.read_text()
     members = [p for p in pathlib.Path("/proc").iterdir() if p.name.isdigit() and in_namespace(p, m.first)]
     assert len(members) >= 2, members  # process 1 and the program at least
@@ -98,15 +93,15 @@ def test_daemon_alone(folder):
     """Its end is told; what it started lives on, as process 1's."""
     m = make(folder)
     m.boot()
-    until(m.path("/run/child").exists)
-    until(m.path("/run/ready").exists)
+    wait_for("the child runs", m.path("/run/child").exists)
+    wait_for("the daemon is ready", m.path("/run/ready").exists)
     child = int(m.path("/run/child").read_text())
     assert m.signal_daemon(signal.SIGKILL) == -9
     assert m.path(f"/proc/{child}").exists() and m.on()
     m.kill_inside(child)
-    until(lambda: not m.path(f"/proc/{child}").exists())  # and is buried
+    wait_for("the child is gone", lambda: not m.path(f"/proc/{child}").exists())  # and is buried
     m.start_daemon()
-    until(m.path("/run/ready").exists)
+    wait_for("the daemon is ready", m.path("/run/ready").exists)
     m.end()
 
 
@@ -147,6 +142,7 @@ def test_fence_pid_switches(folder):
     m.end()
 
 
+@pytest.mark.slow
 def test_cable(folder):
     if network.check_possible():
         pytest.skip(network.check_possible())
@@ -159,15 +155,15 @@ def test_cable(folder):
         return subprocess.run(["nsenter", "-t", str(two[0].first), "-n", sys.executable, "-c",
                                f"import socket; socket.create_connection(('{two[1].cable.host}', 9), 0.5)"],
                               capture_output=True, text=True).stderr.rpartition("\n")[0].rpartition("\n")[2]
-    until(lambda: "refused" in reaches())  # its host answers
+    wait_for("the peer refuses the connection", lambda: "refused" in reaches())  # its host answers
     two[1].cable.cut()
     assert "refused" not in reaches()
     two[1].cable.mend()
-    until(lambda: "refused" in reaches())
+    wait_for("the peer refuses the connection", lambda: "refused" in reaches())
     two[1].crash()
     assert "refused" not in reaches()
     two[1].boot()
-    until(lambda: "refused" in reaches())
+    wait_for("the peer refuses the connection", lambda: "refused" in reaches())
     for m in two:
         m.end()
     switch.end()

@@ -71,6 +71,7 @@ def returns(c: Cluster, lost: str) -> None:
 
 
 @pytest.mark.parametrize("sbd_disks", [1], indirect=True)
+@pytest.mark.slow
 def test_two_nodes(sbd_disks, make_lab) -> None:
     """A cut link costs the one where less runs, and nobody else. Who returns is as good as before: it is the one that
     is left when the other loses its power."""

@@ -5,6 +5,8 @@ import re
 import subprocess
 import time
 
+import pytest
+
 from project import SIM
 
 
@@ -61,6 +63,7 @@ def test_plan(folder):
         "the plan of a scenario is that scenario")
 
 
+@pytest.mark.slow
 def test_plants_and_sweeps():
     code, out, _ = run("--list-plants")
     names = [line.split()[0] for line in out.splitlines()]
@@ -75,6 +78,7 @@ def test_plants_and_sweeps():
         "a sweep without is clean, and counts", out)
 
 
+@pytest.mark.slow
 def test_fresh_seeds():
     code, out, err = fresh("--count", "2", "--nodes", "3")
     first = re.search(r"--seeds (\d+)\.\.(\d+) --nodes 3\n", out)

@@ -399,6 +399,7 @@ def test_witness_and_the_link_between_the_two_is_cut(c):
     assert shots(c) == [], shots(c)
 
 
+@pytest.mark.slow
 def test_witness_and_the_link_between_followers_is_cut(c):
     """Both hear the leader, so nothing is passed on. All are told all the same: its loss would leave no majority."""
     form_with_witness(c)

@@ -322,7 +322,7 @@ TEST_CASE("random schedules: agreement, durability, and they end with everybody 
   CHECK(leaders > 1500 * 4);
 }
 
-TEST_CASE("random schedules: the same while voters change") {
+TEST_CASE("random schedules: the same while voters change" * doctest::test_suite("slow")) {
   std::uint64_t elections = 0;
   for (std::uint64_t seed = 1; seed <= 1500; ++seed) {
     schedule s{seed, voters_of(seed), {}, true};
@@ -333,7 +333,7 @@ TEST_CASE("random schedules: the same while voters change") {
   CHECK(elections > 1500 * 3);
 }
 
-TEST_CASE("random schedules: each plant is found") {
+TEST_CASE("random schedules: each plant is found" * doctest::test_suite("slow")) {
   for (const auto& p : all_plants) {
     if (p.what == plant::forget_raised_promise) continue; // too seldom: safety.test.cpp has the schedule that shows it
     if (p.what >= plant::stand_after_boot) continue; // no half goes on alone here: the simulator finds them

@@ -9,6 +9,6 @@ detector_core_dep = declare_dependency(link_with: detector_core_lib, include_dir
 actor_sources += files('detector.cpp')
 actor_tests += files('detector.test.cpp')
 
-unit_tests += [['actors',
+unit_tests += [['detector',
   files('cluster.test.cpp', 'rules.test.cpp', 'swim.test.cpp', 'test_cluster.cpp'),
   [detector_core_dep, gossip_codec_dep]]]

@@ -1,4 +1,4 @@
-"""The plugin in runner.py, on a small sample suite."""
+"""The plugin in suite_plugin.py, on a small sample suite."""
 import os
 import subprocess
 import sys
@@ -29,6 +29,6 @@ def test_by_hand(): pass
     ("--name=by_hand --manual", 0, "1 passed, 0 failed, 0 skipped")])
 def test_exit_status_and_closing_line(folder, options, status, last_line):
     (folder / "test_sample.py").write_text(SAMPLE)
-    done = subprocess.run([sys.executable, "-m", "pytest", "-p", "runner", *options.split()], cwd=folder,
+    done = subprocess.run([sys.executable, "-m", "pytest", "-p", "suite_plugin", *options.split()], cwd=folder,
                           env={**os.environ, "PYTHONPATH": str(SOURCE / "tests")}, capture_output=True, text=True)
     assert (done.returncode, done.stdout.splitlines()[-1]) == (status, last_line), done.stdout + done.stderr
