@@ -1,5 +1,6 @@
 #include "actors/alerts/news.hpp"
 
+#include "actors/cluster/fork_report.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/command_codec.hpp"
 #include "messages/late_shot.hpp"
@@ -76,6 +77,8 @@ struct news::maker {
     add_node(c.target, "lost", c.target.text + " is taken for dead, without a proof: fencing is off");
   }
   void operator()(const command::attributes& c) {
+    if (c.items.size() == 1 && c.items.front().name == cluster::fork_attribute)
+      return add_node(c.items.front().node, "forked", c.items.front().value.value_or(""));
     for (const auto& item : c.items)
       add(config::alert_event::attribute, item.node,
           fmt::format("{} of {} is {}", item.name, item.node.empty() ? "the cluster" : item.node.text,

@@ -1,6 +1,7 @@
 #include "actors/cluster/kept_news.hpp"
 
 #include "actors/cluster/calendars.hpp"
+#include "actors/cluster/fork_report.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/reserved_attributes.hpp"
 #include "messages/command_codec.hpp"
@@ -76,7 +77,8 @@ log_index told_up_to(const state& s, const config::alert& a) {
 
 void keep_news(transaction& t, const command::command& c) {
   const auto& s = t.now();
-  auto kind = news_detail::kind_of(c.what);
+  bool fork = is_new_fork_report(s, c.what);
+  auto kind = fork ? config::alert_event::node : news_detail::kind_of(c.what);
   auto wants_it = [&](const config::alert& a) { return a.events.contains(*kind); };
   if (!kind || std::ranges::none_of(s.config().value.alerts, wants_it)) return;
   command::command told;
@@ -88,7 +90,7 @@ void keep_news(transaction& t, const command::command& c) {
     kept.actions = news_detail::sift(s, *r);
     if (r->items.empty()) return;
   }
-  if (auto* a = std::get_if<command::attributes>(&told.what)) {
+  if (auto* a = std::get_if<command::attributes>(&told.what); a != nullptr && !fork) {
     std::erase_if(a->items, [&](const auto& item) { return news_detail::is_own(s, item); });
     if (a->items.empty()) return;
   }

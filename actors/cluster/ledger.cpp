@@ -1,6 +1,7 @@
 #include "actors/cluster/ledger.hpp"
 
 #include "actors/cluster/ledger_parts.hpp"
+#include "actors/cluster/log_history.hpp"
 #include "actors/cluster/new_lineage.hpp"
 #include "actors/cluster/status_view.hpp"
 #include "actors/history/messages.hpp"
@@ -89,6 +90,7 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
   });
   if (const auto* told = recovery_of(state.content); told != nullptr && state.set.history)
     self->send(state.set.history, history::note_recovery{told->version, state.set.formed.at, told->value.value});
+  self->send(state.set.replica, consensus::applied_up_to{{}, state.content.index(), whole_history(state.content)});
   tell_root(self, true);
 
   auto then = [self] { go_on(self); };

@@ -2,9 +2,11 @@
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger_parts.hpp"
+#include "actors/cluster/log_history.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/cluster/unreadable.hpp"
+#include "actors/consensus/fork_messages.hpp"
 #include "actors/history/messages.hpp"
 #include "messages/command_codec.hpp"
 
@@ -18,6 +20,7 @@ static void halt(ledger_actor* self, log_index at, std::string why, bool outgrow
   auto& state = self->state;
   state.halted = std::move(why);
   say(self, env::log_level::error, fmt::format("halted before command {}: {}", at.value, state.halted));
+  self->send(state.set.replica, consensus::replay_halted{});
   self->send(state.set.root, ledger_halted{at, state.halted, outgrown});
 }
 
@@ -204,9 +207,11 @@ void apply_slot(ledger_actor* self, const consensus::chosen_slot& chosen) {
   if (!state.halted.empty()) return;
   slot_effects of;
   state.newest = std::max(state.newest, chosen.newest);
+  auto before = state.content.index();
   if (!apply_all(self, *chosen.value, of)) return tell_watchers(self, of, true);
   state.slot = chosen.slot;
-  self->send(state.set.replica, consensus::applied_up_to{state.slot});
+  self->send(state.set.replica, consensus::applied_up_to{state.slot, state.content.index(),
+                                                         history_since(state.content, before, of.touched)});
   if (state.snapshot_owed) hand_in_snapshot(self);
   // Who catches up reads of hundreds: all that waits would be brought as often.
   if (!more_comes(state) && std::exchange(state.proof_read, false)) state.desk->proof_read(env::now_of(self));
@@ -229,7 +234,8 @@ void replace(ledger_actor* self, const consensus::replace_state& r) {
   if (auto outgrown = why_not_on(state.content); !outgrown.empty())
     return halt(self, state.content.index().next(), outgrown, true);
   // Outcomes that lie in the part we did not see are in the state: the kernel answers the retry.
-  self->send(state.set.replica, consensus::applied_up_to{state.slot});
+  self->send(state.set.replica,
+             consensus::applied_up_to{state.slot, state.content.index(), whole_history(state.content)});
   retime(self);
   tell_root(self, true);
   for (auto& w : state.watchers) show(self, w);

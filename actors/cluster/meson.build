@@ -1,5 +1,6 @@
 # Cluster state and apply(): the safety kernel.
 cluster_core_lib = static_library('cluster_core',
+  'log_history.cpp',
   'state.cpp', 'state_codec.cpp', 'reprobe.cpp', 'holdings.cpp', 'left_over.cpp', 'front_desk.cpp', 'wishes.cpp', 'proposer.cpp', 'arrivals.cpp', 'soundness.cpp',
   'apply.cpp', 'fold.cpp', 'new_lineage.cpp', 'unreadable.cpp', 'attributes.cpp', 'conditions.cpp', 'guests.cpp', 'health.cpp', 'kept_news.cpp', 'device_reach.cpp', 'migration.cpp', 'status_view.cpp', 'plants.cpp',
   'rules_membership.cpp', 'rules_config.cpp', 'rules_acts.cpp', 'rules_reports.cpp', 'rules_failures.cpp', 'rules_fencing.cpp', 'rules_leases.cpp', 'rules_denied.cpp',

@@ -1,5 +1,6 @@
 #include "actors/detector/detector.hpp"
 
+#include "actors/consensus/fork_messages.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "messages/node_kinds.hpp"
 
@@ -209,6 +210,9 @@ caf::behavior detector(detector_actor* self, env::environment* env, const watchi
         s.vouched = std::move(v.members);
         if (s.core) carry_out(self, s.core->vouch(s.vouched, env::now_of(self), s.random));
         rearm(self);
+      },
+      [=](const consensus::session_is_foreign& f) {
+        if (self->state.core) self->state.core->disown(f.node, f.session);
       },
       [=](const joined_as& j) {
         auto& s = self->state;

@@ -59,10 +59,16 @@ outputs swim::on_deadline(instant now, random_source& random) {
   return finish(c);
 }
 
+void swim::disown(const node_name& name, session_id session) {
+  disowned_[name] = session;
+  if (auto found = members_.find(name); found != members_.end() && found->second.life.session == session) forget(name);
+}
+
 outputs swim::admit(const node_name& name, session_id session, instant now, random_source& random) {
   context c{now, random};
   if (!begin(c)) return {};
   if (name != opts_.self) {
+    if (auto found = disowned_.find(name); found != disowned_.end() && found->second == session) disowned_.erase(found);
     hear({name, {session, {}}, gossip::standing::alive, {}}, c);
   } else if (session > self_.session) {
     self_ = {session, {}};

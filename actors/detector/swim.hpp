@@ -106,6 +106,8 @@ public:
   outputs on_deadline(instant now, random_source& random);
   // The log says that this session is a member (also this node's own, at its join): news like any other.
   outputs admit(const node_name& name, session_id session, instant now, random_source& random);
+  // The session is from a forked log. Its number may be above the node's next session, which would then be ignored.
+  void disown(const node_name& name, session_id session);
   // A leader that hears them vouches for these, others not (any more): see above.
   outputs vouch(const std::vector<node_name>& names, instant now, random_source& random);
   // The log says who is configured at all: others are forgotten, and not listened to any more.
@@ -195,6 +197,7 @@ private:
   gossip::life self_;
   std::map<node_name, member> members_; // without this node
   std::optional<std::set<node_name>> configured_;
+  std::map<node_name, session_id> disowned_;
   std::set<node_name> outer_;
   local_health health_;
   counters counts_;

@@ -22,6 +22,7 @@ static const char* name_of(standing is) {
 
 void swim::hear(const gossip::news& n, const context& c) {
   if (n.about == opts_.self) return hear_of_self(n, c);
+  if (auto foreign = disowned_.find(n.about); foreign != disowned_.end() && foreign->second == n.of.session) return;
   auto found = members_.find(n.about);
   if (found == members_.end()) {
     bool listened_to = !configured_ || configured_->contains(n.about);

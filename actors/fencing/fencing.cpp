@@ -3,6 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/detector/messages.hpp"
+#include "actors/fencing/fencing_boot.hpp"
 #include "actors/fencing/fencing_split.hpp"
 #include "actors/fencing/slowest_off.hpp"
 #include "agents/alert/call.hpp"
@@ -365,6 +366,8 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       [=](const device_said& d) {
         if (admission::is_ours(d.how.what))
           enter(self, self->state.entry->over(env::now_of(self), d.device, d.how));
+        else if (power_readings::is_ours(d.how.what))
+          on_power_reading(self, d);
         else if (split_duties::is_ours(d.how.what))
           carry_out(self, self->state.split.over(env::now_of(self), d.device, d.how));
         else
@@ -372,7 +375,8 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
         note_time_of_off(self, d); // no proof waits for that
       },
       [=](const consensus::split_is& s) { on_split(self, s.what); },
-      [=](vouched_for& v) { return on_operators_word(self, std::move(v)); },
+      [=](const consensus::read_power& r) { on_read_power(self, r); },
+      [=](vouched_for& v) { return confirm_awaited_peer(self, v) || on_operators_word(self, std::move(v)); },
       [=](const follow_detector& f) { self->send(f.who, detector::watch_opinions{caf::actor_cast<caf::actor>(self)}); },
       [=](const detector::opinion_is&) {},
       [=](const detector::host_answer& h) { on_host_answer(self, h.node, h.at); },

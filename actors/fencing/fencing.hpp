@@ -25,6 +25,7 @@
 #include "actors/fencing/device.hpp"
 #include "actors/fencing/duties.hpp"
 #include "actors/fencing/obedience.hpp"
+#include "actors/fencing/power_readings.hpp"
 #include "actors/fencing/split_duties.hpp"
 
 namespace troupe::fencing {
@@ -61,6 +62,7 @@ struct fencing_state {
   fencing_settings set;
   std::unique_ptr<duties> core;
   split_duties split;
+  power_readings readings;
   std::unique_ptr<admission> entry;
   bool has_storage = false; // a device shuts this node out
   session_id session{};

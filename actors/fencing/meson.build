@@ -1,11 +1,12 @@
 # Fencing on a node: what it has to shoot, and an actor per device.
 fencing_core_lib = static_library('fencing_core', 'device_calls.cpp', 'device_work.cpp', 'duties.cpp', 'duties_steps.cpp', 'precedence.cpp',
   'obedience.cpp', 'split_duties.cpp', 'admission.cpp', 'shut_outs.cpp', 'slowest_off.cpp',
+  'power_readings.cpp',
   include_directories: root_inc, dependencies: [cluster_core_dep, agents_dep, conf_dep, fmt_dep])
 fencing_core_dep = declare_dependency(link_with: fencing_core_lib, include_directories: root_inc,
   dependencies: [cluster_core_dep, agents_dep, conf_dep, fmt_dep])
 
-actor_sources += files('device.cpp', 'fencing.cpp', 'fencing_split.cpp')
+actor_sources += files('device.cpp', 'fencing.cpp', 'fencing_boot.cpp', 'fencing_split.cpp')
 
 unit_tests += [['fencing',
   files('device_work.test.cpp', 'duties.test.cpp', 'obedience.test.cpp', 'split_duties.test.cpp', 'storage.test.cpp',

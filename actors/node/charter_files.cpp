@@ -48,8 +48,8 @@ charter_on_disk parse_charter(const env::disk_answer& answer) {
   return out;
 }
 
-env::disk_request write_genesis(const genesis& g) {
-  return replace_whole(genesis_file, formation::encode_genesis(g));
+env::disk_request write_genesis(const genesis& g, const std::string& file) {
+  return replace_whole(file, formation::encode_genesis(g));
 }
 
 env::disk_request write_reservation(journal_id journal) {

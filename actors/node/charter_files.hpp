@@ -27,7 +27,7 @@ struct charter_on_disk {
 // The answer is read_charter()'s.
 charter_on_disk parse_charter(const env::disk_answer& answer);
 
-env::disk_request write_genesis(const genesis& g);
+env::disk_request write_genesis(const genesis& g, const std::string& file = genesis_file);
 env::disk_request write_reservation(journal_id journal);
 
 } // namespace troupe::node

@@ -1,6 +1,7 @@
 #include "actors/node/root.hpp"
 
 #include "actors/history/history.hpp"
+#include "actors/node/root_fork.hpp"
 
 #include <fmt/format.h>
 
@@ -84,6 +85,8 @@ void on_delivered(root_actor* self, const links::delivered& d) {
 
 caf::result<cluster::told_outcome> delegate_command(root_actor* self, operator_command& asked) {
   auto& state = self->state;
+  if (state.yielding)
+    return caf::make_error(caf::sec::runtime_error, "the log of this node has forked and is stale; use another node");
   if (!state.ledger)
     return caf::make_error(caf::sec::runtime_error, "this node belongs to no cluster; see `troupe init`");
   command::command c;
@@ -113,6 +116,7 @@ void rearm(root_actor* self) {
   auto& state = self->state;
   if (state.founding) state.alarm.set(self, state.founding->next_deadline());
   if (state.charter_read && !state.formed) state.alarm.set(self, state.seek_at);
+  state.alarm.set(self, state.fork_check_at);
   if (state.old) state.alarm.set(self, state.asks_until);
   if (may_join(self)) state.alarm.set(self, state.join_at); // else one that is due would only ring again at once
   if (state.leaving) state.alarm.set(self, std::min(state.leaving_ends, state.leaving_look));
@@ -127,7 +131,9 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
   std::array<std::byte, 32> copy = state.options.identity_seed;
   state.key = transport::identity(state.options.name, transport::seed_bytes(copy)).key();
   self->set_down_handler([self](const caf::down_msg& down) {
-    if (!on_service_end(self, down))
+    if (on_service_end(self, down))
+      on_stale_actor_ended(self);
+    else
       give_up(self, fmt::format("an actor of this node has ended: {}", self->system().render(down.reason)));
   });
   self->set_exit_handler([self](const caf::exit_msg& e) { end(self, e.reason); });
@@ -144,6 +150,7 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
         on_formation_time(self);
         on_membership_time(self);
         on_leaving_time(self);
+        on_fork_time(self);
         rearm(self);
       },
       [=](init_cluster& order) -> caf::result<formed_cluster> {
@@ -176,16 +183,24 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
         if (self->state.ledger) on_standing(self, told), rearm(self);
       },
       [=](const links::other_lineage& o) { on_other_lineage(self, o); },
+      [=](const consensus::start_is_blocked& b) { on_start_blocked(self, b); },
+      [=](const consensus::fork_decided& f) { on_fork_decided(self, f); },
+      [=](const consensus::session_is_foreign& f) {
+        if (auto whom = find_service(self, service::detector)) self->send(whom, f);
+      },
+      [=](const resource::all_stopped& s) { on_stale_resources_stopped(self, s); },
+      [=](const fork_disk_result& d) { on_fork_disk(self, d), rearm(self); },
       [=](const cluster::ledger_halted& h) {
         if (h.outgrown) return give_up(self, h.why); // found lost, it is fenced, and what it cannot care for moves
         say(self, env::log_level::error, fmt::format("the ledger stands before command {}: {}", h.index.value, h.why));
       },
       [=](const consensus::disk_failed& d) { leave_without_disk(self, d), rearm(self); },
       [=](const cluster::leader_is& l) {
-        if (self->state.ledger) on_leadership(self, l), rearm(self);
+        if (self->state.ledger && !self->state.yielding) on_leadership(self, l), rearm(self);
       },
       [=](resource::executor_ready) {
         self->state.executor_ready = true;
+        stop_stale_resources(self);
         on_membership_time(self), rearm(self);
       },
       [=](const resource::rejoin_wanted& r) { rejoin(self, r.why), rearm(self); },

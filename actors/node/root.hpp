@@ -49,6 +49,11 @@ enum class leaving_step : std::uint8_t {
   waving,   // the detector says goodbye
 };
 
+struct stale_log { // this node is giving up a forked log
+  journal_id journal;
+  bool then_exit = false; // the daemon was asked to end meanwhile
+};
+
 struct root_state {
   env::environment* env = nullptr;
   node_options options;
@@ -95,6 +100,11 @@ struct root_state {
   duration join_pause = join_again;
   std::optional<session_id> superseded_by; // of another life under our name, as the detector has heard
   std::string kept_out; // why it has no session, for operators; empty: it has one, or nothing is wrong
+
+  // root_fork.hpp
+  std::optional<stale_log> yielding;
+  std::optional<instant> fork_check_at; // whether the data directory has the copy of a forked log
+  std::optional<std::pair<session_id, std::optional<journal_id>>> fork_reported;
 
   std::optional<leaving_step> leaving;
   std::string leaving_why;             // in the log
@@ -144,6 +154,7 @@ void on_other_life(root_actor* self, session_id by); // somebody runs under our 
 // root_services.cpp: the actors that follow the ledger
 void start_services(root_actor* self);
 void stop_cluster(root_actor* self); // all of them, and those that have the log
+void stop_deciding(root_actor* self); // the director and fencing
 void on_leadership(root_actor* self, const cluster::leader_is& l);
 void start_alerts(root_actor* self); // or stop them, as the configuration has any
 bool on_service_end(root_actor* self, const caf::down_msg& down); // true: it was one of them, and is seen to

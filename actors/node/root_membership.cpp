@@ -89,6 +89,8 @@ void join(root_actor* self) {
               s.session = session_id{told.answer.index.value};
               s.join_pause = join_again;
               s.kept_out.clear();
+              s.fork_check_at = env::now_of(self);
+              rearm(self);
               say(self, env::log_level::info, fmt::format("joined in session {}", s.session->value));
               tell_session(self);
               if (s.configuration) live_by(self, *s.configuration);
@@ -139,6 +141,8 @@ void start_cluster(root_actor* self) {
   r.limits = limits;
   r.segment_size = sizes.journal_segment;
   r.ignores_failed_sync = has("ignore-failed-sync");
+  r.skips_boot_wait = has("skip-boot-wait");
+  r.merges_forks = has("merge-forks");
   r.planted = planted(state.options.plants);
   r.links = state.links;
   r.root = here;

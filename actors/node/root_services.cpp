@@ -166,6 +166,12 @@ void start_services(root_actor* self) {
   if (self->state.env->watchdog != nullptr) start(self, service::watchdog);
 }
 
+void stop_deciding(root_actor* self) {
+  self->state.leads = false;
+  stop(self, service::director);
+  stop(self, service::fencing);
+}
+
 void on_leadership(root_actor* self, const cluster::leader_is& l) {
   auto& state = self->state;
   if (std::exchange(state.leads, l.ours) == l.ours) return;

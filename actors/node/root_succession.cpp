@@ -25,7 +25,8 @@ constexpr duration asks_seldom = std::chrono::minutes{10}; // at most between tw
 
 bool may_step_aside(const root_actor* self) {
   auto& state = self->state;
-  return state.ledger && state.replica && state.genesis_durable && state.configuration && !state.leaving;
+  return state.ledger && state.replica && state.genesis_durable && state.configuration && !state.leaving &&
+         !state.yielding;
 }
 
 void step_aside(root_actor* self, const node_name& because_of) {
@@ -72,6 +73,7 @@ void unless_it_holds(root_actor* self, const node_name& because_of) {
 void on_other_lineage(root_actor* self, const links::other_lineage& at_the_door) {
   auto& state = self->state;
   auto now = env::now_of(self);
+  if (state.options.plants.contains("ignore-recovery")) return;
   if (!may_step_aside(self) || now < state.heir_at) return;
   auto& nodes = state.configuration->nodes;
   if (std::ranges::find(nodes, at_the_door.who, &config::node::name) == nodes.end()) return;

@@ -109,6 +109,7 @@ struct executor_state {
   std::unique_ptr<contact_watch> contact;
   bool contact_answered = false; // just now: what is going on follows from that answer
   bool stopped_as_dead = false;  // since the last session: what the state still shows here is not stopped once more
+  enum class final_stop : std::uint8_t { none, running, reported } stops_all{}; // see stop_all
   std::unique_ptr<turnstile> turns;
   std::map<instance, instance_entry> instances;
   std::uint64_t last_life = 0, last_number = 0;
@@ -131,6 +132,7 @@ void look_for_leftovers(executor_actor* self);
 void end_leftovers(executor_actor* self, const result<agents::living>& found);
 void on_leftover(executor_actor* self, const leftover_ended& l);
 void on_stopped_alone(executor_actor* self, const stopped_alone& s);
+void on_stop_all(executor_actor* self, const stop_all& request);
 void change_mode(executor_actor* self);
 std::string mode_text(const executor_mode& m);
 

@@ -94,8 +94,20 @@ void be_alone(executor_actor* self, std::string why, bool for_ever) {
   if (for_ever) state.view->forget_taken();
 }
 
+void continue_final_stop(executor_actor* self) {
+  auto& state = self->state;
+  if (auto& earlier = std::get<alone>(state.mode); earlier.plan.has_spared() && earlier.plan.finished())
+    be_alone(self, std::string(earlier.why), earlier.for_ever);
+  auto& a = std::get<alone>(state.mode);
+  stop_what_may_go(self, a.plan);
+  if (state.stops_all == executor_state::final_stop::reported || !a.plan.finished() || !everything_rests(self)) return;
+  state.stops_all = executor_state::final_stop::reported;
+  self->send(state.set.root, all_stopped{a.failed});
+}
+
 void go_on_alone(executor_actor* self, alone& a) {
   auto& state = self->state;
+  if (state.stops_all != executor_state::final_stop::none) return continue_final_stop(self);
   if (state.view->here() == standing::dead && !std::exchange(a.for_ever, true)) state.view->forget_taken();
   bool heard = !a.for_ever && state.contact->fresh(env::now_of(self));
   if (heard) a.plan.no_more();
@@ -144,6 +156,13 @@ void look_at_open(executor_actor* self) {
 }
 
 } // namespace
+
+void on_stop_all(executor_actor* self, const stop_all& request) {
+  auto& state = self->state;
+  state.stops_all = executor_state::final_stop::running;
+  if (!state.view->follows()) return self->delayed_send(self, list_again, request); // no state yet
+  if (!std::holds_alternative<alone>(state.mode)) be_alone(self, request.why, false);
+}
 
 void on_stopped_alone(executor_actor* self, const stopped_alone& s) {
   auto* a = std::get_if<alone>(&self->state.mode);

@@ -19,6 +19,13 @@ struct session_is {
 struct rejoin_wanted {
   std::string why;
 };
+// To a ready executor: stop all managed resources, and take no further session. It sends all_stopped to the root.
+struct stop_all {
+  std::string why;
+};
+struct all_stopped {
+  std::size_t failed = 0;
+};
 
 // --- the executor and its instances. `number`: of the last word to this instance, so that an answer to an older one is
 // known as such; `life`: of the instance's actor, so that the last words of an earlier one are ---
@@ -123,6 +130,8 @@ struct boot_units {
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::executor_ready)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::session_is)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::rejoin_wanted)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::stop_all)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::all_stopped)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::picture_is)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::stop_now)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::your_turn)

@@ -47,7 +47,9 @@ bool may_be_half(const console::cluster_status& c, const node_name& target) {
 int vouch(const options& o) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     if (!s.cluster) return fail(o, why_no_cluster(s));
-    if (s.replica.leader.empty() && !may_be_half(*s.cluster, o.what.target))
+    bool waits_at_boot = s.replica.leader.empty() && s.cluster->voters.size() == 1 &&
+                         s.cluster->voters.front().node == s.node && o.what.target != s.node;
+    if (s.replica.leader.empty() && !waits_at_boot && !may_be_half(*s.cluster, o.what.target))
       return fail(o, unled_refusal(s, o.what.target));
     auto& members = s.cluster->members;
     auto found = std::find_if(members.begin(), members.end(), [&](auto& m) { return m.node == o.what.target; });
@@ -57,6 +59,7 @@ int vouch(const options& o) {
       if (!confirmed(*s.cluster, *found, found->boot)) return fail(o, "not confirmed; nothing was done");
       auto word = o.what;
       word.vouched = found->boot;
+      if (waits_at_boot) return give_request(o, word, s.node.text + " no longer waits for " + found->node.text);
       return give_request(o, word, word_for_half_text(s, found->node));
     }
     auto& proofs = s.cluster->proofs;
