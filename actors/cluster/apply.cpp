@@ -4,6 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/kept_news.hpp"
 #include "actors/cluster/lease_coverage.hpp"
+#include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/rules.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "messages/types/assert.hpp"
@@ -104,6 +105,7 @@ std::optional<stamp> next_deadline(const state& s) {
     if (auto ends = rests_until(s, l.node)) due(*ends);
   for (auto& [key, found] : s.all<lease_key>())
     if (auto ends = watchdog_proves_at(s, key.node); ends && *ends > s.now()) due(*ends);
+  if (auto at = next_power_cycle_retry(s)) due(*at);
   if (auto at = locations_change_at(s); at && *at > s.now()) due(*at);
   return first;
 }
