@@ -1,5 +1,6 @@
 #include "tools/sim/drawn_cluster.hpp"
 
+#include "tools/sim/fencing_draws.hpp"
 #include "tools/sim/process_table.hpp"
 #include "tools/sim/sim_network.hpp"
 #include "transport/endpoint.hpp"
@@ -403,6 +404,7 @@ config::cluster draw_cluster(const std::vector<machine_identity>& machines, rand
   if (drawn.has(draw::alerts)) alert_somebody(c, random);
   if (drawn.has(draw::migration) || drawn.has(draw::convoys)) let_migrate(c, drawn.has(draw::convoys));
   if (drawn.has(draw::shutdown_lock)) c.shutdown_lock = some(random, 3s, 30s);
+  adapt_to_fencing_draws(c, drawn);
   c.nodes.insert(c.nodes.end(), witness.begin(), witness.end());
   return c;
 }

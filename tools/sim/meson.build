@@ -1,7 +1,7 @@
 # The simulator. core: time, faults, network, disks, processes, without CAF; sim: daemons and the world, with it.
 sim_core_lib = static_library('sim_core',
   'active_faults.cpp', 'agent_programs.cpp', 'disk_array.cpp', 'disk_image.cpp', 'effects.cpp', 'event_queue.cpp', 'everyday.cpp',
-  'fabric.cpp', 'fabric_streams.cpp', 'fault.cpp', 'kernel.cpp', 'network_card.cpp', 'network_draws.cpp', 'plants.cpp', 'power_grid.cpp',
+  'fabric.cpp', 'fabric_streams.cpp', 'fault.cpp', 'fencing_draws.cpp', 'kernel.cpp', 'network_card.cpp', 'network_draws.cpp', 'plants.cpp', 'power_grid.cpp',
   'process_table.cpp', 'scenario.cpp', 'sim_disk.cpp', 'sim_processes.cpp', 'sim_watchdog.cpp', 'sparse_bytes.cpp', 'trace.cpp', 'truth.cpp',
   'optional_draws.cpp',
   override_options: for_speed, include_directories: root_inc, dependencies: [env_dep, fmt_dep])

@@ -1,6 +1,7 @@
 #include "tools/sim/optional_draws.hpp"
 
 #include "messages/types/assert.hpp"
+#include "tools/sim/fencing_draws.hpp"
 #include "tools/sim/network_draws.hpp"
 
 #include <algorithm>
@@ -18,6 +19,10 @@ struct optional_draw {
 std::vector<optional_draw> optional_draws() {
   return {
       // Fencing
+      {"queued-off"},
+      {"failing-stops", draw_failing_stops},
+      {"fence-outage", draw_fence_outage},
+      {"power-only", draw_power_only},
 
       // Stalled nodes
 

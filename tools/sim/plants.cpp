@@ -50,6 +50,9 @@ static constexpr std::array all{
     plant{"witness-looks", "I6", "a witness that joins has to look for services", 3},
 
     // Fencing
+    plant{"fence-each-other", "I9", "a node fences while it is being fenced", 3, {}, "failing-stops"},
+    plant{"retry-out-of-turn", "I9", "with the link cut, fencing is retried at any time", 2, {}, "fence-outage"},
+    plant{"skip-power-cycle", "I8", "a rebooted node is never fenced to get a power proof", 3, {}, "power-only"},
 
     // Stalled nodes
 
