@@ -1,6 +1,6 @@
 # The simulator. core: time, faults, network, disks, processes, without CAF; sim: daemons and the world, with it.
 sim_core_lib = static_library('sim_core',
-  'active_faults.cpp', 'agent_programs.cpp', 'disk_array.cpp', 'disk_image.cpp', 'effects.cpp', 'event_queue.cpp', 'everyday.cpp',
+  'active_faults.cpp', 'agent_programs.cpp', 'disk_array.cpp', 'disk_image.cpp', 'drill_faults.cpp', 'effects.cpp', 'event_queue.cpp', 'everyday.cpp',
   'fabric.cpp', 'fabric_streams.cpp', 'fault.cpp', 'fencing_draws.cpp', 'kernel.cpp', 'network_card.cpp', 'network_draws.cpp', 'plants.cpp', 'power_grid.cpp',
   'process_table.cpp', 'scenario.cpp', 'sim_disk.cpp', 'sim_processes.cpp', 'sim_watchdog.cpp', 'sparse_bytes.cpp', 'trace.cpp', 'truth.cpp',
   'optional_draws.cpp',
@@ -11,7 +11,7 @@ sim_core_dep = declare_dependency(link_with: [sim_core_lib, sim_scenario_lib], i
   dependencies: [env_dep, fmt_dep, toml_dep])
 
 sim_lib = static_library('sim',
-  'calendars.cpp', 'daemon.cpp', 'drawn_cluster.cpp', 'invariants.cpp', 'judges/absence.cpp', 'judges/alerted.cpp', 'judges/brake.cpp', 'judges/cluster_time.cpp',
+  'calendars.cpp', 'daemon.cpp', 'drawn_cluster.cpp', 'drills.cpp', 'invariants.cpp', 'judges/absence.cpp', 'judges/alerted.cpp', 'judges/brake.cpp', 'judges/cluster_time.cpp',
   'judges/early_acts.cpp', 'judges/expiry.cpp', 'judges/failover.cpp', 'judges/following.cpp', 'judges/grants.cpp', 'judges/guarded.cpp', 'judges/heeded.cpp', 'judges/independence.cpp', 'judges/in_turn.cpp', 'judges/kept_word.cpp', 'judges/last_word.cpp', 'judges/late_starts.cpp', 'judges/lone_nodes.cpp', 'judges/maintenance.cpp', 'judges/memory.cpp', 'judges/moves.cpp', 'judges/promises.cpp', 'judges/log_observer.cpp',
   'judges/needless_fencing.cpp', 'judges/needless_stops.cpp', 'judges/order_and_place.cpp', 'judges/other_ways.cpp', 'judges/ranks.cpp', 'judges/recovery.cpp', 'judges/resets.cpp', 'judges/retries.cpp', 'judges/single_active.cpp',
   'judges/sound_nodes.cpp', 'judges/sound_words.cpp', 'judges/stability.cpp', 'judges/stale_acts.cpp', 'judges/switched_on.cpp', 'judges/told_after.cpp', 'judges/votes.cpp', 'judges/weather.cpp', 'judges/witness.cpp',

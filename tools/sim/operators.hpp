@@ -50,6 +50,7 @@ public:
 
   void begin(); // schedules the first of it
   void order(command::body what) { say(somebody(), std::move(what)); }
+  void order_at(machine_index where, command::body what) { say(where, std::move(what)); }
   void applied(const node::applied_command& what);
 
   [[nodiscard]] bool configured(const std::string& resource) const;

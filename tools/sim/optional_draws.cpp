@@ -1,6 +1,7 @@
 #include "tools/sim/optional_draws.hpp"
 
 #include "messages/types/assert.hpp"
+#include "tools/sim/drill_faults.hpp"
 #include "tools/sim/fencing_draws.hpp"
 #include "tools/sim/network_draws.hpp"
 
@@ -34,6 +35,11 @@ std::vector<optional_draw> optional_draws() {
       // Restored snapshots and recovery
 
       // Resources in an unknown state
+      {"renames", plan_maybe_unfenced_node},
+      {"moved-by-hand", plan_unfenced_node},
+      {"adoption", plan_slow_probes},
+      {"late-node", plan_late_node},
+      {"slow-dependent", plan_no_faults},
 
       // Watchdogs and live migration
 

@@ -1,5 +1,6 @@
 #include "tools/sim/run.hpp"
 
+#include "tools/sim/drills.hpp"
 #include "tools/sim/judges/lost_majority.hpp"
 #include "tools/sim/load.hpp"
 
@@ -61,7 +62,12 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
   auto quiet = options.plan.quiet_for;
   auto end = instant{options.plan.faults_for + quiet};
   auto judges = invariants.make_all();
+  auto script = prepare_drill(options);
   world w{std::move(options)};
+  if (script) {
+    script->start(w);
+    judges.push_back(std::move(script));
+  }
   for (auto& judge : judges) w.watch(*judge);
   story_keeper keeper{w.inside(), judges}; // after the judges, so that it sees what they found
   w.watch(keeper);

@@ -67,6 +67,7 @@ public:
   // Why the run ended early: time stands still, and who is to blame; empty: it did not.
   [[nodiscard]] const std::string& stuck() const { return stuck_; }
   [[nodiscard]] const sim::operators* people() const { return operators_.get(); }
+  sim::operators* people() { return operators_.get(); }
 
   // --- what faults and fence devices do to machines ---
   void power_off(machine_index m, std::string why);
