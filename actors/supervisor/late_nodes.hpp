@@ -3,7 +3,8 @@
 //
 // When a leadership begins, a node is late if nobody has heard it within `tolerate`. If the leader itself has only just
 // started, all nodes are late: a rebooted node answers the leader before its join is in the log. A node stops being
-// late when its session ends, or when it has not rejoined within `tolerate` after it was heard.
+// late when its session ends, or when it has not rejoined within `tolerate` after it was heard. If the cluster
+// stayed up, being heard again is enough, so that a failover after the loss of the leader is not delayed.
 #pragma once
 
 #include "actors/cluster/state.hpp"
@@ -31,6 +32,7 @@ private:
   struct record {
     session_id session;
     std::optional<instant> trusted_at;
+    bool may_have_rebooted = false;
   };
   bool leader_just_started_;
   bool has_contacts_ = false;

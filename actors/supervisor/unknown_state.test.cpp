@@ -196,6 +196,18 @@ TEST_CASE("unknown state: a node is late until it rejoins or has been heard for 
   }
 }
 
+TEST_CASE("unknown state: after the loss of the leader a node is trusted as soon as it answers") {
+  script c;
+  c.assemble();
+  instant now{1h};
+  late_nodes late;
+  late.begin(c.s);
+  late.heard(c.s, {{n3, now - 1min, {}}}, now);
+  CHECK(late.update(c.s, now) == std::set{n3});
+  late.heard(c.s, {{n3, now, {}}}, now);
+  CHECK(late.update(c.s, now)->empty());
+}
+
 TEST_CASE("unknown state: a clone instance does not wait for a dependent that uses another instance") {
   auto db = plain("db");
   db.clone.emplace();
