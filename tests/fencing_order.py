@@ -1,0 +1,92 @@
+"""Nodes never power each other off, and a resource that accepts only a power proof returns after a power cut."""
+import time
+
+import pytest
+
+TWO, THREE = ("n1", "n2"), ("n1", "n2", "n3")
+
+# Its state is in /run, so a reboot ends both the resource and the fault.
+AGENT = """#!/bin/sh
+state=/run/$OCF_RESOURCE_INSTANCE.state
+case $1 in
+meta-data) echo '<resource-agent name="volume"><parameters/><actions>
+  <action name="start"/><action name="stop"/><action name="monitor"/></actions></resource-agent>' ;;
+start) touch "$state" ;;
+stop) [ ! -e /run/broken ] && rm -f "$state" ;;
+monitor) [ -e "$state" ] || exit 7; [ ! -e /run/broken ] ;;
+esac
+"""
+
+
+def volume(name, node, more=""):
+    return (f'[resource.{name}]\nagent = "ocf:order:volume"\nmonitor = {{ interval = "1s" }}\n{more}\n'
+            f'[[location]]\nresource = "{name}"\nnode = "{node}"\nscore = 100\n')
+
+
+def running_on(node):
+    return sorted(path.stem for path in node.machine.path("/run").glob("*.state"))
+
+
+def wait_until_healthy(lab, resources):
+    lab.wait("all nodes are healthy", lambda: all(n.machine.on() and n.troupe("status").status == 0 for n in lab), 120)
+    lab.wait("each resource runs once", lambda: sorted(r for n in lab for r in running_on(n)) == sorted(resources), 120)
+
+
+def slow_power_off(lab, seconds):
+    """Delays each `off`, which then completes even if its caller is dead.
+
+    Returns a list that gets (target, resources on the target, nodes that are on) for each node that loses power.
+    """
+    act, seen = lab.power.act, []
+
+    def slowly(action, plug):
+        if action == "off" and plug not in lab.power.broken:
+            time.sleep(seconds)
+            if lab[plug].machine.on():
+                seen.append((plug, running_on(lab[plug]), len(lab.up())))
+        return act(action, plug)
+    lab.power.act = slowly
+    return seen
+
+
+@pytest.fixture
+def form(make_lab, tmp_path):
+    agent = tmp_path / "order/volume"
+    agent.parent.mkdir()
+    agent.write_text(AGENT)
+    agent.chmod(0o755)
+
+    def make(names, resources):
+        lab = make_lab(names=names, resource_agents=[tmp_path])
+        lab.form(lab.config("".join(volume(*r) for r in resources), tolerate="3s", late_margin="2s"))
+        wait_until_healthy(lab, [r[0] for r in resources])
+        lab.wait("all nodes vote", lambda: "survives" in lab["n1"].troupe("status").out)
+        return lab
+    return make
+
+
+@pytest.mark.parametrize("names", [TWO, pytest.param(THREE, marks=pytest.mark.slow)], ids=len)
+def test_stops_fail_on_all_nodes(form, names):
+    lab = form(names, [(f"data-{name}", name) for name in names])
+    offs = slow_power_off(lab, 2)
+    for node in lab:
+        node.machine.path("/run/broken").touch()
+    lab.wait("each node is fenced", lambda: {target for target, _, _ in offs} == set(names), 120)
+    assert all(nodes_on == len(names) for _, _, nodes_on in offs), offs
+    wait_until_healthy(lab, [f"data-{name}" for name in names])
+
+
+@pytest.mark.parametrize("names", [pytest.param(TWO, marks=pytest.mark.slow), THREE], ids=len)
+def test_power_only_resource_returns_after_a_power_cut(form, names):
+    lab = form(names, [("db", "n1", 'accepts = ["power"]'), ("web", "n1")])
+    lab["n1"].order("maintenance", "on", "db")
+    offs = slow_power_off(lab, 0)
+    for node in lab:
+        node.machine.crash()
+    lab.boot()
+    lab.wait("web runs on n1 again", lambda: running_on(lab["n1"]) == ["web"])
+    assert offs == []
+    lab["n1"].order("maintenance", "off", "db")
+    lab.wait("n1 is fenced", lambda: offs)
+    wait_until_healthy(lab, ["db", "web"])
+    assert offs == [("n1", [], len(names))]
