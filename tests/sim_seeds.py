@@ -135,6 +135,9 @@ ONCE_FAILED = [
     ("99503120", "3+witness", "a notice waited behind all acts of its node, and its instance's monitor behind it"),
     ("99403185", "2", "a daemon that was slow to leave stayed away beyond the end of the run (the simulator's error)"),
     ("99421358", "2", "nothing is promoted on a node whose fencing is under way (the judge's error)"),
+    ("880022", "3+storage", "a search for strays without a leader was taken for a probe (the judge's error)"),
+    ("880035", "3+storage", "the same"),
+    ("880040", "3+storage", "the same"),
     ("99422943", "2", "a lost role waited for the slow stop after a dependent's migrate_to (the judge's error)"),
 ]
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
@@ -156,6 +159,7 @@ PLANTED = {
     "session-for-boot": "11",
     "free-by-deadline": "2",
     "withdraw-frees": "3",
+    "skip-boot-probes": "1",
     "skip-probe": "7",
     "demote-frees": "4",
     "accept-below-promise": "4",
