@@ -77,6 +77,26 @@ struct contact {
   bool operator==(const contact&) const = default;
 };
 
+// --- stalls ---
+enum class stall_cause : std::uint8_t { none, disk, network };
+enum class exclusion : std::uint8_t { none, disk, network, requested }; // see actors/consensus/peer_progress.hpp
+
+inline constexpr std::size_t max_stalled = 7; // nodes listed in one tick
+struct stalled_node {
+  node_name node;
+  stall_cause cause = stall_cause::none;
+  bool operator==(const stalled_node&) const = default;
+};
+
+struct progress_report { // about the sender
+  bool blocked = false;  // it has no leader, or it leads and cannot commit
+  bool disk_slow = false;
+  stall_cause cause = stall_cause::none;
+  bool withdrawn = false;               // it has stalled for too long, and is to be treated as silent
+  exclusion excludes = exclusion::none; // why it drops the recipient's messages
+  bool operator==(const progress_report&) const = default;
+};
+
 // --- election ---
 struct pre_vote { // "I have lost the leader; would you let me lead?" Changes nothing at the one who is asked
   std::uint64_t attempt = 0;
@@ -152,6 +172,7 @@ struct tick {
   slot_number chosen;          // every slot up to here is chosen
   std::vector<contact> silent; // members that owe acks for some ticks; mostly empty
   std::vector<node_name> mute{}; // voters that answer with another journal, so that they have no vote; mostly empty
+  std::vector<stalled_node> stalled{};
   bool operator==(const tick&) const = default;
 };
 
@@ -196,9 +217,16 @@ struct snapshot_chunk {
 using message_body = std::variant<pre_vote, pre_vote_answer, prepare, promise, accept, accepted, refusal, tick, ack,
                                   learn, learned, snapshot_ask, snapshot_chunk>;
 
+// Periodic messages are sent as datagrams if they fit. All others are sent over TCP.
+[[nodiscard]] inline bool is_periodic(const message_body& body) {
+  return std::holds_alternative<tick>(body) || std::holds_alternative<ack>(body) ||
+         std::holds_alternative<pre_vote>(body) || std::holds_alternative<pre_vote_answer>(body);
+}
+
 struct message {
   journal_id sender;
   message_body body;
+  std::optional<progress_report> progress{}; // in periodic messages; older versions send none
   bool operator==(const message&) const = default;
 };
 

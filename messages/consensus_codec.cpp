@@ -46,6 +46,21 @@ static void fill(capnp::List<schema::Contact>::Builder out, const std::vector<co
   }
 }
 
+static void fill(capnp::List<schema::StalledNode>::Builder out, const std::vector<stalled_node>& stalled) {
+  for (unsigned i = 0; i < out.size(); ++i) {
+    out[i].setNode(text_of(stalled[i].node));
+    out[i].setCause(static_cast<std::uint8_t>(stalled[i].cause));
+  }
+}
+
+static void fill(schema::ProgressReport::Builder out, const progress_report& report) {
+  out.setBlocked(report.blocked);
+  out.setDiskSlow(report.disk_slow);
+  out.setCause(static_cast<std::uint8_t>(report.cause));
+  out.setWithdrawn(report.withdrawn);
+  out.setExcludes(static_cast<std::uint8_t>(report.excludes));
+}
+
 using body_builder = schema::Message::Body::Builder;
 
 static void put(body_builder out, const pre_vote& m) {
@@ -117,6 +132,7 @@ static void put(body_builder out, const tick& m) {
   fill(b.initNumber(), m.number);
   b.setChosen(m.chosen.value);
   if (!m.silent.empty()) fill(b.initSilent(list_size(m.silent)), m.silent);
+  if (!m.stalled.empty()) fill(b.initStalled(list_size(m.stalled)), m.stalled);
   if (m.mute.empty()) return;
   auto mute = b.initMute(list_size(m.mute));
   for (unsigned i = 0; i < mute.size(); ++i) mute.set(i, {m.mute[i].text.data(), m.mute[i].text.size()}); // it need not be of ours
@@ -162,6 +178,7 @@ static void put(body_builder out, const snapshot_chunk& m) {
 byte_buffer encode(const message& m) {
   return encode_short_message<schema::Message>([&](schema::Message::Builder b) {
     b.setSender(m.sender.value);
+    if (m.progress) fill(b.initProgress(), *m.progress);
     std::visit([&](const auto& body) { put(b.initBody(), body); }, m.body);
   });
 }
@@ -261,6 +278,27 @@ static std::vector<node_name> mute_from(capnp::List<capnp::Text>::Reader in) {
   return list;
 }
 
+static stall_cause stall_cause_from(std::uint8_t raw) {
+  if (raw > static_cast<std::uint8_t>(stall_cause::network)) throw malformed{"an unknown cause of a stall"};
+  return static_cast<stall_cause>(raw);
+}
+
+static std::vector<stalled_node> stalled_from(capnp::List<schema::StalledNode>::Reader in) {
+  if (in.size() > max_stalled) throw malformed{"too many stalled nodes"};
+  std::vector<stalled_node> list;
+  for (auto s : in)
+    list.push_back({node_name{text_from(s.getNode(), config::max_name, "node")}, stall_cause_from(s.getCause())});
+  return list;
+}
+
+static std::optional<progress_report> progress_from(schema::Message::Reader whole) {
+  if (!whole.hasProgress()) return std::nullopt;
+  auto in = whole.getProgress();
+  if (in.getExcludes() > static_cast<std::uint8_t>(exclusion::requested)) throw malformed{"an unknown exclusion"};
+  return progress_report{in.getBlocked(), in.getDiskSlow(), stall_cause_from(in.getCause()), in.getWithdrawn(),
+                         static_cast<exclusion>(in.getExcludes())};
+}
+
 static promise from(schema::Promise::Reader in) {
   promise p{ballot_from(in.getNumber()), slot_from(in.getFirst()), up_to_from(in.getChosen()), in.getMore(), {}};
   if (in.getAccepted().size() > max_values) throw malformed{"too many accepted values"};
@@ -311,7 +349,7 @@ static message_body body_from(schema::Message::Body::Reader in) {
   case schema::Message::Body::TICK: {
     auto m = in.getTick();
     return tick{ballot_from(m.getNumber()), up_to_from(m.getChosen()), contacts_from(m.getSilent()),
-                mute_from(m.getMute())};
+                mute_from(m.getMute()), stalled_from(m.getStalled())};
   }
   case schema::Message::Body::ACK: {
     auto m = in.getAck();
@@ -331,7 +369,7 @@ static message_body body_from(schema::Message::Body::Reader in) {
 
 result<message> decode(byte_view bytes) {
   return decode_message<schema::Message>(bytes, {.max_bytes = max_encoded_bytes}, [](schema::Message::Reader in) {
-    return message{journal_from(in.getSender()), body_from(in.getBody())};
+    return message{journal_from(in.getSender()), body_from(in.getBody()), progress_from(in)};
   });
 }
 

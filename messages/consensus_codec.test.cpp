@@ -71,6 +71,16 @@ TEST_CASE("every message comes back as it was") {
   }
 }
 
+TEST_CASE("progress reports and stalled nodes are encoded and checked") {
+  tick t{b1, slot_number{4}, {}, {}, {{node_name{"n2"}, stall_cause::disk}}};
+  message m{journal_id{42}, t, progress_report{true, true, stall_cause::network, true, exclusion::requested}};
+  CHECK(decode(encode(m)).value() == m);
+  t.stalled.front().cause = static_cast<stall_cause>(3);
+  CHECK(why(t) == "an unknown cause of a stall");
+  t.stalled.resize(max_stalled + 1);
+  CHECK(why(t) == "too many stalled nodes");
+}
+
 TEST_CASE("what cannot be meant is refused with its reason") {
   CHECK(why(learn{slot_number{1}}) == "accepted");
   CHECK(why(learn{slot_number{1}}, journal_id{}).find("without a journal") != std::string::npos);

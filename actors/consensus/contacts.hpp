@@ -20,6 +20,7 @@ struct member_contact {
   std::optional<instant> heard; // unset: never, by anyone who told us
   slot_number applied;          // newest acknowledged to us
   bool learner = false;         // its journal has no vote
+  stall_cause withdrawn_for = stall_cause::none; // if set, it answers, but its answers do not count as contact
 };
 
 class contacts {

@@ -57,6 +57,9 @@ struct even_split {
   std::vector<node_name> others{};
   instant heard{};     // the last of them
   bool behind = false; // it may be: the others can know of commands as chosen that were only accepted here
+  bool daemons_answer = false; // the others are excluded, not silent (peer_progress.hpp)
+  bool unopposed = false;      // the others will not fence this half
+  bool requested = false;      // an operator has asked to fence the others
   bool operator==(const even_split&) const = default;
 };
 // This half leads, and can do nothing but elect itself (replica::propose).

@@ -6,6 +6,7 @@ consensus_core_lib = static_library('consensus_core',
   'acceptor.cpp', 'calendars.cpp', 'campaign.cpp', 'catch_up.cpp', 'configuration.cpp', 'contacts.cpp', 'electorate.cpp',
   'leader_watch.cpp', 'proposals.cpp', 'records.cpp', 'replica.cpp', 'replica_election.cpp',
   'replica_follower.cpp', 'replica_leader.cpp', 'replica_log.cpp', 'sync_gate.cpp', 'store.cpp', 'tie.cpp',
+  'leader_path.cpp', 'own_progress.cpp', 'peer_progress.cpp', 'replica_stalls.cpp',
   override_options: for_speed, include_directories: root_inc, dependencies: [types_dep, consensus_values_dep, conf_timers_dep, journal_core_dep, trace_dep, fmt_dep])
 consensus_core_dep = declare_dependency(link_with: consensus_core_lib, include_directories: root_inc,
   dependencies: [types_dep, consensus_values_dep, conf_timers_dep, journal_core_dep, trace_dep])
@@ -21,5 +22,5 @@ actor_tests += files('replica_actor.test.cpp')
 
 unit_tests += [['consensus',
   files('calendars.test.cpp', 'elections.test.cpp', 'replica.test.cpp', 'safety.test.cpp', 'schedule.test.cpp',
-    'ticks.test.cpp', 'tie.test.cpp', 'tie_schedule.test.cpp'),
+    'stalls.test.cpp', 'ticks.test.cpp', 'tie.test.cpp', 'tie_schedule.test.cpp'),
   [consensus_testing_dep]]]

@@ -55,6 +55,9 @@ struct off_for_sure { // a voter of the other half, by a reading that was begun 
 struct no_proof { // every way to one has failed once
   std::uint64_t round = 0;
 };
+struct fence_without_leader { // answered with a bool: see replica::request_fencing
+  node_name target;
+};
 // From now on `who` is told whom a leader vouches for: vouched_are at once, and at each change.
 struct watch_vouched {
   caf::actor who;
@@ -83,6 +86,8 @@ struct contact_list {
   std::vector<member_contact> members; // on the leader: all others; see contacts.hpp
   bool seeks_proof = false;            // half of the voters is left, and may go on as soon as the others are proved dead
   std::optional<instant> search_ended{}; // the last time, with a proof or because the others spoke: an election follows
+  bool quorum_blocked = false;           // see replica::quorum_blocked
+  std::vector<stalled_node> stalled{};
 };
 
 // --- tells those who watch ---
@@ -130,6 +135,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::watch_split)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::split_is)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::off_for_sure)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::no_proof)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::fence_without_leader)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::applied_up_to)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::snapshot_taken)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::members_are)

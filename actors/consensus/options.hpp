@@ -2,6 +2,7 @@
 // against each other); here they have the names of what the replica does with them.
 #pragma once
 
+#include "conf/stall_limit.hpp"
 #include "conf/timers.hpp"
 
 #include <algorithm>
@@ -29,6 +30,10 @@ struct options {
   duration back_off{};        // most jitter added to what voters might otherwise do at the same moment
   duration quiet{};           // a member silent for so long is named in ticks
   duration gather{};          // what is chosen within it goes to a crowd of learners as one message
+  duration slow_write{};      // a journal write that takes this long can prevent an election
+  duration stall_notice{};    // a stall this long is reported
+  duration stall_limit{};     // a node stalled this long is treated as unreachable
+  duration report_lifetime{}; // of a peer's progress report
 
   // --- limits ---
   std::size_t crowd = 16;                               // more learners than these are one
@@ -61,6 +66,10 @@ inline void retime(options& o, const conf::timers& t) {
   o.back_off = t.election_spread;
   o.quiet = t.silence_noted;
   o.gather = std::min(t.tick_in_doubt, longest_gathering);
+  o.slow_write = t.election_fallback / 2;
+  o.stall_limit = conf::stall_limit(t);
+  o.stall_notice = std::max(o.stall_limit / 4, t.tolerate);
+  o.report_lifetime = t.no_contact_stop;
 }
 
 [[nodiscard]] inline options options_from(const conf::timers& t) {

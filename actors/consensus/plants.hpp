@@ -26,13 +26,16 @@ enum class plant : std::uint8_t {
   keep_old_proof,           // a proof counts although its node has spoken since
   half_goes_on,             // half of the voters leads without electing itself
   one_proof_for_all,        // the proof for one of the other half counts for all of it
+  ignore_stalls,            // a node that answers counts as healthy
+  stop_during_stall,        // a blocked quorum counts as no quorum
+  trust_one_way_link,       // a node that hears the leader never asks for a relay
 };
 
 struct plant_name {
   plant what;
   std::string_view name;
 };
-inline constexpr std::array<plant_name, 16> all_plants{{
+inline constexpr std::array<plant_name, 19> all_plants{{
     {plant::answer_before_sync, "answer-before-sync"},
     {plant::forget_promise, "forget-promise"},
     {plant::count_minority, "count-minority"},
@@ -49,6 +52,9 @@ inline constexpr std::array<plant_name, 16> all_plants{{
     {plant::keep_old_proof, "keep-old-proof"},
     {plant::half_goes_on, "half-goes-on"},
     {plant::one_proof_for_all, "one-proof-for-all"},
+    {plant::ignore_stalls, "ignore-stalls"},
+    {plant::stop_during_stall, "stop-during-stall"},
+    {plant::trust_one_way_link, "trust-one-way-link"},
 }};
 
 class plants {

@@ -27,6 +27,9 @@ replica::replica(node_name self, journal_id journal, configuration voters, const
   , watch_(self_, voters_, limits_, random_.fork(), now)
   , catch_up_(self_, limits_)
   , tie_(voters_, planted)
+  , own_(limits_, now)
+  , peers_(voters_, limits_)
+  , path_(limits_)
   , attempt_(random_.next() >> 1)
   , highest_(acceptor_.promised())
   , recorded_chosen_(log_.chosen()) {
@@ -35,6 +38,7 @@ replica::replica(node_name self, journal_id journal, configuration voters, const
 }
 
 void replica::start(instant now, effects& out) {
+  own_.journal_opened(now);
   if (new_journal_) gate_.record(identity_record(journal_));
   if (log_.snapshot()) out.emplace_back(install_snapshot{log_.snapshot_slot(), log_.snapshot()});
   for (auto it = log_.from(log_.snapshot_slot().next()); it != log_.end() && it->first <= log_.chosen(); ++it)
@@ -48,14 +52,14 @@ void replica::set_members(std::vector<node_name> members) {
   members.erase(std::unique(members.begin(), members.end()), members.end());
   std::erase(members, self_);
   std::erase_if(learners_, [&](const auto& l) { return !std::ranges::binary_search(members, l.first); });
+  peers_.keep_only(members);
   contacts_.set_members(std::move(members));
   silent_.reset(); // the next tick speaks of others
 }
 
 void replica::receive(const node_name& from, const message& m, instant now, effects& out) {
   if (from == self_) return; // what we tell ourselves never leaves
-  tie_.heard(from, m, now);
-  handle(from, m, now, out);
+  if (admit(from, m, now, out)) handle(from, m, now, out);
   finish(now, out);
 }
 
@@ -89,6 +93,7 @@ void replica::note(ballot number) {
 
 void replica::durable(sync_token token, instant now, effects& out) {
   gate_.durable(token);
+  own_.write_finished(token, now);
   while (auto held = gate_.next_released()) say(held->to, std::move(held->body), out);
   finish(now, out);
 }
@@ -110,6 +115,7 @@ void replica::lose_journal(journal_id stand_in, instant now, effects& out) {
   if (!std::holds_alternative<following>(state_)) stand_down(now, limits_.leader_silence, out);
   journal_ = stand_in;
   gate_.close();
+  own_.journal_closed();
   to_self_.clear(); // what a voter said to itself
   finish(now, out);
 }
@@ -180,8 +186,11 @@ void replica::finish(instant now, effects& out) {
   }
   if (auto* l = std::get_if<leading_state>(&state_)) tell_progress(*l, now, out);
   if (auto q = catch_up_.ask(log_.chosen(), voters_, now)) say(q->to, std::move(q->body), out);
+  watch_progress(now, out);
   if (gate_.has_records()) record_progress(); // it rides along: no sync of its own
   gate_.flush(out);
+  if (gate_.has_pending()) own_.write_issued(gate_.issued(), now);
+  attach_reports(now, out);
   bool much = log_.chosen().since(log_.snapshot_slot()) >= limits_.snapshot_after ||
               log_.beyond_snapshot_bytes() >= limits_.snapshot_after_bytes;
   if (much && !snapshot_wanted_) {
@@ -189,7 +198,7 @@ void replica::finish(instant now, effects& out) {
     out.emplace_back(want_snapshot{});
   }
   emit_leader(out);
-  tell_split(out);
+  tell_split(now, out);
   bool leads = std::holds_alternative<leading_state>(state_);
   if (!leads && (watch_.leader().empty() || now >= watch_.heard_at() + limits_.suspect_silence)) {
     silent_.reset();
@@ -234,13 +243,14 @@ bool replica::may_be_behind() const {
   });
 }
 
-void replica::tell_split(effects& out) {
+void replica::tell_split(instant now, effects& out) {
   even_split now_is;
   bool open = std::holds_alternative<following>(state_) || std::holds_alternative<asking>(state_);
   if (auto half = tie_.found(); half && open) now_is = {half->round, std::move(half->others), half->heard};
   if (now_is.round == split_.round && now_is.others == split_.others) return;
   split_ = std::move(now_is);
   split_.behind = split_.round != 0 && may_be_behind();
+  describe_stalls(split_, now);
   out.emplace_back(split_);
 }
 
@@ -265,7 +275,10 @@ bool replica::leader_lost(instant now) const {
 
 std::vector<member_contact> replica::leader_contact() const {
   auto all = contacts_.all();
-  for (auto& m : all) m.learner = learners_.contains(m.node);
+  for (auto& m : all) {
+    m.learner = learners_.contains(m.node);
+    m.withdrawn_for = peers_.withdrawn_for(m.node);
+  }
   return all;
 }
 

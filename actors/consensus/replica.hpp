@@ -26,7 +26,10 @@
 #include "actors/consensus/campaign.hpp"
 #include "actors/consensus/catch_up.hpp"
 #include "actors/consensus/contacts.hpp"
+#include "actors/consensus/leader_path.hpp"
 #include "actors/consensus/leader_watch.hpp"
+#include "actors/consensus/own_progress.hpp"
+#include "actors/consensus/peer_progress.hpp"
 #include "actors/consensus/proposals.hpp"
 #include "actors/consensus/records.hpp"
 #include "actors/consensus/tie.hpp"
@@ -107,6 +110,10 @@ public:
   // The stream to `peer` is over, and what it held is lost both ways.
   void stream_lost(const node_name& peer, instant now, effects& out);
 
+  // An operator wants the other of two voters fenced. False: the request has to go through the log.
+  bool request_fencing(const node_name& target, instant now, effects& out);
+  void fencing_failed(std::uint64_t round); // every device has failed: the request ends
+
   void others_lead(bool first) { watch_.others_lead(first); }                     // see leader_watch
 
   // For fork_guard. A sole voter that is held does not campaign.
@@ -128,6 +135,9 @@ public:
   // On the leader: when each member was last heard, counting what earlier leaders and other voters heard of it.
   [[nodiscard]] std::vector<member_contact> leader_contact() const;
   [[nodiscard]] replica_status status() const;
+  // A quorum is reachable but cannot commit. No node can be declared lost meanwhile, so resources keep running.
+  [[nodiscard]] bool quorum_blocked(instant now) const;
+  [[nodiscard]] std::vector<stalled_node> stalled(instant now) const; // may include this node
 
 private:
   struct following {};
@@ -184,7 +194,7 @@ private:
   void emit_leader(effects& out);
   void vouch(std::vector<node_name> members, effects& out);
   void tell_candidates(effects& out) const;
-  void tell_split(effects& out);
+  void tell_split(instant now, effects& out);
   [[nodiscard]] bool may_be_behind() const;
   [[nodiscard]] std::vector<node_name> heard_of(const std::vector<contact>& silent) const; // all other members
   [[nodiscard]] const voter* me() const { return voters_.find(self_, journal_); }
@@ -235,6 +245,22 @@ private:
   void on(const node_name& from, journal_id sender, const snapshot_chunk& m, instant now, effects& out);
   void after_learning(instant now, effects& out);
 
+  // replica_stalls.cpp
+  bool admit(const node_name& from, const message& m, instant now, effects& out);
+  void restart_split(instant now, effects& out);
+  void watch_progress(instant now, effects& out);
+  void probe_while_blocked(instant now, effects& out);
+  void attach_reports(instant now, effects& out) const;
+  void describe_stalls(even_split& split, instant now) const;
+  bool keeps_relay(const node_name& leader, const tick& m, instant now, effects& out);
+  [[nodiscard]] bool needs_relay(instant now) const;
+  [[nodiscard]] bool is_blocked(instant now) const;
+  [[nodiscard]] bool may_exclude() const;
+  [[nodiscard]] bool journal_is_stuck(instant now) const;
+  [[nodiscard]] bool disk_prevents_election(instant now) const;
+  [[nodiscard]] bool has_withdrawn(const node_name& n) const { return peers_.withdrawn_for(n) != stall_cause::none; }
+  [[nodiscard]] ack make_ack(ballot number, instant now) const;
+
   node_name self_;
   journal_id journal_;
   options limits_;
@@ -251,6 +277,12 @@ private:
   contacts contacts_;
   catch_up catch_up_;
   tie tie_;
+  own_progress own_;
+  peer_progress peers_;
+  leader_path path_;
+  std::optional<instant> withdrawn_at_; // see progress_report::withdrawn
+  instant next_probe_{};
+  std::vector<stalled_node> stalled_by_tick_;
   std::variant<following, asking, campaigning, leading_state> state_;
 
   std::uint64_t attempt_;       // of pre-vote, from a random start: answers to an earlier life match nothing

@@ -1,5 +1,6 @@
 #include "actors/consensus/replica_actor.hpp"
 
+#include "actors/consensus/stall_text.hpp"
 #include "messages/consensus_codec.hpp"
 #include "messages/types/assert.hpp"
 
@@ -63,9 +64,7 @@ bool failed(replica_actor* self, const env::disk_result& result) {
 // Short, frequent, made good by the next one: better lost than late.
 transport::route route_of(const message_body& body, std::size_t size) {
   bool small = size <= transport::max_datagram_payload;
-  bool repeated = std::holds_alternative<tick>(body) || std::holds_alternative<ack>(body) ||
-                  std::holds_alternative<pre_vote>(body) || std::holds_alternative<pre_vote_answer>(body);
-  return small && repeated ? transport::route::datagram : transport::route::stream;
+  return small && is_periodic(body) ? transport::route::datagram : transport::route::stream;
 }
 
 void use_disk(replica_actor* self, env::disk_request request) {
@@ -103,7 +102,7 @@ void carry_out_one(replica_actor* self, persist& p) {
 }
 // Quick: a batch is compared by its address.
 bool says_the_same(const message& a, const message& b) {
-  if (a.sender != b.sender) return false;
+  if (a.sender != b.sender || a.progress != b.progress) return false;
   auto *tick_a = std::get_if<tick>(&a.body), *tick_b = std::get_if<tick>(&b.body);
   if (tick_a && tick_b) return *tick_a == *tick_b;
   auto *accept_a = std::get_if<accept>(&a.body), *accept_b = std::get_if<accept>(&b.body);
@@ -196,6 +195,15 @@ void tell_if_written_down(replica_actor* self) {
   state.last_write.reset();
 }
 
+void log_new_stalls(replica_actor* self) {
+  auto& state = self->state;
+  auto before = std::exchange(state.stalled, state.core->stalled(env::now_of(self)));
+  for (const auto& s : state.stalled)
+    if (std::ranges::count(before, s) == 0)
+      state.env->log.write(env::log_level::warning, "replica",
+                           fmt::format("{} is stalled: {}", s.node.text, stall_text(s.cause)));
+}
+
 // Everything that one input led to, and the alarm for the next.
 void carry_out(replica_actor* self) {
   auto& state = self->state;
@@ -238,6 +246,7 @@ void receive(replica_actor* self, const links::delivered& d) {
   if (auto* a = std::get_if<ack>(&read->body); a && a->calendar)
     state.calendars.heard(d.from, *a->calendar, env::now_of(self));
   state.core->receive(d.from, *read, env::now_of(self), state.effects);
+  if (std::holds_alternative<tick>(read->body)) log_new_stalls(self);
   carry_out(self);
 }
 
@@ -262,6 +271,7 @@ caf::behavior running(replica_actor* self) {
         if (!s.alarm.rang(w)) return;
         if (s.settle_at && now() >= *s.settle_at) settle(self);
         s.core->time_reached(now(), s.effects);
+        log_new_stalls(self);
         carry_out(self);
       },
       [=](const disk_said& said) { on_disk(self, said); },
@@ -288,6 +298,12 @@ caf::behavior running(replica_actor* self) {
       [=](no_proof n) {
         self->state.no_proof_in = n.round;
         self->state.search_ended.reset();
+        self->state.core->fencing_failed(n.round);
+      },
+      [=](const fence_without_leader& f) {
+        bool taken = self->state.core->request_fencing(f.target, now(), self->state.effects);
+        carry_out(self);
+        return taken;
       },
       [=](const applied_up_to& a) {
         self->state.core->applied(a.slot);
@@ -337,7 +353,7 @@ caf::behavior running(replica_actor* self) {
       [=](ask_contacts) {
         auto& s = self->state;
         return contact_list{s.core->status().chosen, s.core->leader_heard(now()), s.core->leader_contact(),
-                            seeks_proof(s), s.search_ended};
+                            seeks_proof(s), s.search_ended, s.core->quorum_blocked(now()), s.core->stalled(now())};
       },
       [=](ask_calendars) {
         auto& s = self->state;

@@ -54,6 +54,7 @@ struct replica_actor_state {
   even_split split;
   std::uint64_t no_proof_in = 0; // the round in which every way has failed
   std::optional<instant> search_ended; // see contact_list
+  std::vector<stalled_node> stalled;   // as logged
   caf::actor candidates_watcher;
   std::vector<voter> candidates_known;
   std::unique_ptr<store> writing;

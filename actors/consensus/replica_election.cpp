@@ -15,7 +15,9 @@ void replica::ask_for_votes(instant now, effects& out) {
   record_progress(); // nobody could tell a daemon that starts anew: it would go by less than this one has shown
   const auto* mine = me();
   if (mine != nullptr) tie_.mind_fellows(mine->journal, now - 3 * limits_.leader_silence / 2); // two questions and more
-  auto round = mine == nullptr ? 0 : tie_.ask(attempt_, mine->journal);
+  bool gives_way = peers_.must_give_way(now);
+  if (gives_way) tie_.begin_anew();
+  auto round = mine == nullptr || gives_way ? 0 : tie_.ask(attempt_, mine->journal);
   for (const auto& v : voters_.voters())
     if (v.node != self_) say(v.node, pre_vote{attempt_, log_.chosen(), round, !unfit_ && !gate_.closed()}, out);
   if (mine == nullptr || (sole_voter_held_ && voters_.voters().size() == 1)) return;
@@ -39,7 +41,7 @@ void replica::on(const node_name& from, journal_id sender, const pre_vote& m, in
   pre_vote_answer answer{m.attempt, false, acceptor_.promised(), log_.chosen(), {}, {}, 0};
   answer.granted = lost && me() != nullptr && voters_.find(from, sender) != nullptr;
   if (answer.granted) answer.contacts = contacts_.ages(now);
-  if (answer.granted && m.round != 0 && tie_.stands()) {
+  if (answer.granted && m.round != 0 && tie_.stands() && !disk_prevents_election(now)) {
     tie_.noted(from, m.round);
     answer.round = m.round;
   }
@@ -48,7 +50,8 @@ void replica::on(const node_name& from, journal_id sender, const pre_vote& m, in
     if (answer.granted) return fmt::format("hears no leader either: {} may campaign", from.text);
     return fmt::format("{} is not to campaign{}", from.text, lost ? "" : ": " + answer.leader.text + " leads");
   });
-  if (!leads && !lost && watch_.hears_directly(now) && from != watch_.leader() && wards_.size() < max_contacts)
+  bool can_relay = watch_.hears_directly(now) && !needs_relay(now) && !withdrawn_at_;
+  if (!leads && !lost && can_relay && from != watch_.leader() && wards_.size() < max_contacts)
     wards_[from].until = now + 2 * limits_.leader_silence;
   say(from, std::move(answer), out);
 }
@@ -60,11 +63,11 @@ void replica::on(const node_name& from, journal_id sender, const pre_vote_answer
   const auto* v = voters_.find(from, sender);
   if (a == nullptr || m.attempt < a->first || m.attempt > attempt_ || !m.granted || v == nullptr) return;
   if (!watch_.lost(now)) return;
-  contacts_.heard(from, now);
+  if (!has_withdrawn(from)) contacts_.heard(from, now);
   contacts_.merge(m.contacts, now);
   a->grants.add(v->journal);
   tie_.answered(m.round, v->journal);
-  if (voters_.quorum(a->grants)) begin_campaign(now, out);
+  if (voters_.quorum(a->grants) && !journal_is_stuck(now)) begin_campaign(now, out);
 }
 
 // Other voters, from the next slot on. Whoever led tells all how far the log is, with the election in it, before he

@@ -49,7 +49,8 @@ void replica::on(const node_name& from, journal_id sender, const accept& m, inst
 // False: this is not a leader to follow, or the word of a relay that we do not need.
 bool replica::follow(const node_name& leader, ballot number, const node_name& via, instant now, effects& out) {
   if (number < watch_.number()) return false;
-  if (!watch_.heeds(leader, via, now)) return false;
+  bool wants_relay = watch_.via() == leader && needs_relay(now);
+  if (!wants_relay && !watch_.heeds(leader, via, now)) return false;
   note(number);
   if (!std::holds_alternative<following>(state_)) stand_down(now, limits_.leader_silence, out);
   if (watch_.leader() != leader)
@@ -68,19 +69,23 @@ void replica::on(const node_name& from, journal_id sender, const tick& m, instan
   if (leader == self_) return;
   if (me() != nullptr && m.number < acceptor_.promised()) {
     say(from, refusal{acceptor_.promised()}, out);
-    return;
+    // Refusals travel over TCP. If that is blocked, follow like a learner; the acceptor keeps its promise.
+    bool proposes = std::holds_alternative<campaigning>(state_) || std::holds_alternative<leading_state>(state_);
+    if (!path_.refusal_lost(m.number, now) || proposes) return;
   }
+  if (from == leader && keeps_relay(leader, m, now, out)) return say(from, make_ack(m.number, now), out);
   if (!follow(leader, m.number, from, now, out)) return;
   contacts_.heard(from, now);
   contacts_.ticked(m.silent, now);
   pass_on_word(m, out);
   std::erase_if(wards_, [&](const auto& w) { return now >= w.second.until; });
   mute_ = m.mute;
+  stalled_by_tick_ = m.stalled;
   take_chosen(m.number, m.chosen, out);
   catch_up_.told(from, m.chosen);
   // The leader's election lies in what we have, and we have not seen it.
   unfit_ = unfit_ || (m.number.era > voters_.era() && log_.chosen() >= m.chosen);
-  ack reply{m.number, applied_, {}, unfit_ || gate_.closed()};
+  auto reply = make_ack(m.number, now);
   if (from == leader && !wards_.empty()) {
     relay(m, now, out);
     for (const auto& [node, w] : wards_)

@@ -63,7 +63,7 @@ proposal_result replica::propose(shared_batch value, instant now, effects& out) 
 
 instant replica::leader_heard(instant now) const {
   auto* l = std::get_if<leading_state>(&state_);
-  if (l == nullptr) return watch_.heard_at();
+  if (l == nullptr) return std::min(watch_.heard_at(), withdrawn_at_.value_or(instant::max()));
   std::vector<std::pair<instant, journal_id>> newest_first;
   for (const auto& v : voters_.voters()) {
     auto answered_at = l->acked.find(v.journal); // a voter of the era that begins just now has none
@@ -128,6 +128,7 @@ tick replica::make_tick(const leading_state& l, instant now) const {
   tick t{l.number, log_.chosen(), contacts_.ages(now, limits_.quiet)};
   for (const auto& v : voters_.voters())
     if (learners_.contains(v.node)) t.mute.push_back(v.node);
+  t.stalled = stalled(now);
   return t;
 }
 
@@ -173,7 +174,7 @@ void replica::on(const node_name& from, journal_id sender, const accepted& m, in
   auto* l = std::get_if<leading_state>(&state_);
   const auto* v = voters_.find(from, sender);
   if (l == nullptr || v == nullptr || m.number != l->number) return;
-  contacts_.heard(from, now);
+  if (!has_withdrawn(from)) contacts_.heard(from, now);
   l->acked[v->journal] = now;
   if (l->open.vote(m.slot, v->journal, voters_, l->half)) advance(*l, now, out);
 }
@@ -239,12 +240,12 @@ void replica::tell_progress(leading_state& l, instant now, effects& out) {
 
 void replica::on(const node_name& from, journal_id sender, const ack& m, instant now, effects& out) {
   if (auto w = wards_.find(from); w != wards_.end() && m.number == watch_.number()) {
-    w->second.heard = now;
+    if (!has_withdrawn(from)) w->second.heard = now;
     w->second.until = now + 2 * limits_.leader_silence;
   }
   auto* l = std::get_if<leading_state>(&state_);
   if (l == nullptr || m.number != l->number) return;
-  contacts_.heard(from, now);
+  if (!has_withdrawn(from)) contacts_.heard(from, now);
   for (const auto& w : m.wards) contacts_.heard(w.node, now - w.age);
   if (const auto* v = voters_.find(from, sender)) {
     l->acked[v->journal] = now;

@@ -28,6 +28,7 @@ public:
 
   void flush(effects& out); // this step's records, if there are any
   [[nodiscard]] sync_token issued() const { return issued_; } // of the last flush
+  [[nodiscard]] bool has_pending() const { return !closed_ && durable_ < issued_; }
 
   // What is recorded from now on is written only when all before it is durable. Of one write that is torn a promise may
   // be left alone (see journal/recovery.hpp): one of an era that the log does not know would bind its node for good.

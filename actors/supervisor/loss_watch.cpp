@@ -1,6 +1,7 @@
 #include "actors/supervisor/loss_watch.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/consensus/stall_text.hpp"
 #include "actors/supervisor/loss_evidence.hpp"
 
 #include <fmt/format.h>
@@ -24,6 +25,12 @@ bool is_settled(const cluster::member& m) {
 std::optional<instant> heard_of(const look& l, const node_name& node) {
   auto found = std::ranges::find(l.members, node, &consensus::member_contact::node);
   return found == l.members.end() ? std::nullopt : found->heard;
+}
+
+std::string evidence_of(const look& l, const node_name& node, const loss_evidence& silence) {
+  auto found = std::ranges::find(l.members, node, &consensus::member_contact::node);
+  if (found == l.members.end() || found->withdrawn_for == consensus::stall_cause::none) return to_text(silence);
+  return fmt::format("stalled: {}", consensus::stall_text(found->withdrawn_for));
 }
 
 } // namespace
@@ -160,7 +167,7 @@ std::optional<verdict> loss_watch::judge_one(const cluster::state& s, const node
     return std::nullopt;
   } else if (missing <= duration{}) {
     auto code = suspended ? reason::mass_loss : why.host_answers ? reason::daemon_away : reason::node_silent;
-    out = verdict{code, command::node_lost{node, r.session, to_text(why)}};
+    out = verdict{code, command::node_lost{node, r.session, evidence_of(l, node, why)}};
   } else {
     nearest_ = nearest_ ? std::min(*nearest_, missing) : missing;
   }

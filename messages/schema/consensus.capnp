@@ -81,11 +81,25 @@ struct Refusal @0xad02f7c4913b68e5 {
   chosen @1 :UInt64;
 }
 
+struct StalledNode @0xc47e19b3d05a86f2 {
+  node @0 :Text;
+  cause @1 :UInt8;
+}
+
+struct ProgressReport @0xa83d5f0c72e941b6 {
+  blocked @0 :Bool;
+  diskSlow @1 :Bool;
+  cause @2 :UInt8;
+  withdrawn @3 :Bool;
+  excludes @4 :UInt8;
+}
+
 struct Tick @0x87d3b0a65e2c1f49 {
   number @0 :Ballot;
   chosen @1 :UInt64;
   silent @2 :List(Contact);
   mute @3 :List(Text);
+  stalled @4 :List(StalledNode);
 }
 
 struct Ack @0xde94160b7ca8f253 {
@@ -158,4 +172,5 @@ struct Message @0xf27b6a90d38e14c5 {
     forkNotice @14 :ForkNotice; # only to a peer that has sent a summary
   }
   summary @15 :LogSummary;
+  progress @16 :ProgressReport;
 }

@@ -106,6 +106,8 @@ void cluster::carry_out(owner& n, effects& out) {
 void cluster::hand_over(const in_flight& f) {
   auto& n = at(f.to.text);
   if (!n.core || is_cut(f.from, f.to)) return;
+  bool no_tcp = tcp_blocked.contains({f.from.text, f.to.text}) || tcp_blocked.contains({f.to.text, f.from.text});
+  if (no_tcp && !is_periodic(f.what.body)) return;
   effects out;
   n.core->receive(f.from, f.what, now, out);
   carry_out(n, out);
@@ -181,7 +183,7 @@ static void compact(std::vector<journal_record>& disk, slot_number snapshot) {
 }
 
 bool cluster::sync(owner& n) {
-  if (n.unsynced.empty()) return false;
+  if (n.unsynced.empty() || n.disk_hangs) return false;
   auto p = std::move(n.unsynced.front());
   n.unsynced.pop_front();
   for (auto& r : p.records) {

@@ -50,6 +50,7 @@ struct owner { // of one replica: what an actor would do, as plainly as possible
   std::uint64_t hash = 0;
   bool leads = false;
   bool wants_snapshot = false;
+  bool disk_hangs = false;
   std::size_t ticks = 0;          // sent
   std::size_t led_alone = 0;      // as one half of the voters
   std::vector<node_name> vouched; // on a leader's word
@@ -74,6 +75,7 @@ public:
   std::size_t state_bytes = 16; // of a snapshot; at least 16
   std::uint64_t leaders = 0;    // how often one began to lead
   bool sync_at_once = true;     // settle() syncs all disks; else only sync() does
+  std::set<std::pair<std::string, std::string>> tcp_blocked; // in both directions
 
   owner& at(std::string_view name);
   replica& core(std::string_view name) { return *at(name).core; }
@@ -120,6 +122,7 @@ public:
   void lose_journal(std::string_view name); // it takes no more, while the node lives
 
   // --- owners ---
+  void carry_out(owner& n, effects& out);
   proposal_result propose(std::string_view name, std::string_view command);
   proposal_result elect(std::string_view name, std::vector<voter> whom);                  // as proposed by `name`
   [[nodiscard]] std::vector<voter> voters(std::initializer_list<std::string_view> names); // with their present journals
@@ -143,7 +146,6 @@ private:
     }
     return false;
   }
-  void carry_out(owner& n, effects& out);
 
   options limits_;
   plants planted_;

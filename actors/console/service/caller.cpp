@@ -8,6 +8,7 @@
 #include "actors/console/inquiry/departures.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
+#include "actors/console/inquiry/stall_findings.hpp"
 #include "actors/console/inquiry/versions.hpp"
 #include "actors/console/service/gathering.hpp"
 #include "actors/console/service/live.hpp"
@@ -254,10 +255,24 @@ bool lets_half_go_on(const cluster::state& s, const fence& asked) {
   return asked.vouched && m != nullptr && m->boot == *asked.vouched && charter.level >= level_of_halves;
 }
 
+// One of two voters can fence the other without the log. In every other case the request waits for a leader.
+void fence_without_leader(caller_actor* self, const caf::actor& replica, const node_name& target, log_index at,
+                          const fence_order& request) {
+  self->request(replica, part_patience, consensus::fence_without_leader{target})
+      .then(
+          [self, target, at, request](bool taken) {
+            if (!taken) return submit(self, request.what, request.causes);
+            self->state.env->log.write(env::log_level::warning, "console",
+                                       fmt::format("no quorum: {} requested fencing of {}", self->state.user, target.text));
+            reply(self, ordered{{at, refusal::none}});
+          },
+          fail(self));
+}
+
 // What is refused here is judged by what this node knows, which may be old.
 void carry_out(caller_actor* self, const fence& asked) {
   with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts& parts) {
-    gather_knowledge(self, self->state.set.self, parts, [self, asked, s, whom = parts.fencing](const own_knowledge& known) {
+    gather_knowledge(self, self->state.set.self, parts, [self, asked, s, whom = parts.fencing, replica = parts.replica](const own_knowledge& known) {
       bool unled = known.unled;
       if (asked.vouched && std::ranges::count(awaited(*s, known), asked.target) > 0) // nobody need wait for it, then
         return submit_then(self, command::node_lost{asked.target, *cluster::acting_session(*s, asked.target), unheard_since_return},
@@ -281,6 +296,7 @@ void carry_out(caller_actor* self, const fence& asked) {
                                                   order.error().text),
                                       max_shown)});
       if (!order) return reply(self, failed{cut(order.error().text, max_shown)});
+      if (unled && !asked.vouched) return fence_without_leader(self, replica, asked.target, s->index(), *order);
       submit(self, std::move(order->what), std::move(order->causes));
     });
   });
@@ -298,8 +314,7 @@ void mark_leaving(caller_actor* self, const caf::actor& book, std::optional<sess
       .then([then](const attributes::attribute_noted&) { then(); }, fail(self));
 }
 
-void carry_out(caller_actor* self, const leave& asked) {
-  if (!asked.unless_needed) return go(self);
+void leave_in_turn(caller_actor* self) {
   with_state(self, [self](const cluster::state_ptr&, const node::node_parts& before) {
     if (!before.session || !before.attributes) return go(self);
     mark_leaving(self, before.attributes, before.session, [self] {
@@ -309,6 +324,20 @@ void carry_out(caller_actor* self, const leave& asked) {
         mark_leaving(self, parts.attributes, {}, [self, cost] { reply(self, failed{"refused: " + cost}); });
       });
     });
+  });
+}
+
+void carry_out(caller_actor* self, const leave& asked) {
+  if (!asked.unless_needed) return go(self);
+  with_state(self, [self](const cluster::state_ptr& s, const node::node_parts& parts) {
+    if (!parts.session) return go(self);
+    self->request(parts.replica, part_patience, consensus::ask_contacts{})
+        .then(
+            [self, s](const consensus::contact_list& c) {
+              auto why = leave_refusal(*s, self->state.set.self, c.stalled);
+              why.empty() ? leave_in_turn(self) : reply(self, failed{"refused: " + why});
+            },
+            fail(self));
   });
 }
 

@@ -1,0 +1,151 @@
+// How a replica handles partial failures: its own stall, stalled peers, and a one-way path to the leader.
+// docs/SAFETY.md, "A stalled node", gives the reason for each rule.
+#include "actors/consensus/replica.hpp"
+
+#include <algorithm>
+
+namespace troupe::consensus {
+
+bool replica::is_blocked(instant now) const {
+  const auto* l = std::get_if<leading_state>(&state_);
+  return l == nullptr ? watch_.lost(now) : !l->open.empty() && now >= l->progress_at + limits_.stall;
+}
+
+bool replica::may_exclude() const {
+  return me() != nullptr && tie_.stands() && voters_.voters().size() % 2 == 0 && !planted_.has(plant::ignore_stalls);
+}
+
+// Pending writes and held messages must not pile up behind a disk that never answers.
+bool replica::journal_is_stuck(instant now) const {
+  return own_.disk_blocked_for(now) >= limits_.stall_limit && !planted_.has(plant::ignore_stalls) &&
+         peers_.all_voters_report();
+}
+
+bool replica::disk_prevents_election(instant now) const {
+  return own_.write_latency(now) >= limits_.leader_silence;
+}
+
+// Returns false if the message is to be dropped.
+bool replica::admit(const node_name& from, const message& m, instant now, effects& out) {
+  const auto before = peers_.exclusion_of(from);
+  peers_.received(from, m, {is_blocked(now), own_.disk_slow(now), may_exclude()}, now);
+  const auto after = peers_.exclusion_of(from);
+  if (after == exclusion::none || after != before) tie_.heard(from, m, now);
+  if (after != exclusion::none) {
+    if (after != before) restart_split(now, out);
+    return false;
+  }
+  if (is_periodic(m.body)) return true;
+  if (from == watch_.leader()) path_.stream_data_received();
+  if (std::holds_alternative<snapshot_chunk>(m.body)) own_.snapshot_data_received();
+  const bool needs_write = std::holds_alternative<prepare>(m.body) || std::holds_alternative<accept>(m.body) ||
+                           std::holds_alternative<learned>(m.body) || std::holds_alternative<snapshot_chunk>(m.body);
+  return !needs_write || !journal_is_stuck(now);
+}
+
+// The pre-vote also informs the excluded voter at once.
+void replica::restart_split(instant now, effects& out) {
+  stand_down(now, duration{}, out);
+  tie_.begin_anew();
+  ask_for_votes(now, out);
+}
+
+void replica::watch_progress(instant now, effects& out) {
+  if (own_.observe(log_.chosen(), newest_known(), now)) peers_.log_advanced();
+  // An older leader would ignore the withdrawal: this node would stop its resources, and no node would take over.
+  if (!own_.over_limit() || !peers_.all_voters_report() || planted_.has(plant::ignore_stalls)) {
+    withdrawn_at_.reset();
+  } else if (!withdrawn_at_) {
+    withdrawn_at_ = now;
+    if (!std::holds_alternative<following>(state_)) stand_down(now, limits_.leader_silence, out);
+  }
+  probe_while_blocked(now, out);
+}
+
+// A blocked log causes few writes and little TCP traffic. Probes show which of the two fails, and when it works again.
+void replica::probe_while_blocked(instant now, effects& out) {
+  if (own_.log_idle_for(now) < limits_.resend_most || now < next_probe_ || me() == nullptr) return;
+  next_probe_ = now + limits_.stall;
+  bool any = false;
+  for (const auto& v : voters_.voters()) {
+    if (!peers_.is_blocked(v.node, now)) continue;
+    say(v.node, learn{log_.chosen().next()}, out);
+    any = true;
+  }
+  if (any && own_.latency_outdated(now) && log_.chosen() > slot_number{}) {
+    recorded_chosen_ = log_.chosen();
+    gate_.record(chosen_record(recorded_chosen_));
+  }
+}
+
+void replica::attach_reports(instant now, effects& out) const {
+  for (auto& e : out) {
+    auto* s = std::get_if<send>(&e);
+    if (s == nullptr || s->what.progress || !is_periodic(s->what.body)) continue;
+    s->what.progress = progress_report{is_blocked(now), own_.disk_slow(now), own_.cause(now), withdrawn_at_.has_value(),
+                                       peers_.exclusion_of(s->to)};
+  }
+}
+
+void replica::describe_stalls(even_split& split, instant now) const {
+  if (split.others.empty()) return;
+  const auto all_others = [&](auto is) { return std::ranges::all_of(split.others, is); };
+  split.behind = split.behind || disk_prevents_election(now);
+  split.daemons_answer = all_others(
+      [&](const node_name& n) { return peers_.exclusion_of(n) != exclusion::none && peers_.is_reachable(n, now); });
+  split.unopposed = all_others([&](const node_name& n) { return peers_.gives_way(n, now); });
+  split.requested = all_others([&](const node_name& n) { return peers_.exclusion_of(n) == exclusion::requested; });
+}
+
+bool replica::request_fencing(const node_name& target, instant now, effects& out) {
+  const auto& all = voters_.voters();
+  const bool is_peer = all.size() == 2 && target != self_ && std::ranges::count(all, target, &voter::node) == 1;
+  if (!is_peer || !may_exclude() || !leader_lost(now) || own_.log_idle_for(now) < limits_.stall) return false;
+  if (disk_prevents_election(now) || peers_.must_give_way(now)) return false;
+  if (peers_.exclusion_of(target) == exclusion::requested) return true;
+  peers_.request_fencing(target, now);
+  restart_split(now, out);
+  finish(now, out);
+  return true;
+}
+
+void replica::fencing_failed(std::uint64_t round) {
+  if (round == split_.round) peers_.cancel_fence_requests();
+}
+
+bool replica::quorum_blocked(instant now) const {
+  if (withdrawn_at_ || planted_.has(plant::stop_during_stall)) return false;
+  return peers_.quorum_blocked(is_blocked(now) ? me() : nullptr, now);
+}
+
+std::vector<stalled_node> replica::stalled(instant now) const {
+  const bool follows = !std::holds_alternative<leading_state>(state_) && !watch_.lost(now);
+  auto list = follows ? stalled_by_tick_ : peers_.stalled(now);
+  std::erase_if(list, [&](const stalled_node& s) { return s.node == self_; });
+  if (const auto cause = own_.cause(now); cause != stall_cause::none) list.insert(list.begin(), {self_, cause});
+  if (list.size() > max_stalled) list.resize(max_stalled);
+  return list;
+}
+
+bool replica::needs_relay(instant now) const {
+  return path_.needs_relay(now) && !withdrawn_at_ && !planted_.has(plant::trust_one_way_link);
+}
+
+// For a tick that came directly from the leader. Returns true if a relay stays in use in spite of it.
+bool replica::keeps_relay(const node_name& leader, const tick& m, instant now, effects& out) {
+  if (m.number != watch_.number() || leader != watch_.leader()) return false;
+  path_.tick_received(m, self_, log_.chosen(), now);
+  if (!needs_relay(now)) return false;
+  if (watch_.via() != leader && now < watch_.heard_at() + limits_.suspect_silence) return true;
+  if (path_.take_relay_request(now))
+    for (const auto& v : voters_.voters())
+      if (v.node != self_ && v.node != leader) say(v.node, pre_vote{attempt_, log_.chosen()}, out);
+  return false;
+}
+
+// A learner with a slow disk is not elected: as one of two voters, it would block the log again.
+ack replica::make_ack(ballot number, instant now) const {
+  return {number, applied_, {}, unfit_ || gate_.closed() || own_.disk_slow(now)};
+}
+
+} // namespace troupe::consensus

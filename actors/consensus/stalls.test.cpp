@@ -1,0 +1,191 @@
+// Nodes that answer but make no progress, and paths that work only in part.
+#include "actors/consensus/testing/cluster.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::stalls_test {
+
+using namespace consensus_testing;
+using namespace std::chrono_literals;
+
+constexpr duration limit = 16s; // for the default `tolerate`
+
+struct running : consensus_testing::cluster {
+  std::string first;               // the first leader
+  std::vector<std::string> others; // voters, then learners
+
+  explicit running(std::size_t voter_count, std::size_t learners = 0)
+    : cluster(voter_count, 1, {}, derive(2s), learners) {
+    REQUIRE(pass_until_leader());
+    pass(2s);
+    first = leader();
+    for (const auto& n : nodes) {
+      stand(n.name.text);
+      if (n.name.text != first) others.push_back(n.name.text);
+    }
+  }
+  member_contact contact_of(const std::string& name) {
+    REQUIRE_FALSE(leader().empty());
+    const auto all = core(leader()).leader_contact();
+    const auto found = std::ranges::find(all, node_name{name}, &member_contact::node);
+    REQUIRE(found != all.end());
+    return *found;
+  }
+  duration silence_of(const std::string& name) { return now - contact_of(name).heard.value_or(instant{}); }
+  void block_tcp(const std::string& name) {
+    for (const auto& n : nodes) tcp_blocked.insert({name, n.name.text});
+  }
+  bool request_fencing(const std::string& name, const std::string& target) {
+    effects out;
+    const bool taken = core(name).request_fencing(node_name{target}, now, out);
+    carry_out(at(name), out);
+    return taken;
+  }
+};
+
+TEST_CASE("stalls: a stalled node counts as silent after the limit, and returns when it recovers") {
+  for (const auto cause : {stall_cause::disk, stall_cause::network})
+    for (const std::string name : {"n1", "n2", "n3", "n4"}) { // the leader, followers and a learner
+      CAPTURE(name);
+      CAPTURE(cause);
+      running c(3, 1);
+      if (cause == stall_cause::disk)
+        c.at(name).disk_hangs = true;
+      else
+        c.block_tcp(name);
+      c.pass(limit - 2s);
+      if (c.leader() != name) CHECK(c.silence_of(name) < 1s);
+      for (const auto& n : c.nodes)
+        CHECK(n.core->stalled(c.now) == std::vector<stalled_node>{{node_name{name}, cause}});
+      c.pass(16s);
+      CHECK(c.silence_of(name) > 6s);
+      CHECK(c.contact_of(name).withdrawn_for == cause);
+      CHECK(c.now - c.core(name).leader_heard(c.now) > 6s);
+      const auto pending = c.at(name).unsynced.size();
+      c.pass(20s);
+      CHECK(c.at(name).unsynced.size() == pending);
+
+      c.at(name).disk_hangs = false;
+      c.tcp_blocked.clear();
+      c.pass(8s);
+      CHECK(c.now - c.core(name).leader_heard(c.now) < 1s);
+      for (const auto& n : c.nodes) CHECK(n.core->stalled(c.now).empty());
+      CHECK(c.seen.violation().empty());
+    }
+}
+
+TEST_CASE("stalls: when all disks hang and recover one by one, no node is blamed") {
+  for (const std::size_t count : {1U, 2U, 3U, 4U}) {
+    CAPTURE(count);
+    running c(count, 1);
+    const auto nobody_gives_up_for = [&](duration time) {
+      for (const auto end = c.now + time; c.now < end; c.pass(200ms))
+        for (const auto& n : c.nodes) {
+          REQUIRE(n.split.round == 0);
+          REQUIRE((c.now - n.core->leader_heard(c.now) < 4s || n.core->quorum_blocked(c.now)));
+        }
+    };
+    for (auto& n : c.nodes) n.disk_hangs = true;
+    nobody_gives_up_for(3 * limit);
+    for (auto& n : c.nodes) {
+      n.disk_hangs = false;
+      nobody_gives_up_for(4s);
+    }
+    CHECK_FALSE(c.leader().empty());
+  }
+}
+
+TEST_CASE("stalls: of two voters, only the one with the healthy disk fences") {
+  for (const bool leader_hangs : {false, true}) {
+    running c(2);
+    const auto hung = leader_hangs ? c.first : c.others[0];
+    const auto healthy = leader_hangs ? c.others[0] : c.first;
+    c.at(hung).disk_hangs = true;
+    c.pass(limit);
+    CHECK(c.at(healthy).split.round == 0);
+    CHECK(c.core(healthy).quorum_blocked(c.now));
+    c.pass(5s);
+    CHECK(c.at(healthy).split.unopposed);
+    CHECK(c.at(hung).split.round == 0);
+    CHECK(c.leader().empty());
+    c.crash(c.at(hung));
+    c.prove_dead(healthy, hung);
+    c.pass(1s);
+    CHECK(c.leader() == healthy);
+  }
+}
+
+TEST_CASE("stalls: two healthy voters of four fence two stalled ones, but one does not fence three") {
+  running c(4);
+  c.at("n3").disk_hangs = c.at("n4").disk_hangs = true;
+  SUBCASE("two") {
+    c.pass(limit + 8s);
+    CHECK(c.at("n1").split.others == std::vector{node_name{"n3"}, node_name{"n4"}});
+    CHECK(c.at("n3").split.round == 0);
+  }
+  SUBCASE("three") {
+    c.pass(8s);
+    c.at("n2").disk_hangs = true;
+    c.pass(limit - 2s);
+    for (const auto& n : c.nodes) CHECK(n.split.round == 0);
+  }
+}
+
+TEST_CASE("stalls: an exclusion ends with its cause") {
+  running c(2);
+  SUBCASE("disk") {
+    c.at("n2").disk_hangs = true;
+    c.pass(2 * limit);
+  }
+  SUBCASE("TCP: both voters count their turns from the same moment") {
+    c.block_tcp("n2");
+    c.pass(2 * limit);
+    CHECK(c.at("n2").split.round != 0);
+    CHECK(c.at("n1").split.heard == c.at("n2").split.heard);
+    CHECK_FALSE(c.at("n1").split.unopposed);
+    CHECK_FALSE(c.at("n2").split.unopposed);
+  }
+  CHECK(c.at("n1").split.daemons_answer);
+  for (const auto& n : c.nodes) CHECK(n.core->quorum_blocked(c.now));
+  c.at("n2").disk_hangs = false;
+  c.tcp_blocked.clear();
+  c.pass(6s);
+  CHECK_FALSE(c.leader().empty());
+  for (const auto& n : c.nodes) CHECK(n.split.round == 0);
+}
+
+TEST_CASE("stalls: an operator can have the other voter fenced while there is no leader") {
+  running c(2);
+  CHECK_FALSE(c.request_fencing("n1", "n2"));
+  c.block_tcp("n2");
+  c.pass(8s);
+  CHECK_FALSE(c.request_fencing("n1", "n1"));
+  REQUIRE(c.request_fencing("n1", "n2"));
+  c.pass(limit);
+  CHECK(c.at("n1").split.requested);
+  CHECK(c.at("n2").split.round == 0);
+  CHECK_FALSE(c.request_fencing("n2", "n1"));
+  c.core("n1").fencing_failed(c.at("n1").split.round);
+  c.tcp_blocked.clear();
+  CHECK(c.pass_until_leader());
+}
+
+TEST_CASE("stalls: a voter relays for a node whose path to the leader works only in part") {
+  for (const bool one_way : {true, false})
+    for (const std::size_t index : {0U, 2U}) { // a voter and a learner
+      running c(3, 1);
+      const auto name = c.others[index];
+      c.tcp_blocked.insert({name, c.first});
+      if (one_way) c.cut(name, c.first, true);
+      for (const auto end = c.now + 2 * limit; c.now < end; c.pass(100ms)) REQUIRE(c.silence_of(name) < 2s);
+      CHECK(c.leader() == c.first);
+      CHECK(c.core(name).via().text != c.first);
+      CHECK(c.core(name).stalled(c.now).empty());
+      c.heal();
+      c.tcp_blocked.clear();
+      c.pass(8s);
+      CHECK(c.core(name).via().text == c.first);
+    }
+}
+
+} // namespace troupe::stalls_test
