@@ -76,6 +76,11 @@ void active_faults::work_out() {
       disk_of(full->node).full = true;
     } else if (auto* slow = std::get_if<faults::disk_slow>(&f.what)) {
       disk_of(slow->node).slower += slow->by;
+    } else if (auto* hung = std::get_if<faults::disk_hangs>(&f.what)) {
+      disk_of(hung->node).hangs = true;
+    } else if (auto* firewall = std::get_if<faults::tcp_blocked>(&f.what)) {
+      each_link({firewall->node}, {}, [](link_state& l) { l.tcp_blocked = true; });
+      each_link({}, {firewall->node}, [](link_state& l) { l.tcp_blocked = true; });
     }
   }
 }

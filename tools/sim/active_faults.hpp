@@ -18,6 +18,7 @@ struct link_state { // from one machine to another
   rate duplication;
   duration delay{};
   duration reordering{};
+  bool tcp_blocked = false;
 };
 
 struct network_state { // of a whole network
@@ -46,6 +47,7 @@ struct disk_trouble {
   bool sync_fails = false;
   bool full = false;
   duration slower{};
+  bool hangs = false;
 };
 
 class active_faults {

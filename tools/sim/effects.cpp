@@ -47,6 +47,8 @@ constexpr std::array<row, effect_count> rows{{
     {"fence lied", reach::fencing},
     {"fence hung", reach::fencing},
     {"fence landed late", reach::fencing},
+    {"disk hung", reach::optional_draw},
+    {"TCP dropped", reach::optional_draw},
 }};
 
 } // namespace

@@ -47,6 +47,8 @@ enum class effect : std::uint8_t {
   fence_lied,
   fence_hung,
   fence_landed_late,
+  disk_hung,
+  tcp_dropped,
   count_,
 };
 inline constexpr std::size_t effect_count = static_cast<std::size_t>(effect::count_);

@@ -12,7 +12,9 @@ fabric::fabric(kernel& k)
   , cards_(k.machine_count(), nullptr) {}
 
 bool fabric::passes(machine_index from, machine_index to) const {
-  return !kernel_.faults().link(from, to).cut;
+  const auto& link = kernel_.faults().link(from, to);
+  if (link.tcp_blocked) kernel_.effects().add(effect::tcp_dropped);
+  return !link.cut && !link.tcp_blocked;
 }
 
 duration fabric::latency(machine_index from, machine_index to) {

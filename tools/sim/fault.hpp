@@ -157,6 +157,12 @@ struct reordering { // each datagram is late by a random time up to this: they o
     field("up-to", up_to);
   }
 };
+struct tcp_blocked { // the node's firewall drops TCP and passes UDP
+  static constexpr std::string_view name = "tcp-blocked";
+  node_name node;
+  bool operator==(const tcp_blocked&) const = default;
+  void visit(auto&& field) { field("node", node); }
+};
 // --- agents: any node, slice or action where the field is empty ---
 struct agent_slow {
   static constexpr std::string_view name = "agent-slow";
@@ -310,6 +316,12 @@ struct disk_slow { // each request takes this much longer
     field("by", by);
   }
 };
+struct disk_hangs { // no request finishes until the fault ends; a reboot does not help
+  static constexpr std::string_view name = "disk-hangs";
+  node_name node;
+  bool operator==(const disk_hangs&) const = default;
+  void visit(auto&& field) { field("node", node); }
+};
 struct disk_replaced { // power goes, and comes back after `lasts` with an empty disk
   static constexpr std::string_view name = "disk-replaced";
   node_name node;
@@ -342,6 +354,8 @@ using fault_kind =
                  faults::mtu_black_hole,
                  faults::network_fails,
                  faults::renumbering,
+                 faults::disk_hangs,
+                 faults::tcp_blocked,
                  faults::heal>;
 inline constexpr std::size_t default_fault_kinds = 28; // the first kinds of the variant, which every seed may draw
 static_assert(std::is_same_v<std::variant_alternative_t<default_fault_kinds - 1, fault_kind>, faults::disk_replaced>);

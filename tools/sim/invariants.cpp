@@ -95,6 +95,7 @@ invariant_registry standard_invariants() {
   all.add("I9", "no more machines are given up at once than the brake lets", loss_brake);
   all.add("I9", "a watchdog resets nobody who is well", no_needless_resets);
   all.add("I9", "while all are well, who leads goes on to lead", steady_leader);
+  all.add("I9", "short stalls and a single failed link are tolerated", stalls_tolerated);
   all.add("I10", "mailboxes and numbers of actors stay bounded", bounds);
   all.add("I11", "nothing halts a replica or breaks an assertion", no_poison);
   all.add("I12", "what is planned after a part of a plan is its rest", stability);

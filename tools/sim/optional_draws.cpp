@@ -4,6 +4,7 @@
 #include "tools/sim/drill_faults.hpp"
 #include "tools/sim/fencing_draws.hpp"
 #include "tools/sim/network_draws.hpp"
+#include "tools/sim/stall_draws.hpp"
 
 #include <algorithm>
 
@@ -26,6 +27,9 @@ std::vector<optional_draw> optional_draws() {
       {"power-only", draw_power_only},
 
       // Stalled nodes
+      {"long-stall", draw_long_stall},
+      {"disk-freezes", draw_disk_freezes},
+      {"one-way-links", draw_one_way_links},
 
       // Networks
       {"mtu-black-hole", draw_mtu_black_hole},

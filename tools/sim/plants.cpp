@@ -56,6 +56,9 @@ static constexpr std::array all{
     plant{"skip-power-cycle", "I8", "a rebooted node is never fenced to get a power proof", 3, {}, "power-only"},
 
     // Stalled nodes
+    plant{"ignore-stalls", "I8", "a node that answers counts as healthy", 3, {}, "long-stall"},
+    plant{"stop-during-stall", "I9", "a blocked quorum counts as no quorum", 3, {}, "disk-freezes"},
+    plant{"trust-one-way-link", "I9", "a node that hears the leader never asks for a relay", 3, {}, "one-way-links"},
 
     // Networks
     plant{"full-size-segments", "I9", "streams use the full Ethernet segment size", 3, {}, "mtu-black-hole"},

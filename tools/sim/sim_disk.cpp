@@ -27,6 +27,12 @@ void sim_disk::next() {
 }
 
 void sim_disk::finish() {
+  if (kernel_.faults().disk(machine_).hangs) {
+    constexpr duration check_again = std::chrono::milliseconds{100};
+    kernel_.effects().add(effect::disk_hung);
+    kernel_.after(check_again, kernel_.life_of(machine_), [this] { finish(); });
+    return;
+  }
   auto result = image_.carry_out(jobs_.front().request, kernel_.faults().disk(machine_), random_);
   if (auto* failed = std::get_if<env::disk_failure>(&result)) {
     if (failed->error_number == EIO) kernel_.effects().add(effect::sync_failed);

@@ -107,6 +107,8 @@ std::unique_ptr<observer> wishes_heeded();
 // I9, I14: what is well is not moved for nothing, nor given to who may not act yet.
 std::unique_ptr<observer> sound_moves();
 std::unique_ptr<observer> maintenance_kept();
+// I9: short freezes, freezes of all disks and a single failed link cause no loss and no stop.
+std::unique_ptr<observer> stalls_tolerated();
 // I15: who has no quorum stops what it runs, or goes on, as configured.
 std::unique_ptr<observer> lone_nodes();
 
