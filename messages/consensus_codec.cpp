@@ -403,6 +403,7 @@ byte_buffer encode_for_peer(const peer_message& m) {
     if (m.summary) put_summary(b.initSummary(), *m.summary);
     if (const auto* plain = std::get_if<message>(&m.body)) {
       b.setSender(plain->sender.value);
+      if (plain->progress) fill(b.initProgress(), *plain->progress);
       return std::visit([&](const auto& body) { put(b.initBody(), body); }, plain->body);
     }
     const auto& notice = std::get<fork_notice>(m.body);
@@ -419,7 +420,8 @@ result<peer_message> decode_from_peer(byte_view bytes) {
   return decode_message<schema::Message>(bytes, {.max_bytes = max_encoded_bytes}, [](schema::Message::Reader in) {
     auto sender = journal_from(in.getSender());
     auto summary = in.hasSummary() ? std::optional(summary_from(in.getSummary())) : std::nullopt;
-    if (!in.getBody().isForkNotice()) return peer_message{message{sender, body_from(in.getBody())}, summary};
+    if (!in.getBody().isForkNotice())
+      return peer_message{message{sender, body_from(in.getBody()), progress_from(in)}, summary};
     if (!summary) throw malformed{"a fork notice without a log summary"};
     auto n = in.getBody().getForkNotice();
     return peer_message{

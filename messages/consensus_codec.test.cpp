@@ -75,6 +75,7 @@ TEST_CASE("progress reports and stalled nodes are encoded and checked") {
   tick t{b1, slot_number{4}, {}, {}, {{node_name{"n2"}, stall_cause::disk}}};
   message m{journal_id{42}, t, progress_report{true, true, stall_cause::network, true, exclusion::requested}};
   CHECK(decode(encode(m)).value() == m);
+  CHECK(std::get<message>(decode_from_peer(encode_for_peer({m, {}})).value().body) == m);
   t.stalled.front().cause = static_cast<stall_cause>(3);
   CHECK(why(t) == "an unknown cause of a stall");
   t.stalled.resize(max_stalled + 1);

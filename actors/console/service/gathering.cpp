@@ -3,6 +3,7 @@
 #include "actors/cluster/messages.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
+#include "actors/console/inquiry/stall_findings.hpp"
 #include "actors/console/inquiry/weakness.hpp"
 #include "actors/console/service/host_warnings.hpp"
 #include "actors/console/service/summary.hpp"
@@ -142,7 +143,10 @@ void gather(caf::event_based_actor* self, const gathering_ptr& g, const node::no
   if (parts.replica)
     ask_one<consensus::contact_list>(
         self, g, parts.replica, consensus::ask_contacts{},
-        [](gathering& to, consensus::contact_list& c) { to.leader_heard = c.leader_heard; });
+        [](gathering& to, consensus::contact_list& c) {
+          to.leader_heard = c.leader_heard;
+          for (auto& stalled : c.stalled) add(to.so_far.findings, stall_finding(stalled));
+        });
   if (parts.fencing) ask_one<fencing::device_troubles>(self, g, parts.fencing, fencing::ask_troubles{}, take_troubles);
   if (parts.executor)
     ask_one<resource::boot_units>(self, g, parts.executor, resource::ask_boot_units{},

@@ -1,0 +1,149 @@
+"""Nodes that answer but make no progress: a frozen data disk, blocked TCP, a one-way link."""
+import contextlib
+import os
+import shutil
+import signal
+import subprocess
+
+import pytest
+
+from lab.cluster import toml
+
+pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root")
+TWO, THREE = ("n1", "n2"), ("n1", "n2", "n3")
+
+
+def run(*command, check=True):
+    return subprocess.run([str(word) for word in command], check=check, capture_output=True)
+
+
+class DataDisk:
+    """A filesystem for one node's data directory. A freeze lasts until thaw() or until the node loses power."""
+
+    def __init__(self, node):
+        self.path, image = node.folder / "data", node.folder / "data.img"
+        self.path.mkdir(exist_ok=True)
+        if not shutil.which("mkfs.ext4"):
+            pytest.skip("needs mkfs.ext4")
+        run("mkfs.ext4", "-q", image, "128M")
+        if run("mount", "-o", "loop", image, self.path, check=False).returncode:
+            pytest.skip("needs loop devices")
+        node.cluster.undo.callback(run, "umount", "--lazy", self.path)
+        node.cluster.undo.callback(self.thaw)
+        self.frozen = False
+        crash = node.machine.crash
+
+        def crash_and_thaw(silently=True):  # a process that waits for a frozen filesystem cannot exit
+            if self.frozen and node.machine.on():
+                node.cable.cut()
+                with contextlib.suppress(ProcessLookupError):
+                    signal.pidfd_send_signal(node.machine.plug, signal.SIGKILL)
+                self.thaw()
+            crash(silently)
+        node.machine.crash = crash_and_thaw
+
+    def freeze(self):
+        assert self.path.is_mount()
+        run("fsfreeze", "--freeze", self.path)
+        self.frozen = True
+
+    def thaw(self):
+        if self.frozen:
+            self.frozen = False
+            run("fsfreeze", "--unfreeze", self.path)
+
+
+def filter_input(node, rule):
+    if not shutil.which("nft"):
+        pytest.skip("needs nftables")
+    run("nsenter", "-t", node.machine.first, "--net", "nft", "add table ip test; "
+        f"add chain ip test in {{ type filter hook input priority 0; }}; add rule ip test in {rule}")
+
+
+def form(c):
+    """Forms the cluster, with db on n1."""
+    c.form(c.config('[resource.db]\nagent = "ocf:troupe:service"\n'
+                    f'params = {{ log = {toml(c.run_log.path)}, run = "/run" }}\n'
+                    '[[location]]\nresource = "db"\nnode = "n1"\nscore = 100\n', tolerate="2s"))
+    c.wait("all nodes vote", lambda: all(len(n.says()["cluster"]["voters"]) == len(c.nodes) for n in c))
+    c.wait("db runs on n1", lambda: all(c.holders(n) == {"db": ["n1"]} for n in c))
+    c.settled()
+    return c.run_log.path.read_text()
+
+
+def fenced(c):
+    return [name for _, action, name in c.power.acts if action == "off"]
+
+
+def wait_for_status(node, text):
+    node.cluster.wait(f"status on {node.name} shows '{text}'", lambda: text in node.troupe("status").out)
+
+
+def assert_db_untouched(c, before):
+    assert "by itself" not in c["n1"].machine.log.read_text()
+    assert c.run_log.path.read_text().count(" db") == before.count(" db") > 0
+
+
+def test_short_freeze_restarts_nothing(make_lab):
+    c = make_lab(names=TWO)
+    disk = DataDisk(c["n2"])
+    before = form(c)
+    disk.freeze()
+    for n in c:
+        wait_for_status(n, "n2 is stalled: writes to its data disk")
+    assert c["n1"].troupe("attribute", "set", "n1", "a", "1", "--wait", 3).status != 0  # outlasts no-contact-stop
+    disk.thaw()
+    c["n1"].order("attribute", "set", "n1", "a", "2")
+    assert fenced(c) == []
+    assert_db_untouched(c, before)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("names", [TWO, THREE], ids=["two", "three"])
+def test_node_with_hung_disk_is_fenced(make_lab, names):
+    c = make_lab(names=names)
+    disk = DataDisk(c["n1"])
+    form(c)
+    disk.freeze()
+    wait_for_status(c["n2"], "n1 is stalled")
+    refused = c["n2"].troupe("leave")
+    assert refused.status != 0
+    c.wait("n1 is fenced", lambda: fenced(c), 120)
+    c.wait("db fails over", lambda: (c.holders(c["n2"]) or {}).get("db") in (["n2"], ["n3"]))
+    assert fenced(c) == ["n1"]
+    if names == THREE:
+        assert "n1 is stalled" in refused.err
+        assert "stalled: writes to its data disk" in c["n2"].troupe("history", "--last", 200).out
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("verdict", ["drop", "reject with tcp reset"])
+def test_blocked_tcp_fences_the_idle_node(make_lab, verdict):
+    c = make_lab(names=TWO)
+    before = form(c)
+    filter_input(c["n2"], f"ip protocol tcp {verdict}")
+    c.wait("a node is fenced", lambda: fenced(c), 120)
+    c["n1"].order("attribute", "set", "n1", "a", "1")
+    assert fenced(c) == ["n2"]
+    assert_db_untouched(c, before)
+
+
+def test_fence_without_leader(make_lab):
+    c = make_lab(names=TWO)
+    form(c)
+    filter_input(c["n1"], "ip protocol tcp drop")
+    wait_for_status(c["n2"], "n1 is stalled: it answers over UDP")
+    c["n2"].order("fence", "n1")  # without the request, n1 would win
+    c.wait("db fails over", lambda: c.holders(c["n2"]) == {"db": ["n2"]})
+    assert fenced(c) == ["n1"]
+
+
+def test_one_way_link_is_relayed(make_lab):
+    c = make_lab()
+    before = form(c)
+    leader = c[c.leader()]
+    unheard = next(n for n in c if n is not leader)
+    filter_input(leader, f"ip saddr {unheard.cable.host} drop")
+    unheard.order("attribute", "set", unheard.name, "a", "1")
+    assert fenced(c) == []
+    assert_db_untouched(c, before)
