@@ -1,5 +1,6 @@
 #include "conf/timers.hpp"
 
+#include "conf/stall_limit.hpp"
 #include "messages/types/assert.hpp"
 
 #include <algorithm>
@@ -301,6 +302,8 @@ duration detection_bound(const timers& t, unsigned nodes) {
 std::vector<timer_entry> entries(const timers& t) {
   std::vector<timer_entry> out;
   for (const auto& r : timer_table::rows) out.push_back({r.name, t.*r.value, timer_table::formula_of(r), r.reason});
+  out.push_back({"stall-limit", stall_limit(t), to_text(tolerated_freeze) + " + lost-alone",
+                 "a node that answers but whose log does not advance for this long is treated as unreachable"});
   return out;
 }
 

@@ -58,6 +58,9 @@ TEST_CASE("the timers of the default, each by its own number") {
 TEST_CASE("every timer has a value, a name of its own, a reason, and follows tolerate") {
   auto one = conf::entries(of(1s));
   auto two = conf::entries(of(2s));
+  CHECK(one.back().name == "stall-limit"); // has a fixed part, and is not in the table
+  CHECK(one.back().value == 13s);
+  one.pop_back();
   CHECK(one.size() * sizeof(duration) == sizeof(timers)); // none forgotten in the table
   std::set<std::string_view> names;
   for (std::size_t i = 0; i < one.size(); ++i) {

@@ -52,6 +52,7 @@ void do_for_half(fencing_actor* self, const duties::output& usual) {
 // A daemon that is away for a moment need not cost its machine: as in loss_watch.
 void spare_hosts(fencing_actor* self) {
   auto& state = self->state;
+  if (state.sought.daemons_answer) return; // a firewall refuses the connections
   for (const auto& [node, at] : state.hosts)
     if (at > state.sought.heard) state.split.spare_until(node, state.sought.heard + state.timers.restart_grace);
 }
@@ -74,6 +75,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   // An operator's order holds in maintenance, too. Its own shot takes the majority away that would hear of its proof.
   bool ordered = std::ranges::all_of(self->state.sought.others,
                                      [&](const auto& node) { return cluster::fencing_ordered(*told.whole, node); });
+  ordered = ordered || self->state.sought.requested;
   if (!ordered && cluster::fencing_rests(*told.whole, told.now)) return rest(self, told);
   auto& state = self->state;
   auto now = env::now_of(self);
@@ -100,6 +102,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   r.late_margin = s.config().value.late_margin;
   // A daemon that has never heard them cannot tell since when they count: as one who is behind, it comes after them.
   r.turn = turn_to_shoot(s, ours, sought.others, sought.behind || sought.heard == instant{});
+  if (sought.unopposed) r.turn = 0;
   // The halves do not begin to count in the same moment.
   r.turn_lasts = offs_in_a_row(s) * slowest_off(s) + state.timers.tolerate / 2;
   if (sought.heard != instant{}) r.turns_from = sought.heard + state.timers.lost_if_suspected;

@@ -137,10 +137,12 @@ void ask_for_contact(executor_actor* self) {
   self->request(state.set.replica, state.set.timers.contact_lost, consensus::ask_contacts{})
       .then(
           [self, judge](const consensus::contact_list& told) {
+            // A node that has just booted holds nothing, and must still stop stray instances.
+            bool waits = told.seeks_proof || (told.quorum_blocked && !self->state.view->booted_anew());
             if (holds_guarded(self))
               self->state.contact->told(told.leader_heard);
             else
-              self->state.contact->told(told.leader_heard, told.seeks_proof, told.search_ended);
+              self->state.contact->told(told.leader_heard, waits, told.search_ended);
             judge();
           },
           [self, judge](const caf::error&) {
