@@ -103,6 +103,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   // A daemon that has never heard them cannot tell since when they count: as one who is behind, it comes after them.
   r.turn = turn_to_shoot(s, ours, sought.others, sought.behind || sought.heard == instant{});
   if (sought.unopposed) r.turn = 0;
+  r.starts_late = sought.requested && !sought.unopposed;
   // The halves do not begin to count in the same moment.
   r.turn_lasts = offs_in_a_row(s) * slowest_off(s) + state.timers.tolerate / 2;
   if (sought.heard != instant{}) r.turns_from = sought.heard + state.timers.lost_if_suspected;

@@ -194,7 +194,7 @@ std::optional<duration> split_duties::retry_budget(instant now, const work& w) c
   if (!takes_turns(w)) return std::nullopt;
   if (w.at == phase::off) {
     auto turns = schedule();
-    return failures_.empty() ? turns.start_window() : turns.next_turn(now) + turns.start_window() - now;
+    return !is_retry() ? turns.start_window() : turns.next_turn(now) + turns.start_window() - now;
   }
   bool has_fallback = std::ranges::any_of(w.what.devices, [&](const auto& d) { return d.level > w.level; });
   return w.at == phase::reading && has_fallback && !given_up_ ? std::optional(duration{}) : std::nullopt;
@@ -202,7 +202,7 @@ std::optional<duration> split_duties::retry_budget(instant now, const work& w) c
 
 instant split_duties::may_shoot(const work& w) const {
   auto from = std::max(round_.shoot_from, w.spared_until);
-  if (!failures_.empty() && takes_turns(w)) return std::max(from, schedule().next_turn(std::max(from, w.ready_at)));
+  if (is_retry() && takes_turns(w)) return std::max(from, schedule().next_turn(std::max(from, w.ready_at)));
   return from + round_.turn * std::max({off_at_least, round_.turn_lasts, off_by_readings * w.reading});
 }
 
@@ -221,7 +221,7 @@ std::vector<node_name> split_duties::unproved() const {
 
 std::string split_duties::wait_text(instant now, const work& w) const {
   return fmt::format("{} {}; else it is switched off in {}s", w.what.target.text,
-                     round_.turn > 0 || !failures_.empty() ? "may shoot first" : "may still answer",
+                     round_.turn > 0 || is_retry() ? "may shoot first" : "may still answer",
                      std::chrono::ceil<std::chrono::seconds>(may_shoot(w) - now).count());
 }
 
@@ -241,7 +241,7 @@ void split_duties::wait_for_turn(instant now, work& w, outputs& out) {
   w.at = phase::waiting;
   w.again_at = instant::max();
   w.ready_at = now;
-  if ((round_.turn > 0 || !failures_.empty()) && now + read_again + 2 * w.reading < may_shoot(w)) {
+  if ((round_.turn > 0 || is_retry()) && now + read_again + 2 * w.reading < may_shoot(w)) {
     w.again_at = now + read_again;
     out.emplace_back(duties::remark{false, wait_text(now, w)});
   }

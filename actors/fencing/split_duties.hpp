@@ -57,6 +57,7 @@ public:
     std::optional<instant> turns_from{}; // the same moment for both halves; unset: unknown, shoot_from is used
     bool first_by_name = true;
     bool retries_out_of_turn = false; // a plant
+    bool starts_late = false;         // the other half may be retrying already
   };
 
   // --- outputs ---
@@ -135,6 +136,7 @@ private:
   [[nodiscard]] turn_schedule schedule() const;
   [[nodiscard]] bool takes_turns(const work& w) const;
   [[nodiscard]] std::optional<duration> retry_budget(instant now, const work& w) const;
+  [[nodiscard]] bool is_retry() const { return round_.starts_late || !failures_.empty(); }
   [[nodiscard]] instant may_shoot(const work& w) const;
   [[nodiscard]] const work* unread_beside(const work& w) const; // null: none
   [[nodiscard]] std::string wait_text(instant now, const work& w) const;
