@@ -21,6 +21,7 @@ actor_sources += files('fork_guard.cpp', 'replica_actor.cpp')
 actor_tests += files('replica_actor.test.cpp')
 
 unit_tests += [['consensus',
-  files('calendars.test.cpp', 'elections.test.cpp', 'replica.test.cpp', 'safety.test.cpp', 'schedule.test.cpp',
+  files('forks.test.cpp',
+    'calendars.test.cpp', 'elections.test.cpp', 'replica.test.cpp', 'safety.test.cpp', 'schedule.test.cpp',
     'stalls.test.cpp', 'ticks.test.cpp', 'tie.test.cpp', 'tie_schedule.test.cpp'),
   [consensus_testing_dep]]]
