@@ -328,6 +328,24 @@ struct disk_replaced { // power goes, and comes back after `lasts` with an empty
   bool operator==(const disk_replaced&) const = default;
   void visit(auto&& field) { field("node", node); }
 };
+struct disk_snapshot { // a copy of the disk is kept; see restores.hpp
+  static constexpr std::string_view name = "disk-snapshot";
+  node_name node;
+  bool operator==(const disk_snapshot&) const = default;
+  void visit(auto&& field) { field("node", node); }
+};
+struct disk_restored { // the machine reboots from its latest disk_snapshot, or with an empty disk
+  static constexpr std::string_view name = "disk-restored";
+  node_name node;
+  bool operator==(const disk_restored&) const = default;
+  void visit(auto&& field) { field("node", node); }
+};
+struct recovered { // the machine reboots after `troupe recover`
+  static constexpr std::string_view name = "recovered";
+  node_name node;
+  bool operator==(const recovered&) const = default;
+  void visit(auto&& field) { field("node", node); }
+};
 struct disk_bit_flip { // one bit of one file changes, on the platter
   static constexpr std::string_view name = "disk-bit-flip";
   node_name node;
@@ -351,6 +369,9 @@ using fault_kind =
                  faults::disk_sync_fails, faults::disk_full, faults::disk_slow, faults::disk_bit_flip,
                  faults::disk_replaced,
                  // From here on only optional draws and scenario files use a kind. One kind per line.
+                 faults::disk_snapshot,
+                 faults::disk_restored,
+                 faults::recovered,
                  faults::mtu_black_hole,
                  faults::network_fails,
                  faults::renumbering,

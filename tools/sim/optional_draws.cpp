@@ -5,6 +5,7 @@
 #include "tools/sim/fencing_draws.hpp"
 #include "tools/sim/network_draws.hpp"
 #include "tools/sim/stall_draws.hpp"
+#include "tools/sim/restore_plans.hpp"
 
 #include <algorithm>
 
@@ -37,6 +38,9 @@ std::vector<optional_draw> optional_draws() {
       {"renumbering", draw_renumbering},
 
       // Restored snapshots and recovery
+      {"restored-snapshot", plan_restored_snapshot},
+      {"forked-snapshot", plan_forked_snapshot},
+      {"recover", plan_recovery},
 
       // Resources in an unknown state
       {"renames", plan_maybe_unfenced_node},

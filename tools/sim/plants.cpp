@@ -66,6 +66,9 @@ static constexpr std::array all{
     plant{"ignore-seed-addresses", "I8", "stored addresses replace those of the seeds", 3, {}, "renumbering"},
 
     // Restored snapshots and recovery
+    plant{"skip-boot-wait", "I1", "a sole voter that boots does not look for its peer", 2, {}, "restored-snapshot"},
+    plant{"merge-forks", "I1", "peers do not compare their logs", 2, {}, "forked-snapshot"},
+    plant{"ignore-recovery", "I7", "a node that returns does not follow a recovered cluster", 2, {}, "recover"},
 
     // Resources in an unknown state
     plant{"ignore-replacements", "I3", "a resource starts while the one it replaces is active", 3, {}, "renames"},

@@ -3,6 +3,8 @@
 #include "tools/sim/drills.hpp"
 #include "tools/sim/judges/lost_majority.hpp"
 #include "tools/sim/load.hpp"
+#include "tools/sim/restore_plans.hpp"
+#include "tools/sim/restores.hpp"
 
 #include <algorithm>
 
@@ -61,9 +63,16 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
   report.seed = options.seed;
   auto quiet = options.plan.quiet_for;
   auto end = instant{options.plan.faults_for + quiet};
-  auto judges = invariants.make_all();
+  bool restores = rewrites_history(options.plan);
+  if (restores) {
+    options.given = cluster_for_restores(options.plan.machines);
+    options.calm = true;
+  }
+  auto judges = restores ? invariants_for_restores().make_all() : invariants.make_all();
   auto script = prepare_drill(options);
   world w{std::move(options)};
+  disk_restorer restorer(w);
+  if (restores) w.watch(restorer);
   if (script) {
     script->start(w);
     judges.push_back(std::move(script));
@@ -77,12 +86,12 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
   w.watch(away);
   if (meter != nullptr) w.watch(*meter);
   lost_majority majority;
-  w.watch(majority);
+  if (!restores) w.watch(majority);
   bool whole = to_the_end(w, end, judges);
   auto settled = [&] { return std::ranges::all_of(judges, [&](auto& judge) { return judge->settled(end); }); };
   for (int times = 1; whole && times < most_quiet_times && !settled(); ++times)
     whole = to_the_end(w, end += quiet, judges);
-  if (whole && !majority.for_good())
+  if (whole && (restores || !majority.for_good()))
     for (auto& judge : judges) judge->at_end(end);
   keeper.at_end(end);
   for (auto& judge : judges)

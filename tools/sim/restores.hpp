@@ -1,0 +1,29 @@
+// Carries out the faults that rewrite a data directory: a restored snapshot, and `troupe recover`.
+//
+// The standard judges assume one log that only grows. So these runs have a fixed cluster and their own judges.
+#pragma once
+
+#include "tools/sim/world.hpp"
+
+namespace troupe::sim {
+
+class disk_restorer final : public observer {
+public:
+  explicit disk_restorer(world& w)
+    : world_(w) {}
+  void struck(instant at, const fault& f) override;
+
+private:
+  using files = std::map<std::string, byte_buffer>;
+  files read_disk(const node_name& node);
+  void restore(const node_name& node);
+  void recover(const node_name& node);
+
+  world& world_;
+  std::map<node_name, files> snapshots_;
+};
+
+config::cluster cluster_for_restores(const std::vector<node_name>& machines);
+invariant_registry invariants_for_restores(); // judges/restored_logs.cpp
+
+} // namespace troupe::sim
