@@ -176,6 +176,9 @@ PLANTED = {
     "forget-failures": "1",
     "keep-attributes": "1",
     "tell-nobody": "2",
+    "full-size-segments": "1",
+    "redial-blocked-address": "1",
+    "ignore-seed-addresses": "3",
     "trust-lease": "56",
     "storage-for-death": "14",
     "forget-shut-out": "8",
@@ -186,6 +189,8 @@ PLANTED = {
 }
 # What a plant needs, and no seed draws by itself.
 DRAW_OF = {"storage-for-death": "storage", "forget-shut-out": "storage", "let-in-unasked": "storage",
+           "full-size-segments": "mtu-black-hole", "redial-blocked-address": "two-networks",
+           "ignore-seed-addresses": "renumbering",
            "watchdog-for-death": "only-watchdogs"}
 
 SHORT_PLANTS = ("skip-fence-wait", "silence-is-proof", "needless-fence", "ignore-orders", "watchdog-for-death")
