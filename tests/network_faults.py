@@ -2,6 +2,7 @@
 import contextlib
 import os
 import pathlib
+import re
 import shutil
 import signal
 import subprocess
@@ -154,6 +155,21 @@ def test_all_addresses_change(lab):
     early = pending_connects(c)  # these began before that, at the seed addresses
     c.wait("the first connection attempts have ended", lambda: not early & pending_connects(c))
     drop_in_switch(c)
+    c.wait("db runs again", lambda: c.run_log.running().get("db"))
+
+
+@pytest.mark.slow
+def test_cold_start_without_the_network_of_the_seeds(lab):
+    c = lab()
+    form_on_two_networks(c)
+    c["n1"].order("shutdown", "--all", "--force")
+    for node in c:
+        node.machine.expect("ended")
+    drop_in_switch(c, FIRST)
+    for node in c:
+        file = node.folder / "node.toml"
+        file.write_text(re.sub(r'(addresses = \["[^"]+").*', r"\1]", file.read_text()))
+        node.machine.start_daemon()
     c.wait("db runs again", lambda: c.run_log.running().get("db"))
 
 

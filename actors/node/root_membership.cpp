@@ -28,7 +28,11 @@ void live_by(root_actor* self, const config::cluster& c) {
   auto& state = self->state;
   bool founding = c == state.formed->configuration;
   auto add_seeds = [&] {
-    for (auto& seed : state.options.seeds) known.keys.nodes[seed.name] = seed;
+    for (auto& seed : state.options.seeds) {
+      auto& peer = known.keys.nodes[seed.name];
+      if (peer.key != seed.key) peer = seed; // otherwise its addresses stay, and the transport adds those of the seed
+      peer.on_demand = false;
+    }
   };
   if (!state.session && !founding) add_seeds();
   consensus::members_are members{{}, config::is_witness(c, state.options.name)};
