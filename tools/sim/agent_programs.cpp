@@ -1,10 +1,13 @@
 // What the simulated programs do: the other half of process_table.
 #include "tools/sim/process_table.hpp"
 
+#include "tools/sim/sbd_disk.hpp"
+
 #include <fmt/format.h>
 
 #include <array>
 #include <charconv>
+#include <memory>
 
 namespace troupe::sim {
 
@@ -12,6 +15,7 @@ using namespace agents;
 
 namespace {
 
+constexpr std::string_view sbd_agent = "troupe-fence-sbd";
 constexpr std::string_view ocf_root = "/usr/lib/ocf/resource.d/";
 constexpr std::string_view ocf_metadata = R"(<?xml version="1.0"?>
 <resource-agent name="sim" version="1.1">
@@ -54,6 +58,7 @@ std::string_view file_of(std::string_view path) {
 program_run process_table::plan(const scope_name& scope, const command& call) {
   std::string_view path = call.arguments.empty() ? std::string_view{} : std::string_view{call.arguments[0]};
   if (file_of(path).starts_with("fence_")) return grid_.plan(call, machine_);
+  if (sbd_ != nullptr && file_of(path) == sbd_agent) return sbd_->plan(call, machine_);
   if (path == alert_program) // in vain now and then: it is called again
     return {.takes = std::chrono::milliseconds{20 + static_cast<std::int64_t>(random_.below(200))},
             .status = random_.below(16) == 0 ? 1 : 0};
@@ -76,7 +81,7 @@ call_summary about_call(const command& call) {
   };
   if (call.arguments[0] == alert_program)
     return {std::string(tells), meta("CRM_alert_recipient"), meta("CRM_alert_node_sequence")};
-  if (!file_of(call.arguments[0]).starts_with("fence_")) {
+  if (!file_of(call.arguments[0]).starts_with("fence_") && file_of(call.arguments[0]) != sbd_agent) {
     call_summary about{call.arguments.size() > 1 ? call.arguments[1] : std::string{}, {}, {}};
     if (about.action == "notify")
       about.notice = meta("OCF_RESKEY_CRM_meta_notify_type") + "-" + meta("OCF_RESKEY_CRM_meta_notify_operation");
@@ -107,6 +112,10 @@ program_run process_table::plan_service(const std::string& slice, const command&
     run.output = ocf_metadata;
   } else if (action == "monitor") {
     run.answer = [this, slice] { return monitor(slice); };
+  } else if (table_of_ && action == "migrate_to") {
+    plan_landing(run, slice, call);
+  } else if (table_of_ && action == "migrate_from") {
+    run.answer = [this, slice] { return services_.contains(slice) ? ocf_success : 1; };
   } else if (action == "migrate_to" || action == "migrate_from") { // it is put to sleep, and wakes up there
     run.works = [this, slice, does = action == "migrate_to" ? "stop" : "start", given = parameters_of(call)] {
       act(slice, does, given);
@@ -119,6 +128,20 @@ program_run process_table::plan_service(const std::string& slice, const command&
     run.status = ocf_unimplemented;
   }
   return run;
+}
+
+// The transfer does not survive a reboot of the target.
+void process_table::plan_landing(program_run& run, const std::string& slice, const command& call) {
+  auto target = kernel_.find(node_name{call.environment.at("OCF_RESKEY_CRM_meta_migrate_target")});
+  auto landed = std::make_shared<bool>(false);
+  run.works = [this, slice, target, landed, boot = kernel_.hardware(target).boot, given = parameters_of(call)] {
+    const auto& there = kernel_.hardware(target);
+    *landed = services_.contains(slice) && there.power == power::on && there.boot == boot && !there.paused;
+    if (!*landed) return;
+    act(slice, "stop", given);
+    table_of_(target).act(slice, "start", given);
+  };
+  run.answer = [landed] { return *landed ? ocf_success : 1; };
 }
 
 int process_table::monitor(const std::string& slice) {

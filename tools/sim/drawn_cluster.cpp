@@ -402,7 +402,8 @@ config::cluster draw_cluster(const std::vector<machine_identity>& machines, rand
   if (drawn.has(draw::roles)) follow_the_promoted(c, random);
   if (drawn.has(draw::with_clones)) follow_a_clone(c, random);
   if (drawn.has(draw::alerts)) alert_somebody(c, random);
-  if (drawn.has(draw::migration) || drawn.has(draw::convoys)) let_migrate(c, drawn.has(draw::convoys));
+  if (drawn.has(draw::migration) || drawn.has(draw::convoys) || drawn.has("migration-lands"))
+    let_migrate(c, drawn.has(draw::convoys));
   if (drawn.has(draw::shutdown_lock)) c.shutdown_lock = some(random, 3s, 30s);
   adapt_to_fencing_draws(c, drawn);
   c.nodes.insert(c.nodes.end(), witness.begin(), witness.end());

@@ -1,5 +1,6 @@
 #include "messages/types/assert.hpp"
 #include "tools/sim/judges/judges.hpp"
+#include "tools/sim/judges/watchdog_proofs.hpp"
 
 #include <fmt/format.h>
 
@@ -86,6 +87,7 @@ invariant_registry standard_invariants() {
   all.add("I8", "a service that died is seen to, whatever else is slow", independence);
   all.add("I8", "who falls silent is given up in time, and what ran there starts elsewhere", failover);
   all.add("I8", "who is to be proved dead is tried in all ways that there are", other_ways);
+  all.add("I8", "a stop for a dead node keeps its watchdog proof valid", stop_keeps_watchdog_proof);
   all.add("I8", "in a calm world nothing goes away", calm_stays_calm);
   all.add("I8", "no resource stays down beside a healthy quorum or a healthy one of two", serves_while_healthy);
   all.add("I9", "fencing never powers off a majority of the voters", keeps_majority);
@@ -94,6 +96,7 @@ invariant_registry standard_invariants() {
   all.add("I9", "a monitor's failure that is tolerated costs nothing", monitors_borne);
   all.add("I9", "no more machines are given up at once than the brake lets", loss_brake);
   all.add("I9", "a watchdog resets nobody who is well", no_needless_resets);
+  all.add("I9", "a watchdog does not reset the survivor of two voters", survivor_is_not_reset);
   all.add("I9", "while all are well, who leads goes on to lead", steady_leader);
   all.add("I9", "short stalls and a single failed link are tolerated", stalls_tolerated);
   all.add("I10", "mailboxes and numbers of actors stay bounded", bounds);

@@ -6,6 +6,8 @@
 #include "tools/sim/network_draws.hpp"
 #include "tools/sim/stall_draws.hpp"
 #include "tools/sim/restore_plans.hpp"
+#include "tools/sim/sbd_disk.hpp"
+#include "tools/sim/watchdog_draws.hpp"
 
 #include <algorithm>
 
@@ -50,6 +52,16 @@ std::vector<optional_draw> optional_draws() {
       {"slow-dependent", plan_no_faults},
 
       // Watchdogs and live migration
+      {"watchdog-close", draw_watchdog_close},
+      {"watchdog-no-magic-close", draw_watchdog_close},
+      {"watchdog-nowayout", draw_watchdog_nowayout},
+      {"watchdog-shutdown", draw_watchdog_shutdown},
+      {"watchdog-stop", draw_watchdog_stop},
+      {"watchdog-migration", draw_watchdog_migration},
+      {"watchdog-survivor", draw_watchdog_survivor},
+      {"migration-lands"},
+      {"sbd", draw_sbd},
+      {"sbd-missing", draw_sbd_missing},
 
   };
 }

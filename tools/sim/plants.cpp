@@ -78,6 +78,22 @@ static constexpr std::array all{
     plant{"wait-for-any-dependent", "I8", "a clone instance waits for a dependent elsewhere", 3, {}, "slow-dependent"},
 
     // Watchdogs and live migration
+    plant{"ignore-watchdog-close", "I3", "a lease does not allow for the feeding at the daemon's death", 3, {},
+          "watchdog-close"},
+    plant{"trust-any-watchdog", "I3", "a driver without WDIOF_MAGICCLOSE gets a lease", 3, {},
+          "watchdog-no-magic-close"},
+    plant{"ignore-nowayout", "I9", "a watchdog that cannot be stopped is no longer fed", 3, {},
+          "watchdog-nowayout"},
+    plant{"disarm-under-lease", "I3", "the last node of a shutdown disarms and keeps its lease", 3, {},
+          "watchdog-shutdown"},
+    plant{"stop-voids-lease", "I8", "a stop for a dead node voids its watchdog proof", 3, {},
+          "watchdog-stop"},
+    plant{"disarm-during-migration", "I3", "an isolated migration target disarms its watchdog", 3, {},
+          "watchdog-migration"},
+    plant{"lease-with-two-voters", "I9", "one of two voters feeds its watchdog only with quorum", 2, {},
+          "watchdog-survivor"},
+    plant{"trust-missing-sbd", "I3", "the SBD agent does not check that sbd runs", 3, {},
+          "sbd-missing"},
 
 };
 

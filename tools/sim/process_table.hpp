@@ -35,6 +35,8 @@ inline constexpr std::string_view alert_program = "/usr/share/troupe/alert_sim";
 inline constexpr std::string_view tells = "tell"; // what it does: to somebody, of a command
 inline constexpr int ocf_success = 0, ocf_unimplemented = 3, ocf_not_running = 7, ocf_running_promoted = 8;
 
+class sbd_disk;
+
 class process_table {
 public:
   struct service {
@@ -49,6 +51,11 @@ public:
   // the daemon dies.
   using note_taker = std::function<void(std::string name, std::string value, std::function<void()> noted)>;
   void notes_go_to(note_taker taker) { note_ = std::move(taker); }
+
+  void fences_by(sbd_disk& disk) { sbd_ = &disk; }
+  // From now on migrate_to itself starts the service on its target, as libvirt does, over a network of its own. A call
+  // that fails or is killed afterwards leaves the service there.
+  void migrates_to(std::function<process_table&(machine_index)> table_of) { table_of_ = std::move(table_of); }
 
   // --- for env.processes of the present daemon ---
   void run(const agents::scope_name& scope, agents::command call, agents::processes::done on_end);
@@ -88,6 +95,7 @@ private:
   };
   [[nodiscard]] program_run plan(const agents::scope_name& scope, const agents::command& call);
   [[nodiscard]] program_run plan_service(const std::string& slice, const agents::command& call);
+  void plan_landing(program_run& run, const std::string& slice, const agents::command& call);
   void act(const std::string& slice, const std::string& action, const std::string& parameters);
   void tell(const operation& op, std::optional<int> status);
   void stop_service(const std::string& slice, std::string why);
@@ -109,6 +117,8 @@ private:
   power_grid& grid_;
   random_source random_;
   note_taker note_;
+  sbd_disk* sbd_ = nullptr;
+  std::function<process_table&(machine_index)> table_of_;
   std::map<std::string, service> services_;
   std::set<std::string> unseen_; // run, and are not among services_ before a monitor has seen them
   std::map<agents::scope_name, operation> running_;

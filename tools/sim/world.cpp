@@ -7,6 +7,7 @@
 #include "messages/types/assert.hpp"
 #include "tools/sim/drawn_cloud.hpp"
 #include "tools/sim/network_draws.hpp"
+#include "tools/sim/watchdog_draws.hpp"
 #include "transport/endpoint.hpp"
 
 #include <fmt/format.h>
@@ -67,6 +68,7 @@ world::world(world_options options)
   , calendars_(kernel_, options_.with_operators && !options_.calm) {
   auto count = static_cast<std::uint32_t>(kernel_.machine_count());
   TROUPE_ASSERT(count > 0 && count <= config::max_nodes, "a world has machines, and a limit of them");
+  play_watchdog_draw();
   auto times = (count + max_machines - 1) / max_machines;
   most_at_moment_ = max_at_one_moment * times * times; // all machines may apply what all have said
   if (options_.plants.contains("full-size-segments")) fabric_.plant_full_size_segments();
@@ -97,10 +99,12 @@ world::world(world_options options)
         std::make_unique<machine>(machine{{}, process_table{kernel_, m, grid_}, nullptr, how, {}, init_waits, {}, {}}));
     if (options_.given ? needs_watchdogs(*options_.given)
                        : options_.with_operators && has_watchdogs(kernel_, options_.drawn))
-      machines_.back()->watchdog = std::make_unique<sim_watchdog>(kernel_, m, [this, m] {
+      machines_.back()->watchdog = std::make_unique<sim_watchdog>(kernel_, m, watchdog_driver_of(options_.drawn, m), [this, m] {
         power_off(m, std::string(by_its_watchdog));
         power_on(m);
       });
+    if (options_.drawn.has("migration-lands") || options_.drawn.has("watchdog-migration"))
+      machines_.back()->processes.migrates_to([this](machine_index to) -> process_table& { return processes(to); });
     machines_.back()->processes.notes_go_to([this, m](std::string name, std::string value, auto noted) {
       note(m, {kernel_.hardware(m).name, command::lifetime::reboot, std::move(name), std::move(value)},
            std::move(noted));
@@ -110,6 +114,31 @@ world::world(world_options options)
   if (options_.with_operators) let_operators_in();
   kernel_.after(looks_every, kernel_.world(), [this] { look_at_actors(); });
   for (const auto& f : options_.plan.plan) kernel_.at(instant{f.at}, kernel_.world(), [this, &f] { begin(f); });
+}
+
+static command::directive directive_for(watchdog_request request) {
+  using kind = command::directive_kind;
+  if (request == watchdog_request::move_db_to_n2) return {.kind = kind::move, .subject = "db", .to = node_name{"n2"}};
+  return {.kind = request == watchdog_request::maintenance ? kind::maintenance : kind::shutdown};
+}
+
+void world::play_watchdog_draw() {
+  auto setup = watchdog_setup_of(options_.drawn, options_.plan.machines);
+  if (!setup || !options_.with_operators) return;
+  options_.calm = true;
+  options_.given = std::move(setup->cluster);
+  for (auto& request : setup->requests)
+    kernel_.at(instant{request.at}, kernel_.world(), [this, request] { operators_->order(directive_for(request.what)); });
+}
+
+void world::attach_sbd_disk() {
+  auto reset = [this](machine_index m) {
+    power_off(m, "fenced");
+    power_on(m);
+  };
+  sbd_ = std::make_unique<sbd_disk>(
+      kernel_, reset, sbd_disk::flaws{options_.drawn.has("sbd-missing"), options_.plants.contains("trust-missing-sbd")});
+  for (auto& m : machines_) m->processes.fences_by(*sbd_);
 }
 
 static std::set<node_name> forgetful_machines(const scenario& s) {
@@ -141,6 +170,10 @@ void world::let_operators_in() {
     for (auto& m : machines_) m->processes.kill_service(slice, std::string(by_hand));
   };
   auto configuration = draw_cluster(identities_, kernel_.random_for("cluster"), options_.drawn);
+  if (options_.drawn.has("sbd") || options_.drawn.has("sbd-missing")) {
+    fence_by_sbd(configuration);
+    attach_sbd_disk();
+  }
   auto forgetful = forgetful_machines(options_.plan);
   if (options_.drawn.has(draw::even_voters))
     draw_voters(configuration, forgetful, kernel_.random_for("voters"), options_.drawn.has(draw::always_even));
@@ -352,7 +385,8 @@ void world::start_daemon(machine_index m) {
   };
   auto on_end = [this, m] { kernel_.after({}, kernel_.life_of(m), [this, m] { daemon_ended(m); }); };
   here.options.directory = std::make_shared<watching::actor_directory>();
-  here.running = std::make_unique<daemon>(daemon::place{kernel_, fabric_, here.disk, here.processes, m, here.watchdog.get()}, options_.make,
+  auto* watchdog = here.watchdog ? here.watchdog->for_new_daemon(options_.plants.contains("trust-any-watchdog")) : nullptr;
+  here.running = std::make_unique<daemon>(daemon::place{kernel_, fabric_, here.disk, here.processes, m, watchdog}, options_.make,
                                           here.options, daemon::callbacks{list, on_end});
 }
 

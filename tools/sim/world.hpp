@@ -12,6 +12,7 @@
 #include "tools/sim/operators.hpp"
 #include "tools/sim/scenario.hpp"
 #include "tools/sim/ping_daemons.hpp"
+#include "tools/sim/sbd_disk.hpp"
 #include "tools/sim/shared_storage.hpp"
 #include "tools/sim/sim_watchdog.hpp"
 #include "tools/sim/upgrades.hpp"
@@ -88,6 +89,8 @@ private:
   };
   void let_operators_in();
   void let_others_in();
+  void play_watchdog_draw();
+  void attach_sbd_disk();
   void leave(machine_index m, duration back_after); // its daemon is told to
   void start_what_the_system_starts(machine_index m, bool late);
   void note(machine_index m, const command::attribute_item& what, std::function<void()> answered);
@@ -113,6 +116,7 @@ private:
   std::unique_ptr<sim::operators> operators_;
   std::unique_ptr<guest_machines> guests_;
   std::unique_ptr<upgrades> upgrades_;
+  std::unique_ptr<sbd_disk> sbd_;
   std::unique_ptr<storage_keeper> storage_keeper_;
   std::unique_ptr<ping_daemons> ping_daemons_;
   random_source random_; // of the world's own choices
