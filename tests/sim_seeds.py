@@ -17,7 +17,7 @@ SWEEPS = [(61, 130, "5"), (1001, 1032, "3")]  # (first, last, nodes)
 # What no seed draws by itself: (seed, nodes, draw).
 ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
              for nodes, draw in (("5", "guests"), ("3", "capacity"), ("3", "convoys"), ("3", "shutdown-lock"),
-                                 ("3", "only-watchdogs"))]
+                                 ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"))]
 # Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.
 ONCE_FAILED = [
     ("1032", "3", "a backlog was sent again as a whole until nothing else got through"),
@@ -179,6 +179,14 @@ PLANTED = {
     "full-size-segments": "1",
     "redial-blocked-address": "1",
     "ignore-seed-addresses": "3",
+    "ignore-watchdog-close": "1",
+    "trust-any-watchdog": "1",
+    "ignore-nowayout": "1",
+    "disarm-under-lease": "1",
+    "stop-voids-lease": "1",
+    "disarm-during-migration": "1",
+    "lease-with-two-voters": "1",
+    "trust-missing-sbd": "1",
     "trust-lease": "56",
     "storage-for-death": "14",
     "forget-shut-out": "8",
@@ -191,6 +199,14 @@ PLANTED = {
 DRAW_OF = {"storage-for-death": "storage", "forget-shut-out": "storage", "let-in-unasked": "storage",
            "full-size-segments": "mtu-black-hole", "redial-blocked-address": "two-networks",
            "ignore-seed-addresses": "renumbering",
+           "ignore-watchdog-close": "watchdog-close",
+           "trust-any-watchdog": "watchdog-no-magic-close",
+           "ignore-nowayout": "watchdog-nowayout",
+           "disarm-under-lease": "watchdog-shutdown",
+           "stop-voids-lease": "watchdog-stop",
+           "disarm-during-migration": "watchdog-migration",
+           "lease-with-two-voters": "watchdog-survivor",
+           "trust-missing-sbd": "sbd-missing",
            "watchdog-for-death": "only-watchdogs"}
 
 SHORT_PLANTS = ("skip-fence-wait", "silence-is-proof", "needless-fence", "ignore-orders", "watchdog-for-death")
