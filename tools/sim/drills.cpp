@@ -81,8 +81,9 @@ protected:
   void change_after(duration delay, const std::function<void()>& edit) {
     after(delay, [this, edit] {
       if (!version_) return; // a scenario file has kept the cluster from forming
+      auto active = cluster_;
       edit();
-      world_->people()->order_at(world_->inside().find(first_), command::config_set{*version_, cluster_});
+      submit({*version_, std::exchange(cluster_, std::move(active))});
     });
   }
   process_table& on(const node_name& node) { return world_->processes(world_->inside().find(node)); }
@@ -95,6 +96,14 @@ protected:
   node_name first_, last_;
 
 private:
+  // A request expires while there is no quorum, so it is repeated until it is applied or the run ends.
+  void submit(const command::config_set& change) {
+    if (version_ != change.replaces) return;
+    auto& k = world_->inside();
+    world_->people()->order_at(k.find(first_), change);
+    k.after(5s, k.world(), [this, again = std::make_shared<command::config_set>(change)] { submit(*again); });
+  }
+
   std::optional<log_index> version_;
 };
 
