@@ -14,7 +14,8 @@ inline const std::string fork_marker_file = fork_prefix + "id"; // holds the id 
 // between two renames.
 env::disk_request set_data_aside(byte_view listing, const genesis& formed, journal_id journal);
 
-// `answer` is that of reading fork_marker_file. Unset: there is no copy.
+env::disk_request read_fork_marker();
+// `answer` is that of read_fork_marker(). Unset: there is no copy.
 std::optional<journal_id> parse_fork_marker(const env::disk_answer& answer);
 
 } // namespace troupe::node

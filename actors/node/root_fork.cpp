@@ -152,7 +152,7 @@ void on_fork_time(root_actor* self) {
   auto& at = self->state.fork_check_at;
   if (!at || env::now_of(self) < *at) return;
   at.reset();
-  ask_fork_disk(self, fork_disk_result::step::marker_read, {env::read_all{fork_marker_file}});
+  ask_fork_disk(self, fork_disk_result::step::marker_read, read_fork_marker());
 }
 
 } // namespace troupe::node
