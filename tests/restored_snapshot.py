@@ -54,7 +54,7 @@ def boot_n1_from_snapshot(c, boot_grace):
     c.wait("n2 serves", lambda: runs(c, "n2", "db") == ["n2"])
     shutil.rmtree(data)
     shutil.copytree(snapshot, data)
-    c["n1"].cable.cut()
+    c["n2"].cable.cut()
     c["n1"].machine.boot()
 
 
@@ -63,7 +63,7 @@ def wait_until_n1_waits(c):
 
 
 def reconnect(c):
-    c["n1"].cable.mend()
+    c["n2"].cable.mend()
     both_vote(c)
     c.wait("both have the newer configuration", lambda: all("resource.added" in n.troupe("config").out for n in c))
     assert not [act for act in c.power.acts if act[1] == "off"]
@@ -97,6 +97,37 @@ def test_the_stale_side_of_a_fork_stops_and_follows(make_lab):
     for file in data.glob("forked.*"):
         file.unlink()
     c.wait("the report is withdrawn", lambda: all(n.troupe("status").status == 0 for n in c))
+
+
+@pytest.mark.slow
+def test_the_newer_log_wins_although_its_node_was_off(make_lab):
+    c = make_lab(names=("n1", "n2"))
+    boot_n1_from_snapshot(c, "10m")
+    shut_down(c["n2"])
+    c.wait("n1 starts db alone", lambda: runs(c, "n1", "db") == ["n1"])
+    c["n2"].machine.boot()
+    reconnect(c)
+
+
+@pytest.mark.slow
+def test_data_that_is_restored_without_a_reboot_is_not_merged(make_lab):
+    c = make_lab(names=("n1", "n2"), clones=("db",))
+    c.form(config(c, ["db"], "10m"))
+    both_vote(c)
+    shut_down(c["n2"])
+    data = c["n1"].folder / "data"
+    backup = shutil.copytree(data, c.folder / "backup")
+    c["n2"].machine.boot()
+    both_vote(c)
+    c["n2"].order("apply", config(c, ["db", "added"], "10m"))
+    c["n1"].machine.signal_daemon(signal.SIGTERM)
+    shutil.rmtree(data)
+    shutil.copytree(backup, data)
+    c["n2"].cable.cut()
+    c["n1"].machine.start_daemon()
+    c.wait("n1 starts db alone", lambda: "n1" in c.run_log.running().get("db", []))
+    reconnect(c)
+    c.wait("db runs once", lambda: len(c.run_log.running().get("db", [])) == 1)
 
 
 @pytest.mark.slow

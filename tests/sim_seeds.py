@@ -191,12 +191,16 @@ PLANTED = {
     "storage-for-death": "14",
     "forget-shut-out": "8",
     "let-in-unasked": "8",
+    "skip-boot-wait": "1",
+    "merge-forks": "2",
+    "ignore-recovery": "1",
     "one-proof-for-all": "30",
     "watchdog-for-death": "1",
     "witness-looks": "2",
 }
 # What a plant needs, and no seed draws by itself.
-DRAW_OF = {"storage-for-death": "storage", "forget-shut-out": "storage", "let-in-unasked": "storage",
+DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapshot", "ignore-recovery": "recover",
+           "storage-for-death": "storage", "forget-shut-out": "storage", "let-in-unasked": "storage",
            "full-size-segments": "mtu-black-hole", "redial-blocked-address": "two-networks",
            "ignore-seed-addresses": "renumbering",
            "ignore-watchdog-close": "watchdog-close",
