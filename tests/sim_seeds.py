@@ -159,7 +159,7 @@ PLANTED = {
     "session-for-boot": "11",
     "free-by-deadline": "2",
     "withdraw-frees": "3",
-    "skip-boot-probes": "1",
+    "skip-boot-probes": "2",
     "skip-probe": "7",
     "demote-frees": "4",
     "accept-below-promise": "4",
