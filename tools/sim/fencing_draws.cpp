@@ -26,7 +26,8 @@ void draw_fence_outage(scenario& s, random_source& random) {
   auto middle = s.machines.begin() + std::ssize(s.machines) / 2;
   s.plan.clear();
   s.plan.push_back({at, fencing_draw_detail::seconds_between(random, 5, 40), faults::fence_fails{}});
-  s.plan.push_back({at, {}, faults::partition{nodes(s.machines.begin(), middle), nodes(middle, s.machines.end())}});
+  s.plan.push_back(
+      {at, s.faults_for - at, faults::partition{nodes(s.machines.begin(), middle), nodes(middle, s.machines.end())}});
 }
 
 void draw_power_only(scenario& s, random_source& random) {

@@ -138,7 +138,9 @@ private:
     bool ordered = after.find(cluster::directive_key{command::directive_kind::fence, shot.target.text}) != nullptr;
     if (!target || what.from.by.user) return;
     auto& m = target->value;
-    if (m.boot != shot.boot || (m.dead_up_to && shot.boot <= *m.dead_up_to))
+    // An operator may ask for a power proof if a resource did not accept the first proof.
+    bool second_proof = ordered && cluster::holds_anything(after, shot.target);
+    if (m.boot != shot.boot || (m.dead_up_to && shot.boot <= *m.dead_up_to && !second_proof))
       report(at, "I9", fmt::format("an attempt on {} names a boot that is known to be dead", shot.target.text));
     bool stop_failed = false;
     for (auto& [key, h] : after.all<cluster::holder_key>())
