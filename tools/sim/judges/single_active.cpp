@@ -210,12 +210,22 @@ private:
 // A claim: a machine that was declared lost may still run this, for all anybody knows.
 class fence_first_observer final : public log_observer {
 public:
+  void operation(const operation_event& op) override {
+    if (op.action == "migrate_to" && op.began())
+      migrating_.insert({op.slice, op.machine});
+    else if (op.action != "monitor")
+      migrating_.erase({op.slice, op.machine});
+  }
   void see(const truth_event& event) override {
+    if (event.kind == truth_kind::service_stopped && migrating_.erase({event.slice, event.machine}) > 0)
+      departed_ = {event.slice, event.at};
     keys_.see(event);
     if (event.kind == truth_kind::power_off) release(event.machine);
     if (event.kind == truth_kind::service_stopped) active_[event.slice].erase(event.machine);
     if (event.kind != truth_kind::service_started || event.detail == system_started) return;
     active_[event.slice].insert(event.machine);
+    // A migration lands at the moment it leaves its source. That is the same instance, not a new start.
+    if (std::exchange(departed_, {}) == std::pair{event.slice, event.at}) return;
     auto where = active_[event.slice];
     auto& claims = claimed_[event.slice];
     if (claims.empty()) return;
@@ -254,6 +264,8 @@ private:
   limits limits_;
   keyless keys_;
   std::map<std::string, machines> active_, claimed_;
+  std::set<std::pair<std::string, machine_index>> migrating_;
+  std::pair<std::string, instant> departed_;
 };
 
 } // namespace
