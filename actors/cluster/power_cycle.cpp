@@ -83,9 +83,19 @@ bool is_drained(const state& s, const node_name& node) {
 }
 
 std::optional<node_name> node_to_drain(const state& s) {
+  // Every placement calls this, so it avoids a lookup by name for each holder. A boot is numbered by the log index of
+  // its join, which no other node shares.
+  std::vector<log_index> current_boots;
+  bool any_died = false;
+  for (const auto& [key, m] : s.all<member_key>()) {
+    any_died = any_died || m.value.dead_up_to.has_value();
+    if (m.value.boot != log_index{}) current_boots.push_back(m.value.boot);
+  }
+  if (!any_died) return std::nullopt;
+  std::ranges::sort(current_boots);
   std::set<node_name> rebooted;
   for (const auto& [key, row] : s.all<holder_key>())
-    if (const auto* m = member_of(s, key.node); m != nullptr && key.boot < m->boot) rebooted.insert(key.node);
+    if (!std::ranges::binary_search(current_boots, key.boot)) rebooted.insert(key.node);
   for (const auto& node : rebooted)
     if (needs_power_cycle(s, node) && !cycle_detail::paused_until(s, node) &&
         cycle_detail::could_be_fenced_now(s, node))
