@@ -196,12 +196,16 @@ PLANTED = {
     "skip-boot-wait": "1",
     "merge-forks": "2",
     "ignore-recovery": "1",
+    "fence-each-other": "1",
+    "retry-out-of-turn": "1",
+    "skip-power-cycle": "2",
     "one-proof-for-all": "30",
     "watchdog-for-death": "1",
     "witness-looks": "2",
 }
 # What a plant needs, and no seed draws by itself.
 DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapshot", "ignore-recovery": "recover",
+           "fence-each-other": "failing-stops", "retry-out-of-turn": "fence-outage", "skip-power-cycle": "power-only",
            "storage-for-death": "storage", "forget-shut-out": "storage", "let-in-unasked": "storage",
            "full-size-segments": "mtu-black-hole", "redial-blocked-address": "two-networks",
            "ignore-seed-addresses": "renumbering",
