@@ -53,14 +53,19 @@ std::optional<fence_obstacle> powering_on(const state& s, const node_name& execu
   return std::nullopt;
 }
 
+std::optional<stamp> failed_since(const member& m) {
+  if (const auto* fenced = std::get_if<down>(&m.here)) return fenced->since;
+  if (const auto* unclean = std::get_if<lost>(&m.here)) return unclean->since;
+  if (const auto* suspect = std::get_if<under_suspicion>(&m.here)) return suspect->since;
+  return std::nullopt;
+}
+
 std::optional<fence_obstacle> rebooting_voter(const state& s, stamp time) {
   auto grace = std::chrono::ceil<stamp::duration>(s.config().value.boot_grace);
   for (const auto& v : s.constitution().voters) {
     const auto* m = member_of(s, v.node);
-    if (m == nullptr || !is_lost_or_dead(*m)) continue;
-    const auto* fenced = std::get_if<down>(&m->here);
-    auto until = (fenced != nullptr ? fenced->since : std::get<lost>(m->here).since) + grace;
-    if (time < until) return fence_obstacle{cause::voter_rebooting, v.node, until};
+    auto since = m != nullptr ? failed_since(*m) : std::nullopt;
+    if (since && time < *since + grace) return fence_obstacle{cause::voter_rebooting, v.node, *since + grace};
   }
   return std::nullopt;
 }

@@ -95,6 +95,15 @@ TEST_CASE("serial fencing: a voter that does not return") {
   }
 }
 
+TEST_CASE("serial fencing: a suspected voter is waited for like a lost one") {
+  three_busy c;
+  c.fail_stop("n1");
+  REQUIRE(c.s.say(command::suspected{node_name{"n2"}, c.s.session("n2"), false, "silent"}) == refusal::none);
+  CHECK(c.look() == "");
+  c.boot("n2", 1);
+  CHECK(c.look() == "n1 by n3 level 1; ");
+}
+
 TEST_CASE("power cycle: the node is drained, then fenced") {
   three_busy c;
   c.boot("n1", 2);
