@@ -17,6 +17,7 @@ SWEEPS = [(61, 130, "5"), (1001, 1032, "3")]  # (first, last, nodes)
 # What no seed draws by itself: (seed, nodes, draw).
 ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
              for nodes, draw in (("5", "guests"), ("3", "capacity"), ("3", "convoys"), ("3", "shutdown-lock"),
+                                 ("2", "long-stall"), ("2", "disk-freezes"),
                                  ("2", "forked-snapshot"), ("3", "forked-snapshot"), ("3", "recover"),
                                  ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"))]
 # Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.
@@ -177,6 +178,9 @@ PLANTED = {
     "no-late-margin": "2",
     "forget-failures": "1",
     "keep-attributes": "1",
+    "ignore-stalls": "6",
+    "stop-during-stall": "6",
+    "trust-one-way-link": "2",
     "tell-nobody": "2",
     "full-size-segments": "1",
     "redial-blocked-address": "1",
@@ -213,6 +217,7 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "fence-each-other": "failing-stops", "retry-out-of-turn": "fence-outage", "skip-power-cycle": "power-only",
            "storage-for-death": "storage", "forget-shut-out": "storage", "let-in-unasked": "storage",
            "full-size-segments": "mtu-black-hole", "redial-blocked-address": "two-networks",
+           "ignore-stalls": "long-stall", "stop-during-stall": "disk-freezes", "trust-one-way-link": "one-way-links",
            "ignore-seed-addresses": "renumbering",
            "ignore-replacements": "renames", "lost-is-probed": "moved-by-hand", "unprobed-is-stopped": "adoption",
            "trust-late-nodes": "late-node", "wait-for-any-dependent": "slow-dependent",
