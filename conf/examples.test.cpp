@@ -47,7 +47,7 @@ TEST_CASE("control-plane.toml: three of five vote, a second level of fencing, st
   auto volumes =
       std::find_if(c.resources.begin(), c.resources.end(), [](const auto& r) { return r.name.text == "volumes"; });
   REQUIRE(volumes != c.resources.end());
-  CHECK(volumes->accepts == std::set{config::proof_kind::power});
+  CHECK(volumes->accepts == std::set{config::proof_kind::power, config::proof_kind::reboot});
   auto is = [&](const char* name) {
     auto found = std::find_if(c.resources.begin(), c.resources.end(), [&](auto& r) { return r.name.text == name; });
     return found == c.resources.end() ? config::resource{} : *found;

@@ -77,9 +77,9 @@ TEST_CASE("progress reports and stalled nodes are encoded and checked") {
   CHECK(decode(encode(m)).value() == m);
   CHECK(std::get<message>(decode_from_peer(encode_for_peer({m, {}})).value().body) == m);
   t.stalled.front().cause = static_cast<stall_cause>(3);
-  CHECK(why(t) == "an unknown cause of a stall");
+  CHECK(why(t) == "malformed message: an unknown cause of a stall");
   t.stalled.resize(max_stalled + 1);
-  CHECK(why(t) == "too many stalled nodes");
+  CHECK(why(t) == "malformed message: too many stalled nodes");
 }
 
 TEST_CASE("what cannot be meant is refused with its reason") {

@@ -451,7 +451,7 @@ TEST_CASE("a sweep tells the story of a plant, and is clean without it") {
   CHECK(sweep(how, standard_invariants()).failed.empty());
 }
 
-TEST_CASE("a sweep says which effects never came, once it has had its chances") {
+TEST_CASE("a sweep says which effects never came, once it has had its chances" * doctest::test_suite("slow")) {
   // So short that there is hardly a fault, and nobody judges.
   sweep_options how{.first = 1, .last = enough_seeds, .machines = 3, .faults_for = 6s, .quiet_for = 0s};
   auto nothing_of = [&](effect e) {
