@@ -146,15 +146,15 @@ ONCE_FAILED = [
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.
 PLANTED = {
-    "stand-after-boot": "78",
+    "stand-after-boot": "13",
     "silence-is-proof": "2",
     "keep-old-proof": "1",
-    "half-goes-on": "122",
+    "half-goes-on": "49",
     "answer-before-sync": "30",
     "count-minority": "5",
     "skip-phase-one-values": "8",
     "let-refetched-voter-vote": "199",
-    "choose-any-ballot": "8",
+    "choose-any-ballot": "14",
     "ignore-failed-sync": "5",
     "own-clock-in-apply": "1",
     "trust-calendar": "7",
@@ -165,16 +165,16 @@ PLANTED = {
     "skip-boot-probes": "2",
     "skip-probe": "7",
     "demote-frees": "4",
-    "accept-below-promise": "4",
+    "accept-below-promise": "2",
     "acts-from-log": "5",
     "monitor-frees": "36",
     "needless-fence": "3",
     "ignore-orders": "2",
     "failed-is-off": "19",
     "ring-while-waiting": "1",
-    "forget-promise": "6",
+    "forget-promise": "62",
     "tell-first-finding": "27",
-    "proof-by-name": "86",
+    "proof-by-name": "64",
     "no-late-margin": "2",
     "forget-failures": "1",
     "keep-attributes": "1",
@@ -199,7 +199,7 @@ PLANTED = {
     "trust-late-nodes": "1",
     "wait-for-any-dependent": "1",
     "trust-lease": "56",
-    "storage-for-death": "14",
+    "storage-for-death": "8",
     "forget-shut-out": "8",
     "let-in-unasked": "8",
     "skip-boot-wait": "1",
@@ -304,4 +304,4 @@ def test_plant(name, catalogue):
 def test_a_booted_node_that_starts_alone_is_found():
     """The judge of who was the last shares its plant with others, which object first at most seeds."""
     assert any("and was not the last" in run("run", "--seed", str(seed), "--plant", "stand-after-boot")[1]
-               for seed in range(18, 118))
+               for seed in range(4, 104))
