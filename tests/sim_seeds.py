@@ -138,6 +138,7 @@ ONCE_FAILED = [
     ("99503120", "3+witness", "a notice waited behind all acts of its node, and its instance's monitor behind it"),
     ("99403185", "2", "a daemon that was slow to leave stayed away beyond the end of the run (the simulator's error)"),
     ("99421358", "2", "nothing is promoted on a node whose fencing is under way (the judge's error)"),
+    ("71", "5", "a voter that paused was fenced together with an online one, and they were the majority"),
     ("880022", "3+storage", "a search for strays without a leader was taken for a probe (the judge's error)"),
     ("880035", "3+storage", "the same"),
     ("880040", "3+storage", "the same"),

@@ -90,6 +90,20 @@ std::optional<fence_obstacle> quorum_obstacle(const state& s, const command::fen
   return found || !time ? found : rebooting_voter(s, *time);
 }
 
+// A lost voter may be alive. If an attempt in progress is about to end quorum, only that voter's return can restore it.
+std::optional<fence_obstacle> needed_for_quorum(const state& s, const node_name& offline,
+                                                const std::vector<command::fence_attempt>& others) {
+  if (!has_vote(s, offline)) return std::nullopt;
+  std::optional<fence_obstacle> found;
+  auto staying = other_online_voters(s, offline);
+  for (const auto& other : others) {
+    if (!costs_a_vote(s, other)) continue;
+    std::erase(staying, other.target);
+    found = fence_obstacle{cause::other_fencing, other.target};
+  }
+  return 2 * staying.size() < s.constitution().voters.size() ? found : std::nullopt;
+}
+
 } // namespace conflict_detail
 
 std::optional<fence_obstacle> fence_conflict(const state& s, const command::fence_attempt& wanted,
@@ -109,7 +123,7 @@ std::optional<fence_obstacle> fence_conflict_or_delay(const state& s, const comm
   bool online = acting_session(s, wanted.target).has_value();
   if (online || conflict_detail::was_fencing_executor(s, wanted))
     if (auto late = conflict_detail::late_off(s, wanted.executor, time)) return late;
-  if (!online) return std::nullopt;
+  if (!online) return conflict_detail::needed_for_quorum(s, wanted.target, conflict_detail::in_progress(s, proposed));
   if (auto busy = conflict_detail::powering_on(s, wanted.target, time)) return busy;
   return conflict_detail::quorum_obstacle(s, wanted, conflict_detail::in_progress(s, proposed), time);
 }

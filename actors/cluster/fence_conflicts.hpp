@@ -2,7 +2,7 @@
 // powers the target on again. So nodes that fence each other all stay off.
 //
 // The kernel refuses an attempt that conflicts with an open one. The planner also waits for the delays, which depend on
-// time. Fencing a node that is already offline costs no vote, so it never waits for quorum.
+// time. Fencing an offline voter waits for quorum only while another attempt is about to end it.
 #pragma once
 
 #include "actors/cluster/state.hpp"

@@ -79,6 +79,16 @@ TEST_CASE("serial fencing: a broken device of one node does not block the next n
   CHECK(c.look_and_commit() == "n2 by n3 level 1; ");
 }
 
+TEST_CASE("serial fencing: a voter is lost while an online voter is being fenced") {
+  three_busy c;
+  c.fail_stop("n1");
+  CHECK(c.look_and_commit() == "n1 by n3 level 1; ");
+  c.s.lose("n2");
+  CHECK(c.look() == "");
+  c.fail();
+  CHECK(c.look() == "n2 by n3 level 1; ");
+}
+
 TEST_CASE("serial fencing: a voter that does not return") {
   for (bool reboot : {true, false}) {
     three_busy c(reboot);
