@@ -28,8 +28,8 @@ def start(c: Cluster) -> None:
 def db_is_elsewhere(c: Cluster, since: float) -> None:
     c.wait("db runs elsewhere", lambda: c.run_log.starts("db")[1:])
     last = max(float(at) for at, _, name, act in c.run_log.lines() if (name, act) == ("db", "start"))
-    more = last - since - TOLERATE - WATCHDOG
-    print(f"db was started elsewhere {more:.1f} s after tolerate and watchdog", flush=True)
+    more = last - since - TOLERATE - 2 * WATCHDOG
+    print(f"db was started elsewhere {more:.1f} s after tolerate and two watchdog timeouts", flush=True)
     assert c.run_log.starts("site") == ["n3"], c.run_log.starts("site")
 
 

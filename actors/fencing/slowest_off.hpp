@@ -14,8 +14,8 @@
 namespace troupe::fencing {
 
 using cluster::slowest_off_attribute;
-inline constexpr duration untried_off = std::chrono::seconds{10};        // is assumed of a node of which none is known
-inline constexpr duration max_slowest_off = std::chrono::minutes{5};     // no failover waits longer for a turn
+inline constexpr duration untried_off = std::chrono::seconds{10};    // is assumed of a node of which none is known
+inline constexpr duration max_slowest_off = std::chrono::minutes{5}; // no failover waits longer for a turn
 
 // Not SBD, whose target dies as soon as it reads the message, long before that is proved; and no storage.
 bool may_be_slow(const config::fence_device& d);

@@ -49,11 +49,11 @@ public:
   struct round {
     std::uint64_t number = 0; // 0: nothing is sought
     std::vector<wanted> targets{};
-    instant shoot_from{};    // before, power is only read
-    int turn = 0;            // so many come before ours
-    duration turn_lasts{};   // at least
-    bool only_reads = false; // nothing is switched off, however long the silence lasts
-    duration late_margin{};  // for so long after its call an `off` may land
+    instant shoot_from{};                // before, power is only read
+    int turn = 0;                        // so many come before ours
+    duration turn_lasts{};               // at least
+    bool only_reads = false;             // nothing is switched off, however long the silence lasts
+    duration late_margin{};              // for so long after its call an `off` may land
     std::optional<instant> turns_from{}; // the same moment for both halves; unset: unknown, shoot_from is used
     bool first_by_name = true;
     bool retries_out_of_turn = false; // a plant

@@ -18,7 +18,8 @@ constexpr std::array misleading{
     known_agent{"fence_sbd", "asks a machine to end itself, and nobody reads back that it has"},
     known_agent{"fence_crosslink", "takes a machine for off that does not answer over a cable"},
     known_agent{"fence_evacuate", "has what ran on a machine started elsewhere, and switches no power"},
-    known_agent{"fence_aws_vpc_net", "reports \"off\" when the security groups are changed, while the machine may still run"},
+    known_agent{"fence_aws_vpc_net",
+                "reports \"off\" when the security groups are changed, while the machine may still run"},
     known_agent{"fence_dummy", "is for tests, and switches nothing"},
 };
 // They say what they are, where they can be asked.

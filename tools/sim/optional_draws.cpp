@@ -4,9 +4,9 @@
 #include "tools/sim/drill_faults.hpp"
 #include "tools/sim/fencing_draws.hpp"
 #include "tools/sim/network_draws.hpp"
-#include "tools/sim/stall_draws.hpp"
 #include "tools/sim/restore_plans.hpp"
 #include "tools/sim/sbd_disk.hpp"
+#include "tools/sim/stall_draws.hpp"
 #include "tools/sim/watchdog_draws.hpp"
 
 #include <algorithm>

@@ -141,12 +141,11 @@ void gather(caf::event_based_actor* self, const gathering_ptr& g, const node::no
     ask_one<consensus::replica_status>(self, g, parts.replica, consensus::ask_status{},
                                        [](gathering& to, consensus::replica_status& s) { to.replica = s; });
   if (parts.replica)
-    ask_one<consensus::contact_list>(
-        self, g, parts.replica, consensus::ask_contacts{},
-        [](gathering& to, consensus::contact_list& c) {
-          to.leader_heard = c.leader_heard;
-          for (auto& stalled : c.stalled) add(to.so_far.findings, stall_finding(stalled));
-        });
+    ask_one<consensus::contact_list>(self, g, parts.replica, consensus::ask_contacts{},
+                                     [](gathering& to, consensus::contact_list& c) {
+                                       to.leader_heard = c.leader_heard;
+                                       for (auto& stalled : c.stalled) add(to.so_far.findings, stall_finding(stalled));
+                                     });
   if (parts.fencing) ask_one<fencing::device_troubles>(self, g, parts.fencing, fencing::ask_troubles{}, take_troubles);
   if (parts.executor)
     ask_one<resource::boot_units>(self, g, parts.executor, resource::ask_boot_units{},

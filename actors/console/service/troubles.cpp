@@ -144,8 +144,8 @@ void check_host(troubles_actor* self, const node::node_parts& parts, bool look_d
 
 } // namespace
 
-caf::behavior troubles(troubles_actor* self, const watching::directory_ptr& directory, node_name name,
-                       caf::actor root, env::environment* env, env::disk_space_reader data_space) {
+caf::behavior troubles(troubles_actor* self, const watching::directory_ptr& directory, node_name name, caf::actor root,
+                       env::environment* env, env::disk_space_reader data_space) {
   self->publish(directory, "node/console/troubles", "troubles");
   self->state.self = std::move(name);
   self->state.root = std::move(root);

@@ -171,7 +171,7 @@ private:
   instant devices_until_{};
   bool first_fails_ = false;       // until the end of the faults
   std::set<node_name> cannot_ask_; // their way to the devices is cut, for as long
-  bool fencing_rests_ = false; // the whole cluster is in maintenance
+  bool fencing_rests_ = false;     // the whole cluster is in maintenance
   std::set<machine_index> members_, voters_;
   std::set<std::string> failed_; // somewhere: their starts are paced
   std::map<machine_index, silence> silent_;

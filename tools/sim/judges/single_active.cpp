@@ -1,5 +1,6 @@
 // I3 and I4: how often a service runs, and how often it may run as far as anybody can know. What a machine's system has
 // started by itself is nobody's decision: it does not count, but must end soon where it is too much.
+#include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/weather.hpp"
 #include "tools/sim/process_table.hpp"
