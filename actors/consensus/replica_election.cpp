@@ -15,7 +15,8 @@ void replica::ask_for_votes(instant now, effects& out) {
   record_progress(); // nobody could tell a daemon that starts anew: it would go by less than this one has shown
   const auto* mine = me();
   if (mine != nullptr) tie_.mind_fellows(mine->journal, now - 3 * limits_.leader_silence / 2); // two questions and more
-  bool gives_way = peers_.must_give_way(now);
+  // A voter with a hung disk cannot write its own election, so fencing its peer would leave no working node.
+  bool gives_way = peers_.must_give_way(now) || own_.disk_blocked_for(now) >= limits_.stall_notice;
   if (gives_way) tie_.begin_anew();
   auto round = mine == nullptr || gives_way ? 0 : tie_.ask(attempt_, mine->journal);
   for (const auto& v : voters_.voters())

@@ -115,6 +115,20 @@ TEST_CASE("stalls: of two voters, only the one with the healthy disk fences") {
   }
 }
 
+TEST_CASE("stalls: a voter with a hung disk does not fence when the link is cut as well") {
+  for (const std::string hung : {"n1", "n2"}) {
+    running c(2);
+    c.at(hung).disk_hangs = true;
+    c.pass(8s);
+    c.cut("n1", "n2");
+    c.pass(8s);
+    for (const auto& n : c.nodes) CHECK((n.split.round == 0) == (n.name.text == hung));
+    c.at(hung).disk_hangs = false;
+    c.pass(4s);
+    CHECK(c.at(hung).split.round != 0);
+  }
+}
+
 TEST_CASE("stalls: two healthy voters of four fence two stalled ones, but one does not fence three") {
   running c(4);
   c.at("n3").disk_hangs = c.at("n4").disk_hangs = true;
