@@ -59,7 +59,8 @@ public:
     std::vector<handover> out;
     if (by_definition_.empty()) return out;
     for (const auto& r : s_.config().value.resources)
-      if (!contained(r)) match(r);
+      // A resource that was stopped may be a prepared copy of the retired one.
+      if (!contained(r) || earlier(r.name)->target == config::role::stopped) match(r);
     auto collect = [&](auto& table) {
       for (auto& [key, one] : table)
         if (!one.to.empty()) out.push_back(std::move(one));

@@ -8,7 +8,7 @@
 //   - it has gained a parameter value that the retired definition has given up. Values that several resources of the
 //     agent shared, such as a netmask, count only if there is no other; or
 //   - it is new and has the same agent type, and the removed resource had no value of its own.
-// A resource that has not changed since that configuration replaces nothing, so its failover never waits.
+// A resource that was enabled in that configuration and has not changed replaces nothing, so its failover never waits.
 #pragma once
 
 #include "actors/cluster/state.hpp"

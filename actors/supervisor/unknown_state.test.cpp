@@ -118,6 +118,18 @@ TEST_CASE("unknown state: a new resource that takes over a disk is probed again 
   CHECK(c.settle() == lines{"start b n1"});
 }
 
+TEST_CASE("unknown state: a stopped copy that is enabled waits for the removed original") {
+  auto spare = volume("spare", "sdb");
+  spare.target = config::role::stopped;
+  changing c(of({volume("db", "sdb"), spare}));
+  c.runs("db", "n3");
+  c.change(of({volume("spare", "sdb")}));
+  c.assign("spare", {"n1"});
+  REQUIRE(c.go() == lines{"stop db n3"});
+  c.end("db", "n3");
+  CHECK(c.go() == lines{"start spare n1"});
+}
+
 TEST_CASE("unknown state: a start that was planned for other parameters is refused") {
   changing c(of({volume("a", "sdb")}));
   c.assign("a", {"n1"});
