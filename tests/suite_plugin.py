@@ -38,13 +38,16 @@ def pytest_addoption(parser):
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config, items):
+    collected = set(items)
     if not config.option.manual:
         items[:] = [item for item in items if not item.get_closest_marker("manual")]
     for name in config.option.name:
         if not any(name in item.nodeid for item in items):
-            raise pytest.UsageError(f"no test matches '{name}'. List the tests with: tools/test --list")
+            raise pytest.UsageError(f"no test matches '{name}' with this tier and these options. Manual tests need "
+                                    "`-- --manual`. List the tests with `tools/test --list`.")
     if config.option.name:
         items[:] = [item for item in items if any(name in item.nodeid for name in config.option.name)]
+    config.hook.pytest_deselected(items=list(collected - set(items)))
     # Long work starts first, so that the workers finish together.
     items.sort(key=lambda item: (item.path.name not in CPU_BOUND, not item.get_closest_marker("slow"),
                                  "make_lab" not in item.fixturenames))
