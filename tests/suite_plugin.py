@@ -1,6 +1,5 @@
 """The pytest plugin behind tools/test: selection by name, scheduling on workers, and the closing line."""
 import os
-import zlib
 
 import pytest
 from xdist.scheduler import LoadScopeScheduling
@@ -15,11 +14,15 @@ SERIAL = {"demo.py", "packages.py", "released_data.py"}
 
 
 class Scheduler(LoadScopeScheduling):
+    def __init__(self, config, log):
+        super().__init__(config, log)
+        self.lanes = {}  # assigned in rotation, because neighbouring tests take similar times
+
     def _split_scope(self, nodeid):
         """Tests with the same scope run on the same worker."""
         file = os.path.basename(nodeid.partition("::")[0])
         if file in CPU_BOUND:
-            return f"processor {zlib.crc32(nodeid.encode()) % PROCESSORS}"
+            return self.lanes.setdefault(nodeid, f"processor {len(self.lanes) % PROCESSORS}")
         return file if file in SERIAL else nodeid
 
 
