@@ -92,10 +92,17 @@ std::optional<fence_obstacle> quorum_obstacle(const state& s, const command::fen
 
 // A lost voter may be alive. If an attempt in progress is about to end quorum, only that voter's return can restore it.
 std::optional<fence_obstacle> needed_for_quorum(const state& s, const node_name& offline,
-                                                const std::vector<command::fence_attempt>& others) {
+                                                const std::vector<command::fence_attempt>& others, stamp time) {
   if (!has_vote(s, offline)) return std::nullopt;
   std::optional<fence_obstacle> found;
   auto staying = other_online_voters(s, offline);
+  // An attempt is closed when its executor is lost, but the executor's `off` may still arrive.
+  for (const auto& node : other_online_voters(s, offline)) {
+    auto late = late_off(s, node, time);
+    if (!late || !is_being_fenced(s, node) || s.find(attempt_key{node})->value.executor != offline) continue;
+    std::erase(staying, node);
+    found = late;
+  }
   for (const auto& other : others) {
     if (!costs_a_vote(s, other)) continue;
     std::erase(staying, other.target);
@@ -123,7 +130,8 @@ std::optional<fence_obstacle> fence_conflict_or_delay(const state& s, const comm
   bool online = acting_session(s, wanted.target).has_value();
   if (online || conflict_detail::was_fencing_executor(s, wanted))
     if (auto late = conflict_detail::late_off(s, wanted.executor, time)) return late;
-  if (!online) return conflict_detail::needed_for_quorum(s, wanted.target, conflict_detail::in_progress(s, proposed));
+  if (!online)
+    return conflict_detail::needed_for_quorum(s, wanted.target, conflict_detail::in_progress(s, proposed), time);
   if (auto busy = conflict_detail::powering_on(s, wanted.target, time)) return busy;
   return conflict_detail::quorum_obstacle(s, wanted, conflict_detail::in_progress(s, proposed), time);
 }
