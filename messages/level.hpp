@@ -34,7 +34,6 @@ inline constexpr std::uint32_t level_of_serial_fencing = 9;      // a node that 
 inline constexpr std::uint32_t level_of_unprobed_nodes = 9;      // a lost node that is not fenced counts as not probed
 inline constexpr std::uint32_t level_of_strict_leases = 9;       // what a watchdog's proof may free
 inline constexpr std::uint32_t level_of_reserved_attributes = 9; // one list of attribute names that users cannot set
-inline constexpr std::uint32_t level_of_stalls = 9;              // a node whose log does not advance is lost
 inline constexpr std::uint32_t level_of_fork_checks = 9;         // peers compare their logs
 
 } // namespace troupe
