@@ -42,7 +42,7 @@ struct provenance {
   principal by{};
   client_id client{};                  // 0: nobody waits for an answer
   std::uint64_t sequence = 0;        // of the client, rising
-  // Of an operator's order on its way from a node's desk to the leader; never in the log (actors/cluster/wishes.hpp).
+  // Of an operator's order on its way from a node's desk to the leader; never in the log (actors/cluster/ledger/wishes.hpp).
   std::chrono::milliseconds patience{}; // so long its caller still waits; 0: without a limit
   log_index read_to{};                  // so far its desk has read the log; 0: it is of a version that does not say it
   bool operator==(const provenance&) const = default;

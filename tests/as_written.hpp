@@ -2,9 +2,9 @@
 // then the leader's own cores and the kernel carry it out, with nodes that do as they are told (supervisor/plan).
 #pragma once
 
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "actors/scheduler/native/explain.hpp"
-#include "actors/supervisor/plan.hpp"
+#include "actors/supervisor/actions/plan.hpp"
 #include "conf/cluster_file.hpp"
 #include "conf/cluster_text.hpp"
 #include "conf/cluster_writer.hpp"

@@ -3,7 +3,7 @@
 // where.
 #include "actors/fencing/fencing.hpp"
 
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "tools/sim/world.hpp"
 
 #include <doctest/doctest.h>

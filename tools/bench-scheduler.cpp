@@ -3,11 +3,11 @@
 // colocated with one of those; one clone a hundred; locations for one in four. It is measured at rest, everything
 // running; then with one failed resource; then with a lost node; and when all is still to be started. Beside it, a
 // promotable clone on all nodes. Best of five.
-#include "actors/cluster/apply.hpp"
+#include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/rules.hpp"
+#include "actors/cluster/rules/rules.hpp"
 #include "actors/scheduler/native/standing_placement.hpp"
-#include "actors/supervisor/ready.hpp"
+#include "actors/supervisor/actions/ready.hpp"
 
 #include <fmt/format.h>
 

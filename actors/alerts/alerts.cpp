@@ -1,6 +1,6 @@
 #include "actors/alerts/alerts.hpp"
 
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "agents/fence/protocol.hpp"
 
 namespace troupe::alerts {

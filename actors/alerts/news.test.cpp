@@ -1,6 +1,6 @@
 #include "actors/alerts/news.hpp"
 
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/state_codec.hpp"
 
 #include <doctest/doctest.h>

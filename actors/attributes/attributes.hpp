@@ -8,7 +8,7 @@
 #pragma once
 
 #include "actors/attributes/book.hpp"
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/watching/observed.hpp"
 

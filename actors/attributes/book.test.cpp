@@ -1,7 +1,7 @@
 #include "actors/attributes/book.hpp"
 
 #include "actors/cluster/attributes.hpp"
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
 #include "actors/cluster/changes.hpp"
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "messages/types/assert.hpp"
 #include "messages/types/random.hpp"

@@ -1,5 +1,5 @@
 // Each rule of docs/SAFETY.md, "A storage", that is the kernel's.
-#include "actors/cluster/storage_script.hpp"
+#include "actors/cluster/testing/storage_script.hpp"
 
 #include <doctest/doctest.h>
 

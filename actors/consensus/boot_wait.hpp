@@ -2,7 +2,7 @@
 // shown a log that is no longer than its own, or is off, or until a time limit has passed. Pure.
 #pragma once
 
-#include "actors/consensus/fork_check.hpp"
+#include "actors/consensus/forks/fork_check.hpp"
 
 namespace troupe::consensus {
 

@@ -2,7 +2,7 @@
 subdir('journal')
 
 consensus_core_lib = static_library('consensus_core',
-  'boot_wait.cpp', 'fork_check.cpp', 'fork_resolution.cpp',
+  'boot_wait.cpp', 'forks/fork_check.cpp', 'forks/fork_resolution.cpp',
   'acceptor.cpp', 'calendars.cpp', 'campaign.cpp', 'catch_up.cpp', 'configuration.cpp', 'contacts.cpp', 'electorate.cpp',
   'leader_watch.cpp', 'proposals.cpp', 'records.cpp', 'replica.cpp', 'replica_election.cpp',
   'replica_follower.cpp', 'replica_leader.cpp', 'replica_log.cpp', 'sync_gate.cpp', 'store.cpp', 'tie.cpp',
@@ -17,11 +17,11 @@ consensus_testing_lib = static_library('consensus_testing', 'testing/cluster.cpp
 consensus_testing_dep = declare_dependency(link_with: consensus_testing_lib, include_directories: root_inc,
   dependencies: consensus_core_dep)
 
-actor_sources += files('fork_guard.cpp', 'replica_actor.cpp')
+actor_sources += files('forks/fork_guard.cpp', 'replica_actor.cpp')
 actor_tests += files('replica_actor.test.cpp')
 
 unit_tests += [['consensus',
-  files('forks.test.cpp',
-    'calendars.test.cpp', 'elections.test.cpp', 'replica.test.cpp', 'safety.test.cpp', 'schedule.test.cpp',
-    'stalls.test.cpp', 'ticks.test.cpp', 'tie.test.cpp', 'tie_schedule.test.cpp'),
+  files('forks/forks.test.cpp',
+    'calendars.test.cpp', 'testing/elections.test.cpp', 'replica.test.cpp', 'testing/safety.test.cpp', 'testing/schedule.test.cpp',
+    'testing/stalls.test.cpp', 'testing/ticks.test.cpp', 'tie.test.cpp', 'testing/tie_schedule.test.cpp'),
   [consensus_testing_dep]]]

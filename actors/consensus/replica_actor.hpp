@@ -10,7 +10,7 @@
 #pragma once
 
 #include "actors/consensus/calendars.hpp"
-#include "actors/consensus/fork_guard.hpp"
+#include "actors/consensus/forks/fork_guard.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/consensus/store.hpp"
 #include "actors/env/clock.hpp"

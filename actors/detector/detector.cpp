@@ -1,6 +1,6 @@
 #include "actors/detector/detector.hpp"
 
-#include "actors/consensus/fork_messages.hpp"
+#include "actors/consensus/forks/fork_messages.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "messages/node_kinds.hpp"
 

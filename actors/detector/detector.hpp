@@ -10,7 +10,7 @@
 // take a restarting daemon for a lost machine.
 #pragma once
 
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/detector/messages.hpp"
 #include "actors/env/clock.hpp"

@@ -1,6 +1,6 @@
 #include "actors/fencing/duties.hpp"
 
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 
 #include <doctest/doctest.h>
 

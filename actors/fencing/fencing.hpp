@@ -19,7 +19,7 @@
 // of itself.
 #pragma once
 
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/fencing/admission.hpp"
 #include "actors/fencing/device.hpp"

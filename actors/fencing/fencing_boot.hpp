@@ -1,7 +1,7 @@
 // The part of the fencing actor that tells a booting sole voter which of its peers are off.
 #pragma once
 
-#include "actors/consensus/fork_messages.hpp"
+#include "actors/consensus/forks/fork_messages.hpp"
 #include "actors/fencing/fencing.hpp"
 
 namespace troupe::fencing {

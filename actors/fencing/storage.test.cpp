@@ -1,5 +1,5 @@
 // Shutting out and letting in, against the real kernel.
-#include "actors/cluster/storage_script.hpp"
+#include "actors/cluster/testing/storage_script.hpp"
 #include "actors/fencing/admission.hpp"
 #include "actors/fencing/duties.hpp"
 

@@ -1,5 +1,5 @@
 // Both halves of a cut link retry fencing, and their `off` calls never overlap.
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "actors/fencing/precedence.hpp"
 #include "actors/fencing/split_duties.hpp"
 

@@ -1,5 +1,5 @@
 // Whose turn it is to shoot in an even split, and how long a turn is.
-#include "actors/cluster/storage_script.hpp"
+#include "actors/cluster/testing/storage_script.hpp"
 #include "actors/fencing/precedence.hpp"
 #include "actors/fencing/slowest_off.hpp"
 

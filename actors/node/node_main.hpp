@@ -3,7 +3,7 @@
 // process is to end; an exit message (user_shutdown) asks it to leave in order.
 #pragma once
 
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/journal/segment.hpp"
 #include "actors/consensus/options.hpp"
 #include "actors/env/env.hpp"

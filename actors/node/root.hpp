@@ -10,7 +10,7 @@
 // that fails, but in order: what runs here is moved away first.
 #pragma once
 
-#include "actors/cluster/ledger.hpp"
+#include "actors/cluster/ledger/ledger.hpp"
 #include "actors/consensus/replica_actor.hpp"
 #include "actors/detector/messages.hpp"
 #include "actors/links/links.hpp"

@@ -3,7 +3,7 @@
 // node withdraws the report when an operator has deleted the copy.
 #pragma once
 
-#include "actors/consensus/fork_messages.hpp"
+#include "actors/consensus/forks/fork_messages.hpp"
 #include "actors/node/root.hpp"
 
 namespace troupe::node {

@@ -1,5 +1,5 @@
 // The root without a cluster: taking part in a forming, leading one, looking for one.
-#include "actors/cluster/apply.hpp"
+#include "actors/cluster/rules/apply.hpp"
 #include "actors/node/root.hpp"
 #include "messages/command_pieces.hpp"
 #include "transport/endpoint.hpp"

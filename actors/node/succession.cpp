@@ -1,7 +1,7 @@
 #include "actors/node/succession.hpp"
 
-#include "actors/cluster/apply.hpp"
-#include "actors/cluster/fold.hpp"
+#include "actors/cluster/rules/apply.hpp"
+#include "actors/cluster/ledger/fold.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "messages/command_pieces.hpp"

@@ -10,7 +10,7 @@
 // votes follow life, and any other may have become the only voter since.
 #pragma once
 
-#include "actors/cluster/new_lineage.hpp"
+#include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/consensus/store.hpp"
 #include "actors/node/charter_files.hpp"
 

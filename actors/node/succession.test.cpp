@@ -1,8 +1,8 @@
 // From a data folder to a lineage that takes the old one's place.
 #include "actors/node/succession.hpp"
 
-#include "actors/cluster/apply.hpp"
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/rules/apply.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "actors/consensus/journal/journal_fixture.hpp"
 #include "messages/command_codec.hpp"
 

@@ -20,7 +20,7 @@
 // the time.
 #pragma once
 
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/resource/contact_watch.hpp"
 #include "actors/resource/glances.hpp"

@@ -1,7 +1,7 @@
 // Looking, unasked, for what this node does not hold.
 #include "actors/resource/glances.hpp"
 
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "actors/resource/bench.hpp"
 #include "actors/resource/node_view.hpp"
 

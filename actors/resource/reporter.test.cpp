@@ -1,6 +1,6 @@
 #include "actors/resource/reporter.hpp"
 
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "actors/resource/bench.hpp"
 
 #include <doctest/doctest.h>

@@ -1,5 +1,5 @@
 // The picture, read from the state that the kernel made of real commands.
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "actors/resource/bench.hpp"
 #include "actors/resource/node_view.hpp"
 

@@ -2,9 +2,9 @@
 
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/supervisor/election.hpp"
-#include "actors/supervisor/moves.hpp"
-#include "actors/supervisor/planner.hpp"
+#include "actors/supervisor/node_loss/election.hpp"
+#include "actors/supervisor/placement/moves.hpp"
+#include "actors/supervisor/placement/planner.hpp"
 
 #include <fmt/format.h>
 

@@ -9,16 +9,16 @@
 // Its commands have one client and one sequence, so that each one's outcome is known.
 #pragma once
 
-#include "actors/cluster/cluster_clock.hpp"
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/cluster_clock.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/detector/messages.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/env/env.hpp"
-#include "actors/supervisor/fence_plan.hpp"
-#include "actors/supervisor/late_nodes.hpp"
-#include "actors/supervisor/loss_watch.hpp"
-#include "actors/supervisor/placing.hpp"
+#include "actors/supervisor/node_loss/fence_plan.hpp"
+#include "actors/supervisor/node_loss/late_nodes.hpp"
+#include "actors/supervisor/node_loss/loss_watch.hpp"
+#include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/supervisor.hpp"
 #include "actors/watching/observed.hpp"
 #include "conf/timers.hpp"

@@ -4,7 +4,7 @@
 
 #include "actors/env/clock.hpp"
 #include "actors/env/env.hpp"
-#include "actors/supervisor/pacing.hpp"
+#include "actors/supervisor/actions/pacing.hpp"
 #include "actors/watching/observed.hpp"
 
 #include <map>

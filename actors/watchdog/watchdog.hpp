@@ -2,7 +2,7 @@
 // node.toml names a device.
 #pragma once
 
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/env/env.hpp"
 #include "actors/watchdog/guard.hpp"

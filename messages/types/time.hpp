@@ -1,6 +1,6 @@
 // Two clocks, two types. `instant` is a node's own monotonic clock (virtual in the simulator): time-outs, silence,
 // back-off. `stamp` is a date in milliseconds since 1970, also before it: what a calendar shows, or cluster time, which
-// the log counts (actors/cluster/cluster_clock.hpp). Neither has a now(): time is handed in.
+// the log counts (actors/cluster/ledger/cluster_clock.hpp). Neither has a now(): time is handed in.
 #pragma once
 
 #include <algorithm>

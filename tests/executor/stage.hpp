@@ -2,7 +2,7 @@
 // door that can be shut, a replica that says what the test wants, and a root that writes down what it is told.
 #pragma once
 
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "actors/resource/executor.hpp"
 #include "tests/executor/scripted_processes.hpp"
 #include "tools/sim/scheduler.hpp"

@@ -3,7 +3,7 @@
 // All on the loop's thread.
 #pragma once
 
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "conf/keys.hpp"
 
 #include <map>

@@ -3,7 +3,7 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
-#include "actors/supervisor/fence_plan.hpp"
+#include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "messages/storage_fencing.hpp"
 
 #include <fmt/format.h>

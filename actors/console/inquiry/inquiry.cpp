@@ -1,6 +1,6 @@
 #include "actors/console/inquiry/inquiry.hpp"
 
-#include "actors/cluster/status_view.hpp"
+#include "actors/cluster/ledger/status_view.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/new_faults.hpp"
 #include "actors/console/inquiry/plan_view.hpp"

@@ -3,7 +3,7 @@
 // answer.
 #pragma once
 
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "actors/console/inquiry/own_knowledge.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/threads/thinker.hpp"

@@ -1,10 +1,10 @@
 #include "actors/console/inquiry/own_knowledge.hpp"
 
-#include "actors/cluster/status_view.hpp"
+#include "actors/cluster/ledger/status_view.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
 #include "actors/console/inquiry/services.hpp"
 #include "actors/console/inquiry/why.hpp"
-#include "actors/supervisor/planned.hpp"
+#include "actors/supervisor/testing/planned.hpp"
 
 namespace troupe::console::own_knowledge_test {
 

@@ -3,8 +3,8 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/supervisor/ordering.hpp"
-#include "actors/supervisor/plan.hpp"
+#include "actors/supervisor/actions/ordering.hpp"
+#include "actors/supervisor/actions/plan.hpp"
 #include "conf/difference.hpp"
 
 #include <algorithm>

@@ -8,12 +8,12 @@
 #include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
-#include "actors/supervisor/fence_plan.hpp"
-#include "actors/supervisor/fence_queue.hpp"
-#include "actors/supervisor/pacing.hpp"
-#include "actors/supervisor/placing.hpp"
-#include "actors/supervisor/ready.hpp"
-#include "actors/supervisor/situation.hpp"
+#include "actors/supervisor/node_loss/fence_plan.hpp"
+#include "actors/supervisor/node_loss/fence_queue.hpp"
+#include "actors/supervisor/actions/pacing.hpp"
+#include "actors/supervisor/placement/placing.hpp"
+#include "actors/supervisor/actions/ready.hpp"
+#include "actors/supervisor/actions/situation.hpp"
 #include "messages/types/assert.hpp"
 
 #include <fmt/format.h>

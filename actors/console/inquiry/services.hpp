@@ -1,7 +1,7 @@
 // The services' part of a status: where each configured resource stands, the one thing that each instance waits for,
 // acts that take longer than they may, and nodes that something waits to see proved dead. Pure.
 //
-// What is due and what waits is ready()'s word (actors/supervisor/ready.hpp), asked of this node's own state: what
+// What is due and what waits is ready()'s word (actors/supervisor/actions/ready.hpp), asked of this node's own state: what
 // `status` says and what the leader does cannot differ by more than the few commands that one is behind the other.
 #pragma once
 

@@ -1,6 +1,6 @@
 #include "actors/console/inquiry/unreadable_secrets.hpp"
 
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "conf/sealed.hpp"
 #include "messages/secret_reference.hpp"
 

@@ -1,6 +1,6 @@
 #include "actors/console/inquiry/versions.hpp"
 
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 
 #include <doctest/doctest.h>
 

@@ -5,7 +5,7 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
-#include "actors/cluster/new_lineage.hpp"
+#include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"

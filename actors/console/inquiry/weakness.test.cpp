@@ -1,6 +1,6 @@
 #include "actors/console/inquiry/weakness.hpp"
 
-#include "actors/cluster/storage_script.hpp"
+#include "actors/cluster/testing/storage_script.hpp"
 #include "actors/console/inquiry/services.hpp"
 #include "messages/ticket.hpp"
 

@@ -1,7 +1,7 @@
 #include "actors/console/inquiry/why.hpp"
 
-#include "actors/cluster/new_lineage.hpp"
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/ledger/new_lineage.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "actors/history/describe.hpp"
 #include "messages/late_shot.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "actors/attributes/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/console/inquiry/cleanup_orders.hpp"
 #include "actors/console/inquiry/departures.hpp"

@@ -1,6 +1,6 @@
 #include "actors/console/service/console.hpp"
 
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "actors/console/service/caller.hpp"
 #include "actors/console/service/peers.hpp"
 #include "actors/console/service/troubles.hpp"

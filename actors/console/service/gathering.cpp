@@ -1,6 +1,6 @@
 #include "actors/console/service/gathering.hpp"
 
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/console/inquiry/stall_findings.hpp"

@@ -1,6 +1,6 @@
 #include "actors/console/service/live.hpp"
 
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "actors/console/service/peers.hpp"
 #include "actors/history/messages.hpp"
 #include "actors/node/node_main.hpp"

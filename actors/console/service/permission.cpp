@@ -1,6 +1,6 @@
 #include "actors/console/service/permission.hpp"
 
-#include "actors/cluster/messages.hpp"
+#include "actors/cluster/ledger/messages.hpp"
 #include "actors/console/service/doorkeeper.hpp"
 #include "actors/console/service/refusals.hpp"
 #include "actors/console/service/rights.hpp"

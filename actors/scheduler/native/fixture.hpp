@@ -2,7 +2,7 @@
 // by apply(), as in life, but for failures, which are put.
 #pragma once
 
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "actors/scheduler/native/explain.hpp"
 
 #include <sstream>

@@ -1,8 +1,8 @@
-// Before it a judge is told a short story: the log is the kernel's own (actors/cluster/script.hpp), the truth is told
+// Before it a judge is told a short story: the log is the kernel's own (actors/cluster/testing/script.hpp), the truth is told
 // by hand.
 #pragma once
 
-#include "actors/cluster/script.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 

@@ -1,5 +1,5 @@
 // Each judge with a short story that it must object to, and the same story told right. The log is the kernel's own
-// (actors/cluster/script.hpp), the truth is told by hand.
+// (actors/cluster/testing/script.hpp), the truth is told by hand.
 #include "conf/validate.hpp"
 #include "tools/sim/judges/absence.hpp"
 #include "tools/sim/judges/court.hpp"

@@ -4,7 +4,7 @@
 // nothing may be open, and nothing may still be on the move. Failed stops and lost disks can make a cluster fence one
 // node after the other, each time without a quorum until that one is back: who was down late in the quiet time has as
 // much again, and so has who is still at work with agents that take long.
-#include "actors/supervisor/ready.hpp"
+#include "actors/supervisor/actions/ready.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 #include "tools/sim/process_table.hpp"

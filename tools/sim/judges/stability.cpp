@@ -9,7 +9,7 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/scheduler/native/companions.hpp"
-#include "actors/supervisor/plan.hpp"
+#include "actors/supervisor/actions/plan.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 

@@ -1,0 +1,23 @@
+#include "actors/cluster/ledger/cluster_clock.hpp"
+
+namespace troupe::cluster {
+
+duration cluster_clock::until(stamp due, instant now) const {
+  // To the nanosecond: who wakes up then finds it due.
+  auto since = now - seen_;
+  return std::max(duration{},
+                  span_within(newest_, due, {}, longest_wait + std::chrono::ceil<stamp::duration>(since)) - since);
+}
+
+stamp from_date(stamp date, stamp calendar, stamp cluster_time) {
+  return cluster_time + span(calendar, date);
+}
+
+void dates_to_cluster_time(command::command& c, stamp ours, stamp cluster_time) {
+  auto theirs = c.from.at == stamp{} ? ours : c.from.at;
+  auto turn = [&](stamp& date) { date = from_date(date, theirs, cluster_time); };
+  if (auto* d = std::get_if<command::directive>(&c.what); d && d->expires) turn(*d->expires);
+  if (auto* d = std::get_if<command::detach>(&c.what)) turn(d->until);
+}
+
+} // namespace troupe::cluster

@@ -1,0 +1,146 @@
+#include "actors/cluster/ledger/ledger.hpp"
+
+#include "actors/cluster/ledger/ledger_parts.hpp"
+#include "actors/cluster/ledger/log_history.hpp"
+#include "actors/cluster/ledger/new_lineage.hpp"
+#include "actors/cluster/ledger/status_view.hpp"
+#include "actors/history/messages.hpp"
+#include "messages/command_codec.hpp"
+
+namespace troupe::cluster {
+
+namespace ledger_parts {
+
+void answer(ledger_actor* self, client_id client, std::uint64_t sequence, const outcome& what) {
+  auto& state = self->state;
+  auto number = state.desk->answered(client, sequence);
+  if (!number) return;
+  auto promise = state.waiting.extract(*number);
+  if (!promise.empty()) promise.mapped().deliver(told_outcome{what});
+}
+
+void take_to(ledger_actor* self, const node_name& to, const byte_buffer& encoded) {
+  auto& state = self->state;
+  for (auto& part : command::cut(encoded, state.to_log->longest()))
+    self->send(state.set.links,
+               links::post{to, transport::route::stream, transport::message_kind::cluster, std::move(part)});
+}
+
+static void deliver_due(ledger_actor* self) {
+  auto& state = self->state;
+  auto now = env::now_of(self);
+  for (auto& d : state.desk->due(now)) {
+    d.what.from.at += std::chrono::floor<stamp::duration>(now.time_since_epoch());
+    if (d.what.from.at == stamp{}) d.what.from.at += stamp::duration{1}; // that would say nothing
+    if (d.what.from.by.user) d.what.from.read_to = state.content.index();
+    if (d.to == state.set.self) {
+      if (state.leads) add_to_batch(self, std::move(d.what));
+    } else {
+      take_to(self, goes_by_relay(state) ? state.via : d.to, command::encode(d.what));
+    }
+  }
+}
+
+void go_on(ledger_actor* self) {
+  auto& state = self->state;
+  state.alarm.set(self, watch_calendars(self));
+  void_orders(self, state.desk->expire(env::now_of(self), name_when_lapsed(state.content)));
+  propose_what_is_due(self);
+  deliver_due(self);
+  propose_proof(self);
+  state.alarm.set(self, state.desk->next_deadline());
+  state.alarm.set(self, leader_deadline(self));
+}
+
+static void take_in(ledger_actor* self, submit& s, caf::response_promise promise) {
+  auto& state = self->state;
+  // What our calendar shows now, less our monotonic clock: whenever the command leaves, that is added again. So its dates
+  // mean what they meant when it was said, whatever becomes of our calendar until there is a leader.
+  s.what.from.at = state.env->calendar.now() -
+                   std::chrono::floor<stamp::duration>(env::now_of(self).time_since_epoch());
+  if (auto why = command::carriage_fault(command::encode(s.what)); !why.empty())
+    return promise.deliver(caf::make_error(caf::sec::runtime_error, why));
+  if (auto why = why_not_yet(state.content, s.what.what); !why.empty())
+    return promise.deliver(caf::make_error(caf::sec::runtime_error, why));
+  std::optional<instant> until;
+  if (s.patience) until = env::now_of(self) + *s.patience;
+  auto number = state.desk->submit(s.lane, std::move(s.what), client_id{state.env->entropy.number() | 1}, until);
+  if (number) state.waiting.emplace(*number, std::move(promise));
+  else promise.deliver(caf::make_error(caf::sec::runtime_error, "too many commands wait for an outcome"));
+}
+
+} // namespace ledger_parts
+
+using namespace ledger_parts;
+
+caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::directory_ptr& directory,
+                     ledger_settings set) {
+  auto& state = self->state;
+  self->publish(directory, "node/ledger", "ledger");
+  state.env = env;
+  state.content = form(set.formed);
+  note_time(self);
+  state.desk = std::make_unique<front_desk>(conf::timers_of(set.formed.configuration).forward_retry);
+  state.to_log = std::make_unique<proposer>(set.batch_bytes);
+  state.set = std::move(set);
+  self->send(state.set.links, links::subscribe{transport::message_kind::cluster, caf::actor_cast<caf::actor>(self)});
+  self->send(state.set.links, links::watch_streams{caf::actor_cast<caf::actor>(self)});
+  self->set_down_handler([self](const caf::down_msg& down) {
+    std::erase_if(self->state.watchers, [&](auto& w) { return w.asked.who.address() == down.source; });
+  });
+  if (const auto* told = recovery_of(state.content); told != nullptr && state.set.history)
+    self->send(state.set.history, history::note_recovery{told->version, state.set.formed.at, told->value.value});
+  self->send(state.set.replica, consensus::applied_up_to{{}, state.content.index(), whole_history(state.content)});
+  tell_root(self, true);
+
+  auto then = [self] { go_on(self); };
+  return {
+      [=](const consensus::chosen_slot& c) { apply_slot(self, c), then(); },
+      [=](const consensus::replace_state& r) { replace(self, r), then(); },
+      [=](const consensus::leadership& l) { take_leadership(self, l), then(); },
+      [=](consensus::half_elects& h) { elect_half(self, std::move(h)); },
+      [=](consensus::take_snapshot) { hand_in_snapshot(self); },
+      [=](const consensus::proposal_answer& a) { on_answer(self, a), then(); },
+      [=](submit& s) -> caf::result<told_outcome> {
+        auto promise = self->make_response_promise();
+        take_in(self, s, promise);
+        then();
+        return caf::delegated<told_outcome>{};
+      },
+      [=](const close_lane& c) {
+        void_orders(self, self->state.desk->close(c.lane, name_when_lapsed(self->state.content)));
+        then();
+      },
+      [=](ask_cluster) {
+        auto told = status_of(self->state.content);
+        told.halted = console::cut(self->state.halted, console::max_shown);
+        return told;
+      },
+      [=](ask_state) {
+        return state_is{copy_of_content(self), self->state.halted, false, time_now(self)};
+      },
+      [=](watch_state& w) {
+        self->monitor(w.who);
+        show(self, self->state.watchers.emplace_back(watcher{std::move(w)}));
+      },
+      [=](propose_now& p) {
+        if (!self->state.leads) return;
+        not_proposed left;
+        for (auto& c : p.commands) {
+          auto sequence = c.from.sequence;
+          if (!add_to_batch(self, std::move(c))) left.sequences.push_back(sequence);
+        }
+        auto asker = caf::actor_cast<caf::actor>(self->current_sender());
+        if (!left.sequences.empty() && asker) self->send(asker, std::move(left));
+        then();
+      },
+      [=](const links::delivered& d) { forwarded(self, d), then(); },
+      [=](const links::stream_lost& s) { self->state.desk->stream_lost(s.peer), then(); },
+      [=](flush_batch) { on_flush(self), then(); },
+      [=](env::wake w) {
+        if (self->state.alarm.rang(w)) then();
+      },
+  };
+}
+
+} // namespace troupe::cluster

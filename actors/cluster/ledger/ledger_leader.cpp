@@ -1,0 +1,181 @@
+// The ledger on the leader: commands of the whole cluster into batches, and what time makes due.
+#include "actors/cluster/ledger/ledger_parts.hpp"
+#include "messages/command_codec.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace troupe::cluster::ledger_parts {
+
+static constexpr std::size_t max_early = std::size_t{4} << 20; // bytes that came before we lead
+
+void propose_next(ledger_actor* self) {
+  auto& state = self->state;
+  if (!state.leads && !state.dates.leads_then) return;
+  auto value = state.to_log->next();
+  if (!value) return;
+  self->send(state.set.replica, consensus::propose{std::move(value)});
+}
+
+static bool counts_cluster_time(const ledger_state& state) {
+  return state.content.constitution().level >= level_of_cluster_time && !state.set.trusts_calendar;
+}
+
+stamp time_now(ledger_actor* self) {
+  auto& state = self->state;
+  return counts_cluster_time(state) ? state.time.at(env::now_of(self)) : state.env->calendar.now();
+}
+
+void note_time(ledger_actor* self) {
+  auto& state = self->state;
+  state.time.saw(state.content.now(), env::now_of(self), state.leads && counts_cluster_time(state));
+}
+
+// Whatever else lies in the mailbox comes before the flush, and into the same batch.
+bool add_to_batch(ledger_actor* self, command::command c) {
+  auto& state = self->state;
+  if (!may_propose(self, c) || !state.to_log->wants(c.from.client, c.from.sequence)) return false;
+  auto now = time_now(self);
+  if (counts_cluster_time(state)) dates_to_cluster_time(c, state.env->calendar.now(), now);
+  c.from.patience = {};
+  c.from.read_to = {};
+  c.from.at = now;
+  c.from.level = state.content.constitution().level;
+  auto* election = std::get_if<command::voters_elected>(&c.what);
+  state.to_log->add(command::encode(c), election ? election->voters : std::vector<voter>{});
+  if (!std::exchange(state.flush_sent, true)) self->send(self, flush_batch{});
+  return true;
+}
+
+void on_answer(ledger_actor* self, const consensus::proposal_answer& answer) {
+  auto& state = self->state;
+  if (!answer.why) {
+    state.to_log->taken();
+  } else if (*answer.why == consensus::refused::queue_full) {
+    state.to_log->no_room();
+  } else {
+    if (*answer.why == consensus::refused::too_large) say(self, env::log_level::error, "a batch was too large");
+    state.to_log->failed();
+    state.tick_proposed = false;
+    state.wanted.proof_lost();
+  }
+  propose_next(self);
+}
+
+void propose_what_is_due(ledger_actor* self) {
+  auto& state = self->state;
+  if (!state.leads) return;
+  auto due = due_of_content(self);
+  if (!due || *due > time_now(self) || state.tick_proposed) return;
+  command::command c;
+  c.from.why = reason::deadline_due;
+  c.from.by.node = state.set.self;
+  c.what = command::tick{};
+  state.tick_proposed = add_to_batch(self, std::move(c));
+}
+
+// While proposals wait for the replica, its answer or an applied slot is what wakes us.
+std::optional<instant> leader_deadline(ledger_actor* self) {
+  auto& state = self->state;
+  if (!state.leads || !state.to_log->empty()) return std::nullopt;
+  auto due = due_of_content(self);
+  if (!due || state.tick_proposed) return std::nullopt;
+  auto now = env::now_of(self);
+  if (counts_cluster_time(state)) return now + state.time.until(*due, now);
+  return now + span_within(state.env->calendar.now(), *due, {}, cluster_clock::longest_wait);
+}
+
+void on_flush(ledger_actor* self) {
+  self->state.flush_sent = false;
+  propose_next(self);
+}
+
+// The path between a node and the leader is cut, and we hear both. Only what an author brings himself: nothing goes round.
+static void pass_on(ledger_actor* self, const links::delivered& d) {
+  auto& state = self->state;
+  bool hears_it = !state.leader.empty() && state.via == state.leader && d.from != state.leader;
+  if (!hears_it || state.content.constitution().level < level_of_kinds) return;
+  auto whole = state.brought.add(d.from, d.payload);
+  if (!whole || !*whole) return;
+  if (auto read = command::decode(**whole); read && read->from.by.node == d.from) take_to(self, state.leader, **whole);
+}
+
+// Who votes may lead, and could propose whatever he wants: nothing is given away by letting him bring what others say.
+static bool may_speak_for_others(const state& s, const node_name& node) {
+  auto& voters = s.constitution().voters;
+  return s.constitution().level >= level_of_kinds && std::ranges::find(voters, node, &voter::node) != voters.end();
+}
+
+// From another node: only the leader can do something with it, any other lets its sender find out. The others know who
+// will lead a little earlier than that one may propose, and bring at once what is in flight: it is kept so long, or they
+// would wait for their next try, which is not soon.
+void forwarded(ledger_actor* self, const links::delivered& d) {
+  auto& state = self->state;
+  if (!state.leads) {
+    if (state.leader != state.set.self) return pass_on(self, d);
+    if (state.early_bytes > max_early) return;
+    state.early_bytes += d.payload.size();
+    state.early.push_back(d);
+    return;
+  }
+  auto refuse = [&](const std::string& why) {
+    say(self, env::log_level::warning, fmt::format("refused a command from {}: {}", d.from.text, why));
+  };
+  auto whole = state.brought.add(d.from, d.payload);
+  if (!whole) return refuse(whole.error().text);
+  if (!*whole) return;
+  auto read = command::decode(**whole);
+  if (!read) return refuse(read.error().text);
+  // A node speaks for itself and for the operators at its console, for nobody else.
+  if (read->from.by.node != d.from && !may_speak_for_others(state.content, d.from))
+    return refuse("it speaks for another node");
+  if (std::holds_alternative<command::voters_elected>(read->what)) return refuse("it elects voters, which only we do");
+  add_to_batch(self, std::move(*read));
+}
+
+static void take_early(ledger_actor* self) {
+  auto& state = self->state;
+  if (!state.leads && state.leader == state.set.self) return; // not yet
+  state.early_bytes = 0;
+  for (auto& d : std::exchange(state.early, {}))
+    if (state.leads) forwarded(self, d);
+}
+
+// No batch of ours: all that this half of the voters may decide is that it is all of them from now on.
+void elect_half(ledger_actor* self, consensus::half_elects h) {
+  auto& state = self->state;
+  if (!state.halted.empty()) return;
+  say(self, env::log_level::warning, "half of the voters goes on alone: the others are proved dead");
+  command::command c;
+  c.from.why = reason::node_silent;
+  c.from.by.node = state.set.self;
+  c.from.at = time_now(self);
+  c.from.level = state.content.constitution().level;
+  c.what = command::voters_elected{h.voters};
+  consensus::batch value{{command::encode(c)}, std::move(h.voters)};
+  self->send(state.set.replica, consensus::elect_half{std::make_shared<const consensus::batch>(std::move(value))});
+}
+
+void change_leader(ledger_actor* self, const consensus::leadership& l) {
+  auto& state = self->state;
+  if (l.ours != state.leads || l.leader != state.leader)
+    say(self, env::log_level::info,
+        l.ours ? "this node leads" : l.leader.empty() ? "no leader is known" : l.leader.text + " leads");
+  state.leader = l.leader;
+  if (!l.ours || !state.leads) {
+    state.to_log->forget();
+    state.brought.forget();
+    state.tick_proposed = false;
+    forget_wishes(self);
+  }
+  state.leads = l.ours;
+  // A leader that has not yet what was chosen before it cannot judge a command; our own wait here until it can.
+  state.desk->leader_is(l.leader == state.set.self && !l.ours ? node_name{} : l.leader);
+  if (std::exchange(state.via, l.via) != l.via) state.desk->stream_lost(l.leader); // what went the other way may be lost
+  take_early(self);
+  self->send(state.set.root, leader_is{l.leader, l.ours});
+  for (auto& w : state.watchers) self->send(w.asked.who, leader_is{l.leader, l.ours});
+}
+
+} // namespace troupe::cluster::ledger_parts

@@ -1,0 +1,97 @@
+// Orders of operators in the ledger: void when nobody waits for them any more, and on the leader a wish first
+// (wishes.hpp).
+#include "actors/cluster/ledger/ledger_parts.hpp"
+#include "actors/history/describe.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace troupe::cluster::ledger_parts {
+
+static std::uint32_t level_needed(const command::body& what) {
+  auto* d = std::get_if<command::directive>(&what);
+  if (d && (d->kind == command::directive_kind::fence || d->kind == command::directive_kind::shutdown))
+    return level_of_orders;
+  auto* c = std::get_if<command::config_set>(&what);
+  if (!c) return 1;
+  return !c->note.empty() || config::needs_kinds(c->configuration) ? level_of_kinds : 1;
+}
+
+// Members of a lower level could not read it in the log, and would halt.
+std::string why_not_yet(const state& s, const command::body& what) {
+  auto level = s.constitution().level, needed = level_needed(what);
+  if (level >= needed) return {};
+  return fmt::format(
+      "the cluster is at level {}, and this needs {}: when all nodes run this version, `troupe raise-level`", level,
+      needed);
+}
+
+bool may_propose(ledger_actor* self, const command::command& c) {
+  auto& state = self->state;
+  auto& from = c.from;
+  if (!from.by.user) return true;
+  if (state.to_log->knows(from.client, from.sequence)) return false; // it is proposed already
+  if (std::holds_alternative<command::denied>(c.what)) return true;  // it does nothing, however late
+  return state.wanted.brought({from.client, from.sequence, from.patience, from.read_to}, env::now_of(self));
+}
+
+void propose_proof(ledger_actor* self) {
+  auto& state = self->state;
+  if (!state.leads) return;
+  auto number = state.wanted.next_proof(env::now_of(self));
+  if (!number) return;
+  command::command c;
+  c.from.why = reason::operator_request;
+  c.from.by.node = state.set.self;
+  c.from.client = state.prover;
+  c.from.sequence = *number;
+  c.what = command::tick{};
+  if (!add_to_batch(self, std::move(c))) state.wanted.proof_lost(); // no room: an applied slot is what wakes us
+}
+
+void forget_wishes(ledger_actor* self) {
+  auto& state = self->state;
+  state.wanted.forget();
+  state.prover = client_id{state.env->entropy.number() | 1};
+}
+
+void note_order(ledger_actor* self, log_index at, const command::command& c) {
+  auto& state = self->state;
+  auto& from = c.from;
+  if (from.by.user) return state.wanted.applied(from.client, from.sequence);
+  if (from.why != reason::operator_request || !std::holds_alternative<command::tick>(c.what)) return;
+  state.proof_read = true;
+  if (state.leads && from.client == state.prover) state.wanted.proof_chosen(from.sequence, at);
+}
+
+// A tick is no order of anybody, and a refusal is only a word itself.
+front_desk::naming name_when_lapsed(const state& s) {
+  if (s.constitution().level < level_of_kinds) return {};
+  return [](const command::body& what) {
+    bool order = !std::holds_alternative<command::tick>(what) && !std::holds_alternative<command::denied>(what);
+    return order ? console::cut(history::describe(what), command::max_note) : std::string{};
+  };
+}
+
+void void_orders(ledger_actor* self, std::vector<front_desk::given_up> orders) {
+  auto& state = self->state;
+  for (auto& o : orders) {
+    auto& by = o.what.from.by;
+    say(self, env::log_level::info,
+        fmt::format("an order of {} is void, nobody waits for it any more: {}", by.user.value_or(by.node.text),
+                    history::describe(o.what.what)));
+    auto promise = state.waiting.extract(o.number);
+    if (promise.empty()) continue;
+    auto order = history::describe(o.what.what);
+    promise.mapped().deliver(caf::make_error(
+        caf::sec::runtime_error,
+        o.was_sent ? fmt::format("the order \"{}\" was not decided. It is void, unless that happened at the last "
+                                 "moment: then `troupe history` has it",
+                                 order)
+                   : fmt::format("no leader was known. The order \"{}\" is void: nothing was done, and nothing will be",
+                                 order)));
+  }
+}
+
+} // namespace troupe::cluster::ledger_parts

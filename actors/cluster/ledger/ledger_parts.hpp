@@ -1,0 +1,63 @@
+// The ledger's parts to each other: what is one actor's work, in several files.
+#pragma once
+
+#include "actors/cluster/ledger/ledger.hpp"
+
+#include <string>
+
+namespace troupe::cluster::ledger_parts {
+
+inline void say(ledger_actor* self, env::log_level level, const std::string& text) {
+  self->state.env->log.write(level, "ledger", text);
+}
+
+// --- ledger_leader.cpp ---
+stamp time_now(ledger_actor* self);       // cluster time; before level 6 what our calendar shows
+void note_time(ledger_actor* self);       // the content has changed
+void propose_next(ledger_actor* self);
+bool add_to_batch(ledger_actor* self, command::command c); // false: not taken, its client brings it again
+void on_answer(ledger_actor* self, const consensus::proposal_answer& answer);
+void on_flush(ledger_actor* self);
+void propose_what_is_due(ledger_actor* self);
+std::optional<instant> leader_deadline(ledger_actor* self);
+void forwarded(ledger_actor* self, const links::delivered& d);
+void change_leader(ledger_actor* self, const consensus::leadership& l);
+void elect_half(ledger_actor* self, consensus::half_elects h);
+
+// --- ledger_calendars.cpp ---
+void take_leadership(ledger_actor* self, consensus::leadership l); // change_leader(), when the dates are right
+std::optional<instant> watch_calendars(ledger_actor* self);        // when to look again
+
+// --- ledger_orders.cpp ---
+std::string why_not_yet(const state& s, const command::body& what); // it would need a higher level; empty: it may go
+bool may_propose(ledger_actor* self, const command::command& c); // not if it is an order that is still a wish
+void propose_proof(ledger_actor* self);
+void forget_wishes(ledger_actor* self);
+void note_order(ledger_actor* self, log_index at, const command::command& c); // whether it was one, or a proof
+front_desk::naming name_when_lapsed(const state& s);
+void void_orders(ledger_actor* self, std::vector<front_desk::given_up> orders);
+
+// --- ledger_apply.cpp ---
+void apply_slot(ledger_actor* self, const consensus::chosen_slot& chosen);
+void replace(ledger_actor* self, const consensus::replace_state& r);
+void hand_in_snapshot(ledger_actor* self);
+void tell_root(ledger_actor* self, bool configuration_changed);
+void show(ledger_actor* self, watcher& to);
+std::shared_ptr<const state> copy_of_content(ledger_actor* self);
+std::optional<stamp> due_of_content(ledger_actor* self);
+
+// --- ledger.cpp ---
+void go_on(ledger_actor* self); // whatever came: deliver what is due, and set the alarm for the rest
+void answer(ledger_actor* self, client_id client, std::uint64_t sequence, const outcome& what);
+void take_to(ledger_actor* self, const node_name& to, const byte_buffer& encoded); // a command, in pieces if it is large
+// We do not hear the leader, and a voter that does takes to it what we say.
+inline bool goes_by_relay(const ledger_state& s) {
+  return s.content.constitution().level >= level_of_kinds && !s.via.empty() && s.via != s.leader;
+}
+
+// Of ours to ourselves: what lies in the mailbox comes first.
+struct flush_batch {};
+
+} // namespace troupe::cluster::ledger_parts
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::ledger_parts::flush_batch)

@@ -1,0 +1,142 @@
+#include "actors/cluster/ledger/status_view.hpp"
+
+#include "actors/cluster/calendars.hpp"
+
+#include <algorithm>
+#include "actors/cluster/holdings.hpp"
+#include "messages/node_kinds.hpp"
+
+namespace troupe::cluster {
+
+namespace status_lines {
+
+using console::append;
+using console::cut;
+using console::max_noted;
+
+struct presence_of {
+  console::member_line& out;
+
+  void operator()(const never_seen&) { out.here = console::presence::never_seen; }
+  void operator()(const joined&) { out.here = console::presence::joined; }
+  void operator()(const detached& d) { set(console::presence::detached, d.until, {}); }
+  void operator()(const under_suspicion& u) { set(console::presence::suspected, u.since, u.evidence); }
+  void operator()(const lost& l) { set(console::presence::lost, l.since, l.evidence); }
+  void operator()(const down& d) { set(console::presence::down, d.since, {}); }
+  void operator()(const left& l) { set(console::presence::left, l.since, {}); }
+  void set(console::presence here, stamp since, const std::string& evidence) {
+    out.here = here;
+    out.since = since;
+    out.evidence = cut(evidence, max_noted);
+  }
+};
+
+console::member_line line_of(const state& s, const member_key& key, const member& m) {
+  console::member_line out;
+  out.node = key.node;
+  out.configured = m.configured;
+  out.session = m.session;
+  out.boot = m.boot;
+  if (auto* n = config::find_node(s.config().value, key.node)) {
+    out.witness = n->witness;
+    out.light = n->light;
+    out.runs_in = n->runs_in;
+  }
+  std::visit(presence_of{out}, m.here);
+  if (auto* open = s.find(inventory_key{key.node}))
+    out.not_probed = static_cast<std::uint32_t>(open->value.pending.size());
+  return out;
+}
+
+struct phase_of {
+  console::holder_line& out;
+
+  void operator()(const starting&) { out.now = console::phase::starting; }
+  void operator()(const running& r) { set(r.healthy ? console::phase::running : console::phase::failed, r.exit_code); }
+  void operator()(const failed& f) { set(console::phase::failed, f.exit_code); }
+  void operator()(const stop_failed& f) { set(console::phase::stop_failed, f.exit_code); }
+  void operator()(const unknown&) { out.now = console::phase::unknown; }
+  void set(console::phase now, std::int32_t exit_code) {
+    out.now = now;
+    out.exit_code = exit_code;
+  }
+};
+
+console::holder_line line_of(const holder_key& key, const holder& h) {
+  console::holder_line out{key.resource, key.ordinal, key.node, {}, h.role, 0, {}};
+  std::visit(phase_of{out}, h.now);
+  if (h.open) out.open = h.open->action;
+  return out;
+}
+
+void fill_services(const state& s, console::cluster_status& out) {
+  for (auto& [key, found] : s.all<holder_key>()) {
+    auto line = line_of(key, found.value);
+    auto* m = member_of(s, key.node);
+    if (m && m->boot != key.boot && line.now == console::phase::running) line.now = console::phase::unknown;
+    append(out.holders, out.left_out, std::move(line));
+  }
+  for (auto& [key, found] : s.all<failure_key>()) {
+    auto& f = found.value;
+    append(out.failures, out.left_out,
+           {key.resource, key.node, f.count, f.last, f.exit_code, console::shortened(f.note, max_noted)});
+  }
+}
+
+} // namespace status_lines
+
+static constexpr stamp::duration longest_told = std::chrono::hours{24 * 365 * 200};
+
+console::cluster_status status_of(const state& s) {
+  using namespace status_lines;
+  console::cluster_status out;
+  auto& configured = s.config().value;
+  auto& constitution = s.constitution();
+  out.name = configured.name;
+  out.lineage = constitution.lineage;
+  out.level = constitution.level;
+  out.index = s.index();
+  out.now = s.now();
+  out.configuration = s.version_of(configuration_key{});
+  out.fencing = configured.fencing;
+  out.limits = {configured.tolerate, configured.restart_grace, configured.boot_grace, configured.late_margin};
+  for (auto& [key, found] : s.all<member_key>()) append(out.members, out.left_out, line_of(s, key, found.value));
+  for (auto& v : constitution.voters) out.voters.push_back({v.node, console::standing::unknown});
+  fill_services(s, out);
+  for (auto& [key, found] : s.all<attempt_key>()) {
+    auto& a = found.value;
+    auto* target = member_of(s, key.target);
+    bool failed = a.ended == attempt::end::failed && target && target->boot == a.boot;
+    if (a.ended == attempt::end::open || failed)
+      append(out.attempts, out.left_out,
+             {key.target, a.executor, a.opened_at, console::shortened(a.note, max_noted), failed});
+  }
+  for (auto& [key, found] : s.all<directive_key>()) {
+    auto& d = found.value;
+    append(out.directives, out.left_out,
+           {key.kind, key.subject, d.role, d.to, cut(d.owner, max_noted), cut(d.note, max_noted), d.expires, {}});
+  }
+  return out;
+}
+
+void show_dates(console::cluster_status& out, const state& s, stamp now) {
+  auto told = [](stamp::duration by) { return span_within({}, stamp{by}, -longest_told, longest_told); };
+  if (auto* found = s.find(calendars_key{}))
+    for (auto& off : found->value.off) out.calendars.push_back({off.node, told(off.by)});
+  for (auto& d : out.directives)
+    if (d.expires) d.left = std::max(duration{}, told(span(now, *d.expires)));
+
+  auto turn = [&](stamp& at) { at = date_of(s, at); };
+  auto turn_if = [&](std::optional<stamp>& at) {
+    if (at) turn(*at);
+  };
+  turn(out.now);
+  for (auto& m : out.members) turn_if(m.since);
+  for (auto& f : out.failures) turn(f.last);
+  for (auto& a : out.attempts) turn(a.opened_at);
+  for (auto& d : out.directives) turn_if(d.expires);
+  for (auto& line : out.services) turn_if(line.again);
+  for (auto& o : out.overdue) turn(o.since);
+}
+
+} // namespace troupe::cluster

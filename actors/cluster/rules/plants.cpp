@@ -1,0 +1,119 @@
+#include "actors/cluster/rules/plants.hpp"
+
+#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/rules.hpp"
+#include "actors/cluster/storage_access.hpp"
+
+namespace troupe::cluster {
+
+namespace {
+
+constexpr std::uint64_t too_long = 60; // commands
+
+void free_all(transaction& t, const node_name& node) {
+  std::vector<holder_key> held;
+  for_each_holder_on(t.now(), node, [&](const holder_key& key, const holder&) { held.push_back(key); });
+  for (auto& key : held) rules::free_holder(t, key);
+  if (auto* m = member_of(t.now(), node)) rules::put_inventory(t, node, m->boot, {});
+}
+
+template <class Which>
+void free_where(transaction& t, Which which) {
+  std::vector<holder_key> held;
+  for (auto& [key, found] : t.now().all<holder_key>())
+    if (which(key, found.value)) held.push_back(key);
+  for (auto& key : held) rules::free_holder(t, key);
+}
+
+void free_what_was_not_found(transaction& t, const command::report& r) {
+  constexpr std::int32_t not_running = 7; // OCF
+  for (auto& item : r.items) {
+    auto* m = std::get_if<command::monitored>(&item);
+    if (!m || m->healthy || m->exit_code != not_running) continue;
+    free_where(t, [&](auto& key, auto& h) { return key.resource == m->resource && key.node == r.node && !h.open; });
+  }
+}
+
+template <class Key>
+std::vector<Key> keys_of(const state& s) {
+  std::vector<Key> keys;
+  for (auto& [key, found] : s.all<Key>()) keys.push_back(key);
+  return keys;
+}
+
+void let_look(transaction& t, const node_name& node) {
+  std::vector<resource_name> all;
+  for (auto& r : t.now().config().value.resources) all.push_back(r.name);
+  rules::put_inventory(t, node, member_of(t.now(), node)->boot, std::move(all));
+}
+
+void open_all_gates(transaction& t) {
+  for (auto& key : keys_of<member_key>(t.now()))
+    if (t.now().find(key)->value.acts_from > t.now().now()) t.update(key, [](member& m) { m.acts_from = {}; });
+}
+
+} // namespace
+
+plants::plants(const std::set<std::string>& names) {
+  for (auto& p : all_plants)
+    if (names.contains(std::string(p.name))) set_.insert(p.what);
+}
+
+void plants::after(state& s, const command::command& c, applied& done) const {
+  transaction t(s, s.index(), s.now(), {c.from.why, done.answer.index});
+  bool good = done.answer.refused == refusal::none && !done.repeated;
+  if (auto* lost = std::get_if<command::node_lost>(&c.what); lost && good && has(plant::skip_fence_wait))
+    if (std::holds_alternative<cluster::lost>(member_of(s, lost->node)->here)) free_all(t, lost->node);
+  if (auto* lost = std::get_if<command::node_lost>(&c.what); lost && good && has(plant::trust_lease))
+    rules::free_leased(t, lost->node);
+  if (auto* a = std::get_if<command::act>(&c.what); a && good && has(plant::stop_voids_lease))
+    if (lease_key key{a->at.node}; a->action == config::action::stop && s.version_of(key) == s.index())
+      t.update(key, [](lease& l) { --l.seen.value; });
+  if (auto* join = std::get_if<command::node_joined>(&c.what); join && good && has(plant::session_for_boot))
+    free_all(t, join->node);
+  if (auto* proof = std::get_if<command::fence_proof>(&c.what); proof && good && has(plant::storage_for_death))
+    if (proof->kind == config::proof_kind::storage) free_all(t, proof->target);
+  if (auto* join = std::get_if<command::node_joined>(&c.what); join && good && has(plant::forget_shut_out))
+    if (access_of(t.now(), join->node).is == access::out) t.erase(storage_key(join->node));
+  if (auto* proof = std::get_if<command::fence_proof>(&c.what); proof && good && has(plant::watchdog_for_death))
+    if (proof->kind == config::proof_kind::watchdog) free_all(t, proof->target);
+  if (auto* join = std::get_if<command::node_joined>(&c.what); join && good && has(plant::witness_looks))
+    if (config::is_witness(s.config().value, join->node)) let_look(t, join->node);
+  if (auto* a = std::get_if<command::fence_attempt>(&c.what); a && !done.repeated && has(plant::fence_each_other))
+    if (done.answer.refused == refusal::attempt_open && !is_being_fenced(s, a->target)) {
+      rules::effect(t, c.from, *a);
+      done.answer.refused = refusal::none;
+    }
+  if (auto* join = std::get_if<command::node_joined>(&c.what); join && good && has(plant::skip_boot_probes))
+    if (join->replaces.value != 0 && member_of(t.now(), join->node)->boot == s.index())
+      rules::put_inventory(t, join->node, s.index(), {});
+  if (has(plant::free_by_deadline))
+    free_where(t, [&](auto&, auto& h) { return h.open && h.open->id.value + too_long < s.index().value; });
+  if (auto* proof = std::get_if<command::fence_proof>(&c.what); proof && !done.repeated && has(plant::proof_by_name))
+    if (auto* m = member_of(s, proof->target)) rules::prove_dead(t, proof->target, m->boot, proof->kind);
+  if (auto* r = std::get_if<command::report>(&c.what); r && good && has(plant::monitor_frees))
+    free_what_was_not_found(t, *r);
+  if (auto* w = std::get_if<command::withdraw>(&c.what); w && good && has(plant::withdraw_frees))
+    free_where(t, [&](auto&, auto& h) { return h.open && h.open->id == w->act; });
+  if (auto* a = std::get_if<command::act>(&c.what); a && good && has(plant::demote_frees))
+    if (a->action == config::action::demote)
+      t.update(holder_key{a->at.resource, a->at.ordinal, a->at.node, member_of(s, a->at.node)->boot},
+               [](holder& h) { h.role = config::role::started; });
+  if (has(plant::lost_is_probed))
+    for (auto& key : keys_of<inventory_key>(s))
+      if (s.version_of(key) == s.index() && is_lost_or_dead(*member_of(s, key.node))) t.erase(key);
+  if (has(plant::no_late_margin)) open_all_gates(t);
+  if (std::holds_alternative<command::tick>(c.what) && has(plant::forget_failures))
+    for (auto& key : keys_of<failure_key>(t.now())) t.erase(key);
+  if (auto* join = std::get_if<command::node_joined>(&c.what); join && good && has(plant::keep_attributes))
+    if (member_of(t.now(), join->node)->boot == s.index())
+      t.put(attribute_key{join->node, command::lifetime::reboot, "of-before"}, {"1"});
+  if (auto* round = std::get_if<command::notice_begun>(&c.what); round && good && has(plant::tell_nobody))
+    t.update(notices_key{round->resource},
+             [](notices& n) { n.stage = command::notice_stage::acting, n.asked.clear(); });
+  auto touched = t.commit();
+  done.touched.insert(done.touched.end(), touched.begin(), touched.end());
+}
+
+} // namespace troupe::cluster

@@ -1,0 +1,87 @@
+#include "actors/cluster/rules/reprobe.hpp"
+
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/rules.hpp"
+#include "messages/level.hpp"
+
+#include <algorithm>
+
+namespace troupe::cluster::rules {
+
+static void request_probes(transaction& t, const node_name& node, std::vector<resource_name> resources) {
+  if (resources.empty()) return;
+  if (const auto* open = t.now().find(inventory_key{node}))
+    resources.insert(resources.end(), open->value.pending.begin(), open->value.pending.end());
+  put_inventory(t, node, member_of(t.now(), node)->boot, std::move(resources));
+}
+
+bool is_unfenced_offline(const state& s, const node_name& node) {
+  if (s.constitution().level < level_of_unprobed_nodes) return false;
+  const auto& here = member_of(s, node)->here;
+  // A founding node has probes pending until it joins. A node that was added later has none.
+  bool awaited = std::holds_alternative<never_seen>(here) && s.find(inventory_key{node}) != nullptr;
+  return awaited || std::holds_alternative<lost>(here);
+}
+
+void await_offline_probes(transaction& t, const node_name& node, std::vector<resource_name> added) {
+  const auto& s = t.now();
+  TROUPE_ASSERT(is_unfenced_offline(s, node), "only an offline node's list of probes may be pruned");
+  // A node stays lost after a watchdog proof, so a resource that relies on the watchdog would wait forever.
+  if (s.find(lease_key{node}) != nullptr)
+    std::erase_if(added, [&](const auto& r) {
+      return definition_of(s, r, standing_of(s, r)->defined_at)->accepts.contains(config::proof_kind::watchdog);
+    });
+  // Removed resources are dropped, which bounds the list however long the node stays offline.
+  if (const auto* open = s.find(inventory_key{node}))
+    for (const auto& r : open->value.pending)
+      if (standing_of(s, r) != nullptr) added.push_back(r);
+  put_inventory(t, node, member_of(s, node)->boot, std::move(added));
+}
+
+// A start takes the parameters that are configured when it is applied. A new version of the assignment makes the
+// kernel refuse a start that was planned for the old ones [K5].
+static void invalidate_planned_starts(transaction& t, const resource_name& resource) {
+  assignment_key key{resource};
+  const auto* found = t.now().find(key);
+  if (found == nullptr) return;
+  auto assigned = found->value;
+  auto is_active = [&](const auto& p) { return may_be_active_on(t.now(), resource, p.node).active > 0; };
+  if (std::ranges::all_of(assigned.places, is_active)) return;
+  t.erase(key);
+  t.put(key, std::move(assigned));
+}
+
+void after_redefinitions(transaction& t, const std::vector<redefinition>& changes) {
+  const auto& s = t.now();
+  if (changes.empty() || s.constitution().level < level_of_unprobed_nodes) return;
+  for (const auto& change : changes)
+    if (change.parameters_changed) invalidate_planned_starts(t, change.resource);
+  // An unmanaged resource may have been moved by hand, like one in maintenance.
+  for (const auto& node : s.config().value.nodes) {
+    const auto* m = member_of(s, node.name);
+    if (m == nullptr || node.witness || !(is_present(*m) || is_unfenced_offline(s, node.name))) continue;
+    std::vector<resource_name> resources;
+    for (const auto& change : changes)
+      if (change.becomes_managed && may_be_active_on(s, change.resource, node.name).active == 0)
+        resources.push_back(change.resource);
+    request_probes(t, node.name, std::move(resources));
+  }
+}
+
+void reprobe_after_stop(transaction& t, const holder_key& stopped) {
+  const auto& s = t.now();
+  if (s.constitution().level < level_of_unprobed_nodes) return;
+  auto defined_at = s.find(stopped)->value.definition;
+  const auto* configured = standing_of(s, stopped.resource);
+  if (configured != nullptr && configured->defined_at == defined_at) return;
+  std::vector<resource_name> resources;
+  for (const auto& [key, entry] : s.all<holder_key>()) {
+    const auto& h = entry.value;
+    if (!h.found || h.open || h.definition <= defined_at || key.boot != stopped.boot || key.node != stopped.node)
+      continue;
+    if (const auto* up = std::get_if<running>(&h.now); up != nullptr && up->healthy) resources.push_back(key.resource);
+  }
+  request_probes(t, stopped.node, std::move(resources));
+}
+
+} // namespace troupe::cluster::rules

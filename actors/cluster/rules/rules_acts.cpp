@@ -1,0 +1,165 @@
+// Acts: [K1] no instance starts beyond its max, [K2] none is promoted beyond its, [K3] one open act per instance and
+// node, which no deadline frees, [K4] only for a joined session, past the gate [K7], of what was inventoried there, [K5] only
+// while everything its planner relied on still holds.
+#include "actors/cluster/guests.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/rules.hpp"
+#include "actors/cluster/storage_access.hpp"
+#include "messages/migration.hpp"
+
+#include <algorithm>
+
+namespace troupe::cluster::rules {
+
+namespace {
+
+// The holder of this cell on the node's present boot, or nullptr.
+const holder* present_holder(const state& s, const command::cell& at) {
+  auto* m = member_of(s, at.node);
+  auto* found = m ? s.find(holder_key{at.resource, at.ordinal, at.node, m->boot}) : nullptr;
+  return found ? &found->value : nullptr;
+}
+
+// An instance too many that the cluster did not start is stopped at once. A late shot does no harm then: the cluster has
+// given this node nothing, and whatever is left of the instance dies with it. A demotion is the first half of a stop.
+bool ends_stray(const state& s, const command::act& c, const member& m) {
+  bool down = c.action == config::action::stop || c.action == config::action::demote;
+  return down && is_stray(s, {c.at.resource, c.at.ordinal, c.at.node, m.boot});
+}
+
+refusal check_target(const state& s, const command::act& c) {
+  auto* m = member_of(s, c.at.node);
+  if (!m) return refusal::unknown_node;
+  if (!std::holds_alternative<joined>(m->here)) return refusal::not_joined;
+  if (m->session != c.session) return refusal::stale_session;
+  auto* attempt = s.find(attempt_key{c.at.node});
+  if (attempt && attempt->value.ended == attempt::end::open) return refusal::gated;
+  if (s.now() < m->acts_from && !ends_stray(s, c, *m)) return refusal::gated;
+  return not_inventoried(s, c.at.resource, c.at.node) ? refusal::not_inventoried : refusal::none;
+}
+
+// Nobody looks for it there, so nobody would know that it runs.
+bool has_no_room_for(const state& s, const resource_name& resource, const node_name& node) {
+  return config::is_witness(s.config().value, node) || config::never_on(s.config().value, node).contains(resource);
+}
+
+refusal check_start(const state& s, const command::act& c, const holder* here) {
+  auto* configured = standing_of(s, c.at.resource);
+  if (!configured) return refusal::unknown_resource;
+  if (here && arrives(*here)) // it has left the other node: only then there is one
+    return may_be_active(s, c.at.resource).active == 1 ? refusal::none : refusal::would_run_twice;
+  if (here) return refusal::wrong_phase;
+  if (has_no_room_for(s, c.at.resource, c.at.node)) return refusal::would_run_twice;
+  if (auto* guest = config::guest_in(s.config().value, c.at.resource); guest && !may_boot(s, *guest))
+    return refusal::would_run_twice;
+  auto& may = configured->may;
+  if (may_be_active_on(s, c.at.resource, c.at.node).active >= may.node_max) return refusal::would_run_twice;
+  if (may_be_active(s, c.at.resource).active >= may.max) return refusal::would_run_twice;
+  return refusal::none;
+}
+
+refusal check_promote(const state& s, const command::act& c, const holder* here) {
+  auto* configured = standing_of(s, c.at.resource);
+  if (!configured) return refusal::unknown_resource;
+  if (!here) return refusal::not_held;
+  if (!std::holds_alternative<running>(here->now) || here->role == config::role::promoted) return refusal::wrong_phase;
+  auto& may = configured->may;
+  if (may_be_active_on(s, c.at.resource, c.at.node).promoted >= may.promoted_node_max)
+    return refusal::would_promote_twice;
+  if (may_be_active(s, c.at.resource).promoted >= may.promoted_max) return refusal::would_promote_twice;
+  return refusal::none;
+}
+
+// The stop on its source hands it over. A good stop on its target would free the place, and it would land there after that.
+bool may_be_on_its_way(const state& s, const command::cell& target) {
+  bool leaves = false;
+  for_each_holder_of(s, target.resource, [&](const holder_key& key, const holder& h) {
+    leaves = leaves || (key.node != target.node && h.open);
+  });
+  return leaves;
+}
+
+// Two nodes hold it from then on, whatever becomes of it: so there is room for no third.
+refusal check_stop(const state& s, const command::act& c, const holder* here) {
+  if (!here) return refusal::not_held;
+  if (arrives(*here) && may_be_on_its_way(s, c.at)) return refusal::stale_if;
+  auto to = destination_of(c);
+  if (!to) return refusal::none;
+  auto* m = member_of(s, *to);
+  if (s.constitution().level < level_of_kinds) return refusal::bad_level;
+  if (!can_migrate(s, {c.at.resource, 0, c.at.node, member_of(s, c.at.node)->boot})) return refusal::wrong_phase;
+  if (!m || !std::holds_alternative<joined>(m->here) || has_no_room_for(s, c.at.resource, *to))
+    return refusal::not_joined;
+  if (waits_for_storage(s, c.at.resource, *to)) return refusal::gated;
+  auto* attempt = s.find(attempt_key{*to});
+  if (s.now() < m->acts_from || (attempt && attempt->value.ended == attempt::end::open)) return refusal::gated;
+  return may_be_active(s, c.at.resource).active == 1 ? refusal::none : refusal::would_run_twice;
+}
+
+// An act may be long on its way: its leader was deposed, and the next one proposes it again. Who has said "maintenance"
+// meanwhile, or "not managed", may be at work already.
+bool is_overtaken_by_maintenance(const state& s, const command::act& c) {
+  if (s.constitution().level < level_of_kinds) return false;
+  auto group = s.all<directive_key>().empty() ? std::string{} : group_of(s, c.at.resource);
+  auto to = c.action == config::action::stop ? destination_of(c) : std::nullopt;
+  return left_alone(s, c.at.resource, c.at.node, group) || (to && left_alone(s, c.at.resource, *to, group));
+}
+
+refusal check_demote(const holder* here) {
+  if (!here) return refusal::not_held;
+  bool up = std::holds_alternative<running>(here->now) || std::holds_alternative<failed>(here->now);
+  return up && here->role == config::role::promoted ? refusal::none : refusal::wrong_phase;
+}
+
+} // namespace
+
+refusal check(const state& s, const provenance&, const command::act& c) {
+  if (c.ifs.size() > command::max_ifs) return refusal::too_large;
+  if (auto bad = check_target(s, c); bad != refusal::none) return bad;
+  auto* here = present_holder(s, c.at);
+  if (here && here->open) return refusal::act_open;
+  // Before the safety rules, so that a plan overtaken by events is told from a wrong one.
+  for (auto& relied : c.ifs)
+    if (version_of(s, relied) != relied.version) return refusal::stale_if;
+  if (is_overtaken_by_maintenance(s, c)) return refusal::stale_if;
+  bool up = c.action == config::action::start || c.action == config::action::promote;
+  if (up && waits_for_storage(s, c.at.resource, c.at.node)) return refusal::gated;
+  switch (c.action) {
+  case config::action::start: return check_start(s, c, here);
+  case config::action::promote: return check_promote(s, c, here);
+  case config::action::demote: return check_demote(here);
+  case config::action::stop: return check_stop(s, c, here);
+  }
+  return refusal::wrong_phase;
+}
+
+void effect(transaction& t, const provenance&, const command::act& c) {
+  auto boot = member_of(t.now(), c.at.node)->boot;
+  holder_key key{c.at.resource, c.at.ordinal, c.at.node, boot};
+  open_act open{t.at(), c.action, false, t.now().now()};
+  if (c.action == config::action::start) {
+    auto defined_at = standing_of(t.now(), c.at.resource)->defined_at;
+    auto* before = t.now().find(key);
+    t.put(key, {starting{before && arrives(before->value)}, config::role::started, open, defined_at});
+    return;
+  }
+  if (auto to = c.action == config::action::stop ? destination_of(c) : std::nullopt)
+    t.put(holder_key{c.at.resource, 0, *to, member_of(t.now(), *to)->boot},
+          {starting{true}, config::role::started, std::nullopt, t.now().find(key)->value.definition});
+  t.update(key, [&](holder& h) {
+    h.open = open;
+    if (c.action == config::action::promote) h.role = config::role::promoted; // it may be, from now on
+  });
+}
+
+refusal check(const state& s, const provenance&, const command::withdraw& c) {
+  auto* here = present_holder(s, c.at);
+  return here && here->open && here->open->id == c.act ? refusal::none : refusal::act_closed;
+}
+
+void effect(transaction& t, const provenance&, const command::withdraw& c) {
+  auto boot = member_of(t.now(), c.at.node)->boot;
+  t.update(holder_key{c.at.resource, c.at.ordinal, c.at.node, boot}, [](holder& h) { h.open->withdrawn = true; });
+}
+
+} // namespace troupe::cluster::rules

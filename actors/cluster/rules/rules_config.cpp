@@ -1,0 +1,393 @@
+// What should run: configuration, directives of operators, assignments of the planner; the level; deadlines.
+#include "actors/cluster/rules/apply.hpp"
+#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/reprobe.hpp"
+#include "actors/cluster/rules/rules.hpp"
+#include "messages/node_kinds.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace troupe::cluster::rules {
+
+namespace {
+
+bool configured_node(const state& s, const node_name& node) {
+  auto* m = member_of(s, node);
+  return m && m->configured;
+}
+
+bool configured_group(const state& s, const std::string& name) {
+  auto& groups = s.config().value.groups;
+  return std::any_of(groups.begin(), groups.end(), [&](auto& g) { return g.name.text == name; });
+}
+
+bool can_be_promoted(const state& s, const resource_name& r) {
+  auto* found = standing_of(s, r);
+  return found && found->may.promoted_max > 0;
+}
+
+// A resource, or a member of a group.
+bool holds_promotable(const state& s, const std::string& subject) {
+  if (can_be_promoted(s, resource_name{subject})) return true;
+  auto& groups = s.config().value.groups;
+  return std::any_of(groups.begin(), groups.end(), [&](auto& g) {
+    return g.name.text == subject &&
+           std::any_of(g.members.begin(), g.members.end(), [&](auto& m) { return can_be_promoted(s, m); });
+  });
+}
+
+// A node may leave the configuration when it can no longer run anything. Before level 5 voters stayed for good, and
+// that was said first, so that nobody emptied one for nothing.
+refusal check_removal(const state& s, const node_name& node) {
+  auto& voters = s.constitution().voters;
+  bool votes = std::any_of(voters.begin(), voters.end(), [&](auto& v) { return v.node == node; });
+  if (votes && s.constitution().level < level_of_elections) return refusal::is_voter;
+  return !is_away(*member_of(s, node)) || holds_anything(s, node) ? refusal::still_holds : refusal::none;
+}
+
+// Whoever is here proves the key that we know. With another one it would be turned away, and so might be a majority.
+refusal check_key(const state& s, const config::node& next) {
+  auto* m = member_of(s, next.name);
+  if (!m || is_away(*m)) return refusal::none;
+  auto& nodes = s.config().value.nodes;
+  bool another = std::any_of(nodes.begin(), nodes.end(), [&](auto& n) { return n.name == next.name && n.key != next.key; });
+  return another ? refusal::key_in_use : refusal::none;
+}
+
+// Who is thought dead may vote all the same, and be needed for it. So of those who are cut off, by a removal or by
+// another key, there are never so many that the others could not elect new ones.
+refusal check_voters(const state& s, const config::cluster& next) {
+  if (s.constitution().level < level_of_elections) return refusal::none;
+  auto find = [](const config::cluster& c, const node_name& name) {
+    auto it = std::ranges::find(c.nodes, name, &config::node::name);
+    return it == c.nodes.end() ? nullptr : &*it;
+  };
+  std::size_t stay = 0;
+  bool cut = false;
+  auto& voters = s.constitution().voters;
+  for (auto& v : voters) {
+    auto *before = find(s.config().value, v.node), *after = find(next, v.node);
+    bool same = before && after && before->key == after->key;
+    cut = cut || (before && !same);
+    if (same && !is_away(*member_of(s, v.node))) ++stay;
+  }
+  return cut && 2 * stay <= voters.size() ? refusal::few_voters : refusal::none;
+}
+
+allowance allowance_of(const config::cluster& c, const config::resource& r) {
+  auto clone = r.clone;
+  for (auto& g : c.groups)
+    if (g.clone && std::find(g.members.begin(), g.members.end(), r.name) != g.members.end()) clone = g.clone;
+  if (!clone && !r.promotable) return {};
+  auto options = clone.value_or(config::clone_options{});
+  allowance may;
+  may.max = options.max.value_or(static_cast<std::uint32_t>(c.nodes.size()));
+  may.node_max = options.node_max;
+  if (r.promotable) {
+    may.promoted_max = r.promotable->max;
+    may.promoted_node_max = r.promotable->node_max;
+  }
+  return may;
+}
+
+// A definition that neither the configuration nor a holder refers to is forgotten.
+void forget_definition(transaction& t, const resource_name& resource, log_index defined_at) {
+  auto* configured = standing_of(t.now(), resource);
+  if (configured && configured->defined_at == defined_at) return;
+  bool needed = false;
+  for_each_holder_of(t.now(), resource,
+                     [&](const holder_key&, const holder& h) { needed = needed || h.definition == defined_at; });
+  if (!needed) t.erase(definition_key{resource, defined_at});
+}
+
+// Who runs goes on under the new definition if only its supervision changed: time-outs, monitors, thresholds. With other
+// parameters it keeps the old one, which its stop needs.
+void move_holders(transaction& t, const resource_name& resource, log_index before, log_index now) {
+  std::vector<holder_key> kept;
+  for_each_holder_of(t.now(), resource, [&](const holder_key& key, const holder& h) {
+    if (h.definition == before) kept.push_back(key);
+  });
+  for (auto& key : kept) t.update(key, [&](holder& h) { h.definition = now; });
+}
+
+// `on-removal = "release"`. Only where it is known to run well: what has failed, is under way, or is on a lost node keeps
+// its place [K1], and is stopped.
+void release(transaction& t, const resource_name& resource) {
+  std::vector<holder_key> well;
+  for_each_holder_of(t.now(), resource, [&](const holder_key& key, const holder& h) {
+    auto* m = member_of(t.now(), key.node);
+    auto* up = std::get_if<running>(&h.now);
+    if (m && is_trusted(*m) && m->boot == key.boot && up && up->healthy && !h.open) well.push_back(key);
+  });
+  for (auto& key : well) free_holder(t, key);
+}
+
+void install_resources(transaction& t, const config::cluster& next) {
+  auto* before = t.now().find(configuration_key{});
+  auto old = before ? before->value.resources : std::map<resource_name, standing>{};
+  std::set<node_name> witnesses; // before; nobody has ever looked there
+  std::map<node_name, std::set<resource_name>> unsought;
+  if (before)
+    for (auto& n : before->value.value.nodes) {
+      if (n.witness) witnesses.insert(n.name);
+      unsought[n.name] = config::never_on(before->value.value, n.name);
+    }
+  configuration record{next, {}};
+  std::vector<redefinition> redefined;
+  for (auto& r : next.resources) {
+    auto found = old.find(r.name);
+    auto* same = found == old.end() ? nullptr : t.now().find(definition_key{r.name, found->second.defined_at});
+    auto defined_at = same && same->value == r ? found->second.defined_at : t.at();
+    t.put(definition_key{r.name, defined_at}, r);
+    if (same && defined_at == t.at() && config::is_same_service(same->value, r))
+      move_holders(t, r.name, found->second.defined_at, defined_at);
+    if (same && defined_at == t.at())
+      redefined.push_back({r.name, !config::is_same_service(same->value, r), r.managed && !same->value.managed});
+    record.resources[r.name] = {defined_at, allowance_of(next, r)};
+  }
+  t.put(configuration_key{}, record);
+  for (auto& [key, waits] : std::map(t.now().all<untold_key>()))
+    if (!notifies(next, key.resource)) t.erase(key);
+  for (auto& [key, waits] : std::map(t.now().all<succession_key>()))
+    if (!notifies(next, key.resource)) t.erase(key);
+  for (auto& [name, was] : old) {
+    forget_definition(t, name, was.defined_at);
+    if (record.resources.contains(name)) continue;
+    t.erase(assignment_key{name});
+    t.erase(notices_key{name});
+    if (next.on_removal == config::removal_policy::release) release(t, name);
+  }
+  // What is new may run wherever somebody has not looked yet. Who is lost looks for everything when it joins again.
+  bool suspects_too = t.now().constitution().level >= 4;
+  for (auto& [key, m] : std::map(t.now().all<member_key>())) {
+    bool offline = is_unfenced_offline(t.now(), key.node) && config::find_node(next, key.node);
+    if (!offline && !is_trusted(m.value) && !(suspects_too && is_present(m.value))) continue;
+    if (config::is_witness(next, key.node)) continue;
+    auto* open = t.now().find(inventory_key{key.node});
+    auto pending = open && !offline ? open->value.pending : std::vector<resource_name>{};
+    for (auto& [name, standing] : record.resources)
+      if (!old.contains(name) || witnesses.contains(key.node) || unsought[key.node].contains(name))
+        pending.push_back(name);
+    if (offline)
+      await_offline_probes(t, key.node, std::move(pending));
+    else
+      put_inventory(t, key.node, m.value.boot, std::move(pending));
+  }
+  after_redefinitions(t, redefined);
+}
+
+void install_members(transaction& t, const config::cluster& next) {
+  for (auto& n : next.nodes) {
+    if (!t.now().find(member_key{n.name})) t.put(member_key{n.name}, member{});
+  }
+  for (auto& [key, m] : std::map(t.now().all<member_key>())) {
+    bool kept = std::any_of(next.nodes.begin(), next.nodes.end(), [&key = key](auto& n) { return n.name == key.node; });
+    if (kept) continue;
+    t.erase(attempt_key{key.node});
+    t.erase(lease_key{key.node});
+    t.erase(directive_key{command::directive_kind::standby, key.node.text});
+    t.erase(directive_key{command::directive_kind::maintenance, key.node.text});
+    t.erase(directive_key{command::directive_kind::fence, key.node.text});
+    forget_attributes(t, key.node);
+    t.erase(member_key{key.node});
+  }
+}
+
+} // namespace
+
+void put_inventory(transaction& t, const node_name& node, log_index boot, std::vector<resource_name> pending) {
+  std::sort(pending.begin(), pending.end());
+  pending.erase(std::unique(pending.begin(), pending.end()), pending.end());
+  if (auto unsought = config::never_on(t.now().config().value, node); !unsought.empty()) {
+    for_each_holder_on(t.now(), node, [&](const holder_key& key, const holder&) { unsought.erase(key.resource); });
+    std::erase_if(pending, [&](const resource_name& r) { return unsought.contains(r); });
+  }
+  if (pending.empty()) t.erase(inventory_key{node});
+  else t.put(inventory_key{node}, {boot, std::move(pending)});
+}
+
+void free_holder(transaction& t, const holder_key& key) {
+  auto* found = t.now().find(key);
+  if (!found) return;
+  auto defined_at = found->value.definition;
+  t.erase(key);
+  forget_definition(t, key.resource, defined_at);
+  forget_outdated_scores(t, key.resource);
+}
+
+void install_configuration(transaction& t, const config::cluster& next) {
+  install_resources(t, next);
+  install_members(t, next);
+}
+
+refusal check(const state& s, const provenance&, const command::config_set& c) {
+  if (c.replaces != s.version_of(configuration_key{})) return refusal::stale_config;
+  if (!unsound(c.configuration).empty()) return refusal::bad_config;
+  auto& locations = c.configuration.locations;
+  bool newer = !c.configuration.alerts.empty() || // older programs take these for unsound
+               std::ranges::any_of(locations, [](auto& l) { return l.node.empty(); });
+  if (newer && s.constitution().level < level_of_kinds) return refusal::bad_config;
+  if (s.constitution().level >= 6 && !beyond_limits(c.configuration).empty()) return refusal::bad_config;
+  for (auto& n : c.configuration.nodes) {
+    if (auto bad = check_key(s, n); bad != refusal::none) return bad;
+    bool becomes_witness = n.witness && !config::is_witness(s.config().value, n.name);
+    if (becomes_witness && holds_anything(s, n.name)) return refusal::still_holds; // nobody would look there any more
+  }
+  for (auto& [key, m] : s.all<member_key>()) {
+    auto& nodes = c.configuration.nodes;
+    if (std::any_of(nodes.begin(), nodes.end(), [&key = key](auto& n) { return n.name == key.node; })) continue;
+    if (auto bad = check_removal(s, key.node); bad != refusal::none) return bad;
+  }
+  return check_voters(s, c.configuration);
+}
+
+// Another key is another machine, which takes the place of one that is away.
+static std::vector<node_name> replaced_machines(const state& s, const config::cluster& next) {
+  std::vector<node_name> list;
+  if (s.constitution().level < level_of_elections) return list;
+  for (auto& before : s.config().value.nodes)
+    for (auto& n : next.nodes)
+      if (n.name == before.name && n.key != before.key) list.push_back(n.name);
+  return list;
+}
+
+void effect(transaction& t, const provenance& from, const command::config_set& c) {
+  auto replaced = replaced_machines(t.now(), c.configuration);
+  if (t.now().constitution().level >= level_of_kinds) keep_version(t, from, c);
+  install_configuration(t, c.configuration);
+  end_unconfigured_locks(t);
+  for (auto& node : replaced) t.update(member_key{node}, [](member& m) { m.machine = {}; });
+}
+
+refusal check(const state& s, const provenance& from, const command::directive& c) {
+  using kind = command::directive_kind;
+  if (c.note.size() > command::max_note) return refusal::too_large;
+  if (c.kind == kind::fence || c.kind == kind::shutdown) return check_order(s, from, c);
+  if (c.lifted) return s.find(directive_key{c.kind, c.subject}) ? refusal::none : refusal::no_directive;
+  bool node = configured_node(s, node_name{c.subject});
+  bool service = standing_of(s, resource_name{c.subject}) || configured_group(s, c.subject);
+  switch (c.kind) {
+  case kind::standby: return node ? refusal::none : refusal::unknown_node;
+  case kind::maintenance: return node || service || c.subject.empty() ? refusal::none : refusal::unknown_resource;
+  case kind::target_role:
+    if (!service) return refusal::unknown_resource;
+    return c.role != config::role::promoted || holds_promotable(s, c.subject) ? refusal::none : refusal::not_promotable;
+  case kind::move:
+    if (!service) return refusal::unknown_resource;
+    return configured_node(s, c.to) ? refusal::none : refusal::unknown_node;
+  case kind::fence:
+  case kind::shutdown: break; // above
+  }
+  return refusal::no_directive;
+}
+
+void effect(transaction& t, const provenance& from, const command::directive& c) {
+  directive_key key{c.kind, c.subject};
+  // Said again it is as young as a new one: what has failed since the first word is known now (level 2).
+  if (c.lifted)
+    end_directive(t, key);
+  else if (t.now().constitution().level >= 2)
+    t.erase(key);
+  if (!c.lifted) t.put(key, {c.role, c.to, from.by.user.value_or(from.by.node.text), c.note, c.expires});
+  if (c.kind == command::directive_kind::fence && c.lifted) take_back_fencing(t, node_name{c.subject});
+  if (c.kind == command::directive_kind::shutdown) shut_down(t, c);
+  if (c.kind == command::directive_kind::standby) lock_by_standby(t, from, c);
+}
+
+// Also of what is no longer configured: its failures outlive it.
+refusal check(const state& s, const provenance&, const command::cleanup& c) {
+  auto& failed = s.all<failure_key>();
+  bool known = c.resource.empty() || standing_of(s, c.resource) ||
+               std::any_of(failed.begin(), failed.end(), [&](auto& f) { return f.first.resource == c.resource; });
+  if (!known) return refusal::unknown_resource;
+  return c.node.empty() || member_of(s, c.node) ? refusal::none : refusal::unknown_node;
+}
+
+void effect(transaction& t, const provenance&, const command::cleanup& c) {
+  for (auto& [key, found] : std::map(t.now().all<failure_key>())) {
+    bool meant = (c.resource.empty() || key.resource == c.resource) && (c.node.empty() || key.node == c.node);
+    if (meant) t.erase(key);
+  }
+  if (t.now().constitution().level < level_of_kinds) return;
+  t.put(attribute_key{{}, command::lifetime::forever, std::string(cleanup_attribute)},
+        {std::to_string(t.at().value) + (c.resource.empty() ? "" : " " + c.resource.text)});
+  if (!c.resource.empty()) return;
+  // A node that was lost too often rests no more. Its last loss still counts for the brake [K8].
+  std::vector<loss> kept;
+  auto& all = t.now().constitution().recent_losses;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    bool meant = c.node.empty() || all[i].node == c.node;
+    bool last = std::none_of(all.begin() + static_cast<std::ptrdiff_t>(i) + 1, all.end(), [&](auto& l) { return l.node == all[i].node; });
+    if (!meant || last) kept.push_back(all[i]);
+  }
+  t.update(charter_key{}, [&](charter& ch) { ch.recent_losses = kept; });
+}
+
+refusal check(const state& s, const provenance&, const command::assigned& c) {
+  for (auto& item : c.items) {
+    if (!standing_of(s, item.resource)) return refusal::unknown_resource;
+    if (!std::is_sorted(item.places.begin(), item.places.end())) return refusal::bad_config;
+    for (auto& place : item.places)
+      if (!configured_node(s, place.node)) return refusal::unknown_node;
+  }
+  return refusal::none;
+}
+
+void effect(transaction& t, const provenance&, const command::assigned& c) {
+  for (auto& item : c.items) t.put(assignment_key{item.resource}, {item.places});
+}
+
+refusal check(const state& s, const provenance&, const command::level_set& c) {
+  // Not by what this program knows: whether it was raised, all replicas must agree, also one that cannot follow.
+  if (c.level <= s.constitution().level) return refusal::bad_level;
+  for (auto& [key, m] : s.all<member_key>())
+    if (m.value.configured && m.value.max_level < c.level) return refusal::bad_level;
+  return refusal::none;
+}
+
+void effect(transaction& t, const provenance&, const command::level_set& c) {
+  t.update(charter_key{}, [&](charter& ch) { ch.level = c.level; });
+}
+
+// The consensus has gone over to them already: whatever the level is by now, or who said it.
+refusal check(const state&, const provenance&, const command::voters_elected&) {
+  return refusal::none;
+}
+
+void effect(transaction& t, const provenance&, const command::voters_elected& c) {
+  t.update(charter_key{}, [&](charter& ch) { ch.voters = c.voters; });
+}
+
+// To forget that promotions failed there would have who is well demoted for the next try.
+static bool promoted_elsewhere(const state& s, const failure_key& key) {
+  bool any = false;
+  for_each_holder_of(s, key.resource, [&](const holder_key& at, const holder& h) {
+    any = any || (at.node != key.node && h.role == config::role::promoted && std::holds_alternative<running>(h.now));
+  });
+  return any;
+}
+
+std::optional<stamp> forgotten_at(const state& s, const failure_key& key, const failures& f) {
+  auto* configured = standing_of(s, key.resource);
+  auto* defined = configured ? definition_of(s, key.resource, configured->defined_at) : nullptr;
+  if (!defined || !defined->failure_timeout) return std::nullopt;
+  auto ends = f.last + std::chrono::ceil<std::chrono::milliseconds>(*defined->failure_timeout);
+  if (s.constitution().level < 2) return ends;
+  if (unstopped_since(s, key.resource, key.node)) return std::nullopt;
+  if (s.constitution().level >= 3 && f.failed_promotes > 0 && promoted_elsewhere(s, key)) return std::nullopt;
+  return f.died_with_it ? std::max(ends, stamp{*f.died_with_it + boot_mends_within}) : ends;
+}
+
+refusal check(const state&, const provenance&, const command::tick&) { return refusal::none; }
+
+void effect(transaction& t, const provenance&, const command::tick&) {
+  auto now = t.now().now();
+  for (auto& [key, found] : std::map(t.now().all<directive_key>()))
+    if (found.value.expires && *found.value.expires <= now) end_directive(t, key);
+  for (auto& [key, found] : std::map(t.now().all<failure_key>()))
+    if (auto ends = forgotten_at(t.now(), key, found.value); ends && *ends <= now) t.erase(key);
+}
+
+} // namespace troupe::cluster::rules

@@ -1,0 +1,15 @@
+// What a user had no right to, or waited for no longer. It is refused here once more, so that the history shows it as
+// every other refusal.
+#include "actors/cluster/rules/rules.hpp"
+
+namespace troupe::cluster::rules {
+
+refusal check(const state& s, const provenance& from, const command::denied& c) {
+  if (s.constitution().level < level_of_kinds) return refusal::bad_level;
+  if (!from.by.user) return refusal::not_its_own;
+  return c.lapsed ? refusal::lapsed : refusal::not_allowed;
+}
+
+void effect(transaction&, const provenance&, const command::denied&) {}
+
+} // namespace troupe::cluster::rules

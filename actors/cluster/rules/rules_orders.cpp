@@ -1,0 +1,56 @@
+// What an operator has ordered for a node's machine, or for all: an ordered fencing stands until the boot that it was
+// meant for is dead; a shutdown puts every member that is here on a standby of its own.
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/left_over.hpp"
+#include "actors/cluster/rules/rules.hpp"
+
+#include <algorithm>
+
+namespace troupe::cluster::rules {
+
+using kind = command::directive_kind;
+
+// An order may come late, by a leader that was lost with it in its journal. By then the node may have been mended.
+static refusal check_fencing(const state& s, const provenance& from, const command::directive& c) {
+  auto* m = member_of(s, node_name{c.subject});
+  if (!m) return refusal::unknown_node;
+  if (c.lifted) return fencing_ordered(s, node_name{c.subject}) ? refusal::none : refusal::no_directive;
+  bool meant = !from.causes.empty() && from.causes.front() == m->boot;
+  return meant && !is_past_fencing(s, node_name{c.subject}) ? refusal::none : refusal::boot_gone;
+}
+
+refusal check_order(const state& s, const provenance& from, const command::directive& c) {
+  if (s.constitution().level < level_of_orders) return refusal::bad_level;
+  if (!from.by.user) return refusal::not_its_own;
+  if (c.kind == kind::fence) return check_fencing(s, from, c);
+  if (!c.subject.empty()) return refusal::unknown_node;
+  return c.lifted ? refusal::no_directive : refusal::none;
+}
+
+// An attempt that nothing else waits for ends with the order; what it has switched off already is switched on again.
+void take_back_fencing(transaction& t, const node_name& node) {
+  if (!needs_proof(t.now(), node))
+    end_attempt(t, node, attempt::end::failed, "the order was taken back", device_call::may_go_on);
+}
+
+// All at once: one after the other, each would be given what the one before has stopped. An operator's own standby
+// stays his: it outlives the shutdown, and these are lifted by the nodes themselves when they are back.
+void shut_down(transaction& t, const command::directive& c) {
+  std::vector<node_name> here;
+  for (auto& [key, m] : t.now().all<member_key>())
+    if (is_present(m.value)) here.push_back(key.node);
+  for (auto& node : here) {
+    directive_key standby{kind::standby, node.text};
+    if (!t.now().find(standby)) t.put(standby, {{}, {}, node.text, c.note, {}});
+  }
+}
+
+void end_shutdown(transaction& t) {
+  directive_key key{kind::shutdown, ""};
+  if (!t.now().find(key)) return;
+  auto& all = t.now().all<member_key>();
+  if (std::none_of(all.begin(), all.end(), [&](auto& m) { return is_told_to_go(t.now(), m.second.value); }))
+    t.erase(key);
+}
+
+} // namespace troupe::cluster::rules

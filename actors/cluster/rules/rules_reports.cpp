@@ -1,0 +1,269 @@
+// Reports: what a node says of itself, in the order in which it said it [K9]. Only a stop's good end, or a probe of this
+// session, frees a holder: a monitor that finds nothing frees nothing.
+#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/reprobe.hpp"
+#include "actors/cluster/restart_pauses.hpp"
+#include "actors/cluster/rules/rules.hpp"
+#include "agents/ocf/exit_codes.hpp"
+#include "messages/node_kinds.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace troupe::cluster::rules {
+
+namespace {
+
+// One report being read. Of what it has looked for, the inventory is told at its end: of thousands of resources each
+// would have the rest of the list written anew.
+struct reading {
+  transaction& t;
+  const command::report& r;
+  std::set<resource_name> looked_for{};
+};
+
+const holder* find_open(const state& s, const command::report& r, const command::act_done& done) {
+  auto* m = member_of(s, r.node);
+  auto* found = s.find(holder_key{done.resource, done.ordinal, r.node, m->boot});
+  bool open = found && found->value.open && found->value.open->id == done.act;
+  return open ? &found->value : nullptr;
+}
+
+// Of what, unless it was another act, or none.
+struct failed_act {
+  bool start = false;
+  bool promote = false;
+};
+
+std::uint32_t up_one(std::uint32_t in_a_row, bool more) {
+  return std::min(in_a_row + (more ? 1 : 0), max_in_a_row);
+}
+
+void count_failure(transaction& t, const resource_name& resource, const node_name& node, std::int32_t exit_code,
+                   const std::string& note, failed_act of = {}) {
+  auto* found = t.now().find(failure_key{resource, node});
+  auto before = found ? found->value : failures{};
+  bool anew = t.now().constitution().level >= level_of_kinds && has_been_well(before, t.now().now());
+  t.put(failure_key{resource, node},
+        {before.count + 1, t.now().now(), exit_code, note, up_one(before.failed_starts, of.start), before.died_with_it,
+         up_one(before.failed_promotes, of.promote), anew ? before.count : before.bygone});
+}
+
+bool counts_promotes(const state& s) {
+  return s.constitution().level >= 3;
+}
+
+// It can be promoted here after all.
+void clear_failed_promotes(transaction& t, const resource_name& resource, const node_name& node) {
+  failure_key key{resource, node};
+  if (t.now().find(key)) t.update(key, [](failures& f) { f.failed_promotes = 0; });
+}
+
+// It can start here after all: only how often it failed remains to be said. If its agent had said "not here", then not
+// even that (level 8): somebody has mended what it did not like, and the word would bar it from here once more.
+void clear_failed_starts(transaction& t, const resource_name& resource, const node_name& node) {
+  failure_key key{resource, node};
+  auto* before = t.now().find(key);
+  bool was_refused = before && agents::ocf::reach_of(before->value.exit_code) == agents::ocf::reach::node;
+  if (was_refused && t.now().constitution().level >= 8)
+    t.erase(key);
+  else if (before)
+    t.update(key, [](failures& f) {
+      f.failed_starts = 0;
+      f.died_with_it.reset();
+    });
+}
+
+bool bans_nodes_alone(const state& s) {
+  return s.constitution().level >= 6;
+}
+
+// So that nobody starts it there, whatever its agent has to say.
+bool is_kept_away(const state& s, const resource_name& r, const node_name& node) {
+  auto& c = s.config().value;
+  auto group = std::ranges::find_if(c.groups, [&](auto& g) { return std::ranges::find(g.members, r) != g.members.end(); });
+  return std::ranges::any_of(c.locations, [&](const config::location& l) {
+    bool meant = l.what == r.text || (group != c.groups.end() && l.what == group->name.text);
+    return meant && !l.promoted && l.weight.must_not() && is_always_of(l, node);
+  });
+}
+
+// What an agent says of its node when it is asked to look: that nothing can be done with the service there. The node is
+// ruled out by that, nothing else is. A look that says otherwise takes it back, if nothing but looks had said it.
+void note_whether_usable(transaction& t, const command::probed& p, const node_name& node) {
+  if (!bans_nodes_alone(t.now())) return;
+  failure_key key{p.resource, node};
+  if (agents::ocf::reach_of(p.exit_code) == agents::ocf::reach::node) {
+    bool told = p.found == command::finding::failed; // with the holder
+    if (!told && standing_of(t.now(), p.resource) && !is_kept_away(t.now(), p.resource, node))
+      count_failure(t, p.resource, node, p.exit_code, "found when it was looked for");
+    return;
+  }
+  auto* before = t.now().find(key);
+  if (!before || agents::ocf::reach_of(before->value.exit_code) != agents::ocf::reach::node) return;
+  auto& f = before->value;
+  if (f.failed_starts == 0 && f.failed_promotes == 0 && !f.died_with_it) t.erase(key);
+}
+
+void item(reading& in, const command::act_done& done) {
+  auto& [t, r, _] = in;
+  auto* open = find_open(t.now(), r, done);
+  if (!open) return; // an earlier item of this report closed it
+  auto action = open->open->action;
+  auto then = consequence_of(t.now(), done.resource, open->definition, action);
+  auto boot = member_of(t.now(), r.node)->boot;
+  holder_key key{done.resource, done.ordinal, r.node, boot};
+  using config::action;
+  using command::act_end;
+
+  // What arrives may be there whatever its agent says.
+  bool arriving = arrives(*open);
+  auto arrival = action == action::stop ? arrival_of(t.now(), done.resource) : std::nullopt;
+  if (arrival && arrival->node == r.node) arrival.reset(); // it is stopped where it was to arrive
+  bool gone = (done.end == act_end::ok && action == action::stop) ||
+              (done.end == act_end::not_run && action == action::start && !arriving);
+  if (gone) {
+    // From level 6 on a start that could not even begin comes so, with the reason: nothing was started, so nothing is to
+    // be stopped.
+    if (done.exit_code != 0 && bans_nodes_alone(t.now()))
+      count_failure(t, done.resource, r.node, done.exit_code, done.note, {.start = true});
+    if (action == action::stop) reprobe_after_stop(t, key);
+    return free_holder(t, key);
+  }
+  bool went_wrong = done.end == act_end::failed || done.end == act_end::stuck;
+  failed_act of{action == action::start, action == action::promote && counts_promotes(t.now())};
+  if (went_wrong) count_failure(t, done.resource, r.node, done.exit_code, done.note, of);
+  if (done.end == act_end::ok && action == action::start) clear_failed_starts(t, done.resource, r.node);
+  if (done.end == act_end::ok && action == action::promote) clear_failed_promotes(t, done.resource, r.node);
+  // Half of the way: nobody knows where it is, so it is to be stopped on both nodes.
+  if (arrival) t.update(*arrival, [&](holder& h) { h.now = failed{done.exit_code}; });
+  bool lost_on_the_way =
+      (arrival && done.end == act_end::failed) || (arriving && done.end == act_end::not_run && done.exit_code != 0);
+  t.update(key, [&](holder& h) {
+    h.open.reset();
+    if (lost_on_the_way)
+      h.now = failed{done.exit_code};
+    else if (done.end == act_end::stuck || (done.end == act_end::failed && action == action::stop))
+      h.now = stop_failed{done.exit_code, done.end == act_end::stuck,
+                          action == action::stop ? then : config::consequence::usual};
+    else if (done.end == act_end::failed)
+      h.now = failed{done.exit_code, action == action::demote};
+    else if (done.end == act_end::ok && action == action::start)
+      h.now = running{};
+    else if (auto* up = std::get_if<running>(&h.now); up && up->to_demote && done.end == act_end::ok)
+      h.now = running{}; // its monitors will tell whether that has helped
+    bool started = (done.end == act_end::ok && action == action::demote) ||
+                   (done.end == act_end::not_run && action == action::promote);
+    if (started) h.role = config::role::started;
+  });
+  if (done.end == act_end::ok && action == action::promote) forget_outdated_scores(t, done.resource);
+  if (done.end == act_end::failed && action != action::stop) answer_failure(t, key, then, done.exit_code);
+}
+
+// Nobody had asked: the node looks now and then for what it does not hold (level 8). That only ever adds a holder.
+void note_unasked(transaction& t, const command::probed& p, const node_name& node) {
+  bool runs = p.found == command::finding::started || p.found == command::finding::promoted;
+  auto* configured = standing_of(t.now(), p.resource);
+  holder_key key{p.resource, p.ordinal, node, member_of(t.now(), node)->boot};
+  if (t.now().constitution().level < level_of_kinds || !runs || !configured || t.now().find(key)) return;
+  if (config::is_witness(t.now().config().value, node)) return;
+  auto role = p.found == command::finding::promoted ? config::role::promoted : config::role::started;
+  t.put(key, {running{}, role, std::nullopt, configured->defined_at, true});
+  answer_twice(t, p.resource);
+}
+
+// It ran, and has ended while nobody looked; and no round is open that will tell its peers of that anyway.
+bool ends_untold(const state& s, const holder_key& key, const holder& h) {
+  if (s.constitution().level < level_of_kinds || std::holds_alternative<starting>(h.now)) return false;
+  auto* round = s.find(notices_key{key.resource});
+  return !round || round->value.operation != config::action::stop ||
+         std::ranges::count(round->value.what.stopping, key.node, &command::placement::node) == 0;
+}
+
+void item(reading& in, const command::probed& p) {
+  auto& [t, r, looked_for] = in;
+  if (!not_inventoried(t.now(), p.resource, r.node)) return note_unasked(t, p, r.node);
+  if (!looked_for.insert(p.resource).second) return; // answered already
+  auto boot = member_of(t.now(), r.node)->boot;
+  holder_key key{p.resource, p.ordinal, r.node, boot};
+  auto* before = t.now().find(key);
+  auto* configured = standing_of(t.now(), p.resource);
+  if (p.found == command::finding::not_held && before && arrives(before->value) && is_held_elsewhere(t.now(), key)) {
+    // It is still on its way: that it is not here yet says nothing.
+  } else if (p.found == command::finding::not_held) {
+    if (before && ends_untold(t.now(), key, before->value)) note_untold(t, p.resource, r.node);
+    free_holder(t, key);
+  } else if (before || configured) {
+    auto defined_at = before ? before->value.definition : configured->defined_at;
+    auto role = p.found == command::finding::promoted ? config::role::promoted : config::role::started;
+    // A failed instance may still be promoted: it was, as far as anybody knows.
+    if (p.found == command::finding::failed && before) role = before->value.role;
+    if (p.exit_code == command::exit_failed_promoted) role = config::role::promoted;
+    phase now = p.found == command::finding::failed ? phase{failed{p.exit_code}} : phase{running{}};
+    bool found = before ? before->value.found : bans_nodes_alone(t.now());
+    bool doubtful = p.found == command::finding::failed &&
+                    (before ? before->value.doubtful : t.now().constitution().level >= level_of_kinds);
+    t.put(key, {now, role, std::nullopt, defined_at, found, doubtful});
+    if (p.found == command::finding::failed) count_failure(t, p.resource, r.node, p.exit_code, "found failed");
+    if (!before) answer_twice(t, p.resource);
+  }
+  note_whether_usable(t, p, r.node);
+}
+
+void close(reading& in) {
+  if (in.looked_for.empty()) return;
+  auto pending = in.t.now().find(inventory_key{in.r.node})->value.pending;
+  std::erase_if(pending, [&](auto& each) { return in.looked_for.contains(each); });
+  put_inventory(in.t, in.r.node, member_of(in.t.now(), in.r.node)->boot, std::move(pending));
+}
+
+void item(reading& in, const command::monitored& m) {
+  auto& [t, r, _] = in;
+  auto boot = member_of(t.now(), r.node)->boot;
+  holder_key key{m.resource, m.ordinal, r.node, boot};
+  auto* found = t.now().find(key);
+  if (!found || !std::holds_alternative<running>(found->value.now)) return; // overtaken by an act
+  bool failed = !m.healthy && !in_watched_maintenance(t.now(), m.resource, r.node);
+  if (failed) count_failure(t, m.resource, r.node, m.exit_code, m.note);
+  // Found promoted where it should not be: nobody else is promoted until that is undone [K2].
+  auto* configured = standing_of(t.now(), m.resource);
+  bool promoted = configured && configured->may.promoted_max > 0 && !m.healthy &&
+                  (m.exit_code == command::exit_running_promoted || m.exit_code == command::exit_failed_promoted);
+  t.update(key, [&](holder& h) {
+    h.now = running{m.healthy, m.healthy ? 0 : m.exit_code};
+    if (promoted) h.role = config::role::promoted;
+  });
+  if (failed) answer_failure(t, key, m.on_fail, m.exit_code);
+}
+
+void item(reading& in, const command::notified& n) {
+  notices_key key{n.resource};
+  auto* open = in.t.now().find(key);
+  if (!open || open->value.id != n.round || open->value.stage != n.stage) return; // it went on without this node
+  in.t.update(key, [&](notices& now) { now.asked.erase(in.r.node); });
+}
+
+} // namespace
+
+refusal check(const state& s, const provenance& from, const command::report& r) {
+  auto* m = member_of(s, r.node);
+  if (!m) return refusal::unknown_node;
+  if (from.by.node != r.node) return refusal::not_its_own;
+  if (m->session != r.session) return refusal::stale_session;
+  if (!is_present(*m)) return refusal::not_joined;
+  if (r.number != m->reports + 1) return refusal::out_of_order;
+  if (r.items.size() > command::max_report_items) return refusal::too_large;
+  for (auto& i : r.items)
+    if (auto* done = std::get_if<command::act_done>(&i); done && !find_open(s, r, *done)) return refusal::act_closed;
+  return refusal::none;
+}
+
+void effect(transaction& t, const provenance&, const command::report& r) {
+  t.update(member_key{r.node}, [&](member& m) { m.reports = r.number; });
+  reading in{t, r};
+  for (auto& i : r.items) std::visit([&](auto& one) { item(in, one); }, i);
+  close(in);
+}
+
+} // namespace troupe::cluster::rules

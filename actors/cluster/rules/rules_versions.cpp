@@ -1,0 +1,53 @@
+// Configurations that were in force are kept, for who wants one back: the newest, as many as fit.
+#include "actors/cluster/rules/rules.hpp"
+
+#include <iterator>
+
+namespace troupe::cluster::rules {
+
+namespace {
+
+std::size_t bytes_of(const config::parameters& params) {
+  std::size_t out = 0;
+  for (const auto& [name, value] : params) out += name.size() + value.size();
+  return out;
+}
+
+// Roughly, and by every program alike: what a record is encoded to may grow with a version.
+std::size_t bytes_of(const config::cluster& c) {
+  constexpr std::size_t each = 256;
+  std::size_t out = each * (1 + c.nodes.size() + c.resources.size() + c.groups.size() + c.locations.size() +
+                            c.colocations.size() + c.orders.size() + c.devices.size());
+  for (const auto& r : c.resources) out += bytes_of(r.params);
+  for (const auto& d : c.devices) out += bytes_of(d.params);
+  return out;
+}
+
+void forget_oldest(transaction& t) {
+  std::size_t count = 0, bytes = 0;
+  std::vector<kept_version_key> gone;
+  const auto& all = t.now().all<kept_version_key>();
+  for (auto at = all.rbegin(); at != all.rend(); ++at) {
+    const auto& what = at->second.value.what;
+    if (what) bytes += bytes_of(*what);
+    bool newest = ++count <= 2; // the one in force, and the one before it
+    if (!newest && (count > max_kept_versions || bytes > max_kept_bytes)) gone.push_back(at->first);
+  }
+  for (const auto& key : gone) t.erase(key);
+}
+
+} // namespace
+
+void keep_version(transaction& t, const provenance& from, const command::config_set& c) {
+  const auto& present = t.now().config().value;
+  if (present == c.configuration) return; // it stays what it is
+  kept_version_key before{t.now().version_of(configuration_key{})};
+  const auto* noted = t.now().find(before);
+  auto old = noted != nullptr ? noted->value : kept_version{};
+  old.what = std::make_shared<const config::cluster>(present);
+  t.put(before, std::move(old));
+  t.put(kept_version_key{t.at()}, {{}, t.now().now(), from.by.node, from.by.user.value_or(""), c.note});
+  forget_oldest(t);
+}
+
+} // namespace troupe::cluster::rules

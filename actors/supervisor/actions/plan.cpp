@@ -1,0 +1,481 @@
+#include "actors/supervisor/actions/plan.hpp"
+
+#include "actors/cluster/rules/apply.hpp"
+#include "actors/cluster/guests.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/storage_access.hpp"
+#include "actors/consensus/configuration.hpp"
+#include "actors/scheduler/native/explain.hpp"
+#include "actors/supervisor/node_loss/election.hpp"
+#include "actors/supervisor/node_loss/fence_plan.hpp"
+#include "actors/supervisor/placement/placing.hpp"
+#include "actors/supervisor/actions/undone.hpp"
+#include "messages/migration.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace troupe::supervisor {
+
+namespace plan_detail {
+
+using cluster::holder;
+using cluster::holder_key;
+using cluster::member_key;
+
+std::string places_text(const std::vector<command::placement>& places) {
+  std::string out;
+  for (auto& p : places)
+    out += (out.empty() ? "" : ", ") + p.node.text + (p.role == config::role::promoted ? " (promoted)" : "");
+  return out.empty() ? "nowhere" : out;
+}
+
+class rehearsal {
+public:
+  rehearsal(cluster::state s, const node_name& self)
+    : s_(std::move(s))
+    , self_(self)
+    , clock_(s_.now()) {}
+
+  plan make(const plan_question& asked) {
+    enough_ = std::min(asked.steps, max_plan_steps);
+    out_.refused = suppose(asked);
+    if (out_.refused.empty() && !asked.failing.empty() && !majority_left()) {
+      out_.leaderless = true;
+      say_all(without_majority(s_, [&](auto& n) { return is_gone(n); }));
+    } else if (out_.refused.empty()) {
+      ready_.begin(s_);
+      places_.begin(s_);
+      follow_machines();
+      finish_what_is_under_way();
+      std::size_t waves = 0;
+      while (++waves <= max_waves && !out_.cut)
+        if (!one_wave() && !wait_for_a_gate()) break;
+      out_.cut = out_.cut || waves > max_waves;
+      undone();
+    }
+    out_.after = std::move(s_);
+    return std::move(out_);
+  }
+
+private:
+  // --- the log of the copy ---
+
+  refusal say(command::body what, const node_name& by, std::optional<std::string> user = {}, reason why = {}) {
+    command::command c;
+    c.from.why = why;
+    c.from.at = clock_;
+    c.from.level = s_.constitution().level;
+    c.from.by = {by, std::move(user)};
+    c.what = std::move(what);
+    auto done = cluster::apply(s_, s_.index().next(), c);
+    cluster::delta d{s_.index(), s_.now(), cluster::changes_of(s_, done.touched), {}};
+    moved_ = moved_ || done.answer.refused == refusal::none;
+    if (begun_) {
+      ready_.note(s_, d);
+      places_.note(s_, d);
+    }
+    return done.answer.refused;
+  }
+
+  // Reports of a node about itself, which are numbered.
+  void report(const node_name& node, std::vector<command::report_item> items) {
+    auto* m = cluster::member_of(s_, node);
+    say(command::report{node, m->session, m->reports + 1, std::move(items)}, node);
+  }
+
+  void note(step_kind kind, const resource_name& r, const node_name& n, std::string text, std::string because,
+            config::action action = {}) {
+    bool begins = kind == step_kind::act && (action == config::action::start || action == config::action::promote);
+    auto wave = begins && wave_ > 0 ? starts_in_ : wave_;
+    numbered_ = std::max(numbered_, wave);
+    out_.steps.push_back({wave, kind, r, n, action, std::move(text), std::move(because)});
+  }
+
+  // Asked before anything is said of which there may be too much: a step that is not listed is not carried out either.
+  bool room() {
+    out_.cut = out_.cut || out_.steps.size() >= enough_;
+    return !out_.cut;
+  }
+
+  // --- what is supposed ---
+
+  std::string suppose(const plan_question& asked) {
+    const std::string by = "plan";
+    if (asked.configuration) {
+      for (auto& r : s_.config().value.resources) targets_before_[r.name] = r.target;
+      for (auto& n : asked.configuration->nodes) beyond_us(n);
+      command::config_set c{s_.version_of(cluster::configuration_key{}), *asked.configuration};
+      auto before = s_.config().value.nodes;
+      if (auto bad = say(c, self_, by); bad != refusal::none)
+        return "the configuration would be refused: " + std::string(name_of(bad));
+      if (asked.settled) welcome_all_but(before);
+    }
+    for (auto& n : asked.standby)
+      if (auto bad = say(command::directive{.subject = n.text, .note = "what if"}, self_, by); bad != refusal::none)
+        return fmt::format("{} cannot be on standby: {}", n.text, name_of(bad));
+    supposed_gone_.insert(asked.failing.begin(), asked.failing.end());
+    bool proved_first = half_may_go_on(); // the brake is not for a voter who was read as off [K8]
+    for (auto& n : asked.failing) {
+      auto* m = cluster::member_of(s_, n);
+      bool read = proved_first && std::ranges::count(s_.constitution().voters, n, &voter::node) > 0;
+      auto why = read ? reason::result : reason::none;
+      auto bad = m ? say(command::node_lost{n, m->session, "what if"}, self_, {}, why) : refusal::unknown_node;
+      if (bad != refusal::none) return fmt::format("{} cannot be lost: {}", n.text, name_of(bad));
+    }
+    for (auto& n : asked.failing) lose_guests_of(n);
+    begun_ = true;
+    return {};
+  }
+
+  void lose_guests_of(const node_name& host) {
+    for (auto& n : s_.config().value.nodes)
+      if (!n.runs_in.empty() && cluster::may_be_active_on(s_, n.runs_in, host).active > 0)
+        say(command::node_lost{n.name, cluster::member_of(s_, n.name)->session, "what if"}, self_);
+  }
+
+  // New nodes join, and those vote who should. Their machines and journals are made up.
+  void welcome_all_but(const std::vector<config::node>& known) {
+    std::vector<voter> candidates;
+    journal_id journal;
+    auto voters = s_.constitution().voters;
+    for (auto& n : std::vector(s_.config().value.nodes)) {
+      if (std::ranges::count(known, n.name, &config::node::name) == 0 && n.runs_in.empty()) { // a guest is booted
+        auto& m = *cluster::member_of(s_, n.name);
+        command::node_joined joins{n.name, m.machine, {}, m.session};
+        joins.boot.bytes.fill(std::byte{1});
+        if (joins.machine.none()) joins.machine.bytes.fill(std::byte{1});
+        say(joins, n.name);
+      }
+      if (std::ranges::count(voters, n.name, &voter::node) > 0) continue;
+      do ++journal.value;
+      while (std::ranges::count(voters, journal, &voter::journal) > 0);
+      candidates.push_back({n.name, journal});
+    }
+    if (auto next = wanted_voters(s_, candidates); next != voters) say(command::voters_elected{std::move(next)}, self_);
+  }
+
+  // What depends on a daemon that no plan can ask.
+  void beyond_us(const config::node& n) {
+    auto& before = s_.config().value.nodes;
+    auto was = std::ranges::find(before, n.name, &config::node::name);
+    if (was == before.end())
+      out_.others.push_back(
+          fmt::format("{} is new: what may run there is placed when its trouped has joined", n.name.text));
+    else if (was->addresses != n.addresses)
+      out_.others.push_back(
+          fmt::format("{0} gets other addresses: it is lost, and fenced, unless its trouped listens there "
+                      "(`listen` in its node.toml)",
+                      n.name.text));
+  }
+
+  // Of many losses at once the loss brake only suspects the last ones; here they are supposed.
+  bool is_gone(const node_name& n) const {
+    auto* m = cluster::member_of(s_, n);
+    return supposed_gone_.contains(n) || !m || !cluster::is_present(*m);
+  }
+
+  [[nodiscard]] bool majority_left() const {
+    auto of = consensus::make_configuration(s_.constitution().voters);
+    consensus::voter_set left;
+    for (auto& v : of.voters)
+      if (!is_gone(v.node)) left.add(v.journal);
+    return consensus::is_quorum(of, left) || half_may_go_on();
+  }
+
+  // See consensus/tie.hpp. A plan supposes that devices do their work.
+  [[nodiscard]] bool half_may_go_on() const {
+    auto& voters = s_.constitution().voters;
+    std::size_t gone = 0;
+    for (auto& v : voters) {
+      if (!is_gone(v.node)) continue;
+      if (!config::can_be_proved_dead(s_.config().value, v.node)) return false;
+      ++gone;
+    }
+    return s_.constitution().level >= level_of_halves && 2 * gone == voters.size() &&
+           !cluster::fencing_rests(s_, s_.now());
+  }
+
+  // --- what is under way already ---
+
+  void finish_what_is_under_way() {
+    for (auto& [key, found] : std::map(s_.all<holder_key>()))
+      if (found.value.open && cluster::acting_session(s_, key.node) &&
+          cluster::member_of(s_, key.node)->boot == key.boot && room())
+        finish(key, found.value);
+    for (auto& [key, found] : std::map(s_.all<cluster::attempt_key>()))
+      if (found.value.ended == cluster::attempt::end::open && room()) prove(key.target, "");
+    for (auto& [key, found] : std::map(s_.all<cluster::notices_key>())) tell_all(key.resource);
+  }
+
+  void finish(const holder_key& key, const holder& h) {
+    bool back = h.open->withdrawn;
+    note(back ? step_kind::withdraw : step_kind::act, key.resource, key.node,
+         fmt::format("{} {} on {}", back ? "take back" : name_of(h.open->action), key.resource.text, key.node.text),
+         "under way", h.open->action);
+    report(key.node, {command::act_done{key.resource, key.ordinal, h.open->id,
+                                        back ? command::act_end::not_run : command::act_end::ok}});
+  }
+
+  // --- one wave ---
+
+  bool one_wave() {
+    moved_ = false;
+    wave_ = numbered_ + 1;
+    follow_machines();
+    fence();
+    follow_machines(); // those of a host that was fenced just now
+    let_in();
+    look();
+    starts_in_ = numbered_ + 1; // they may wait for these; what is placed or stopped does not
+    place();
+    place(); // once more if a guest's machine has got another place
+    act();
+    return moved_;
+  }
+
+  // A guest falls silent when its machine has ended, and joins when that has been started.
+  void follow_machines() {
+    for (auto& n : s_.config().value.nodes) {
+      if (n.runs_in.empty()) continue;
+      auto m = *cluster::member_of(s_, n.name);
+      bool off = cluster::machine_is_off(s_, n.name);
+      auto was_off = std::exchange(machine_off_.try_emplace(n.name, off).first->second, off);
+      if (off && !was_off && cluster::is_present(m)) say(command::node_lost{n.name, m.session, "what if"}, self_);
+      if (off || !was_off || !cluster::is_away(m) || supposed_gone_.contains(n.name)) continue;
+      boot_id boot; // another one each time
+      auto mark = s_.index().value;
+      for (auto& b : boot.bytes) b = static_cast<std::byte>(std::exchange(mark, mark >> 8));
+      if (say(command::node_joined{n.name, m.machine, boot, m.session, known_level}, n.name) == refusal::none)
+        note(step_kind::look, {}, n.name, fmt::format("{} boots, and joins", n.name.text), "its machine was started");
+    }
+  }
+
+  // Who has failed at it is not supposed to do better.
+  void let_in() {
+    using says = config::storage_word::says;
+    using cluster::access;
+    for (auto& n : s_.config().value.nodes) {
+      auto session = cluster::acting_session(s_, n.name);
+      auto is = cluster::access_of(s_, n.name).is;
+      bool due = cluster::probes_wait(is) || is == access::again || is == access::doubted;
+      if (!session || !due || !room()) continue;
+      auto word = [&](says what) {
+        auto text = config::text_of(config::storage_word{what, *session, config::storage_fingerprint(s_.config().value, n.name)});
+        auto key = cluster::storage_key(n.name);
+        return say(command::attributes{{{key.node, key.lasts, key.name, text}}}, n.name) == refusal::none;
+      };
+      if (word(says::ask) && word(says::in))
+        note(step_kind::look, {}, n.name, fmt::format("let {} in to the storage", n.name.text), "it is not known to be");
+    }
+  }
+
+  void look() {
+    for (auto& [key, found] : std::map(s_.all<cluster::inventory_key>())) {
+      if (!cluster::acting_session(s_, key.node) || !room()) continue;
+      std::vector<command::report_item> items;
+      std::string names;
+      for (auto& r : found.value.pending) {
+        items.push_back(command::probed{r, 0, command::finding::not_held, 7});
+        if (items.size() <= 3) names += (names.empty() ? "" : ", ") + r.text;
+      }
+      if (items.size() > 3) names += fmt::format(" and {} more", items.size() - 3);
+      note(step_kind::look, {}, key.node, fmt::format("look on {} whether {} runs there already", key.node.text, names),
+           "it is not known yet");
+      for (std::size_t at = 0; at < items.size(); at += command::max_report_items) {
+        auto end = std::min(items.size(), at + command::max_report_items);
+        report(key.node,
+               {items.begin() + static_cast<std::ptrdiff_t>(at), items.begin() + static_cast<std::ptrdiff_t>(end)});
+      }
+      // What is found, or not, may be the reason to fence that was missing.
+      auto ours = std::exchange(wave_, numbered_ + 1);
+      follow_machines();
+      fence();
+      wave_ = ours;
+    }
+  }
+
+  // Until no more is due: who was to shoot may just have been shot, and another does it before anything else happens.
+  void fence() {
+    while (fence_once()) {
+    }
+  }
+
+  bool fence_once() {
+    bool any = false;
+    for (auto& c : fences_.look(s_, self_, now_)) {
+      if (!room()) return false;
+      auto refused = say(c.what, self_);
+      if (refused != refusal::none) continue;
+      any = true;
+      if (auto* a = std::get_if<command::fence_attempt>(&c.what)) prove(a->target, name_of(c.from.why));
+      if (auto* p = std::get_if<command::fence_proof>(&c.what))
+        note(step_kind::fence, {}, p->target, fmt::format("take {} for dead", p->target.text),
+             std::string(name_of(c.from.why)));
+    }
+    return any;
+  }
+
+  // The open attempt succeeds.
+  void prove(const node_name& target, std::string_view why) {
+    auto a = s_.find(cluster::attempt_key{target})->value;
+    if (a.level == cluster::by_its_machine) return; // acts do that
+    std::string by;
+    auto add = [&](const config::fence_device& d) { by += (by.empty() ? "" : " and ") + d.name.text; };
+    for (auto& d : s_.config().value.devices)
+      if (d.level == a.level && config::switches_power_of(d, target)) add(d);
+    auto shutters = config::storage_devices_of(s_.config().value, target);
+    bool storage = by.empty() && !shutters.empty();
+    if (storage)
+      for (auto* d : shutters) add(*d);
+    auto what = storage ? fmt::format("shut {} out of the storage", target.text) : "fence " + target.text;
+    note(step_kind::fence, {}, target, fmt::format("{} with {}, done by {}", what, by, a.executor.text),
+         why.empty() ? "under way" : std::string(why));
+    auto kind = storage ? config::proof_kind::storage : config::proof_kind::power;
+    if (say(command::fence_proof{target, a.boot, kind, a.id, "assumed by the plan"}, a.executor) != refusal::none && storage)
+      say(command::fence_failed{target, a.id, "its devices have changed"}, a.executor);
+  }
+
+  void place() {
+    if (!places_.wanted(s_)) return;
+    (void)places_.started();
+    auto placed = scheduler::place_cluster(s_, scheduler::outlook::all_goes_well);
+    auto items = places_.changes(s_, placed.items);
+    places_.ended();
+    if (items.empty() || !room()) return;
+    for (auto& item : items) {
+      auto* was = s_.find(cluster::assignment_key{item.resource});
+      auto why = scheduler::explain(placed, item.resource);
+      note(step_kind::place, item.resource, {},
+           fmt::format("{}: {} -> {}", item.resource.text, was ? places_text(was->value.places) : "new",
+                       places_text(item.places)),
+           why ? std::string(name_of(why->rule)) : "");
+    }
+    say(command::assigned{std::move(items)}, self_);
+  }
+
+  // All that is due goes out, then all of it is reported: so a wave holds what does not wait for each other. Notices are
+  // no steps of a plan: whoever has to be told is told at once.
+  void act() {
+    std::vector<holder_key> open;
+    while (send_what_is_due(open)) {}
+    for (auto& key : open) {
+      auto* found = s_.find(key);
+      if (!found || !found->value.open) continue;
+      auto& o = *found->value.open;
+      report(key.node, {command::act_done{key.resource, key.ordinal, o.id,
+                                          o.withdrawn ? command::act_end::not_run : command::act_end::ok}});
+    }
+  }
+
+  // True: some were told, so that more may be due.
+  bool send_what_is_due(std::vector<holder_key>& open) {
+    bool told = false;
+    for (auto& a : ready_.take(s_)) {
+      for (auto& step : a.steps) {
+        if (!room()) return false;
+        auto answer = say(step.what, self_);
+        if (answer == refusal::stale_if) ready_.again(a.resource);
+        if (answer != refusal::none) continue;
+        if (step.at.node.empty()) {
+          told = true;
+          tell_all(a.resource);
+          continue;
+        }
+        auto* act = std::get_if<command::act>(&step.what);
+        note(act ? step_kind::act : step_kind::withdraw, a.resource, step.at.node, text_of(step, act),
+             std::string(name_of(step.why)), act ? act->action : config::action::start);
+        open.push_back({a.resource, step.at.ordinal, step.at.node, cluster::member_of(s_, step.at.node)->boot});
+      }
+    }
+    return told;
+  }
+
+  [[nodiscard]] std::string text_of(const step& one, const command::act* act) const {
+    auto &r = one.at.resource.text, &n = one.at.node.text;
+    if (auto to = act ? command::destination_of(*act) : std::nullopt)
+      return fmt::format("move {} from {} to {} while it runs", r, n, to->text);
+    auto* h =
+        s_.find(holder_key{one.at.resource, one.at.ordinal, one.at.node, cluster::member_of(s_, one.at.node)->boot});
+    if (act && act->action == config::action::start && h && cluster::arrives(h->value))
+      return fmt::format("see that {} has come to {}", r, n);
+    return fmt::format("{} {} on {}", act ? name_of(act->action) : "take back", r, n);
+  }
+
+  void tell_all(const resource_name& r) {
+    auto* round = s_.find(cluster::notices_key{r});
+    if (!round) return;
+    auto now = round->value;
+    for (auto& [node, session] : now.asked)
+      if (cluster::acting_session(s_, node) == session) report(node, {command::notified{r, 0, now.id, now.stage}});
+  }
+
+  // Nothing moves: perhaps a node gets acts again when late-margin is over, or its fencing is tried again. Whichever comes
+  // first, and both clocks advance: else what is done in between would depend on which of them is asked first.
+  bool wait_for_a_gate() {
+    if (!room()) return false; // the state is that after the last step, not after what would be waited for
+    std::optional<duration> pause, gate;
+    auto& fenced = fences_.waiting();
+    bool again = std::any_of(fenced.begin(), fenced.end(), [](auto& f) { return f.why == fence_wait::pausing; });
+    if (auto next = fences_.next_deadline(); again && next && *next > now_) pause = *next - now_;
+    for (auto& [key, found] : s_.all<member_key>()) {
+      auto opens = found.value.acts_from;
+      if (cluster::acting_session(s_, key.node) && opens > s_.now())
+        gate = std::min(gate.value_or(duration::max()), duration{opens - s_.now()});
+    }
+    if (!pause && !gate) return false;
+    auto wait = std::min(pause.value_or(duration::max()), gate.value_or(duration::max()));
+    now_ += wait;
+    clock_ = s_.now() + std::chrono::ceil<std::chrono::milliseconds>(wait);
+    if (gate == wait) say(command::tick{}, self_);
+    return true;
+  }
+
+  // --- what is left ---
+
+  void undone() {
+    say_all(overruled_targets(s_, targets_before_));
+    (void)ready_.take(s_);
+    for (auto& [name, waits] : ready_.waiting()) out_.waits.insert(out_.waits.end(), waits.begin(), waits.end());
+    (void)fences_.look(s_, self_, now_);
+    for (auto& f : fences_.waiting()) out_.others.push_back(f.target.text + ": " + f.text);
+    say_all(left_to_nodes(s_));
+    say_all(without_place(s_));
+  }
+
+  void say_all(std::vector<std::string> sentences) {
+    std::move(sentences.begin(), sentences.end(), std::back_inserter(out_.others));
+  }
+
+  cluster::state s_;
+  node_name self_;
+  stamp clock_;
+  std::set<node_name> supposed_gone_;
+  std::map<node_name, bool> machine_off_; // of guests, as last seen
+  target_roles targets_before_; // empty: the configuration stays
+  instant now_{}; // of the fencing's pauses
+  bool begun_ = false;
+  bool moved_ = false;
+  std::uint32_t wave_ = 0, starts_in_ = 0;
+  std::uint32_t numbered_ = 0; // the last number given
+  std::size_t enough_ = 0;
+  readiness ready_;
+  placing places_;
+  fence_plan fences_;
+  plan out_;
+};
+
+} // namespace plan_detail
+
+plan make_plan(cluster::state s, const plan_question& asked, const node_name& self) {
+  using plan_detail::rehearsal;
+  if (!asked.settled) return rehearsal(std::move(s), self).make(asked);
+  auto first = rehearsal(std::move(s), self).make({asked.configuration, {}, {}, max_plan_steps, true});
+  if (!first.refused.empty()) return first;
+  auto then = rehearsal(std::move(first.after), self).make({{}, asked.failing, asked.standby, asked.steps});
+  then.cut = then.cut || first.cut;
+  return then;
+}
+
+} // namespace troupe::supervisor

@@ -1,0 +1,448 @@
+#include "actors/supervisor/actions/ready.hpp"
+
+#include "actors/cluster/storage_access.hpp"
+#include "actors/supervisor/actions/notices.hpp"
+#include "actors/supervisor/actions/outlook.hpp"
+#include "actors/supervisor/actions/situation.hpp"
+
+#include <algorithm>
+
+namespace troupe::supervisor {
+
+using cluster::holder_key;
+using command::cell;
+using command::relies_on;
+using config::action;
+using config::role;
+
+namespace {
+
+// One resource's advice, instance by instance.
+class adviser {
+public:
+  adviser(situation& sees, const resource_name& r)
+    : sees_(sees)
+    , s_(sees.state())
+    , r_(r) {
+    out_.resource = r;
+  }
+
+  advice run() {
+    look_at_instances();
+    auto others = [&](const resource_name& r) { return adviser(sees_, r).look_out(); };
+    if (migrant_ && sees_.migrations().gives_up(r_, others)) {
+      out_.waits.erase(std::ranges::find(out_.waits, *passage_));
+      act(*migrant_, action::stop, reason::placement);
+    }
+    arrange_notices(sees_, out_);
+    return std::move(out_);
+  }
+
+private:
+  void look_at_instances() {
+    cluster::for_each_holder_of(s_, r_, [&](const holder_key& key, const cluster::holder& h) { held(key, h); });
+    for (auto& p : sees_.places(r_))
+      if (!sees_.holder(r_, p.node) && cluster::standing_of(s_, r_)) missing(p);
+  }
+
+  [[nodiscard]] outlook look_out() {
+    look_at_instances();
+    return outlook_of(sees_, out_, passage_, migrant_);
+  }
+
+  void hold_on(const cell& at, hold why, node_name other = {}) {
+    out_.waits.push_back({at, why, {}, std::move(other)});
+  }
+
+  // Of a stop further away than the next one it would not hear (situation::bereft_waits).
+  void rises_after(const wait& w) {
+    auto& next = sees_.known().successors(r_);
+    out_.waits_for_what_comes |= w.why == hold::ordered_stop && std::ranges::count(next, w.resource, &edge::other) == 0;
+    out_.waits.push_back(w);
+  }
+
+  void held(const holder_key& key, const cluster::holder& h) {
+    cell at{r_, key.ordinal, key.node};
+    auto* m = cluster::member_of(s_, key.node);
+    if (!m || m->boot != key.boot || cluster::is_lost_or_dead(*m)) return hold_on(at, hold::unclean, key.node);
+    if (cluster::arrives(h) && !h.open) return arriving(at, h);
+    bool stray = h.found && cluster::is_stray(s_, key);
+    bool good = !h.open && !stray && sees_.stays(r_, key.node);
+    if (good && fits(at, h)) return;
+    if (!sees_.managed(r_, key.node)) return hold_on(at, hold::unmanaged);
+    if (h.open) return open(at, h);
+    if (auto w = sees_.node_waits(at, stray)) return out_.waits.push_back(*w);
+    if (auto* stuck = std::get_if<cluster::stop_failed>(&h.now); stuck && sees_.failures(r_, key.node) > 0)
+      return hold_on(at, stuck->instead == config::consequence::usual ? hold::failed_stop : hold::not_touched);
+    if (auto target = good || stray ? std::nullopt : broken_off_on()) return hold_on(at, hold::active_elsewhere, *target);
+    good ? change_role(at, h) : bring_down(at, h, stray);
+  }
+
+  // A migration that was broken off is ended on its target first. Then it can be tried again, whichever stop is quicker.
+  [[nodiscard]] std::optional<node_name> broken_off_on() {
+    auto to = cluster::arrival_of(s_, r_);
+    if (!to || !cluster::acting_session(s_, to->node) || !sees_.managed(r_, to->node)) return std::nullopt;
+    return sees_.node_waits({r_, 0, to->node}) ? std::nullopt : std::optional(to->node);
+  }
+
+  [[nodiscard]] bool fits(const cell& at, const cluster::holder& h) const {
+    if (sees_.forfeits_role(at)) return false;
+    auto* p = sees_.place(r_, at.node);
+    return !p || (p->role == role::promoted) == (h.role == role::promoted);
+  }
+
+  // It comes from another node. As soon as it has left that one, whoever is here sees whether it has come; if it will
+  // not come any more, or is wanted elsewhere by now, it is stopped.
+  void arriving(const cell& at, const cluster::holder& h) {
+    if (!sees_.managed(r_, at.node)) return hold_on(at, hold::unmanaged);
+    if (auto w = sees_.node_waits(at)) return out_.waits.push_back(*w);
+    for (auto& n : sees_.held_on(r_)) {
+      if (n == at.node) continue;
+      auto* source = sees_.holder(r_, n);
+      bool stayed = source && !source->open && cluster::acting_session(s_, n);
+      return stayed ? bring_down(at, h, false) : hold_on(at, hold::active_elsewhere, n);
+    }
+    if (!sees_.place(r_, at.node)) return bring_down(at, h, false);
+    if (cluster::waits_for_storage(s_, r_, at.node)) return hold_on(at, hold::not_let_in, at.node);
+    for (auto& [key, found] : s_.all<cluster::inventory_key>()) // it may have been there before
+      if (key.node != at.node && cluster::not_inventoried(s_, r_, key.node))
+        return hold_on(at, hold::not_probed, key.node);
+    if (auto w = sees_.landing_waits(at)) return rises_after(*w);
+    act(at, action::start, reason::placement);
+  }
+
+  // An act that is on its way. A start that is not wanted any more is taken back if it has not begun.
+  void open(const cell& at, const cluster::holder& h) {
+    bool unwanted = h.open->action == action::start && !sees_.place(r_, at.node) && !h.open->withdrawn;
+    if (unwanted) out_.steps.push_back({at, command::withdraw{at, h.open->id}, reason::withdrawn, {h.open->id}});
+    hold_on(at, hold::act_open);
+  }
+
+  void change_role(const cell& at, const cluster::holder& h) {
+    if (h.role == role::promoted) return bring_down(at, h, false);
+    if (auto w = sees_.promote_waits(r_, at.node)) return rises_after(*w);
+    if (auto w = sees_.turn_waits(at, action::promote)) return out_.waits.push_back(*w);
+    act(at, action::promote, reason::placement);
+  }
+
+  void bring_down(const cell& at, const cluster::holder& h, bool stray) {
+    auto* failed = std::get_if<cluster::failed>(&h.now);
+    bool beyond_demotion = (failed && failed->demote) || std::holds_alternative<cluster::stop_failed>(h.now);
+    bool demote = h.role == role::promoted && !beyond_demotion;
+    if (auto w = sees_.retirement_waits(at, h)) {
+      out_.waits_for_what_comes = true;
+      return out_.waits.push_back(*w);
+    }
+    if (auto w = destination_waits(at, h); w && !stray) return out_.waits.push_back(*w);
+    if (auto w = round_waits(at, h); w && !stray) return out_.waits.push_back(*w);
+    auto to = demote || stray ? std::nullopt : sees_.bound_for(at);
+    out_.waits_for_what_comes |= to.has_value();
+    if (auto w = sees_.stop_waits(r_, at.node, demote && sees_.stays(r_, at.node), stray)) {
+      out_.waits_for_what_comes |= w->why == hold::predecessor;
+      if (to) passage_ = sees_.convoy_waits(at, *to);
+      if (!to || passage_) return out_.waits.push_back(*w);
+    }
+    if (auto w = sees_.turn_waits(at, action::stop); w && !demote && !stray) return out_.waits.push_back(*w);
+    if (auto w = sees_.guest_waits(at); w && !stray) return out_.waits.push_back(*w);
+    if (auto w = sees_.serial_waits(at); w && !demote && !stray) return out_.waits.push_back(*w);
+    if (to) passage_ = sees_.arrival_waits(r_, *to);
+    if (!passage_) return act(at, demote ? action::demote : action::stop, why_down(at, h), to);
+    migrant_ = at;
+    out_.waits.push_back(*passage_);
+  }
+
+  static bool works(const cluster::holder& h) {
+    auto* up = std::get_if<cluster::running>(&h.now);
+    return up && up->healthy;
+  }
+
+  [[nodiscard]] bool moves_in_health(const cell& at, const cluster::holder& h) const {
+    auto* configured = cluster::standing_of(s_, r_);
+    return works(h) && configured && configured->may.max == 1 && !sees_.place(r_, at.node) && !sees_.is_shot(r_);
+  }
+
+  // What works where it is goes on there until the node that it moves to may start it: one that was fenced may not yet
+  // when it has joined again, and has to look first. Of a clone's instances none takes another's place.
+  [[nodiscard]] std::optional<wait> destination_waits(const cell& at, const cluster::holder& h) const {
+    if (!moves_in_health(at, h)) return std::nullopt;
+    for (auto& p : sees_.places(r_)) {
+      if (sees_.holder(r_, p.node)) continue;
+      if (auto w = sees_.node_waits({r_, p.ordinal, p.node})) return wait{at, w->why, {}, p.node, w->until};
+      if (cluster::waits_for_storage(s_, r_, p.node)) return wait{at, hold::not_let_in, {}, p.node};
+    }
+    return std::nullopt;
+  }
+
+  // It also goes on beside the instance of a clone with notices that it needs, while another one is being acted on: until
+  // that is over no round can begin that would let it start elsewhere.
+  [[nodiscard]] std::optional<wait> round_waits(const cell& at, const cluster::holder& h) {
+    if (!moves_in_health(at, h)) return std::nullopt;
+    for (auto& e : sees_.known().predecessors(r_)) {
+      if (!e.mandatory || !sees_.known().notifies(e.other)) continue;
+      auto* beside = sees_.holder(e.other, at.node);
+      if (!beside || beside->open || !works(*beside)) continue;
+      if (e.first_action == action::promote && beside->role != role::promoted) continue;
+      bool busy = std::ranges::any_of(sees_.held_on(e.other), [&](const node_name& n) {
+        auto* other = sees_.holder(e.other, n);
+        return other && other->open && cluster::acting_session(s_, n);
+      });
+      auto is_needed = [&](const command::placement& p) {
+        auto w = sees_.arrival_waits(r_, p.node);
+        return w && w->why == hold::predecessor && w->resource == e.other;
+      };
+      if (busy && std::ranges::any_of(sees_.places(r_), is_needed)) return wait{at, hold::predecessor, e.other, {}};
+    }
+    return std::nullopt;
+  }
+
+  [[nodiscard]] reason why_down(const cell& at, const cluster::holder& h) {
+    auto* up = std::get_if<cluster::running>(&h.now);
+    if (!up || !up->healthy) return reason::recovery;
+    if (!sees_.place(r_, at.node)) return reason::placement;
+    if (sees_.outdated(r_, h) || sees_.replacement_waits(at)) return reason::configuration_changed;
+    return sees_.lost_support(r_, at.node) ? reason::predecessor : reason::placement;
+  }
+
+  void missing(const command::placement& p) {
+    cell at{r_, p.ordinal, p.node};
+    if (!sees_.managed(r_, p.node)) return hold_on(at, hold::unmanaged);
+    if (auto w = sees_.start_waits(r_, p.node)) return rises_after(*w);
+    if (auto w = sees_.turn_waits(at, action::start)) return out_.waits.push_back(*w);
+    if (auto w = sees_.serial_waits(at)) return out_.waits.push_back(*w);
+    act(at, action::start, sees_.failures(r_, p.node) > 0 ? reason::recovery : reason::placement);
+  }
+
+  void rely_on_cells(std::vector<relies_on>& ifs, const resource_name& other, const node_name& n) const {
+    if (ifs.size() >= command::max_ifs) return;
+    relies_on one{relies_on::what::cell, other, 0, n, {}};
+    one.version = cluster::version_of(s_, one);
+    ifs.push_back(one);
+  }
+
+  // What the act rests on [K5]: its assignment, and where it needs others up or gone, their instances.
+  [[nodiscard]] std::vector<relies_on> grounds(const cell& at, action what) {
+    std::vector<relies_on> ifs{{relies_on::what::assignment, r_, 0, {}, s_.version_of(cluster::assignment_key{r_})}};
+    bool up = what == action::start || what == action::promote;
+    for (auto& e : up ? sees_.known().predecessors(r_) : sees_.known().successors(r_)) {
+      if (!e.mandatory) continue;
+      bool absent = !sees_.place(e.other, at.node) && !sees_.holder(e.other, at.node);
+      if (!up && absent) rely_on_cells(ifs, e.other, at.node); // its system may have started it there as well
+      for (auto& p : sees_.places(e.other)) {
+        bool matters = (!e.same_node || p.node == at.node) && (!up || sees_.stays(e.other, p.node));
+        if (matters) rely_on_cells(ifs, e.other, p.node);
+      }
+    }
+    if (what == action::start) // one that was assigned there before, and has not been placed anew yet
+      for (auto& other : sees_.known().apart(r_))
+        if (sees_.place(other, at.node)) rely_on_cells(ifs, other, at.node);
+    rely_on_turns(ifs, at, what);
+    for (auto& with : sees_.known().serial(r_)) { // an act for it may be on its way to the log
+      for (auto& p : sees_.places(with.other)) rely_on_cells(ifs, with.other, p.node);
+      for (auto& n : sees_.held_on(with.other))
+        if (!sees_.place(with.other, n)) rely_on_cells(ifs, with.other, n);
+    }
+    return ifs;
+  }
+
+  // Of an ordered clone's instances another one may have been started or stopped on what was known just before.
+  void rely_on_turns(std::vector<relies_on>& ifs, const cell& at, action what) {
+    auto* instance = sees_.known().in_turn(r_);
+    if (!instance) return;
+    for (auto& part : *instance) {
+      if (what == action::stop)
+        for (auto& n : sees_.held_on(part))
+          if (n != at.node) rely_on_cells(ifs, part, n);
+      if (what == action::start || what == action::promote)
+        for (auto& p : sees_.places(part)) {
+          auto* h = sees_.holder(part, p.node);
+          bool comes = what == action::start ? !h : h && p.role == role::promoted && h->role != role::promoted;
+          if (p.node != at.node && comes) rely_on_cells(ifs, part, p.node);
+        }
+    }
+  }
+
+  // `to`: it is handed over to that node (command::destination_of).
+  void act(const cell& at, action what, reason why, const std::optional<node_name>& to = {}) {
+    auto session = cluster::acting_session(s_, at.node);
+    if (!session) return hold_on(at, hold::not_joined, at.node);
+    auto ifs = grounds(at, what);
+    if (to) ifs.resize(std::min(ifs.size(), command::max_ifs - 1)), rely_on_cells(ifs, r_, *to);
+    step one{at, command::act{at, what, *session, std::move(ifs)}, why, {}};
+    auto cause = [&](log_index index) {
+      if (index.value != 0) one.causes.push_back(index);
+    };
+    cause(s_.version_of(cluster::assignment_key{r_}));
+    if (auto* h = s_.find(holder_key{r_, at.ordinal, at.node, cluster::member_of(s_, at.node)->boot}))
+      cause(h->version);
+    if (why == reason::configuration_changed) cause(cluster::standing_of(s_, r_)->defined_at);
+    out_.steps.push_back(std::move(one));
+  }
+
+  situation& sees_;
+  const cluster::state& s_;
+  resource_name r_;
+  advice out_;
+  std::optional<wait> passage_; // why it cannot move yet while it runs
+  std::optional<cell> migrant_; // the instance, if it waits for nothing else
+};
+
+} // namespace
+
+advice advise(const cluster::state& s, const ordering& known, const resource_name& resource) {
+  situation sees(s, known);
+  return advise(sees, resource);
+}
+
+advice advise(situation& sees, const resource_name& resource) {
+  return adviser(sees, resource).run();
+}
+
+// --- following changes ---
+
+void readiness::set_late_nodes(std::set<node_name> late) {
+  if (late == context_.late) return;
+  context_.late = std::move(late);
+  for (auto& [name, waits] : waiting_) dirty_.insert(name);
+}
+
+// No order constraint leads from a retired instance to the resources that replace it.
+void readiness::note_replacements(const cluster::state& s) {
+  auto& replaced = context_.replaced;
+  if (!replaced) replaced = std::make_shared<const replacements>(s);
+  std::set<std::size_t> handovers;
+  for (auto& name : changed_)
+    for (auto one : replaced->from(name)) handovers.insert(one);
+  for (auto one : handovers) changed_.insert(replaced->at(one).to.begin(), replaced->at(one).to.end());
+  // The last retired instance has stopped.
+  if (!handovers.empty() && s.all<cluster::definition_key>().size() == s.config().resources.size())
+    replaced = std::make_shared<const replacements>(s);
+}
+
+void readiness::know(const config::cluster& c) {
+  context_.replaced.reset();
+  if (!ignores_orders_) return void(known_.emplace(c));
+  auto without = c;
+  without.orders.clear();
+  known_.emplace(without);
+}
+
+void readiness::begin(const cluster::state& s) {
+  know(s.config().value);
+  nodes_.clear();
+  unprobed_.clear();
+  changed_.clear();
+  waiting_.clear();
+  for (auto& [key, found] : s.all<cluster::member_key>()) nodes_[key.node] = seen_of(s, found.value);
+  for (auto& [key, found] : s.all<cluster::inventory_key>()) unprobed_[key.node] = found.value.pending;
+  all_of(s);
+}
+
+void readiness::all_of(const cluster::state& s) {
+  for (auto& name : known_->names()) dirty_.insert(name);
+  for (auto& [key, found] : s.all<cluster::holder_key>()) dirty_.insert(key.resource); // also what is not configured
+}
+
+readiness::seen readiness::seen_of(const cluster::state& s, const cluster::member& m) {
+  return {m.here.index(), m.session, m.acts_from > s.now() ? m.acts_from : stamp{}};
+}
+
+// A member's record also counts its reports, which concern nobody here.
+void readiness::note_one(const cluster::state& s, const cluster::row_change<cluster::member_key>& row) {
+  auto now = row.now ? seen_of(s, row.now->value) : seen{};
+  auto& before = nodes_[row.key.node];
+  if (before == now) return;
+  before = now;
+  all_of(s);
+}
+
+void readiness::note_one(const cluster::state&, const cluster::row_change<cluster::inventory_key>& row) {
+  auto now = row.now ? row.now->value.pending : std::vector<resource_name>{};
+  auto& before = unprobed_[row.key.node];
+  std::vector<resource_name> differ;
+  std::set_symmetric_difference(before.begin(), before.end(), now.begin(), now.end(), std::back_inserter(differ));
+  changed_.insert(differ.begin(), differ.end());
+  before = std::move(now);
+}
+
+template <class Key, class... Keys>
+static constexpr bool is_any = (std::is_same_v<Key, Keys> || ...);
+
+void readiness::note(const cluster::state& s, const cluster::delta& changed) {
+  using namespace cluster;
+  for (auto& one : changed.changes)
+    std::visit(
+        [&]<class Key>([[maybe_unused]] const row_change<Key>& row) {
+          if constexpr (is_any<Key, configuration_key>) {
+            all_of(s); // also what is configured no more
+            know(s.config().value);
+          }
+          if constexpr (is_any<Key, configuration_key, directive_key, attempt_key>) all_of(s);
+          if constexpr (is_any<Key, member_key, inventory_key>) note_one(s, row);
+          if constexpr (is_any<Key, holder_key, assignment_key, failure_key>) changed_.insert(row.key.resource);
+          if constexpr (is_any<Key, notices_key, untold_key>) again(row.key.resource);
+          if constexpr (is_any<Key, attribute_key>)
+            if (is_storage_key(row.key)) all_of(s);
+        },
+        one);
+  // A gate that opens by time changes no record.
+  for (auto& [name, node] : nodes_)
+    if (node.gate != stamp{} && node.gate <= s.now()) {
+      node.gate = stamp{};
+      all_of(s);
+    }
+}
+
+namespace {
+
+log_index newest_of(const cluster::state& s, const resource_name& r) {
+  log_index newest;
+  for_each_holder_of(s, r, [&](const holder_key& key, const cluster::holder&) {
+    newest = std::max(newest, s.version_of(key));
+  });
+  return newest;
+}
+
+// What it has waited for until now is a cause of what is due.
+void add_what_freed_it(const cluster::state& s, advice& now, const std::vector<wait>& before) {
+  for (auto& one : now.steps)
+    for (auto& w : before) {
+      if (w.at != one.at) continue;
+      log_index cause;
+      // A member's record is that of its proof of death, or of its last report: of the act that was waited for.
+      bool told =
+          w.why == hold::unclean || w.why == hold::not_joined || w.why == hold::active_elsewhere || w.why == hold::turn;
+      if (told) cause = s.version_of(cluster::member_key{w.other});
+      if (w.why == hold::act_open) cause = s.version_of(cluster::member_key{w.at.node});
+      if (w.why == hold::predecessor) cause = newest_of(s, w.resource);
+      bool known = std::find(one.causes.begin(), one.causes.end(), cause) != one.causes.end();
+      if (cause != log_index{} && !known && one.causes.size() < command::max_causes) one.causes.push_back(cause);
+    }
+}
+
+} // namespace
+
+std::vector<advice> readiness::take(const cluster::state& s) {
+  std::vector<advice> out;
+  note_replacements(s);
+  // These wait for something to which no order leads.
+  auto aside = [](const wait& w) { return w.why == hold::no_room || w.why == hold::serial || w.why == hold::guest_in_use; };
+  if (!changed_.empty())
+    for (auto& [name, waits] : waiting_)
+      if (std::ranges::any_of(waits, aside)) dirty_.insert(name);
+  if (!changed_.empty() || !dirty_.empty()) changed_.merge(std::exchange(hopeful_, {}));
+  for (auto& name : known_->concerned(std::exchange(changed_, {}))) dirty_.insert(name);
+  situation sees(s, *known_, context_);
+  for (auto& name : std::exchange(dirty_, {})) {
+    auto one = adviser(sees, name).run();
+    if (auto before = waiting_.find(name); before != waiting_.end()) add_what_freed_it(s, one, before->second);
+    if (one.waits_for_what_comes) hopeful_.insert(name);
+    if (one.waits.empty())
+      waiting_.erase(name);
+    else
+      waiting_[name] = one.waits;
+    out.push_back(std::move(one));
+  }
+  return out;
+}
+
+} // namespace troupe::supervisor

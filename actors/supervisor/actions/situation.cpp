@@ -1,0 +1,462 @@
+#include "actors/supervisor/actions/situation.hpp"
+
+#include "actors/cluster/calendars.hpp"
+#include "actors/cluster/guests.hpp"
+#include "actors/cluster/storage_access.hpp"
+
+#include <algorithm>
+
+namespace troupe::supervisor {
+
+using cluster::holder_key;
+using command::cell;
+using config::action;
+using config::role;
+
+const command::placement* situation::place(const resource_name& r, const node_name& n) const {
+  auto* found = s_.find(cluster::assignment_key{r});
+  if (!found || !cluster::standing_of(s_, r)) return nullptr;
+  for (auto& p : found->value.places)
+    if (p.node == n) return &p;
+  return nullptr;
+}
+
+const std::vector<command::placement>& situation::places(const resource_name& r) const {
+  static const std::vector<command::placement> nowhere;
+  auto* found = s_.find(cluster::assignment_key{r});
+  return found ? found->value.places : nowhere;
+}
+
+const cluster::holder* situation::holder(const resource_name& r, const node_name& n) const {
+  auto* m = cluster::member_of(s_, n);
+  auto* found = m ? s_.find(holder_key{r, 0, n, m->boot}) : nullptr;
+  return found ? &found->value : nullptr;
+}
+
+std::vector<node_name> situation::held_on(const resource_name& r) const {
+  std::vector<node_name> out;
+  cluster::for_each_holder_of(s_, r, [&](const holder_key& key, const cluster::holder&) {
+    if (out.empty() || out.back() != key.node) out.push_back(key.node);
+  });
+  return out;
+}
+
+bool situation::managed(const resource_name& r, const node_name& n) const {
+  return !cluster::left_alone(s_, r, n, known_.group_of(r));
+}
+
+bool situation::undecided(const resource_name& r) const {
+  return cluster::standing_of(s_, r) && !s_.find(cluster::assignment_key{r});
+}
+
+bool situation::outdated(const resource_name& r, const cluster::holder& h) const {
+  auto* configured = cluster::standing_of(s_, r);
+  if (!configured || configured->defined_at == h.definition) return false;
+  auto* then = s_.find(cluster::definition_key{r, h.definition});
+  auto* now = s_.find(cluster::definition_key{r, configured->defined_at});
+  return then && now && !config::is_same_service(then->value, now->value);
+}
+
+std::uint32_t situation::failures(const resource_name& r, const node_name& n) const {
+  auto* found = s_.find(cluster::failure_key{r, n});
+  return found ? found->value.count : 0;
+}
+
+// --- staying ---
+
+namespace {
+
+// It comes after a stop or demotion of the other one, which keeps nothing up and hangs on nobody's start.
+bool waits_for_going(const edge& e) {
+  return e.first_action == action::stop || e.first_action == action::demote;
+}
+bool supports(const edge& e, action then = action::start) {
+  return e.mandatory && e.symmetrical && e.then_action == then;
+}
+
+} // namespace
+
+bool situation::stays(const resource_name& r, const node_name& n) {
+  auto begin = [this](const cell& at, auto ask) { return begin_staying(at, ask); };
+  auto judge = [this](const cell& at) { return !lost_support(at.resource, at.node); };
+  return stays_.of({r, 0, n}, begin, judge).value_or(true); // a circle must not hold anybody up
+}
+
+template <class Ask>
+std::optional<bool> situation::begin_staying(const cell& at, Ask ask) {
+  auto& [r, ordinal, n] = at;
+  auto* h = holder(r, n);
+  auto* m = cluster::member_of(s_, n);
+  if (!h || !m) return false;
+  auto* up = std::get_if<cluster::running>(&h->now);
+  if (!cluster::is_present(*m) || !up || (!up->healthy && !up->to_demote)) return false;
+  // Who is being demoted stays, if nothing below speaks against it.
+  if (h->open && h->open->action == action::stop) return false;
+  if (!managed(r, n)) return true; // nobody touches it
+  if (is_shot(r)) return false;
+  if (!place(r, n)) return undecided(r);
+  if (alias_on(r, n) == alias::of_removed) return false;
+  if (outdated(r, *h) || (h->found && cluster::is_stray(s_, {r, 0, n, m->boot}))) return false;
+  for (auto& e : known_.predecessors(r)) {
+    if (!supports(e) || waits_for_going(e)) continue;
+    if (e.same_node)
+      ask({e.other, 0, n});
+    else
+      for (auto& each : held_on(e.other)) ask({e.other, 0, each});
+  }
+  return std::nullopt;
+}
+
+const edge* situation::lost_support(const resource_name& r, const node_name& n, action then) {
+  for (auto& e : known_.predecessors(r))
+    if (supports(e, then) && !(e.choice != 0 ? has_enough(r, e, false) : keeps_up(e, n)) &&
+        !support_is_unknown(e, {r, 0, n}))
+      return &e;
+  return nullptr;
+}
+
+bool situation::forfeits_role(const cell& at) {
+  auto& h = *holder(at.resource, at.node);
+  if (std::get<cluster::running>(h.now).to_demote) return true;
+  return h.role == role::promoted && lost_support(at.resource, at.node, action::promote);
+}
+
+bool situation::up(const edge& e, const node_name& n) {
+  auto* h = holder(e.other, n);
+  if (!h || !stays(e.other, n)) return false;
+  if (e.first_action != action::promote) return true;
+  // Who is to be demoted keeps nobody up: they go first, and it waits for them.
+  auto* p = place(e.other, n);
+  bool stays_promoted = !p || p->role == role::promoted || !managed(e.other, n);
+  return h->role == role::promoted && !h->open && stays_promoted && !std::get<cluster::running>(h->now).to_demote;
+}
+
+bool situation::surely_up(const edge& e, const node_name& n) {
+  return up(e, n) && !cluster::not_inventoried(s_, e.other, n) && !is_unconfirmed(n) &&
+         alias_on(e.other, n) == alias::none;
+}
+
+bool situation::is_unconfirmed(const node_name& n) const {
+  if (context_.plants.trusts_late_nodes) return false;
+  auto* m = cluster::member_of(s_, n);
+  return context_.late.contains(n) || (m && std::holds_alternative<cluster::under_suspicion>(m->here));
+}
+
+bool situation::keeps_up(const edge& e, const node_name& n) {
+  if (waits_for_going(e)) return true;
+  if (e.same_node) return up(e, n);
+  auto on = held_on(e.other);
+  return std::any_of(on.begin(), on.end(), [&](auto& each) { return up(e, each); });
+}
+
+bool situation::comes_up(const edge& e, const node_name& n) {
+  if (waits_for_going(e)) return !going_down(e);
+  if (e.same_node) return surely_up(e, n);
+  bool any = false;
+  for (auto& p : places(e.other)) {
+    if (e.first_action == action::promote && p.role != role::promoted) continue;
+    bool is_up = surely_up(e, p.node);
+    any |= is_up;
+    if (is_up || failures(e.other, p.node) > 0 || !cluster::acting_session(s_, p.node) || is_unconfirmed(p.node)) continue;
+    return false; // this one was not tried in vain
+  }
+  auto on = held_on(e.other);
+  return any || std::any_of(on.begin(), on.end(), [&](auto& each) { return surely_up(e, each); });
+}
+
+bool situation::has_enough(const resource_name& then, const edge& e, bool surely, const cell& but) {
+  std::uint32_t count = 0;
+  for (auto& one : known_.predecessors(then)) {
+    if (one.choice != e.choice) continue;
+    for (auto& n : held_on(one.other))
+      if (cell{one.other, 0, n} != but && (surely ? surely_up(one, n) : up(one, n)) && ++count == e.at_least) return true;
+  }
+  return false;
+}
+
+bool situation::going_down(const edge& e) {
+  for (auto& n : held_on(e.other)) {
+    auto* h = holder(e.other, n);
+    if (!h || !managed(e.other, n)) continue;
+    if (e.first_action == action::stop && !stays(e.other, n)) return true;
+    auto* p = place(e.other, n);
+    bool wanted = p && p->role == role::promoted;
+    if (e.first_action == action::demote && h->role == role::promoted && !(wanted && stays(e.other, n))) return true;
+  }
+  return false;
+}
+
+// For optional orders: it is starting, or will as soon as anybody gets round to it.
+bool situation::on_its_way(const edge& e, const node_name& n) {
+  if (waits_for_going(e)) return going_down(e);
+  for (auto& p : places(e.other)) {
+    if (!concerns(e, p, n)) continue;
+    auto* h = holder(e.other, p.node);
+    if (h && h->open) return true;
+    if (untried(e.other, p.node) && !start_waits(e.other, p.node)) return true;
+  }
+  return false;
+}
+
+bool situation::concerns(const edge& e, const command::placement& p, const node_name& n) const {
+  return (!e.same_node || p.node == n) && managed(e.other, p.node);
+}
+
+bool situation::untried(const resource_name& r, const node_name& n) const {
+  return !holder(r, n) && failures(r, n) == 0;
+}
+
+// --- what an act waits for ---
+
+std::optional<wait> situation::node_waits(const cell& at, bool stray) const {
+  auto* m = cluster::member_of(s_, at.node);
+  if (!m || cluster::is_lost_or_dead(*m)) return wait{at, hold::unclean, {}, at.node};
+  if (!std::holds_alternative<cluster::joined>(m->here)) return wait{at, hold::not_joined, {}, at.node};
+  auto* shot = s_.find(cluster::attempt_key{at.node});
+  bool open = shot && shot->value.ended == cluster::attempt::end::open;
+  if (open) return wait{at, hold::gated, {}, at.node};
+  if (s_.now() < m->acts_from && !stray) return wait{at, hold::gated, {}, at.node, cluster::date_of(s_, m->acts_from)};
+  if (cluster::not_inventoried(s_, at.resource, at.node)) return wait{at, hold::not_probed, {}, at.node};
+  return std::nullopt;
+}
+
+static std::optional<wait> storage_waits(const cluster::state& s, const cell& at) {
+  if (!cluster::waits_for_storage(s, at.resource, at.node)) return std::nullopt;
+  return wait{at, hold::not_let_in, {}, at.node};
+}
+
+std::optional<wait> situation::room_waits(const cell& at, bool promoted) const {
+  auto* configured = cluster::standing_of(s_, at.resource);
+  if (!configured) return std::nullopt;
+  auto all = cluster::may_be_active(s_, at.resource);
+  auto room = promoted ? all.promoted < configured->may.promoted_max : all.active < configured->may.max;
+  if (room) return std::nullopt;
+  std::optional<wait> because;
+  cluster::for_each_holder_of(s_, at.resource, [&](const holder_key& key, const cluster::holder& h) {
+    if (because || key.node == at.node || (promoted && h.role != role::promoted)) return;
+    auto* there = cluster::member_of(s_, key.node);
+    bool present = there && key.boot == there->boot && !std::holds_alternative<cluster::lost>(there->here);
+    because = wait{at, present ? hold::active_elsewhere : hold::unclean, {}, key.node};
+  });
+  for (auto& [key, found] : s_.all<cluster::inventory_key>()) {
+    if (because) break;
+    if (key.node == at.node || !cluster::not_inventoried(s_, at.resource, key.node)) continue;
+    auto* m = cluster::member_of(s_, key.node);
+    bool will_tell = m && std::holds_alternative<cluster::joined>(m->here);
+    because = wait{at, will_tell ? hold::not_probed : hold::unclean, {}, key.node};
+  }
+  return because ? because : wait{at, hold::active_elsewhere, {}, at.node};
+}
+
+std::optional<wait> situation::order_waits(const cell& at, action then) {
+  for (auto& e : known_.predecessors(at.resource)) {
+    if (e.then_action != then) continue;
+    bool held = e.choice != 0  ? !has_enough(at.resource, e, true)
+                : e.mandatory ? !comes_up(e, at.node)
+                              : on_its_way(e, at.node);
+    if (held) return wait{at, hold::predecessor, e.other, {}};
+  }
+  return std::nullopt;
+}
+
+// Whoever is going now, of all that hang on an instance by some way. What is stuck in between holds nobody up.
+std::optional<resource_name> situation::goes_behind(const cell& stuck) {
+  std::set<cell> seen{stuck};
+  for (std::vector open{stuck}; !open.empty();) {
+    auto at = std::move(open.back());
+    open.pop_back();
+    for (auto& e : known_.successors(at.resource)) {
+      if (!supports(e) || waits_for_going(e)) continue;
+      for (auto& on : held_on(e.other)) {
+        if ((e.same_node && on != at.node) || stays(e.other, on) || !seen.insert({e.other, 0, on}).second) continue;
+        if (goes_now(e.other, on)) return e.other;
+        open.push_back({e.other, 0, on});
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+// The dependent at the end of `to` has what this edge requires from instances that are already up.
+bool situation::has_other_support(const resource_name& first, const edge& to, const node_name& on) {
+  if (context_.plants.waits_for_any_dependent) return false;
+  auto back = to;
+  back.other = first;
+  return to.choice != 0 ? has_enough(to.other, back, false) : keeps_up(back, on);
+}
+
+std::optional<wait> situation::bereft_waits(const cell& at, action first, bool only_placed) {
+  for (auto& e : known_.successors(at.resource)) {
+    if (!supports(e) || e.first_action != first) continue;
+    for (auto& on : held_on(e.other)) {
+      auto* h = holder(e.other, on);
+      if (!h || (e.same_node && on != at.node) || !managed(e.other, on) || stays(e.other, on)) continue;
+      if (has_other_support(at.resource, e, on)) continue;
+      if (only_placed && !place(e.other, on)) continue;
+      bool can_stop = !std::holds_alternative<cluster::stop_failed>(h->now) && !node_waits({e.other, 0, on});
+      if (auto goes = can_stop ? e.other : goes_behind({e.other, 0, on})) return wait{at, hold::ordered_stop, *goes, {}};
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<wait> situation::start_waits(const resource_name& r, const node_name& n) {
+  auto begin = [this](const cell& at, auto ask) { return begin_starting(at, ask); };
+  auto judge = [this](const cell& at) { return order_waits(at, action::start); };
+  auto known = starts_.of({r, 0, n}, begin, judge);
+  return known ? *known : wait{{r, 0, n}, hold::predecessor, r, {}}; // so that nobody waits for a circle
+}
+
+std::optional<wait> situation::company_waits(const cell& at) const {
+  for (auto& other : known_.apart(at.resource)) {
+    if (holder(other, at.node)) return wait{at, hold::kept_apart, other, {}};
+    if (cluster::not_inventoried(s_, other, at.node)) return wait{at, hold::not_probed, other, at.node}; // say by its system
+  }
+  return std::nullopt;
+}
+
+std::optional<wait> situation::arrival_waits(const resource_name& r, const node_name& n) {
+  cell at{r, 0, n};
+  if (auto w = node_waits(at)) return w;
+  if (auto w = storage_waits(s_, at)) return w;
+  if (auto w = company_waits(at)) return w;
+  if (auto w = capacity_waits(at)) return w;
+  return order_waits(at, action::start);
+}
+
+// Its going begins now, with its own stop or that of one that must stop before it, and does not need `to` stopped.
+bool situation::goes_before(cell at, const resource_name& to) {
+  std::set<resource_name> seen{to};
+  while (!goes_now(at.resource, at.node)) {
+    auto* h = holder(at.resource, at.node);
+    if (!h || stays(at.resource, at.node) || !managed(at.resource, at.node) || node_waits(at)) return false;
+    if (h->open) return true; // a start, which ends first
+    auto w = stop_waits(at.resource, at.node, false);
+    if (!w || w->why != hold::ordered_stop || !seen.insert(w->resource).second) return false;
+    auto nodes = held_on(w->resource);
+    auto goes = std::ranges::find_if(nodes, [&](auto& n) { return !stays(w->resource, n); });
+    if (goes == nodes.end()) return false;
+    at = {w->resource, 0, *goes};
+  }
+  return true;
+}
+
+bool situation::makes_way(const resource_name& r, const node_name& n, const resource_name& to) {
+  return !place(r, n) && goes_before({r, 0, n}, to);
+}
+
+// It stays, and is being demoted, or could be at once.
+bool situation::steps_down(const resource_name& r, const node_name& n) {
+  auto* h = holder(r, n);
+  auto* p = place(r, n);
+  if (!h || h->role != role::promoted || !p || p->role == role::promoted || !stays(r, n)) return false;
+  return managed(r, n) && !node_waits({r, 0, n}) && (h->open || !stop_waits(r, n, true));
+}
+
+bool situation::passes_soon(const wait& first) {
+  std::set<resource_name> seen;
+  std::vector<wait> open{first};
+  while (!open.empty()) {
+    auto w = std::move(open.back());
+    open.pop_back();
+    if (w.why == hold::not_probed) return true;
+    bool in_the_way = w.why == hold::kept_apart || w.why == hold::no_room;
+    if (in_the_way && makes_way(w.resource, w.at.node, first.at.resource)) return true;
+    if (w.why == hold::active_elsewhere && makes_way(w.at.resource, w.other, first.at.resource)) return true;
+    if (w.why == hold::active_elsewhere && steps_down(w.at.resource, w.other)) return true;
+    if (w.why != hold::predecessor || !seen.insert(w.resource).second) continue;
+    for (auto& p : places(w.resource)) {
+      auto* h = holder(w.resource, p.node);
+      if (!cluster::acting_session(s_, p.node) || !managed(w.resource, p.node)) continue;
+      if (h && failures(w.resource, p.node) == 0 && goes_before({w.resource, 0, p.node}, first.at.resource))
+        return true; // it starts anew
+      if (h && h->open) {
+        bool up = h->open->action == action::start || h->open->action == action::promote;
+        if (up && !h->open->withdrawn) return true;
+        continue;
+      }
+      if (h && is_migrating(w.resource)) return true;
+      bool rises = h && p.role == role::promoted && h->role != role::promoted && stays(w.resource, p.node);
+      if ((h && !rises) || failures(w.resource, p.node) > 0) continue;
+      auto next = rises ? promote_waits(w.resource, p.node) : start_waits(w.resource, p.node);
+      if (!next) return true;
+      open.push_back(*next);
+    }
+  }
+  return false;
+}
+
+template <class Ask>
+std::optional<situation::delay> situation::begin_starting(const cell& at, Ask ask) {
+  if (auto w = node_waits(at)) return w;
+  if (auto w = room_waits(at, false)) return w;
+  if (auto w = replacement_waits(at)) return w;
+  if (auto w = storage_waits(s_, at)) return w;
+  if (auto w = company_waits(at)) return w;
+  if (auto w = capacity_waits(at)) return w;
+  if (auto& guest = known_.guest_in(at.resource); !guest.empty() && !cluster::may_boot(s_, guest))
+    return wait{at, hold::guest_alive, {}, guest};
+  if (auto w = bereft_waits(at, action::start)) return w;
+  for (auto& e : known_.predecessors(at.resource)) {
+    if (e.mandatory || e.then_action != action::start || waits_for_going(e)) continue;
+    for (auto& p : places(e.other))
+      if (concerns(e, p, at.node) && untried(e.other, p.node)) ask({e.other, 0, p.node});
+  }
+  return std::nullopt;
+}
+
+std::optional<wait> situation::promote_waits(const resource_name& r, const node_name& n) {
+  cell at{r, 0, n};
+  if (auto w = node_waits(at)) return w;
+  if (auto w = storage_waits(s_, at)) return w;
+  if (auto w = room_waits(at, true)) return w;
+  if (auto w = replacement_waits(at)) return w;
+  if (auto w = bereft_waits(at, action::promote)) return w;
+  if (auto w = later_one_waits(at)) return w;
+  return order_waits(at, action::promote);
+}
+
+std::optional<wait> situation::stop_waits(const resource_name& r, const node_name& n, bool only_demote, bool stray) {
+  cell at{r, 0, n};
+  for (auto& e : known_.successors(r)) {
+    if (!e.symmetrical || (only_demote && e.first_action != action::promote)) continue;
+    bool from_up = e.first_action == action::start || e.first_action == action::promote;
+    bool to_up = e.then_action == action::start || e.then_action == action::promote;
+    if (!from_up || !to_up) continue;
+    auto mine = edge{r, e.first_action, e.then_action, e.mandatory, e.symmetrical, e.same_node};
+    auto others = held_on(r);
+    bool replaced = !e.same_node &&
+                    std::any_of(others.begin(), others.end(), [&](auto& each) { return each != n && up(mine, each); });
+    if (e.choice != 0 ? has_enough(e.other, e, false, at) : replaced) continue;
+    for (auto& on : held_on(e.other)) {
+      if (((e.same_node || stray) && on != n) || !managed(e.other, on)) continue;
+      auto* h = holder(e.other, on);
+      bool in_the_way = e.then_action == action::start || (h && h->role == role::promoted);
+      if (in_the_way && (e.mandatory || !stays(e.other, on))) return wait{at, hold::ordered_stop, e.other, {}};
+    }
+    if (auto node = e.mandatory && !stray ? may_be_found(e, at) : std::nullopt)
+      return wait{at, hold::not_probed, e.other, *node};
+  }
+  return stray ? std::nullopt : going_waits(at, only_demote);
+}
+
+// Orders whose second one is a stop or a demotion. They say in which order things happen that are due anyway. A start or
+// promotion is waited for if it comes soon, and needs no stop of this kind for that: so no two wait for each other.
+std::optional<wait> situation::going_waits(const cell& at, bool only_demote) {
+  auto* h = holder(at.resource, at.node);
+  for (auto& e : known_.before_going(at.resource)) {
+    if (e.then_action == action::stop ? only_demote : !h || h->role != role::promoted) continue;
+    if (waits_for_going(e)) {
+      if (going_down(e)) return wait{at, hold::ordered_stop, e.other, {}};
+      continue;
+    }
+    wait w{at, hold::predecessor, e.other, {}};
+    if (std::exchange(asks_what_comes_, true)) return w;
+    bool soon = passes_soon(w);
+    asks_what_comes_ = false;
+    if (soon) return w;
+  }
+  return std::nullopt;
+}
+
+} // namespace troupe::supervisor

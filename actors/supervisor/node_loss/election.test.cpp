@@ -1,0 +1,264 @@
+#include "actors/supervisor/node_loss/election.hpp"
+
+#include "actors/cluster/device_reach.hpp"
+#include "actors/cluster/testing/script.hpp"
+#include "messages/late_shot.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::election_test {
+
+using namespace supervisor;
+using cluster::test::script;
+using namespace std::chrono_literals;
+
+voter v(const char* node, std::uint64_t journal) {
+  return {node_name{node}, journal_id{journal}};
+}
+
+config::cluster nodes(std::initializer_list<const char*> names) {
+  auto c = cluster::test::three_nodes();
+  auto pattern = c.nodes[0];
+  c.nodes.clear();
+  for (auto name : names) {
+    pattern.name = node_name{name};
+    c.nodes.push_back(pattern);
+  }
+  return c;
+}
+
+// All have joined; the first three vote, with the journals 1, 2 and 3.
+script cluster_of(std::initializer_list<const char*> names) {
+  script c(nodes(names));
+  for (auto name : names) REQUIRE(c.join(name) == refusal::none);
+  return c;
+}
+
+using voters = std::vector<voter>;
+const voters formed{v("n1", 1), v("n2", 2), v("n3", 3)};
+
+TEST_CASE("who votes stays, unless there is a reason") {
+  auto c = cluster_of({"n1", "n2", "n3", "n4"});
+  CHECK(wanted_voters(c.s, {}) == formed);
+  CHECK(wanted_voters(c.s, voters{v("n4", 4)}) == formed); // a fourth would bear no loss more
+}
+
+TEST_CASE("a voter that is back with another journal votes with that one") {
+  auto c = cluster_of({"n1", "n2", "n3"});
+  CHECK(wanted_voters(c.s, voters{v("n3", 33)}) == voters{v("n1", 1), v("n2", 2), v("n3", 33)});
+  c.lose("n3");
+  CHECK(wanted_voters(c.s, voters{v("n3", 33)}) == formed); // not while it is lost
+}
+
+TEST_CASE("the cluster grows by two voters at a time") {
+  auto c = cluster_of({"n1", "n2", "n3", "n4", "n5"});
+  CHECK(wanted_voters(c.s, {}) == formed);
+  CHECK(wanted_voters(c.s, voters{v("n4", 4)}) == formed);
+  CHECK(wanted_voters(c.s, voters{v("n4", 4), v("n5", 5)}) ==
+        voters{v("n1", 1), v("n2", 2), v("n3", 3), v("n4", 4), v("n5", 5)});
+}
+
+TEST_CASE("whoever goes stays until his successor has come") {
+  auto c = cluster_of({"n1", "n2", "n3", "n4"});
+  auto next = nodes({"n1", "n2", "n3", "n4"});
+  next.nodes[2].voter = false; // n3
+  REQUIRE(c.operator_says(command::config_set{c.s.version_of(cluster::configuration_key{}), next}) == refusal::none);
+  CHECK(wanted_voters(c.s, {}) == formed);
+  CHECK(wanted_voters(c.s, voters{v("n4", 4)}) == voters{v("n1", 1), v("n2", 2), v("n4", 4)});
+}
+
+TEST_CASE("of those who are to go the ones stay that can vote") {
+  auto c = cluster_of({"n1", "n2", "n3", "n4", "n5"});
+  auto next = nodes({"n1", "n2", "n3", "n4", "n5"});
+  next.nodes[0].voter = next.nodes[3].voter = next.nodes[4].voter = true;
+  REQUIRE(c.operator_says(command::config_set{c.s.version_of(cluster::configuration_key{}), next}) == refusal::none);
+  CHECK(wanted_voters(c.s, voters{v("n4", 4)}) == voters{v("n1", 1), v("n2", 2), v("n4", 4)}); // n5 is awaited
+  CHECK(wanted_voters(c.s, voters{v("n2", 22), v("n4", 4)}) == voters{v("n1", 1), v("n2", 22), v("n4", 4)});
+  c.lose("n2");
+  CHECK(wanted_voters(c.s, voters{v("n4", 4)}) == voters{v("n1", 1), v("n3", 3), v("n4", 4)});
+}
+
+TEST_CASE("at a level that knows no elections nothing changes") {
+  script c(nodes({"n1", "n2", "n3"}), level_of_elections - 1);
+  c.join("n3");
+  CHECK(wanted_voters(c.s, voters{v("n3", 33)}) == formed);
+}
+
+// n1 leads at slot 1000.
+following heard(std::initializer_list<std::pair<const char*, std::uint64_t>> applied) {
+  following f{node_name{"n1"}, slot_number{1000}, instant{1h}, {}};
+  for (auto& [name, slot] : applied) f.members.push_back({node_name{name}, f.now - 100ms, slot_number{slot}});
+  return f;
+}
+
+TEST_CASE("a newcomer is elected when it is heard and has the log") {
+  voters next{v("n1", 1), v("n2", 2), v("n3", 33)};
+  CHECK(may_be_elected(next, formed, heard({{"n2", 1000}, {"n3", 990}}), 300ms));
+  CHECK(!may_be_elected(next, formed, heard({{"n2", 1000}, {"n3", 100}}), 300ms));
+  CHECK(!may_be_elected(next, formed, heard({{"n2", 1000}}), 300ms));
+  CHECK(!may_be_elected(next, formed, heard({{"n2", 1000}, {"n3", 990}}), 50ms)); // silent for 100 ms
+}
+
+TEST_CASE("no election leaves less to lose than there was, unless all who would vote are well") {
+  voters five{v("n1", 1), v("n2", 2), v("n3", 3), v("n4", 4), v("n5", 5)};
+  auto all = heard({{"n2", 1000}, {"n3", 1000}, {"n4", 1000}, {"n5", 1000}});
+  CHECK(may_be_elected(formed, five, all, 300ms));
+  CHECK(!may_be_elected(formed, five, heard({{"n2", 1000}, {"n4", 1000}, {"n5", 1000}}), 300ms)); // n3 is away
+  CHECK(may_be_elected({v("n1", 1)}, formed, heard({{"n2", 1000}}), 300ms));  // as much as before: nothing
+  CHECK(!may_be_elected({v("n3", 3)}, formed, heard({{"n2", 1000}}), 300ms)); // nobody would lead
+  all.members[0].learner = true; // n2 answers, and has lost the journal that votes
+  CHECK(!may_be_elected(formed, five, all, 300ms));
+}
+
+// Each can be proved dead by a device.
+script two_nodes() {
+  auto c = nodes({"n1", "n2"});
+  config::fence_device d;
+  d.name = device_name{"ipmi"};
+  d.agent = "fence_x";
+  d.targets = {node_name{"n1"}, node_name{"n2"}};
+  c.devices = {d};
+  c.fencing = config::fencing_policy::devices;
+  script s(c);
+  for (auto name : {"n1", "n2"}) REQUIRE(s.join(name) == refusal::none);
+  return s;
+}
+
+command::directive own_standby(const char* node) {
+  command::directive d;
+  d.kind = command::directive_kind::standby;
+  d.subject = node;
+  return d;
+}
+
+TEST_CASE("both of two nodes vote where each can be proved dead") {
+  auto c = two_nodes();
+  REQUIRE(c.operator_says(command::voters_elected{{v("n1", 1)}}) == refusal::none);
+  CHECK(wanted_voters(c.s, voters{v("n2", 2)}) == voters{v("n1", 1), v("n2", 2)});
+  auto without = c.s.config().value;
+  without.devices[0].targets.pop_back();
+  CHECK(config::electors(without) == config::voters(without));
+}
+
+// n3 is the witness of the two.
+script two_nodes_and_a_witness(bool can_be_proved) {
+  auto c = nodes({"n1", "n2", "n3"});
+  c.nodes[2].witness = true;
+  config::fence_device d;
+  d.name = device_name{"ipmi"};
+  d.agent = "fence_x";
+  d.targets = {node_name{"n1"}};
+  if (can_be_proved) d.targets.push_back(node_name{"n2"});
+  c.devices = {d};
+  script s(c);
+  return s;
+}
+
+TEST_CASE("a witness that is lost gives up its vote where the others can be proved dead, and has it again when it is back") {
+  auto c = two_nodes_and_a_witness(true);
+  CHECK(wanted_voters(c.s, {}) == formed); // nobody has joined yet
+  for (auto name : {"n1", "n2", "n3"}) REQUIRE(c.join(name) == refusal::none);
+  CHECK(wanted_voters(c.s, {}) == formed);
+  c.lose("n3");
+  const voters both{v("n1", 1), v("n2", 2)};
+  CHECK(wanted_voters(c.s, {}) == both);
+  CHECK(may_be_elected(both, formed, heard({{"n2", 1000}}), 300ms));
+  REQUIRE(c.operator_says(command::voters_elected{both}) == refusal::none);
+  CHECK(wanted_voters(c.s, {}) == both);
+  c.join("n3");
+  CHECK(wanted_voters(c.s, voters{v("n3", 3)}) == formed);
+
+  auto d = two_nodes_and_a_witness(false);
+  for (auto name : {"n1", "n2", "n3"}) REQUIRE(d.join(name) == refusal::none);
+  d.lose("n3");
+  CHECK(wanted_voters(d.s, {}) == formed);
+}
+
+TEST_CASE("a node that is lost keeps its vote beside a witness: it has the newer log from there when it is back") {
+  auto c = two_nodes_and_a_witness(true);
+  for (auto name : {"n1", "n2", "n3"}) REQUIRE(c.join(name) == refusal::none);
+  c.lose("n2");
+  CHECK(wanted_voters(c.s, {}) == formed);
+}
+
+TEST_CASE("who leaves in order gives up his vote first, where the others bear no fewer losses without it") {
+  auto c = two_nodes();
+  REQUIRE(c.operator_says(command::voters_elected{{v("n1", 1), v("n2", 2)}}) == refusal::none);
+  REQUIRE(c.say(own_standby("n2"), "n2") == refusal::none);
+  CHECK(wanted_voters(c.s, {}) == voters{v("n1", 1)});
+
+  auto d = cluster_of({"n1", "n2", "n3"});
+  REQUIRE(d.say(own_standby("n2"), "n2") == refusal::none);
+  CHECK(wanted_voters(d.s, {}) == formed);
+}
+
+TEST_CASE("of two, nobody leaves his vote to one at whom a shot may still land") {
+  auto c = two_nodes();
+  REQUIRE(c.operator_says(command::voters_elected{{v("n1", 1), v("n2", 2)}}) == refusal::none);
+  REQUIRE(c.say(command::late_shot_at(node_name{"n2"}), "n1") == refusal::none);
+  auto opens = c.s.now() + c.s.config().value.late_margin;
+  CHECK(cluster::member_of(c.s, node_name{"n2"})->acts_from == opens);
+  REQUIRE(c.say(own_standby("n1"), "n1") == refusal::none);
+  CHECK(wanted_voters(c.s, {}) == voters{v("n1", 1), v("n2", 2)});
+  c.clock = cluster::member_of(c.s, node_name{"n2"})->acts_from;
+  REQUIRE(c.say(command::tick{}, "n1") == refusal::none);
+  CHECK(wanted_voters(c.s, {}) == voters{v("n2", 2)});
+}
+
+TEST_CASE("who is away for a planned restart is not elected, although its standby was lifted") {
+  auto c = two_nodes();
+  REQUIRE(c.operator_says(command::voters_elected{{v("n1", 1)}}) == refusal::none);
+  std::array second{v("n2", 2)};
+  CHECK(wanted_voters(c.s, second) == voters{v("n1", 1), v("n2", 2)});
+  REQUIRE(c.say(command::detach{node_name{"n2"}, c.session("n2"), c.s.now() + 1min}, "n2") == refusal::none);
+  CHECK(wanted_voters(c.s, second) == voters{v("n1", 1)});
+}
+
+TEST_CASE("of four, who is lost keeps his vote only while a device would prove his death") {
+  auto config = nodes({"n1", "n2", "n3", "n4"});
+  config::fence_device power;
+  power.name = device_name{"power"};
+  for (auto& n : config.nodes) n.voter = true, power.targets.push_back(n.name);
+  config.devices = {power};
+  script c(config);
+  for (auto name : {"n1", "n2", "n3", "n4"}) REQUIRE(c.join(name) == refusal::none);
+  const voters all{v("n1", 1), v("n2", 2), v("n3", 3), v("n4", 4)};
+  REQUIRE(c.operator_says(command::voters_elected{all}) == refusal::none);
+  const node_name n4{"n4"};
+  REQUIRE(c.lose("n4") == refusal::none);
+  REQUIRE(c.attempt("n4", "n1") == refusal::none);
+  CHECK(wanted_voters(c.s, {}) == all);
+
+  SUBCASE("his board does not answer; he votes again when he is back") {
+    REQUIRE(c.say(command::fence_failed{n4, c.attempt_id("n4"), "no answer"}, "n1") == refusal::none);
+    CHECK(wanted_voters(c.s, {}) == formed);
+    REQUIRE(c.operator_says(command::voters_elected{formed}) == refusal::none);
+    REQUIRE(c.join("n4", 2) == refusal::none);
+    CHECK(wanted_voters(c.s, voters{v("n4", 4)}) == all);
+  }
+  SUBCASE("only an operator could tell") {
+    REQUIRE(c.operator_says(command::fence_proof{n4, c.node("n4").boot, config::proof_kind::operator_word, {}, "dark"}) ==
+            refusal::none);
+    CHECK(wanted_voters(c.s, {}) == formed);
+  }
+  SUBCASE("his board told, and was unplugged later") {
+    REQUIRE(c.say(command::fence_proof{n4, c.node("n4").boot, config::proof_kind::power, c.attempt_id("n4"), {}}, "n1") ==
+            refusal::none);
+    auto trouble = std::string(cluster::fence_trouble_attribute) + "power";
+    for (auto name : {"n1", "n2", "n3"}) {
+      CHECK(wanted_voters(c.s, {}) == all);
+      REQUIRE(c.say(command::attributes{{{node_name{name}, command::lifetime::reboot, trouble, "no route"}}}, name) ==
+              refusal::none);
+    }
+    CHECK(wanted_voters(c.s, {}) == formed);
+  }
+}
+
+TEST_CASE("an operator's standby takes no vote") {
+  auto c = two_nodes();
+  REQUIRE(c.operator_says(command::voters_elected{{v("n1", 1), v("n2", 2)}}) == refusal::none);
+  REQUIRE(c.operator_says(own_standby("n2")) == refusal::none);
+  CHECK(wanted_voters(c.s, {}) == voters{v("n1", 1), v("n2", 2)});
+}
+
+} // namespace troupe::election_test

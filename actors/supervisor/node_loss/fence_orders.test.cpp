@@ -1,0 +1,54 @@
+// Fencings that an operator has ordered.
+#include "actors/supervisor/node_loss/fence_scene.hpp"
+
+namespace troupe::fence_plan_test {
+
+refusal order(scene& c, const char* name) {
+  command::command said;
+  said.from.at = c.s.clock;
+  said.from.by = {node_name{"n2"}, "alice (1000)"};
+  said.from.causes = {c.s.node(name).boot};
+  said.what = command::directive{.kind = command::directive_kind::fence, .subject = name};
+  return apply(c.s.s, c.s.s.index().next(), said).answer.refused;
+}
+
+TEST_CASE("an ordered fencing of a healthy node goes through executors and levels until it is done") {
+  scene c({device("ipmi", 1), device("pdu", 2)});
+  REQUIRE(order(c, "n2") == refusal::none);
+  auto ordered_at = c.s.s.index();
+  CHECK(c.look_and_commit() == "n2 by n3 level 1; ");
+  CHECK(c.proposed[0].from.why == reason::operator_request);
+  CHECK(c.proposed[0].from.causes == std::vector{ordered_at});
+  c.s.join("n3"); // the executor's session is over: nobody will report
+  CHECK(c.look_and_commit() == "n2 by n1 level 1; ");
+  c.fail("n2");
+  CHECK(c.look_and_commit() == "n2 by n4 level 2; ");
+  c.fail("n2");
+  CHECK(c.look().empty());
+  CHECK(c.why("n2") == fence_wait::pausing);
+  c.pass(first_fence_pause);
+  CHECK(c.look_and_commit().starts_with("n2 by "));
+  auto by = c.s.s.find(cluster::attempt_key{node_name{"n2"}})->value.executor.text;
+  REQUIRE(c.s.prove("n2", by.c_str()) == refusal::none);
+  CHECK(c.look().empty());
+  CHECK(c.plan.waiting().empty());
+}
+
+TEST_CASE("a new order does not wait for the pause of the attempts before it") {
+  scene c;
+  c.s.lose("n1");
+  CHECK(c.look_and_commit() == "n1 by n3 level 1; ");
+  c.fail();
+  CHECK(c.look().empty());
+  REQUIRE(order(c, "n1") == refusal::none);
+  CHECK(c.look().starts_with("n1 by "));
+}
+
+TEST_CASE("without a device an order waits, and says for what") {
+  scene c(std::vector<config::fence_device>{});
+  REQUIRE(order(c, "n1") == refusal::none);
+  CHECK(c.look().empty());
+  CHECK(c.why() == fence_wait::not_covered);
+}
+
+} // namespace troupe::fence_plan_test

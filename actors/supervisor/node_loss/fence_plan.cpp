@@ -1,0 +1,506 @@
+#include "actors/supervisor/node_loss/fence_plan.hpp"
+
+#include "actors/cluster/guests.hpp"
+#include "actors/cluster/power_cycle.hpp"
+#include "actors/cluster/storage_access.hpp"
+#include "actors/supervisor/node_loss/fence_queue.hpp"
+#include "agents/fence/attempt.hpp"
+#include "messages/types/assert.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace troupe::supervisor {
+
+using namespace cluster;
+
+namespace fence_detail {
+
+// The newest stop that failed on the node's present boot; nullptr: none.
+const entry<holder>* failed_stop_on(const state& s, const node_name& node, log_index boot) {
+  const entry<holder>* newest = nullptr;
+  for (const auto& [key, found] : s.all<holder_key>()) {
+    bool failed_there = key.node == node && key.boot == boot && needs_death(found.value);
+    if (failed_there && (newest == nullptr || found.version > newest->version)) newest = &found;
+  }
+  return newest;
+}
+
+// Members that may need a proof; which of them do is asked of the kernel's own reading. One pass over the holders.
+std::set<node_name> candidates(const state& s) {
+  std::set<node_name> out;
+  for (const auto& [key, found] : s.all<member_key>()) {
+    bool suspected = std::holds_alternative<under_suspicion>(found.value.here);
+    bool unseen = std::holds_alternative<never_seen>(found.value.here) && machine_is_off(s, key.node);
+    if (suspected || unseen || is_lost_or_dead(found.value)) out.insert(key.node);
+  }
+  for (const auto& [key, found] : s.all<holder_key>()) {
+    const auto* m = member_of(s, key.node);
+    bool left_over = m != nullptr && m->dead_up_to && key.boot <= *m->dead_up_to; // by the proof that was given
+    if (left_over || needs_death(found.value)) out.insert(key.node);
+  }
+  for (const auto& [key, found] : s.all<attempt_key>()) // also one that an operator asked for must come to an end
+    if (found.value.ended == attempt::end::open) out.insert(key.target);
+  for (const auto& [key, found] : s.all<directive_key>())
+    if (key.kind == command::directive_kind::fence) out.insert(node_name{key.subject});
+  return out;
+}
+
+// The last attempt, if it was made for what the node waits for now.
+const entry<attempt>* attempt_for(const state& s, const node_name& target, const member& m) {
+  const auto* row = s.find(attempt_key{target});
+  if (row == nullptr || row->value.ended == attempt::end::open) return row;
+  if (row->value.boot != m.boot) return nullptr;
+  const auto* order = fencing_ordered(s, target);
+  if (order != nullptr && row->value.id < order->version) return nullptr;
+  if (const auto* gone = std::get_if<lost>(&m.here)) return row->value.opened_at < gone->since ? nullptr : row;
+  if (order != nullptr) return row; // whatever else fails there: other levels and executors must have their turn
+  const auto* stop = failed_stop_on(s, target, m.boot);
+  return stop != nullptr && row->value.id < stop->version ? nullptr : row;
+}
+
+bool covers(const config::fence_device& d, const node_name& target) {
+  return std::find(d.targets.begin(), d.targets.end(), target) != d.targets.end();
+}
+
+std::set<std::uint32_t> levels_of(const state& s, const node_name& target) {
+  std::set<std::uint32_t> out;
+  for (const auto& d : s.config().value.devices)
+    if (covers(d, target) && (!config::shuts_out(d) || worth_shutting_out(s, target))) out.insert(d.level);
+  return out;
+}
+
+// Why there is no level.
+std::string uncovered(const state& s, const node_name& target) {
+  if (config::storage_devices_of(s.config().value, target).empty()) return "no fence device has it among its targets";
+  return std::string("no fence device switches its power, and ") +
+         (freed_by_storage(s, target).empty() ? "what it may still run does not accept the proof 'storage'"
+                                              : "it was not let in to the storage, so that shutting it out proves nothing");
+}
+
+// `levels` is not empty.
+std::uint32_t next_level(const std::set<std::uint32_t>& levels, const entry<attempt>* last) {
+  if (last == nullptr) return *levels.begin();
+  bool same = last->value.ended == attempt::end::executor_lost;
+  auto at = same ? levels.lower_bound(last->value.level) : levels.upper_bound(last->value.level);
+  return at == levels.end() ? *levels.begin() : *at;
+}
+
+bool awaits_proof(const state& s, const node_name& node) {
+  const auto* row = s.find(attempt_key{node});
+  return (row != nullptr && row->value.ended == attempt::end::open) || needs_proof(s, node);
+}
+
+// In order of preference.
+std::vector<node_name> executors(const state& s, const node_name& self, const node_name& target,
+                                 const std::vector<node_name>& among) {
+  std::vector<node_name> sound, poor;
+  for (const auto& node : among) (awaits_proof(s, node) ? poor : sound).push_back(node);
+  auto& use = sound.empty() ? poor : sound;
+  if (auto own = std::find(use.begin(), use.end(), self); own != use.end()) std::rotate(use.begin(), own, own + 1);
+  std::stable_partition(use.begin(), use.end(), [&](auto& n) { return !is_being_fenced(s, n); });
+  if (worth_shutting_out(s, target)) // to take a key away one needs a key
+    std::stable_partition(use.begin(), use.end(), [&](auto& n) { return access_of(s, n).is == access::in; });
+  return use;
+}
+
+// The one after who did it last time. `all` is not empty.
+const node_name& next_executor(const std::vector<node_name>& all, const entry<attempt>* last) {
+  auto before = last == nullptr ? all.end() : std::find(all.begin(), all.end(), last->value.executor);
+  return before == all.end() || before + 1 == all.end() ? all.front() : *(before + 1);
+}
+
+duration overdue_after(const state& s, const node_name& target, std::uint32_t level) {
+  duration of_power{}, of_storage{}; // one after the other
+  for (const auto& d : s.config().value.devices) {
+    if (d.level != level || !covers(d, target)) continue;
+    auto waits = 2 * d.budget; // for a device that is at something else: before `off`, and before it is read once more
+    auto once_more = d.budget + d.timeout;
+    auto& longest = config::shuts_out(d) ? of_storage : of_power;
+    longest = std::max(longest, waits + agents::fence::longest_attempt(d, target) + once_more);
+  }
+  return of_power + of_storage + overdue_margin;
+}
+
+duration pause_after(std::uint32_t rounds, duration longest) {
+  auto pause = first_fence_pause;
+  for (std::uint32_t i = 1; i < rounds && pause < longest; ++i) pause *= 2;
+  return std::min(pause, longest);
+}
+
+std::string seconds_of(duration d) {
+  return fmt::format("{}s", std::chrono::ceil<std::chrono::seconds>(d).count());
+}
+
+std::string last_words(const entry<attempt>* last) {
+  if (last == nullptr || last->value.note.empty()) return {};
+  return fmt::format("; the last attempt: {}", last->value.note);
+}
+
+std::string or_confirm(const node_name& target) {
+  return fmt::format(
+      ". Or an operator makes sure that it is off, and says so: `troupe fence {} --confirmed-off --reason TEXT`", target.text);
+}
+
+std::string breakage_text(const broken_resource& why, const node_name& node) {
+  switch (why.how) {
+  case breakage::stop_again: return fmt::format("although {} has died for that moments ago", node.text);
+  case breakage::not_ours:
+    return "where the cluster did not start it" +
+           (why.elsewhere.empty() ? std::string{} : fmt::format("; it is on {} as it should be", why.elsewhere.text));
+  case breakage::never_seen: return "where it has never been seen to run: its agent could not look for it either";
+  case breakage::start_elsewhere: return "but neither could it be started, there and on " + why.elsewhere.text;
+  case breakage::stop_elsewhere:
+    return why.other == why.resource ? "as moments ago on " + why.elsewhere.text
+                                     : fmt::format("as moments ago {} on {}: their agent is not installed",
+                                                   why.other.text, why.elsewhere.text);
+  }
+  return {};
+}
+
+} // namespace fence_detail
+
+using namespace fence_detail;
+
+std::string spared_text(const std::vector<broken_resource>& why, const node_name& node) {
+  TROUPE_ASSERT(!why.empty(), "only what could not be stopped is spared");
+  auto& first = why.front().resource.text;
+  auto out = fmt::format("{} could not be stopped on {}, {}", first, node.text, breakage_text(why.front(), node));
+  for (std::size_t i = 1; i < why.size() && i < spared_named; ++i)
+    out += fmt::format("; nor {}, {}", why[i].resource.text, breakage_text(why[i], node));
+  if (why.size() > spared_named) out += fmt::format("; nor {} more", why.size() - spared_named);
+  bool one = why.size() == 1;
+  bool not_ours = std::ranges::all_of(
+      why, [](auto& each) { return each.how == breakage::not_ours || each.how == breakage::never_seen; });
+  return fmt::format("{0}. {1} is not fenced for {2}: mend {3}, then `troupe cleanup {4}` stops {2} once more{5}; or "
+                     "`troupe fence {1}`",
+                     out, node.text, one ? "it" : "them", one ? first : "them", one ? first : "--node " + node.text,
+                     not_ours ? "" : fmt::format(", and has {} fenced if that fails", node.text));
+}
+
+std::vector<command::command> fence_plan::look(const state& s, const node_name& self, instant now) {
+  std::vector<command::command> out;
+  waiting_.clear();
+  deadline_.reset();
+  auto targets = candidates(s);
+  std::erase_if(paces_, [&](const auto& each) { return !targets.contains(each.first); });
+  if (std::exchange(newest_stamp_, s.now()) != s.now()) newest_stamp_seen_ = now;
+  for (auto& [target, p] : paces_) {
+    if (!p.pending) continue;
+    bool arrived = s.version_of(attempt_key{target}) != p.pending_after;
+    if (arrived || acting_session(s, p.pending->executor) != p.pending->session) p.pending.reset();
+  }
+  for (const auto& target : targets) {
+    const auto* m = member_of(s, target);
+    if (m == nullptr) continue;
+    consider({s, self, target, *m, attempt_for(s, target, *m), std::holds_alternative<lost>(m->here),
+              fencing_ordered(s, target)},
+             now, out);
+    bool proposes = !waiting_.empty() && waiting_.back().target == target && waiting_.back().why == fence_wait::proposed;
+    if (auto p = paces_.find(target); p != paces_.end() && !proposes) p->second.pending.reset();
+  }
+  return out;
+}
+
+void fence_plan::consider(const view& v, instant now, std::vector<command::command>& out) {
+  if (consider_off_machine(v, now, out)) return;
+  if (std::holds_alternative<under_suspicion>(v.node.here) && v.order == nullptr) {
+    if (holds_anything(v.s, v.target))
+      wait(v, fence_wait::suspected,
+           "its loss is one of too many to be believed: nothing is done for it before an "
+           "operator says that it is lost, or it is heard again");
+    return;
+  }
+  consider_watchdog(v, now, out);
+  bool open = v.last != nullptr && v.last->value.ended == attempt::end::open;
+  bool guest = is_guest(v.s, v.target);
+  if (open && guest && v.last->value.level == by_its_machine) return consider_machine(v, paces_[v.target], now, out);
+  if (open) return consider_open(v, paces_[v.target], now, out);
+  if (v.order == nullptr && !bugs_.skips_power_cycle && needs_power_cycle(v.s, v.target))
+    return consider_power_cycle(v, now, out);
+  if (dead_but_held(v.s, v.target))
+    wait(v, fence_wait::dead_but_held,
+         "it is proved dead, but not in a way that all resources accept which it held: they wait for its next start" +
+           or_confirm(v.target));
+  if (guest && (v.order != nullptr || may_be_revived(v.s, v.target))) return consider_machine(v, paces_[v.target], now, out);
+  if (v.order != nullptr) return consider_order(v, paces_[v.target], now, out);
+  if (!needs_proof(v.s, v.target)) {
+    if (may_be_revived(v.s, v.target)) return consider_attempt(v, paces_[v.target], now, out);
+    paces_.erase(v.target);
+    return;
+  }
+  auto& p = paces_[v.target];
+  if (std::holds_alternative<detached>(v.node.here))
+    return wait(v, fence_wait::away, "it is away for a planned restart, which will show what runs there");
+  if (fencing_rests(v.s, v.s.now()))
+    return wait(v, fence_wait::left_alone,
+                fmt::format("the whole cluster is in maintenance: nobody is fenced before that ends, unless you order it "
+                            "(`troupe fence {}`)",
+                            v.target.text));
+  if (failed_stops_are_left_alone(v.s, v.target))
+    return wait(
+        v, fence_wait::left_alone,
+        "what could not be stopped there is left alone (maintenance, or managed = false): it is not fenced for that "
+        "as long as that lasts");
+  if (waits_for_stops(v, p, now))
+    return wait(v, fence_wait::tried_again, "what could not be stopped there is stopped once more, after a cleanup");
+  if (auto broken = broken_beyond_node(v.s, v.target); !broken.empty())
+    return wait(v, fence_wait::broken_resource, spared_text(broken, v.target));
+  if (guest) return consider_machine(v, p, now, out);
+  switch (v.s.config().value.fencing) {
+  case config::fencing_policy::none:
+    return wait(v, fence_wait::no_fencing, "no fence device is configured" + or_confirm(v.target));
+  case config::fencing_policy::off: return consider_assumption(v, p, now, out);
+  case config::fencing_policy::devices: return consider_attempt(v, p, now, out);
+  }
+}
+
+bool fence_plan::waits_for_stops(const view& v, pace& p, instant now) {
+  if (!failed_stops_are_tried_again(v.s, v.target)) return p.cleaned_up.reset(), false;
+  bool under_way = false;
+  for_each_holder_on(v.s, v.target, [&](const holder_key& key, const holder& h) {
+    under_way = under_way || (key.boot == v.node.boot && std::holds_alternative<stop_failed>(h.now) && h.open);
+  });
+  if (under_way) return true; // its time-out is its limit
+  if (!p.cleaned_up) p.cleaned_up = now;
+  if (now >= *p.cleaned_up + stop_tried_again_within) return false;
+  wake_at(*p.cleaned_up + stop_tried_again_within);
+  return true;
+}
+
+// True: it is a guest whose machine is nowhere, and that settles it. Also beyond the brake: nobody is harmed.
+bool fence_plan::consider_off_machine(const view& v, instant now, std::vector<command::command>& out) {
+  bool dead = v.node.dead_up_to && v.node.boot <= *v.node.dead_up_to;
+  if (dead || !machine_proves_death(v.s, v.target) || (may_boot(v.s, v.target) && v.order == nullptr)) return false;
+  bool assumed = v.s.config().value.fencing == config::fencing_policy::off;
+  auto said = fmt::format("its machine {} is off", config::machine_of(v.s.config().value, v.target)->text);
+  auto& p = paces_[v.target];
+  if (!std::exchange(p.machine_off, true)) p.proposed.reset(); // that was the attempt
+  propose(v, p, now,
+          command::fence_proof{v.target, v.node.boot, assumed ? config::proof_kind::assumed : config::proof_kind::power, {}, said},
+          reason::fence_unclean, out);
+  wait(v, fence_wait::proposed, said);
+  return true;
+}
+
+void fence_plan::consider_machine(const view& v, pace& p, instant now, std::vector<command::command>& out) {
+  const auto& machine = *config::machine_of(v.s.config().value, v.target);
+  p.machine_off = false;
+  bool alone = left_alone(v.s, machine, {}, group_of(v.s, machine));
+  for_each_holder_of(v.s, machine, [&](const holder_key& key, const holder&) {
+    alone = alone || left_alone(v.s, machine, key.node, {});
+  });
+  if (alone)
+    return wait(v, fence_wait::left_alone,
+                fmt::format("its machine {} is left alone (maintenance, or managed = false), so nobody stops it", machine.text) +
+                    or_confirm(v.target));
+  if (machine_is_to_be_shot(v.s, v.target))
+    return wait(v, fence_wait::under_way,
+                "its machine " + machine.text +
+                    (machine_is_off(v.s, v.target) ? " counts as stopped, and it is still heard" : " is being stopped"));
+  auto session = acting_session(v.s, v.self);
+  if (!session) return wait(v, fence_wait::no_executor, "the leader has yet to join");
+  auto why = v.order != nullptr ? reason::operator_request : v.lost ? reason::fence_unclean : reason::fence_failed_stop;
+  propose(v, p, now, command::fence_attempt{v.target, v.node.boot, v.self, *session, by_its_machine}, why, out);
+  wait(v, fence_wait::proposed, fmt::format("its machine {} is about to be stopped", machine.text));
+}
+
+void fence_plan::consider_watchdog(const view& v, instant now, std::vector<command::command>& out) {
+  auto from = watchdog_proves_at(v.s, v.target);
+  if (!from || v.s.now() < *from) return; // the kernel has a tick committed when it is due
+  auto& said = paces_[v.target].watchdog;
+  if (!said || now >= *said + propose_fencing_again) {
+    said = now;
+    command::command c;
+    c.from.why = reason::deadline_due;
+    c.from.by.node = v.self;
+    c.from.causes.push_back(v.s.version_of(member_key{v.target}));
+    c.what = command::fence_proof{v.target, v.node.boot, config::proof_kind::watchdog, {}, "nothing has fed it since"};
+    out.push_back(std::move(c));
+  }
+  wake_at(*said + propose_fencing_again);
+}
+
+void fence_plan::consider_order(const view& v, pace& p, instant now, std::vector<command::command>& out) {
+  if (std::exchange(p.ordered, v.order->version) != v.order->version) {
+    p.rounds = 0;
+    p.not_before = now;
+    p.proposed.reset();
+  }
+  if (v.s.config().value.fencing == config::fencing_policy::devices) return consider_attempt(v, p, now, out);
+  wait(v, fence_wait::no_fencing, "no fence device is configured" + or_confirm(v.target));
+}
+
+void fence_plan::consider_open(const view& v, pace& p, instant now, std::vector<command::command>& out) {
+  const auto& a = v.last->value;
+  if (p.attempt != a.id) {
+    p.attempt = a.id;
+    p.configuration = v.s.version_of(configuration_key{});
+    p.since = now;
+    p.counted = false;
+    p.executor_gone.reset();
+    p.proposed.reset();
+  }
+  wait(v, fence_wait::under_way,
+       fmt::format("{} fences it (attempt {}, level {})", a.executor.text, a.id.value, a.level));
+  bool here = acting_session(v.s, a.executor) == a.session;
+  if (here)
+    p.executor_gone.reset();
+  else if (!p.executor_gone)
+    p.executor_gone = now;
+  auto limit = here ? overdue_after(v.s, v.target, a.level) : v.s.config().value.late_margin;
+  auto since = here ? p.since : *p.executor_gone;
+  if (now < since + limit) return wake_at(since + limit);
+  auto note = fmt::format("nothing was heard of it from {} for {}", a.executor.text, seconds_of(limit));
+  propose(v, p, now, command::fence_failed{v.target, a.id, note}, reason::deadline_due, out);
+}
+
+// A closed attempt says how long to wait for the next one; once.
+void fence_plan::count_end(const view& v, pace& p, instant now) const {
+  if (v.last == nullptr) return;
+  const auto& a = v.last->value;
+  if (p.attempt == a.id && p.counted) return;
+  if (p.attempt != a.id) p.configuration = v.s.version_of(configuration_key{});
+  p.attempt = a.id;
+  p.counted = true;
+  p.proposed.reset();
+  p.not_before = now;
+  auto levels = levels_of(v.s, v.target);
+  bool last_level = levels.upper_bound(a.level) == levels.end();
+  bool blocks = needs_proof(v.s, v.target) || needs_power_cycle(v.s, v.target);
+  auto longest = blocks ? longest_fence_pause : longest_revival_pause;
+  if (a.ended == attempt::end::failed && last_level) p.not_before = now + pause_after(++p.rounds, longest);
+}
+
+void fence_plan::consider_attempt(const view& v, pace& p, instant now, std::vector<command::command>& out) {
+  count_end(v, p, now);
+  if (p.counted && p.configuration != v.s.version_of(configuration_key{})) { // it may have mended the devices
+    p.configuration = v.s.version_of(configuration_key{});
+    p.rounds = 0;
+    p.not_before = now;
+  }
+  auto levels = levels_of(v.s, v.target);
+  if (levels.empty())
+    return wait(v, fence_wait::not_covered, uncovered(v.s, v.target) + or_confirm(v.target));
+  if (now < p.not_before) {
+    wake_at(p.not_before);
+    return wait(v, fence_wait::pausing,
+                fmt::format("every device has failed, {} times over; again in {}{}{}", p.rounds,
+                            seconds_of(p.not_before - now), last_words(v.last), or_confirm(v.target)));
+  }
+  auto level = next_level(levels, v.last);
+  auto all = executors(v.s, v.self, v.target, free_executors(v, level, now));
+  if (all.empty()) return p.vote_missing_since.reset();
+  const auto& by = next_executor(all, v.last);
+  command::fence_attempt c{v.target, v.node.boot, by, *acting_session(v.s, by), level};
+  if (waits_for_quorum(v, p, c, now)) return;
+  if (!acting_session(v.s, p.proposed_to)) p.proposed.reset(); // it is gone: the kernel refuses what names it
+  if (!p.proposed) p.proposed_to = by;
+  auto why = v.order != nullptr           ? reason::operator_request
+             : v.lost                     ? reason::fence_unclean
+             : needs_proof(v.s, v.target) ? reason::fence_failed_stop
+                                          : reason::recovery;
+  auto before = out.size();
+  propose(v, p, now, c, why, out);
+  if (out.size() > before) {
+    p.pending = c;
+    p.pending_after = v.s.version_of(attempt_key{v.target});
+  }
+  wait(v, fence_wait::proposed, fmt::format("{} is about to fence it", by.text));
+}
+
+// The nodes that may fence the target now. If there are none, the reason is recorded.
+std::vector<node_name> fence_plan::free_executors(const view& v, std::uint32_t level, instant now) {
+  std::vector<command::fence_attempt> proposed;
+  for (const auto& [target, p] : paces_)
+    if (p.pending && target != v.target) proposed.push_back(*p.pending);
+  auto time = newest_stamp_ + std::chrono::floor<stamp::duration>(now - newest_stamp_seen_);
+  std::vector<node_name> able;
+  std::optional<fence_obstacle> shortest;
+  for (const auto& [key, m] : v.s.all<member_key>()) {
+    if (key.node == v.target || !can_execute_fencing(v.s, key.node)) continue;
+    auto obstacle = fence_conflict_or_delay(v.s, {v.target, v.node.boot, key.node, m.value.session, level}, time, proposed);
+    if (!obstacle || bugs_.ignores_conflicts)
+      able.push_back(key.node);
+    else if (!shortest || obstacle->until.value_or(stamp::max()) < shortest->until.value_or(stamp::max()))
+      shortest = obstacle;
+  }
+  if (!able.empty()) return able;
+  if (!shortest) {
+    wait(v, fence_wait::no_executor, "no other node is here that could fence it");
+    return able;
+  }
+  if (shortest->until) wake_at(now + (*shortest->until - time));
+  if (!proposed.empty()) wake_at(now + propose_fencing_again); // a proposal may be dropped without a change of state
+  wait(v, shortest->until ? fence_wait::pausing : fence_wait::queued, obstacle_text(*shortest, v.target));
+  return able;
+}
+
+bool fence_plan::waits_for_quorum(const view& v, pace& p, const command::fence_attempt& wanted, instant now) {
+  if (bugs_.ignores_conflicts) return false;
+  if (v.order == nullptr && costs_a_vote(v.s, wanted) && fencing_would_end_quorum(v.s, v.target)) {
+    wait(v, fence_wait::costs_quorum, quorum_loss_text(v.target));
+    return true;
+  }
+  std::vector<node_name> silent;
+  for (const auto& each : v.s.constitution().voters)
+    if (responding_ && each.node != v.self && std::ranges::count(*responding_, each.node) == 0) silent.push_back(each.node);
+  auto missing = missing_vote(v.s, wanted, silent);
+  if (!missing) {
+    p.vote_missing_since.reset();
+    return false;
+  }
+  bool urgent = v.order != nullptr || needs_proof(v.s, v.target); // a power cycle never risks quorum
+  if (urgent) {
+    if (!p.vote_missing_since) p.vote_missing_since = now;
+    auto until = *p.vote_missing_since + v.s.config().value.boot_grace;
+    if (now >= until) return false;
+    wake_at(until);
+  }
+  wait(v, urgent ? fence_wait::pausing : fence_wait::queued,
+       fmt::format("fencing of {} is postponed: quorum needs the vote of {}", v.target.text, missing->text));
+  return true;
+}
+
+void fence_plan::consider_power_cycle(const view& v, instant now, std::vector<command::command>& out) {
+  if (is_drained(v.s, v.target)) return consider_attempt(v, paces_[v.target], now, out);
+  wait(v, fence_wait::draining,
+       fmt::format("{} will be drained and then fenced: a resource does not accept its reboot as proof{}", v.target.text,
+                   last_words(v.last)));
+}
+
+void fence_plan::consider_assumption(const view& v, pace& p, instant now, std::vector<command::command>& out) {
+  if (!v.lost)
+    return wait(v, fence_wait::stop_unfenced,
+                "a stop failed there, and fencing is off: clean up by hand what still runs, or restart the node");
+  propose(v, p, now, command::fence_proof{v.target, v.node.boot, config::proof_kind::assumed, {}, "fencing is off"},
+          reason::fencing_off, out);
+  wait(v, fence_wait::proposed, "fencing is off: it is about to be assumed dead");
+}
+
+void fence_plan::propose(const view& v, pace& p, instant now, command::body what, reason why,
+                         std::vector<command::command>& out) {
+  bool on_its_way = p.proposed && now < *p.proposed + propose_fencing_again;
+  if (!on_its_way) p.proposed = now;
+  wake_at(*p.proposed + propose_fencing_again);
+  if (on_its_way) return;
+  command::command c;
+  c.from.why = why;
+  c.from.by.node = v.self;
+  const auto* stop = v.lost ? nullptr : failed_stop_on(v.s, v.target, v.node.boot);
+  c.from.causes.push_back(v.order != nullptr ? v.order->version
+                          : stop != nullptr  ? stop->version
+                                             : v.s.version_of(member_key{v.target}));
+  if (v.last != nullptr) c.from.causes.push_back(v.last->value.id);
+  c.what = std::move(what);
+  out.push_back(std::move(c));
+}
+
+void fence_plan::wait(const view& v, fence_wait why, std::string text) {
+  waiting_.push_back({v.target, why, std::move(text)});
+}
+
+} // namespace troupe::supervisor

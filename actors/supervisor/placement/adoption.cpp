@@ -1,0 +1,56 @@
+#include "actors/supervisor/placement/adoption.hpp"
+
+#include "actors/cluster/holdings.hpp"
+#include "actors/scheduler/native/parts.hpp"
+
+#include <algorithm>
+
+namespace troupe::supervisor {
+
+std::optional<node_name> probing_node(const cluster::state& s, const resource_name& r) {
+  for (const auto& [key, open] : s.all<cluster::inventory_key>())
+    if (std::ranges::binary_search(open.value.pending, r) && cluster::acting_session(s, key.node)) return key.node;
+  return std::nullopt;
+}
+
+namespace adoption_detail {
+
+// Assigned to a node on which it does not run well.
+bool needs_recovery(const cluster::state& s, const resource_name& r) {
+  const auto* assigned = s.find(cluster::assignment_key{r});
+  return assigned != nullptr && std::ranges::any_of(assigned->value.places, [&](const auto& p) {
+           const auto* m = cluster::member_of(s, p.node);
+           if (m == nullptr || !cluster::is_present(*m)) return true;
+           const auto* h = s.find(cluster::holder_key{r, 0, p.node, m->boot});
+           const auto* up = h != nullptr ? std::get_if<cluster::running>(&h->value.now) : nullptr;
+           return up == nullptr || !up->healthy;
+         });
+}
+
+} // namespace adoption_detail
+
+std::set<resource_name> awaiting_adoption(const cluster::state& s, const std::set<resource_name>& found_late) {
+  std::set<resource_name> out;
+  if (found_late.empty() && s.all<cluster::inventory_key>().empty()) return out;
+  const auto& resources = s.config().value.resources;
+  if (s.all<cluster::assignment_key>().size() == resources.size()) return out;
+  std::optional<scheduler::configuration_parts> parts;
+  std::set<std::size_t> unknown;
+  for (std::size_t i = 0; i < resources.size(); ++i) {
+    const auto& r = resources[i];
+    if (r.target == config::role::stopped || s.find(cluster::assignment_key{r.name}) != nullptr) continue;
+    if (!found_late.contains(r.name) && !probing_node(s, r.name)) continue;
+    if (!parts) parts.emplace(s.config().value);
+    unknown.insert(parts->part_of(i));
+  }
+  for (auto part : unknown) {
+    const auto& members = parts->members(part);
+    bool urgent =
+        std::ranges::any_of(members, [&](auto i) { return adoption_detail::needs_recovery(s, resources[i].name); });
+    for (auto i : members)
+      if (!urgent || s.find(cluster::assignment_key{resources[i].name}) == nullptr) out.insert(resources[i].name);
+  }
+  return out;
+}
+
+} // namespace troupe::supervisor

@@ -1,0 +1,175 @@
+#include "actors/supervisor/placement/placing.hpp"
+
+#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/device_reach.hpp"
+#include "actors/cluster/guests.hpp"
+#include "actors/cluster/health.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/power_cycle.hpp"
+#include "actors/cluster/storage_access.hpp"
+#include "actors/scheduler/native/companions.hpp"
+#include "actors/supervisor/placement/adoption.hpp"
+#include "messages/types/assert.hpp"
+
+#include <algorithm>
+
+namespace troupe::supervisor {
+
+namespace {
+
+bool looked_for_everywhere(const cluster::state& s, const resource_name& r) {
+  for (auto& [key, m] : s.all<cluster::member_key>())
+    if (std::holds_alternative<cluster::joined>(m.value.here) && cluster::not_inventoried(s, r, key.node)) return false;
+  return true;
+}
+
+bool waits_for_formation(const cluster::state& s) {
+  if (!s.all<cluster::assignment_key>().empty()) return false;
+  auto& members = s.all<cluster::member_key>();
+  return std::any_of(members.begin(), members.end(), [&](auto& row) { // a guest comes when its machine has a place
+    return row.second.value.configured && std::holds_alternative<cluster::never_seen>(row.second.value.here) &&
+           !cluster::is_guest(s, row.first.node);
+  });
+}
+
+} // namespace
+
+bool too_early_to_place(const cluster::state& s, const resource_name& r) {
+  return waits_for_formation(s) || !looked_for_everywhere(s, r);
+}
+
+placing::seen placing::seen_of(const cluster::state& s, const node_name& node, const cluster::member& m) {
+  return {m.here.index(), m.session, m.acts_from > s.now() ? m.acts_from : stamp{}, cluster::rests_until(s, node).has_value()};
+}
+
+void placing::know(const cluster::state& s) {
+  auto& c = s.config().value;
+  followed_.clear();
+  for (auto& f : scheduler::followers_of_clones(c))
+    for (auto& need : f.needs) followed_.insert(c.resources[need.resource].name);
+  machines_.clear();
+  for (auto& n : c.nodes)
+    if (!n.runs_in.empty()) machines_.insert(n.runs_in);
+  spoken_of_ = cluster::spoken_of(c.locations);
+  for (auto& l : c.colocations)
+    if (!l.by.empty()) spoken_of_.insert(l.by);
+  turns_at_ = cluster::locations_change_at(s);
+}
+
+void placing::begin(const cluster::state& s) {
+  know(s);
+  drains_at_ = cluster::next_power_cycle_retry(s);
+  nodes_.clear();
+  for (auto& [key, m] : s.all<cluster::member_key>()) nodes_[key.node] = seen_of(s, key.node, m.value);
+  promotions_wait_.clear();
+  for (auto& [name, standing] : s.config().resources) (void)promotion_waited(s, name);
+  dirty(s.index());
+}
+
+bool placing::promotion_waited(const cluster::state& s, const resource_name& r) {
+  if (!cluster::first_promotion_waits(s, r)) return promotions_wait_.erase(r) > 0;
+  promotions_wait_.insert(r);
+  return false;
+}
+
+void placing::dirty(log_index cause) {
+  dirty_ = true;
+  if (!causes_.empty() && causes_.back() == cause) return;
+  causes_.push_back(cause);
+  if (causes_.size() > command::max_causes) causes_.erase(causes_.begin());
+}
+
+void placing::note(const cluster::state& s, const cluster::delta& changed) {
+  for (auto& one : changed.changes) {
+    if (auto* m = std::get_if<cluster::row_change<cluster::member_key>>(&one)) {
+      auto now = m->now ? seen_of(s, m->key.node, m->now->value) : seen{};
+      if (std::exchange(nodes_[m->key.node], now) != now) dirty(m->now ? m->now->version : changed.at);
+    } else if (auto* f = std::get_if<cluster::row_change<cluster::failure_key>>(&one)) {
+      dirty(f->now ? f->now->version : changed.at);
+    } else if (auto* h = std::get_if<cluster::row_change<cluster::holder_key>>(&one)) {
+      if (running_ && h->now && h->now->value.found) found_late_.insert(h->key.resource);
+      // Where something is matters if it is nowhere assigned, or left alone; that it cannot be stopped, to its node;
+      // and whether a clone's instance is up, to who is where it runs.
+      bool condemns = h->now && std::holds_alternative<cluster::stop_failed>(h->now->value.now);
+      if (!h->now || condemns || promotion_waited(s, h->key.resource) || followed_.contains(h->key.resource) ||
+          machines_.contains(h->key.resource) || !s.find(cluster::assignment_key{h->key.resource}))
+        dirty(h->now ? h->now->version : changed.at);
+    } else if (auto* to = std::get_if<cluster::row_change<cluster::assignment_key>>(&one)) {
+      (void)promotion_waited(s, to->key.resource); // one that takes the promotion away makes the next one a first
+      // Somebody else's, which what is under way has not seen; or one that says whether a guest is to be emptied.
+      if (running_ || machines_.contains(to->key.resource)) dirty(changed.at);
+    } else if (auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&one)) {
+      // Of the attributes promotion scores matter to a place, and what locations speak of.
+      if (cluster::promoted_by(s, a->key.name) || spoken_of_.contains(a->key.name) || cluster::is_storage_key(a->key) ||
+          a->key.name.starts_with(cluster::fence_trouble_attribute) || // it postpones a drain
+          (s.config().value.health && a->key.name.starts_with(cluster::health_prefix)))
+        dirty(a->now ? a->now->version : changed.at);
+    } else if (std::holds_alternative<cluster::row_change<cluster::calendars_key>>(one)) {
+      if (turns_at_) turns_at_ = s.now(); // people's clocks show something else
+    } else if (std::holds_alternative<cluster::row_change<cluster::configuration_key>>(one)) {
+      know(s);
+      dirty(changed.at);
+    } else if (std::holds_alternative<cluster::row_change<cluster::directive_key>>(one) ||
+               std::holds_alternative<cluster::row_change<cluster::attempt_key>>(one) ||
+               std::holds_alternative<cluster::row_change<cluster::inventory_key>>(one)) {
+      dirty(changed.at);
+    }
+  }
+  if (drains_at_ && *drains_at_ <= s.now()) dirty(changed.at);
+  drains_at_ = cluster::next_power_cycle_retry(s);
+  if (turns_at_ && *turns_at_ <= s.now()) {
+    turns_at_ = cluster::locations_change_at(s);
+    dirty(changed.at);
+  }
+  for (auto& [name, node] : nodes_) {
+    bool rests = cluster::rests_until(s, name).has_value(); // also that ends by time, or by an operator
+    if (std::exchange(node.rests, rests) != rests) dirty(changed.at);
+    if (node.gate != stamp{} && node.gate <= s.now()) {
+      node.gate = stamp{};
+      dirty(s.version_of(cluster::member_key{name}));
+    }
+  }
+}
+
+bool placing::wanted(const cluster::state& s) const {
+  return dirty_ && !running_ && !waits_for_formation(s);
+}
+
+std::vector<log_index> placing::started() {
+  TROUPE_ASSERT(!running_, "one placement at a time");
+  running_ = true;
+  found_late_.clear();
+  dirty_ = false;
+  return std::exchange(causes_, {});
+}
+
+void placing::ended() {
+  running_ = false;
+}
+
+std::vector<command::assignment> placing::changes(const cluster::state& s,
+                                                  std::vector<command::assignment> answer) const {
+  std::erase_if(answer, [&](const command::assignment& a) {
+    if (!cluster::standing_of(s, a.resource) || !cluster::is_news(s, a)) return true;
+    bool first = s.find(cluster::assignment_key{a.resource}) == nullptr;
+    return first && !looked_for_everywhere(s, a.resource);
+  });
+  if (!answer.empty()) {
+    auto waiting = awaiting_adoption(s, found_late_);
+    std::erase_if(answer, [&](const command::assignment& a) { return waiting.contains(a.resource); });
+  }
+  // Whether a guest stays is known when its machine has its new place, and all is placed again. Until then nothing is sent
+  // there, but for what frees capacity that others were given.
+  std::set<node_name> unsure;
+  for (auto& a : answer)
+    if (auto* guest = machines_.contains(a.resource) ? config::guest_in(s.config().value, a.resource) : nullptr)
+      unsure.insert(*guest);
+  std::erase_if(answer, [&](const command::assignment& a) {
+    return std::ranges::any_of(a.places, [&](auto& p) { return unsure.contains(p.node); }) &&
+           cluster::definition_of(s, a.resource, {})->uses.empty();
+  });
+  return answer;
+}
+
+} // namespace troupe::supervisor
