@@ -1,8 +1,8 @@
 #include "agents/parameter_check.hpp"
 
 #include "agents/text.hpp"
-#include "conf/nearest.hpp"
-#include "messages/secret_reference.hpp"
+#include "conf/toml/nearest.hpp"
+#include "messages/config/secret_reference.hpp"
 
 #include <algorithm>
 #include <array>

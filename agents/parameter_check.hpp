@@ -5,8 +5,8 @@
 #pragma once
 
 #include "agents/metadata.hpp"
-#include "conf/diagnostics.hpp"
-#include "messages/config.hpp"
+#include "conf/toml/diagnostics.hpp"
+#include "messages/config/config.hpp"
 
 #include <set>
 

@@ -3,7 +3,7 @@
 #include "agents/ocf/exit_codes.hpp"
 #include "agents/ocf/operation.hpp"
 #include "conf/secrets.hpp"
-#include "messages/secret_reference.hpp"
+#include "messages/config/secret_reference.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-// Secrets in the calls of agents. A parameter that refers to one (messages/secret_reference.hpp) gets its value here,
+// Secrets in the calls of agents. A parameter that refers to one (messages/config/secret_reference.hpp) gets its value here,
 // on the last step before the agent is started: in the environment of a resource's agent, on standard input of a fence
 // agent. So no actor, trace or log of ours has ever seen it. And if the agent repeats it, it is masked before anybody
 // hears of that. So is a password that stands in the configuration, and one that the same agent was told earlier in the

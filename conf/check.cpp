@@ -1,6 +1,6 @@
 #include "conf/check.hpp"
 
-#include "conf/cluster_file.hpp"
+#include "conf/cluster/cluster_file.hpp"
 #include "conf/node_file.hpp"
 
 namespace troupe::conf {

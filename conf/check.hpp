@@ -1,9 +1,9 @@
 // What `troupe check` does to a text: recognises which file it is, reads it, and keeps everything that was found.
 #pragma once
 
-#include "conf/diagnostics.hpp"
+#include "conf/toml/diagnostics.hpp"
 #include "conf/file_kind.hpp"
-#include "conf/validate.hpp"
+#include "conf/validate/validate.hpp"
 
 #include <functional>
 #include <optional>

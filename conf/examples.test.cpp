@@ -1,9 +1,9 @@
 // The examples are what people copy: each is read, has no warning, and says what its comments promise.
 #include "conf/check.hpp"
-#include "conf/cluster_file.hpp"
+#include "conf/cluster/cluster_file.hpp"
 #include "conf/file.hpp"
 #include "conf/node_file.hpp"
-#include "messages/ticket.hpp"
+#include "messages/config/ticket.hpp"
 #include "messages/types/random.hpp"
 
 #include <doctest/doctest.h>

@@ -1,7 +1,7 @@
 #include "conf/file_kind.hpp"
 
-#include "conf/diagnostics.hpp"
-#include "conf/nearest.hpp"
+#include "conf/toml/diagnostics.hpp"
+#include "conf/toml/nearest.hpp"
 
 #include <algorithm>
 #include <vector>

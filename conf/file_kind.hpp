@@ -1,7 +1,7 @@
 // Which of the two files a text is, by its keys at the top.
 #pragma once
 
-#include "conf/tree.hpp"
+#include "conf/toml/tree.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,7 +1,7 @@
 #include "conf/node_file.hpp"
 
-#include "conf/reader.hpp"
-#include "conf/units.hpp"
+#include "conf/toml/reader.hpp"
+#include "conf/toml/units.hpp"
 
 #include <algorithm>
 #include <map>

@@ -19,9 +19,9 @@
 // Paths are absolute. Whether the files exist is seen when the daemon starts: a file is checked as text here.
 #pragma once
 
-#include "conf/diagnostics.hpp"
-#include "conf/tree.hpp"
-#include "messages/config.hpp"
+#include "conf/toml/diagnostics.hpp"
+#include "conf/toml/tree.hpp"
+#include "messages/config/config.hpp"
 
 #include <optional>
 #include <string>

@@ -1,6 +1,6 @@
 #include "conf/secrets.hpp"
 
-#include "messages/secret_reference.hpp"
+#include "messages/config/secret_reference.hpp"
 
 #include <nlohmann/json.hpp>
 

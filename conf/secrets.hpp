@@ -3,7 +3,7 @@
 // example; and whatever stands behind a name like `password` is masked, whoever wrote it. Pure.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <map>
 #include <string>

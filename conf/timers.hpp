@@ -37,7 +37,7 @@
 // Rejected: timers in cluster.toml. They have to fit each other, and whoever changes one must know all of this.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/time.hpp"
 

@@ -1,7 +1,7 @@
 // How the actions on a resource relate to each other.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 namespace troupe::config {
 

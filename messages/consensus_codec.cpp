@@ -1,7 +1,7 @@
 #include "messages/consensus_codec.hpp"
 
 #include "messages/capnp_guard.hpp"
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <algorithm>
 #include <consensus.capnp.h>

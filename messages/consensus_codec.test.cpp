@@ -1,6 +1,6 @@
 #include "messages/consensus_codec.hpp"
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "messages/types/random.hpp"
 
 #include <doctest/doctest.h>

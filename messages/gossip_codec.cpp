@@ -1,7 +1,7 @@
 #include "messages/gossip_codec.hpp"
 
 #include "messages/capnp_guard.hpp"
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "messages/packed.hpp"
 
 #include <gossip.capnp.h>

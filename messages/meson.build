@@ -6,8 +6,8 @@ types_lib = static_library('types',
 types_dep = declare_dependency(link_with: types_lib, include_directories: root_inc,
   dependencies: [sodium_dep])
 
-config_values_lib = static_library('config_values', 'condition.cpp', 'condition_text.cpp', 'config.cpp', 'node_kinds.cpp',
-  'numbered.cpp', 'plugs.cpp', 'storage_fencing.cpp',
+config_values_lib = static_library('config_values', 'config/condition.cpp', 'config/condition_text.cpp', 'config/config.cpp', 'config/node_kinds.cpp',
+  'config/numbered.cpp', 'config/plugs.cpp', 'config/storage_fencing.cpp',
   include_directories: root_inc, dependencies: [types_dep, fmt_dep])
 config_values_dep = declare_dependency(link_with: config_values_lib, include_directories: root_inc,
   dependencies: [types_dep, fmt_dep])
@@ -19,7 +19,7 @@ capnp_guard_lib = static_library('capnp_guard', 'capnp_guard.cpp', include_direc
 capnp_guard_dep = declare_dependency(link_with: capnp_guard_lib, include_directories: root_inc,
   dependencies: [types_dep, schema_dep])
 
-config_codec_lib = static_library('config_codec', 'config_decode.cpp', 'config_encode.cpp', 'config_more.cpp',
+config_codec_lib = static_library('config_codec', 'config/config_decode.cpp', 'config/config_encode.cpp', 'config/config_more.cpp',
   include_directories: root_inc, dependencies: [config_values_dep, capnp_guard_dep])
 config_codec_dep = declare_dependency(link_with: config_codec_lib, include_directories: root_inc,
   dependencies: [config_values_dep, capnp_guard_dep])
@@ -27,7 +27,7 @@ config_codec_dep = declare_dependency(link_with: config_codec_lib, include_direc
 packed_lib = static_library('packed', 'packed.cpp', include_directories: root_inc, dependencies: types_dep)
 packed_dep = declare_dependency(link_with: packed_lib, include_directories: root_inc, dependencies: types_dep)
 
-command_lib = static_library('command', 'command.cpp', 'outcome.cpp', 'command_codec.cpp', 'command_pieces.cpp', 'genesis_codec.cpp',
+command_lib = static_library('command', 'command/command.cpp', 'command/outcome.cpp', 'command/command_codec.cpp', 'command/command_pieces.cpp', 'command/genesis_codec.cpp',
   include_directories: root_inc, dependencies: [config_codec_dep, packed_dep])
 command_dep = declare_dependency(link_with: command_lib, include_directories: root_inc,
   dependencies: [config_codec_dep, packed_dep])
@@ -49,13 +49,13 @@ consensus_codec_dep = declare_dependency(link_with: consensus_codec_lib, include
   dependencies: [consensus_values_dep, capnp_guard_dep])
 
 # The conversation over the control socket.
-console_codec_lib = static_library('console_codec', 'console.cpp', 'console_codec.cpp', 'console_fields.cpp',
+console_codec_lib = static_library('console_codec', 'console/console.cpp', 'console/console_codec.cpp', 'console/console_fields.cpp',
   include_directories: root_inc, dependencies: command_dep)
 console_codec_dep = declare_dependency(link_with: console_codec_lib, include_directories: root_inc,
   dependencies: command_dep)
 
 unit_tests += [['messages',
-  files('capnp_guard.test.cpp', 'command_pieces.test.cpp', 'condition.test.cpp', 'config_codec.test.cpp',
-    'consensus_codec.test.cpp', 'console_codec.test.cpp', 'gossip_codec.test.cpp', 'types/types.test.cpp'),
+  files('capnp_guard.test.cpp', 'command/command_pieces.test.cpp', 'config/condition.test.cpp', 'config/config_codec.test.cpp',
+    'consensus_codec.test.cpp', 'console/console_codec.test.cpp', 'gossip_codec.test.cpp', 'types/types.test.cpp'),
   [config_values_dep, types_dep, capnp_guard_dep, config_codec_dep, command_dep, gossip_codec_dep, consensus_codec_dep,
     console_codec_dep]]]

@@ -14,7 +14,7 @@
 // field.
 #pragma once
 
-#include "messages/command_wire.hpp"
+#include "messages/command/command_wire.hpp"
 
 #include <capnp/dynamic.h>
 

@@ -5,11 +5,11 @@
 #include "actors/cluster/testing/script.hpp"
 #include "actors/scheduler/native/explain.hpp"
 #include "actors/supervisor/actions/plan.hpp"
-#include "conf/cluster_file.hpp"
-#include "conf/cluster_text.hpp"
-#include "conf/cluster_writer.hpp"
+#include "conf/cluster/cluster_file.hpp"
+#include "conf/cluster/cluster_text.hpp"
+#include "conf/cluster/cluster_writer.hpp"
 #include "conf/keys.hpp"
-#include "messages/config_codec.hpp"
+#include "messages/config/config_codec.hpp"
 
 #include <doctest/doctest.h>
 

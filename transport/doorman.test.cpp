@@ -1,4 +1,4 @@
-#include "transport/test_world.hpp"
+#include "transport/testing/test_world.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,7 +1,7 @@
 #include "transport/handshake.hpp"
 
 #include "transport/cookie.hpp"
-#include "transport/test_nodes.hpp"
+#include "transport/testing/test_nodes.hpp"
 
 #include <doctest/doctest.h>
 #include <sodium.h>

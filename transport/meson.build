@@ -16,6 +16,6 @@ subdir('loop')
 
 unit_tests += [['transport',
   files('doorman.test.cpp', 'endpoint.test.cpp', 'handshake.test.cpp', 'sealed.test.cpp', 'switchboard.test.cpp',
-    'switchboard_hostile.test.cpp', 'switchboard_paths.test.cpp', 'path_monitor.test.cpp', 'switchboard_failover.test.cpp',
-    'test_world.cpp'),
+    'testing/switchboard_hostile.test.cpp', 'testing/switchboard_paths.test.cpp', 'path_monitor.test.cpp', 'testing/switchboard_failover.test.cpp',
+    'testing/test_world.cpp'),
   [transport_dep]]]

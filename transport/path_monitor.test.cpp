@@ -1,6 +1,6 @@
 #include "transport/packet_sizes.hpp"
 #include "transport/path_probe.hpp"
-#include "transport/switchboard_fixture.hpp"
+#include "transport/testing/switchboard_fixture.hpp"
 
 #include <doctest/doctest.h>
 

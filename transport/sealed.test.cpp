@@ -1,7 +1,7 @@
 #include "transport/envelope.hpp"
 #include "transport/sealed_datagrams.hpp"
 #include "transport/sealed_stream.hpp"
-#include "transport/test_nodes.hpp"
+#include "transport/testing/test_nodes.hpp"
 
 #include <doctest/doctest.h>
 

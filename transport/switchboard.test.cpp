@@ -1,5 +1,5 @@
 // Sessions between two nodes: how they begin, are renewed, break and begin anew; what they deliver.
-#include "transport/switchboard_fixture.hpp"
+#include "transport/testing/switchboard_fixture.hpp"
 
 #include <doctest/doctest.h>
 

@@ -2,8 +2,8 @@
 
 #include "actors/cluster/fork_report.hpp"
 #include "agents/ocf/exit_codes.hpp"
-#include "messages/command_codec.hpp"
-#include "messages/late_shot.hpp"
+#include "messages/command/command_codec.hpp"
+#include "messages/command/late_shot.hpp"
 
 #include <fmt/format.h>
 

@@ -6,7 +6,7 @@
 
 #include "actors/cluster/kept_news.hpp"
 #include "agents/alert/call.hpp"
-#include "messages/command.hpp"
+#include "messages/command/command.hpp"
 
 #include <map>
 #include <vector>

@@ -1,6 +1,6 @@
 #include "actors/attributes/attributes.hpp"
 
-#include "messages/secret_reference.hpp"
+#include "messages/config/secret_reference.hpp"
 
 namespace troupe::attributes {
 

@@ -2,8 +2,8 @@
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
-#include "messages/node_kinds.hpp"
-#include "messages/ticket.hpp"
+#include "messages/config/node_kinds.hpp"
+#include "messages/config/ticket.hpp"
 
 namespace troupe::cluster {
 

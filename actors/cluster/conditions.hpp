@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
-#include "messages/condition.hpp"
+#include "messages/config/condition.hpp"
 
 #include <map>
 #include <utility>

@@ -1,7 +1,7 @@
 #include "actors/cluster/device_reach.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "messages/storage_fencing.hpp"
+#include "messages/config/storage_fencing.hpp"
 
 #include <algorithm>
 

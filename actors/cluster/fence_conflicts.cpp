@@ -2,8 +2,8 @@
 
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "messages/node_kinds.hpp"
-#include "messages/storage_fencing.hpp"
+#include "messages/config/node_kinds.hpp"
+#include "messages/config/storage_fencing.hpp"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
-#include "messages/node_kinds.hpp"
+#include "messages/config/node_kinds.hpp"
 
 namespace troupe::cluster {
 

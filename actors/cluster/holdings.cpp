@@ -2,7 +2,7 @@
 
 #include "actors/cluster/guests.hpp"
 #include "agents/ocf/exit_codes.hpp"
-#include "messages/storage_fencing.hpp"
+#include "messages/config/storage_fencing.hpp"
 
 #include <algorithm>
 

@@ -4,8 +4,8 @@
 #include "actors/cluster/fork_report.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/reserved_attributes.hpp"
-#include "messages/command_codec.hpp"
-#include "messages/late_shot.hpp"
+#include "messages/command/command_codec.hpp"
+#include "messages/command/late_shot.hpp"
 
 #include <algorithm>
 #include <charconv>

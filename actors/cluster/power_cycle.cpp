@@ -5,7 +5,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
 #include "messages/level.hpp"
-#include "messages/storage_fencing.hpp"
+#include "messages/config/storage_fencing.hpp"
 
 #include <algorithm>
 #include <set>

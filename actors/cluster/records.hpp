@@ -3,8 +3,8 @@
 // command that wrote it.
 #pragma once
 
-#include "messages/command.hpp"
-#include "messages/genesis.hpp"
+#include "messages/command/command.hpp"
+#include "messages/command/genesis.hpp"
 
 #include <compare>
 #include <map>

@@ -5,9 +5,9 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/kept_news.hpp"
 #include "messages/level.hpp"
-#include "messages/secret_reference.hpp"
-#include "messages/storage_fencing.hpp"
-#include "messages/ticket.hpp"
+#include "messages/config/secret_reference.hpp"
+#include "messages/config/storage_fencing.hpp"
+#include "messages/config/ticket.hpp"
 
 #include <array>
 

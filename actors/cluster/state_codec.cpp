@@ -1,7 +1,7 @@
 #include "actors/cluster/state_codec.hpp"
 
-#include "messages/command_wire.hpp"
-#include "messages/config_wire.hpp"
+#include "messages/command/command_wire.hpp"
+#include "messages/config/config_wire.hpp"
 #include "messages/types/assert.hpp"
 
 #include <state.capnp.h>

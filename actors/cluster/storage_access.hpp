@@ -13,7 +13,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
-#include "messages/storage_fencing.hpp"
+#include "messages/config/storage_fencing.hpp"
 
 namespace troupe::cluster {
 

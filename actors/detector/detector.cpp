@@ -2,7 +2,7 @@
 
 #include "actors/consensus/forks/fork_messages.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "messages/node_kinds.hpp"
+#include "messages/config/node_kinds.hpp"
 
 #include <fmt/format.h>
 

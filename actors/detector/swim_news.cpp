@@ -1,6 +1,6 @@
 // What is said of members, and of this node: precedence, suspicion, refutation (SWIM 4.2, Lifeguard IV.B).
 #include "actors/detector/swim.hpp"
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 #include "actors/fencing/device_work.hpp"
 
 #include "agents/fence/shutting_out.hpp"
-#include "messages/storage_fencing.hpp"
+#include "messages/config/storage_fencing.hpp"
 #include "messages/types/assert.hpp"
 
 #include <fmt/format.h>

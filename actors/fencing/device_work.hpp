@@ -22,7 +22,7 @@
 #pragma once
 
 #include "agents/fence/attempt.hpp"
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <deque>
 #include <optional>

@@ -1,6 +1,6 @@
 // What is done about one attempt, step by step.
 #include "actors/fencing/duties.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <algorithm>
 

@@ -7,8 +7,8 @@
 #include "actors/fencing/fencing_split.hpp"
 #include "actors/fencing/slowest_off.hpp"
 #include "agents/alert/call.hpp"
-#include "messages/late_shot.hpp"
-#include "messages/node_kinds.hpp"
+#include "messages/command/late_shot.hpp"
+#include "messages/config/node_kinds.hpp"
 
 #include <fmt/format.h>
 

@@ -3,8 +3,8 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/fencing/precedence.hpp"
 #include "actors/fencing/slowest_off.hpp"
-#include "messages/late_shot.hpp"
-#include "messages/storage_fencing.hpp"
+#include "messages/command/late_shot.hpp"
+#include "messages/config/storage_fencing.hpp"
 
 #include <fmt/format.h>
 

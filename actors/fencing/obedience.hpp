@@ -10,8 +10,8 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
-#include "messages/command.hpp"
-#include "messages/config.hpp"
+#include "messages/command/command.hpp"
+#include "messages/config/config.hpp"
 
 #include <optional>
 #include <string>

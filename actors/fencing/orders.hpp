@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/fencing/device_work.hpp"
-#include "messages/command.hpp"
+#include "messages/command/command.hpp"
 
 namespace troupe::fencing::orders {
 

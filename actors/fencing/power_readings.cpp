@@ -1,6 +1,6 @@
 #include "actors/fencing/power_readings.hpp"
 
-#include "messages/storage_fencing.hpp"
+#include "messages/config/storage_fencing.hpp"
 
 #include <algorithm>
 

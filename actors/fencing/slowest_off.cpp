@@ -2,9 +2,9 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/fencing/obedience.hpp"
-#include "conf/units.hpp"
+#include "conf/toml/units.hpp"
 #include "messages/level.hpp"
-#include "messages/storage_fencing.hpp"
+#include "messages/config/storage_fencing.hpp"
 
 #include <algorithm>
 

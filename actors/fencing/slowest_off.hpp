@@ -7,7 +7,7 @@
 
 #include "actors/cluster/reserved_attributes.hpp"
 #include "actors/cluster/state.hpp"
-#include "messages/command.hpp"
+#include "messages/command/command.hpp"
 
 #include <optional>
 

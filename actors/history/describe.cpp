@@ -1,10 +1,10 @@
 #include "actors/history/describe.hpp"
 
-#include "messages/late_shot.hpp"
-#include "messages/migration.hpp"
+#include "messages/command/late_shot.hpp"
+#include "messages/command/migration.hpp"
 #include "messages/promotion.hpp"
-#include "messages/secret_reference.hpp"
-#include "messages/storage_fencing.hpp"
+#include "messages/config/secret_reference.hpp"
+#include "messages/config/storage_fencing.hpp"
 
 #include <fmt/format.h>
 

@@ -1,7 +1,7 @@
 // A command of the log in one line, for people. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 namespace troupe::history {
 

@@ -13,7 +13,7 @@
 #pragma once
 
 #include "actors/env/disk.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <deque>
 #include <optional>

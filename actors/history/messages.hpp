@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/env/caf.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <memory>
 #include <vector>
@@ -34,7 +34,7 @@ struct history_trouble {
   std::string why; // nothing is written any more; empty: all is
 };
 
-// ask_history (messages/console.hpp) is answered with event_list.
+// ask_history (messages/console/console.hpp) is answered with event_list.
 
 } // namespace troupe::history
 

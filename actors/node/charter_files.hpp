@@ -9,7 +9,7 @@
 #pragma once
 
 #include "actors/env/disk.hpp"
-#include "messages/genesis.hpp"
+#include "messages/command/genesis.hpp"
 
 #include <optional>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/env/disk.hpp"
-#include "messages/genesis.hpp"
+#include "messages/command/genesis.hpp"
 
 namespace troupe::node {
 

@@ -11,7 +11,7 @@
 // that there is a cluster already.
 #pragma once
 
-#include "messages/genesis.hpp"
+#include "messages/command/genesis.hpp"
 #include "messages/types/time.hpp"
 
 #include <map>

@@ -10,7 +10,7 @@
 #include "actors/watching/directory.hpp"
 #include "agents/fence/protocol.hpp"
 #include "agents/ocf/operation.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 #include "transport/identity.hpp"
 
 #include <caf/actor.hpp>

@@ -1,7 +1,7 @@
 // The root without a cluster: taking part in a forming, leading one, looking for one.
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/node/root.hpp"
-#include "messages/command_pieces.hpp"
+#include "messages/command/command_pieces.hpp"
 #include "transport/endpoint.hpp"
 
 #include <fmt/format.h>

@@ -1,7 +1,7 @@
 // The root with a cluster: the ledger and the replica, and the session that this life of the daemon has in it.
 #include "actors/node/root.hpp"
 
-#include "messages/node_kinds.hpp"
+#include "messages/config/node_kinds.hpp"
 #include "transport/endpoint.hpp"
 
 #include <fmt/format.h>

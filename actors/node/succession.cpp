@@ -4,7 +4,7 @@
 #include "actors/cluster/ledger/fold.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/state_codec.hpp"
-#include "messages/command_pieces.hpp"
+#include "messages/command/command_pieces.hpp"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/testing/script.hpp"
 #include "actors/consensus/journal/journal_fixture.hpp"
-#include "messages/command_codec.hpp"
+#include "messages/command/command_codec.hpp"
 
 #include <doctest/doctest.h>
 

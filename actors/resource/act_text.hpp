@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/env/env.hpp"
-#include "messages/command.hpp"
+#include "messages/command/command.hpp"
 
 #include <optional>
 #include <string>

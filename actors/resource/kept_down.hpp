@@ -5,7 +5,7 @@
 // is missed here is looked for too soon, and no more.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <set>
 

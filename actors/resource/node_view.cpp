@@ -6,7 +6,7 @@
 #include "actors/resource/kept_down.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/level.hpp"
-#include "messages/node_kinds.hpp"
+#include "messages/config/node_kinds.hpp"
 #include "messages/types/assert.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "actors/resource/effect_text.hpp"
 #include "agents/text.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 namespace troupe::resource {
 

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "agents/processes.hpp"
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <map>
 #include <string>

@@ -2,7 +2,7 @@
 // is blocked. The machine may still run then, and write to its disks.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <string>
 #include <string_view>

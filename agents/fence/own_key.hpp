@@ -3,7 +3,7 @@
 #pragma once
 
 #include "agents/metadata.hpp"
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <filesystem>
 #include <string>

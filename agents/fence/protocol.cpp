@@ -2,7 +2,7 @@
 
 #include "agents/fence/own_key.hpp"
 #include "agents/text.hpp"
-#include "messages/plugs.hpp"
+#include "messages/config/plugs.hpp"
 
 #include <fmt/format.h>
 

@@ -9,7 +9,7 @@
 #include "agents/metadata.hpp"
 #include "agents/processes.hpp"
 #include "conf/own_agent.hpp"
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "messages/types/result.hpp"
 
 #include <set>

@@ -2,7 +2,7 @@
 
 #include "agents/fence/network_fencing.hpp"
 #include "agents/fence/proof.hpp"
-#include "messages/storage_fencing.hpp"
+#include "messages/config/storage_fencing.hpp"
 
 namespace troupe::agents::fence {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "agents/metadata.hpp"
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <string>
 

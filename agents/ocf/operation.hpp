@@ -3,7 +3,7 @@
 #pragma once
 
 #include "agents/processes.hpp"
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "messages/types/result.hpp"
 
 #include <optional>

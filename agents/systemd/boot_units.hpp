@@ -7,7 +7,7 @@
 #pragma once
 
 #include "agents/processes.hpp"
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,4 +1,4 @@
-# The commands of the log (messages/command.hpp says what they mean). Append only: never change a type or a number.
+# The commands of the log (messages/command/command.hpp says what they mean). Append only: never change a type or a number.
 @0x9c38f72495670fdc;
 
 using Cxx = import "/capnp/c++.capnp";

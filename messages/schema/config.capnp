@@ -1,4 +1,4 @@
-# The configuration as it travels in the log (ConfigSet) and lies in snapshots: messages/config.hpp, field by field.
+# The configuration as it travels in the log (ConfigSet) and lies in snapshots: messages/config/config.hpp, field by field.
 # Durations are nanoseconds. An enumeration's numbers are those of its C++ counterpart.
 @0xc5d0b6f1a37e4d28;
 

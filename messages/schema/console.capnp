@@ -1,4 +1,4 @@
-# What an operator's command and the daemon say to each other (messages/console.hpp). Append only.
+# What an operator's command and the daemon say to each other (messages/console/console.hpp). Append only.
 @0xb1e6c07d3f52a948;
 
 using Cxx = import "/capnp/c++.capnp";

@@ -1,4 +1,4 @@
-# How a cluster is formed and how a node finds it (messages/genesis.hpp). Append only.
+# How a cluster is formed and how a node finds it (messages/command/genesis.hpp). Append only.
 @0x9d5a41a1f27bd0a3;
 
 using Cxx = import "/capnp/c++.capnp";

@@ -1,7 +1,7 @@
 #include "tests/fuzz/any_cib.hpp"
 
 #include "tools/pacemaker/transition/schedule.hpp"
-#include "conf/cluster_file.hpp"
+#include "conf/cluster/cluster_file.hpp"
 #include "tools/pacemaker/import/cib_of.hpp"
 #include "tools/pacemaker/import/cluster_toml.hpp"
 #include "tools/pacemaker/simulate/plan_text.hpp"

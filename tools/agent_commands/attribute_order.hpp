@@ -2,7 +2,7 @@
 // Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 #include "messages/types/result.hpp"
 
 #include <optional>

@@ -3,7 +3,7 @@
 // Not more of it: what runs is asked of crm_mon, and what is configured stands in cluster.toml.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 #include "messages/types/result.hpp"
 
 #include <optional>

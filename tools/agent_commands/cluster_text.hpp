@@ -1,7 +1,7 @@
 // What agents read of the cluster's status, in the words of Pacemaker's commands. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 #include "messages/types/result.hpp"
 
 #include <string>

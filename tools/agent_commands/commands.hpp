@@ -6,7 +6,7 @@
 // done. Which calls these are, of all agents of Debian, stands in calls.txt, and a test goes through them.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 #include "tools/agent_commands/orders.hpp"
 
 #include <string>

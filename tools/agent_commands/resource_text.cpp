@@ -1,7 +1,7 @@
 #include "tools/agent_commands/resource_text.hpp"
 
-#include "messages/numbered.hpp"
-#include "messages/secret_reference.hpp"
+#include "messages/config/numbered.hpp"
+#include "messages/config/secret_reference.hpp"
 
 #include <algorithm>
 #include <chrono>

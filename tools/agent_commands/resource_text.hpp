@@ -1,7 +1,7 @@
 // What agents ask of a configured resource, in the words of Pacemaker. Pure.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "messages/types/result.hpp"
 
 #include <optional>

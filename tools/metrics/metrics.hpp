@@ -7,7 +7,7 @@
 // are those of the daemon's answers (console::max_rows).
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <map>
 #include <string>

@@ -2,7 +2,7 @@
 // asks here, so that no two screens disagree. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 #include "tools/troupe/view.hpp"
 
 #include <string>

@@ -1,7 +1,7 @@
 // What the daemon has said so far, as the pages need it. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <deque>
 #include <map>

@@ -1,6 +1,6 @@
 #include "tools/sim/drawn_cloud.hpp"
 
-#include "messages/numbered.hpp"
+#include "messages/config/numbered.hpp"
 #include "tools/sim/drawn_cluster.hpp"
 
 #include <fmt/format.h>

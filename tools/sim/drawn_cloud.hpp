@@ -2,7 +2,7 @@
 // nothing else is tied to, so that the cluster stays feasible.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "messages/types/random.hpp"
 
 namespace troupe::sim {

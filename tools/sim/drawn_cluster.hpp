@@ -8,7 +8,7 @@
 // nothing follows two others, and only what leads is kept apart: whoever leads is placed first, and does not look back.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "messages/types/random.hpp"
 #include "tools/sim/draws.hpp"
 #include "tools/sim/kernel.hpp"

@@ -1,7 +1,7 @@
 // What seeds draw as clusters, and what their operators make of them.
 #include "tools/sim/drawn_cluster.hpp"
 
-#include "conf/validate.hpp"
+#include "conf/validate/validate.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 
 #include <doctest/doctest.h>

@@ -1,7 +1,7 @@
 // Optional draws that tempt nodes to power each other off, and power cuts with resources that need a power proof.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "tools/sim/scenario.hpp"
 
 namespace troupe::sim {

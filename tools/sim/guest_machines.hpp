@@ -2,7 +2,7 @@
 // then: no device and no operator switches it on. When it crashes, its service has died.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "tools/sim/kernel.hpp"
 
 #include <functional>

@@ -4,7 +4,7 @@
 // paused, the watchdog of sbd does that. On a machine without sbd, a message has no effect.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "tools/sim/power_grid.hpp"
 #include "tools/sim/scenario.hpp"
 

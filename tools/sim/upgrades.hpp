@@ -3,7 +3,7 @@
 // What runs is not to notice.
 #pragma once
 
-#include "messages/command.hpp"
+#include "messages/command/command.hpp"
 #include "tools/sim/kernel.hpp"
 
 #include <functional>

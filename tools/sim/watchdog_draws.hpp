@@ -3,7 +3,7 @@
 // prefers n1.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "tools/sim/scenario.hpp"
 #include "tools/sim/sim_watchdog.hpp"
 

@@ -3,7 +3,7 @@
 #include "actors/attributes/attributes.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/history/describe.hpp"
-#include "messages/node_kinds.hpp"
+#include "messages/config/node_kinds.hpp"
 #include "messages/types/assert.hpp"
 #include "tools/sim/drawn_cloud.hpp"
 #include "tools/sim/network_draws.hpp"

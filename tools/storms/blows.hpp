@@ -3,7 +3,7 @@
 // about his configuration. Pure.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "tools/sim/fault.hpp"
 
 namespace troupe::storms {

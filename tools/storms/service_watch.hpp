@@ -2,7 +2,7 @@
 // take for granted that all has a place, and that the cluster fences.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "tools/sim/truth.hpp"
 #include "tools/storms/outcome.hpp"
 

@@ -1,6 +1,6 @@
 #include "tools/storms/stand_in.hpp"
 
-#include "messages/node_kinds.hpp"
+#include "messages/config/node_kinds.hpp"
 
 #include <algorithm>
 

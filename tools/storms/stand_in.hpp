@@ -3,7 +3,7 @@
 // passwords, are left behind, and nobody is alerted. Pure.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 namespace troupe::storms {
 

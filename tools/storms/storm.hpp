@@ -2,7 +2,7 @@
 // services get time to come back. Every ten seconds somebody switches on what was fenced, and says `troupe cleanup`.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "messages/types/result.hpp"
 #include "tools/sim/trace.hpp"
 #include "tools/storms/outcome.hpp"

@@ -1,7 +1,7 @@
 // What `troupe actors` shows: a line an actor. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -6,9 +6,9 @@
 #include "agents/ocf/cluster_commands.hpp"
 #include "agents/ocf/operation.hpp"
 #include "agents/parameter_check.hpp"
-#include "conf/nearest.hpp"
-#include "conf/units.hpp"
-#include "messages/storage_fencing.hpp"
+#include "conf/toml/nearest.hpp"
+#include "conf/toml/units.hpp"
+#include "messages/config/storage_fencing.hpp"
 #include "tools/troupe/run_briefly.hpp"
 #include "tools/troupe/unit_check.hpp"
 

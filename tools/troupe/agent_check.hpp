@@ -8,9 +8,9 @@
 // it proves nothing.
 #pragma once
 
-#include "conf/diagnostics.hpp"
-#include "messages/config.hpp"
-#include "messages/console.hpp"
+#include "conf/toml/diagnostics.hpp"
+#include "messages/config/config.hpp"
+#include "messages/console/console.hpp"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 // How long things take in this cluster: what its history has seen, else the most that is allowed. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <map>
 #include <string>

@@ -1,6 +1,6 @@
 #include "tools/troupe/ask.hpp"
 
-#include "messages/console_codec.hpp"
+#include "messages/console/console_codec.hpp"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 // so this includes neither, and what has them is in daemon_link.hpp.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <string>
 #include <variant>

@@ -1,6 +1,6 @@
 // troupe attribute: what operators say of nodes, for locations and agents to go by.
 #include "actors/fencing/slowest_off.hpp"
-#include "conf/units.hpp"
+#include "conf/toml/units.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 

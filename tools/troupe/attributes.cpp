@@ -1,5 +1,5 @@
 // troupe attributes: what agents and operators have said of nodes.
-#include "conf/nearest.hpp"
+#include "conf/toml/nearest.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/show.hpp"

@@ -2,8 +2,8 @@
 
 #include "conf/check.hpp"
 #include "conf/file.hpp"
-#include "messages/command_codec.hpp"
-#include "messages/command_pieces.hpp"
+#include "messages/command/command_codec.hpp"
+#include "messages/command/command_pieces.hpp"
 #include "tools/troupe/agent_check.hpp"
 #include "tools/troupe/command.hpp"
 

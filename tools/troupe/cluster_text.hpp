@@ -1,8 +1,8 @@
 // A cluster.toml on its way to the daemon: read and checked as `troupe check` does, with every fault said.
 #pragma once
 
-#include "conf/diagnostics.hpp"
-#include "messages/config.hpp"
+#include "conf/toml/diagnostics.hpp"
+#include "messages/config/config.hpp"
 #include "tools/troupe/daemon_link.hpp"
 
 #include <optional>

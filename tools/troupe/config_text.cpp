@@ -1,7 +1,7 @@
 #include "tools/troupe/config_text.hpp"
 
-#include "conf/cluster_writer.hpp"
-#include "conf/toml_text.hpp"
+#include "conf/cluster/cluster_writer.hpp"
+#include "conf/toml/toml_text.hpp"
 #include "tools/troupe/show.hpp"
 
 #include <fmt/format.h>

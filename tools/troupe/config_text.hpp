@@ -1,7 +1,7 @@
 // The answer to `troupe config`. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -1,6 +1,6 @@
 #include "tools/troupe/config_text.hpp"
 
-#include "conf/cluster_file.hpp"
+#include "conf/cluster/cluster_file.hpp"
 
 #include <doctest/doctest.h>
 

@@ -2,7 +2,7 @@
 // daemon that hangs.
 #pragma once
 
-#include "messages/console_codec.hpp"
+#include "messages/console/console_codec.hpp"
 #include "tools/troupe/silence.hpp"
 
 #include <string>

@@ -1,7 +1,7 @@
 // What an order would take away, in words: before a person is asked, and as a warning to a script. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <optional>
 #include <string>

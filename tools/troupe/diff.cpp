@@ -1,5 +1,5 @@
 // troupe diff [OLD] [NEW]: what is different between two configurations.
-#include "conf/difference.hpp"
+#include "conf/cluster/difference.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"

@@ -1,7 +1,7 @@
 // Directives of operators, which stand beside the configuration until they are lifted or expire: standby, unstandby,
 // maintenance, start, stop, move, unmove. Each has an owner and a reason, and shows in `troupe status`.
 #include "actors/env/posix_basics.hpp"
-#include "conf/units.hpp"
+#include "conf/toml/units.hpp"
 #include "messages/types/utf8.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"

@@ -1,6 +1,6 @@
 // troupe edit: the configuration in your editor, then its plan, then a question.
 #include "conf/file.hpp"
-#include "conf/tree.hpp"
+#include "conf/toml/tree.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/config_text.hpp"

@@ -1,7 +1,7 @@
 // What all nodes say of themselves, as text: links, fence devices, what agents answered, actors. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <string>
 

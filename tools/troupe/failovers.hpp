@@ -5,7 +5,7 @@
 // test makes them from commands. What followed from what is told by their causes.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <deque>
 #include <string>

@@ -1,5 +1,5 @@
 // The `troupe` command. Everything it can do is listed in commands.hpp.
-#include "conf/nearest.hpp"
+#include "conf/toml/nearest.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 

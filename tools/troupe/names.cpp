@@ -1,8 +1,8 @@
 #include "tools/troupe/names.hpp"
 
-#include "conf/cluster_writer.hpp"
-#include "conf/toml_text.hpp"
-#include "messages/secret_reference.hpp"
+#include "conf/cluster/cluster_writer.hpp"
+#include "conf/toml/toml_text.hpp"
+#include "messages/config/secret_reference.hpp"
 
 namespace troupe::cli {
 

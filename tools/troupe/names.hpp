@@ -1,7 +1,7 @@
 // What a configuration has names for, by kind: what a shell offers who completes a command line. Pure.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <set>
 #include <string>

@@ -2,7 +2,7 @@
 // addresses.
 #pragma once
 
-#include "conf/diagnostics.hpp"
+#include "conf/toml/diagnostics.hpp"
 
 #include <string>
 

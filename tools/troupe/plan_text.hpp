@@ -1,7 +1,7 @@
 // A plan for people and for programs. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -2,7 +2,7 @@
 // answers with a code, which is the same for whoever asks.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <string>
 #include <vector>

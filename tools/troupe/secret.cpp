@@ -1,7 +1,7 @@
 // troupe secret: values of parameters that stand in no configuration, log or report.
 #include "conf/sealed.hpp"
-#include "conf/units.hpp"
-#include "messages/secret_reference.hpp"
+#include "conf/toml/units.hpp"
+#include "messages/config/secret_reference.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/terminal.hpp"

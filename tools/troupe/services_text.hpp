@@ -2,7 +2,7 @@
 // instances; and a sentence for everything that is not as it should be, with what frees it. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 #include "tools/troupe/view.hpp"
 
 #include <nlohmann/json.hpp>

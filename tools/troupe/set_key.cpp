@@ -1,9 +1,9 @@
 #include "tools/troupe/set_key.hpp"
 
 #include "conf/check.hpp"
-#include "conf/cluster_writer.hpp"
-#include "conf/nearest.hpp"
-#include "conf/toml_text.hpp"
+#include "conf/cluster/cluster_writer.hpp"
+#include "conf/toml/nearest.hpp"
+#include "conf/toml/toml_text.hpp"
 
 #include <algorithm>
 #include <span>

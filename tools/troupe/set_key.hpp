@@ -4,7 +4,7 @@
 // what TOML would write in another way (0x10, 1.10, a date), if the key takes a text: an agent gets what was typed.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "messages/types/result.hpp"
 
 #include <optional>

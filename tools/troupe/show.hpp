@@ -1,7 +1,7 @@
 // How answers look: times, outcomes, tables. The same everywhere.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <string>
 #include <vector>

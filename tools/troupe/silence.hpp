@@ -3,7 +3,7 @@
 // daemon's own, so that whatever shows a cluster needs to know nothing of it. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <optional>
 #include <vector>

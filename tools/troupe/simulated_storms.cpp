@@ -1,6 +1,6 @@
 #include "tools/troupe/simulated_storms.hpp"
 
-#include "conf/cluster_writer.hpp"
+#include "conf/cluster/cluster_writer.hpp"
 #include "conf/file.hpp"
 
 #include <cerrno>

@@ -1,5 +1,5 @@
 // troupe status: who is there, who leads, what is pending and why; as this node knows it.
-#include "conf/nearest.hpp"
+#include "conf/toml/nearest.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/status_text.hpp"

@@ -2,7 +2,7 @@
 // "notices" and the exit status follow. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <string>
 #include <vector>

@@ -2,7 +2,7 @@
 // any more, and what would help. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <string>
 

@@ -1,8 +1,8 @@
 // troupe ticket: whether this cluster may run what needs a ticket. What becomes of who runs when it is taken back are
 // orders that any operator could give, and that show in `troupe status`: maintenance, or a fencing.
-#include "messages/ticket.hpp"
+#include "messages/config/ticket.hpp"
 
-#include "conf/nearest.hpp"
+#include "conf/toml/nearest.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/refusal_text.hpp"

@@ -1,7 +1,7 @@
 // troupe timers: every timer that follows from `tolerate`, with the reasons: of the running cluster, or of what is named.
 #include "conf/timers.hpp"
 
-#include "conf/units.hpp"
+#include "conf/toml/units.hpp"
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"

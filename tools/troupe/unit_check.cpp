@@ -2,8 +2,8 @@
 
 #include "agents/systemd/boot_units.hpp"
 #include "agents/systemd/operation.hpp"
-#include "conf/nearest.hpp"
-#include "conf/units.hpp"
+#include "conf/toml/nearest.hpp"
+#include "conf/toml/units.hpp"
 #include "tools/troupe/run_briefly.hpp"
 
 namespace troupe::cli {

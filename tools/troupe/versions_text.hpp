@@ -1,7 +1,7 @@
 // What `troupe history --versions` shows: configurations that are kept, and what each has changed. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -3,7 +3,7 @@
 // that they never disagree. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <algorithm>
 #include <string>

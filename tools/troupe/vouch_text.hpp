@@ -1,7 +1,7 @@
 // The question before an operator's word counts as a proof of death of that boot. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <string>
 

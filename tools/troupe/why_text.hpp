@@ -1,7 +1,7 @@
 // An explanation for people and for programs. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -2,7 +2,7 @@
 
 #include "actors/cluster/state.hpp"
 #include "conf/sealed.hpp"
-#include "messages/secret_reference.hpp"
+#include "messages/config/secret_reference.hpp"
 
 namespace troupe::daemon {
 

@@ -1,7 +1,7 @@
 // troupe-web: the cluster in a browser, as the daemon of this node sees it. A process of its own, which asks and never
 // orders. Exit status: 0 ended as asked, 1 it could not listen, 2 wrong usage.
 #include "conf/node_file.hpp"
-#include "conf/units.hpp"
+#include "conf/toml/units.hpp"
 #include "tools/manual/man_page.hpp"
 #include "tools/web/server.hpp"
 

@@ -4,7 +4,7 @@
 #include "transport/loop/loop_network.hpp"
 #include "transport/loop/watch.hpp"
 #include "transport/switchboard.hpp"
-#include "transport/test_nodes.hpp"
+#include "transport/testing/test_nodes.hpp"
 
 #include <doctest/doctest.h>
 

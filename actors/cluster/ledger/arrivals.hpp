@@ -3,7 +3,7 @@
 // their first pieces claim, so that who has begun can end; whoever finds no room brings its command again.
 #pragma once
 
-#include "messages/command_pieces.hpp"
+#include "messages/command/command_pieces.hpp"
 #include "messages/types/ids.hpp"
 
 #include <map>

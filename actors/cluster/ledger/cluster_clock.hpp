@@ -14,7 +14,7 @@
 // all calendars. They jump, too, and who is alone has but one.
 #pragma once
 
-#include "messages/command.hpp"
+#include "messages/command/command.hpp"
 
 namespace troupe::cluster {
 

@@ -2,7 +2,7 @@
 
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/rules/unreadable.hpp"
-#include "messages/command_codec.hpp"
+#include "messages/command/command_codec.hpp"
 
 #include <new>
 #include <stdexcept>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
-#include "messages/command_pieces.hpp"
+#include "messages/command/command_pieces.hpp"
 
 #include <string>
 #include <vector>

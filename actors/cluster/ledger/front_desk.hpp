@@ -17,7 +17,7 @@
 // Pure: time comes in, what to do comes out.
 #pragma once
 
-#include "messages/command.hpp"
+#include "messages/command/command.hpp"
 #include "messages/types/time.hpp"
 
 #include <deque>

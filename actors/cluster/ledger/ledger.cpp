@@ -5,7 +5,7 @@
 #include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/cluster/ledger/status_view.hpp"
 #include "actors/history/messages.hpp"
-#include "messages/command_codec.hpp"
+#include "messages/command/command_codec.hpp"
 
 namespace troupe::cluster {
 

@@ -2,7 +2,7 @@
 // in at the front desk and answers them from the log; and, on the leader, puts commands of the whole cluster into
 // batches, sets their stamp and level, and commits what time makes due.
 //
-// A large command lies in several slots, in pieces (messages/command_pieces.hpp): it is put together here, below apply().
+// A large command lies in several slots, in pieces (messages/command/command_pieces.hpp): it is put together here, below apply().
 // A slot that does not go on with it ends it, on every node alike; a restart reads its pieces in the log again, because
 // no snapshot is made between them.
 //

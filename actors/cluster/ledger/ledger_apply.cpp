@@ -8,7 +8,7 @@
 #include "actors/cluster/rules/unreadable.hpp"
 #include "actors/consensus/forks/fork_messages.hpp"
 #include "actors/history/messages.hpp"
-#include "messages/command_codec.hpp"
+#include "messages/command/command_codec.hpp"
 
 #include <fmt/format.h>
 

@@ -5,7 +5,7 @@
 // compares the voters' calendars first, and begins to lead when the record is right again.
 #include "actors/cluster/ledger/calendar_watch.hpp"
 #include "actors/cluster/ledger/ledger_parts.hpp"
-#include "messages/command_codec.hpp"
+#include "messages/command/command_codec.hpp"
 
 namespace troupe::cluster::ledger_parts {
 

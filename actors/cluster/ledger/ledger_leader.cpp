@@ -1,6 +1,6 @@
 // The ledger on the leader: commands of the whole cluster into batches, and what time makes due.
 #include "actors/cluster/ledger/ledger_parts.hpp"
-#include "messages/command_codec.hpp"
+#include "messages/command/command_codec.hpp"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/new_lineage.hpp"
-#include "messages/node_kinds.hpp"
+#include "messages/config/node_kinds.hpp"
 
 namespace troupe::cluster {
 

@@ -4,7 +4,7 @@
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/changes.hpp"
 #include "actors/env/caf.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <functional>
 #include <memory>

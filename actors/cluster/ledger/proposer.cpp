@@ -1,6 +1,6 @@
 #include "actors/cluster/ledger/proposer.hpp"
 
-#include "messages/command_pieces.hpp"
+#include "messages/command/command_pieces.hpp"
 #include "messages/types/assert.hpp"
 
 namespace troupe::cluster {

@@ -1,5 +1,5 @@
 // The leader's queue to the log: commands of the whole cluster, in the order in which they came, put into batches as
-// large as a slot takes. What is too large for one goes in pieces (messages/command_pieces.hpp), in a row, each alone
+// large as a slot takes. What is too large for one goes in pieces (messages/command/command_pieces.hpp), in a row, each alone
 // in its slot.
 //
 // One proposal is under way to the replica at a time, as with its disk: so an answer is always to that one, order is
@@ -12,7 +12,7 @@
 // Pure: one leadership's facts, forgotten with it.
 #pragma once
 
-#include "messages/command.hpp"
+#include "messages/command/command.hpp"
 #include "messages/consensus.hpp"
 
 #include <deque>

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 #include "actors/cluster/holdings.hpp"
-#include "messages/node_kinds.hpp"
+#include "messages/config/node_kinds.hpp"
 
 namespace troupe::cluster {
 

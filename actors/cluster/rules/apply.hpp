@@ -11,7 +11,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
-#include "messages/genesis.hpp"
+#include "messages/command/genesis.hpp"
 
 namespace troupe::cluster {
 

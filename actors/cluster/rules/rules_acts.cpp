@@ -5,7 +5,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
-#include "messages/migration.hpp"
+#include "messages/command/migration.hpp"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/rules/rules.hpp"
-#include "messages/node_kinds.hpp"
+#include "messages/config/node_kinds.hpp"
 
 #include <algorithm>
 #include <set>

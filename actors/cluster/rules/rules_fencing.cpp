@@ -8,7 +8,7 @@
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
-#include "messages/late_shot.hpp"
+#include "messages/command/late_shot.hpp"
 #include "messages/level.hpp"
 
 #include <algorithm>

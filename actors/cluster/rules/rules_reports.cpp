@@ -6,7 +6,7 @@
 #include "actors/cluster/restart_pauses.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "agents/ocf/exit_codes.hpp"
-#include "messages/node_kinds.hpp"
+#include "messages/config/node_kinds.hpp"
 
 #include <algorithm>
 #include <set>

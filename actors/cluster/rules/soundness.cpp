@@ -1,8 +1,8 @@
 // The kernel's own look at a configuration. conf/ explains what is wrong with a file; this only keeps from the log
 // what the fold could not work with, whoever proposed it.
 #include "actors/cluster/rules/rules.hpp"
-#include "messages/condition.hpp"
-#include "messages/node_kinds.hpp"
+#include "messages/config/condition.hpp"
+#include "messages/config/node_kinds.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,7 +1,7 @@
 // The golden log: commands of every kind, as bytes, and the digest of the state after each. A change in what a command
 // means, or in how it is written, shows here; it needs a new level, not a new line. Lines are only ever added.
 #include "actors/cluster/testing/script.hpp"
-#include "messages/command_codec.hpp"
+#include "messages/command/command_codec.hpp"
 #include "messages/types/digest.hpp"
 #include "messages/types/random.hpp"
 

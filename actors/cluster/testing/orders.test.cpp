@@ -1,6 +1,6 @@
 // What operators order for machines: fencings that stand, and a shutdown of all.
 #include "actors/cluster/testing/script.hpp"
-#include "messages/command_codec.hpp"
+#include "messages/command/command_codec.hpp"
 #include "messages/types/digest.hpp"
 
 #include <doctest/doctest.h>

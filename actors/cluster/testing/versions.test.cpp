@@ -1,7 +1,7 @@
 // Configurations that were in force.
 #include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/state_codec.hpp"
-#include "messages/command_codec.hpp"
+#include "messages/command/command_codec.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,7 +1,7 @@
 // The way back from commands to their first causes, through the history. Pure.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <set>
 

@@ -1,7 +1,7 @@
 #include "actors/console/inquiry/departures.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 #include "messages/level.hpp"
 
 #include <map>

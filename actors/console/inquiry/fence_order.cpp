@@ -4,7 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
-#include "messages/storage_fencing.hpp"
+#include "messages/config/storage_fencing.hpp"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 #include "actors/console/inquiry/new_faults.hpp"
 
-#include "conf/validate.hpp"
+#include "conf/validate/validate.hpp"
 
 #include <set>
 

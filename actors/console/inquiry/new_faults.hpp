@@ -3,7 +3,7 @@
 // by an older program, and must be changed piece by piece. Pure.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <string>
 

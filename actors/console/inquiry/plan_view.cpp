@@ -5,7 +5,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/actions/ordering.hpp"
 #include "actors/supervisor/actions/plan.hpp"
-#include "conf/difference.hpp"
+#include "conf/cluster/difference.hpp"
 
 #include <algorithm>
 

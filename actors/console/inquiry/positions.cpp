@@ -2,7 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "messages/promotion.hpp"
-#include "messages/secret_reference.hpp"
+#include "messages/config/secret_reference.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 namespace troupe::console {
 

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "actors/console/inquiry/own_knowledge.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 namespace troupe::console {
 

@@ -3,7 +3,7 @@
 
 #include "actors/cluster/state.hpp"
 #include "messages/consensus.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 namespace troupe::console {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <optional>
 #include <string>

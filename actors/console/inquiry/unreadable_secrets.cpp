@@ -1,7 +1,7 @@
 #include "actors/console/inquiry/unreadable_secrets.hpp"
 
 #include "conf/sealed.hpp"
-#include "messages/secret_reference.hpp"
+#include "messages/config/secret_reference.hpp"
 
 #include <fmt/format.h>
 

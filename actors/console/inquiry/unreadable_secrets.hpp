@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 namespace troupe::console {
 

@@ -2,7 +2,7 @@
 
 #include "actors/cluster/testing/script.hpp"
 #include "conf/sealed.hpp"
-#include "messages/secret_reference.hpp"
+#include "messages/config/secret_reference.hpp"
 
 #include <doctest/doctest.h>
 

@@ -8,7 +8,7 @@
 #pragma once
 
 #include "actors/cluster/device_reach.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 namespace troupe::console {
 

@@ -2,7 +2,7 @@
 
 #include "actors/cluster/testing/storage_script.hpp"
 #include "actors/console/inquiry/services.hpp"
-#include "messages/ticket.hpp"
+#include "messages/config/ticket.hpp"
 
 #include <doctest/doctest.h>
 

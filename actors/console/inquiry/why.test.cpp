@@ -3,7 +3,7 @@
 #include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/cluster/testing/script.hpp"
 #include "actors/history/describe.hpp"
-#include "messages/late_shot.hpp"
+#include "messages/command/late_shot.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>

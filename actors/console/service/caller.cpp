@@ -19,7 +19,7 @@
 #include "actors/fencing/messages.hpp"
 #include "actors/history/messages.hpp"
 #include "actors/node/node_main.hpp"
-#include "messages/config_codec.hpp"
+#include "messages/config/config_codec.hpp"
 #include "transport/peer_link.hpp"
 
 #include <fmt/format.h>

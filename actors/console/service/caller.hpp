@@ -9,7 +9,7 @@
 #include "actors/env/clock.hpp"
 #include "actors/watching/observed.hpp"
 #include "conf/secrets.hpp"
-#include "messages/console_codec.hpp"
+#include "messages/console/console_codec.hpp"
 
 namespace troupe::console {
 

@@ -5,7 +5,7 @@
 #include "actors/console/inquiry/own_knowledge.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/watching/directory.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <functional>
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "actors/env/disk_space.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 #include "transport/path_monitor.hpp"
 
 #include <map>

@@ -1,5 +1,5 @@
 #include "actors/console/service/peers.hpp"
-#include "messages/console_codec.hpp"
+#include "messages/console/console_codec.hpp"
 
 #include <algorithm>
 #include <iterator>

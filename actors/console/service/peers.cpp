@@ -3,7 +3,7 @@
 #include "actors/console/service/gathering.hpp"
 #include "actors/fencing/messages.hpp"
 #include "actors/resource/messages.hpp"
-#include "messages/console_codec.hpp"
+#include "messages/console/console_codec.hpp"
 #include "transport/peer_link.hpp"
 
 #include <fmt/format.h>

@@ -16,7 +16,7 @@
 #include "actors/links/messages.hpp"
 #include "actors/node/node_main.hpp"
 #include "actors/watching/observed.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 #include <map>
 #include <set>

@@ -1,6 +1,6 @@
 #include "actors/console/service/peers.hpp"
 
-#include "messages/console_codec.hpp"
+#include "messages/console/console_codec.hpp"
 
 #include <doctest/doctest.h>
 

@@ -4,7 +4,7 @@
 // There is no right to change the configuration: whoever writes one can have any program run as root.
 #pragma once
 
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 namespace troupe::console {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/consensus/replica.hpp"
-#include "messages/console.hpp"
+#include "messages/console/console.hpp"
 
 namespace troupe::console {
 

@@ -5,7 +5,7 @@
 // Compiled from a configuration, to which it refers. Positions are those of its list of resources.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <cstdint>
 #include <map>

@@ -2,7 +2,7 @@
 #include "actors/cluster/conditions.hpp"
 #include "actors/scheduler/native/fixture.hpp"
 #include "actors/scheduler/native/standing_placement.hpp"
-#include "messages/ticket.hpp"
+#include "messages/config/ticket.hpp"
 
 #include <doctest/doctest.h>
 

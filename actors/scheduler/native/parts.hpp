@@ -2,7 +2,7 @@
 // places of one part have to do with another's is only how many resources a node has, by which equals are told apart.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <cstdint>
 #include <vector>

@@ -18,7 +18,7 @@
 
 #include "actors/scheduler/engine/assignment.hpp"
 #include "actors/scheduler/native/placement_facts.hpp"
-#include "messages/command.hpp"
+#include "messages/command/command.hpp"
 
 namespace troupe::scheduler {
 

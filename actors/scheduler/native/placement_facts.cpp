@@ -7,8 +7,8 @@
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/node_facts.hpp"
 #include "agents/ocf/exit_codes.hpp"
-#include "messages/node_kinds.hpp"
-#include "messages/ticket.hpp"
+#include "messages/config/node_kinds.hpp"
+#include "messages/config/ticket.hpp"
 
 #include <fmt/format.h>
 

@@ -8,7 +8,7 @@
 // known. Rejected: everything in an order that the configuration fixes, because most of it nobody asks for.
 #pragma once
 
-#include "messages/command.hpp"
+#include "messages/command/command.hpp"
 
 #include <map>
 #include <optional>

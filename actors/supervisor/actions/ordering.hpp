@@ -7,7 +7,7 @@
 // when that is down; else whoever comes second waits for the whole of the first.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <map>
 #include <memory>

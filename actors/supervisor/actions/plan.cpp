@@ -10,7 +10,7 @@
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/actions/undone.hpp"
-#include "messages/migration.hpp"
+#include "messages/command/migration.hpp"
 
 #include <fmt/format.h>
 

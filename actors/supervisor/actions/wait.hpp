@@ -1,7 +1,7 @@
 // What an instance waits for that is not where it belongs, as programs and as people are told.
 #pragma once
 
-#include "messages/command.hpp"
+#include "messages/command/command.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -2,7 +2,7 @@
 
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/testing/script.hpp"
-#include "messages/late_shot.hpp"
+#include "messages/command/late_shot.hpp"
 
 #include <doctest/doctest.h>
 

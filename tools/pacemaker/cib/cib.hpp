@@ -8,7 +8,7 @@
 // or beyond the limits is an error. Source: "Pacemaker Explained" (2.1) and pacemaker-3.x.rng.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/score.hpp"
 

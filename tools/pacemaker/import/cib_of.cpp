@@ -1,9 +1,9 @@
 #include "tools/pacemaker/import/cib_of.hpp"
 
 #include "messages/actions.hpp"
-#include "messages/node_kinds.hpp"
-#include "messages/numbered.hpp"
-#include "messages/ticket.hpp"
+#include "messages/config/node_kinds.hpp"
+#include "messages/config/numbered.hpp"
+#include "messages/config/ticket.hpp"
 #include "tools/pacemaker/cib/read.hpp"
 #include "tools/pacemaker/cib/rules.hpp"
 #include "tools/pacemaker/cib/values.hpp"

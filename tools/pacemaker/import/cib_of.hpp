@@ -6,8 +6,8 @@
 #pragma once
 
 #include "tools/pacemaker/cib/cib.hpp"
-#include "conf/tree.hpp"
-#include "messages/config.hpp"
+#include "conf/toml/tree.hpp"
+#include "messages/config/config.hpp"
 
 #include <map>
 #include <string>

@@ -1,6 +1,6 @@
 #include "tools/pacemaker/import/cluster_toml.hpp"
 
-#include "conf/toml_text.hpp"
+#include "conf/toml/toml_text.hpp"
 #include "messages/types/utf8.hpp"
 
 #include <fmt/format.h>

@@ -1,7 +1,7 @@
-// Rules of a CIB's locations as our conditions (messages/condition.hpp), and back.
+// Rules of a CIB's locations as our conditions (messages/config/condition.hpp), and back.
 #pragma once
 
-#include "messages/condition.hpp"
+#include "messages/config/condition.hpp"
 #include "tools/pacemaker/cib/cib.hpp"
 
 #include <pugixml.hpp>

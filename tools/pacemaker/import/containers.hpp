@@ -2,7 +2,7 @@
 // with an address and storage of that node, and calls the agent of the service inside.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "tools/pacemaker/cib/cib.hpp"
 
 #include <pugixml.hpp>

@@ -1,7 +1,7 @@
 #include "tools/pacemaker/import/corosync.hpp"
 
 #include "conf/timers.hpp"
-#include "conf/units.hpp"
+#include "conf/toml/units.hpp"
 
 #include <fmt/format.h>
 

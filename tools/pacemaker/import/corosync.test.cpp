@@ -1,6 +1,6 @@
 #include "tools/pacemaker/import/corosync.hpp"
 
-#include "conf/units.hpp"
+#include "conf/toml/units.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
 // Fence devices of a CIB, and what becomes of them.
-#include "messages/storage_fencing.hpp"
+#include "messages/config/storage_fencing.hpp"
 #include "tools/pacemaker/import/drafted.hpp"
 
 namespace troupe::pacemaker::import_cib::import_test {

@@ -1,7 +1,7 @@
 // The whole, the cluster's options, its nodes, and the mending of what validate() refuses.
 #include "tools/pacemaker/import/draft.hpp"
 
-#include "conf/units.hpp"
+#include "conf/toml/units.hpp"
 #include "tools/pacemaker/cib/digests.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 #include "tools/pacemaker/import/notation.hpp"

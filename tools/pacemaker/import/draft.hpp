@@ -8,9 +8,9 @@
 // to where things run now.
 #pragma once
 
-#include "conf/cluster_writer.hpp"
-#include "conf/validate.hpp"
-#include "messages/condition.hpp"
+#include "conf/cluster/cluster_writer.hpp"
+#include "conf/validate/validate.hpp"
+#include "messages/config/condition.hpp"
 #include "tools/pacemaker/cib/cib.hpp"
 #include "tools/pacemaker/cib/from_cib.hpp"
 #include "tools/pacemaker/cib/read.hpp"

@@ -1,5 +1,5 @@
 // Alerts: programs run unchanged, with the same environment.
-#include "conf/defaults.hpp"
+#include "conf/cluster/defaults.hpp"
 #include "tools/pacemaker/cib/rules.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 #include "tools/pacemaker/import/draft.hpp"

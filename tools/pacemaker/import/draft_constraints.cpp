@@ -1,6 +1,6 @@
 // Colocations and orders: pairs of names, as the scheduler's input has them.
 #include "messages/actions.hpp"
-#include "messages/ticket.hpp"
+#include "messages/config/ticket.hpp"
 #include "tools/pacemaker/import/draft.hpp"
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 // Locations: a node's name where one is meant, else a condition.
-#include "conf/units.hpp"
-#include "messages/node_kinds.hpp"
+#include "conf/toml/units.hpp"
+#include "messages/config/node_kinds.hpp"
 #include "tools/pacemaker/cib/own_rules.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 #include "tools/pacemaker/import/conditions.hpp"

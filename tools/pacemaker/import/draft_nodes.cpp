@@ -1,6 +1,6 @@
 // What nodes are and have beside their names: remote and guest nodes, capacity, health.
-#include "conf/units.hpp"
-#include "messages/node_kinds.hpp"
+#include "conf/toml/units.hpp"
+#include "messages/config/node_kinds.hpp"
 #include "tools/pacemaker/import/draft.hpp"
 #include "tools/pacemaker/import/notation.hpp"
 

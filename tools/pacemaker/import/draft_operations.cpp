@@ -1,6 +1,6 @@
 // Operations: how long each may take, what follows when it fails, and the monitors.
-#include "conf/defaults.hpp"
-#include "conf/units.hpp"
+#include "conf/cluster/defaults.hpp"
+#include "conf/toml/units.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 #include "tools/pacemaker/import/draft.hpp"
 #include "tools/pacemaker/import/notation.hpp"

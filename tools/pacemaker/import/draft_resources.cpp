@@ -1,7 +1,7 @@
 // Primitives, groups, clones.
-#include "conf/defaults.hpp"
-#include "conf/units.hpp"
-#include "messages/numbered.hpp"
+#include "conf/cluster/defaults.hpp"
+#include "conf/toml/units.hpp"
+#include "messages/config/numbered.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 #include "tools/pacemaker/import/containers.hpp"
 #include "tools/pacemaker/import/draft.hpp"

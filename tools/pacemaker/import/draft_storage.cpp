@@ -1,5 +1,5 @@
 // Devices that shut a node out of a storage. There they free all that the node ran; here only what accepts their proof.
-#include "messages/storage_fencing.hpp"
+#include "messages/config/storage_fencing.hpp"
 #include "tools/pacemaker/import/draft.hpp"
 
 #include <fmt/format.h>

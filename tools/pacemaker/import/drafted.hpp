@@ -1,9 +1,9 @@
 // For tests: a CIB of two nodes with what a test puts into it, and what the import makes of that.
 #pragma once
 
-#include "conf/cluster_file.hpp"
-#include "conf/units.hpp"
-#include "messages/ticket.hpp"
+#include "conf/cluster/cluster_file.hpp"
+#include "conf/toml/units.hpp"
+#include "messages/config/ticket.hpp"
 #include "tools/pacemaker/import/cib_of.hpp"
 #include "tools/pacemaker/import/cluster_toml.hpp"
 #include "tools/pacemaker/import/conditions.hpp"

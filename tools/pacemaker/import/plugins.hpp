@@ -1,7 +1,7 @@
 // Fence agents of the older kind, "external/...", whose work a fence_* agent does as well.
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 
 #include <optional>
 #include <string>

@@ -1,7 +1,7 @@
 // The state of a Pacemaker cluster, put beside a configuration of ours (cib_of.hpp).
 #pragma once
 
-#include "messages/config.hpp"
+#include "messages/config/config.hpp"
 #include "tools/pacemaker/cib/cib.hpp"
 
 namespace troupe::pacemaker::cib {

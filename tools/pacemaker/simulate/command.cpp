@@ -1,8 +1,8 @@
 #include "tools/pacemaker/simulate/command.hpp"
 
-#include "conf/cluster_file.hpp"
+#include "conf/cluster/cluster_file.hpp"
 #include "conf/file.hpp"
-#include "conf/nearest.hpp"
+#include "conf/toml/nearest.hpp"
 #include "tools/pacemaker/cib/from_cib.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 #include "tools/pacemaker/import/cib_of.hpp"

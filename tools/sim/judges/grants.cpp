@@ -1,7 +1,7 @@
 // I3, I5 and I9 as the log alone shows them: what the kernel has let pass is counted here once more, by who is there
 // and nothing else. So a planner whose mistake the kernel would forgive is told from a kernel that makes it.
 #include "actors/cluster/holdings.hpp"
-#include "messages/migration.hpp"
+#include "messages/command/migration.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 

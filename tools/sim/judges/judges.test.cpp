@@ -1,6 +1,6 @@
 // Each judge with a short story that it must object to, and the same story told right. The log is the kernel's own
 // (actors/cluster/testing/script.hpp), the truth is told by hand.
-#include "conf/validate.hpp"
+#include "conf/validate/validate.hpp"
 #include "tools/sim/judges/absence.hpp"
 #include "tools/sim/judges/court.hpp"
 #include "tools/sim/process_table.hpp"

@@ -4,7 +4,7 @@
 //
 // A node that has booted and finds no leader cannot ask for its key. It must still find and stop what its system has
 // started, so it may run monitors without a session. Their results never reach the log.
-#include "messages/storage_fencing.hpp"
+#include "messages/config/storage_fencing.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 

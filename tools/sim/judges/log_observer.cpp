@@ -1,6 +1,6 @@
 #include "tools/sim/judges/log_observer.hpp"
 
-#include "messages/node_kinds.hpp"
+#include "messages/config/node_kinds.hpp"
 
 #include <fmt/format.h>
 

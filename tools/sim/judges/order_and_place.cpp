@@ -7,7 +7,7 @@
 // Stops are judged when they are granted: whoever comes after is gone by then, in truth. What a node stops by itself,
 // because it is alone, is judged when it begins.
 #include "actors/cluster/holdings.hpp"
-#include "messages/migration.hpp"
+#include "messages/command/migration.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/last_read.hpp"
 #include "tools/sim/judges/log_observer.hpp"

@@ -1,8 +1,8 @@
 // I8 as well: who is to be proved dead is not tried in one way only. An attempt that has failed is followed by one on
 // another level, where there is one, and by another node, where one could do it: the device may be broken, and the way
 // to it as well.
-#include "messages/node_kinds.hpp"
-#include "messages/storage_fencing.hpp"
+#include "messages/config/node_kinds.hpp"
+#include "messages/config/storage_fencing.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 

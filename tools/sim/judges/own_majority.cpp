@@ -7,7 +7,7 @@
 // A fenced node that has not returned within boot-grace must not block all further fencing. The next node may then be
 // rebooted, or powered off at an operator's request.
 #include "actors/cluster/holdings.hpp"
-#include "messages/storage_fencing.hpp"
+#include "messages/config/storage_fencing.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 #include "tools/sim/power_grid.hpp"

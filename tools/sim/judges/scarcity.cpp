@@ -1,6 +1,6 @@
 // I6 as well: no node is given more than it has, what is serial is never started or stopped at the same time, and where
 // nobody is to look for a resource its agent is not called.
-#include "messages/node_kinds.hpp"
+#include "messages/config/node_kinds.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
 #include "tools/sim/process_table.hpp"
 

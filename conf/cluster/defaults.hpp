@@ -1,0 +1,38 @@
+// What a cluster.toml that does not say otherwise gets, where config.hpp has no default: for those who read it, and for
+// who writes one and leaves out what goes without saying.
+#pragma once
+
+#include "messages/config/config.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace troupe::conf {
+
+// Start, stop, promote, demote. systemd gives a unit 90 s before it kills it, and a stop that we give up sooner would
+// fence the node.
+inline duration operation_timeout(const config::agent_ref& agent) {
+  return std::chrono::seconds{agent.standard == "systemd" ? 100 : 60};
+}
+inline constexpr duration migration_timeout = std::chrono::minutes{5}; // of each half
+inline constexpr duration monitor_timeout = std::chrono::seconds{20};
+// Of one call of a fence agent, as Pacemaker has it: clouds and management servers need so long. A shorter budget is
+// the end of it.
+inline constexpr duration fence_budget = std::chrono::seconds{60};
+inline constexpr duration fence_timeout(duration budget) {
+  return std::min<duration>(std::chrono::seconds{60}, budget);
+}
+
+// Of Pacemaker, as are the events: attributes change often, and few want to be woken for it.
+inline constexpr duration alert_timeout = std::chrono::seconds{30};
+inline constexpr std::array usual_events{config::alert_event::node, config::alert_event::fencing,
+                                         config::alert_event::resource};
+
+// The proofs that a cluster of this policy can give.
+inline std::set<config::proof_kind> accepted_proofs(config::fencing_policy p) {
+  using enum config::proof_kind;
+  if (p == config::fencing_policy::off) return {power, reboot, operator_word, assumed};
+  return {power, reboot, operator_word};
+}
+
+} // namespace troupe::conf

@@ -1,0 +1,16 @@
+#include "messages/command/command.hpp"
+
+namespace troupe::command {
+
+body::body() = default;
+body::body(const body& other) = default;
+body::body(body&& other) noexcept = default;
+body& body::operator=(const body& other) = default;
+body& body::operator=(body&& other) noexcept = default;
+body::~body() = default;
+
+bool body::operator==(const body& other) const {
+  return static_cast<const any_body&>(*this) == static_cast<const any_body&>(other);
+}
+
+} // namespace troupe::command

@@ -1,0 +1,91 @@
+#include "messages/config/node_kinds.hpp"
+
+#include "messages/config/condition.hpp"
+
+#include <algorithm>
+
+namespace troupe::config {
+
+const node* find_node(const cluster& c, const node_name& name) {
+  auto found = std::ranges::find(c.nodes, name, &node::name);
+  return found == c.nodes.end() ? nullptr : &*found;
+}
+
+bool is_light(const cluster& c, const node_name& name) {
+  return std::ranges::any_of(c.nodes, [&](const node& n) { return n.light && n.name == name; });
+}
+
+const resource_name* machine_of(const cluster& c, const node_name& name) {
+  auto found = std::ranges::find_if(c.nodes, [&](const node& n) { return !n.runs_in.empty() && n.name == name; });
+  return found == c.nodes.end() ? nullptr : &found->runs_in;
+}
+
+const node_name* guest_in(const cluster& c, const resource_name& machine) {
+  auto found = std::ranges::find(c.nodes, machine, &node::runs_in);
+  return found == c.nodes.end() ? nullptr : &found->name;
+}
+
+std::string unfit_machine(const cluster& c, const node& guest) {
+  if (guest.runs_in.empty()) return {};
+  auto name = "'" + guest.runs_in.text + "'";
+  auto machine = std::ranges::find(c.resources, guest.runs_in, &resource::name);
+  if (machine == c.resources.end()) return "there is no resource " + name;
+  bool in_clone = std::ranges::any_of(c.groups, [&](const group& g) {
+    return g.clone && std::ranges::find(g.members, guest.runs_in) != g.members.end();
+  });
+  if (machine->clone || machine->promotable || in_clone) return name + " may run more than once";
+  if (*guest_in(c, guest.runs_in) != guest.name) return "another node runs in " + name + " already";
+  if (machine->accepts.contains(proof_kind::storage))
+    return name + " accepts the proof 'storage', after which it runs on with all that is in it";
+  auto by_time = [](const resource& r) { return r.accepts.contains(proof_kind::watchdog); };
+  if (by_time(*machine) && !std::ranges::all_of(c.resources, by_time))
+    return name + " accepts the proof 'watchdog', and not all do that could run in it";
+  return {};
+}
+
+std::set<node_name> hubs(const cluster& c) {
+  auto voting = electors(c);
+  std::set<node_name> out{voting.begin(), voting.end()};
+  if (static_cast<std::size_t>(std::ranges::count(c.nodes, false, &node::light)) <= max_meshed_nodes)
+    for (const auto& n : c.nodes)
+      if (!n.light) out.insert(n.name);
+  return out;
+}
+
+std::set<node_name> neighbours(const cluster& c, const node_name& self) {
+  auto out = hubs(c);
+  if (out.contains(self) || find_node(c, self) == nullptr) // a newcomer's configuration is an old one
+    for (const auto& n : c.nodes) out.insert(n.name);
+  out.erase(self);
+  return out;
+}
+
+bool goes_by_names(const location& l) {
+  if (!l.node.empty()) return true;
+  auto where = read_condition(l.where);
+  if (!where || may_hang_on_time(l.where)) return false;
+  return std::ranges::all_of(attributes_in(*where), [](const std::string& name) { return name == node_itself; });
+}
+
+bool is_always_of(const location& l, const node_name& node) {
+  if (!l.node.empty()) return l.node == node;
+  return goes_by_names(l) && holds(*read_condition(l.where), {[&](const std::string&) { return &node.text; }, {}});
+}
+
+std::set<resource_name> never_on(const cluster& c, const node_name& name) {
+  std::set<resource_name> out;
+  for (const auto& l : c.locations) {
+    if (l.look || !l.weight.must_not() || l.promoted || !is_always_of(l, name)) continue;
+    auto named = std::ranges::find_if(c.groups, [&](const group& g) { return g.name.text == l.what; });
+    if (named == c.groups.end())
+      out.emplace(l.what);
+    else
+      out.insert(named->members.begin(), named->members.end());
+  }
+  if (machine_of(c, name) != nullptr)
+    for (const auto& n : c.nodes)
+      if (!n.runs_in.empty()) out.insert(n.runs_in);
+  return out;
+}
+
+} // namespace troupe::config

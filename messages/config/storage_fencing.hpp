@@ -1,0 +1,50 @@
+// Fence devices that shut a node out of a storage or a network (`proves = "storage"`, level_of_kinds), and what a node
+// says about its being let in by them. What that proves is in actors/cluster/storage_access.hpp.
+//
+// Such a device carries a mark among its parameters, under a name that no file can give one, and a node's word is an
+// attribute. Rejected: a field and a command of their own. They would change the digest of clusters that have no such
+// device.
+#pragma once
+
+#include "messages/config/config.hpp"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace troupe::config {
+
+bool shuts_out(const fence_device& d);
+void mark_as_shutting_out(fence_device& d);
+parameters agent_parameters(const fence_device& d); // without that mark
+
+bool switches_power_of(const fence_device& d, const node_name& n);
+// All that shut it out; they act together. None for a witness.
+std::vector<const fence_device*> storage_devices_of(const cluster& c, const node_name& n);
+// A short text that changes with what they shut out: other devices, other disks, another key or port. Not with a
+// password. Empty: there are none.
+std::string storage_fingerprint(const cluster& c, const node_name& n);
+
+// --- persistent reservations of SCSI ---
+inline constexpr std::string_view scsi_agent = "fence_scsi", multipath_agent = "fence_mpath";
+// Who has a key on the disks may write, and may take away the keys of others.
+bool goes_by_keys(const fence_device& d);
+// Its entry in `plugs`, else one that is made of its name.
+std::string reservation_key(const fence_device& d, const node_name& n);
+
+// --- a node's word ---
+inline constexpr std::string_view storage_attribute = "fencing/storage"; // of the node, for ever
+
+struct storage_word {
+  enum class says : std::uint8_t { ask, in, failed }; // may I call `on`? It reads back as on. It does not
+  says what{};
+  session_id session{};
+  std::string devices{}; // their fingerprint
+  std::string note{};    // why it failed
+  bool operator==(const storage_word&) const = default;
+};
+std::string text_of(const storage_word& w);
+std::optional<storage_word> storage_word_in(std::string_view text);
+
+} // namespace troupe::config

@@ -1,0 +1,107 @@
+#include "messages/console/console.hpp"
+
+#include <algorithm>
+
+namespace troupe::console {
+
+static bool within_character(const std::string& text, std::size_t at) {
+  return at > 0 && at < text.size() && (static_cast<unsigned char>(text[at]) & 0xc0) == 0x80;
+}
+
+std::string cut(std::string text, std::size_t max) {
+  if (text.size() <= max) return text;
+  auto end = max - 3;
+  while (within_character(text, end)) --end;
+  text.resize(end);
+  return text + "...";
+}
+
+std::string shortened(std::string text, std::size_t max) {
+  if (text.size() <= max) return text;
+  auto end = max / 4;
+  while (within_character(text, end)) --end;
+  auto from = text.size() - (max - 3 - end);
+  while (within_character(text, from)) ++from;
+  return text.substr(0, end) + "..." + text.substr(from);
+}
+
+std::string text_of(const event& e, const std::string& subject) {
+  constexpr std::size_t some = 3; // of what it does not ask for
+  auto asked = [&](const event_part& p) { return p.subject == subject; };
+  bool filter = !subject.empty() && std::any_of(e.parts.begin(), e.parts.end(), asked);
+  std::size_t shown = 0, left_out = 0;
+  auto text = e.what;
+  for (auto& p : e.parts) {
+    bool wanted = filter ? asked(p) : subject.empty() || shown < some;
+    if (!wanted || text.size() > max_shown) {
+      left_out += !filter;
+      continue;
+    }
+    text += (shown++ == 0 ? ": " : "; ") + p.text;
+  }
+  if (left_out > 0 && text.size() <= max_shown) text += " and " + std::to_string(left_out) + " more";
+  return cut(std::move(text), max_shown);
+}
+
+void add(std::vector<finding>& to, finding f) {
+  if (to.size() == max_findings) {
+    to.back() = {"there are more such lines than an answer holds", {}, std::min(to.back().how, f.how)};
+    return;
+  }
+  f.what = cut(std::move(f.what), max_shown);
+  f.way_out = cut(std::move(f.way_out), max_shown);
+  to.push_back(std::move(f));
+}
+
+// A sentence that has its colon already gets no second one; what an agent said, in brackets, does not count.
+static bool has_colon(std::string_view text) {
+  int depth = 0;
+  for (std::size_t i = 0; i + 1 < text.size(); ++i) {
+    depth += text[i] == '(' ? 1 : text[i] == ')' ? -1 : 0;
+    if (depth <= 0 && text[i] == ':' && text[i + 1] == ' ') return true;
+  }
+  return false;
+}
+
+std::string text_of(const finding& f) {
+  if (f.way_out.empty()) return f.what;
+  return f.what + (has_colon(f.what) ? "; " : ": ") + f.way_out;
+}
+
+std::string lifting(command::directive_kind kind, const std::string& subject) {
+  using enum command::directive_kind;
+  switch (kind) {
+  case standby: return "troupe unstandby " + subject;
+  case maintenance: return subject.empty() ? "troupe maintenance off" : "troupe maintenance off " + subject;
+  case target_role: return "troupe start " + subject + " --as-configured";
+  case move: return "troupe unmove " + subject;
+  case fence: return "troupe fence " + subject + " --take-back";
+  case shutdown: break; // nothing of it stands
+  }
+  return {};
+}
+
+std::string cost_of_going(const std::vector<node_name>& voters, const std::vector<node_name>& here,
+                          const node_name& going) {
+  auto is_here = [&](const node_name& v) { return std::find(here.begin(), here.end(), v) != here.end(); };
+  if (std::find(voters.begin(), voters.end(), going) == voters.end()) return {};
+  auto before = static_cast<std::size_t>(
+      std::count_if(voters.begin(), voters.end(), [&](auto& v) { return v == going || is_here(v); }));
+  auto needed = voters.size() / 2 + 1;
+  if (before != needed) return {};
+  return "without " + going.text + " only " + std::to_string(before - 1) + " of " + std::to_string(voters.size()) +
+         " voters are left, which is no majority: nothing is started, moved or recovered any more until another "
+         "voter is back";
+}
+
+bool may_order(const command::body& what) {
+  return std::holds_alternative<command::config_set>(what) || std::holds_alternative<command::directive>(what) ||
+         std::holds_alternative<command::cleanup>(what) || std::holds_alternative<command::level_set>(what) ||
+         std::holds_alternative<command::attributes>(what);
+}
+
+bool is_bookkeeping(const command::attribute_item& a) {
+  return a.node.empty() && a.name.starts_with("alerts/");
+}
+
+} // namespace troupe::console

@@ -1,0 +1,76 @@
+#include "messages/console/console_codec.hpp"
+
+#include "messages/console/console_fields.hpp"
+
+#include <console.capnp.h>
+
+#include <utility>
+
+namespace troupe::console {
+
+// One declaration serves both ways, so it takes what it could change. Writing changes nothing.
+template <class Said>
+static void write(capnp::DynamicStruct::Builder out, const Said& said) {
+  wire_fields w(out);
+  fields(w, const_cast<Said&>(said));
+}
+
+template <class Said>
+static Said read(capnp::DynamicStruct::Reader in) {
+  Said said;
+  wire_fields w(in, {.text = max_shown, .list = max_rows});
+  fields(w, said);
+  return said;
+}
+
+byte_buffer encode(const request& r, std::chrono::milliseconds wait) {
+  return encode_message<wire::console::Request>([&](wire::console::Request::Builder out) {
+    out.setProtocol(protocol);
+    out.setWait(static_cast<std::uint32_t>(wait.count()));
+    write(out, r);
+  });
+}
+
+byte_buffer encode(const answer& a) {
+  return encode_message<wire::console::Answer>([&](wire::console::Answer::Builder out) { write(out, a); });
+}
+
+result<call> decode_request(byte_view bytes) {
+  return decode_message<wire::console::Request>(bytes, {.max_bytes = max_request}, [](wire::console::Request::Reader in) {
+    if (in.getProtocol() != protocol)
+      throw malformed{"the daemon speaks protocol " + std::to_string(protocol) + ", the command " +
+                      std::to_string(in.getProtocol()) + "; use those of one version"};
+    return call{read<request>(in), std::chrono::milliseconds{in.getWait()}};
+  });
+}
+result<answer> decode_answer(byte_view bytes) {
+  return decode_message<wire::console::Answer>(bytes, {.max_bytes = max_answer},
+                                               [](wire::console::Answer::Reader in) { return read<answer>(in); });
+}
+
+byte_buffer frame(byte_view bytes) {
+  byte_buffer out;
+  out.reserve(4 + bytes.size());
+  put_le(out, static_cast<std::uint32_t>(bytes.size()));
+  out.insert(out.end(), bytes.begin(), bytes.end());
+  return out;
+}
+
+void frame_reader::feed(byte_view bytes) {
+  held_.erase(held_.begin(), held_.begin() + static_cast<std::ptrdiff_t>(std::exchange(taken_, 0)));
+  held_.insert(held_.end(), bytes.begin(), bytes.end());
+}
+
+result<std::optional<byte_buffer>> frame_reader::next() {
+  if (held() < 4) return std::nullopt;
+  auto size = get_le<std::uint32_t>(held_, taken_);
+  if (size == 0 || size > max_)
+    return failure("a frame of " + std::to_string(size) + " bytes, at most " + std::to_string(max_) + " are allowed");
+  if (held() < 4 + std::size_t{size}) return std::nullopt;
+  auto begin = held_.begin() + static_cast<std::ptrdiff_t>(taken_ + 4);
+  byte_buffer out(begin, begin + static_cast<std::ptrdiff_t>(size));
+  taken_ += 4 + size;
+  return out;
+}
+
+} // namespace troupe::console

@@ -1,0 +1,337 @@
+#include "messages/console/console_codec.hpp"
+
+#include "messages/types/digest.hpp"
+#include "messages/types/random.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::console_codec_test {
+
+using namespace troupe::console;
+using namespace std::chrono_literals;
+
+config::cluster small() {
+  config::cluster c;
+  c.name = "shop";
+  config::node n;
+  n.name = node_name{"n1"};
+  n.addresses = {{"10.0.0.1", 5410}};
+  c.nodes = {n};
+  return c;
+}
+
+lineage_id some_lineage() {
+  lineage_id id;
+  id.bytes[15] = std::byte{7};
+  return id;
+}
+
+// Every field differs from its default.
+node_status full_status() {
+  cluster_status c;
+  c.name = "shop";
+  c.lineage = some_lineage();
+  c.level = 2;
+  c.index = log_index{40};
+  c.now = stamp{5s};
+  c.configuration = log_index{12};
+  c.fencing = config::fencing_policy::off;
+  c.members = {{node_name{"n1"}, false, presence::lost, stamp{3s}, "silent", session_id{9}, log_index{8}, 4},
+               {node_name{"n2"}, true, presence::joined, {}, {}, session_id{10}, log_index{10}, 0}};
+  c.voters = {{node_name{"n1"}, standing::learner}};
+  c.holders = {
+      {resource_name{"vip"}, 3, node_name{"n2"}, phase::stop_failed, config::role::promoted, 7, config::action::stop}};
+  c.failures = {{resource_name{"vip"}, node_name{"n2"}, 2, stamp{4s}, -1, "no route"}};
+  c.attempts = {{node_name{"n1"}, node_name{"n2"}, stamp{2s}, "ipmi"},
+                {node_name{"n3"}, node_name{"n2"}, stamp{3s}, "no route", true, 7s}};
+  c.directives = {
+      {command::directive_kind::move, "vip", config::role::started, node_name{"n2"}, "root (0)", "disk", stamp{9s}, 4s}};
+  c.services = {{resource_name{"vip"},
+                 "front",
+                 true,
+                 config::role::promoted,
+                 false,
+                 log_index{33},
+                 {{node_name{"n2"}, 3, config::role::promoted}},
+                 service_state::removed,
+                 true,
+                 stamp{9s}}};
+  c.waits = {{resource_name{"vip"}, 3, node_name{"n2"}, "unclean", "vip on n2 waits"}};
+  c.overdue = {
+      {resource_name{"vip"}, 3, node_name{"n2"}, config::action::demote, log_index{38}, stamp{1s}, 20s, 25s, false}};
+  c.proofs = {{node_name{"n1"},
+               log_index{8},
+               true,
+               true,
+               true,
+               {device_name{"ipmi"}},
+               "no route",
+               {resource_name{"vip"}},
+               2,
+               "vip is broken"}};
+  c.left_out = 6;
+  c.limits = {2s, 5s, 120s, 10s};
+  c.halted = "why";
+  c.findings = {{"db runs twice", "troupe stop db", severity::danger}};
+  c.calendars = {{node_name{"n1"}, -2h}};
+  return {node_name{"n2"},
+          session_id{10},
+          "its boot is dead",
+          c,
+          {part::leader, node_name{"n2"}, slot_number{30}, slot_number{31}, slot_number{20}},
+          {{node_name{"n1"}, true, true}},
+          {{"wrong key", 5, "10.0.0.9:1", "n4", stamp{77ms}, 3s}},
+          {"fence device rack cannot be used from n2: no route"},
+          "no space",
+          {{"/ocf", "/mine"}, {"/fence"}, "they are missing"},
+          {{"the calendars differ", "", severity::remark}, {"no commands", "install them"}},
+          12s};
+}
+
+explanation full_explanation() {
+  event e{log_index{3}, stamp{8s}, "n1", "", reason::recovery, "start db", refusal::none, {log_index{2}}, {}};
+  return {"db",
+          {"db runs on n2"},
+          {e},
+          {log_index{1}},
+          true,
+          {"db: on n2"},
+          {{node_name{"n2"}, "joined", true, -5, 2, true, {{"location", -5}}}},
+          {{resource_name{"db"}, 0, node_name{"n2"}, "gated", "db waits"}},
+          {"n1: no device"},
+          stamp{9s}};
+}
+
+plan_answer full_plan() {
+  return {log_index{12},
+          "no",
+          config::fencing_policy::off,
+          {{change_kind::changed, "resource db", {"params.port: 1 -> 2"}, true}},
+          {{2, "act", resource_name{"db"}, node_name{"n2"}, "start db on n2", "recovery"}},
+          {{resource_name{"db"}, 0, node_name{"n2"}, "gated", "db waits"}},
+          {"n1: no device"},
+          7,
+          true,
+          stamp{9s},
+          {{resource_name{"db"}, node_name{"n2"}, config::role::promoted}},
+          true};
+}
+
+// Every field differs from its default.
+node_facts full_facts() {
+  node_name n1{"n1"}, n2{"n2"};
+  return {{node_name{"n3"}},
+          {{"node/links", "links", 3, 4, 5ns}},
+          {{8, "node", "troupe::cluster::ask_state", 3ms}},
+          {{n1, n2, true, true, 2ms, 20, 1}, {n2, n1, false, true, {}, 0, 0}},
+          {{n1, resource_name{"db"}, 1, "start (act 4)", 3s, 7, "no\nroom"}},
+          {{n1, device_name{"ipmi"}, {n2}, false, "no route", 8min, "off n2"}, {n2, device_name{"ipmi"}, {}, true, "", {}, ""}},
+          6};
+}
+
+config_answer full_config() {
+  event e{log_index{4}, stamp{8s}, "n1", "root (0)", reason::operator_request, "configuration", refusal::none, {}, {}};
+  return {log_index{4}, small(), e};
+}
+
+TEST_CASE("requests come back as they were") {
+  std::vector<request> all{ask_status{},
+                           ask_actors{},
+                           ask_history{77},
+                           init{small()},
+                           fence{node_name{"n1"}, {}, {}},
+                           ask_why{"db"},
+                           ask_plan{},
+                           ask_plan{small(), {node_name{"n1"}}, {node_name{"n2"}, node_name{"n3"}}},
+                           fence{node_name{"n1"}, log_index{0}, "unplugged"},
+                           order{command::config_set{log_index{4}, small()}},
+                           order{command::directive{.subject = "n1", .lifted = true, .note = "done"}},
+                           order{command::cleanup{resource_name{"vip"}, node_name{"n1"}}},
+                           ask_attribute{{}, command::lifetime::forever, "primary"},
+                           note_attribute{{node_name{"n1"}, command::lifetime::reboot, "master-db", "-INFINITY"}},
+                           note_attribute{{node_name{"n1"}, command::lifetime::forever, "site", {}}},
+                           ask_attributes{},
+                           ask_config{},
+                           ask_config{log_index{0}},
+                           ask_versions{},
+                           ask_node{node_name{"n2"}, about::decisions, "db", 7},
+                           watch{},
+                           watch{ask_node{{}, about::links, "", 0}},
+                           order{command::config_set{log_index{4}, small(), "a new port"}},
+                           leave{}};
+  byte_buffer bytes;
+  for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
+  CHECK(to_hex(digest_of({bytes})) == "6360e77a38623468c3e1bd8c1cf8dd17d24753eaadd30f0ff64f543862e8e03e"); // programs of other versions read them
+  all.emplace_back(leave{true});
+  all.emplace_back(ask_plan{small(), {node_name{"n1"}}, {}, true});
+  for (auto& r : all) {
+    auto read = decode_request(encode(r, 30s));
+    REQUIRE(read);
+    CHECK(*read == call{r, 30s});
+  }
+}
+
+TEST_CASE("answers come back as they were") {
+  std::vector<answer> all{failed{"no leader"},
+                          formed{some_lineage()},
+                          ordered{{log_index{8}, refusal::stale_config}},
+                          actor_list{{{"node/links", "links", 3, 4, 5ns}, {"node", "root", 0, 1, {}}}, 2},
+                          event_list{{{log_index{3},
+                                       stamp{8s},
+                                       "n1",
+                                       "root (0)",
+                                       reason::operator_request,
+                                       "standby n2",
+                                       refusal::none,
+                                       {log_index{1}, log_index{2}},
+                                       {}}}},
+                          node_status{node_name{"n1"}, {}, {}, {}, {}, {}, {}},
+                          attribute_value{},
+                          attribute_value{"5"},
+                          noted{},
+                          attribute_list{{{{}, command::lifetime::forever, "primary", "n2"},
+                                          {node_name{"n1"}, command::lifetime::reboot, "master-db", ""}},
+                                         7},
+                          config_answer{log_index{4}, small(), {}},
+                          full_config(),
+                          waiting{12s, 2s},
+                          full_facts(),
+                          version_list{{{log_index{9}, stamp{8s}, "n1", "root (0)", "why", true, full_plan().changes},
+                                        {log_index{4}, {}, "", "", "", false, {}}},
+                                       3},
+                          full_explanation(),
+                          full_plan(),
+                          full_status()};
+  byte_buffer bytes;
+  for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
+  CHECK(to_hex(digest_of({bytes})) == "6110ec6dec5b50cd75e3c21a0c8b0f6098da426f48230b99802bcee3a883d584"); // programs of other versions read them
+  for (auto& a : all) {
+    auto read = decode_answer(encode(a));
+    REQUIRE(read);
+    CHECK(*read == a);
+  }
+}
+
+TEST_CASE("a clone on as many nodes as there may be is in the status") {
+  auto status = full_status();
+  auto& places = status.cluster->services.front().places;
+  places.resize(config::max_nodes, places.at(0));
+  auto read = decode_answer(encode(status));
+  REQUIRE(read);
+  CHECK(*read == answer{status});
+}
+
+TEST_CASE("a configuration of as many resources as there may be is an answer") {
+  auto whole = full_config();
+  for (std::size_t i = 0; i < config::max_resources; ++i) {
+    config::resource r;
+    r.name = resource_name{"r" + std::to_string(100'000 + i)};
+    r.agent = {"ocf", "heartbeat", "IPaddr2"};
+    r.params = {{"ip", "10.0." + std::to_string(i / 256) + "." + std::to_string(i % 256)}, {"cidr_netmask", "16"}};
+    r.start_timeout = r.stop_timeout = r.promote_timeout = r.demote_timeout = 60s;
+    r.monitors = {{10s, 20s, {}, 0}};
+    r.accepts = {config::proof_kind::power, config::proof_kind::reboot, config::proof_kind::operator_word};
+    whole.configuration.resources.push_back(r);
+  }
+  auto bytes = encode(whole);
+  CHECK(bytes.size() < max_answer);
+  CHECK(decode_answer(bytes).value() == answer{whole});
+}
+
+TEST_CASE("what only a node may say is refused, and another protocol as well") {
+  auto read = decode_request(encode(order{command::node_lost{node_name{"n1"}, {}, "I say so"}}));
+  REQUIRE_FALSE(read);
+  CHECK(read.error().text.find("a command that only a node may give") != std::string::npos);
+
+  auto bytes = encode(ask_status{});
+  auto other = bytes;
+  bool refused = false;
+  for (auto& b : other) {
+    if (b != std::byte{protocol}) continue;
+    auto kept = std::exchange(b, std::byte{9});
+    auto answer = decode_request(other);
+    refused |= !answer && answer.error().text.find("the command 9; use those of one version") != std::string::npos;
+    b = kept;
+  }
+  CHECK(refused);
+}
+
+TEST_CASE("damage ends in an error or in a value, never in a crash") {
+  random_source random(5);
+  for (auto& good : {encode(full_status()), encode(full_explanation()), encode(full_plan()), encode(full_config()),
+                     encode(order{command::config_set{log_index{4}, small()}})}) {
+    for (int i = 0; i < 3000; ++i) {
+      auto bad = good;
+      for (std::uint64_t n = 1 + random.below(3); n > 0; --n)
+        bad[random.below(bad.size())] = static_cast<std::byte>(random.below(256));
+      (void)decode_request(bad);
+      (void)decode_answer(bad);
+    }
+    for (std::size_t size = 0; size < good.size(); ++size) {
+      CHECK_FALSE(decode_answer(byte_view(good).first(size)));
+      CHECK_FALSE(decode_request(byte_view(good).first(size)));
+    }
+  }
+}
+
+TEST_CASE("a text is cut between characters") {
+  CHECK(cut("abcdef", 6) == "abcdef");
+  CHECK(cut("abcdefg", 6) == "abc...");
+  CHECK(cut("ab\u00e4defg", 6) == "ab..."); // its two bytes lie at 2 and 3: the end
+  CHECK(cut("a\u00e4xdefg", 6) == "a\u00e4...");
+  CHECK(shortened("abcdefghijkl", 12) == "abcdefghijkl");
+  CHECK(shortened("abcdefghijklm", 12) == "abc...hijklm");
+  CHECK(shortened("ab\u00e4defghijklm", 12) == "ab...ghijklm"); // nothing is left of what is cut through
+  CHECK(shortened("abcdefgh\u00e4klmno", 12) == "abc...klmno");
+}
+
+TEST_CASE("a list of findings is bounded, and keeps the worst severity of what it left out") {
+  std::vector<finding> all;
+  for (std::size_t i = 0; i < max_findings; ++i) add(all, {std::string(2 * max_shown, 'x'), "y", severity::remark});
+  CHECK(all.back() == finding{std::string(max_shown - 3, 'x') + "...", "y", severity::remark});
+  add(all, {"db runs twice", "", severity::danger});
+  add(all, {"the calendars differ", "", severity::remark});
+  CHECK(all.size() == max_findings);
+  CHECK(all.back() == finding{"there are more such lines than an answer holds", "", severity::danger});
+}
+
+TEST_CASE("frames: cut anywhere, joined, too large") {
+  auto one = encode(ask_status{}), two = encode(ask_history{3});
+  auto stream = frame(one);
+  auto second = frame(two);
+  stream.insert(stream.end(), second.begin(), second.end());
+  for (std::size_t cut = 0; cut <= stream.size(); ++cut) {
+    frame_reader reader(max_request);
+    std::vector<byte_buffer> got;
+    for (auto piece : {byte_view(stream).first(cut), byte_view(stream).subspan(cut)}) {
+      reader.feed(piece);
+      for (auto next = reader.next(); next && *next; next = reader.next()) got.push_back(**next);
+    }
+    CHECK(got == std::vector{one, two});
+    CHECK(reader.held() == 0);
+  }
+  for (std::uint32_t size : {0u, 101u, UINT32_MAX}) {
+    frame_reader reader(100);
+    byte_buffer head;
+    put_le(head, size);
+    reader.feed(head);
+    CHECK_FALSE(reader.next());
+  }
+}
+
+TEST_CASE("what the loss of a voter costs is said when a majority hangs on it") {
+  auto names = [](std::vector<const char*> all) {
+    std::vector<node_name> out;
+    for (auto* n : all) out.emplace_back(n);
+    return out;
+  };
+  auto voters = names({"n1", "n2", "n3"});
+  CHECK(cost_of_going(voters, names({"n1", "n2", "n3", "n4"}), node_name{"n1"}).empty());
+  CHECK(cost_of_going(voters, names({"n2"}), node_name{"n1"})
+            .starts_with("without n1 only 1 of 3 voters are left, which is no majority: "));
+  CHECK(cost_of_going(voters, names({"n1", "n2"}), node_name{"n4"}).empty()); // it does not vote
+  CHECK(cost_of_going(voters, {}, node_name{"n1"}).empty());                  // there is no majority to lose
+  CHECK_FALSE(cost_of_going(names({"n1"}), {}, node_name{"n1"}).empty());
+}
+
+} // namespace troupe::console_codec_test

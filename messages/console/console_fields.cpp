@@ -1,0 +1,574 @@
+// Every question to the daemon and every answer, field by field (wire_fields.hpp), as schema/console.capnp names them.
+#include "messages/console/console_fields.hpp"
+
+#include "messages/command/command_codec.hpp"
+#include "messages/config/config_codec.hpp"
+#include "messages/config/config_wire.hpp"
+#include "messages/packed.hpp"
+
+#include <utility>
+#include <variant>
+
+// Beside wire_fields, which finds them so.
+namespace troupe {
+
+static reason last_of(wire_fields&, reason) {
+  return reason::formation;
+}
+static refusal last_of(wire_fields&, refusal) {
+  return last_refusal;
+}
+static config::role last_of(wire_fields&, config::role) {
+  return config::role::promoted;
+}
+static config::action last_of(wire_fields&, config::action) {
+  return config::action::demote;
+}
+static config::fencing_policy last_of(wire_fields&, config::fencing_policy) {
+  return config::fencing_policy::off;
+}
+static command::directive_kind last_of(wire_fields&, command::directive_kind) {
+  return command::last_directive;
+}
+static console::about last_of(wire_fields&, console::about) {
+  return console::about::decisions;
+}
+static console::part last_of(wire_fields&, console::part) {
+  return console::part::leader;
+}
+static console::standing last_of(wire_fields&, console::standing) {
+  return console::standing::learner;
+}
+static console::presence last_of(wire_fields&, console::presence) {
+  return console::presence::left;
+}
+static console::phase last_of(wire_fields&, console::phase) {
+  return console::phase::unknown;
+}
+static console::severity last_of(wire_fields&, console::severity) {
+  return console::severity::remark;
+}
+static console::service_state last_of(wire_fields&, console::service_state) {
+  return console::service_state::not_promoted;
+}
+static console::change_kind last_of(wire_fields&, console::change_kind) {
+  return console::change_kind::changed;
+}
+
+// --- what has a codec of its own ---
+
+static void fields(wire_fields& w, config::cluster& x) {
+  if (w.reads())
+    x = config::cluster_from(w.in<wire::config::Cluster>());
+  else
+    config::fill(w.out<wire::config::Cluster>(), x);
+}
+static void fields(wire_fields& w, command::attribute_item& x) {
+  if (w.reads())
+    x = attribute_from(w.in<wire::command::AttributeItem>());
+  else
+    fill_attribute(w.out<wire::command::AttributeItem>(), x);
+}
+static void fields(wire_fields& w, command::placement& x) {
+  w("node", x.node);
+  w("ordinal", x.ordinal);
+  w("role", x.role);
+}
+static void fields(wire_fields& w, outcome& x) {
+  w("index", x.index);
+  w("refused", x.refused);
+}
+
+} // namespace troupe
+
+namespace troupe::console {
+
+// --- questions ---
+
+static void fields(wire_fields& w, fence& x) {
+  w("target", x.target);
+  w.maybe("isVouched", "vouched", x.vouched);
+  w("note", x.note, command::max_note);
+}
+static void fields(wire_fields& w, ask_plan& x) {
+  w.maybe("hasConfiguration", "configuration", x.configuration);
+  w("failing", x.failing, config::max_nodes);
+  w("standby", x.standby, config::max_nodes);
+}
+static void fields(wire_fields& w, ask_node& x) {
+  w("node", x.node);
+  w("about", x.what);
+  w("subject", x.subject, max_subject);
+  w("since", x.since);
+}
+static void fields(wire_fields& w, ask_attribute& x) {
+  command::attribute_item item{x.node, x.lasts, x.name, std::nullopt};
+  troupe::fields(w, item);
+  if (w.reads()) x = {item.node, item.lasts, item.name};
+}
+
+static bool is(wire_fields& w, ask_status&) {
+  return w.member("status");
+}
+static bool is(wire_fields& w, ask_actors&) {
+  return w.member("actors");
+}
+static bool is(wire_fields& w, ask_attributes&) {
+  return w.member("attributes");
+}
+static bool is(wire_fields& w, ask_versions&) {
+  return w.member("versions");
+}
+static bool is(wire_fields& w, ask_history& x) {
+  return w.member("history", x.last);
+}
+static bool is(wire_fields& w, init& x) {
+  return w.member("init", x.configuration);
+}
+static bool is(wire_fields& w, fence& x) {
+  return w.member("fence", x);
+}
+static bool is(wire_fields& w, ask_why& x) {
+  return w.member("why", x.subject, config::max_name);
+}
+static bool is(wire_fields& w, ask_plan& x) {
+  w("settled", x.settled);
+  return w.member("plan", x);
+}
+static bool is(wire_fields& w, ask_attribute& x) {
+  return w.member("askAttribute", x);
+}
+static bool is(wire_fields& w, note_attribute& x) {
+  return w.member("noteAttribute", x.what);
+}
+static bool is(wire_fields& w, ask_config& x) {
+  return w.member("configOf", x.version) || w.member("config");
+}
+static bool is(wire_fields& w, ask_node& x) {
+  return w.member("node", x);
+}
+static bool is(wire_fields& w, watch& x) {
+  return w.member("watchNode", x.node) || w.member("watchCluster");
+}
+static bool is(wire_fields& w, leave& x) {
+  w("unlessNeeded", x.unless_needed);
+  return w.member("leave");
+}
+static bool is(wire_fields& w, order& x) {
+  // The daemon reads only the body. The level in the header is fixed, so that a new level does not change a request.
+  auto bytes = w.reads() ? byte_buffer{} : command::encode(command::command{{.level = level_of_kinds}, x.what});
+  if (!w.member("order", bytes)) return false;
+  if (!w.reads()) return true;
+  auto read = command::decode(bytes);
+  if (!read) throw malformed{read.error().text};
+  if (!may_order(read->what)) throw malformed{"a command that only a node may give"};
+  x.what = std::move(read->what);
+  return true;
+}
+
+// --- status ---
+
+static void fields(wire_fields& w, finding& x) {
+  w("severity", x.how);
+  w("what", x.what);
+  w("wayOut", x.way_out);
+}
+static void fields(wire_fields& w, member_line& x) {
+  w("node", x.node);
+  w("configured", x.configured);
+  w("here", x.here);
+  w.maybe("hasSince", "since", x.since);
+  w("evidence", x.evidence, command::max_note);
+  w("session", x.session);
+  w("boot", x.boot);
+  w("notProbed", x.not_probed);
+  w("witness", x.witness);
+  w("light", x.light);
+  w("runsIn", x.runs_in);
+  w("unprovable", x.unprovable);
+  w("rests", x.rests);
+  w("shutOut", x.shut_out);
+  w("givenUp", x.given_up);
+  w("cutFrom", x.cut_from);
+}
+static void fields(wire_fields& w, voter_line& x) {
+  w("node", x.node);
+  w("standing", x.as);
+}
+static void fields(wire_fields& w, holder_line& x) {
+  w("resource", x.resource);
+  w("ordinal", x.ordinal);
+  w("node", x.node);
+  w("phase", x.now);
+  w("role", x.role);
+  w("exitCode", x.exit_code);
+  w.maybe("hasOpen", "open", x.open);
+}
+static void fields(wire_fields& w, failure_line& x) {
+  w("resource", x.resource);
+  w("node", x.node);
+  w("count", x.count);
+  w("last", x.last);
+  w("exitCode", x.exit_code);
+  w("note", x.note, command::max_note);
+}
+static void fields(wire_fields& w, attempt_line& x) {
+  w("target", x.target);
+  w("executor", x.executor);
+  w("openedAt", x.opened_at);
+  w("note", x.note, command::max_note);
+  w("failed", x.failed);
+  w("age", x.age);
+}
+static void fields(wire_fields& w, directive_line& x) {
+  w("kind", x.kind);
+  w("subject", x.subject, config::max_name);
+  w("role", x.role);
+  w("to", x.to);
+  w("owner", x.owner, command::max_note);
+  w("note", x.note, command::max_note);
+  w.maybe("hasExpiry", "expires", x.expires);
+  w.unless(duration{-1}, "left", x.left);
+}
+static void fields(wire_fields& w, calendar_line& x) {
+  w("node", x.node);
+  w("ahead", x.ahead);
+}
+static void fields(wire_fields& w, service_line& x) {
+  w("resource", x.resource);
+  w("group", x.group, config::max_name);
+  w("cloned", x.cloned);
+  w("wanted", x.wanted);
+  w("managed", x.managed);
+  w("assigned", x.assigned);
+  w("places", x.places, config::max_nodes); // a clone without `max` has one on each
+  w("now", x.now);
+  w("promotable", x.promotable);
+  w.maybe("hasAgain", "again", x.again);
+  w("tooMany", x.too_many);
+}
+static void fields(wire_fields& w, wait_line& x) {
+  w("resource", x.resource);
+  w("ordinal", x.ordinal);
+  w("node", x.node);
+  w("why", x.why, config::max_name);
+  w("what", x.what);
+}
+static void fields(wire_fields& w, overdue_line& x) {
+  w("resource", x.resource);
+  w("ordinal", x.ordinal);
+  w("node", x.node);
+  w("action", x.action);
+  w("act", x.act);
+  w("since", x.since);
+  w("timeout", x.timeout);
+  w("age", x.age);
+  w("reachable", x.reachable);
+}
+static void fields(wire_fields& w, proof_line& x) {
+  w("node", x.node);
+  w("boot", x.boot);
+  w("here", x.here);
+  w("attempt", x.attempt);
+  w("devices", x.devices, config::max_devices);
+  w("lastFailure", x.last_failure, command::max_note);
+  w("held", x.held, max_held_shown);
+  w("more", x.more);
+  w("leftOver", x.left_over);
+  w("spared", x.spared, command::max_note);
+}
+static void fields(wire_fields& w, cluster_status& x) {
+  w("name", x.name, config::max_name);
+  w("lineage", x.lineage);
+  w("level", x.level);
+  w("index", x.index);
+  w("now", x.now);
+  w("configuration", x.configuration);
+  w("fencing", x.fencing);
+  w("tolerate", x.limits.tolerate);
+  w("restartGrace", x.limits.restart_grace);
+  w("bootGrace", x.limits.boot_grace);
+  w("lateMargin", x.limits.late_margin);
+  w("members", x.members);
+  w("voters", x.voters);
+  w("holders", x.holders);
+  w("failures", x.failures);
+  w("attempts", x.attempts);
+  w("directives", x.directives);
+  w("services", x.services);
+  w("waits", x.waits);
+  w("overdue", x.overdue);
+  w("proofs", x.proofs);
+  w("leftOut", x.left_out);
+  w("halted", x.halted);
+  w("findings", x.findings, max_findings);
+  w("calendars", x.calendars);
+}
+static void fields(wire_fields& w, link_line& x) {
+  w("peer", x.peer);
+  w("datagrams", x.datagrams);
+  w("stream", x.stream);
+}
+static void fields(wire_fields& w, refused_line& x) {
+  w("why", x.why);
+  w("count", x.count);
+  w("lastFrom", x.last_from);
+  w("lastWho", x.last_who);
+  w("last", x.last);
+  w("age", x.age);
+}
+static void fields(wire_fields& w, node_status& x) {
+  w("node", x.node);
+  w.unless(session_id{}, "session", x.session);
+  w("keptOut", x.kept_out);
+  w.maybe("belongs", "cluster", x.cluster);
+  w("part", x.replica.as);
+  w("leader", x.replica.leader);
+  w("chosen", x.replica.chosen);
+  w("newestKnown", x.replica.newest_known);
+  w("snapshot", x.replica.snapshot);
+  w("links", x.links, config::max_nodes);
+  w("refused", x.refused);
+  w("fenceTroubles", x.fence_troubles);
+  w("historyTrouble", x.history_trouble);
+  w("resourceAgents", x.agents.resource);
+  w("fenceAgents", x.agents.fence);
+  w("findings", x.findings, max_findings);
+  w("noAgentCommands", x.agents.no_commands);
+  w("unproved", x.unproved, config::max_nodes);
+  w.maybe("isUnled", "unled", x.unled);
+}
+
+// --- why, plan, config ---
+
+static void fields(wire_fields& w, event& x) {
+  w("index", x.index);
+  w("at", x.at);
+  w("node", x.node);
+  w("user", x.user);
+  w("why", x.why);
+  w("what", x.what);
+  w("refused", x.refused);
+  w("causes", x.causes, max_event_causes);
+}
+static void fields(wire_fields& w, score_line& x) {
+  w("rule", x.rule);
+  w("value", x.value);
+}
+static void fields(wire_fields& w, node_score& x) {
+  w("node", x.node);
+  w("use", x.use, config::max_name);
+  w("out", x.out);
+  w("total", x.total);
+  w("failedStarts", x.failed_starts);
+  w("chosen", x.chosen);
+  w("parts", x.parts, max_score_parts);
+}
+static void fields(wire_fields& w, explanation& x) {
+  w("subject", x.subject, config::max_name);
+  w("now", x.now);
+  w("chain", x.chain, max_chain);
+  w("forgotten", x.forgotten);
+  w("longer", x.longer);
+  w("placement", x.placement);
+  w("nodes", x.nodes, config::max_nodes);
+  w("waits", x.waits);
+  w("others", x.others);
+  w.maybe("unled", "asOf", x.unled);
+}
+static void fields(wire_fields& w, change_line& x) {
+  w("kind", x.kind);
+  w("subject", x.subject);
+  w("details", x.details);
+  w("restarts", x.restarts);
+}
+static void fields(wire_fields& w, step_line& x) {
+  w("wave", x.wave);
+  w("kind", x.kind, config::max_name);
+  w("resource", x.resource);
+  w("node", x.node);
+  w("what", x.what);
+  w("because", x.because);
+}
+static void fields(wire_fields& w, running_line& x) {
+  w("resource", x.resource);
+  w("node", x.node);
+  w("role", x.role);
+}
+static void fields(wire_fields& w, plan_answer& x) {
+  w("version", x.version);
+  w("refused", x.refused);
+  w("fencing", x.fencing);
+  w("changes", x.changes);
+  w("steps", x.steps);
+  w("waits", x.waits);
+  w("others", x.others);
+  w("leftOut", x.left_out);
+  w("cut", x.cut);
+  w.maybe("unled", "asOf", x.unled);
+  w("after", x.after);
+  w("leaderless", x.leaderless);
+}
+static void fields(wire_fields& w, version_line& x) {
+  w("version", x.version);
+  w.maybe("hasAt", "at", x.at);
+  w("node", x.node, config::max_name);
+  w("user", x.user);
+  w("note", x.note, command::max_note);
+  w("inForce", x.in_force);
+  w("changes", x.changes);
+}
+static void fields(wire_fields& w, version_list& x) {
+  w("changesLeftOut", x.left_out);
+  w("versions", x.versions);
+}
+static void fields(wire_fields& w, config_answer& x) {
+  auto packed = w.reads() ? byte_buffer{} : pack(config::encode(x.configuration));
+  w("version", x.version);
+  w("packed", packed);
+  w.maybe("hasApplied", "applied", x.applied);
+  w("past", x.past);
+  if (!w.reads()) return;
+  auto read = unpack(packed, config::max_encoded).and_then([](const byte_buffer& flat) {
+    return config::decode_cluster(flat);
+  });
+  if (!read) throw malformed{read.error().text};
+  x.configuration = std::move(*read);
+}
+
+// --- what nodes say of themselves ---
+
+constexpr std::size_t max_said = 4 * max_shown; // bytes
+
+static void fields(wire_fields& w, actor_line& x) {
+  w("path", x.path);
+  w("kind", x.kind);
+  w("waiting", x.waiting);
+  w("handled", x.handled);
+  w.maybe("isBusy", "busy", x.busy);
+}
+static void fields(wire_fields& w, actor_list& x) {
+  w("actors", x.actors);
+  w("leftOut", x.left_out);
+}
+static void fields(wire_fields& w, passed_line& x) {
+  w("number", x.number);
+  w("from", x.from, max_said);
+  w("what", x.what, max_said);
+  w("age", x.age);
+}
+static void fields(wire_fields& w, path_line& x) {
+  w("from", x.from);
+  w("to", x.to);
+  w("datagrams", x.datagrams);
+  w("stream", x.stream);
+  w.unless(duration{-1}, "roundTrip", x.round_trip);
+  w("sent", x.sent);
+  w("lost", x.lost);
+}
+static void fields(wire_fields& w, output_line& x) {
+  w("node", x.node);
+  w("resource", x.resource);
+  w("ordinal", x.ordinal);
+  w("call", x.call, max_said);
+  w("age", x.age);
+  w("exitCode", x.exit_code);
+  w("text", x.text, max_said);
+}
+static void fields(wire_fields& w, device_line& x) {
+  std::uint8_t health = !x.good ? 0 : (*x.good ? 1 : 2);
+  w("node", x.node);
+  w("device", x.device);
+  w("targets", x.targets, config::max_nodes);
+  w("health", health);
+  w("trouble", x.trouble, max_said);
+  w.unless(duration{-1}, "rehearsed", x.rehearsed);
+  w("at", x.at, max_said);
+  if (w.reads() && health != 0) x.good = health == 1;
+}
+static void fields(wire_fields& w, node_facts& x) {
+  w("silent", x.silent, config::max_nodes);
+  w("actors", x.actors);
+  w("passed", x.passed);
+  w("paths", x.paths);
+  w("outputs", x.outputs);
+  w("devices", x.devices);
+  w("leftOut", x.left_out);
+}
+
+// --- answers ---
+
+static void fields(wire_fields& w, attribute_value& x) {
+  w.maybe("hasValue", "value", x.value, command::max_attribute_value);
+  if (std::string none; !x.value) w("value", none);
+}
+static void fields(wire_fields& w, attribute_list& x) {
+  w("items", x.items);
+  w("leftOut", x.left_out);
+}
+static void fields(wire_fields& w, waiting& x) {
+  w("unled", x.unled);
+  w("left", x.left);
+}
+
+static bool is(wire_fields& w, failed& x) {
+  return w.member("failed", x.why, max_said);
+}
+static bool is(wire_fields& w, formed& x) {
+  return w.member("formed", x.lineage);
+}
+static bool is(wire_fields& w, ordered& x) {
+  return w.member("ordered", x.what);
+}
+static bool is(wire_fields& w, event_list& x) {
+  return w.member("events", x.events, max_history);
+}
+static bool is(wire_fields& w, noted&) {
+  return w.member("noted");
+}
+static bool is(wire_fields& w, actor_list& x) {
+  return w.member("actors", x);
+}
+static bool is(wire_fields& w, node_status& x) {
+  return w.member("status", x);
+}
+static bool is(wire_fields& w, explanation& x) {
+  return w.member("explanation", x);
+}
+static bool is(wire_fields& w, plan_answer& x) {
+  return w.member("plan", x);
+}
+static bool is(wire_fields& w, attribute_value& x) {
+  return w.member("attribute", x);
+}
+static bool is(wire_fields& w, attribute_list& x) {
+  return w.member("attributes", x);
+}
+static bool is(wire_fields& w, config_answer& x) {
+  return w.member("config", x);
+}
+static bool is(wire_fields& w, waiting& x) {
+  return w.member("waiting", x);
+}
+static bool is(wire_fields& w, node_facts& x) {
+  return w.member("nodeFacts", x);
+}
+static bool is(wire_fields& w, version_list& x) {
+  return w.member("versions", x);
+}
+
+// False: the message has a member that none of them is.
+template <class... Each>
+static bool one_of(wire_fields& w, std::variant<Each...>& what) {
+  if (!w.reads()) return std::visit([&](auto& one) { return is(w, one); }, what);
+  return (is(w, what.template emplace<Each>()) || ...);
+}
+
+void fields(wire_fields& w, request& x) {
+  if (!one_of(w, x)) throw malformed{"a request of a newer command"};
+}
+void fields(wire_fields& w, answer& x) {
+  if (!one_of(w, x)) throw malformed{"an answer of a newer daemon"};
+}
+
+} // namespace troupe::console
