@@ -64,7 +64,7 @@ if get_option('fuzz')
   add_project_arguments('-fsanitize=fuzzer-no-link', language: 'cpp')
 endif
 
-# --- what we use from Debian (tools/packages names the packages) ---
+# --- what we use from Debian (tools/dev/packages names the packages) ---
 threads_dep = dependency('threads')
 caf_dep = declare_dependency(dependencies: [
   cxx.find_library('caf_core', has_headers: ['caf/all.hpp']), threads_dep])

@@ -6,10 +6,11 @@ source_root = configure_file(input: 'source_root.cpp.in', output: 'source_root.c
 test_main_lib = static_library('test_main', 'test_main.cpp', source_root, override_options: ['unity=off'])
 test_main_dep = declare_dependency(link_whole: test_main_lib, include_directories: root_inc)
 
+subdir('bench')
 subdir('fuzz')
 
 unit_tests += [['integration',
-  files('as_written_absence.test.cpp', 'as_written_nodes.test.cpp', 'as_written_orders.test.cpp',
-    'as_written_places.test.cpp', 'executor/executor.test.cpp', 'executor/stage.cpp', 'fencing.test.cpp',
-    'late_orders.test.cpp'),
+  files('simulated/as_written_absence.test.cpp', 'simulated/as_written_nodes.test.cpp', 'simulated/as_written_orders.test.cpp',
+    'simulated/as_written_places.test.cpp', 'simulated/executor/executor.test.cpp', 'simulated/executor/stage.cpp', 'simulated/fencing.test.cpp',
+    'simulated/late_orders.test.cpp'),
   [sim_dep, supervisor_core_dep, conf_dep]]]

@@ -10,7 +10,7 @@ ROOMS = ("messages", "conf", "transport", "agents", "actors", "tools")
 # (name, pattern, path prefixes where it must not occur, path prefixes that are exempt, reason)
 RULES = [
     ("one clock", r"(steady|system|high_resolution)_clock::now|\bclock_gettime\b|\bgettimeofday\b|\btime\(nullptr\)",
-     ROOMS, ("transport/loop/", "actors/env/posix", "tools/bench", "tools/pacemaker/simulate/simulate_main"),
+     ROOMS, ("transport/loop/", "actors/env/posix", "tools/pacemaker/simulate/simulate_main"),
      "time is handed in; only env's real side reads a clock"),
     ("own random numbers", r"std::(uniform_|normal_|bernoulli_)|std::random_device|std::mt19937|\brandombytes_",
      ROOMS, ("actors/env/posix",), "a seed must replay to the byte; secrets come from env.entropy"),
@@ -44,7 +44,7 @@ LAYERS = ("env", "watching", "threads", "history", "links", "consensus", "cluste
 
 # All that knows Pacemaker is in one room, which only these use: the daemon and the simulator do without.
 PACEMAKER = "tools/pacemaker/"
-USES_PACEMAKER = (PACEMAKER, "tools/troupe/simulate.cpp", "tools/troupe/import_cib.cpp", "tests/fuzz/")
+USES_PACEMAKER = (PACEMAKER, "tools/troupe/commands/simulate.cpp", "tools/troupe/commands/import_cib.cpp", "tests/fuzz/")
 
 
 def sources(root):

@@ -262,7 +262,7 @@ enum class phase : std::uint8_t { starting, running, failed, stop_failed, unknow
 
 // A thing that an operator should know of. All of them are one list; the end of a status for people, its JSON and its
 // exit status follow from it. What the lists of an answer show already, the command makes findings of
-// (tools/troupe/status_text.hpp); what only the daemon can tell, it adds to `findings` of the answer.
+// (tools/client/views/status/status_text.hpp); what only the daemon can tell, it adds to `findings` of the answer.
 enum class severity : std::uint8_t {
   danger,  // data or services are being damaged now: told first
   pending, // something is not as configured, or one more loss stops something

@@ -4,7 +4,7 @@
 #include "tools/agent_commands/cib_text.hpp"
 #include "tools/agent_commands/cluster_text.hpp"
 #include "tools/agent_commands/resource_text.hpp"
-#include "tools/troupe/ask.hpp"
+#include "tools/client/ask.hpp"
 
 #include <algorithm>
 #include <chrono>

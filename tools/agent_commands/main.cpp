@@ -1,7 +1,7 @@
 // Which command it is, and what surrounds it.
 #include "tools/agent_commands/commands.hpp"
 #include "tools/agent_commands/drbd_handlers.hpp"
-#include "tools/troupe/ask.hpp"
+#include "tools/client/ask.hpp"
 
 #include <cstdlib>
 #include <exception>

@@ -1,5 +1,5 @@
 """A machine with a Debian of its own, which its systemd boots as it would in a container. What is written there lies
-in a layer above a folder that `tools/debian-root` has filled; this computer gets nothing of it. Needs root.
+in a layer above a folder that `tools/dev/debian-root` has filled; this computer gets nothing of it. Needs root.
 """
 import contextlib
 import os

@@ -15,7 +15,7 @@ from collections import namedtuple
 
 from .cluster import Cluster, DEADLINE, toml
 
-BENCH = pathlib.Path(__file__).resolve().parents[1] / "bench.d"
+BENCH = pathlib.Path(__file__).resolve().parents[2] / "tests/bench"
 AGENT, FENCE_AGENT = BENCH / "agents/bench/marker", BENCH / "agents/fence_marker"
 Told = namedtuple("Told", "at node resource what")  # `at`: monotonic seconds
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "tools/sim/event_queue.hpp"
-#include "tools/sim/fault.hpp"
+#include "tools/sim/scenarios/fault.hpp"
 
 #include <array>
 #include <optional>

@@ -1,6 +1,6 @@
 #include "messages/types/assert.hpp"
 #include "tools/sim/judges/judges.hpp"
-#include "tools/sim/judges/watchdog_proofs.hpp"
+#include "tools/sim/judges/safety/watchdog_proofs.hpp"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 // The simulator's inside without actors: virtual time, the events, the machines as far as hardware goes, which faults
 // act, the truth and the trace. Network, disks, processes and power build on this and are tested on it; only the
-// daemons (tools/sim/daemon) know CAF.
+// daemons (tools/sim/machines/daemon) know CAF.
 //
 // Time is rounded up to `tick`: several things then fall on the same moment and their order is the seed's choice,
 // which finds more interleavings than exact times do.
@@ -10,7 +10,7 @@
 #include "tools/sim/effects.hpp"
 #include "tools/sim/event_queue.hpp"
 #include "tools/sim/feed.hpp"
-#include "tools/sim/local_clock.hpp"
+#include "tools/sim/machines/local_clock.hpp"
 #include "tools/sim/trace.hpp"
 #include "tools/sim/truth.hpp"
 

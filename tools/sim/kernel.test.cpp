@@ -1,6 +1,6 @@
 #include "tools/sim/kernel.hpp"
 
-#include "tools/sim/scenario.hpp"
+#include "tools/sim/scenarios/scenario.hpp"
 
 #include <doctest/doctest.h>
 

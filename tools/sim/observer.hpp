@@ -4,7 +4,7 @@
 
 #include "actors/node/node_main.hpp"
 #include "tools/sim/feed.hpp"
-#include "tools/sim/scenario.hpp"
+#include "tools/sim/scenarios/scenario.hpp"
 #include "tools/sim/truth.hpp"
 
 #include <functional>

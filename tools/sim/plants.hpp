@@ -2,7 +2,7 @@
 // yet a check. A plant is a name in node_options; the code it changes asks for it. The list is empty in trouped.
 #pragma once
 
-#include "tools/sim/scenario.hpp"
+#include "tools/sim/scenarios/scenario.hpp"
 
 #include <span>
 #include <string_view>

@@ -1,10 +1,10 @@
 #include "tools/sim/run.hpp"
 
-#include "tools/sim/drills.hpp"
-#include "tools/sim/judges/lost_majority.hpp"
+#include "tools/sim/scenarios/drills.hpp"
+#include "tools/sim/judges/availability/lost_majority.hpp"
 #include "tools/sim/load.hpp"
-#include "tools/sim/restore_plans.hpp"
-#include "tools/sim/restores.hpp"
+#include "tools/sim/scenarios/restore_plans.hpp"
+#include "tools/sim/scenarios/restores.hpp"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include "tools/sim/effects.hpp"
 #include "tools/sim/judges/absence.hpp"
 #include "tools/sim/observer.hpp"
-#include "tools/sim/scenario.hpp"
+#include "tools/sim/scenarios/scenario.hpp"
 #include "tools/sim/world.hpp"
 
 namespace troupe::sim {

@@ -5,9 +5,9 @@
 #include "actors/history/describe.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/types/assert.hpp"
-#include "tools/sim/drawn_cloud.hpp"
-#include "tools/sim/network_draws.hpp"
-#include "tools/sim/watchdog_draws.hpp"
+#include "tools/sim/scenarios/drawn_cloud.hpp"
+#include "tools/sim/scenarios/network_draws.hpp"
+#include "tools/sim/scenarios/watchdog_draws.hpp"
 #include "transport/endpoint.hpp"
 
 #include <fmt/format.h>

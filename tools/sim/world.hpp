@@ -5,17 +5,17 @@
 // again by init. Children of the daemon outlive it; nothing outlives the machine but its disk.
 #pragma once
 
-#include "tools/sim/calendars.hpp"
-#include "tools/sim/daemon.hpp"
-#include "tools/sim/guest_machines.hpp"
+#include "tools/sim/machines/calendars.hpp"
+#include "tools/sim/machines/daemon.hpp"
+#include "tools/sim/machines/guest_machines.hpp"
 #include "tools/sim/observer.hpp"
-#include "tools/sim/operators.hpp"
-#include "tools/sim/scenario.hpp"
-#include "tools/sim/ping_daemons.hpp"
-#include "tools/sim/sbd_disk.hpp"
-#include "tools/sim/shared_storage.hpp"
-#include "tools/sim/sim_watchdog.hpp"
-#include "tools/sim/upgrades.hpp"
+#include "tools/sim/scenarios/operators.hpp"
+#include "tools/sim/scenarios/scenario.hpp"
+#include "tools/sim/machines/ping_daemons.hpp"
+#include "tools/sim/machines/sbd_disk.hpp"
+#include "tools/sim/scenarios/shared_storage.hpp"
+#include "tools/sim/machines/sim_watchdog.hpp"
+#include "tools/sim/scenarios/upgrades.hpp"
 
 namespace troupe::sim {
 

@@ -1,8 +1,8 @@
 #include "tools/troupe/change.hpp"
 
 #include "messages/types/utf8.hpp"
-#include "tools/troupe/plan_text.hpp"
-#include "tools/troupe/refusal_text.hpp"
+#include "tools/client/views/forecast/plan_text.hpp"
+#include "tools/client/views/refusal_text.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <algorithm>

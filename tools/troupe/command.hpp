@@ -9,7 +9,7 @@
 //   stdout        the answer; stderr: why there is none
 #pragma once
 
-#include "tools/troupe/ask.hpp"
+#include "tools/client/ask.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,8 +1,8 @@
 #include "tools/troupe/daemon_link.hpp"
 
 #include "conf/node_file.hpp"
-#include "tools/troupe/conversation.hpp"
-#include "tools/troupe/refusal_text.hpp"
+#include "tools/client/conversation.hpp"
+#include "tools/client/views/refusal_text.hpp"
 
 #include <cerrno>
 #include <cstdio>

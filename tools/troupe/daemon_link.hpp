@@ -3,7 +3,7 @@
 // is void then. Meanwhile he is told why nothing happens.
 #pragma once
 
-#include "tools/troupe/ask.hpp"
+#include "tools/client/ask.hpp"
 #include "tools/troupe/command.hpp"
 
 #include <nlohmann/json.hpp>

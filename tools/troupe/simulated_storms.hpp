@@ -2,7 +2,7 @@
 #pragma once
 
 #include "messages/types/result.hpp"
-#include "tools/troupe/agent_times.hpp"
+#include "tools/client/views/forecast/agent_times.hpp"
 
 namespace troupe::cli {
 

@@ -3,7 +3,7 @@
 // Exit status: 0 ended in order, as asked; 1 could not start, or gave up (its log says why; whoever started it may
 // start it again); 2 the command line or the configuration is wrong: starting it again changes nothing.
 #include "actors/env/posix_log.hpp"
-#include "tools/manual/man_page.hpp"
+#include "tools/client/manual/man_page.hpp"
 #include "tools/trouped/daemon.hpp"
 
 #include <CLI/CLI.hpp>

@@ -1,6 +1,6 @@
 // What nodes say of themselves, for the browser: fence devices, links, actors, what agents answered.
 #include "agents/ocf/exit_codes.hpp"
-#include "tools/screens/judged.hpp"
+#include "tools/client/screens/judged.hpp"
 #include "tools/web/told.hpp"
 #include "tools/web/words.hpp"
 

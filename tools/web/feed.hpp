@@ -2,7 +2,7 @@
 // has one conversation for each thing that anybody looks at, however many look.
 #pragma once
 
-#include "tools/troupe/conversation.hpp"
+#include "tools/client/conversation.hpp"
 #include "tools/web/told.hpp"
 #include "tools/web/viewer.hpp"
 

@@ -1,7 +1,7 @@
 // Between the daemon and all open pages: one thread that holds the conversations and makes what the pages are told.
 #pragma once
 
-#include "tools/screens/page.hpp"
+#include "tools/client/screens/page.hpp"
 #include "tools/web/feed.hpp"
 #include "tools/web/request.hpp"
 

@@ -2,7 +2,7 @@
 // orders. Exit status: 0 ended as asked, 1 it could not listen, 2 wrong usage.
 #include "conf/node_file.hpp"
 #include "conf/toml/units.hpp"
-#include "tools/manual/man_page.hpp"
+#include "tools/client/manual/man_page.hpp"
 #include "tools/web/server.hpp"
 
 #include <CLI/CLI.hpp>

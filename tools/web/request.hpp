@@ -7,7 +7,7 @@
 #pragma once
 
 #include "messages/types/result.hpp"
-#include "tools/screens/page.hpp"
+#include "tools/client/screens/page.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,9 +1,9 @@
 #include "tools/web/told.hpp"
 
-#include "tools/screens/page.hpp"
-#include "tools/troupe/failovers.hpp"
-#include "tools/troupe/show.hpp"
-#include "tools/troupe/view.hpp"
+#include "tools/client/screens/page.hpp"
+#include "tools/client/views/failovers.hpp"
+#include "tools/client/views/show.hpp"
+#include "tools/client/views/view.hpp"
 #include "tools/web/words.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 // nothing: how well something is, is said here by the same view as in `troupe status` and the console. Pure.
 #pragma once
 
-#include "tools/screens/known.hpp"
+#include "tools/client/screens/known.hpp"
 
 #include <nlohmann/json.hpp>
 

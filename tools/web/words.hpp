@@ -1,7 +1,7 @@
 // Small things that all JSON for the browser has.
 #pragma once
 
-#include "tools/troupe/view.hpp"
+#include "tools/client/views/view.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -266,7 +266,7 @@ TEST_CASE("network: a stream that does not drain is closed, and the peer's memor
   ::close(listener);
 }
 
-TEST_CASE("network: a stream that is not stuck is not ended for it") { // one that is: tests/whole_cluster.py
+TEST_CASE("network: a stream that is not stuck is not ended for it") { // one that is: tests/machines/whole_cluster.py
   event_loop loop;
   open_network a(loop, "127.0.0.1"), b(loop, "127.0.0.1");
   auto out = a.net->connect(b.at);

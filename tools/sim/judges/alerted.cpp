@@ -4,7 +4,7 @@
 #include "actors/alerts/mark.hpp"
 #include "actors/alerts/news.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
-#include "tools/sim/process_table.hpp"
+#include "tools/sim/machines/process_table.hpp"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/last_read.hpp"
 #include "tools/sim/judges/weather.hpp"
-#include "tools/sim/process_table.hpp"
+#include "tools/sim/machines/process_table.hpp"
 
 #include <fmt/format.h>
 

@@ -1,0 +1,139 @@
+#include "tools/client/ask.hpp"
+
+#include "messages/console/console_codec.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+namespace troupe::cli {
+
+namespace link_detail {
+
+// The daemon says itself when the time is over. Who hears nothing then speaks with one that hangs, or is of an older
+// version.
+constexpr std::chrono::seconds grace{1};
+
+constexpr const char* closed_to_you = "only root and the members of a group may open it, which is usually called "
+                                      "troupe (adduser NAME troupe, then log in anew)";
+
+class connection {
+public:
+  connection()
+    : fd_(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0)) {}
+  ~connection() {
+    if (fd_ >= 0) ::close(fd_);
+  }
+  connection(const connection&) = delete;
+  connection& operator=(const connection&) = delete;
+
+  // Empty, or why not.
+  std::string open(const std::string& path, unsigned wait) {
+    sockaddr_un address{};
+    address.sun_family = AF_UNIX;
+    if (path.empty() || path.size() >= sizeof address.sun_path) return "the path of a socket has 1 to 107 bytes";
+    std::memcpy(address.sun_path, path.c_str(), path.size());
+    timeval limit{static_cast<time_t>(wait), 0};
+    if (fd_ < 0 || ::setsockopt(fd_, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit) != 0 ||
+        ::connect(fd_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
+      return errno == EACCES ? closed_to_you : std::strerror(errno);
+    return {};
+  }
+
+  bool write(byte_view bytes) {
+    while (!bytes.empty()) {
+      auto sent = ::send(fd_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
+      if (sent < 0 && errno == EINTR) continue;
+      if (sent <= 0) return false;
+      bytes = bytes.subspan(static_cast<std::size_t>(sent));
+    }
+    return true;
+  }
+
+  // So long the daemon may be silent from now on.
+  bool patience(std::chrono::seconds most) {
+    timeval limit{static_cast<time_t>(most.count()), 0};
+    return ::setsockopt(fd_, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit) == 0;
+  }
+
+  // 0: the daemon closed; negative: an errno.
+  long read(std::span<std::byte> into) {
+    for (;;) {
+      auto got = ::recv(fd_, into.data(), into.size(), 0);
+      if (got >= 0) return got;
+      if (errno != EINTR) return -errno;
+    }
+  }
+
+private:
+  int fd_;
+};
+
+no_answer unreachable_at(const std::string& socket, const std::string& why) {
+  if (why == closed_to_you) return {unreachable, "you cannot reach the daemon at " + socket + ": " + why};
+  return {unreachable, "cannot reach the daemon at " + socket + ": " + why +
+                           "; is trouped running here, and is `control` of its node.toml this path (--socket)?"};
+}
+
+void say_waiting(const console::waiting& w) {
+  auto seconds = [](duration d) { return std::chrono::ceil<std::chrono::seconds>(d).count(); };
+  fail(fmt::format("no leader is known since {} s; waiting up to {} s more", seconds(w.unled), seconds(w.left)));
+}
+
+told read_answer(connection& c, const talk_options& o) {
+  console::frame_reader reader(console::max_answer);
+  std::array<std::byte, 65536> room;
+  c.patience(std::chrono::seconds{o.wait} + grace);
+  for (;;) {
+    if (auto next = reader.next(); !next) {
+      return no_answer{bad, "the daemon's answer is " + next.error().text};
+    } else if (*next) {
+      auto read = console::decode_answer(**next);
+      if (!read) return no_answer{bad, "the daemon's answer: " + read.error().text};
+      auto* waits = std::get_if<console::waiting>(&*read);
+      if (waits == nullptr) return std::move(*read);
+      say_waiting(*waits);
+      c.patience(std::chrono::ceil<std::chrono::seconds>(waits->left) + grace);
+      continue;
+    }
+    auto got = c.read(room);
+    if (got == -EAGAIN || got == -EWOULDBLOCK)
+      return no_answer{bad, "no answer within " + std::to_string(o.wait) +
+                                "s: the daemon hangs, or is of an older version. A command may still take effect; "
+                                "`troupe status` says who leads, `troupe history` what was done"};
+    if (got <= 0)
+      return no_answer{unreachable, "the daemon ended the conversation: it ends, or speaks with as many as it can; "
+                                    "whether a command took effect is told by "
+                                    "`troupe history`"};
+    reader.feed(byte_view(room).first(static_cast<std::size_t>(got)));
+  }
+}
+
+} // namespace link_detail
+
+int fail(const std::string& why) {
+  std::fprintf(stderr, "troupe: %s\n", why.c_str());
+  return bad;
+}
+
+told ask(const talk_options& o, const console::request& r) {
+  link_detail::connection c;
+  if (auto wrong = c.open(o.socket, o.wait); !wrong.empty()) return link_detail::unreachable_at(o.socket, wrong);
+  auto bytes = console::encode(r, std::chrono::seconds{o.wait});
+  if (bytes.size() > console::max_request) return no_answer{bad, "the request is larger than a daemon takes"};
+  // It was there, and hung up before it heard anything.
+  if (!c.write(console::frame(bytes)))
+    return no_answer{unreachable,
+                     fmt::format("the daemon at {} hung up at once ({}): it ends, or speaks with as many as "
+                                 "it can; nothing was done, try again",
+                                 o.socket, std::strerror(errno))};
+  return link_detail::read_answer(c, o);
+}
+
+} // namespace troupe::cli

@@ -1,0 +1,80 @@
+#include "tools/client/screens/judged.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+namespace troupe::screens {
+
+using cli::health;
+
+std::string age_text(duration d) {
+  using namespace std::chrono;
+  if (d < milliseconds{10})
+    return fmt::format("{:.1f}ms", static_cast<double>(duration_cast<microseconds>(d).count()) / 1000);
+  if (d < seconds{1}) return fmt::format("{}ms", duration_cast<milliseconds>(d).count());
+  if (d < minutes{2}) return fmt::format("{}s", duration_cast<seconds>(d).count());
+  if (d < hours{2}) return fmt::format("{}min", duration_cast<minutes>(d).count());
+  return d < hours{48} ? fmt::format("{}h", duration_cast<hours>(d).count())
+                       : fmt::format("{} days", duration_cast<hours>(d).count() / 24);
+}
+
+std::string names_of(const std::vector<node_name>& nodes) {
+  std::string out;
+  for (const auto& n : nodes) out += (out.empty() ? "" : ", ") + n.text;
+  return out;
+}
+
+health health_of(const console::device_line& d) {
+  return !d.good ? health::busy : *d.good ? health::good : health::bad;
+}
+
+std::vector<device_row> device_rows(const std::vector<console::device_line>& seen) {
+  std::map<device_name, device_row> rows;
+  for (const auto& d : seen) {
+    auto& row = rows.try_emplace(d.device, device_row{d.device.text, names_of(d.targets), {}}).first->second;
+    row.is = std::min(row.is, health_of(d));
+    row.rehearsed += (row.rehearsed.empty() ? "" : ", ") + d.node.text +
+                     (d.rehearsed ? " " + age_text(*d.rehearsed) + " ago" : " not yet");
+    if (!d.at.empty()) row.notes.push_back({d.node.text + " is at it: " + d.at, health::busy});
+    if (d.good && !*d.good) row.notes.push_back({"cannot be used from " + d.node.text + ": " + d.trouble, health::bad});
+  }
+  std::vector<device_row> out;
+  for (auto& [name, row] : rows) out.push_back(std::move(row));
+  return out;
+}
+
+health health_of(const console::path_line& p) {
+  return !p.datagrams && !p.stream                 ? health::bad
+         : p.lost > 0 || !p.datagrams || !p.stream ? health::busy
+                                                   : health::good;
+}
+
+std::string cell_of(const console::path_line& p) {
+  if (!p.datagrams && !p.stream) return "silent";
+  if (p.lost > 0 && p.sent > 0) return fmt::format("{}% lost", (100 * p.lost + p.sent - 1) / p.sent);
+  return p.round_trip ? age_text(*p.round_trip) : "heard";
+}
+
+health health_of(const console::actor_line& a) {
+  bool stuck = a.busy && *a.busy > std::chrono::seconds{1};
+  return stuck ? health::bad : a.waiting > 1 ? health::busy : health::good;
+}
+
+health health_of(const console::output_line& o) {
+  constexpr int promoted = 8; // an answer of a monitor that is as it should be
+  return o.exit_code == 0 || o.exit_code == promoted ? health::good : health::bad;
+}
+
+bool is_about_fencing(const console::event& e) {
+  return std::ranges::any_of(std::initializer_list<const char*>{"fenc", " is dead (", " is lost", " is suspected"},
+                             [&](const char* word) { return e.what.find(word) != std::string::npos; });
+}
+
+bool is_about_fencing(const console::finding& f) {
+  return std::ranges::any_of(std::initializer_list<const char*>{"fenc", "FENC", "proved dead"},
+                             [&](const char* word) { return f.what.find(word) != std::string::npos; });
+}
+
+} // namespace troupe::screens

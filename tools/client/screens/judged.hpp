@@ -1,0 +1,41 @@
+// How well what nodes say of themselves is: fence devices, links, actors, what agents answered. Whatever shows them
+// asks here, so that no two screens disagree. Pure.
+#pragma once
+
+#include "messages/console/console.hpp"
+#include "tools/client/views/view.hpp"
+
+#include <string>
+#include <vector>
+
+namespace troupe::screens {
+
+std::string age_text(duration d); // "0.3ms", "3s", "12min"
+std::string names_of(const std::vector<node_name>& nodes);
+
+// Of a node that none can fence.
+inline constexpr const char* no_device_text = "no device has it as a target";
+
+struct device_row { // a fence device, as all nodes find it
+  std::string name;
+  std::string targets;
+  std::string rehearsed; // "n1 12min ago, n2 not yet"
+  cli::health is = cli::health::good;
+  struct note {
+    std::string text;
+    cli::health is;
+  };
+  std::vector<note> notes{}; // of nodes that are at it, or cannot use it
+};
+std::vector<device_row> device_rows(const std::vector<console::device_line>& seen);
+
+cli::health health_of(const console::device_line& d);
+cli::health health_of(const console::path_line& p);
+std::string cell_of(const console::path_line& p); // "0.3ms", "4% lost", "silent"
+cli::health health_of(const console::actor_line& a);
+cli::health health_of(const console::output_line& o);
+
+bool is_about_fencing(const console::event& e);
+bool is_about_fencing(const console::finding& f);
+
+} // namespace troupe::screens

@@ -1,0 +1,206 @@
+// What is wrong first, then services with their nodes, then nodes, then what the cluster survives.
+#include "tools/client/screens/page.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+
+namespace troupe::screens {
+
+namespace overview_detail {
+
+using cli::health;
+
+health health_of(const console::finding& f) {
+  return f.how == console::severity::danger    ? health::danger
+         : f.how == console::severity::pending ? health::bad
+                                               : health::off;
+}
+
+row finding_row(const console::finding& f, std::size_t columns, std::size_t most) {
+  row r{{}, "finding/" + f.what};
+  for (auto& part : wrap(clean(text_of(f)), columns - 4, most))
+    r.lines.push_back({r.lines.empty() ? piece{" ", look::plain} : piece{"  ", look::plain},
+                       r.lines.empty() ? mark_of(health_of(f)) : piece{},
+                       {" " + part, f.how == console::severity::remark ? look::faint : look::plain}});
+  return r;
+}
+
+std::size_t lines_in(const std::vector<row>& rows) {
+  std::size_t out = 0;
+  for (const auto& r : rows) out += r.lines.size();
+  return out;
+}
+
+// Whole, if that leaves half of the page to the services; else as much of each as does.
+std::vector<row> wrong_rows(const cli::cluster_view& v, extent room) {
+  std::vector<row> out;
+  for (std::size_t most : {6, 3, 2, 1}) {
+    out.clear();
+    for (const auto& f : v.findings)
+      if (f.how != console::severity::remark) out.push_back(finding_row(f, room.columns, most));
+    if (lines_in(out) <= room.lines / 2) break;
+  }
+  return out;
+}
+
+void add_findings(std::vector<row>& out, const cli::cluster_view& v, extent room) {
+  auto wrong = wrong_rows(v, room);
+  if (wrong.empty())
+    return out.push_back({{{{" ", look::plain}, mark_of(health::good), {" nothing is wrong", look::good}}}, {}});
+  out.push_back({{heading("WHAT IS WRONG")}, {}});
+  std::ranges::move(wrong, std::back_inserter(out));
+}
+
+constexpr std::size_t state_width = 15; // of a node's, and least of where a service runs
+
+void add_services(std::vector<row>& out, const std::vector<cli::service_row>& rows, std::size_t names,
+                  std::size_t columns) {
+  std::size_t places = state_width;
+  for (const auto& r : rows) places = std::max(places, columns_of(r.runs_on));
+  places = std::min(places, columns * 3 / 10);
+  std::string group;
+  for (const auto& s : rows) {
+    if (!s.group.empty() && s.group != group)
+      out.push_back({{fit(line{{"   " + s.heading(), look::strong}}, columns)}, "service/" + s.group});
+    group = s.group;
+    auto name = (group.empty() ? "" : "  ") + s.name;
+    auto id = s.folded > 0 ? "folded/" + s.runs_on : "service/" + s.name;
+    bool calm = s.is == health::good || s.is == health::off;
+    line l{{" ", look::plain},
+           mark_of(s.is),
+           {" " + fit(name, names) + "  ", s.folded > 0 ? look::faint : look::plain},
+           {fit(s.runs_on, places) + "  ", look::plain},
+           {clean(s.state), calm ? look::faint : look_of(s.is)}};
+    out.push_back({{fit(l, columns)}, std::move(id)});
+  }
+}
+
+line node_line(const cli::node_row& n, std::size_t names, std::size_t columns) {
+  auto count = fmt::format("{} service{}", n.running, n.running == 1 ? "" : "s");
+  line l{{" ", look::plain},
+         mark_of(n.is),
+         {" " + fit(n.name, names) + "  ", look::plain},
+         {fit(n.state, state_width) + "  ", n.is == health::good ? look::plain : look_of(n.is)},
+         {fit(n.part, 13) + "  ", look::faint},
+         {fit(count, 12) + " ", look::plain},
+         {clean(n.why), look::faint}};
+  return fit(l, columns);
+}
+
+void add_nodes(std::vector<row>& out, const cli::cluster_view& v, std::size_t names, std::size_t columns,
+               std::size_t most) {
+  std::size_t well = 0;
+  bool folds = v.nodes.size() > most;
+  for (const auto& n : v.nodes) {
+    if (folds && n.is == health::good && n.name != v.leader) {
+      ++well;
+      continue;
+    }
+    out.push_back({{node_line(n, names, columns)}, "node/" + n.name});
+  }
+  if (well > 0)
+    out.push_back(
+        {{fit(line{{" ", look::plain}, mark_of(health::good), {fmt::format(" {} nodes joined", well), look::faint}},
+              columns)},
+         "folded/nodes"});
+}
+
+bool filtered_out(const place& p, const cli::service_row& s) {
+  return !p.filter.empty() &&
+         (s.name + " " + s.group + " " + s.runs_on + " " + s.state).find(p.filter) == std::string::npos;
+}
+
+// Of services and nodes alike, so that their columns stand below each other.
+std::size_t width_of_names(const cli::cluster_view& v, std::size_t columns) {
+  std::size_t out = 13; // "1234 services"
+  for (const auto& s : v.services) out = std::max(out, columns_of(s.name) + (s.group.empty() ? 0 : 2));
+  for (const auto& n : v.nodes) out = std::max(out, columns_of(n.name));
+  return std::min(out, columns * 2 / 5);
+}
+
+// An empty line between the parts, where there is room for all of them.
+void set_apart(std::vector<row>& rows, std::size_t room) {
+  std::vector<row> out;
+  auto is_heading = [](const row& r) {
+    return !r.lines.empty() && !r.lines[0].empty() && r.lines[0][0].how == look::title;
+  };
+  auto parts = static_cast<std::size_t>(std::ranges::count_if(rows, is_heading));
+  if (lines_in(rows) + parts > room) return;
+  for (auto& r : rows) {
+    if (is_heading(r) && !out.empty()) out.push_back({{line{}}, {}});
+    out.push_back(std::move(r));
+  }
+  rows = std::move(out);
+}
+
+} // namespace overview_detail
+
+using namespace overview_detail;
+
+std::vector<row> overview_rows(const place& p, const known& k, extent room) {
+  std::vector<row> out;
+  if (!k.status) return out;
+  auto v = cli::view_of(*k.status);
+  std::erase_if(v.services, [&](const auto& s) { return filtered_out(p, s); });
+  add_findings(out, v, room);
+  auto names = width_of_names(v, room.columns);
+  std::vector<row> rest;
+  if (!v.nodes.empty()) {
+    rest.push_back({{heading("NODES")}, {}});
+    add_nodes(rest, v, names, room.columns, p.unfolded ? SIZE_MAX : std::max<std::size_t>(room.lines / 3, 3));
+  }
+  rest.push_back({{{{"   " + clean(v.survives), v.led ? look::plain : look::bad}}}, {}});
+  for (const auto& f : v.findings)
+    if (f.how == console::severity::remark) rest.push_back(finding_row(f, room.columns, 1));
+  if (!v.services.empty()) {
+    constexpr std::size_t least = 3;
+    auto taken = lines_in(out) + lines_in(rest) + 1;
+    auto left = room.lines > taken ? room.lines - taken : 0;
+    std::size_t groups = 0; // have a line each
+    for (std::size_t i = 0; i < v.services.size(); ++i)
+      groups += !v.services[i].group.empty() && (i == 0 || v.services[i - 1].group != v.services[i].group);
+    bool fits = v.services.size() + groups <= left;
+    out.push_back({{heading("SERVICES")}, {}});
+    add_services(out,
+                 p.unfolded || fits ? v.services
+                                    : cli::folded(v.services, std::min(std::max(left, least), v.services.size() - 1)),
+                 names, room.columns);
+  }
+  std::ranges::move(rest, std::back_inserter(out));
+  constexpr std::size_t some = 3;
+  auto used = lines_in(out) + 4; // with headings and what sets them apart
+  if (!room.has_aside && used + some <= room.lines && !k.events.empty()) {
+    out.push_back({{heading("LATEST")}, {}});
+    auto most = std::min(room.lines - used, k.events.size());
+    for (std::size_t i = 0; i < most; ++i) out.push_back(event_row(k.events[k.events.size() - 1 - i], room.columns));
+  }
+  set_apart(out, room.lines);
+  return out;
+}
+
+std::vector<line> aside_of(const place& p, const known& k, extent room) {
+  std::vector<line> out;
+  auto put = [&](const std::string& text, look how) {
+    for (auto& part : wrap(clean(text), room.columns - 2)) out.push_back({{" " + part, how}});
+  };
+  if (p.at != page::overview || !k.status) return out;
+  auto v = cli::view_of(*k.status);
+  auto kind = kind_of(p.chosen), subject = subject_of(p.chosen);
+  for (const auto& f : v.findings) {
+    bool about = kind == "finding"
+                     ? f.what == subject
+                     : !subject.empty() && (" " + f.what + " ").find(" " + subject + " ") != std::string::npos;
+    if (!about) continue;
+    if (out.empty()) out.push_back(heading("CHOSEN"));
+    put(text_of(f), look::plain);
+  }
+  if (!out.empty()) out.emplace_back();
+  out.push_back(heading("LATEST"));
+  for (auto e = k.events.rbegin(); e != k.events.rend() && out.size() < room.lines; ++e)
+    out.push_back(event_row(*e, room.columns).lines.front());
+  return out;
+}
+
+} // namespace troupe::screens

@@ -1,0 +1,77 @@
+#include "tools/client/set_key.hpp"
+
+#include "conf/check.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::set_key_test {
+
+using namespace std::chrono_literals;
+using cli::with_key;
+
+config::cluster shop() {
+  config::cluster c;
+  c.name = "shop";
+  config::node n;
+  n.name = node_name{"n1"};
+  n.addresses = {{"10.0.0.1", 5410}};
+  c.nodes = {n};
+  config::resource site;
+  site.name = resource_name{"site"};
+  site.agent = {"ocf", "heartbeat", "nginx"};
+  site.start_timeout = site.stop_timeout = site.promote_timeout = site.demote_timeout = 20s;
+  site.accepts = {config::proof_kind::power, config::proof_kind::reboot, config::proof_kind::operator_word};
+  site.params = {{"port", "80"}};
+  c.resources = {site};
+  return c;
+}
+
+config::cluster after(const std::string& key, std::optional<std::string> value) {
+  auto text = with_key(shop(), {key, std::move(value)});
+  REQUIRE(text);
+  auto read = conf::check_text(*text, conf::file_kind::cluster);
+  INFO(read.found.text("f"));
+  REQUIRE(read.cluster);
+  return *read.cluster;
+}
+
+TEST_CASE("a key gets another value, and all else stays") {
+  auto changed = shop();
+  changed.resources[0].params["port"] = "8080";
+  CHECK(after("resource.site.params.port", "8080") == changed);
+  CHECK(after("resource.\"site\".params.\"port\"", "\"8080\"") == changed);
+  CHECK(after("cluster.tolerate", "3s").tolerate == 3s);
+  CHECK(after("access.standby", "[\"alice\"]").access == config::access_rights{{config::right::standby, {"alice"}}});
+  CHECK(after("resource.site.target", "stopped").resources[0].target == config::role::stopped);
+  CHECK(after("resource.site.params.text", "a \"b\"\nc").resources[0].params["text"] == "a \"b\"\nc");
+  CHECK(after("resource.site.params.port", std::nullopt).resources[0].params.empty());
+}
+
+TEST_CASE("a value is a value, whatever stands in it") {
+  CHECK(after("resource.site.params.port", "1\nname = 2").resources[0].params["port"] == "1\nname = 2");
+}
+
+TEST_CASE("a parameter is kept as it was written") {
+  for (const std::string text : {"007", "1.10", "0x10", "0o644", "+5", "-0", "1_000", "1e3", "inf", "2026-12-24",
+                                 "12:30:00", "5 # five", "true # yes", "[1.5]", "[1, 2]", "-7", "true"})
+    CHECK(after("resource.site.params.port", text).resources[0].params["port"] == text);
+  CHECK(after("resource.site.priority", "1_000").resources[0].priority == 1000); // that takes nothing but a number
+  CHECK(with_key(shop(), {"resource.site.params", "{ version = 1.10 }"}).error().text ==
+        "'{ version = 1.10 }' has a fraction or a date in it; put that in quotes");
+}
+
+TEST_CASE("what cannot be set, and what to do") {
+  auto why = [](const char* key, std::optional<std::string> value = "1") {
+    return with_key(shop(), {key, value}).error().text;
+  };
+  CHECK(why("resource site") == "'resource site' is no key; write it as in resource.site.params.port");
+  CHECK(why("a = 1\nb") == "'a = 1\nb' is no key; write it as in resource.site.params.port");
+  CHECK(why("resource.site") ==
+        "'resource.site' is a whole section; name a key in it, as in resource.site.params.port");
+  CHECK(why("resource.sit.params.port") == "there is no resource 'sit'; did you mean 'site'?");
+  CHECK(why("fence.power.params.port") == "there is no fence");
+  CHECK(why("resource.site.params.prt", std::nullopt) ==
+        "'resource.site.params.prt' is not set; `troupe config` shows what is");
+}
+
+} // namespace troupe::set_key_test

@@ -1,0 +1,78 @@
+#include "tools/client/views/config_text.hpp"
+
+#include "conf/cluster/cluster_writer.hpp"
+#include "conf/toml/toml_text.hpp"
+#include "tools/client/views/show.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::cli {
+
+namespace config_detail {
+
+using nlohmann::ordered_json;
+
+ordered_json json_of(const conf::value& v);
+
+struct json_writer {
+  ordered_json operator()(const conf::list& items) const {
+    auto out = ordered_json::array();
+    for (auto& i : items) out.push_back(json_of(i));
+    return out;
+  }
+  ordered_json operator()(const conf::table& entries) const {
+    auto out = ordered_json::object();
+    for (auto& e : entries) out[e.key] = json_of(e.held);
+    return out;
+  }
+  ordered_json operator()(const conf::calendar_value&) const { return {}; } // nothing of ours is one
+  template <class Plain>
+  ordered_json operator()(const Plain& plain) const {
+    return plain;
+  }
+};
+
+ordered_json json_of(const conf::value& v) {
+  return std::visit(json_writer{}, v.content);
+}
+
+std::string origin_of(const console::config_answer& a) {
+  if (a.version == log_index{}) return "The cluster was formed with it.";
+  if (!a.applied) return "When and by whom it was applied, this node's history does not tell any more.";
+  auto& e = *a.applied;
+  return fmt::format("Applied {} by {}.", text_of(e.at), e.user.empty() ? e.node : e.user + " at " + e.node);
+}
+
+} // namespace config_detail
+
+std::string config_text(const console::config_answer& a) {
+  auto& name = a.configuration.name;
+  auto out = conf::toml_comment(fmt::format("The configuration of cluster {}: version {}.", name, a.version.value));
+  out += conf::toml_comment(config_detail::origin_of(a));
+  out += conf::toml_comment("Comments of the file that was applied are not kept.");
+  out += conf::toml_comment(a.past ? fmt::format("It is in force no more; `troupe rollback {}` returns to it.", a.version.value)
+                                   : fmt::format("To change it: edit, then `troupe apply FILE --version {}`.", a.version.value));
+  return out + "\n" + conf::toml_text(conf::sections_of(a.configuration));
+}
+
+nlohmann::ordered_json config_json(const console::config_answer& a) {
+  using config_detail::ordered_json;
+  auto file = ordered_json::object();
+  for (auto& s : conf::sections_of(a.configuration)) {
+    auto content = config_detail::json_of({{}, s.content});
+    if (s.listed)
+      file[s.kind].push_back(std::move(content));
+    else if (s.name.empty())
+      file[s.kind] = std::move(content);
+    else
+      file[s.kind][s.name] = std::move(content);
+  }
+  auto& e = a.applied;
+  return {{"version", a.version.value},
+          {"at", e ? ordered_json(text_of(e->at)) : ordered_json()},
+          {"node", e ? ordered_json(e->node) : ordered_json()},
+          {"user", e && !e->user.empty() ? ordered_json(e->user) : ordered_json()},
+          {"configuration", std::move(file)}};
+}
+
+} // namespace troupe::cli

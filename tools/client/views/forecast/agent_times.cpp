@@ -1,0 +1,73 @@
+#include "tools/client/views/forecast/agent_times.hpp"
+
+#include "conf/timers.hpp"
+#include "tools/client/views/failovers.hpp"
+
+#include <algorithm>
+
+namespace troupe::cli {
+
+length_of_time operator+(length_of_time a, length_of_time b) {
+  return {a.is + b.is, a.assumed || b.assumed};
+}
+
+length_of_time longer(length_of_time a, length_of_time b) {
+  return b.is > a.is ? b : a;
+}
+
+std::optional<act_words> act_in(const std::string& text) {
+  using enum config::action;
+  for (auto what : {start, stop, promote, demote}) {
+    auto word = std::string(name_of(what)) + " ";
+    auto end = text.find(" on ");
+    if (!text.starts_with(word) || end == std::string::npos || end <= word.size()) continue;
+    auto name = text.substr(word.size(), end - word.size());
+    return act_words{what, resource_name{name.substr(0, name.find(':'))}}; // without the instance's number
+  }
+  return std::nullopt;
+}
+
+agent_times::agent_times(const config::cluster& c, const std::vector<console::event>& history)
+  : config_(c) {
+  struct begun {
+    seen_act what;
+    stamp at;
+  };
+  std::map<log_index, begun> open;
+  for (const auto& e : history) {
+    if (e.refused != refusal::none) continue;
+    if (auto act = act_in(e.what)) open.emplace(e.index, begun{{act->what, act->of}, e.at});
+    if (e.what.find(" reports") == std::string::npos) continue;
+    for (auto cause : e.causes)
+      if (auto found = open.find(cause); found != open.end()) {
+        auto& longest = acts_[found->second.what];
+        longest = std::max(longest, duration{std::max(span(found->second.at, e.at), stamp::duration{})});
+        open.erase(found);
+      }
+  }
+  for (const auto& f : failovers_of({history.begin(), history.end()})) {
+    const auto& proof = f.steps[1]; // after its silence
+    if (f.by_device) proof_ = std::max(proof_.value_or(duration{}), duration{span(proof.from, proof.to)});
+  }
+}
+
+length_of_time agent_times::noticed() const {
+  return {conf::timers_of(config_).lost_if_suspected, false};
+}
+
+length_of_time agent_times::proved() const {
+  if (config_.fencing == config::fencing_policy::off) return {};
+  if (proof_) return {*proof_, false};
+  duration call{};
+  for (const auto& d : config_.devices) call = std::max(call, d.timeout);
+  return {call, true};
+}
+
+length_of_time agent_times::of(config::action what, const resource_name& r) const {
+  if (auto found = acts_.find({what, resource_name{r.text.substr(0, r.text.find(':'))}}); found != acts_.end())
+    return {found->second, false};
+  auto defined = std::ranges::find(config_.resources, r, &config::resource::name);
+  return {defined == config_.resources.end() ? duration{} : timeout_of(*defined, what), true};
+}
+
+} // namespace troupe::cli

@@ -1,0 +1,134 @@
+#include "tools/client/views/forecast/danger_text.hpp"
+
+#include "tools/client/views/show.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+
+namespace troupe::cli {
+
+namespace danger_detail {
+
+std::string joined(const std::set<std::string>& names) {
+  std::string out;
+  for (auto& n : names) out += (out.empty() ? "" : ", ") + n;
+  return out;
+}
+
+std::set<std::string> running(const console::cluster_status& c, const node_name* on = nullptr) {
+  std::set<std::string> out;
+  for (auto& h : c.holders)
+    if (h.now == console::phase::running && (on == nullptr || h.node == *on)) out.insert(h.resource.text);
+  return out;
+}
+
+bool is_left_alone(const console::cluster_status& c, const resource_name& r, const node_name& on) {
+  auto of_the_node = [&](auto& d) { return d.kind == command::directive_kind::maintenance && d.subject == on.text; };
+  return std::ranges::any_of(c.services, [&](auto& s) { return s.resource == r && !s.managed; }) ||
+         std::ranges::any_of(c.directives, of_the_node);
+}
+
+// A resource that is to be stopped from now on, and runs on as long as it is left alone.
+std::string stopped_later(const console::change_line& c, const console::plan_answer& p) {
+  auto stops = [](const std::string& d) { return d.starts_with("target-role: ") && d.ends_with("-> stopped"); };
+  if (std::ranges::none_of(c.details, stops)) return {};
+  auto runs = std::ranges::find_if(p.after, [&](auto& a) { return c.subject == "resource " + a.resource.text; });
+  return runs == p.after.end() ? std::string{} : runs->resource.text;
+}
+
+std::string seconds(duration d) {
+  return fmt::format("{} s", std::chrono::ceil<std::chrono::seconds>(d).count());
+}
+
+} // namespace danger_detail
+
+using namespace danger_detail;
+
+std::string shot_text(const console::cluster_status& c, const node_name& node) {
+  auto m = std::find_if(c.members.begin(), c.members.end(), [&](auto& each) { return each.node == node; });
+  if (m == c.members.end() || m->here != console::presence::joined) return {};
+  auto held = joined(running(c, &node));
+  return fmt::format("{0} is joined: nothing is known to be wrong with it. {1}\n"
+                     "It is switched off like a machine that hangs, without a word to what runs there.\n"
+                     "`troupe standby {0}` moves its services away in order.\n"
+                     "If you want it switched off, type the node's name: ",
+                     node.text, held.empty() ? "Nothing runs there." : "It runs " + held + ".");
+}
+
+std::string losses_text(const console::plan_answer& p) {
+  std::vector<std::string> lines;
+  for (auto& c : p.changes)
+    if (c.kind == console::change_kind::removed) lines.push_back("removes " + c.subject);
+  for (auto& s : p.steps)
+    if (s.kind == "act" && s.what.starts_with("stop ")) lines.push_back(s.what);
+  for (auto& c : p.changes)
+    if (auto name = stopped_later(c, p); !name.empty()) lines.push_back("stops " + name + " when it is managed again");
+  std::string out;
+  for (std::size_t i = 0; i < lines.size() && i < max_dangers; ++i) out += "  " + lines[i] + "\n";
+  if (lines.size() > max_dangers)
+    out += fmt::format("  and {} more such lines; `troupe plan` has them\n", lines.size() - max_dangers);
+  return out;
+}
+
+std::optional<std::uint64_t> version_in(const std::string& first_line) {
+  constexpr std::string_view mark = ": version ";
+  auto at = first_line.rfind(mark);
+  if (!first_line.starts_with("# The configuration of cluster ") || at == std::string::npos) return std::nullopt;
+  std::uint64_t version = 0;
+  auto* end = first_line.data() + first_line.size();
+  auto [rest, wrong] = std::from_chars(first_line.data() + at + mark.size(), end, version);
+  return wrong == std::errc{} && rest != end && *rest == '.' ? std::optional(version) : std::nullopt;
+}
+
+// It has put itself on standby, and goes when its services have moved.
+static bool leaves(const console::cluster_status& c, const node_name& n) {
+  return std::ranges::any_of(c.directives, [&](auto& d) {
+    return d.kind == command::directive_kind::standby && d.subject == n.text && d.owner == n.text;
+  });
+}
+
+std::vector<node_name> heard_by(const console::node_status& s) {
+  std::vector<node_name> out{s.node};
+  for (auto& l : s.links)
+    for (auto& m : s.cluster->members) // the link to one that has just left may still seem good
+      if (l.datagrams && m.node == l.peer && m.here == console::presence::joined && !leaves(*s.cluster, m.node))
+        out.push_back(l.peer);
+  return out;
+}
+
+std::string shutdown_text(const console::node_status& s) {
+  auto& c = *s.cluster;
+  std::set<std::string> away;
+  for (auto& m : c.members)
+    if (m.configured && m.here != console::presence::joined) away.insert(m.node.text);
+  std::set<std::string> services, kept;
+  for (auto& h : c.holders)
+    if (h.now == console::phase::running)
+      (is_left_alone(c, h.resource, h.node) ? kept : services).insert(h.resource.text);
+  std::string out = fmt::format("All of cluster {} stops: {}.\n", c.name,
+                                !services.empty() ? joined(services)
+                                : kept.empty()    ? "no service runs"
+                                                  : "only its daemons");
+  if (!kept.empty())
+    out += "Left alone (maintenance, or managed = false), and so runs on unwatched: " + joined(kept) + ".\n";
+  if (!away.empty()) out += joined(away) + " cannot be told: not joined now.\n";
+  return out;
+}
+
+std::string unled_refusal(const console::node_status& s, const node_name& about) {
+  auto& c = *s.cluster;
+  std::string voters, known;
+  for (auto& v : c.voters) voters += (voters.empty() ? "" : ", ") + v.node.text;
+  for (auto& m : c.members)
+    if (m.node == about)
+      known = fmt::format(". What {} knows of {} is that old: {}", s.node.text, about.text, name_of(m.here));
+  return fmt::format(
+      "no leader is known{}, so nothing can be decided, not even by your word{}. First a majority of the "
+      "voters must run and reach each other: {}",
+      s.unled ? " since " + seconds(*s.unled) : "", known, voters);
+}
+
+} // namespace troupe::cli

@@ -1,0 +1,96 @@
+#include "tools/client/views/forecast/danger_text.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::danger_text_test {
+
+using namespace troupe::cli;
+using namespace std::chrono_literals;
+using console::presence;
+
+const node_name n1{"n1"}, n2{"n2"}, n3{"n3"};
+
+console::node_status three() {
+  console::node_status s;
+  s.node = n1;
+  s.cluster.emplace();
+  auto& c = *s.cluster;
+  c.name = "shop";
+  c.members = {{.node = n1, .here = presence::joined},
+               {.node = n2, .here = presence::joined},
+               {.node = n3, .here = presence::lost}};
+  c.voters = {{n1}, {n2}, {n3}};
+  c.holders = {{resource_name{"db"}, 0, n2, console::phase::running},
+               {resource_name{"web"}, 0, n1, console::phase::running}};
+  s.links = {{n2, true, true}, {n3, false, false}};
+  return s;
+}
+
+TEST_CASE("who is well is asked for before it is shot") {
+  auto c = *three().cluster;
+  CHECK(shot_text(c, n2) == R"(n2 is joined: nothing is known to be wrong with it. It runs db.
+It is switched off like a machine that hangs, without a word to what runs there.
+`troupe standby n2` moves its services away in order.
+If you want it switched off, type the node's name: )");
+  CHECK(shot_text(c, n3).empty());
+  CHECK(shot_text(c, node_name{"n9"}).empty());
+}
+
+TEST_CASE("what a configuration takes away") {
+  console::plan_answer p;
+  p.changes = {{console::change_kind::removed, "resource db", {}, false},
+               {console::change_kind::changed, "resource web", {}, true},
+               {console::change_kind::added, "resource mail", {}, false}};
+  p.steps = {{1, "place", resource_name{"db"}, {}, "db: n1 -> nowhere", ""},
+             {1, "act", resource_name{"db"}, n1, "stop db on n1", ""},
+             {2, "act", resource_name{"web"}, n1, "start web on n1", ""}};
+  CHECK(losses_text(p) == "  removes resource db\n  stop db on n1\n");
+  p.steps.assign(30, p.steps[1]);
+  CHECK(losses_text(p).ends_with("  and 11 more such lines; `troupe plan` has them\n"));
+  CHECK(losses_text({}).empty());
+}
+
+TEST_CASE("what a configuration stops only when maintenance ends is a loss as well") {
+  console::plan_answer p;
+  p.changes = {{console::change_kind::changed, "resource db", {"target-role: started -> stopped"}}};
+  CHECK(losses_text(p).empty());
+  p.after = {{resource_name{"db"}, n1, config::role::started}};
+  CHECK(losses_text(p) == "  stops db when it is managed again\n");
+}
+
+TEST_CASE("the version in a file's first line") {
+  CHECK(version_in("# The configuration of cluster shop: version 95.") == 95);
+  for (auto other : {"", "# The configuration of cluster shop: version 95", "# version 95.", "[cluster]",
+                     "# The configuration of cluster shop: version x.",
+                     "# The configuration of cluster shop: version 99999999999999999999999."})
+    CHECK_FALSE(version_in(other));
+}
+
+TEST_CASE("what ends with a shutdown, and who cannot be told") {
+  CHECK(shutdown_text(three()) == "All of cluster shop stops: db, web.\nn3 cannot be told: not joined now.\n");
+  CHECK(heard_by(three()) == std::vector{n1, n2});
+  auto s = three();
+  console::directive_line own;
+  own.kind = command::directive_kind::standby;
+  own.subject = own.owner = "n2";
+  s.cluster->directives.push_back(own);
+  CHECK(heard_by(s) == std::vector{n1}); // n2 goes as soon as its services have moved
+}
+
+TEST_CASE("what is left alone outlives a shutdown, and that is said") {
+  auto s = three();
+  s.cluster->services.push_back({.resource = resource_name{"db"}, .managed = false});
+  CHECK(shutdown_text(s) == "All of cluster shop stops: web.\n"
+                            "Left alone (maintenance, or managed = false), and so runs on unwatched: db.\n"
+                            "n3 cannot be told: not joined now.\n");
+}
+
+TEST_CASE("without a leader a refusal says what is known, and how old that is") {
+  auto s = three();
+  s.unled = 12s;
+  CHECK(unled_refusal(s, n2) ==
+        "no leader is known since 12 s, so nothing can be decided, not even by your word. What n1 knows of n2 is that "
+        "old: joined. First a majority of the voters must run and reach each other: n1, n2, n3");
+}
+
+} // namespace troupe::danger_text_test

@@ -1,0 +1,196 @@
+#include "tools/client/views/forecast/rehearsal.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+
+namespace troupe::cli {
+
+namespace rehearsal_detail {
+
+using console::plan_answer;
+
+struct service_places {
+  std::set<node_name> nodes, promoted;
+};
+
+std::map<resource_name, service_places> services_in(const plan_answer& p) {
+  std::map<resource_name, service_places> out;
+  for (const auto& r : p.after) {
+    out[r.resource].nodes.insert(r.node);
+    if (r.role == config::role::promoted) out[r.resource].promoted.insert(r.node);
+  }
+  return out;
+}
+
+// Who has to run before whom: the order in groups, and the rules. Only the time of a failover rests on it.
+std::multimap<resource_name, resource_name> waits_for(const config::cluster& c) {
+  std::multimap<resource_name, resource_name> out;
+  auto members = [&](const std::string& name) {
+    for (const auto& g : c.groups)
+      if (g.name.text == name) return g.members;
+    return std::vector<resource_name>{resource_name{name}};
+  };
+  for (const auto& g : c.groups)
+    for (std::size_t i = 1; !g.numbered && i < g.members.size(); ++i) out.emplace(g.members[i], g.members[i - 1]);
+  for (const auto& o : c.orders)
+    if (auto first = members(o.first), then = members(o.then); !first.empty() && !then.empty())
+      out.emplace(then.front(), first.back());
+  return out;
+}
+
+class time_away {
+public:
+  time_away(const config::cluster& c, const plan_answer& planned, const agent_times& times)
+    : before_(waits_for(c)) {
+    for (const auto& s : planned.steps)
+      if (auto act = s.kind == "act" ? act_in(s.what) : std::nullopt) {
+        auto& own = acts_[s.resource][act->what]; // of several instances the longest one
+        own = longer(own, times.of(act->what, s.resource));
+      }
+  }
+
+  // Its own acts, after those of what it waits for.
+  length_of_time of(const resource_name& r) {
+    if (auto known = known_.find(r); known != known_.end()) return known->second;
+    known_[r] = {}; // rules in a circle end here
+    length_of_time others, own;
+    auto [from, to] = before_.equal_range(r);
+    for (auto each = from; each != to; ++each) others = longer(others, of(each->second));
+    for (const auto& [what, takes] : acts_[r]) own = own + takes;
+    return known_[r] = own == length_of_time{} ? own : others + own;
+  }
+
+private:
+  std::multimap<resource_name, resource_name> before_;
+  std::map<resource_name, std::map<config::action, length_of_time>> acts_;
+  std::map<resource_name, length_of_time> known_;
+};
+
+// Where each service is stopped, and where it is demoted, on the way.
+std::map<resource_name, service_places> interrupted_by(const plan_answer& p) {
+  std::map<resource_name, service_places> out;
+  for (const auto& s : p.steps) {
+    auto act = s.kind == "act" ? act_in(s.what) : std::nullopt;
+    if (act && act->what == config::action::stop) out[s.resource].nodes.insert(s.node);
+    if (act && act->what == config::action::demote) out[s.resource].promoted.insert(s.node);
+  }
+  return out;
+}
+
+bool goes_on(const service_places& before, const service_places& after, const service_places& interrupted) {
+  const auto& was = before.promoted.empty() ? before.nodes : before.promoted;
+  const auto& is = before.promoted.empty() ? after.nodes : after.promoted;
+  return std::ranges::any_of(was, [&](const node_name& n) {
+    return is.contains(n) && !interrupted.nodes.contains(n) && !interrupted.promoted.contains(n);
+  });
+}
+
+} // namespace rehearsal_detail
+
+using namespace rehearsal_detail;
+
+std::size_t count_of(const loss& l, fate f) {
+  return static_cast<std::size_t>(std::ranges::count(l.harmed, f, &service_fate::is));
+}
+
+bool is_single(const loss& l) {
+  return l.kind == lost_thing::node || l.kind == lost_thing::network;
+}
+
+length_of_time longest_away(const loss& l) {
+  length_of_time out;
+  for (const auto& s : l.harmed) out = longer(out, s.away);
+  return out;
+}
+
+loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, const console::plan_answer& calm,
+                const what_if& then, const agent_times& times) {
+  const auto& planned = then.planned;
+  loss out{kind, std::move(name)};
+  out.not_rehearsed = planned.refused;
+  if (!planned.refused.empty()) return out;
+  bool all_stop = planned.leaderless && c.no_quorum == config::no_quorum_policy::stop;
+  if (planned.leaderless)
+    out.why = all_stop ? "no majority is left: every node stops what it runs"
+                       : "no majority is left: what runs goes on, and nothing starts";
+  // Who is cut off and not dead goes on, if that is what no-quorum says.
+  bool cut_off = planned.leaderless && kind == lost_thing::network;
+  auto after = all_stop ? std::map<resource_name, service_places>{} : services_in(cut_off ? calm : planned);
+  time_away takes(c, planned, times);
+  auto interrupted = interrupted_by(planned);
+  for (const auto& each : services_in(calm)) {
+    const auto& service = each.first;
+    const auto& before = each.second;
+    const auto& now = after[service];
+    std::vector<node_name> there(now.nodes.begin(), now.nodes.end());
+    if (now.nodes.empty() || (!before.promoted.empty() && now.promoted.empty())) {
+      out.harmed.push_back({service, fate::down});
+    } else if (!goes_on(before, now, interrupted[service])) {
+      if (!now.promoted.empty()) there.assign(now.promoted.begin(), now.promoted.end());
+      auto died = std::ranges::any_of(then.lost, [&](const node_name& n) { return before.nodes.contains(n); });
+      auto begins = died ? times.noticed() + times.proved() : length_of_time{}; // else it is only moved
+      out.harmed.push_back(
+          {service, goes_on(before, now, {}) ? fate::restarts : fate::moves, there, begins + takes.of(service)});
+    } else if (now.nodes.size() < before.nodes.size()) {
+      out.harmed.push_back({service, fate::reduced, there});
+    } else {
+      ++out.unharmed;
+    }
+  }
+  std::ranges::stable_sort(out.harmed, [](const service_fate& a, const service_fate& b) {
+    return std::tie(a.is, b.away.is) < std::tie(b.is, a.away.is);
+  });
+  return out;
+}
+
+loss judge_device(const device_name& device, const std::vector<target_loss>& targets) {
+  loss out{lost_thing::device, device.text};
+  std::set<resource_name> down;
+  for (const auto& t : targets) {
+    bool waits = false;
+    for (const auto& s : t.without.harmed) {
+      auto same = std::ranges::find(t.with.harmed, s.service, &service_fate::service);
+      if (s.is != fate::down || (same != t.with.harmed.end() && same->is == fate::down)) continue;
+      down.insert(s.service);
+      waits = true;
+    }
+    if (waits) out.waiting.push_back(t.target);
+  }
+  for (const auto& service : down) out.harmed.push_back({service, fate::down});
+  return out;
+}
+
+std::vector<network> networks_of(const config::cluster& c) {
+  std::vector<network> out;
+  if (c.nodes.size() < 2) return out; // nobody is to be heard
+  for (const auto& n : c.nodes)
+    for (std::size_t i = 0; i < n.addresses.size(); ++i) {
+      if (out.size() == i) out.push_back({fmt::format("{} ({})", i + 1, n.addresses[i].host)});
+      if (n.addresses.size() == 1) out[i].only_here.push_back(n.name);
+    }
+  return out;
+}
+
+const loss* only_network(const std::vector<loss>& all) {
+  if (std::ranges::count(all, lost_thing::network, &loss::kind) != 1) return nullptr;
+  return &*std::ranges::find(all, lost_thing::network, &loss::kind);
+}
+
+const loss* weakest(const std::vector<loss>& all) {
+  auto weight = [](const loss& l) {
+    bool stops = count_of(l, fate::down) > 0;
+    return std::tuple(stops && is_single(l), stops && l.kind == lost_thing::device, count_of(l, fate::down),
+                      is_single(l), longest_away(l).is);
+  };
+  const loss* out = nullptr;
+  const auto* obvious = only_network(all);
+  for (const auto& l : all)
+    if (&l != obvious && !l.harmed.empty() && (out == nullptr || weight(l) > weight(*out))) out = &l;
+  return out;
+}
+
+} // namespace troupe::cli

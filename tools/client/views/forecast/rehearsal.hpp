@@ -1,0 +1,72 @@
+// What the loss of something would mean for the services: out of the daemon's own plan for it, and the times that this
+// cluster is known to take. Nothing here decides where a service goes. Pure.
+#pragma once
+
+#include "tools/client/views/forecast/agent_times.hpp"
+
+#include <string>
+#include <vector>
+
+namespace troupe::cli {
+
+enum class fate : std::uint8_t { // of a service; the worst first
+  down,                          // runs nowhere until what was lost is back, or somebody acts
+  moves,                         // is away for a while
+  restarts,                      // so it is, and comes back where it was
+  reduced,                       // goes on with fewer instances
+};
+
+struct service_fate {
+  resource_name service;
+  fate is{};
+  std::vector<node_name> to{}; // where it runs then
+  length_of_time away{};       // of one that moves or restarts
+  bool operator==(const service_fate&) const = default;
+};
+
+enum class lost_thing : std::uint8_t { node, pair, device, network };
+
+struct loss {
+  lost_thing kind{};
+  std::string name;                   // "n1", "n1 and n2", "power"
+  std::vector<service_fate> harmed{}; // the worst first
+  std::size_t unharmed = 0;
+  std::string why{};                // one sentence, where the services alone do not tell it
+  std::vector<node_name> waiting{}; // of a device: nodes whose loss would wait for an operator without it
+  std::string not_rehearsed{};      // why not; then there is nothing else
+};
+
+std::size_t count_of(const loss& l, fate f);
+bool is_single(const loss& l); // a device is missed only when a node is lost, too
+length_of_time longest_away(const loss& l);
+
+struct what_if {
+  std::vector<node_name> lost;  // nodes that the others hear no more
+  console::plan_answer planned; // what the daemon would do then
+};
+// `calm`: the plan when nothing is lost.
+loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, const console::plan_answer& calm,
+                const what_if& then, const agent_times& times);
+
+// Without a device: the loss of each of its targets as it would be then, and as it is with it.
+struct target_loss {
+  node_name target;
+  loss with, without;
+};
+loss judge_device(const device_name& device, const std::vector<target_loss>& targets);
+
+// The n-th addresses of all nodes are one network (docs/CONFIGURATION.md).
+struct network {
+  std::string name;                   // "1 (10.0.0.1)"
+  std::vector<node_name> only_here{}; // nodes that have no other
+};
+std::vector<network> networks_of(const config::cluster& c);
+
+// None: there are several, or none.
+const loss* only_network(const std::vector<loss>& all);
+
+// Of what an operator should mend first; devices, and then pairs, count only where every single loss is borne. The only
+// network does not count: it would always win, and is no news. None: nothing else is harmed.
+const loss* weakest(const std::vector<loss>& all);
+
+} // namespace troupe::cli

@@ -1,0 +1,187 @@
+#include "actors/history/describe.hpp"
+#include "conf/timers.hpp"
+#include "tools/client/views/forecast/rehearsal_text.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::rehearsal_test {
+
+using namespace std::chrono_literals;
+using cli::fate, cli::lost_thing, cli::loss;
+using console::plan_answer;
+
+const node_name n1{"n1"}, n2{"n2"}, n3{"n3"};
+const resource_name db{"db"}, site{"site"}, cache{"cache"};
+
+config::cluster three() {
+  config::cluster c;
+  c.fencing = config::fencing_policy::devices;
+  for (const auto& n : {n1, n2, n3}) {
+    config::node node;
+    node.name = n;
+    node.addresses = {{"10.0.0." + n.text.substr(1), 5410}};
+    c.nodes.push_back(node);
+  }
+  for (const auto& r : {db, site, cache}) {
+    config::resource resource;
+    resource.name = r;
+    resource.start_timeout = 40s;
+    c.resources.push_back(resource);
+  }
+  c.groups = {{config::group_name{"web"}, {db, site}, {}}};
+  config::fence_device power;
+  power.name = device_name{"power"};
+  power.timeout = 20s;
+  c.devices = {power};
+  return c;
+}
+
+plan_answer runs(std::vector<console::running_line> after) {
+  plan_answer p;
+  p.after = std::move(after);
+  return p;
+}
+console::running_line at(const resource_name& r, const node_name& n) {
+  return {r, n, config::role::started};
+}
+const plan_answer calm = runs({at(cache, n1), at(cache, n2), at(db, n1), at(site, n1)});
+
+// db has started within 3 s and site within 1 s; n3 was once proved dead within 2 s.
+std::vector<console::event> history() {
+  std::vector<console::event> out;
+  auto add = [&](int ms, command::body what, std::vector<log_index> causes = {}) {
+    command::command c;
+    c.from.at = stamp{std::chrono::milliseconds{ms}};
+    c.from.causes = std::move(causes);
+    c.what = std::move(what);
+    out.push_back(history::event_of(log_index{out.size() + 1}, c, refusal::none));
+    out.back().what = console::text_of(out.back());
+    return out.back().index;
+  };
+  auto first = add(0, command::act{{db, 0, n2}, config::action::start, {}, {}});
+  auto second = add(0, command::act{{site, 2, n2}, config::action::start, {}, {}});
+  add(1'000, command::report{n2, {}, 1, {command::act_done{site, 2, second, command::act_end::ok, 0, ""}}});
+  add(3'000, command::report{n2, {}, 2, {command::act_done{db, 0, first, command::act_end::ok, 0, ""}}});
+  auto lost = add(10'000, command::node_lost{n3, {}, "no answer for 2s"});
+  add(12'000, command::fence_proof{n3, log_index{1}, config::proof_kind::power, lost, ""});
+  return out;
+}
+
+plan_answer without_n1() {
+  auto p = runs({at(cache, n2), at(db, n2), at(site, n2)});
+  p.steps = {{2, "act", db, n2, "start db on n2", ""}, {3, "act", site, n2, "start site on n2", ""}};
+  return p;
+}
+
+TEST_CASE("how long a service is away: noticed, proved dead, and its start after those that it waits for") {
+  auto c = three();
+  auto noticed = conf::timers_of(c).lost_if_suspected;
+  cli::agent_times seen(c, history());
+  auto l = cli::judge_loss(lost_thing::node, "n1", c, calm, {{n1}, without_n1()}, seen);
+  REQUIRE(l.harmed.size() == 3);
+  CHECK(l.harmed[0] == cli::service_fate{site, fate::moves, {n2}, {noticed + 2s + 3s + 1s, false}});
+  CHECK(l.harmed[1] == cli::service_fate{db, fate::moves, {n2}, {noticed + 2s + 3s, false}});
+  CHECK(l.harmed[2] == cli::service_fate{cache, fate::reduced, {n2}, {}});
+  SUBCASE("a death that was assumed, or vouched for, says nothing of how long a device takes") {
+    auto unfenced = history();
+    auto& proof = unfenced.back().what;
+    proof.replace(proof.find("(power)"), 7, "(assumed)");
+    CHECK(cli::agent_times(c, unfenced).proved() == cli::length_of_time{20s, true});
+  }
+  SUBCASE("what stays, and is stopped because it comes after what moves, is away as well") {
+    auto apart = runs({at(db, n1), at(site, n2)});
+    auto then = runs({at(db, n3), at(site, n2)});
+    then.steps = {{1, "act", site, n2, "stop site on n2", ""},
+                  {2, "act", db, n3, "start db on n3", ""},
+                  {3, "act", site, n2, "start site on n2", ""}};
+    l = cli::judge_loss(lost_thing::node, "n1", c, apart, {{n1}, then}, seen);
+    CHECK(l.unharmed == 0);
+    CHECK(cli::rehearsal_text({l}).find("; restarts: site (4.0s)") != std::string::npos);
+  }
+  SUBCASE("what nobody has measured is the most that is allowed, and said to be assumed") {
+    l = cli::judge_loss(lost_thing::node, "n1", c, calm, {{n1}, without_n1()}, cli::agent_times(c, {}));
+    CHECK(l.harmed[1].away == cli::length_of_time{noticed + 20s + 40s, true});
+    CHECK(cli::rehearsal_text({l}).find("db to n2 (at most 6") != std::string::npos);
+  }
+}
+
+TEST_CASE("no majority: what no-quorum says becomes of the services") {
+  auto c = three();
+  cli::agent_times times(c, {});
+  auto alone = runs({at(cache, n2)});
+  alone.leaderless = true;
+  auto judged = [&](lost_thing kind) { return cli::judge_loss(kind, "x", c, calm, {{n1, n3}, alone}, times); };
+  CHECK(count_of(judged(lost_thing::pair), fate::down) == 3);
+  c.no_quorum = config::no_quorum_policy::freeze;
+  CHECK(count_of(judged(lost_thing::pair), fate::down) == 2);
+  CHECK(judged(lost_thing::network).unharmed == 3); // its nodes are cut off, not dead
+}
+
+TEST_CASE("the weakest spot is a single loss that leaves most down; pairs come after that") {
+  auto c = three();
+  cli::agent_times times(c, {});
+  auto judged = [&](lost_thing kind, const char* name, const plan_answer& then) {
+    return cli::judge_loss(kind, name, c, calm, {{n1}, then}, times);
+  };
+  auto borne = judged(lost_thing::node, "n1", without_n1());
+  auto pair = judged(lost_thing::pair, "n1 and n2", runs({}));
+  auto bad = judged(lost_thing::node, "n2", runs({at(cache, n1), at(db, n1)}));
+  CHECK(cli::weakest({borne, pair, bad})->name == "n2");
+  CHECK(cli::weakest({borne, pair})->name == "n1 and n2");
+  CHECK(cli::bears_each_loss({borne, pair}));
+  CHECK_FALSE(cli::bears_each_loss({borne, pair, bad}));
+  CHECK(
+      cli::rehearsal_text({borne, pair, bad}).starts_with("weakest spot: the loss of node n2 leaves 1 service down\n"));
+  CHECK(cli::rehearsal_text({borne, pair})
+            .starts_with("each single loss is borne; of two at once, the loss of n1 and n2 leaves 3 services down\n"));
+  CHECK(cli::weakest({judged(lost_thing::node, "n3", calm)}) == nullptr);
+  auto json = cli::rehearsal_json({bad});
+  CHECK(json["weakest"]["name"] == "n2");
+  CHECK(json["losses"][0]["services"][0]["fate"] == "down");
+}
+
+TEST_CASE("that the only network is needed everybody knows: it does not hide the weakest spot") {
+  auto c = three();
+  cli::agent_times times(c, {});
+  auto judged = [&](lost_thing kind, const char* name, const plan_answer& then) {
+    return cli::judge_loss(kind, name, c, calm, {{n1}, then}, times);
+  };
+  auto only = judged(lost_thing::network, "1", runs({}));
+  auto bad = judged(lost_thing::node, "n2", runs({at(cache, n1), at(db, n1)}));
+  CHECK(cli::rehearsal_text({bad, only})
+            .starts_with("weakest spot, but for the only network: the loss of node n2 leaves 1 service down\n"));
+  CHECK(cli::rehearsal_text({only}).starts_with("but for the only network, no loss interrupts a service\n"));
+  CHECK_FALSE(cli::bears_each_loss({only}));
+  auto second = judged(lost_thing::network, "2", calm); // that some nodes are not in
+  CHECK(cli::rehearsal_text({bad, only, second}).starts_with("weakest spot: the loss of network 1 leaves 3"));
+}
+
+TEST_CASE("a device is as good as what would wait without it; the n-th addresses are a network") {
+  auto c = three();
+  cli::agent_times times(c, {});
+  auto with = cli::judge_loss(lost_thing::node, "n1", c, calm, {{n1}, without_n1()}, times);
+  auto without = cli::judge_loss(lost_thing::node, "n1", c, calm, {{n1}, runs({at(cache, n2)})}, times);
+  auto power = cli::judge_device(device_name{"power"}, {{n1, with, without}, {n2, with, with}});
+  CHECK(power.waiting == std::vector<node_name>{n1});
+  CHECK(cli::rehearsal_text({power}).find("without it db, site would wait for your word when n1 is lost") !=
+        std::string::npos);
+  CHECK(cli::judge_device(device_name{"power"}, {{n1, with, without}, {n2, with, without}}).waiting ==
+        std::vector{n1, n2}); // also where the same services wait for both
+  cli::loss away{.kind = lost_thing::node, .name = "n3", .not_rehearsed = "it has not joined"};
+  CHECK_FALSE(cli::bears_each_loss({with, away}));
+  CHECK(cli::rehearsal_text({with, away}).find("\nNOT EVERY LOSS COULD BE REHEARSED\n") != std::string::npos);
+  CHECK(cli::judge_device(device_name{"power"}, {{n1, with, with}}).harmed.empty());
+  CHECK(cli::bears_each_loss({with, power})); // its loss alone stops nothing
+  CHECK(cli::rehearsal_text({with, power}).starts_with("each single loss is borne; without device power, "));
+  auto less = cli::judge_loss(lost_thing::node, "n2", c, calm, {{n2}, runs({at(cache, n1), at(db, n1)})}, times);
+  CHECK(cli::rehearsal_text({power, less}).starts_with("weakest spot: the loss of node n2 leaves 1 service down"));
+
+  c.nodes[0].addresses.push_back({"10.1.0.1", 5410});
+  auto networks = cli::networks_of(c);
+  REQUIRE(networks.size() == 2);
+  CHECK(networks[0].name == "1 (10.0.0.1)");
+  CHECK(networks[0].only_here == std::vector<node_name>{n2, n3});
+  CHECK(networks[1].only_here.empty());
+}
+
+} // namespace troupe::rehearsal_test

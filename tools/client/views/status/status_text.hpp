@@ -1,0 +1,25 @@
+// A status for people and for programs. Pure.
+#pragma once
+
+#include "tools/client/views/status/status_findings.hpp"
+#include "tools/client/views/view.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <string>
+#include <vector>
+
+namespace troupe::cli {
+
+// A line: what is told rests on a state that may be old. `since`: no leader is heard for so long, where that is known.
+std::string unled_text(stamp as_of, std::optional<duration> since = {});
+
+struct text_options {
+  selection only{};
+  std::size_t lines = 0; // that it should fit into: services that are well are folded for it; 0: as many as it takes
+  bool colours = false;
+};
+std::string status_text(const console::node_status& s, const text_options& o = {});
+nlohmann::ordered_json status_json(const console::node_status& s, const selection& of = {});
+
+} // namespace troupe::cli

@@ -1,0 +1,265 @@
+#include "tools/client/views/view.hpp"
+
+#include "tools/client/views/status/services_text.hpp"
+#include "tools/client/views/show.hpp"
+#include "tools/client/views/status/status_findings.hpp"
+#include "tools/client/views/status/status_text.hpp"
+#include "tools/client/views/status/survival.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <fnmatch.h>
+#include <map>
+#include <set>
+
+namespace troupe::cli {
+
+namespace view_detail {
+
+using console::cluster_status;
+using console::presence;
+using console::service_state;
+
+health health_of(const cluster_status& c, const console::service_line& s) {
+  if (s.too_many) return health::danger;
+  bool failed = false;
+  for_each_holder(c, s.resource, [&](const console::holder_line& h) {
+    failed = failed || (!h.open && h.now != console::phase::running && h.now != console::phase::starting);
+  });
+  switch (s.now) {
+  case service_state::good: return failed ? health::bad : health::good;
+  case service_state::stopped: return failed ? health::bad : health::off;
+  case service_state::under_way:
+  case service_state::not_placed:
+  case service_state::removed: return health::busy;
+  case service_state::due: return s.again ? health::bad : health::busy;
+  case service_state::waits:
+  case service_state::left_alone:
+  case service_state::nowhere:
+  case service_state::not_promoted: return health::bad;
+  }
+  return health::bad;
+}
+
+std::vector<std::string> nodes_of(const cluster_status& c, const console::service_line& s) {
+  std::set<std::string> out;
+  for (const auto& p : s.places) out.insert(p.node.text);
+  for_each_holder(c, s.resource, [&](const console::holder_line& h) { out.insert(h.node.text); });
+  return {out.begin(), out.end()};
+}
+
+bool on_standby(const cluster_status& c, const node_name& node) {
+  return std::ranges::any_of(c.directives, [&](const console::directive_line& d) {
+    return d.kind == command::directive_kind::standby && d.subject == node.text;
+  });
+}
+
+health health_of(const cluster_status& c, const console::member_line& m) {
+  switch (m.here) {
+  case presence::joined: return on_standby(c, m.node) ? health::off : m.not_probed > 0 ? health::busy : health::good;
+  case presence::detached: return health::busy;
+  case presence::left: return on_standby(c, m.node) ? health::off : health::bad;
+  case presence::never_seen:
+  case presence::suspected:
+  case presence::lost:
+  case presence::down: return health::bad;
+  }
+  return health::bad;
+}
+
+// What a node holds that is gone runs there until the node is proved dead.
+held_row held_on(const console::member_line& m, const console::holder_line& h) {
+  held_row row{h.resource.text, h.ordinal, std::string(name_of(h.now)), health::bad};
+  bool here = m.here == presence::joined || m.here == presence::detached;
+  if (h.now == console::phase::running && !here) {
+    row.how = "may still run";
+  } else if (h.open) {
+    row.how = fmt::format("{} under way", name_of(*h.open));
+    row.is = health::busy;
+  } else if (h.now == console::phase::running) {
+    row.how = h.role == config::role::promoted ? "promoted" : "running";
+    row.is = health::good;
+  } else if (h.now == console::phase::starting) {
+    row.is = health::busy;
+  }
+  return row;
+}
+
+std::string part_of(const console::node_status& s, const console::member_line& m) {
+  std::string part = m.witness ? "witness without a vote" : "learner";
+  if (m.light) part = m.runs_in.empty() ? "light" : "guest in " + m.runs_in.text;
+  for (const auto& v : s.cluster->voters)
+    if (v.node == m.node)
+      part = std::string(m.witness ? "witness" : "voter") + (v.as == console::standing::learner ? ", now learner" : "");
+  return part + (m.node == s.replica.leader ? ", leads" : "");
+}
+
+std::string since_text(const console::member_line& m) {
+  auto word = m.here == presence::detached ? "until " : "since ";
+  auto more = m.since ? word + text_of(*m.since) : "";
+  if (!m.evidence.empty()) more += ": " + m.evidence;
+  if (!m.configured) more += " (no longer configured)";
+  return more;
+}
+
+std::string number_or_none(std::uint64_t n) {
+  return n == 0 ? "-" : std::to_string(n);
+}
+
+bool is_well(const service_row& row) {
+  return row.is == health::good || row.is == health::off;
+}
+
+std::string counted(std::size_t count, const char* of) {
+  return fmt::format("{} {}{}", count, of, count == 1 ? "" : "s");
+}
+
+std::string survives(const console::node_status& s) {
+  if (!s.cluster) return why_no_cluster(s);
+  if (!s.replica.leader.empty()) return survival_text(s);
+  auto since = s.unled ? fmt::format(" for {} s", std::chrono::ceil<std::chrono::seconds>(*s.unled).count()) : "";
+  return fmt::format("no leader is heard{}: nothing is started, moved or recovered", since);
+}
+
+} // namespace view_detail
+
+using namespace view_detail;
+
+std::vector<service_row> service_rows(const console::cluster_status& c) {
+  std::vector<service_row> rows;
+  std::set<std::string> groups_done;
+  auto add = [&](const console::service_line& s) {
+    rows.push_back({s.resource.text, s.group, runs_on(c, s), state_text(c, s), health_of(c, s),
+                    std::string(word_of(s.now)), nodes_of(c, s), 0});
+  };
+  for (const auto& s : c.services) {
+    if (s.group.empty()) {
+      add(s);
+      continue;
+    }
+    if (!groups_done.insert(s.group).second) continue;
+    for (const auto& member : c.services)
+      if (member.group == s.group) add(member);
+  }
+  return rows;
+}
+
+std::vector<node_row> node_rows(const console::node_status& s) {
+  std::vector<node_row> rows;
+  const auto& c = *s.cluster;
+  std::map<node_name, std::set<resource_name>> running;
+  for (const auto& h : c.holders)
+    if (h.now == console::phase::running) running[h.node].insert(h.resource);
+  for (const auto& m : c.members) {
+    rows.push_back({m.node.text,
+                    std::string(name_of(m.here)) + (on_standby(c, m.node) ? ", standby" : ""),
+                    part_of(s, m),
+                    number_or_none(m.session.value),
+                    number_or_none(m.boot.value),
+                    since_text(m),
+                    m.evidence,
+                    health_of(c, m),
+                    running[m.node].size(),
+                    {}});
+    for (const auto& h : c.holders)
+      if (h.node == m.node) rows.back().holds.push_back(held_on(m, h));
+  }
+  return rows;
+}
+
+cluster_view view_of(const console::node_status& s) {
+  cluster_view v;
+  v.seen_by = s.node.text;
+  v.leader = s.replica.leader.text;
+  v.led = !v.leader.empty();
+  v.survives = survives(s);
+  v.findings = findings(s);
+  if (!s.cluster) return v;
+  v.name = s.cluster->name;
+  v.services = service_rows(*s.cluster);
+  v.nodes = node_rows(s);
+  return v;
+}
+
+headline headline_of(const cluster_view& v) {
+  if (!v.led && !v.name.empty()) return {v.survives, health::danger};
+  std::size_t wrong = 0, danger = 0;
+  for (const auto& f : v.findings) {
+    wrong += f.how != console::severity::remark;
+    danger += f.how == console::severity::danger;
+  }
+  if (wrong == 0) return {"all is well", health::good};
+  return {wrong == 1 ? "1 thing is wrong" : fmt::format("{} things are wrong", wrong),
+          danger > 0 ? health::danger : health::bad};
+}
+
+std::vector<service_row> folded(const std::vector<service_row>& rows, std::size_t room) {
+  if (rows.size() <= room) return rows;
+  std::vector<service_row> out;
+  std::map<std::pair<std::string, std::string>, service_row> well; // by where they run, and how
+  std::set<std::string> everywhere;
+  std::size_t all = 0;
+  for (const auto& row : rows) {
+    if (!is_well(row)) {
+      out.push_back(row);
+      continue;
+    }
+    auto& sum = well.try_emplace({row.runs_on, row.state}, row).first->second;
+    sum.name = counted(++sum.folded, "service");
+    sum.group.clear();
+    everywhere.insert(row.nodes.begin(), row.nodes.end());
+    ++all;
+  }
+  std::ranges::stable_sort(out, {}, &service_row::is);
+  if (out.size() + well.size() <= std::max(room, out.size() + 1)) {
+    for (auto& [where, sum] : well) out.push_back(std::move(sum));
+  } else if (all > 0) {
+    out.push_back({counted(all, "service"),
+                   "",
+                   "on " + counted(everywhere.size(), "node"),
+                   "as wanted",
+                   health::good,
+                   "good",
+                   {everywhere.begin(), everywhere.end()},
+                   all});
+  }
+  return out;
+}
+
+std::vector<std::string> state_words() {
+  std::vector<std::string> out{wrong_state, running_state};
+  for (auto s = service_state::good;; s = static_cast<service_state>(static_cast<int>(s) + 1)) {
+    out.emplace_back(word_of(s));
+    if (s == service_state::not_promoted) return out;
+  }
+}
+
+bool wanted(const selection& of, const service_row& row) {
+  auto matches = [&](const std::string& name) { return ::fnmatch(of.name.c_str(), name.c_str(), 0) == 0; };
+  if (!of.name.empty() && !matches(row.name) && !(!row.group.empty() && matches(row.group))) return false;
+  if (!of.node.empty() && std::ranges::find(row.nodes, of.node) == row.nodes.end()) return false;
+  if (of.state == running_state) return row.word == word_of(service_state::good);
+  return of.state.empty() || (of.state == wrong_state ? !is_well(row) : of.state == row.word);
+}
+
+bool wanted(const selection& of, const node_row& row) {
+  return of.node.empty() || of.node == row.name;
+}
+
+console::cluster_status only(const selection& of, console::cluster_status c) {
+  if (of.all()) return c;
+  std::set<resource_name> kept;
+  for (const auto& row : service_rows(c))
+    if (wanted(of, row)) kept.emplace(row.name);
+  auto other = [&](const auto& line) { return !kept.contains(line.resource); };
+  std::erase_if(c.services, other);
+  std::erase_if(c.holders, other);
+  std::erase_if(c.failures, other);
+  std::erase_if(c.waits, other);
+  std::erase_if(c.overdue, other);
+  if (!of.node.empty()) std::erase_if(c.members, [&](const auto& m) { return m.node.text != of.node; });
+  return c;
+}
+
+} // namespace troupe::cli

@@ -1,0 +1,56 @@
+#include "tools/client/views/vouch_text.hpp"
+
+#include "tools/client/views/show.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace troupe::cli {
+
+namespace vouch_detail {
+
+// Without a leader nobody has found it lost, and nothing waits for a proof yet.
+console::proof_line held_by(const console::cluster_status& c, const node_name& node) {
+  console::proof_line out;
+  for (auto& h : c.holders)
+    if (h.node == node) out.held.size() < console::max_held_shown ? out.held.push_back(h.resource) : void(++out.more);
+  return out;
+}
+
+std::string at_stake(const console::cluster_status& c, const node_name& node, log_index boot) {
+  auto found = std::find_if(c.proofs.begin(), c.proofs.end(), [&](auto& p) { return p.node == node && p.boot == boot; });
+  auto there = found != c.proofs.end() ? *found : held_by(c, node);
+  if (there.held.empty()) return "Nothing that is known runs there.\n";
+  std::string held;
+  for (auto& r : there.held) held += (held.empty() ? "" : ", ") + r.text;
+  if (there.more > 0) held += fmt::format(" and {} more", there.more);
+  return fmt::format(
+      "It may still run {0}. On your word they are started elsewhere at once: if {1} still runs them, they\n"
+      "run twice, and what both of them write is damaged.\n",
+      held, node.text);
+}
+
+} // namespace vouch_detail
+
+std::string vouch_text(const console::cluster_status& c, const console::member_line& m, log_index boot) {
+  auto& n = m.node.text;
+  auto seen = m.since ? fmt::format(" since {}", text_of(*m.since)) : std::string();
+  auto evidence = m.evidence.empty() ? std::string() : " (" + m.evidence + ")";
+  return fmt::format(
+      "{} is {}{}{}.\n{}"
+      "You vouch that {} is powered off, or was started anew and runs nothing of this cluster: this boot\n"
+      "({}) never comes back. No device checks it.\n"
+      "If that is so, type the node's name: ",
+      n, name_of(m.here), seen, evidence, vouch_detail::at_stake(c, m.node, boot), n, boot.value);
+}
+
+std::string word_for_half_text(const console::node_status& s, const node_name& target) {
+  std::string others;
+  for (const auto& n : s.unproved)
+    if (n != target) others += (others.empty() ? "" : ", ") + n.text;
+  return target.text + " is taken for dead, by your word: this half of the voters " +
+         (others.empty() ? "goes on" : "still needs a proof for " + others + ", or your word on this node");
+}
+
+} // namespace troupe::cli

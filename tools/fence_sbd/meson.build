@@ -1,0 +1,3 @@
+# The fence agent that belongs to us: agents/fence/protocol.cpp looks for it beside the program that calls it.
+programs += {'troupe-fence-sbd': [
+  files('disks.cpp', 'errand.cpp', 'main.cpp', 'watchdog.cpp'), [sbd_dep]]}

@@ -1,0 +1,99 @@
+// I1, I2, I3 and I7 after a restored snapshot or a recovery.
+//
+// Logs may differ and db may run twice only in the interval that SAFETY.md allows: from the moment a restored quorum
+// may start alone until shortly after the network has returned. Logs are never merged, also not in that interval.
+#include "tools/sim/judges/judges.hpp"
+#include "tools/sim/scenarios/restore_plans.hpp"
+#include "tools/sim/scenarios/restores.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::sim {
+
+namespace {
+
+class restored_logs_observer final : public observer {
+public:
+  void begins(const scenario& s) override {
+    machines_ = s.machines.size();
+    instant restored_at{}, connected_at{};
+    for (const auto& f : s.plan) {
+      if (const auto* r = std::get_if<faults::disk_restored>(&f.what)) {
+        restored_.insert(static_cast<std::uint32_t>(std::ranges::find(s.machines, r->node) - s.machines.begin()));
+        restored_at = instant{f.at};
+      }
+      if (std::holds_alternative<faults::partition>(f.what))
+        connected_at = std::max(connected_at, instant{f.lasts == duration{} ? s.faults_for : f.at + f.lasts});
+    }
+    fork_from_ = restored_.size() == 1 ? restored_at + restore_boot_grace : restored_at;
+    if (!restored_.empty() && connected_at >= fork_from_) fork_until_ = connected_at + time_to_resolve;
+  }
+
+  void see(const truth_event& e) override {
+    if (e.kind == truth_kind::service_started) running_[e.slice].insert(e.machine);
+    if (e.kind == truth_kind::service_stopped) running_[e.slice].erase(e.machine);
+    check_instances(e.at);
+  }
+
+  void applied(instant at, machine_index who, const node::applied_command& what) override {
+    last_applied_[who] = at;
+    auto& versions = log_[{what.lineage, what.index}];
+    auto& ours = versions.try_emplace(what.command, version{what.state}).first->second;
+    ours.counts = ours.counts || at >= fork_until_;
+    ours.nodes.insert(who);
+    auto fail = [&](const char* invariant, const char* text) {
+      report(at, invariant, fmt::format("at index {} n{} {}", what.index.value, who.value + 1, text));
+    };
+    if (ours.state != what.state) fail("I1", "appended a command of another log to its own");
+    for (const auto& [command, other] : versions) {
+      if (command == what.command) continue;
+      if (at < fork_from_ || (ours.counts && other.counts)) fail("I1", "applied a different command than another node");
+      if (restored_.size() == 1 && !restored_.contains(who.value) && other.nodes.contains(who))
+        fail("I2", "gave up its log, although it was not restored");
+    }
+    check_instances(at);
+  }
+
+  void at_end(instant end) override {
+    for (const auto& [resource, nodes] : running_)
+      if (nodes.empty()) report(end, "I7", resource + " does not run");
+    for (std::uint32_t i = 0; i < machines_; ++i)
+      if (last_applied_[machine_index{i}] + time_to_resolve < end)
+        report(end, "I7", fmt::format("n{} does not follow the log", i + 1));
+  }
+
+private:
+  static constexpr duration time_to_resolve = std::chrono::seconds{20};
+
+  void check_instances(instant at) {
+    if (at >= fork_from_ && at < fork_until_) return;
+    for (const auto& [resource, nodes] : running_)
+      if (nodes.size() > 1) report(at, "I3", fmt::format("{} runs on {} nodes", resource, nodes.size()));
+  }
+
+  struct version { // of one index
+    digest state;
+    bool counts = false; // it was applied when no fork was allowed any more
+    std::set<machine_index> nodes{};
+  };
+  std::size_t machines_ = 0;
+  std::set<std::uint32_t> restored_;
+  instant fork_from_{}, fork_until_{};
+  std::map<std::pair<lineage_id, log_index>, std::map<digest, version>> log_;
+  std::map<std::string, std::set<machine_index>> running_;
+  std::map<machine_index, instant> last_applied_;
+};
+
+} // namespace
+
+invariant_registry invariants_for_restores() {
+  invariant_registry all;
+  all.add("I1", "a forked log is prevented or resolved, and never merged",
+          [] { return std::make_unique<restored_logs_observer>(); });
+  all.add("I7", "what is asked when all is well is answered", progress);
+  all.add("I10", "mailboxes and numbers of actors stay bounded", bounds);
+  all.add("I11", "nothing halts a replica or breaks an assertion", no_poison);
+  return all;
+}
+
+} // namespace troupe::sim

@@ -1,0 +1,309 @@
+// troupe-sim: whole clusters in virtual time, from a seed.
+#include "tools/sim/crowd/crowd.hpp"
+#include "tools/sim/crowd/meter.hpp"
+#include "tools/sim/scenarios/optional_draws.hpp"
+#include "tools/sim/plants.hpp"
+#include "tools/sim/sweep.hpp"
+#include "tools/sim/storms/command.hpp"
+
+#include <CLI/CLI.hpp>
+#include <fmt/format.h>
+
+#include <malloc.h>
+
+#include <charconv>
+#include <cstdio>
+#include <fstream>
+#include <optional>
+#include <sstream>
+
+namespace troupe::sim {
+
+namespace {
+
+// What node_main does: a fault of one of these parts which never has an effect fails the sweep.
+const std::set<reach> node_does{reach::journal, reach::agents, reach::fencing};
+
+constexpr int exit_good = 0, exit_violation = 1, exit_usage = 2;
+
+struct arguments {
+  std::uint64_t seed = 1;
+  std::string seeds;
+  std::optional<std::size_t> machines_asked;
+  std::size_t light = 1000;
+  std::string theme_asked;
+  std::int64_t seconds = 120;
+  std::int64_t quiet = 60;
+  std::string scenario_file;
+  std::string trace_file;
+  bool load = false;
+  bool calm = false;
+  std::vector<std::string> plants;
+  std::vector<std::string> also;
+
+  [[nodiscard]] draws drawn() const {
+    std::set<std::string> all(also.begin(), also.end());
+    for (const auto& name : plants)
+      if (auto* p = plant_named(name); p && !p->also.empty()) all.emplace(p->also);
+    return draws(std::move(all));
+  }
+  [[nodiscard]] draws drawn_of_seed() const { return drawn().of(seed); }
+
+  // As asked for; else where the planted bug shows, as the catalogue says.
+  [[nodiscard]] std::size_t machines() const {
+    auto* p = plants.empty() ? nullptr : plant_named(plants.front());
+    return machines_asked.value_or(p ? p->machines : plant{}.machines);
+  }
+  [[nodiscard]] std::optional<theme> of() const {
+    if (!theme_asked.empty()) return theme_named(theme_asked);
+    auto* p = plants.empty() ? nullptr : plant_named(plants.front());
+    return p ? p->of : std::nullopt;
+  }
+};
+
+[[nodiscard]] std::chrono::seconds in_seconds(std::int64_t n) {
+  return std::chrono::seconds{n};
+}
+
+// The scenario of a file, or of the seed.
+result<scenario> scenario_for(const arguments& a) {
+  if (a.scenario_file.empty()) {
+    auto drawn = plan_from_seed(a.seed, a.machines(), in_seconds(a.seconds), in_seconds(a.quiet), a.of(), a.drawn_of_seed());
+    if (a.calm) drawn.plan.erase(drawn.plan.begin(), drawn.plan.end() - 1); // but heal, of nothing
+    return drawn;
+  }
+  std::ifstream in{a.scenario_file};
+  std::stringstream text;
+  if (!in || !(text << in.rdbuf())) return failure(fmt::format("{}: cannot be read\n", a.scenario_file));
+  return parse_scenario(text.str(), a.scenario_file);
+}
+
+int plan_command(const arguments& a) {
+  auto s = scenario_for(a);
+  if (!s) {
+    fmt::print(stderr, "{}", s.error().text);
+    return exit_usage;
+  }
+  fmt::print("{}", to_toml(*s));
+  return exit_good;
+}
+
+// None, and that is said: its trace cannot be written.
+std::optional<run_report> run_traced(world_options options, const std::string& trace_file, observer* meter = nullptr) {
+  std::ofstream out;
+  if (!trace_file.empty()) {
+    out.open(trace_file);
+    if (!out) {
+      fmt::print(stderr, "{}: cannot be written\n", trace_file);
+      return {};
+    }
+    options.trace_sink = [&out](std::string_view line) { out << line << '\n'; };
+  }
+  auto report = run_seed(std::move(options), standard_invariants(), meter);
+  if (!trace_file.empty() && !out.flush()) {
+    fmt::print(stderr, "{}: was not written whole\n", trace_file);
+    return {};
+  }
+  return report;
+}
+
+int tell_verdict(const run_report& report) {
+  fmt::print("{}", report.violations.empty() ? "no violation\n" : tell_story(report));
+  return report.violations.empty() ? exit_good : exit_violation;
+}
+
+int crowd_command(const arguments& a) {
+  auto world = crowd::world_of(a.light, a.seed);
+  if (!world) {
+    fmt::print(stderr, "{}", world.error().text);
+    return exit_usage;
+  }
+  crowd::meter meter;
+  auto report = run_traced(std::move(*world), a.trace_file, &meter);
+  if (!report) return exit_usage;
+  fmt::print("{} nodes and {} light ones, in virtual time\n{}", crowd::full_nodes, a.light, to_text(meter.read()));
+  return tell_verdict(*report);
+}
+
+int run_command(const arguments& a) {
+  auto s = scenario_for(a);
+  if (!s) {
+    fmt::print(stderr, "{}", s.error().text);
+    return exit_usage;
+  }
+  world_options options{.seed = a.seed, .plan = *s, .plants = {a.plants.begin(), a.plants.end()}};
+  options.calm = a.calm;
+  options.drawn = a.drawn_of_seed();
+  auto ran = run_traced(std::move(options), a.trace_file);
+  if (!ran) return exit_usage;
+  const auto& report = *ran;
+  fmt::print("seed {}: {} machines, {} of faults and {} of quiet, {} faults planned\n", a.seed, s->machines.size(),
+             show(s->faults_for), show(s->quiet_for), s->plan.size());
+  fmt::print("{} messages handled, {} datagrams, {} trace lines, trace {:016x}\n", report.resumes, report.datagrams,
+             report.trace_lines, report.trace_hash);
+  if (a.load) fmt::print("messages handled, by kind of actor:\n{}", report.load);
+  fmt::print("{}services were away for {}\n", show(report.effects), show(report.away));
+  return tell_verdict(report);
+}
+
+// "A..B", or one seed.
+std::optional<std::pair<std::uint64_t, std::uint64_t>> seed_range(const std::string& text) {
+  auto dots = text.find("..");
+  auto number = [](std::string_view digits) -> std::optional<std::uint64_t> {
+    std::uint64_t n = 0;
+    auto [end, wrong] = std::from_chars(digits.data(), digits.data() + digits.size(), n);
+    if (wrong != std::errc{} || end != digits.data() + digits.size()) return {};
+    return n;
+  };
+  auto first = number(std::string_view{text}.substr(0, dots));
+  auto last = dots == std::string::npos ? first : number(std::string_view{text}.substr(dots + 2));
+  if (!first || !last || *last < *first || *last == UINT64_MAX) return {};
+  return std::pair{*first, *last};
+}
+
+int sweep_command(const arguments& a) {
+  auto seeds = seed_range(a.seeds);
+  if (!seeds) {
+    fmt::print(stderr, "--seeds: expects A..B with A <= B, as in --seeds 1..300\n");
+    return exit_usage;
+  }
+  sweep_options how{.first = seeds->first,
+                    .last = seeds->second,
+                    .machines = a.machines(),
+                    .faults_for = in_seconds(a.seconds),
+                    .quiet_for = in_seconds(a.quiet),
+                    .of = a.of(),
+                    .plants = {a.plants.begin(), a.plants.end()},
+                    .drawn = a.drawn(),
+                    .node_does = node_does};
+  auto report = sweep(how, standard_invariants(), [&](const run_report& one) {
+    if (one.violations.empty()) return;
+    fmt::print("seed {} FAILED\n{}replay: {}\n\n", one.seed, tell_story(one), replay_line(one.seed, how));
+    std::fflush(stdout);
+  });
+  fmt::print("{} seeds, {} failed{}; how often each fault had its effect:\n{}", report.seeds, report.failed.size(),
+             report.seeds <= seeds->second - seeds->first ? " (stopped there)" : "", show(report.effects));
+  fmt::print("services were away for {}\n", show(report.away));
+  for (auto e : report.never) fmt::print("NEVER: {}: this sweep did not test it\n", name_of(e));
+  return report.good() ? exit_good : exit_violation;
+}
+
+void common_options(CLI::App& command, arguments& a, bool with_plants, std::int64_t least_seconds = 10) {
+  command.add_option("--nodes", a.machines_asked, "how many machines (5, or what the plant asks for)")
+      ->check(CLI::Range(std::size_t{1}, max_machines));
+  command.add_option("--seconds", a.seconds, "virtual seconds of faults")
+      ->check(CLI::Range(least_seconds, std::int64_t{80'000}));
+  command.add_option("--theme", a.theme_asked, "what plans are made of: any, storm, agents, machines, coups or days")
+      ->check([](const std::string& name) {
+        return theme_named(name) ? "" : "'" + name + "' is no theme; any, storm, agents, machines, coups or days";
+      });
+  command.add_option("--quiet", a.quiet, "virtual seconds of quiet after them")->check(CLI::Range(0, 6'000));
+  command.add_option("--also", a.also, "draw this as well, which shows faults that are not mended yet; or all")
+      ->check([](const std::string& name) {
+        auto names = optional_draw_names();
+        names.insert(names.begin(), draw_names.begin(), draw_names.end());
+        bool known = name == "all" || std::ranges::count(names, name) != 0;
+        return known ? "" : fmt::format("'{}' is no draw; {}, or all", name, fmt::join(names, ", "));
+      });
+  if (with_plants)
+    command.add_option("--plant", a.plants, "plant this bug (see --list-plants)")->check([](const std::string& name) {
+      return plant_named(name) ? "" : "'" + name + "' is no plant; see --list-plants";
+    });
+}
+
+CLI::App* add_storms(CLI::App& app, storms::arguments& a) {
+  auto* sub = app.add_subcommand("storms", "your own configuration through storms; exit 1 if a service ran twice or stayed away");
+  sub->add_option("FILE", a.file, "a cluster.toml")->required();
+  sub->add_option("--count", a.count, "how many (100)")->check(CLI::Range(1, 10'000));
+  sub->add_option("--first", a.first, "the number of the first one (1)");
+  sub->add_option("--start", a.starts, "RESOURCE MILLISECONDS: what its start takes")->allow_extra_args(false);
+  sub->add_option("--fencing", a.fencing, "the milliseconds that it takes to switch a machine off");
+  sub->add_option("--trace", a.trace_file, "write all that happens there");
+  sub->add_flag("--json", a.json, "one JSON value instead of text");
+  return sub;
+}
+
+} // namespace
+
+int main_of_troupe_sim(int argc, char** argv) {
+  arguments a;
+  int status = exit_good;
+  CLI::App app{"Whole clusters in virtual time, reproducible from a seed.", "troupe-sim"};
+  app.require_subcommand(0, 1);
+  bool list = false;
+  app.add_flag("--list-plants", list,
+               "the bugs that can be planted: a name first on each line, who finds it, and where it shows soon");
+
+  auto* plan = app.add_subcommand("plan", "print the fault plan of a seed, as a scenario file");
+  common_options(*plan, a, false);
+  plan->add_option("--seed", a.seed, "the seed")->required();
+  plan->add_option("--scenario", a.scenario_file, "check this file and print it in full");
+
+  auto* run = app.add_subcommand("run", "run one seed; exit 1 on a violation");
+  common_options(*run, a, true);
+  run->add_option("--seed", a.seed, "the seed")->required();
+  run->add_option("--scenario", a.scenario_file, "faults from this file; the seed still decides everything else");
+  run->add_option("--trace", a.trace_file, "write every line of the trace there");
+  run->add_flag("--calm", a.calm, "a cluster at rest: no faults, operators who seldom speak, the default tolerate")
+      ->excludes("--scenario");
+  run->add_flag("--load", a.load, "say how many messages each kind of actor handled");
+
+  auto* sweep_app = app.add_subcommand("sweep", "run many seeds; exit 1 on a violation or a fault that never fired");
+  common_options(*sweep_app, a, true, 120);
+  sweep_app->add_option("--seeds", a.seeds, "A..B")->required();
+
+  auto* crowd_app = app.add_subcommand("crowd", "three nodes and many light ones form, rest and lose some; exit 1 on a violation");
+  crowd_app->add_option("--light", a.light, "how many light ones (1000)")
+      ->check(CLI::Range(crowd::fewest_light, crowd::most_light));
+  crowd_app->add_option("--seed", a.seed, "the seed (1)");
+  crowd_app->add_option("--trace", a.trace_file, "write every line of the trace there");
+
+  storms::arguments of_storms;
+  auto* storms_app = add_storms(app, of_storms);
+
+  try {
+    app.parse(argc, argv);
+  } catch (const CLI::ParseError& e) {
+    return app.exit(e) == 0 ? exit_good : exit_usage;
+  }
+  if (list)
+    for (const auto& p : plants())
+      fmt::print("{:<28} {:<4} {} nodes, {:<9} {}\n", p.name, p.invariant, p.machines, p.of ? name_of(*p.of) : "-",
+                 p.does);
+  else if (*plan)
+    status = plan_command(a);
+  else if (*run)
+    status = run_command(a);
+  else if (*sweep_app)
+    status = sweep_command(a);
+  else if (*crowd_app)
+    status = crowd_command(a);
+  else if (*storms_app)
+    status = storms::run_storms(of_storms);
+  else {
+    fmt::print(stderr, "{}", app.help());
+    status = exit_usage;
+  }
+  return status;
+}
+
+// A run allocates and frees the same few megabytes over and over: what it has once it keeps, rather than give it back to
+// the system and have it zeroed again (8 % of the time).
+void keep_memory() {
+  constexpr int keep = 256 << 20;
+  mallopt(M_TRIM_THRESHOLD, keep);
+  mallopt(M_MMAP_THRESHOLD, keep);
+  mallopt(M_TOP_PAD, 16 << 20);
+}
+
+} // namespace troupe::sim
+
+int main(int argc, char** argv) {
+  troupe::sim::keep_memory();
+  try {
+    return troupe::sim::main_of_troupe_sim(argc, argv);
+  } catch (const std::exception& e) {
+    fmt::print(stderr, "troupe-sim: {}\n", e.what());
+    return 3;
+  }
+}

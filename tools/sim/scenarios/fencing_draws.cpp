@@ -1,0 +1,55 @@
+#include "tools/sim/scenarios/fencing_draws.hpp"
+
+#include <algorithm>
+
+namespace troupe::sim {
+
+namespace fencing_draw_detail {
+
+constexpr std::chrono::milliseconds slow_switch{6000};
+
+duration seconds_between(random_source& random, std::uint64_t least, std::uint64_t most) {
+  return std::chrono::milliseconds{static_cast<std::int64_t>(1000 * least + random.below(1000 * (most - least)))};
+}
+
+} // namespace fencing_draw_detail
+
+void draw_failing_stops(scenario& s, random_source& random) {
+  auto at = fencing_draw_detail::seconds_between(random, 30, 45);
+  auto lasts = fencing_draw_detail::seconds_between(random, 6, 12);
+  s.plan.clear();
+  for (const char* action : {"monitor", "stop"}) s.plan.push_back({at, lasts, faults::agent_fails{{}, "", action}});
+}
+
+void draw_fence_outage(scenario& s, random_source& random) {
+  auto at = fencing_draw_detail::seconds_between(random, 15, 25);
+  auto middle = s.machines.begin() + std::ssize(s.machines) / 2;
+  s.plan.clear();
+  s.plan.push_back({at, fencing_draw_detail::seconds_between(random, 5, 40), faults::fence_fails{}});
+  s.plan.push_back(
+      {at, s.faults_for - at, faults::partition{nodes(s.machines.begin(), middle), nodes(middle, s.machines.end())}});
+}
+
+void draw_power_only(scenario& s, random_source& random) {
+  auto at = fencing_draw_detail::seconds_between(random, 20, 30);
+  s.plan.clear();
+  for (const auto& machine : s.machines)
+    s.plan.push_back({at, fencing_draw_detail::seconds_between(random, 2, 6), faults::power_loss{machine}});
+}
+
+void adapt_to_fencing_draws(config::cluster& c, const draws& drawn) {
+  bool slow = drawn.has("failing-stops") || drawn.has("fence-outage");
+  for (auto& d : c.devices) {
+    if (slow || drawn.has("queued-off")) d.params["queues"] = "1";
+    if (drawn.has("power-only")) d.reboot = true;
+    if (!slow) continue;
+    d.params["takes"] = std::to_string(fencing_draw_detail::slow_switch.count());
+    d.timeout += fencing_draw_detail::slow_switch;
+    d.budget += fencing_draw_detail::slow_switch;
+  }
+  if (!drawn.has("power-only")) return;
+  auto plain = std::ranges::find_if(c.resources, [](const auto& r) { return !r.clone && !r.promotable; });
+  if (plain != c.resources.end()) plain->accepts = {config::proof_kind::power};
+}
+
+} // namespace troupe::sim

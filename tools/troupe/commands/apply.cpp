@@ -1,0 +1,99 @@
+// troupe apply FILE: a new configuration, in the place of the one that its author has seen.
+//
+// A file that was cut off is a sound configuration without the rest, and one that was made from an old version undoes what
+// others have changed. So a person is shown what goes, and asked; and the version that `troupe config` wrote into the
+// file's first line counts. A script that names no version replaces the present one, as it always did, with a warning.
+#include "tools/troupe/change.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/daemon_link.hpp"
+#include "tools/client/views/forecast/danger_text.hpp"
+#include "tools/client/views/status/status_text.hpp"
+#include "tools/troupe/terminal.hpp"
+
+#include <fstream>
+
+namespace troupe::cli {
+
+namespace apply_detail {
+
+struct options : change_options {
+  std::optional<std::uint64_t> version;
+};
+
+constexpr unsigned script_waits = 5; // seconds for the warning; then the script goes on without it
+
+std::optional<std::uint64_t> version_of_file(const std::string& path) {
+  std::string first;
+  std::getline(std::ifstream(path), first);
+  return version_in(first);
+}
+
+// What the new configuration takes away, a line each; none: the daemon cannot tell.
+std::optional<std::string> losses_of(const options& o, const config::cluster& next) {
+  talk_options asking = o;
+  if (!on_terminal()) asking.wait = std::min(o.wait, script_waits);
+  console::ask_plan question;
+  question.configuration = next;
+  auto heard = ask(asking, question);
+  auto* answer = std::get_if<console::answer>(&heard);
+  auto* plan = answer ? std::get_if<console::plan_answer>(answer) : nullptr;
+  if (plan == nullptr) return std::nullopt;
+  return losses_text(*plan);
+}
+
+// False: somebody was asked, and does not want it.
+bool wanted(const options& o, const config::cluster& next) {
+  auto losses = losses_of(o, next);
+  if (losses && losses->empty()) return true;
+  auto text = losses ? "this configuration\n" + *losses : "what this configuration takes away cannot be told now\n";
+  bool asks = on_terminal() && !o.yes;
+  if (losses || asks) std::fprintf(stderr, "troupe: %s", text.c_str());
+  return !asks || typed("If that is what you want, type yes: ", "yes");
+}
+
+int replace(const options& o, std::uint64_t present, cluster_file file) {
+  auto made_from = version_of_file(o.file);
+  bool other = !o.version && made_from && *made_from != present;
+  if (other && !on_terminal())
+    fail("warning: " + o.file + " was made from version " + std::to_string(*made_from) + ", and " +
+         std::to_string(present) + " is in force: what was changed since is undone. --version " +
+         std::to_string(*made_from) + " would refuse that");
+  auto version = o.version ? *o.version : other && on_terminal() ? *made_from : present;
+  // One that is not the present one is refused: nothing is lost.
+  if (version == present && !wanted(o, *file.cluster)) return fail(o, "not confirmed; nothing was done");
+  return give_configuration(o, version, std::move(*file.cluster), o.note, file.found);
+}
+
+int run(const options& o) {
+  auto file = read_to_run(o);
+  if (!file.cluster) return refuse(o, file);
+  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
+    if (!s.cluster) return fail(o, why_no_cluster(s));
+    return replace(o, s.cluster->configuration.value, std::move(file));
+  });
+}
+
+} // namespace apply_detail
+
+void add_apply(CLI::App& troupe, work& chosen) {
+  auto& sub = declare(
+      troupe, "apply", "Make a cluster.toml the cluster's configuration",
+      "  troupe apply cluster.toml\n"
+      "  troupe apply cluster.toml --version 17\n"
+      "  troupe apply cluster.toml -m 'a second address for the shop'\n"
+      "It replaces one version and no other: that of --version, or the present one as this node knows it\n"
+      "(`troupe status` shows it). If somebody else was faster it is refused, and nothing has changed. Name the\n"
+      "version that the file was made from: without it, what others have changed since is undone. On a terminal\n"
+      "the version counts that `troupe config` wrote into the file's first line. What it removes, and which running\n"
+      "services it stops, is shown, and on a terminal asked for.\n"
+      "It works on any node. Parameters are compared with what the agents on this machine say of themselves, as\n"
+      "`troupe check` does; what they do not take is refused.");
+  auto o = std::make_shared<apply_detail::options>();
+  sub.add_option("FILE", o->file, "The cluster.toml")->required();
+  sub.add_option("--version", o->version, "The version that it replaces")
+      ->type_name("VERSION")->check(CLI::NonNegativeNumber);
+  add_change_options(sub, *o);
+  sub.callback([o, &chosen] { chosen = [o] { return apply_detail::run(*o); }; });
+}
+
+} // namespace troupe::cli

@@ -1,0 +1,112 @@
+// troupe diff [OLD] [NEW]: what is different between two configurations.
+#include "conf/cluster/difference.hpp"
+#include "tools/troupe/change.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/daemon_link.hpp"
+#include "tools/client/views/forecast/plan_text.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+namespace troupe::cli {
+
+namespace diff_command {
+
+struct options : talk_options {
+  std::vector<std::string> what;
+};
+
+struct side {
+  std::string name; // "version 44", "cluster.toml"
+  config::cluster configuration;
+};
+using use_side = std::function<int(side)>;
+
+std::optional<std::uint64_t> number_in(const std::string& text) {
+  std::uint64_t number = 0;
+  const auto* end = text.data() + text.size();
+  auto [rest, wrong] = std::from_chars(text.data(), end, number);
+  return wrong == std::errc{} && rest == end ? std::optional(number) : std::nullopt;
+}
+
+// A number is a version, all else a file; unset: the one in force.
+int with_side(const options& o, const std::optional<std::string>& what, const use_side& use) {
+  auto version = what ? number_in(*what) : std::nullopt;
+  if (what && !version) {
+    auto file = read_cluster(*what);
+    return file.cluster ? use({*what, std::move(*file.cluster)}) : refuse(o, file);
+  }
+  return with_configuration(o, version, [&](const console::config_answer& a) {
+    return use({"version " + std::to_string(a.version.value), a.configuration});
+  });
+}
+
+std::vector<console::change_line> lines_of(const std::vector<conf::change>& changes) {
+  std::vector<console::change_line> out;
+  for (const auto& c : changes) {
+    auto kind = c.kind == conf::change::what::added     ? console::change_kind::added
+                : c.kind == conf::change::what::removed ? console::change_kind::removed
+                                                        : console::change_kind::changed;
+    out.push_back({kind, c.subject, c.details, c.restarts});
+  }
+  return out;
+}
+
+int compare(const options& o, const side& before, const side& after) {
+  auto changes = lines_of(conf::difference(before.configuration, after.configuration));
+  if (o.json)
+    print({{"from", before.name}, {"to", after.name}, {"changes", changes_json(changes)}});
+  else if (changes.empty())
+    std::printf("%s and %s are the same\n", before.name.c_str(), after.name.c_str());
+  else
+    std::printf("from %s to %s\n%s", before.name.c_str(), after.name.c_str(), changes_text(changes).c_str());
+  return changes.empty() ? good : bad;
+}
+
+// The newest that is in force no more.
+int with_previous(const options& o, const std::function<int(const std::string&)>& use) {
+  return ask_for<console::version_list>(o, console::ask_versions{}, [&](const console::version_list& all) {
+    auto old = std::ranges::find(all.versions, false, &console::version_line::in_force);
+    if (old == all.versions.end())
+      return fail(o, "no other configuration is kept; name a file: `troupe diff cluster.toml`");
+    return use(std::to_string(old->version.value));
+  });
+}
+
+int run(const options& o) {
+  if (o.what.empty()) {
+    return with_previous(o, [&](const std::string& old) {
+      auto asked = o;
+      asked.what = {old};
+      return run(asked);
+    });
+  }
+  bool file = o.what.size() == 1 && !number_in(o.what[0]); // what it would change
+  std::optional<std::string> from = file ? std::nullopt : std::optional(o.what[0]);
+  std::optional<std::string> to = file                ? std::optional(o.what[0])
+                                  : o.what.size() > 1 ? std::optional(o.what[1])
+                                                      : std::nullopt;
+  return with_side(o, from, [&](const side& before) {
+    return with_side(o, to, [&](const side& after) { return compare(o, before, after); });
+  });
+}
+
+} // namespace diff_command
+
+void add_diff(CLI::App& troupe, work& chosen) {
+  auto& sub =
+      declare(troupe, "diff", "What is different between two configurations",
+              "  troupe diff\n"
+              "  troupe diff cluster.toml\n"
+              "  troupe diff 44\n"
+              "  troupe diff 44 95\n"
+              "What the last change did; what a file would change; what has changed since a version; and between two.\n"
+              "The exit status is 0 if they are the same, and 1 if not. `troupe history --versions` shows which are\n"
+              "kept.");
+  auto o = std::make_shared<diff_command::options>();
+  sub.add_option("WHAT", o->what, "Versions, or files")->type_name("FILE")->expected(0, 2);
+  add_talk_options(sub, *o);
+  sub.callback([o, &chosen] { chosen = [o] { return diff_command::run(*o); }; });
+}
+
+} // namespace troupe::cli

@@ -1,0 +1,264 @@
+// troupe recover: a majority of the voters is lost for good; this node goes on with the log that it has. It works on
+// the data folder, while no trouped does.
+#include "actors/cluster/calendars.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/env/posix_basics.hpp"
+#include "actors/env/posix_folder.hpp"
+#include "actors/env/posix_host.hpp"
+#include "actors/node/succession.hpp"
+#include "conf/file.hpp"
+#include "conf/keys.hpp"
+#include "conf/node_file.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/daemon_link.hpp"
+#include "tools/client/views/show.hpp"
+#include "tools/troupe/terminal.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <pwd.h>
+#include <set>
+#include <sys/random.h>
+#include <unistd.h>
+
+namespace troupe::cli {
+
+namespace recover_detail {
+
+struct options : talk_options {
+  std::string config = "/etc/troupe/node.toml";
+  std::string data; // another folder than that of the configuration
+  std::vector<std::string> gone;
+};
+
+struct here { // this node
+  conf::node_file file;
+  cluster::heir who;
+  boot_id boot;
+};
+
+void fill_random(std::span<std::byte> out) {
+  auto size = static_cast<ssize_t>(out.size());
+  if (::getrandom(out.data(), out.size(), 0) != size) throw std::runtime_error("the kernel gave no random bytes");
+}
+
+std::string user() {
+  auto* entry = ::getpwuid(::getuid());
+  return fmt::format("{} ({})", entry != nullptr ? entry->pw_name : "", ::getuid());
+}
+
+result<here> read_node(const std::string& path) {
+  auto text = conf::read_file(path, conf::max_file);
+  if (!text) return tl::unexpected(text.error());
+  conf::diagnostics found;
+  auto file = conf::parse_node_file(text->text, found);
+  if (!file) return failure(path + " has errors\n" + found.text(path));
+  auto identity = conf::read_identity(file->identity);
+  if (!identity) return tl::unexpected(identity.error());
+  auto host = env::read_host(file->machine_id);
+  if (!host) return tl::unexpected(host.error());
+  here out{*file, {file->name, {}, host->machine, identity->public_key(), file->listen}, host->boot};
+  std::array<std::byte, 8> number{};
+  fill_random(number);
+  out.who.journal = journal_id{get_le<std::uint64_t>(number, 0) | 1}; // never 0
+  return out;
+}
+
+result<env::disk_answer> run_on(env::posix_folder& folder, const env::disk_request& request) {
+  auto done = folder.run(request);
+  if (auto* bad = std::get_if<env::disk_failure>(&done)) return failure(bad->what);
+  return std::get<env::disk_answer>(std::move(done));
+}
+
+result<std::unique_ptr<env::posix_folder>> open_folder(const std::string& path) {
+  if (!std::filesystem::is_directory(path)) return failure(path + ": there is no such folder");
+  auto folder = env::posix_folder::open(path);
+  if (!folder) return failure(folder.error().text + "; if trouped runs there, end it first: `systemctl stop trouped`");
+  return folder;
+}
+
+result<node::estate> read_estate(env::posix_folder& folder) {
+  auto charter = run_on(folder, node::read_charter());
+  if (!charter) return tl::unexpected(charter.error());
+  auto listed = run_on(folder, consensus::store::list());
+  if (!listed) return tl::unexpected(listed.error());
+  std::vector<std::string> names(1);
+  for (auto b : listed->results.at(0))
+    b == std::byte{'\n'} ? void(names.emplace_back()) : names.back().push_back(static_cast<char>(b));
+  std::erase(names, std::string());
+  auto asked = consensus::store::read(names);
+  auto read = run_on(folder, asked);
+  if (!read) return tl::unexpected(read.error());
+  std::map<std::string, byte_buffer> files;
+  for (std::size_t i = 0; i < asked.size(); ++i)
+    files[std::get<env::read_all>(asked[i]).file] = std::move(read->results.at(i));
+  return node::read_estate(node::parse_charter(*charter), names, files);
+}
+
+result<std::vector<cluster::gone_node>> gone_nodes(const options& o) {
+  std::vector<cluster::gone_node> out;
+  for (const auto& word : o.gone) {
+    auto at = word.find('=');
+    if (at == std::string::npos || at == 0 || at + 1 == word.size() || word.size() > command::max_note / 4)
+      return failure("--gone " + word +
+                     ": write NODE=WHY, with how you know that its data folder is wiped, or never returns");
+    out.push_back({node_name{word.substr(0, at)}, word.substr(at + 1)});
+  }
+  return out;
+}
+
+// --- what there is ---
+
+std::string date_text(const node::estate& e) {
+  return text_of(cluster::date_of(e.state, e.state.now()));
+}
+
+bool votes(const node::estate& e, const node_name& n) {
+  return std::ranges::find(e.voters, n, &voter::node) != e.voters.end();
+}
+
+// Why a node is or was what it is, in one word for people.
+std::string_view word_of(const cluster::member& m) {
+  constexpr std::array words{"never seen", "here", "away for a planned restart", "suspected", "lost", "down", "left"};
+  return words.at(m.here.index());
+}
+
+std::string held_by(const node::estate& e, const node_name& n) {
+  std::set<std::string> all;
+  cluster::for_each_holder_on(
+      e.state, n, [&](const cluster::holder_key& key, const cluster::holder&) { all.insert(key.resource.text); });
+  std::string out;
+  for (const auto& r : all) out += (out.empty() ? "" : ", ") + r;
+  return out;
+}
+
+void show(const options& o, const here& us, const node::estate& e, const std::string& why_not) {
+  const auto& c = e.state.config().value;
+  auto of = to_hex(byte_view(e.formed.lineage.bytes).first(4));
+  if (o.json) {
+    auto members = nlohmann::ordered_json::array();
+    for (const auto& [key, m] : e.state.all<cluster::member_key>())
+      members.push_back({{"node", key.node.text},
+                         {"state", word_of(m.value)},
+                         {"votes", votes(e, key.node)},
+                         {"ran", held_by(e, key.node)}});
+    return print({{"cluster", c.name},
+                  {"lineage", to_hex(e.formed.lineage.bytes)},
+                  {"of", e.whose.node.text},
+                  {"command", e.state.index().value},
+                  {"at", date_text(e)},
+                  {"members", members},
+                  {"why_not", why_not}});
+  }
+  std::printf("cluster %s, lineage %s, as %s last knew it: command %llu of %s\n\n", c.name.c_str(), of.c_str(),
+              e.whose.node.text.c_str(), static_cast<unsigned long long>(e.state.index().value), date_text(e).c_str());
+  std::vector<table_row> rows{{"NODE", "VOTES", "WAS", "MAY HAVE RUN"}};
+  for (const auto& [key, m] : e.state.all<cluster::member_key>())
+    rows.push_back({key.node.text + (key.node == us.who.node ? " (this node)" : ""), votes(e, key.node) ? "yes" : "no",
+                    std::string(word_of(m.value)), held_by(e, key.node)});
+  std::printf("%s\n", table_of(rows, "  ").c_str());
+  if (!e.told.empty()) std::printf("%s\n", e.told.c_str());
+  std::printf("%s\n", why_not.empty() ? "This node can go on alone. Do that where the command above is the newest: run "
+                                        "this on each node that is left."
+                                      : why_not.c_str());
+}
+
+// --- and what is made of it ---
+
+std::string question(const here& us, const node::estate& e, const std::vector<cluster::gone_node>& gone) {
+  std::string out =
+      fmt::format("{} goes on with what {} last knew: command {} of {}. What was decided after that is lost.\n",
+                  us.who.node.text, e.whose.node.text, e.state.index().value, date_text(e));
+  for (const auto& g : gone) {
+    auto ran = held_by(e, g.node);
+    out += fmt::format("{} is gone for good, by your word ({}){}\n", g.node.text, g.why,
+                       ran.empty() ? ""
+                                   : ": " + ran +
+                                         " may start elsewhere at once, if it accepts an operator's word. If it still "
+                                         "runs there, it runs twice");
+  }
+  return out +
+         fmt::format("A node that was added after that command, and is not named here, must be wiped as well.\n"
+                     "Whoever returns to cluster {} can only follow from now on, unless it has its data and votes "
+                     "enough to go on by itself: then there are two clusters, which switch each other off.\nIf that is "
+                     "what you want, type the "
+                     "cluster's name: ",
+                     e.state.config().value.name);
+}
+
+int begin(const options& o, const here& us, env::posix_folder& to, node::estate e,
+          const std::vector<cluster::gone_node>& gone) {
+  auto name = e.state.config().value.name;
+  if (!typed(question(us, e, gone), name)) return fail(o, "not confirmed; nothing was done");
+  node::operator_word by{user(), {}, {}, {}};
+  by.at = env::posix_calendar{}.now();
+  by.when = text_of(by.at);
+  fill_random(by.fresh.bytes);
+  bool reboot = node::must_reboot(e, us.who, gone, us.boot);
+  auto made = node::begin_anew(std::move(e), us.who, gone, by);
+  if (!made) return fail(o, made.error().text);
+  // The journal's name first: with that alone the node is what it was.
+  for (const auto& request : {node::write_reservation(us.who.journal), node::write_genesis(*made)})
+    if (auto done = run_on(to, request); !done) return fail(o, done.error().text);
+  auto lineage = to_hex(made->lineage.bytes);
+  if (o.json)
+    print({{"cluster", name}, {"lineage", lineage}, {"reboot", reboot}});
+  else
+    std::printf("cluster %s goes on here, lineage %s: %s\n", name.c_str(), lineage.substr(0, 8).c_str(),
+                reboot ? "reboot this machine, whose present boot counts as dead" : "start trouped");
+  return good;
+}
+
+int run(const options& o) {
+  auto us = read_node(o.config);
+  if (!us) return fail(o, us.error().text);
+  auto gone = gone_nodes(o);
+  if (!gone) return fail(o, gone.error().text, usage);
+  if (!o.data.empty() && !std::filesystem::exists(us->file.data)) std::filesystem::create_directories(us->file.data);
+  auto own = open_folder(us->file.data);
+  if (!own) return fail(o, own.error().text);
+  std::unique_ptr<env::posix_folder> copy;
+  if (!o.data.empty()) {
+    auto opened = open_folder(o.data);
+    if (!opened) return fail(o, opened.error().text);
+    copy = std::move(*opened);
+  }
+  auto e = read_estate(copy ? *copy : **own);
+  if (!e) return fail(o, (o.data.empty() ? us->file.data : o.data) + ": " + e.error().text);
+  e->is_copy = copy != nullptr;
+  std::string why_not;
+  if (copy)
+    if (auto had = read_estate(**own)) why_not = node::why_not_replace(*had, *e);
+  if (why_not.empty()) why_not = node::why_not_recover(*e, us->who, *gone);
+  if (gone->empty() || !why_not.empty()) {
+    show(o, *us, *e, why_not);
+    return why_not.empty() && !gone->empty() ? good : bad;
+  }
+  return begin(o, *us, **own, std::move(*e), *gone);
+}
+
+} // namespace recover_detail
+
+void add_recover(CLI::App& troupe, work& chosen) {
+  auto& sub =
+      declare(troupe, "recover", "A majority of the voters is lost for good: this node goes on with what it knows",
+              "  troupe recover\n"
+              "  troupe recover --gone n2='its disk burnt' --gone n3='sold'\n"
+              "  troupe recover --data /backup/troupe --gone n1=... --gone n2=... --gone n3=...\n"
+              "The first shows what the data folder of this node has of the cluster, and what is in the way. Run it\n"
+              "on each node that is left, with its trouped ended, and go on where the command is the newest.\n"
+              "The second has this node go on. It takes one --gone for every other node, and that says that its data\n"
+              "folder is wiped, or never returns: that the machine is off is not enough, for it could come back as\n"
+              "the old cluster.\n"
+              "The third does so from a copy of any member's data folder.");
+  auto o = std::make_shared<recover_detail::options>();
+  sub.add_option("--gone", o->gone, "NODE=WHY: its data folder is wiped, or never returns");
+  sub.add_option("--config", o->config, "This node's file")->type_name("FILE")->capture_default_str();
+  sub.add_option("--data", o->data, "A copy of a data folder, instead of this node's own")->type_name("FOLDER");
+  sub.add_flag("--json", o->json, "Print one JSON object");
+  sub.callback([o, &chosen] { chosen = [o] { return recover_detail::run(*o); }; });
+}
+
+} // namespace troupe::cli

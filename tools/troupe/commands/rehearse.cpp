@@ -1,0 +1,204 @@
+// troupe rehearse [FILE]: what the loss of each node, pair, fence device and network would mean. Nothing happens.
+#include "tools/troupe/cluster_text.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/daemon_link.hpp"
+#include "tools/client/views/forecast/rehearsal_text.hpp"
+#include "tools/troupe/simulated_storms.hpp"
+#include "tools/client/views/status/status_text.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <stdexcept>
+
+namespace troupe::cli {
+
+namespace rehearse_command {
+
+constexpr std::size_t max_pairs = 120; // of 16 nodes; of a larger cluster those of the first ones
+
+struct options : file_options {
+  bool simulate = false;
+  std::uint64_t storms = 100;
+};
+
+struct no_answer_to_it : std::runtime_error {
+  using std::runtime_error::runtime_error;
+  exit_status status = bad;
+};
+
+// What the daemon says; all questions of a rehearsal need their answer.
+template <class Wanted>
+Wanted asked(const talk_options& o, const console::request& r) {
+  auto heard = ask(o, r);
+  auto give_up = [](const std::string& why, exit_status status) {
+    no_answer_to_it e(why);
+    e.status = status;
+    throw e;
+  };
+  if (auto* none = std::get_if<no_answer>(&heard)) give_up(none->why, none->status);
+  auto& answer = std::get<console::answer>(heard);
+  if (auto* refused = std::get_if<console::failed>(&answer)) give_up(refused->why, bad);
+  if (!std::holds_alternative<Wanted>(answer))
+    give_up("the daemon answered another question; use programs of one version", bad);
+  return std::get<Wanted>(std::move(answer));
+}
+
+class rehearsal {
+public:
+  rehearsal(const talk_options& o, std::optional<config::cluster> file)
+    : options_(o)
+    , file_(std::move(file))
+    , config_(file_ ? *file_ : asked<console::config_answer>(o, console::ask_config{}).configuration)
+    , times_(config_, asked<console::event_list>(o, console::ask_history{console::max_history}).events)
+    , calm_(plan(file_, {})) {}
+
+  std::vector<loss> all() {
+    if (!calm_.refused.empty()) throw no_answer_to_it(calm_.refused);
+    std::vector<loss> out;
+    for (const auto& n : config_.nodes) out.push_back(without(lost_thing::node, n.name.text, {n.name}));
+    pairs(out);
+    for (const auto& d : config_.devices) out.push_back(without_device(d, out));
+    for (const auto& n : networks_of(config_)) out.push_back(without_network(n));
+    return out;
+  }
+
+  [[nodiscard]] std::optional<stamp> unled() const { return calm_.unled; }
+
+  // A plan supposes that devices work. Of these nodes, which run something, the cluster in force knows better.
+  [[nodiscard]] std::vector<std::string> unprovable() const {
+    if (file_) return {};
+    auto s = asked<console::node_status>(options_, console::ask_status{});
+    std::vector<std::string> out;
+    if (!s.cluster) return out;
+    for (const auto& m : s.cluster->members)
+      if (m.unprovable && std::ranges::count(s.cluster->holders, m.node, &console::holder_line::node) > 0)
+        out.push_back(m.node.text);
+    return out;
+  }
+
+  storms_told storms(const std::string& simulator, std::uint64_t count) {
+    auto told = simulate_storms(simulator, config_, times_, count, options_.json);
+    if (!told) throw no_answer_to_it(told.error().text);
+    return *told;
+  }
+
+private:
+  console::plan_answer plan(const std::optional<config::cluster>& c, std::vector<node_name> failing) {
+    return asked<console::plan_answer>(options_, console::ask_plan{c, std::move(failing), {}, file_.has_value()});
+  }
+
+  loss without(lost_thing kind, std::string name, const std::vector<node_name>& nodes) {
+    return judge_loss(kind, std::move(name), config_, calm_, {nodes, plan(file_, nodes)}, times_);
+  }
+
+  void pairs(std::vector<loss>& out) {
+    const auto& nodes = config_.nodes;
+    std::size_t done = 0;
+    for (std::size_t i = 0; i < nodes.size() && nodes.size() > 2; ++i)
+      for (std::size_t j = i + 1; j < nodes.size() && done < max_pairs; ++j, ++done)
+        out.push_back(without(lost_thing::pair, nodes[i].name.text + " and " + nodes[j].name.text,
+                              {nodes[i].name, nodes[j].name}));
+  }
+
+  // `known`: the losses of all nodes come first.
+  loss without_device(const config::fence_device& d, const std::vector<loss>& known) {
+    auto rest = config_;
+    std::erase_if(rest.devices, [&](const config::fence_device& other) { return other.name == d.name; });
+    std::vector<target_loss> targets;
+    for (const auto& t : d.targets)
+      targets.push_back({t, *std::ranges::find(known, t.text, &loss::name),
+                         judge_loss(lost_thing::node, t.text, rest, calm_, {{t}, plan(rest, {t})}, times_)});
+    return judge_device(d.name, targets);
+  }
+
+  // Where either of two nodes can go on alone, one switches the other off. Which one follows from what runs then.
+  std::optional<loss> between_two(const network& n) {
+    if (config_.nodes.size() != 2) return std::nullopt;
+    std::vector<loss> either;
+    for (const auto& shot : config_.nodes) {
+      what_if then{{shot.name}, plan(file_, {shot.name})};
+      if (then.planned.leaderless || !then.planned.refused.empty()) return std::nullopt;
+      either.push_back(judge_loss(lost_thing::network, n.name, config_, calm_, then, times_));
+    }
+    auto worse =
+        std::ranges::max(either, {}, [](const loss& l) { return std::pair(count_of(l, fate::down), l.harmed.size()); });
+    worse.why = "one node switches the other off, if its fence device is reached by another network; at the worst";
+    return worse;
+  }
+
+  loss without_network(const network& n) {
+    if (n.only_here.empty())
+      return {lost_thing::network, n.name, {}, 0, "the nodes hear each other by their other addresses"};
+    if (auto out = between_two(n)) return *out;
+    auto out = without(lost_thing::network, n.name, n.only_here);
+    if (count_of(out, fate::down) > 0) out.why += "; a second address for each node, in another network, helps";
+    return out;
+  }
+
+  const talk_options& options_;
+  std::optional<config::cluster> file_;
+  config::cluster config_;
+  agent_times times_;
+  console::plan_answer calm_;
+};
+
+int run(const options& o) {
+  auto simulator = find_simulator();
+  if (o.simulate && !simulator) return fail(o, simulator.error().text);
+  std::optional<config::cluster> configuration;
+  if (!o.file.empty()) {
+    auto file = read_to_run(o);
+    if (!file.cluster) return refuse(o, file);
+    configuration = std::move(file.cluster);
+  }
+  try {
+    rehearsal rehearsed(o, std::move(configuration));
+    auto all = rehearsed.all();
+    auto unprovable = rehearsed.unprovable();
+    std::string warnings = rehearsed.unled() ? unled_text(*rehearsed.unled()) + "\n" : "";
+    if (!unprovable.empty())
+      warnings +=
+          fmt::format("NOTHING COULD PROVE THE DEATH OF {} NOW: what follows takes for granted that fence devices "
+                      "work; see `troupe status`\n\n",
+                      fmt::join(unprovable, ", "));
+    if (!o.json) std::fputs((warnings + rehearsal_text(all) + (o.simulate ? "\n" : "")).c_str(), stdout);
+    std::fflush(stdout); // to be read while the storms blow
+    auto storms = o.simulate ? rehearsed.storms(*simulator, o.storms) : storms_told{"", true};
+    if (o.json) {
+      auto told = rehearsal_json(all);
+      told["led"] = !rehearsed.unled();
+      told["unprovable"] = unprovable;
+      told["simulated"] = o.simulate ? nlohmann::ordered_json::parse(storms.verdict) : nullptr;
+      print(told);
+    } else {
+      std::fputs(storms.verdict.c_str(), stdout);
+    }
+    return warnings.empty() && bears_each_loss(all) && storms.weathered ? good : bad;
+  } catch (const no_answer_to_it& e) {
+    return fail(o, e.what(), e.status);
+  }
+}
+
+} // namespace rehearse_command
+
+void add_rehearse(CLI::App& troupe, work& chosen) {
+  auto& sub = declare(
+      troupe, "rehearse", "What the loss of each node, pair, fence device and network would mean; nothing happens",
+      "  troupe rehearse\n"
+      "  troupe rehearse cluster.toml --json\n"
+      "  troupe rehearse --simulate\n"
+      "For each loss: which services would be down, which would move, where to and for how long. Where they\n"
+      "go is the daemon's own plan (`troupe plan --fail`); how long that takes is what this node's history has\n"
+      "seen of your agents. The exit status is 1 if the loss of one thing leaves a service down, or if in a\n"
+      "simulated storm one runs twice or does not come back.");
+  auto o = std::make_shared<rehearse_command::options>();
+  sub.add_option("FILE", o->file, "A cluster.toml, as if it had been applied and all its nodes had joined");
+  auto* simulate = sub.add_flag("--simulate", o->simulate, "Also run this configuration through simulated storms");
+  sub.add_option("--storms", o->storms, "How many (100)")->check(CLI::Range(1, 10'000))->needs(simulate);
+  add_no_agents(sub, *o);
+  add_talk_options(sub, *o);
+  sub.callback([o, &chosen] { chosen = [o] { return rehearse_command::run(*o); }; });
+}
+
+} // namespace troupe::cli

@@ -1,0 +1,45 @@
+// troupe set KEY VALUE: one value of the configuration.
+#include "tools/troupe/change.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/daemon_link.hpp"
+#include "tools/client/set_key.hpp"
+
+namespace troupe::cli {
+
+namespace set_command {
+
+struct options : change_options {
+  key_change what;
+  bool unset = false;
+};
+
+int run(const options& o) {
+  if (o.unset == o.what.value.has_value()) return fail(o, "name a value, or --unset", usage);
+  return with_configuration(o, {}, [&](const console::config_answer& now) {
+    auto text = with_key(now.configuration, o.what);
+    if (!text) return fail(o, text.error().text);
+    auto file = read_text_to_run(o, "the new configuration", *text);
+    if (!file.cluster) return refuse(o, file);
+    return change_to(o, now.version.value, std::move(*file.cluster), file.found);
+  });
+}
+
+} // namespace set_command
+
+void add_set(CLI::App& troupe, work& chosen) {
+  auto& sub = declare(
+      troupe, "set", "Change one value of the configuration",
+      "  troupe set resource.site.params.port 8080\n"
+      "  troupe set cluster.tolerate 3s -m 'a slow switch'\n"
+      "  troupe set resource.site.params.port --unset\n"
+      "The key is as in cluster.toml, with its section. What would be done is shown, and on a terminal you are\n"
+      "asked. `troupe rollback` undoes it.");
+  auto o = std::make_shared<set_command::options>();
+  sub.add_option("KEY", o->what.key, "Section and key")->required();
+  sub.add_option("VALUE", o->what.value, "As in cluster.toml; a text needs no quotes");
+  sub.add_flag("--unset", o->unset, "Take the key out: its default counts");
+  add_change_options(sub, *o);
+  sub.callback([o, &chosen] { chosen = [o] { return set_command::run(*o); }; });
+}
+
+} // namespace troupe::cli

@@ -1,0 +1,108 @@
+// troupe status: who is there, who leads, what is pending and why; as this node knows it.
+#include "conf/toml/nearest.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/daemon_link.hpp"
+#include "tools/client/views/status/status_text.hpp"
+#include "tools/troupe/terminal.hpp"
+
+#include <algorithm>
+
+namespace troupe::cli {
+
+namespace status_command {
+
+struct options : talk_options {
+  selection only;
+  bool all = false;
+  bool follow = false;
+};
+
+void show(const options& o, const console::node_status& s) {
+  // For a screen of its own each fits into it; what scrolls past need not.
+  text_options how{o.only, o.all ? 0 : lines_of_output(), output_has_colours()};
+  std::fputs(status_text(s, how).c_str(), stdout);
+}
+
+// Empty: it is one of the cluster's, or none is named.
+std::string unknown_node(const options& o, const console::node_status& s) {
+  if (o.only.node.empty() || !s.cluster) return {};
+  std::vector<std::string> nodes;
+  for (const auto& m : s.cluster->members) nodes.push_back(m.node.text);
+  if (std::ranges::find(nodes, o.only.node) != nodes.end()) return {};
+  return "there is no node '" + o.only.node + "'; " + conf::suggestion(o.only.node, nodes, "nodes");
+}
+
+int once(const options& o) {
+  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
+    if (auto why = unknown_node(o, s); !why.empty()) return fail(o, why);
+    if (o.json)
+      print(status_json(s, o.only));
+    else
+      show(o, s);
+    return concerns(s).empty() ? good : bad;
+  });
+}
+
+constexpr const char* clear_screen = "\x1b[H\x1b[J";
+
+void show_line(const nlohmann::ordered_json& value) {
+  std::printf("%s\n", value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace).c_str());
+}
+
+// Each status as it comes: on a terminal in the place of the last one, elsewhere below it; of JSON one a line.
+void show_next(const options& o, const console::node_status& s) {
+  if (o.json)
+    show_line(status_json(s, o.only));
+  else if (lines_of_output() > 0)
+    std::fputs(clear_screen, stdout), show(o, s);
+  else
+    show(o, s), std::fputs("\n", stdout);
+}
+
+// In the place of a status, so that nobody takes the last one for the present.
+void show_trouble(const options& o, const std::string& why) {
+  if (o.json)
+    show_line({{"error", why}});
+  else if (lines_of_output() > 0)
+    std::printf("%s%s\n", clear_screen, why.c_str());
+  else
+    std::printf("%s\n\n", why.c_str());
+}
+
+int go_on(const options& o) {
+  return follow(o, {}, [&](const console::answer& answer) -> std::optional<exit_status> {
+    if (const auto* s = std::get_if<console::node_status>(&answer)) {
+      if (auto why = unknown_node(o, *s); !why.empty()) return static_cast<exit_status>(fail(o, why));
+      show_next(o, *s);
+    }
+    if (const auto* no = std::get_if<console::failed>(&answer)) show_trouble(o, no->why);
+    return {};
+  });
+}
+
+} // namespace status_command
+
+void add_status(CLI::App& troupe, work& chosen) {
+  auto& sub = declare(troupe, "status", "Members, services, and what is pending and why, as this node knows it",
+                      "  troupe status\n"
+                      "  troupe status --json\n"
+                      "  troupe status --follow\n"
+                      "  troupe status --node n2 --state wrong --name 'web-*'\n"
+                      "The exit status is 0 if all is as it should be, and 1 if anything is pending: what that is, and the one\n"
+                      "thing that frees it, stands at the end. `troupe why RESOURCE` tells how it came to it.\n"
+                      "--node, --state and --name choose services; what is pending is that of the whole cluster. On a terminal\n"
+                      "services that are well are folded where all would not fit.");
+  auto o = std::make_shared<status_command::options>();
+  sub.add_flag("--follow", o->follow, "Go on, and show it again whenever it has changed");
+  sub.add_option("--node", o->only.node, "Only services of this node")->type_name("NODE");
+  sub.add_option("--state", o->only.state, "Only services in this state; wrong is all that is not well")
+      ->check(CLI::IsMember(state_words()));
+  sub.add_option("--name", o->only.name, "Only resources and groups of this name, with * and ?")->type_name("RESOURCE");
+  sub.add_flag("--all", o->all, "Fold nothing");
+  add_talk_options(sub, *o);
+  sub.callback([o, &chosen] {
+    chosen = [o] { return o->follow ? status_command::go_on(*o) : status_command::once(*o); };
+  });
+}
+
+} // namespace troupe::cli

@@ -1,0 +1,183 @@
+// troupe ticket: whether this cluster may run what needs a ticket. What becomes of who runs when it is taken back are
+// orders that any operator could give, and that show in `troupe status`: maintenance, or a fencing.
+#include "messages/config/ticket.hpp"
+
+#include "conf/toml/nearest.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/daemon_link.hpp"
+#include "tools/client/views/refusal_text.hpp"
+#include "tools/client/views/show.hpp"
+#include "tools/troupe/terminal.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace troupe::cli {
+
+namespace ticket_detail {
+
+struct options : talk_options {
+  std::string what, name;
+};
+
+std::vector<config::ticket> tickets_of(const config::cluster& c, const std::string& name) {
+  std::vector<config::ticket> out;
+  for (const auto& l : c.locations)
+    if (auto t = config::ticket_in(l); t && (name.empty() || t->name == name)) out.push_back(*t);
+  return out;
+}
+
+// Where who needs it is now, in the role for which he does.
+std::set<node_name> holders_of(const config::ticket& t, const console::cluster_status& c) {
+  std::set<node_name> out;
+  for (const auto& h : c.holders) {
+    auto line = std::ranges::find(c.services, h.resource, &console::service_line::resource);
+    bool meant = h.resource.text == t.what || (line != c.services.end() && line->group == t.what);
+    if (meant && (!t.promoted || h.role == config::role::promoted)) out.insert(h.node);
+  }
+  return out;
+}
+
+std::string reason_of(const std::string& ticket) {
+  return "ticket " + ticket + " was taken back";
+}
+
+struct consequences {
+  std::set<std::string> frozen; // in maintenance, until the ticket is granted or on standby
+  std::set<node_name> fenced;
+};
+
+bool in_maintenance(const std::string& what, const console::cluster_status& c) {
+  return std::ranges::any_of(
+      c.directives, [&](auto& d) { return d.kind == command::directive_kind::maintenance && d.subject == what; });
+}
+
+consequences of_loss(const std::vector<config::ticket>& needed, const console::cluster_status& c) {
+  consequences out;
+  for (const auto& t : needed) {
+    auto on = holders_of(t, c);
+    if (t.on_loss == config::ticket_loss::freeze && !on.empty() && !in_maintenance(t.what, c))
+      out.frozen.insert(t.what);
+    if (t.on_loss == config::ticket_loss::fence) out.fenced.insert(on.begin(), on.end());
+  }
+  return out;
+}
+
+int note(const options& o, std::string_view is, const consequences& after) {
+  command::attribute_item item{{}, command::lifetime::forever, config::ticket_attribute(o.name), std::string(is)};
+  // An order, so that the history has who gave it.
+  if (auto why = ordered(o, console::order{command::attributes{{std::move(item)}}}); !why.empty()) return fail(o, why);
+  std::vector<std::string> fenced;
+  for (const auto& n : after.fenced) {
+    if (auto why = ordered(o, console::fence{n, {}, {}}); !why.empty())
+      return fail(
+          o, fmt::format("the ticket is {}, but {} is not fenced: {}; `troupe fence {}`", is, n.text, why, n.text));
+    fenced.push_back(n.text);
+  }
+  if (o.json)
+    print({{"ticket", o.name}, {"is", is}, {"fenced", fenced}, {"left_alone", after.frozen}});
+  else
+    std::printf("ticket %s is %s\n", o.name.c_str(), std::string(is).c_str());
+  for (const auto& n : fenced)
+    if (!o.json) std::printf("%s is to be fenced\n", n.c_str());
+  return good;
+}
+
+command::directive maintenance(const std::string& what, bool lifted, const std::string& why) {
+  return {.kind = command::directive_kind::maintenance, .subject = what, .lifted = lifted, .note = why};
+}
+
+// First what keeps who runs from being stopped, then the word.
+int revoke(const options& o, const std::vector<config::ticket>& needed, const console::cluster_status& c) {
+  auto after = of_loss(needed, c);
+  std::string nodes;
+  for (const auto& n : after.fenced) nodes += (nodes.empty() ? "" : ", ") + n.text;
+  if (!nodes.empty() && on_terminal() &&
+      !typed(fmt::format("{} will be switched off, for what runs there needs this ticket. To go on, type its name: ",
+                         nodes),
+             o.name))
+    return fail(o, "not confirmed; nothing was done");
+  for (const auto& what : after.frozen)
+    if (auto why = ordered(o, console::order{maintenance(what, false, reason_of(o.name))}); !why.empty())
+      return fail(o, fmt::format("{} cannot be put into maintenance, so nothing was done: {}", what, why));
+  return note(o, config::ticket_revoked, after);
+}
+
+// Granted, or on standby: what was frozen for it goes on, or is stopped.
+int thaw(const options& o, std::string_view is, const console::cluster_status& c) {
+  auto done = note(o, is, {});
+  for (const auto& d : c.directives)
+    if (done == good && d.kind == command::directive_kind::maintenance && d.note == reason_of(o.name))
+      if (auto why = ordered(o, console::order{maintenance(d.subject, true, {})}); !why.empty())
+        return fail(o, fmt::format("{} is still in maintenance: {}", d.subject, why));
+  return done;
+}
+
+int show(const options& o, const std::vector<config::ticket>& all) {
+  return ask_for<console::attribute_list>(
+      o, console::ask_attributes{}, [&](const console::attribute_list& list) -> int {
+        auto state = [&](const std::string& name) -> std::string {
+          auto found = std::ranges::find_if(
+              list.items, [&](auto& a) { return a.node.empty() && a.name == config::ticket_attribute(name); });
+          return found == list.items.end() ? "not granted" : *found->value;
+        };
+        std::vector<table_row> rows{{"TICKET", "IS", "NEEDED BY", "WHEN IT IS LOST"}};
+        auto json = nlohmann::ordered_json::array();
+        for (const auto& t : all) {
+          auto whose = t.what + (t.promoted ? " (promoted)" : "");
+          rows.push_back({t.name, state(t.name), whose, std::string(config::name_of(t.on_loss))});
+          json.push_back({{"ticket", t.name},
+                          {"is", state(t.name)},
+                          {"resource", t.what},
+                          {"promoted", t.promoted},
+                          {"on_loss", config::name_of(t.on_loss)}});
+        }
+        if (o.json)
+          print({{"tickets", json}});
+        else
+          std::fputs(all.empty() ? "nothing needs a ticket\n" : table_of(rows).c_str(), stdout);
+        return good;
+      });
+}
+
+int run(const options& o) {
+  return ask_for<console::config_answer>(o, console::ask_config{}, [&](const console::config_answer& a) -> int {
+    auto needed = tickets_of(a.configuration, o.name);
+    if (o.what.empty() || o.what == "list") return show(o, needed);
+    if (o.name.empty()) return fail(o, "which ticket? troupe ticket " + o.what + " NAME");
+    if (needed.empty()) {
+      std::vector<std::string> names;
+      for (const auto& t : tickets_of(a.configuration, {})) names.push_back(t.name);
+      return fail(o, "nothing needs a ticket '" + o.name + "'; " + conf::suggestion(o.name, names, "tickets"));
+    }
+    return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
+      if (!s.cluster) return fail(o, "this node is in no cluster yet");
+      if (o.what == "revoke") return revoke(o, needed, *s.cluster);
+      return thaw(o, o.what == "grant" ? config::ticket_granted : config::ticket_standby, *s.cluster);
+    });
+  });
+}
+
+} // namespace ticket_detail
+
+void add_ticket(CLI::App& troupe, work& chosen) {
+  auto& sub =
+      declare(troupe, "ticket", "Whether this cluster may run what needs a ticket",
+              "  troupe ticket\n"
+              "  troupe ticket grant payments\n"
+              "  troupe ticket standby payments\n"
+              "  troupe ticket revoke payments\n"
+              "The first lists them. Grant it where no other cluster has it: nobody else looks. Standby stops in\n"
+              "order what needs it; what revoke does besides says `on-loss` of each [[ticket]].");
+  auto o = std::make_shared<ticket_detail::options>();
+  sub.add_option("WHAT", o->what, "list, grant, standby or revoke")
+      ->check(CLI::IsMember({"list", "grant", "standby", "revoke"}));
+  sub.add_option("NAME", o->name, "The ticket")->type_name("TICKET");
+  add_talk_options(sub, *o);
+  sub.callback([o, &chosen] { chosen = [o] { return ticket_detail::run(*o); }; });
+}
+
+} // namespace troupe::cli

@@ -1,0 +1,7 @@
+# The `troupe` command. A subcommand is a file in commands/ and an entry in commands.hpp.
+programs += {'troupe': [
+  files('commands/actors.cpp', 'agent_check.cpp', 'commands/alert.cpp', 'commands/apply.cpp', '../client/ask.cpp', 'commands/attribute.cpp', 'commands/attributes.cpp', 'change.cpp', 'commands/check.cpp', 'commands/cleanup.cpp', 'commands/config.cpp', '../client/conversation.cpp', 'commands/raise_level.cpp', 'commands/recover.cpp', 'cluster_text.cpp',
+    'command.cpp', 'commands/console.cpp', 'daemon_link.cpp', 'commands/diff.cpp', 'commands/directives.cpp', 'commands/edit.cpp', 'commands/fence.cpp', 'commands/history.cpp', 'commands/import_cib.cpp', 'commands/init.cpp',
+    'commands/keygen.cpp', 'commands/leave.cpp', 'main.cpp', 'commands/manual.cpp', 'commands/plan.cpp', 'commands/rehearse.cpp', 'commands/report.cpp', 'commands/rollback.cpp', 'run_briefly.cpp', 'commands/secret.cpp', 'commands/set.cpp', 'commands/shutdown.cpp', 'commands/simulate.cpp', 'simulated_storms.cpp', 'commands/status.cpp', 'terminal.cpp',
+    'commands/ticket.cpp', 'commands/timers.cpp', 'commands/trace.cpp', 'path_check.cpp', 'unit_check.cpp', 'commands/why.cpp', '../client/screens/console.cpp', '../client/screens/errand_runner.cpp', '../client/manual/completion.cpp') + manual_sources + simulate_options,
+  [cli_text_dep, curses_dep, agents_dep, conf_dep, conf_difference_dep, conf_sealed_dep, conf_secrets_dep, conf_timers_dep, console_codec_dep, simulate_dep, succession_dep, import_cib_dep, env_posix_dep, cli11_dep, json_dep, fmt_dep]]}
