@@ -1,9 +1,9 @@
-// Secrets in the calls of agents. A parameter that refers to one (messages/config/secret_reference.hpp) gets its value here,
-// on the last step before the agent is started: in the environment of a resource's agent, on standard input of a fence
-// agent. So no actor, trace or log of ours has ever seen it. And if the agent repeats it, it is masked before anybody
-// hears of that. So is a password that stands in the configuration, and one that the same agent was told earlier in the
-// life of this daemon: it may have kept it. Rejected: to mask all passwords in what anybody says; some answers are read
-// to the letter, and a password may be one of their words.
+// Secrets in the calls of agents. A parameter that refers to one (messages/config/secret_reference.hpp) gets its value
+// here, on the last step before the agent is started: in the environment of a resource's agent, on standard input of a
+// fence agent. So no actor, trace or log of ours has ever seen it. And if the agent repeats it, it is masked before
+// anybody hears of that. So is a password that stands in the configuration, and one that the same agent was told
+// earlier in the life of this daemon: it may have kept it. Rejected: to mask all passwords in what anybody says; some
+// answers are read to the letter, and a password may be one of their words.
 //
 // What this node cannot read: nothing is begun without it (a start, a promotion, a call of a fence agent). But a stop
 // or a monitor goes on without that parameter, because a stop that fails costs the node.

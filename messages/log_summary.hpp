@@ -1,4 +1,5 @@
-// What replicas tell each other so that they can detect and resolve a forked log (actors/consensus/forks/fork_check.hpp).
+// What replicas tell each other so that they can detect and resolve a forked log
+// (actors/consensus/forks/fork_check.hpp).
 #pragma once
 
 #include "messages/consensus.hpp"

@@ -1,13 +1,25 @@
 # What nodes say: value types, schemas, one codec, limits. Depends on nothing of ours.
 
 types_lib = static_library('types',
-  'types/assert.cpp', 'types/bytes.cpp', 'types/calendar.cpp', 'types/digest.cpp', 'types/random.cpp', 'types/utf8.cpp', 'types/voter.cpp',
+    'types/assert.cpp',
+    'types/bytes.cpp',
+    'types/calendar.cpp',
+    'types/digest.cpp',
+    'types/random.cpp',
+    'types/utf8.cpp',
+    'types/voter.cpp',
   override_options: for_speed, include_directories: root_inc, dependencies: [sodium_dep])
 types_dep = declare_dependency(link_with: types_lib, include_directories: root_inc,
   dependencies: [sodium_dep])
 
-config_values_lib = static_library('config_values', 'config/condition.cpp', 'config/condition_text.cpp', 'config/config.cpp', 'config/node_kinds.cpp',
-  'config/numbered.cpp', 'config/plugs.cpp', 'config/storage_fencing.cpp',
+config_values_lib = static_library('config_values',
+    'config/condition.cpp',
+    'config/condition_text.cpp',
+    'config/config.cpp',
+    'config/node_kinds.cpp',
+    'config/numbered.cpp',
+    'config/plugs.cpp',
+    'config/storage_fencing.cpp',
   include_directories: root_inc, dependencies: [types_dep, fmt_dep])
 config_values_dep = declare_dependency(link_with: config_values_lib, include_directories: root_inc,
   dependencies: [types_dep, fmt_dep])
@@ -55,7 +67,14 @@ console_codec_dep = declare_dependency(link_with: console_codec_lib, include_dir
   dependencies: command_dep)
 
 unit_tests += [['messages',
-  files('capnp_guard.test.cpp', 'command/command_pieces.test.cpp', 'config/condition.test.cpp', 'config/config_codec.test.cpp',
-    'consensus_codec.test.cpp', 'console/console_codec.test.cpp', 'gossip_codec.test.cpp', 'types/types.test.cpp'),
+  files(
+    'capnp_guard.test.cpp',
+    'command/command_pieces.test.cpp',
+    'config/condition.test.cpp',
+    'config/config_codec.test.cpp',
+    'consensus_codec.test.cpp',
+    'console/console_codec.test.cpp',
+    'gossip_codec.test.cpp',
+    'types/types.test.cpp'),
   [config_values_dep, types_dep, capnp_guard_dep, config_codec_dep, command_dep, gossip_codec_dep, consensus_codec_dep,
     console_codec_dep]]]

@@ -10,7 +10,13 @@ subdir('bench')
 subdir('fuzz')
 
 unit_tests += [['integration',
-  files('simulated/as_written_absence.test.cpp', 'simulated/as_written_nodes.test.cpp', 'simulated/as_written_orders.test.cpp',
-    'simulated/as_written_places.test.cpp', 'simulated/executor/executor.test.cpp', 'simulated/executor/stage.cpp', 'simulated/fencing.test.cpp',
+  files(
+    'simulated/as_written_absence.test.cpp',
+    'simulated/as_written_nodes.test.cpp',
+    'simulated/as_written_orders.test.cpp',
+    'simulated/as_written_places.test.cpp',
+    'simulated/executor/executor.test.cpp',
+    'simulated/executor/stage.cpp',
+    'simulated/fencing.test.cpp',
     'simulated/late_orders.test.cpp'),
   [sim_dep, supervisor_core_dep, conf_dep]]]

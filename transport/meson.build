@@ -4,10 +4,23 @@
 network_dep = declare_dependency(include_directories: root_inc, dependencies: types_dep)
 
 transport_lib = static_library('transport',
-  'cookie.cpp', 'datagram_link.cpp', 'doorman.cpp', 'endpoint.cpp', 'envelope.cpp', 'handshake.cpp',
-  'handshake_messages.cpp', 'identity.cpp', 'path_monitor.cpp', 'path_probe.cpp', 'peer_addresses.cpp', 'peer_link.cpp',
-  'refusal.cpp', 'sealed_datagrams.cpp', 'sealed_stream.cpp',
-  'stream_link.cpp', 'switchboard.cpp',
+    'cookie.cpp',
+    'datagram_link.cpp',
+    'doorman.cpp',
+    'endpoint.cpp',
+    'envelope.cpp',
+    'handshake.cpp',
+    'handshake_messages.cpp',
+    'identity.cpp',
+    'path_monitor.cpp',
+    'path_probe.cpp',
+    'peer_addresses.cpp',
+    'peer_link.cpp',
+    'refusal.cpp',
+    'sealed_datagrams.cpp',
+    'sealed_stream.cpp',
+    'stream_link.cpp',
+    'switchboard.cpp',
   override_options: for_speed, include_directories: root_inc, dependencies: [types_dep, sodium_dep])
 transport_dep = declare_dependency(link_with: transport_lib, include_directories: root_inc,
   dependencies: [types_dep, sodium_dep])
@@ -15,7 +28,15 @@ transport_dep = declare_dependency(link_with: transport_lib, include_directories
 subdir('loop')
 
 unit_tests += [['transport',
-  files('doorman.test.cpp', 'endpoint.test.cpp', 'handshake.test.cpp', 'sealed.test.cpp', 'switchboard.test.cpp',
-    'testing/switchboard_hostile.test.cpp', 'testing/switchboard_paths.test.cpp', 'path_monitor.test.cpp', 'testing/switchboard_failover.test.cpp',
+  files(
+    'doorman.test.cpp',
+    'endpoint.test.cpp',
+    'handshake.test.cpp',
+    'sealed.test.cpp',
+    'switchboard.test.cpp',
+    'testing/switchboard_hostile.test.cpp',
+    'testing/switchboard_paths.test.cpp',
+    'path_monitor.test.cpp',
+    'testing/switchboard_failover.test.cpp',
     'testing/test_world.cpp'),
   [transport_dep]]]

@@ -1,7 +1,7 @@
 #include "actors/alerts/news.hpp"
 
-#include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/state_codec.hpp"
+#include "actors/cluster/testing/script.hpp"
 
 #include <doctest/doctest.h>
 

@@ -4,8 +4,8 @@
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
-#include "messages/level.hpp"
 #include "messages/config/storage_fencing.hpp"
+#include "messages/level.hpp"
 
 #include <algorithm>
 #include <set>

@@ -4,10 +4,10 @@
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/kept_news.hpp"
-#include "messages/level.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/config/ticket.hpp"
+#include "messages/level.hpp"
 
 #include <array>
 

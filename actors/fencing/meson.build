@@ -1,7 +1,16 @@
 # Fencing on a node: what it has to shoot, and an actor per device.
-fencing_core_lib = static_library('fencing_core', 'device_calls.cpp', 'device_work.cpp', 'duties.cpp', 'duties_steps.cpp', 'precedence.cpp',
-  'obedience.cpp', 'split_duties.cpp', 'admission.cpp', 'shut_outs.cpp', 'slowest_off.cpp',
-  'power_readings.cpp',
+fencing_core_lib = static_library('fencing_core',
+    'device_calls.cpp',
+    'device_work.cpp',
+    'duties.cpp',
+    'duties_steps.cpp',
+    'precedence.cpp',
+    'obedience.cpp',
+    'split_duties.cpp',
+    'admission.cpp',
+    'shut_outs.cpp',
+    'slowest_off.cpp',
+    'power_readings.cpp',
   include_directories: root_inc, dependencies: [cluster_core_dep, agents_dep, conf_dep, fmt_dep])
 fencing_core_dep = declare_dependency(link_with: fencing_core_lib, include_directories: root_inc,
   dependencies: [cluster_core_dep, agents_dep, conf_dep, fmt_dep])
@@ -9,6 +18,12 @@ fencing_core_dep = declare_dependency(link_with: fencing_core_lib, include_direc
 actor_sources += files('device.cpp', 'fencing.cpp', 'fencing_boot.cpp', 'fencing_split.cpp')
 
 unit_tests += [['fencing',
-  files('device_work.test.cpp', 'duties.test.cpp', 'obedience.test.cpp', 'split_duties.test.cpp', 'storage.test.cpp',
-    'turn_schedule.test.cpp', 'turns.test.cpp'),
+  files(
+    'device_work.test.cpp',
+    'duties.test.cpp',
+    'obedience.test.cpp',
+    'split_duties.test.cpp',
+    'storage.test.cpp',
+    'turn_schedule.test.cpp',
+    'turns.test.cpp'),
   [fencing_core_dep]]]

@@ -1,7 +1,7 @@
 #include "actors/fencing/shut_outs.hpp"
 
-#include "messages/console/console.hpp"
 #include "messages/config/storage_fencing.hpp"
+#include "messages/console/console.hpp"
 
 #include <fmt/format.h>
 

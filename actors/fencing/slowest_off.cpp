@@ -3,8 +3,8 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/fencing/obedience.hpp"
 #include "conf/toml/units.hpp"
-#include "messages/level.hpp"
 #include "messages/config/storage_fencing.hpp"
+#include "messages/level.hpp"
 
 #include <algorithm>
 

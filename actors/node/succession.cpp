@@ -1,8 +1,8 @@
 #include "actors/node/succession.hpp"
 
-#include "actors/cluster/rules/apply.hpp"
-#include "actors/cluster/ledger/fold.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/ledger/fold.hpp"
+#include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "messages/command/command_pieces.hpp"
 

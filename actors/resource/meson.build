@@ -1,7 +1,17 @@
 # The node side that runs services. resource_core: pure, no CAF; resource: the executor and an actor per instance.
 resource_core_lib = static_library('resource_core',
-  'act_text.cpp', 'calls.cpp', 'checks.cpp', 'effect_text.cpp', 'kept_down.cpp', 'lifecycle.cpp', 'lifecycle_ends.cpp', 'lone_stop.cpp', 'node_view.cpp', 'reporter.cpp',
-  'turnstile.cpp', 'verdict.cpp',
+    'act_text.cpp',
+    'calls.cpp',
+    'checks.cpp',
+    'effect_text.cpp',
+    'kept_down.cpp',
+    'lifecycle.cpp',
+    'lifecycle_ends.cpp',
+    'lone_stop.cpp',
+    'node_view.cpp',
+    'reporter.cpp',
+    'turnstile.cpp',
+    'verdict.cpp',
   include_directories: root_inc, dependencies: [cluster_core_dep, agents_dep, env_dep, fmt_dep])
 resource_core_dep = declare_dependency(link_with: resource_core_lib, include_directories: root_inc,
   dependencies: [cluster_core_dep, agents_dep, env_dep, fmt_dep])
@@ -9,6 +19,16 @@ resource_core_dep = declare_dependency(link_with: resource_core_lib, include_dir
 actor_sources += files('executor.cpp', 'executor_modes.cpp', 'executor_units.cpp', 'resource_actor.cpp')
 
 unit_tests += [['resource',
-  files('act_text.test.cpp', 'calls.test.cpp', 'checks.test.cpp', 'effect_text.test.cpp', 'glances.test.cpp',
-    'hang.test.cpp', 'lifecycle.test.cpp', 'order.test.cpp', 'reporter.test.cpp', 'unit.test.cpp', 'view.test.cpp'),
+  files(
+    'act_text.test.cpp',
+    'calls.test.cpp',
+    'checks.test.cpp',
+    'effect_text.test.cpp',
+    'glances.test.cpp',
+    'hang.test.cpp',
+    'lifecycle.test.cpp',
+    'order.test.cpp',
+    'reporter.test.cpp',
+    'unit.test.cpp',
+    'view.test.cpp'),
   [resource_core_dep]]]

@@ -4,12 +4,50 @@
 manual_sources = files('manual/command_line.cpp', 'manual/man_page.cpp')
 
 # What the answers look like, as texts and as JSON.
-cli_text_lib = static_library('cli_text', 'views/actors_text.cpp', 'views/forecast/agent_times.cpp', 'views/colours.cpp', 'views/config_text.cpp', 'views/forecast/danger_text.cpp', 'views/facts_text.cpp', 'views/failovers.cpp', 'views/names.cpp', 'views/forecast/plan_text.cpp', 'views/refusal_text.cpp', 'views/forecast/rehearsal.cpp', 'views/forecast/rehearsal_text.cpp', 'views/status/services_text.cpp', 'views/show.cpp', 'views/status/silence.cpp', 'views/status/status_findings.cpp', 'views/status/status_text.cpp', 'set_key.cpp', 'views/status/survival.cpp', 'views/versions_text.cpp', 'views/view.cpp', 'views/vouch_text.cpp', 'views/why_text.cpp',
+cli_text_lib = static_library('cli_text',
+    'views/actors_text.cpp',
+    'views/forecast/agent_times.cpp',
+    'views/colours.cpp',
+    'views/config_text.cpp',
+    'views/forecast/danger_text.cpp',
+    'views/facts_text.cpp',
+    'views/failovers.cpp',
+    'views/names.cpp',
+    'views/forecast/plan_text.cpp',
+    'views/refusal_text.cpp',
+    'views/forecast/rehearsal.cpp',
+    'views/forecast/rehearsal_text.cpp',
+    'views/status/services_text.cpp',
+    'views/show.cpp',
+    'views/status/silence.cpp',
+    'views/status/status_findings.cpp',
+    'views/status/status_text.cpp',
+    'set_key.cpp',
+    'views/status/survival.cpp',
+    'views/versions_text.cpp',
+    'views/view.cpp',
+    'views/vouch_text.cpp',
+    'views/why_text.cpp',
   include_directories: root_inc, dependencies: [exit_codes_dep, conf_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 cli_text_dep = declare_dependency(link_with: cli_text_lib, include_directories: root_inc,
   dependencies: [exit_codes_dep, conf_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 
 subdir('screens')
 
-unit_tests += [['tools', files('views/actors_text.test.cpp', 'views/answer_text.test.cpp', 'views/config_text.test.cpp', 'views/forecast/danger_text.test.cpp', 'views/failovers.test.cpp', 'views/refusal_text.test.cpp', 'views/forecast/rehearsal.test.cpp', 'set_key.test.cpp', 'views/status/silence.test.cpp', 'views/status/status_json.test.cpp', 'views/status/status_text.test.cpp', 'views/status/survival.test.cpp', 'views/versions_text.test.cpp', 'views/view.test.cpp', 'views/vouch_text.test.cpp'),
+unit_tests += [['tools', files(
+    'views/actors_text.test.cpp',
+    'views/answer_text.test.cpp',
+    'views/config_text.test.cpp',
+    'views/forecast/danger_text.test.cpp',
+    'views/failovers.test.cpp',
+    'views/refusal_text.test.cpp',
+    'views/forecast/rehearsal.test.cpp',
+    'set_key.test.cpp',
+    'views/status/silence.test.cpp',
+    'views/status/status_json.test.cpp',
+    'views/status/status_text.test.cpp',
+    'views/status/survival.test.cpp',
+    'views/versions_text.test.cpp',
+    'views/view.test.cpp',
+    'views/vouch_text.test.cpp'),
   [cli_text_dep, history_core_dep]]]

@@ -1,9 +1,9 @@
 // troupe-metrics: what the daemon of this node knows, for Prometheus. A process of its own, which asks and never
 // orders. Exit status: 0 ended as asked, 1 it could not listen or write, 2 wrong usage.
 #include "conf/node_file.hpp"
+#include "tools/client/ask.hpp"
 #include "tools/client/manual/man_page.hpp"
 #include "tools/metrics/metrics.hpp"
-#include "tools/client/ask.hpp"
 
 #include <CLI/CLI.hpp>
 

@@ -1,6 +1,6 @@
-#include "tools/metrics/collector.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/status_findings.hpp"
+#include "tools/metrics/collector.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,5 +1,5 @@
-#include "tools/metrics/collector.hpp"
 #include "tools/client/views/view.hpp"
+#include "tools/metrics/collector.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #include "actors/cluster/ledger/calendar_watch.hpp"
 
-#include "actors/cluster/ledger/cluster_clock.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/ledger/cluster_clock.hpp"
 
 #include <algorithm>
 

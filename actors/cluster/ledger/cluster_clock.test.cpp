@@ -1,9 +1,9 @@
 #include "actors/cluster/ledger/cluster_clock.hpp"
 
 #include "actors/cluster/calendars.hpp"
-#include "actors/cluster/testing/script.hpp"
-#include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/ledger/status_view.hpp"
+#include "actors/cluster/state_codec.hpp"
+#include "actors/cluster/testing/script.hpp"
 
 #include <doctest/doctest.h>
 

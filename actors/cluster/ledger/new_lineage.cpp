@@ -1,7 +1,7 @@
 #include "actors/cluster/ledger/new_lineage.hpp"
 
-#include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/rules/rules.hpp"
 
 #include <algorithm>

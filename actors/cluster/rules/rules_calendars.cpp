@@ -1,7 +1,7 @@
 // What people's clocks show. No rule reads it: it only turns cluster time into dates.
 #include "actors/cluster/calendars.hpp"
-#include "actors/cluster/ledger/cluster_clock.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/ledger/cluster_clock.hpp"
 #include "actors/cluster/rules/rules.hpp"
 
 #include <algorithm>

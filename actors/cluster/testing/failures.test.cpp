@@ -1,6 +1,6 @@
 // What follows when something fails, as its definition says (on-fail).
-#include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/state_codec.hpp"
+#include "actors/cluster/testing/script.hpp"
 
 #include <doctest/doctest.h>
 

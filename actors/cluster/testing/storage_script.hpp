@@ -2,8 +2,8 @@
 // does not.
 #pragma once
 
-#include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "actors/cluster/testing/script.hpp"
 
 namespace troupe::cluster::test {
 

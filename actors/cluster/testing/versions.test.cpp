@@ -1,6 +1,6 @@
 // Configurations that were in force.
-#include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/state_codec.hpp"
+#include "actors/cluster/testing/script.hpp"
 #include "messages/command/command_codec.hpp"
 
 #include <doctest/doctest.h>

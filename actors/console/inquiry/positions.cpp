@@ -1,8 +1,8 @@
 #include "actors/console/inquiry/positions.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "messages/promotion.hpp"
 #include "messages/config/secret_reference.hpp"
+#include "messages/promotion.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

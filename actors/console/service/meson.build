@@ -3,5 +3,23 @@ console_service_core_lib = static_library('console_service_core', 'rights.cpp', 
   include_directories: root_inc, dependencies: [conf_secrets_dep, console_codec_dep, consensus_core_dep, history_core_dep])
 console_service_core_dep = declare_dependency(link_with: console_service_core_lib, include_directories: root_inc,
   dependencies: [conf_secrets_dep, console_codec_dep, consensus_core_dep, history_core_dep])
-actor_sources += files('caller.cpp', 'console.cpp', 'doorkeeper.cpp', 'gathering.cpp', 'host_warnings.cpp', 'letters.cpp', 'live.cpp', 'peers.cpp', 'permission.cpp', 'troubles.cpp')
-actor_tests += files('doorkeeper.test.cpp', 'host_warnings.test.cpp', 'peers.test.cpp', 'rights.test.cpp', 'round_trips.test.cpp', 'summary.test.cpp', 'troubles.test.cpp', 'veil.test.cpp')
+actor_sources += files(
+    'caller.cpp',
+    'console.cpp',
+    'doorkeeper.cpp',
+    'gathering.cpp',
+    'host_warnings.cpp',
+    'letters.cpp',
+    'live.cpp',
+    'peers.cpp',
+    'permission.cpp',
+    'troubles.cpp')
+actor_tests += files(
+    'doorkeeper.test.cpp',
+    'host_warnings.test.cpp',
+    'peers.test.cpp',
+    'rights.test.cpp',
+    'round_trips.test.cpp',
+    'summary.test.cpp',
+    'troubles.test.cpp',
+    'veil.test.cpp')

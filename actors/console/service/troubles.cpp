@@ -9,7 +9,8 @@
 
 namespace troupe::console {
 
-// Each as `status` says it of the node that is asked (tools/client/views/status/status_text.cpp), so that it stands there once.
+// Each as `status` says it of the node that is asked (tools/client/views/status/status_text.cpp), so that it stands
+// there once.
 noted_troubles troubles_of(const node_name& self, const seen_troubles& now) {
   noted_troubles out;
   for (auto& [device, why] : now.devices.why)

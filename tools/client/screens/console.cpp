@@ -1,8 +1,8 @@
 #include "tools/client/screens/console.hpp"
 
+#include "tools/client/conversation.hpp"
 #include "tools/client/screens/curses.hpp"
 #include "tools/client/screens/errand_runner.hpp"
-#include "tools/client/conversation.hpp"
 
 #include <algorithm>
 #include <csignal>

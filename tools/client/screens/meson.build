@@ -1,6 +1,16 @@
 # The console's screens. Pure: what is on them, and what a key does.
-screens_lib = static_library('screens', 'actions.cpp', 'canvas.cpp', 'draw.cpp', 'judged.cpp', 'known.cpp', 'machinery.cpp', 'overview.cpp', 'page.cpp',
-  'press.cpp', 'subjects.cpp', 'timeline.cpp', include_directories: root_inc, dependencies: cli_text_dep)
+screens_lib = static_library('screens',
+    'actions.cpp',
+    'canvas.cpp',
+    'draw.cpp',
+    'judged.cpp',
+    'known.cpp',
+    'machinery.cpp',
+    'overview.cpp',
+    'page.cpp',
+    'press.cpp',
+    'subjects.cpp',
+    'timeline.cpp', include_directories: root_inc, dependencies: cli_text_dep)
 screens_dep = declare_dependency(link_with: screens_lib, include_directories: root_inc, dependencies: cli_text_dep)
 
 # curses.h has names for everything: it stays alone in one translation unit.

@@ -1,7 +1,7 @@
 #include "tools/client/views/view.hpp"
 
-#include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/show.hpp"
+#include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/status/status_findings.hpp"
 #include "tools/client/views/status/status_text.hpp"
 #include "tools/client/views/status/survival.hpp"

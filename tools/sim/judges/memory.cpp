@@ -5,9 +5,9 @@
 // What was read then may have lain in that boot's memory only. So it counts once that life of the daemon has applied
 // something: before it speaks, it has made durable what it knows.
 #include "actors/consensus/store.hpp"
-#include "tools/sim/machines/disk_image.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
+#include "tools/sim/machines/disk_image.hpp"
 
 #include <fmt/format.h>
 

@@ -1,11 +1,11 @@
 #include "tools/sim/scenarios/optional_draws.hpp"
 
 #include "messages/types/assert.hpp"
+#include "tools/sim/machines/sbd_disk.hpp"
 #include "tools/sim/scenarios/drill_faults.hpp"
 #include "tools/sim/scenarios/fencing_draws.hpp"
 #include "tools/sim/scenarios/network_draws.hpp"
 #include "tools/sim/scenarios/restore_plans.hpp"
-#include "tools/sim/machines/sbd_disk.hpp"
 #include "tools/sim/scenarios/stall_draws.hpp"
 #include "tools/sim/scenarios/watchdog_draws.hpp"
 

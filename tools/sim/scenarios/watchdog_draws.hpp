@@ -4,8 +4,8 @@
 #pragma once
 
 #include "messages/config/config.hpp"
-#include "tools/sim/scenarios/scenario.hpp"
 #include "tools/sim/machines/sim_watchdog.hpp"
+#include "tools/sim/scenarios/scenario.hpp"
 
 namespace troupe::sim {
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "messages/config/config.hpp"
-#include "tools/sim/truth.hpp"
 #include "tools/sim/storms/outcome.hpp"
+#include "tools/sim/truth.hpp"
 
 #include <set>
 

@@ -1,8 +1,8 @@
 #include "tools/sim/storms/storm.hpp"
 
-#include "tools/sim/world.hpp"
 #include "tools/sim/storms/blows.hpp"
 #include "tools/sim/storms/service_watch.hpp"
+#include "tools/sim/world.hpp"
 
 #include <algorithm>
 

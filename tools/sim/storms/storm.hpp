@@ -4,8 +4,8 @@
 
 #include "messages/config/config.hpp"
 #include "messages/types/result.hpp"
-#include "tools/sim/trace.hpp"
 #include "tools/sim/storms/outcome.hpp"
+#include "tools/sim/trace.hpp"
 
 namespace troupe::storms {
 

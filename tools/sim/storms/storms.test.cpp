@@ -1,10 +1,10 @@
 #include "conf/check.hpp"
-#include "tools/sim/world.hpp"
 #include "tools/sim/storms/blows.hpp"
 #include "tools/sim/storms/service_watch.hpp"
 #include "tools/sim/storms/stand_in.hpp"
 #include "tools/sim/storms/storm.hpp"
 #include "tools/sim/storms/verdict.hpp"
+#include "tools/sim/world.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>

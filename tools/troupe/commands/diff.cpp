@@ -1,9 +1,9 @@
 // troupe diff [OLD] [NEW]: what is different between two configurations.
 #include "conf/cluster/difference.hpp"
+#include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
-#include "tools/client/views/forecast/plan_text.hpp"
 
 #include <algorithm>
 #include <charconv>

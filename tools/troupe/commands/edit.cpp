@@ -1,9 +1,9 @@
 // troupe edit: the configuration in your editor, then its plan, then a question.
 #include "conf/file.hpp"
 #include "conf/toml/tree.hpp"
+#include "tools/client/views/config_text.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/client/views/config_text.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/terminal.hpp"
 

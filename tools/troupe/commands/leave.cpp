@@ -1,9 +1,9 @@
 // troupe leave: this node's daemon goes, in order.
-#include "tools/troupe/commands.hpp"
-#include "tools/troupe/daemon_link.hpp"
 #include "tools/client/views/forecast/danger_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
 #include "tools/client/views/status/survival.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/daemon_link.hpp"
 
 namespace troupe::cli {
 

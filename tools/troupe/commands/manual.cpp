@@ -2,9 +2,9 @@
 #include "conf/node_file.hpp"
 #include "tools/client/manual/completion.hpp"
 #include "tools/client/manual/man_page.hpp"
+#include "tools/client/views/names.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
-#include "tools/client/views/names.hpp"
 
 #include <cstdio>
 #include <cstdlib>

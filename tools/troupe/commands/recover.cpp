@@ -9,9 +9,9 @@
 #include "conf/file.hpp"
 #include "conf/keys.hpp"
 #include "conf/node_file.hpp"
+#include "tools/client/views/show.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
-#include "tools/client/views/show.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>

@@ -1,10 +1,10 @@
 // troupe rehearse [FILE]: what the loss of each node, pair, fence device and network would mean. Nothing happens.
+#include "tools/client/views/forecast/rehearsal_text.hpp"
+#include "tools/client/views/status/status_text.hpp"
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
-#include "tools/client/views/forecast/rehearsal_text.hpp"
 #include "tools/troupe/simulated_storms.hpp"
-#include "tools/client/views/status/status_text.hpp"
 
 #include <fmt/format.h>
 

@@ -1,9 +1,9 @@
 // troupe report: one archive of what somebody needs who is to help, without passwords.
 #include "conf/file.hpp"
 #include "conf/secrets.hpp"
+#include "tools/client/views/facts_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
-#include "tools/client/views/facts_text.hpp"
 #include "tools/troupe/run_briefly.hpp"
 
 #include <fmt/chrono.h>

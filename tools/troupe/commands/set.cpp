@@ -1,8 +1,8 @@
 // troupe set KEY VALUE: one value of the configuration.
+#include "tools/client/set_key.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
-#include "tools/client/set_key.hpp"
 
 namespace troupe::cli {
 

@@ -1,8 +1,8 @@
 // troupe shutdown --all: the whole cluster stops, in order.
-#include "tools/troupe/commands.hpp"
-#include "tools/troupe/daemon_link.hpp"
 #include "tools/client/views/forecast/danger_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/terminal.hpp"
 
 namespace troupe::cli {

@@ -3,10 +3,10 @@
 #include "messages/config/ticket.hpp"
 
 #include "conf/toml/nearest.hpp"
-#include "tools/troupe/commands.hpp"
-#include "tools/troupe/daemon_link.hpp"
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/client/views/show.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>

@@ -2,9 +2,9 @@
 #include "actors/watching/trace.hpp"
 
 #include "actors/env/posix_basics.hpp"
+#include "tools/client/views/show.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
-#include "tools/client/views/show.hpp"
 
 namespace troupe::cli {
 

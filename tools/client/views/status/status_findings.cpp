@@ -1,8 +1,8 @@
 #include "tools/client/views/status/status_findings.hpp"
 
 #include "messages/level.hpp"
-#include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/show.hpp"
+#include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/status/survival.hpp"
 #include "tools/client/views/view.hpp"
 

@@ -5,10 +5,10 @@
 // work for the resource. It objects if the resource was down, had no excuse, and had a healthy quorum and a healthy
 // node to run on, all throughout that window.
 #include "actors/cluster/holdings.hpp"
+#include "tools/sim/judges/availability/lost_majority.hpp"
 #include "tools/sim/judges/excuses.hpp"
 #include "tools/sim/judges/health.hpp"
 #include "tools/sim/judges/judges.hpp"
-#include "tools/sim/judges/availability/lost_majority.hpp"
 #include "tools/sim/machines/power_grid.hpp"
 #include "tools/sim/trace.hpp"
 

@@ -1,7 +1,7 @@
 // I7 as well: a machine that was switched off to prove it dead is switched on again, where its devices are to reboot.
 // An operator who does it first hides that from the others, but not from this judge: it watches who fenced.
-#include "tools/sim/machines/disk_array.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
+#include "tools/sim/machines/disk_array.hpp"
 
 #include <fmt/format.h>
 

@@ -6,8 +6,8 @@
 //
 // I4: who was not the last never starts alone. A daemon that has met no other one since its machine booted starts
 // nothing, unless the newest log of all has it as the only voter.
-#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/availability/lost_majority.hpp"
+#include "tools/sim/judges/judges.hpp"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
-#include "tools/sim/judges/testing/court.hpp"
 #include "tools/sim/judges/excuses.hpp"
+#include "tools/sim/judges/testing/court.hpp"
 #include "tools/sim/machines/power_grid.hpp"
 
 #include <doctest/doctest.h>

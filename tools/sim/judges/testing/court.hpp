@@ -1,5 +1,5 @@
-// Before it a judge is told a short story: the log is the kernel's own (actors/cluster/testing/script.hpp), the truth is told
-// by hand.
+// Before it a judge is told a short story: the log is the kernel's own (actors/cluster/testing/script.hpp), the truth
+// is told by hand.
 #pragma once
 
 #include "actors/cluster/testing/script.hpp"

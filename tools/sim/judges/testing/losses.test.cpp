@@ -1,6 +1,6 @@
 // I8 and I9: who is given up and when, who stops by itself, and who is left alone.
-#include "tools/sim/judges/testing/court.hpp"
 #include "tools/sim/judges/availability/lost_majority.hpp"
+#include "tools/sim/judges/testing/court.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>

@@ -1,7 +1,7 @@
 // I2: what a journal held, and what is left of it when the daemon starts again.
 #include "actors/consensus/store.hpp"
-#include "tools/sim/machines/disk_image.hpp"
 #include "tools/sim/judges/testing/court.hpp"
+#include "tools/sim/machines/disk_image.hpp"
 
 #include <doctest/doctest.h>
 
