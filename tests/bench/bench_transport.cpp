@@ -1,5 +1,5 @@
 // What sealing and handshakes cost on this machine; medians of five rounds, in nanoseconds. Not a test.
-//   build/tools/bench-transport
+//   build/tests/bench/bench-transport
 #include "transport/cookie.hpp"
 #include "transport/sealed_datagrams.hpp"
 #include "transport/sealed_stream.hpp"

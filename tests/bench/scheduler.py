@@ -122,7 +122,7 @@ def main():
         if o.part in ("all", "executed"):
             executed(inputs, troupe, peer, o)
     if o.part in ("all", "memory"):
-        in_memory(o.build / "tools/bench-scheduler", o)
+        in_memory(o.build / "tests/bench/bench-scheduler", o)
     return 0
 
 
