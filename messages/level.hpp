@@ -1,39 +1,107 @@
-// What commands mean. A cluster begins with what its founder knows, and rises by a command once every member can
-// (command::level_set); a program that knows less does not take part. A change of what an existing command does to the
-// state, or of how the state is written, needs a new level: replicas that run different programs must agree to the
-// byte.
+// Cluster levels and their features.
 //
-// 1: the first.
-// 2: failures say when the node was proved dead with what could not be stopped, or was to be; they do not age as long
-//    as it cannot, nor soon after such a death. An operator's word that is given again is a new one.
-// 3: failures say how often it could not be promoted, and do not age while another one is; the loss brake counts nodes.
-// 4: what is configured while a node is under suspicion has to be looked for there, too.
-// 5: voters change (command::voters_elected), and one that is gone may leave the configuration; with a new key for it
-//    another machine may join under its name.
-// 6: time is the cluster's own; an order to fence lasts; what could not begin holds nothing (SAFETY.md has each rule).
-// 7: half of the voters may go on alone when the others are proved dead; so both nodes of two may vote.
-// 8: witnesses; a node that was lost too often rests; proofs that free only what accepts them; notices of who died.
-//    A good start takes back what the agent had against the node. Conditions of locations, what follows a failure, and
-//    what moves while it runs. Light nodes and guests; capacity and health; numbered clones; what is not looked for.
-//    Alerts, kept versions, orders that were denied or have lapsed; a look after maintenance; a stray primary is demoted.
-//    Services that wait for a node that has left; what is released when it is removed.
-// 9: stricter kernel rules for partial failures. Each has a constant below.
+// Replicas that run different versions must compute the same state, byte for byte. Any change to the effect or the
+// encoding of a command is therefore a feature of a new level. A cluster starts at the level of its founder, and
+// command::level_set raises it once every member supports the new level. Levels up to 8 are released.
 #pragma once
 
 #include <cstdint>
 
 namespace troupe {
 
-inline constexpr std::uint32_t known_level = 9; // what this program can apply
-inline constexpr std::uint32_t level_of_elections = 5;
-inline constexpr std::uint32_t level_of_watched_maintenance = 6;
-inline constexpr std::uint32_t level_of_orders = 6; // command::directive_kind::fence and shutdown
-inline constexpr std::uint32_t level_of_halves = 7;
-inline constexpr std::uint32_t level_of_kinds = 8; // of voters, proofs and notices
-inline constexpr std::uint32_t level_of_serial_fencing = 9;      // a node that is being fenced does not fence
-inline constexpr std::uint32_t level_of_unprobed_nodes = 9;      // a lost node that is not fenced counts as not probed
-inline constexpr std::uint32_t level_of_strict_leases = 9;       // what a watchdog's proof may free
-inline constexpr std::uint32_t level_of_reserved_attributes = 9; // one list of attribute names that users cannot set
-inline constexpr std::uint32_t level_of_fork_checks = 9;         // peers compare their logs
+inline constexpr std::uint32_t known_level = 9; // the highest level that this program supports
+
+// The value of a feature is the level that introduced it, so features of the same level compare equal.
+enum class feature : std::uint32_t {
+  base = 1, // available at every level
+
+  stop_failure_records = 2, // a failure is kept while the resource cannot be stopped, and records the fencing
+  renewed_directives = 2, // a repeated directive counts as a new one
+
+  promote_failure_counts = 3, // failed promotions are counted, and kept while another node is promoted
+  brake_counts_nodes = 3, // the mass-loss brake counts nodes, not losses
+
+  probes_on_suspected_nodes = 4, // a new resource must also be probed on suspected nodes
+
+  voter_changes = 5, // voters are elected, and can be removed from the configuration
+  node_replacement = 5, // a new key lets another machine join under a node's name
+
+  cluster_time = 6, // deadlines do not depend on wall clocks
+  broken_command_refusal = 6, // an unreadable or failing command is refused, and the replica continues
+  configuration_limits = 6, // the kernel checks the size limits of a configuration
+  watched_maintenance = 6, // monitors continue during maintenance
+  fence_and_shutdown_requests = 6, // both are stored as directives
+  fence_call_gate = 6, // a node gets no actions while a fence agent may still be running against it
+  empty_node_reboot = 6, // a lost node without resources is rebooted
+  rejoin_after_assumed_death = 6, // with fencing off, a lost node can rejoin without a reboot
+  unusable_node_bans = 6, // a probe, or a start that could not begin, bans only that node
+
+  even_split = 7, // half of the voters can continue after fencing the other half
+
+  witnesses = 8, // node key `witness`
+  light_nodes = 8, // light nodes and guests
+  capacity = 8, // `capacity`, `uses` and the placement policy
+  node_health = 8, // `health` and `any-health`
+  alerts = 8, // [alert]
+  access_rights = 8, // [access]
+  secrets = 8, // parameters that refer to secrets
+  tickets = 8, // [[ticket]]
+  location_conditions = 8, // locations with conditions, attribute scores, roles or without probes
+  colocation_options = 8, // the unpromoted role, `by`, `influence` and `critical`
+  order_options = 8, // serial orders, alternatives and `at-least`
+  monitor_options = 8, // `depth` and `tolerate-timeouts`
+  on_fail = 8, // `on-fail` of actions and monitors
+  on_twice = 8, // `on-twice`
+  on_removal = 8, // `on-removal`
+  shutdown_lock = 8, // `shutdown-lock`
+  numbered_clones = 8, // clones with numbered instances
+  promotion_options = 8, // promotable group members, and the failure threshold of promotions
+  live_migration = 8, // a resource moves without stopping
+  storage_fencing = 8, // fence devices that revoke access to storage
+  watchdog_leases = 8, // self-fencing by watchdog
+  configuration_versions = 8, // earlier configurations and their messages are kept
+  denied_requests = 8, // denied and expired requests are logged
+  command_relay = 8, // a voter forwards commands around a broken link to the leader
+  flapping_penalty = 8, // resources avoid a node that was lost repeatedly
+  maintenance_blocks_actions = 8, // an action that was planned before maintenance began is refused
+  probe_after_maintenance = 8, // resources are probed when maintenance ends
+  background_probes = 8, // stopped resources are probed periodically and after a cleanup
+  failed_probe_tracking = 8, // an instance that only a failed probe has seen is marked as doubtful
+  stray_primary_demotion = 8, // a surplus promoted instance is demoted
+  stale_score_removal = 8, // a node without an instance loses its promotion score
+  failure_streaks = 8, // the restart delay counts only consecutive failures
+  start_lifts_ban = 8, // a successful start clears the agent's ban of that node
+  loss_notifications = 8, // clones are notified of instances that ended without a stop
+  notification_recovery = 8, // notification rounds handle crashed instances, rejoins and failed actions
+  repeated_fencing = 8, // a second kind of proof frees resources that did not accept the first
+  confirmed_attempts = 8, // a fence attempt records that an operator's confirmation ended it
+  fencing_clears_attributes = 8, // also if the node was never lost
+  cancelled_fencing = 8, // an attempt is refused if its request was cancelled
+  late_power_off = 8, // a power-off from an even split or an earlier session delays actions on its target
+  powered_off_loss = 8, // a node that is known to be off bypasses the mass-loss brake
+  detach_overrides_silence = 8, // a node that has announced a restart is not declared lost
+  stray_stop_after_boot = 8, // a rebooted node without quorum stops stray resources
+  unfenceable_voter_removal = 8, // an offline voter that cannot be fenced loses its vote
+
+  serial_fencing = 9, // a node that is being fenced does not fence
+  unprobed_nodes = 9, // a lost node that is not fenced counts as not probed
+  strict_leases = 9, // a watchdog's proof frees only what the lease covered
+  reserved_attributes = 9, // SBD and cleanup attributes cause no alerts
+  fork_reports = 9, // a forked log is recorded and sent as an alert
+  typed_schema = 9, // commands and records have their own fields and canonical digests
+  migrate_seconds = 9, // a `migrate` timeout need not be whole minutes
+  alert_options = 9, // severity filter, folding of repeats and webhook options
+  device_alerts = 9, // an unusable fence device is sent as an alert
+  call_details = 9, // reports carry the duration and output of agent calls
+  failure_records = 9, // failures keep their date and operation, and are removed with their resource or node
+};
+
+constexpr std::uint32_t level_for(feature f) {
+  return static_cast<std::uint32_t>(f);
+}
+
+constexpr bool has(std::uint32_t level, feature f) {
+  return level >= level_for(f);
+}
 
 } // namespace troupe

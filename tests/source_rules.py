@@ -20,6 +20,9 @@ RULES = [
      ROOMS, ("tools/agent_commands/",), "nothing waits inside a handler; a command may, for whoever called it"),
     ("no thread of its own", r"spawn<[^>]*detached|blocking_actor|\bscoped_actor\b|\baout\(",
      ("actors", "transport", "agents"), (), "such actors run outside of the simulator's scheduler"),
+    ("level checks name a feature",
+     r"\blevel_of_\w|(\b|_)level_? (<|>=) \d|(\b|_)level_? (<=|>) [1-9]|constitution\(\)\.level [=!]= \d",
+     ROOMS, (), "use has(feature::NAME), with a feature from messages/level.hpp"),
     ("no .await", r"\)\s*\.await\(", ("actors",), (), "an actor in .await is immune to kill"),
     ("clang 14 knows it", r"std::(views|format|expected)\b|"
      r"std::ranges::(subrange|(stable_)?partition|unique|remove(_if)?|rotate|search(_n)?|find_end|equal_range)\b",

@@ -148,7 +148,7 @@ TEST_CASE("what lasts until a restart goes with a node that is fenced without ha
     c.done("db", "n1", command::act_end::failed);
     REQUIRE(c.attempt("n1") == refusal::none);
     REQUIRE(c.prove("n1") == refusal::none);
-    CHECK(bool(said(c, "n1", lifetime::reboot, "master-redis")) == (level < 8));
+    CHECK(bool(said(c, "n1", lifetime::reboot, "master-redis")) == (!has(level, feature::fencing_clears_attributes)));
   }
 }
 
@@ -273,7 +273,7 @@ TEST_CASE("before level 8, and without notices, nobody notes who is gone") {
     c.run("db", "n1");
     c.lose("n1");
     c.join("n1", 2);
-    CHECK(c.s.all<untold_key>().size() == (level < 8 ? 0 : 1));
+    CHECK(c.s.all<untold_key>().size() == (!has(level, feature::loss_notifications) ? 0 : 1));
   }
 }
 

@@ -10,7 +10,7 @@ inline constexpr std::string_view fork_attribute = "trouble/fork";
 // Both sides of a fork report it. Only the first report is sent as an alert.
 inline bool is_new_fork_report(const state& s, const command::body& what) {
   const auto* update = std::get_if<command::attributes>(&what);
-  if (update == nullptr || update->items.size() != 1 || s.constitution().level < level_of_fork_checks) return false;
+  if (update == nullptr || update->items.size() != 1 || !s.has(feature::fork_reports)) return false;
   const auto& item = update->items.front();
   if (item.name != fork_attribute || !item.value) return false;
   const auto* before = s.find(attribute_key{item.node, item.lasts, item.name});

@@ -32,7 +32,7 @@ std::optional<alert_event> kind_of(const command::body& what) {
 
 bool is_own(const state& s, const command::attribute_item& i) {
   const auto* reserved = find_reserved_attribute(i.name);
-  return reserved != nullptr && reserved->no_alert_since && s.constitution().level >= *reserved->no_alert_since;
+  return reserved != nullptr && reserved->no_alert_since && s.has(*reserved->no_alert_since);
 }
 
 // Leaves of a report the ends of acts that were tried, and what monitors say.

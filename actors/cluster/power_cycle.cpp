@@ -59,8 +59,7 @@ bool could_be_fenced_now(const state& s, const node_name& node) {
 } // namespace cycle_detail
 
 bool needs_power_cycle(const state& s, const node_name& node) {
-  if (s.constitution().level < level_of_serial_fencing || s.config().value.fencing != config::fencing_policy::devices)
-    return false;
+  if (!s.has(feature::serial_fencing) || s.config().value.fencing != config::fencing_policy::devices) return false;
   if (!acting_session(s, node) || !dead_but_held(s, node) || cycle_detail::last_power_level(s, node) == 0) return false;
   const auto& m = *member_of(s, node);
   if (stays_off_when_fenced(s, node) || quorum_depends_on(s, node) || leaves_alone(s, node) || is_told_to_go(s, m))

@@ -19,16 +19,16 @@ inline constexpr std::string_view sbd_attribute = "sbd/";                // foll
 struct reserved_attribute {
   std::string_view name;
   bool is_prefix = false;
-  std::optional<std::uint32_t> no_alert_since{}; // a cluster level; unset: changes cause alerts
+  std::optional<feature> no_alert_since{}; // unset: changes cause alerts
 };
 
 inline constexpr std::array reserved_attributes{
-    reserved_attribute{.name = alert_progress_attribute, .is_prefix = true, .no_alert_since = 1},
-    reserved_attribute{.name = "trouble/", .is_prefix = true, .no_alert_since = 1},
-    reserved_attribute{.name = config::secret_attribute, .is_prefix = true, .no_alert_since = 1},
-    reserved_attribute{.name = config::storage_attribute, .no_alert_since = 1},
-    reserved_attribute{.name = sbd_attribute, .is_prefix = true, .no_alert_since = level_of_reserved_attributes},
-    reserved_attribute{.name = cleanup_attribute, .no_alert_since = level_of_reserved_attributes},
+    reserved_attribute{.name = alert_progress_attribute, .is_prefix = true, .no_alert_since = feature::base},
+    reserved_attribute{.name = "trouble/", .is_prefix = true, .no_alert_since = feature::base},
+    reserved_attribute{.name = config::secret_attribute, .is_prefix = true, .no_alert_since = feature::base},
+    reserved_attribute{.name = config::storage_attribute, .no_alert_since = feature::base},
+    reserved_attribute{.name = sbd_attribute, .is_prefix = true, .no_alert_since = feature::reserved_attributes},
+    reserved_attribute{.name = cleanup_attribute, .no_alert_since = feature::reserved_attributes},
     reserved_attribute{.name = slowest_off_attribute},
     reserved_attribute{.name = config::ticket_prefix, .is_prefix = true},
 };

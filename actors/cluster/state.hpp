@@ -76,6 +76,7 @@ public:
   // These two exist from genesis on.
   [[nodiscard]] const configuration& config() const;
   [[nodiscard]] const charter& constitution() const;
+  [[nodiscard]] bool has(feature f) const { return troupe::has(constitution().level, f); }
 
   [[nodiscard]] std::size_t size() const;
   // Calls `visit(key, entry)` for every record, table by table, in the order of the keys.

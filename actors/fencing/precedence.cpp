@@ -41,7 +41,7 @@ int turn_to_shoot(const cluster::state& s, const std::vector<node_name>& ours, c
   if (behind) return a.first < b.first ? 2 : 3;
   auto is_target = [&](const node_name& node) { return cluster::is_being_fenced(s, node); };
   bool we_are = std::ranges::any_of(ours, is_target), they_are = std::ranges::any_of(theirs, is_target);
-  if (we_are != they_are && s.constitution().level >= level_of_serial_fencing) return we_are ? 1 : 0;
+  if (we_are != they_are && s.has(feature::serial_fencing)) return we_are ? 1 : 0;
   return std::tie(b.weight, b.services, a.first) < std::tie(a.weight, a.services, b.first) ? 0 : 1;
 }
 

@@ -30,7 +30,7 @@ bool may_be_slow(const config::fence_device& d) {
 }
 
 std::optional<command::attributes> note_of_off(const cluster::state& s, const node_name& target, duration took) {
-  if (s.constitution().level < level_of_halves || !may_be_half(s.config().value, target)) return std::nullopt;
+  if (!s.has(feature::even_split) || !may_be_half(s.config().value, target)) return std::nullopt;
   // Who was lost may have been off before, and then every device is quick.
   const auto* m = cluster::member_of(s, target);
   bool lived = m != nullptr && std::holds_alternative<cluster::joined>(m->here);

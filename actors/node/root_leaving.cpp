@@ -39,7 +39,7 @@ bool has_lease_to_withdraw(const root_actor* self, const node_name& node) {
   auto& s = self->state.seen->now();
   if (self->state.options.plants.contains("disarm-under-lease")) return false;
   auto& m = *cluster::member_of(s, node);
-  return m.max_level >= level_of_strict_leases && cluster::is_told_to_go(s, m) && !cluster::leased_by(s, node).empty();
+  return has(m.max_level, feature::strict_leases) && cluster::is_told_to_go(s, m) && !cluster::leased_by(s, node).empty();
 }
 
 template <class Message>
@@ -63,7 +63,7 @@ bool is_needed(const root_actor* self) {
 bool vote_is_needed(const root_actor* self) {
   auto& s = self->state.seen->now();
   auto& voters = s.constitution().voters;
-  if (s.constitution().level < level_of_halves || voters.size() % 2 != 0 || is_to_go(self)) return false;
+  if (!s.has(feature::even_split) || voters.size() % 2 != 0 || is_to_go(self)) return false;
   bool ours = false, others = false;
   for (auto& v : voters) {
     if (v.node == self->state.options.name)
@@ -92,7 +92,7 @@ void tell_cost(root_actor* self, const links::links_status& s) {
   std::vector<node_name> voters, here;
   auto& charter = state.seen->now().constitution();
   for (auto& v : charter.voters) voters.push_back(v.node);
-  if (charter.level >= level_of_halves && voters.size() % 2 == 0) std::erase(voters, state.options.name); // it goes first
+  if (has(charter.level, feature::even_split) && voters.size() % 2 == 0) std::erase(voters, state.options.name); // it goes first
   for (auto& l : s.links) {
     auto* m = cluster::member_of(state.seen->now(), l.peer);
     if (l.datagrams && m && cluster::is_present(*m)) here.push_back(l.peer);

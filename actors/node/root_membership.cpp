@@ -181,7 +181,7 @@ void on_standing(root_actor* self, cluster::standing_of_node& told) {
   state.self = std::move(told.self);
   // Our log has the join of this boot, whatever life of the daemon it was of.
   auto& boot = state.env->host.boot;
-  bool stands = told.level >= level_of_halves && state.self && state.self->boot_mark == boot &&
+  bool stands = has(told.level, feature::even_split) && state.self && state.self->boot_mark == boot &&
                 std::ranges::find(state.self->dead_marks, boot) == state.self->dead_marks.end();
   if (std::exchange(state.stands, stands) != stands) self->send(state.replica, consensus::stands{stands});
   bool this_life = state.session && state.self && state.self->session == *state.session; // not one in an old log

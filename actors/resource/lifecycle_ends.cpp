@@ -62,7 +62,7 @@ void lifecycle::judge(const calling& c, const act_job& j, const agents::outcome&
 }
 
 void lifecycle::started_nothing(const act_job& j, const verdict& v, effects& out) {
-  act_is_done(j, wanted_.level >= 6 ? act_end::not_run : act_end::failed, v, out);
+  act_is_done(j, has(wanted_.level, feature::unusable_node_bans) ? act_end::not_run : act_end::failed, v, out);
 }
 
 void lifecycle::judge(const calling& c, const monitor_job& j, const agents::outcome& how, instant now, effects& out) {

@@ -213,7 +213,7 @@ void node_view::find_asked_again() {
 
 // Before level 8 the kernel would not hear of it.
 bool node_view::is_worth_a_glance(const resource_name& resource) const {
-  if (level_ < level_of_kinds || here() != standing::active || !configuration_->resources.contains(resource)) return false;
+  if (!has(level_, feature::background_probes) || here() != standing::active || !configuration_->resources.contains(resource)) return false;
   auto place = assigned_.find(resource);
   bool comes = place != assigned_.end() && place->second;
   return !comes && !held({resource, 0}) && !pending_.contains(resource) && !unsought_.contains(resource) &&
@@ -382,7 +382,7 @@ wanted node_view::want(const instance& what) const {
   }
   auto* r = std::get_if<cluster::running>(&h->now);
   bool rests = maintained(what.resource);
-  if (r && !h->open && !not_probed && (!rests || level_ >= level_of_watched_maintenance) &&
+  if (r && !h->open && !not_probed && (!rests || has(level_, feature::watched_maintenance)) &&
       (rests || !is_leaving(what, *h)))
     out.watch = upkeep{h->role, r->healthy, rests};
   return out;
@@ -443,7 +443,7 @@ std::vector<holding> node_view::to_stop_alone() const {
 
 // A light node keeps no log that could tell.
 bool node_view::booted_anew() const {
-  return level_ >= level_of_kinds && member_ && member_->boot.value != 0 && !this_boot() && !boot_is_dead() &&
+  return has(level_, feature::stray_stop_after_boot) && member_ && member_->boot.value != 0 && !this_boot() && !boot_is_dead() &&
          !config::is_light(configuration(), self_) && !config::is_witness(configuration(), self_);
 }
 

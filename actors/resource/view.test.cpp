@@ -211,7 +211,7 @@ TEST_CASE("monitors know of maintenance: of the resource, the node, the cluster;
     d.kind = command::directive_kind::maintenance;
     d.subject = subject;
     f.after([&] { f.s.operator_says(d); });
-    CHECK(f.changes() == (level < 6 ? "db: held" : "db: watch-maintained"));
+    CHECK(f.changes() == (!has(level, feature::watched_maintenance) ? "db: held" : "db: watch-maintained"));
     f.after([&] { f.s.stop("db", "n1"); });
     CHECK(f.changes() == "db: act stop");
     d.lifted = true;

@@ -35,7 +35,7 @@ const cluster::state& seen(director_actor* self) {
 }
 
 bool counts_cluster_time(director_actor* self) {
-  return seen(self).constitution().level >= cluster::level_of_cluster_time;
+  return seen(self).has(feature::cluster_time);
 }
 
 // As the ledger counts it.

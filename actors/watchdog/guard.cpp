@@ -82,7 +82,8 @@ guard::outputs guard::session_is(instant now, session_id session) {
 }
 
 bool guard::wants_armed() const {
-  return follows() && level_ >= level_of_kinds && !gone_ && (!leaving_ || lease_ == lease::active) && !held().empty();
+  return follows() && has(level_, feature::watchdog_leases) && !gone_ && (!leaving_ || lease_ == lease::active) &&
+         !held().empty();
 }
 
 bool guard::feeds_by_timer() const {
@@ -96,7 +97,7 @@ std::chrono::milliseconds guard::lease_time() const {
 
 guard::outputs guard::consider(instant now) {
   outputs out;
-  if (!follows() || level_ < level_of_kinds) return out;
+  if (!follows() || !has(level_, feature::watchdog_leases)) return out;
   if (!wants_armed()) {
     if (device_ == device::armed || device_ == device::unknown) {
       device_ = device::idle;

@@ -66,8 +66,8 @@ struct node {
   std::vector<address> addresses; // at least one; tried in order
   std::optional<bool> voter;      // see voters()
   std::map<std::string, std::string> attributes;
-  bool witness = false; // keeps the log, may vote, and never runs anything; then `voter` says nothing (level_of_kinds)
-  // From here on: level_of_kinds. See node_kinds.hpp.
+  bool witness = false; // keeps the log, may vote, and never runs anything; then `voter` says nothing (level 8)
+  // From here on: level 8. See node_kinds.hpp.
   bool light = false;      // runs services, and neither votes nor keeps the log; a guest is one
   resource_name runs_in{}; // of a guest: the virtual machine that it is
   amounts capacity{};
@@ -84,10 +84,10 @@ struct agent_ref { // "ocf:heartbeat:IPaddr2"; "systemd:keystone" has no provide
   auto operator<=>(const agent_ref&) const = default;
 };
 
-// Unpromoted: of a promotable one that is not promoted; only a colocation says it (level_of_kinds).
+// Unpromoted: of a promotable one that is not promoted; only a colocation says it (level 8).
 enum class role : std::uint8_t { stopped, started, promoted, unpromoted };
 
-// What follows when an operation fails (level_of_kinds).
+// What follows when an operation fails (level 8).
 enum class consequence : std::uint8_t {
   usual,   // stopped and started again, elsewhere by its failures; of a stop: the node is fenced
   ignore,  // nothing; of a monitor only
@@ -104,7 +104,7 @@ struct monitor {
   duration timeout{};
   std::optional<role> only_in;         // unset: whenever it runs
   std::uint32_t tolerate_failures = 0; // in a row, before the service counts as failed
-  std::uint32_t depth = 0;             // how thoroughly the agent looks: its OCF_CHECK_LEVEL (level_of_kinds)
+  std::uint32_t depth = 0;             // how thoroughly the agent looks: its OCF_CHECK_LEVEL (level 8)
   std::optional<std::uint32_t> tolerate_timeouts{}; // the same of calls without an answer; unset: one, or as of failures
   consequence on_fail = consequence::usual;
   bool operator==(const monitor&) const = default;
@@ -165,8 +165,8 @@ struct resource {
   std::optional<duration> failure_timeout; // after which a failure is forgotten; unset: never
   std::set<proof_kind> accepts;
   std::map<action, consequence> on_fail{}; // what is not here follows as usual
-  std::chrono::minutes migrate{}; // it moves while it runs; each half may take so long. 0: never (level_of_kinds)
-  // From here on: level_of_kinds.
+  std::chrono::minutes migrate{}; // it moves while it runs; each half may take so long. 0: never (level 8)
+  // From here on: level 8.
   amounts uses{};                         // of its node's capacity
   std::optional<twice_policy> on_twice{}; // unset: keep
   bool any_health = false;                // its node's health does not count for it
@@ -179,7 +179,7 @@ struct group { // members run on one node, in this order
   group_name name;
   std::vector<resource_name> members; // at least one; a resource is in one group at most
   std::optional<clone_options> clone;
-  bool numbered = false; // no group at all: its members are the instances of a numbered clone (level_of_kinds)
+  bool numbered = false; // no group at all: its members are the instances of a numbered clone (level 8)
   bool operator==(const group&) const = default;
 };
 
@@ -188,7 +188,7 @@ struct location {
   std::string what;
   node_name node; // empty: those that `where` speaks of
   score weight;
-  // From here on: level_of_kinds.
+  // From here on: level 8.
   std::string where{};    // a condition (condition.hpp)
   std::string score_of{}; // the attribute of a node that says how much, in place of `weight`; unset there: it must not
   bool promoted = false;  // it says where it is promoted, not where it runs
@@ -202,13 +202,13 @@ struct colocation { // `what` goes where `with` is
   std::string with;
   std::optional<role> with_role;
   score weight = score::infinity();
-  // From here on: level_of_kinds.
+  // From here on: level 8.
   std::string by{};                // an attribute: nodes that have the same value count as one place
   std::optional<bool> influence{}; // whether `with` moves for the sake of `what`; unset: if that is critical
   bool operator==(const colocation&) const = default;
 };
 
-// Serial: neither needs the other, but the two are never started or stopped at the same time (level_of_kinds).
+// Serial: neither needs the other, but the two are never started or stopped at the same time (level 8).
 enum class order_kind : std::uint8_t { mandatory, optional, serial };
 
 struct order {
@@ -218,7 +218,7 @@ struct order {
   action then_action = action::start;
   order_kind kind = order_kind::mandatory;
   bool symmetrical = true; // the inverse order for stopping
-  // From here on: level_of_kinds.
+  // From here on: level 8.
   std::vector<std::string> or_first{}; // any of these does as well as `first`
   std::uint32_t at_least = 0;          // so many instances of them do; 0: not said
   bool operator==(const order&) const = default;
@@ -239,7 +239,7 @@ struct fence_device {
   bool operator==(const fence_device&) const = default;
 };
 
-// --- alerts: who is told of what happens (level_of_kinds) ---
+// --- alerts: who is told of what happens (level 8) ---
 enum class alert_event : std::uint8_t { node, fencing, resource, attribute };
 
 struct alert {
@@ -254,7 +254,7 @@ struct alert {
   bool operator==(const alert&) const = default;
 };
 
-// --- what users may change who are neither root nor the daemon's own (level_of_kinds) ---
+// --- what users may change who are neither root nor the daemon's own (level 8) ---
 enum class right : std::uint8_t { standby, maintenance, move, start, cleanup, fence, attributes };
 inline constexpr right last_right = right::attributes;
 inline constexpr std::size_t max_granted = 64;   // users and groups that have one right
@@ -312,7 +312,7 @@ struct cluster {
   std::vector<fence_device> devices;
   std::vector<alert> alerts;
   access_rights access;
-  placement_policy placement = placement_policy::spread; // from here on: level_of_kinds
+  placement_policy placement = placement_policy::spread; // from here on: level 8
   std::optional<health_scores> health;                   // unset: it does not count
   std::optional<duration> shutdown_lock; // so long services wait for a node that has left in order; unset: they move
   removal_policy on_removal = removal_policy::stop;
@@ -331,13 +331,13 @@ struct cluster {
 // do not say false: the first ones by name, an odd number up to max_voters, because the last of an even number raises
 // the majority without raising the losses that can be borne. Of an even number a witness makes an odd one.
 std::vector<node_name> voters(const cluster& c);
-// Who should vote once the cluster runs and half of the voters may go on alone (level_of_halves): the same, but both of
+// Who should vote once the cluster runs and half of the voters may go on alone (feature::even_split): the same, but both of
 // two nodes if each can be proved dead by a device. One of them at the forming: the other one may come later.
 std::vector<node_name> electors(const cluster& c);
 // A device of the cluster can read that its power is off.
 bool can_be_proved_dead(const cluster& c, const node_name& n);
 bool is_witness(const cluster& c, const node_name& n);
-// It says something that members below level_of_kinds do not know, or would read as if it were not there.
+// It says something that members below level 8 do not know, or would read as if it were not there.
 bool needs_kinds(const cluster& c);
 
 std::string_view name_of(action a); // "start" ...

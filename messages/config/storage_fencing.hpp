@@ -1,4 +1,4 @@
-// Fence devices that shut a node out of a storage or a network (`proves = "storage"`, level_of_kinds), and what a node
+// Fence devices that shut a node out of a storage or a network (`proves = "storage"`, level 8), and what a node
 // says about its being let in by them. What that proves is in actors/cluster/storage_access.hpp.
 //
 // Such a device carries a mark among its parameters, under a name that no file can give one, and a node's word is an

@@ -156,7 +156,8 @@ static bool is(wire_fields& w, leave& x) {
 }
 static bool is(wire_fields& w, order& x) {
   // The daemon reads only the body. The level in the header is fixed, so that a new level does not change a request.
-  auto bytes = w.reads() ? byte_buffer{} : command::encode(command::command{{.level = level_of_kinds}, x.what});
+  auto bytes = w.reads() ? byte_buffer{}
+                         : command::encode(command::command{{.level = level_for(feature::typed_schema) - 1}, x.what});
   if (!w.member("order", bytes)) return false;
   if (!w.reads()) return true;
   auto read = command::decode(bytes);

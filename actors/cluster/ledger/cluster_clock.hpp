@@ -18,8 +18,6 @@
 
 namespace troupe::cluster {
 
-inline constexpr std::uint32_t level_of_cluster_time = 6;
-
 class cluster_clock {
 public:
   // The state's time is `newest`, as was found now: after a command, or with a snapshot. `leads`: and our own stamps

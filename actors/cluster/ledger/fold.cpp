@@ -24,7 +24,7 @@ std::string fold::apply_next(const byte_buffer& bytes) {
   if (auto outgrown = why_not_on(content_); !outgrown.empty()) return outgrown;
   auto at = content_.index().next();
   auto read = command::decode(bytes);
-  if (!read && content_.constitution().level < 6) return read.error().text;
+  if (!read && !content_.has(feature::broken_command_refusal)) return read.error().text;
   if (!read) {
     (void)apply_unreadable(content_, at, read.error().text);
     return {};

@@ -123,7 +123,7 @@ static bool apply_one(ledger_actor* self, const byte_buffer& bytes, slot_effects
   auto at = state.content.index().next();
   if (auto outgrown = why_not_on(state.content); !outgrown.empty()) return halt(self, at, outgrown, true), false;
   auto read = command::decode(bytes);
-  if (!read && state.content.constitution().level < 6) return halt(self, at, read.error().text), false;
+  if (!read && !state.content.has(feature::broken_command_refusal)) return halt(self, at, read.error().text), false;
   if (!read) return pass_unreadable(self, at, bytes, read.error().text), true;
   if (state.set.own_clock_in_apply) read->from.at = state.env->calendar.now();
   state.derived.copy.reset(); // at most one copy more than its users keep

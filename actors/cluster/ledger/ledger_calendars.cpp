@@ -68,7 +68,7 @@ std::optional<instant> watch_calendars(ledger_actor* self) {
   auto& dates = state.dates;
   auto now = env::now_of(self);
   if (dates.leads_then && now >= dates.leads_at) begin_to_lead(self);
-  if ((!state.leads && !dates.leads_then) || state.content.constitution().level < level_of_cluster_time) return {};
+  if ((!state.leads && !dates.leads_then) || !state.content.has(feature::cluster_time)) return {};
   if (now >= dates.compare_at) {
     dates.compare_at = now + compare_every;
     self->request(state.set.replica, compare_every, consensus::ask_calendars{})

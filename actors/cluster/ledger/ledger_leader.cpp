@@ -19,7 +19,7 @@ void propose_next(ledger_actor* self) {
 }
 
 static bool counts_cluster_time(const ledger_state& state) {
-  return state.content.constitution().level >= level_of_cluster_time && !state.set.trusts_calendar;
+  return state.content.has(feature::cluster_time) && !state.set.trusts_calendar;
 }
 
 stamp time_now(ledger_actor* self) {
@@ -95,7 +95,7 @@ void on_flush(ledger_actor* self) {
 static void pass_on(ledger_actor* self, const links::delivered& d) {
   auto& state = self->state;
   bool hears_it = !state.leader.empty() && state.via == state.leader && d.from != state.leader;
-  if (!hears_it || state.content.constitution().level < level_of_kinds) return;
+  if (!hears_it || !state.content.has(feature::command_relay)) return;
   auto whole = state.brought.add(d.from, d.payload);
   if (!whole || !*whole) return;
   if (auto read = command::decode(**whole); read && read->from.by.node == d.from) take_to(self, state.leader, **whole);
@@ -104,7 +104,7 @@ static void pass_on(ledger_actor* self, const links::delivered& d) {
 // Who votes may lead, and could propose whatever he wants: nothing is given away by letting him bring what others say.
 static bool may_speak_for_others(const state& s, const node_name& node) {
   auto& voters = s.constitution().voters;
-  return s.constitution().level >= level_of_kinds && std::ranges::find(voters, node, &voter::node) != voters.end();
+  return s.has(feature::command_relay) && std::ranges::find(voters, node, &voter::node) != voters.end();
 }
 
 // From another node: only the leader can do something with it, any other lets its sender find out. The others know who

@@ -12,10 +12,11 @@ namespace troupe::cluster::ledger_parts {
 static std::uint32_t level_needed(const command::body& what) {
   auto* d = std::get_if<command::directive>(&what);
   if (d && (d->kind == command::directive_kind::fence || d->kind == command::directive_kind::shutdown))
-    return level_of_orders;
+    return level_for(feature::fence_and_shutdown_requests);
   auto* c = std::get_if<command::config_set>(&what);
   if (!c) return 1;
-  return !c->note.empty() || config::needs_kinds(c->configuration) ? level_of_kinds : 1;
+  bool recent = !c->note.empty() || config::needs_kinds(c->configuration);
+  return level_for(recent ? feature::configuration_versions : feature::base);
 }
 
 // Members of a lower level could not read it in the log, and would halt.
@@ -67,7 +68,7 @@ void note_order(ledger_actor* self, log_index at, const command::command& c) {
 
 // A tick is no order of anybody, and a refusal is only a word itself.
 front_desk::naming name_when_lapsed(const state& s) {
-  if (s.constitution().level < level_of_kinds) return {};
+  if (!s.has(feature::denied_requests)) return {};
   return [](const command::body& what) {
     bool order = !std::holds_alternative<command::tick>(what) && !std::holds_alternative<command::denied>(what);
     return order ? console::cut(history::describe(what), command::max_note) : std::string{};

@@ -52,7 +52,7 @@ void answer(ledger_actor* self, client_id client, std::uint64_t sequence, const 
 void take_to(ledger_actor* self, const node_name& to, const byte_buffer& encoded); // a command, in pieces if it is large
 // We do not hear the leader, and a voter that does takes to it what we say.
 inline bool goes_by_relay(const ledger_state& s) {
-  return s.content.constitution().level >= level_of_kinds && !s.via.empty() && s.via != s.leader;
+  return s.content.has(feature::command_relay) && !s.via.empty() && s.via != s.leader;
 }
 
 // Of ours to ourselves: what lies in the mailbox comes first.

@@ -78,7 +78,7 @@ static applied apply_one(state& s, log_index at, const command::command& c, std:
 
 applied apply(state& s, log_index at, const command::command& c) {
   TROUPE_ASSERT(at == s.index().next(), "commands are applied one after the other");
-  if (s.constitution().level < 6) return apply_one(s, at, c);
+  if (!s.has(feature::broken_command_refusal)) return apply_one(s, at, c);
   try {
     return apply_one(s, at, c);
   } catch (const std::bad_alloc&) { // a matter of this node alone
@@ -127,11 +127,11 @@ static std::string why_not_from(const genesis& g) {
 
 std::string why_not(const genesis& g) {
   if (g.lineage.none()) return "a cluster needs a lineage";
-  if (g.level == 0 || g.level > known_level)
+  if (!has(g.level, feature::base) || g.level > known_level)
     return "its level is " + std::to_string(g.level) + ", and this trouped knows those up to " +
            std::to_string(known_level) + ": install a newer one";
   if (auto wrong = rules::unsound(g.configuration); !wrong.empty()) return wrong;
-  if (g.level >= 6)
+  if (has(g.level, feature::configuration_limits))
     if (auto wrong = rules::beyond_limits(g.configuration); !wrong.empty()) return wrong;
   if (auto wrong = fault_of(g.voters); !wrong.empty()) return std::string(wrong);
   for (auto& v : g.voters) {

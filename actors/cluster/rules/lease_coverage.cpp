@@ -43,7 +43,7 @@ std::vector<node_name> targets_reached_after_expiry(const state& s, const comman
 } // namespace
 
 lease_coverage::lease_coverage(const state& before, const command::command& c) {
-  if (before.constitution().level < level_of_strict_leases || before.all<lease_key>().empty()) return;
+  if (!before.has(feature::strict_leases) || before.all<lease_key>().empty()) return;
   if (std::holds_alternative<command::lease>(c.what)) return;
   covered_ = guarded_holders(before);
   std::erase_if(covered_, [&](const auto& on) { return !lease_covers_all(before, on.first, on.second); });

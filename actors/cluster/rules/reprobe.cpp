@@ -16,7 +16,7 @@ static void request_probes(transaction& t, const node_name& node, std::vector<re
 }
 
 bool is_unfenced_offline(const state& s, const node_name& node) {
-  if (s.constitution().level < level_of_unprobed_nodes) return false;
+  if (!s.has(feature::unprobed_nodes)) return false;
   const auto& here = member_of(s, node)->here;
   // A founding node has probes pending until it joins. A node that was added later has none.
   bool awaited = std::holds_alternative<never_seen>(here) && s.find(inventory_key{node}) != nullptr;
@@ -53,7 +53,7 @@ static void invalidate_planned_starts(transaction& t, const resource_name& resou
 
 void after_redefinitions(transaction& t, const std::vector<redefinition>& changes) {
   const auto& s = t.now();
-  if (changes.empty() || s.constitution().level < level_of_unprobed_nodes) return;
+  if (changes.empty() || !s.has(feature::unprobed_nodes)) return;
   for (const auto& change : changes)
     if (change.parameters_changed) invalidate_planned_starts(t, change.resource);
   // An unmanaged resource may have been moved by hand, like one in maintenance.
@@ -70,7 +70,7 @@ void after_redefinitions(transaction& t, const std::vector<redefinition>& change
 
 void reprobe_after_stop(transaction& t, const holder_key& stopped) {
   const auto& s = t.now();
-  if (s.constitution().level < level_of_unprobed_nodes) return;
+  if (!s.has(feature::unprobed_nodes)) return;
   auto defined_at = s.find(stopped)->value.definition;
   const auto* configured = standing_of(s, stopped.resource);
   if (configured != nullptr && configured->defined_at == defined_at) return;

@@ -35,7 +35,7 @@ void effect(transaction& t, const provenance& from, const command::level_set& c)
 void effect(transaction& t, const provenance& from, const command::voters_elected& c);
 void effect(transaction& t, const provenance& from, const command::tick& c);
 
-// rules_orders.cpp: directives that came with level_of_orders
+// rules_orders.cpp: directives that came with feature::fence_and_shutdown_requests
 refusal check_order(const state& s, const provenance& from, const command::directive& c);
 void take_back_fencing(transaction& t, const node_name& node);
 void shut_down(transaction& t, const command::directive& c);

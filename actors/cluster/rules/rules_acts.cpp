@@ -86,7 +86,7 @@ refusal check_stop(const state& s, const command::act& c, const holder* here) {
   auto to = destination_of(c);
   if (!to) return refusal::none;
   auto* m = member_of(s, *to);
-  if (s.constitution().level < level_of_kinds) return refusal::bad_level;
+  if (!s.has(feature::live_migration)) return refusal::bad_level;
   if (!can_migrate(s, {c.at.resource, 0, c.at.node, member_of(s, c.at.node)->boot})) return refusal::wrong_phase;
   if (!m || !std::holds_alternative<joined>(m->here) || has_no_room_for(s, c.at.resource, *to))
     return refusal::not_joined;
@@ -99,7 +99,7 @@ refusal check_stop(const state& s, const command::act& c, const holder* here) {
 // An act may be long on its way: its leader was deposed, and the next one proposes it again. Who has said "maintenance"
 // meanwhile, or "not managed", may be at work already.
 bool is_overtaken_by_maintenance(const state& s, const command::act& c) {
-  if (s.constitution().level < level_of_kinds) return false;
+  if (!s.has(feature::maintenance_blocks_actions)) return false;
   auto group = s.all<directive_key>().empty() ? std::string{} : group_of(s, c.at.resource);
   auto to = c.action == config::action::stop ? destination_of(c) : std::nullopt;
   return left_alone(s, c.at.resource, c.at.node, group) || (to && left_alone(s, c.at.resource, *to, group));

@@ -26,7 +26,7 @@ refusal check_item(const state& s, const command::attribute_item& item) {
 }
 
 bool is_storage_word(const state& s, const command::attribute_item& item) {
-  return item.name == config::storage_attribute && s.constitution().level >= level_of_kinds;
+  return item.name == config::storage_attribute && s.has(feature::storage_fencing);
 }
 
 template <class Which>
@@ -73,7 +73,7 @@ void forget_transient(transaction& t, const node_name& node) {
 // and all may be off by then. An operator's score is no word about data, and stays; but not where the agent gives such
 // scores, too. That takes it for its own, and never writes it again.
 void forget_outdated_scores(transaction& t, const resource_name& resource) {
-  if (t.now().constitution().level < level_of_kinds) return;
+  if (!t.now().has(feature::stale_score_removal)) return;
   std::set<node_name> there;
   bool led = false;
   for_each_holder_of(t.now(), resource, [&](const holder_key& at, const holder& h) {

@@ -11,7 +11,7 @@ namespace troupe::cluster {
 namespace rules {
 
 refusal check(const state& s, const provenance&, const command::calendars& c) {
-  if (s.constitution().level < level_of_cluster_time) return refusal::bad_level;
+  if (!s.has(feature::cluster_time)) return refusal::bad_level;
   auto beyond = [](std::chrono::milliseconds by) { return by < -millennium || by > millennium; };
   if (beyond(c.ahead) || c.off.size() > config::max_nodes) return refusal::too_large;
   for (auto& off : c.off) {

@@ -43,7 +43,7 @@ bool holds_promotable(const state& s, const std::string& subject) {
 refusal check_removal(const state& s, const node_name& node) {
   auto& voters = s.constitution().voters;
   bool votes = std::any_of(voters.begin(), voters.end(), [&](auto& v) { return v.node == node; });
-  if (votes && s.constitution().level < level_of_elections) return refusal::is_voter;
+  if (votes && !s.has(feature::voter_changes)) return refusal::is_voter;
   return !is_away(*member_of(s, node)) || holds_anything(s, node) ? refusal::still_holds : refusal::none;
 }
 
@@ -59,7 +59,7 @@ refusal check_key(const state& s, const config::node& next) {
 // Who is thought dead may vote all the same, and be needed for it. So of those who are cut off, by a removal or by
 // another key, there are never so many that the others could not elect new ones.
 refusal check_voters(const state& s, const config::cluster& next) {
-  if (s.constitution().level < level_of_elections) return refusal::none;
+  if (!s.has(feature::voter_changes)) return refusal::none;
   auto find = [](const config::cluster& c, const node_name& name) {
     auto it = std::ranges::find(c.nodes, name, &config::node::name);
     return it == c.nodes.end() ? nullptr : &*it;
@@ -160,7 +160,7 @@ void install_resources(transaction& t, const config::cluster& next) {
     if (next.on_removal == config::removal_policy::release) release(t, name);
   }
   // What is new may run wherever somebody has not looked yet. Who is lost looks for everything when it joins again.
-  bool suspects_too = t.now().constitution().level >= 4;
+  bool suspects_too = t.now().has(feature::probes_on_suspected_nodes);
   for (auto& [key, m] : std::map(t.now().all<member_key>())) {
     bool offline = is_unfenced_offline(t.now(), key.node) && config::find_node(next, key.node);
     if (!offline && !is_trusted(m.value) && !(suspects_too && is_present(m.value))) continue;
@@ -225,11 +225,10 @@ void install_configuration(transaction& t, const config::cluster& next) {
 refusal check(const state& s, const provenance&, const command::config_set& c) {
   if (c.replaces != s.version_of(configuration_key{})) return refusal::stale_config;
   if (!unsound(c.configuration).empty()) return refusal::bad_config;
-  auto& locations = c.configuration.locations;
-  bool newer = !c.configuration.alerts.empty() || // older programs take these for unsound
-               std::ranges::any_of(locations, [](auto& l) { return l.node.empty(); });
-  if (newer && s.constitution().level < level_of_kinds) return refusal::bad_config;
-  if (s.constitution().level >= 6 && !beyond_limits(c.configuration).empty()) return refusal::bad_config;
+  bool conditions = std::ranges::any_of(c.configuration.locations, [](auto& l) { return l.node.empty(); });
+  if (conditions && !s.has(feature::location_conditions)) return refusal::bad_config;
+  if (!c.configuration.alerts.empty() && !s.has(feature::alerts)) return refusal::bad_config;
+  if (s.has(feature::configuration_limits) && !beyond_limits(c.configuration).empty()) return refusal::bad_config;
   for (auto& n : c.configuration.nodes) {
     if (auto bad = check_key(s, n); bad != refusal::none) return bad;
     bool becomes_witness = n.witness && !config::is_witness(s.config().value, n.name);
@@ -246,7 +245,7 @@ refusal check(const state& s, const provenance&, const command::config_set& c) {
 // Another key is another machine, which takes the place of one that is away.
 static std::vector<node_name> replaced_machines(const state& s, const config::cluster& next) {
   std::vector<node_name> list;
-  if (s.constitution().level < level_of_elections) return list;
+  if (!s.has(feature::node_replacement)) return list;
   for (auto& before : s.config().value.nodes)
     for (auto& n : next.nodes)
       if (n.name == before.name && n.key != before.key) list.push_back(n.name);
@@ -255,7 +254,7 @@ static std::vector<node_name> replaced_machines(const state& s, const config::cl
 
 void effect(transaction& t, const provenance& from, const command::config_set& c) {
   auto replaced = replaced_machines(t.now(), c.configuration);
-  if (t.now().constitution().level >= level_of_kinds) keep_version(t, from, c);
+  if (t.now().has(feature::configuration_versions)) keep_version(t, from, c);
   install_configuration(t, c.configuration);
   end_unconfigured_locks(t);
   for (auto& node : replaced) t.update(member_key{node}, [](member& m) { m.machine = {}; });
@@ -288,7 +287,7 @@ void effect(transaction& t, const provenance& from, const command::directive& c)
   // Said again it is as young as a new one: what has failed since the first word is known now (level 2).
   if (c.lifted)
     end_directive(t, key);
-  else if (t.now().constitution().level >= 2)
+  else if (t.now().has(feature::renewed_directives))
     t.erase(key);
   if (!c.lifted) t.put(key, {c.role, c.to, from.by.user.value_or(from.by.node.text), c.note, c.expires});
   if (c.kind == command::directive_kind::fence && c.lifted) take_back_fencing(t, node_name{c.subject});
@@ -310,10 +309,10 @@ void effect(transaction& t, const provenance&, const command::cleanup& c) {
     bool meant = (c.resource.empty() || key.resource == c.resource) && (c.node.empty() || key.node == c.node);
     if (meant) t.erase(key);
   }
-  if (t.now().constitution().level < level_of_kinds) return;
-  t.put(attribute_key{{}, command::lifetime::forever, std::string(cleanup_attribute)},
+  if (t.now().has(feature::background_probes))
+    t.put(attribute_key{{}, command::lifetime::forever, std::string(cleanup_attribute)},
         {std::to_string(t.at().value) + (c.resource.empty() ? "" : " " + c.resource.text)});
-  if (!c.resource.empty()) return;
+  if (!c.resource.empty() || !t.now().has(feature::flapping_penalty)) return;
   // A node that was lost too often rests no more. Its last loss still counts for the brake [K8].
   std::vector<loss> kept;
   auto& all = t.now().constitution().recent_losses;
@@ -374,9 +373,9 @@ std::optional<stamp> forgotten_at(const state& s, const failure_key& key, const 
   auto* defined = configured ? definition_of(s, key.resource, configured->defined_at) : nullptr;
   if (!defined || !defined->failure_timeout) return std::nullopt;
   auto ends = f.last + std::chrono::ceil<std::chrono::milliseconds>(*defined->failure_timeout);
-  if (s.constitution().level < 2) return ends;
+  if (!s.has(feature::stop_failure_records)) return ends;
   if (unstopped_since(s, key.resource, key.node)) return std::nullopt;
-  if (s.constitution().level >= 3 && f.failed_promotes > 0 && promoted_elsewhere(s, key)) return std::nullopt;
+  if (s.has(feature::promote_failure_counts) && f.failed_promotes > 0 && promoted_elsewhere(s, key)) return std::nullopt;
   return f.died_with_it ? std::max(ends, stamp{*f.died_with_it + boot_mends_within}) : ends;
 }
 

@@ -5,7 +5,7 @@
 namespace troupe::cluster::rules {
 
 refusal check(const state& s, const provenance& from, const command::denied& c) {
-  if (s.constitution().level < level_of_kinds) return refusal::bad_level;
+  if (!s.has(feature::denied_requests)) return refusal::bad_level;
   if (!from.by.user) return refusal::not_its_own;
   return c.lapsed ? refusal::lapsed : refusal::not_allowed;
 }

@@ -36,7 +36,7 @@ refusal check_power(const state& s, const provenance& from, const command::fence
 // be power-cycled again.
 bool is_overtaken_power_proof(const state& s, const provenance& from, const command::fence_proof& c) {
   auto* last = s.find(attempt_key{c.target});
-  if (s.constitution().level < level_of_serial_fencing || c.kind != config::proof_kind::power || !last) return false;
+  if (!s.has(feature::serial_fencing) || c.kind != config::proof_kind::power || !last) return false;
   return last->value.id == c.attempt && last->value.boot == c.boot && last->value.executor == from.by.node &&
          c.boot < member_of(s, c.target)->boot && would_free_left_over(s, c.target, c.kind);
 }
@@ -56,7 +56,7 @@ void end_attempt(transaction& t, const node_name& target, attempt::end how, cons
   auto* open = open_attempt(t.now(), target);
   if (!open) return;
   auto& c = t.now().config().value;
-  bool follows_calls = t.now().constitution().level >= 6;
+  bool follows_calls = t.now().has(feature::fence_call_gate);
   auto gate = c.late_margin;
   if (follows_calls && its == device_call::may_go_on) gate += longest_call(c, target, open->level);
   if (machine_is_to_be_shot(t.now(), target)) gate = {}; // what stops it is an act, which everybody sees
@@ -99,14 +99,14 @@ void prove_dead(transaction& t, const node_name& node, log_index boot, config::p
     if (is_to_be_stopped(h)) unstopped.insert({key.resource, node});
     if (accepts_proof(t.now(), key.resource, h.definition, kind)) freed.push_back(key);
   });
-  if (t.now().constitution().level >= 2) {
+  if (t.now().has(feature::stop_failure_records)) {
     auto died = std::chrono::floor<std::chrono::seconds>(t.now().now());
     for (auto& key : unstopped)
       if (t.now().find(key)) t.update(key, [&](failures& f) { f.died_with_it = died; });
   }
   for (auto& key : freed) {
     free_by_proof(t, key);
-    if (t.now().constitution().level >= level_of_kinds) note_untold(t, key.resource, node);
+    if (t.now().has(feature::loss_notifications)) note_untold(t, key.resource, node);
   }
 
   if (auto* open = t.now().find(inventory_key{node}); open && open->value.boot <= boot) {
@@ -123,18 +123,18 @@ void prove_dead(transaction& t, const node_name& node, log_index boot, config::p
   }
   auto* before = member_of(t.now(), node);
   auto present_dies = before->boot <= boot;
-  bool by_word = kind == config::proof_kind::operator_word && t.now().constitution().level >= level_of_kinds;
+  bool by_word = kind == config::proof_kind::operator_word && t.now().has(feature::confirmed_attempts);
   if (auto* open = open_attempt(t.now(), node); open && open->boot <= boot)
     end_attempt(t, node, attempt::end::proved, by_word ? "an operator's word" : "",
                 kind == config::proof_kind::power ? device_call::has_ended : device_call::may_go_on);
   if (present_dies) end_attempts_of(t, node, device_call::has_ended); // its processes have died with it
   if (present_dies) t.erase(directive_key{command::directive_kind::fence, node.text}); // it was meant for this boot
-  if (present_dies && t.now().constitution().level >= level_of_kinds) forget_transient(t, node); // if it was never lost
+  if (present_dies && t.now().has(feature::fencing_clears_attributes)) forget_transient(t, node); // if it was never lost
   t.update(member_key{node}, [&](member& m) {
     m.dead_up_to = std::max(m.dead_up_to.value_or(log_index{}), boot);
     if (!present_dies) return;
     // What is only assumed to be dead may live, and joins again (rules_membership.cpp). Until level 6 it did not.
-    bool proved = kind != config::proof_kind::assumed || t.now().constitution().level < 6;
+    bool proved = kind != config::proof_kind::assumed || !t.now().has(feature::rejoin_after_assumed_death);
     if (proved && !m.boot_mark.bytes.empty() && !m.boot_mark.none()) m.dead_marks.push_back(m.boot_mark);
     if (m.dead_marks.size() > max_dead_boots) m.dead_marks.erase(m.dead_marks.begin());
     if (!std::holds_alternative<left>(m.here)) m.here = down{t.now().now()};
@@ -151,11 +151,11 @@ refusal check(const state& s, const provenance& from, const command::fence_attem
   if (open_attempt(s, c.target)) return refusal::attempt_open;
   if (c.boot != target->boot || is_past_fencing(s, c.target)) return refusal::boot_gone;
   // One that was proposed for an order which has been taken back since: nothing would end it any more.
-  bool outdated = from.why == reason::operator_request && s.constitution().level >= level_of_kinds;
+  bool outdated = from.why == reason::operator_request && s.has(feature::cancelled_fencing);
   bool revives = may_be_revived(s, c.target) && !outdated;
   bool wanted = needs_proof(s, c.target) || revives || fencing_ordered(s, c.target) || from.by.user;
   if (!wanted && !(needs_power_cycle(s, c.target) && is_drained(s, c.target))) return refusal::no_need;
-  bool conflicts = s.constitution().level >= level_of_serial_fencing && fence_conflict(s, c);
+  bool conflicts = s.has(feature::serial_fencing) && fence_conflict(s, c);
   return conflicts ? refusal::attempt_open : refusal::none;
 }
 
@@ -166,7 +166,7 @@ void effect(transaction& t, const provenance&, const command::fence_attempt& c) 
 
 refusal check(const state& s, const provenance&, const command::fence_failed& c) {
   if (c.note.size() > command::max_note) return refusal::too_large;
-  if (command::is_late_shot(c) && s.constitution().level >= level_of_kinds)
+  if (command::is_late_shot(c) && s.has(feature::late_power_off))
     return member_of(s, c.target) ? refusal::none : refusal::unknown_node;
   auto* open = open_attempt(s, c.target);
   return open && open->id == c.attempt ? refusal::none : refusal::attempt_closed;

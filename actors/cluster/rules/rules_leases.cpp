@@ -14,7 +14,7 @@ namespace troupe::cluster {
 
 // The source of a live migration can still start the resource here, even after a reset.
 static bool may_still_land(const state& s, const holder_key& key, const holder& h) {
-  if (s.constitution().level < level_of_strict_leases || !arrives(h)) return false;
+  if (!s.has(feature::strict_leases) || !arrives(h)) return false;
   bool migrating = false;
   for_each_holder_of(s, key.resource, [&](const holder_key& other, const holder& source) {
     migrating = migrating || (other.node != key.node && source.open);
@@ -46,7 +46,7 @@ std::optional<stamp> watchdog_proves_at(const state& s, const node_name& node) {
 namespace rules {
 
 refusal check(const state& s, const provenance& from, const command::lease& c) {
-  if (s.constitution().level < level_of_kinds) return refusal::bad_level;
+  if (!s.has(feature::watchdog_leases)) return refusal::bad_level;
   const auto* m = member_of(s, c.node);
   if (m == nullptr) return refusal::unknown_node;
   if (from.by.node != c.node) return refusal::not_its_own;
@@ -59,7 +59,7 @@ refusal check(const state& s, const provenance& from, const command::lease& c) {
 void effect(transaction& t, const provenance&, const command::lease& c) {
   auto seen = c.seen;
   const auto* before = t.now().find(lease_key{c.node});
-  if (t.now().constitution().level >= level_of_strict_leases && before != nullptr && seen != log_index{})
+  if (t.now().has(feature::strict_leases) && before != nullptr && seen != log_index{})
     seen = std::max(seen, before->value.seen); // the kernel may have advanced it while this renewal was under way
   t.put(lease_key{c.node}, {c.session, seen, t.now().now(), c.lasts});
 }

@@ -14,7 +14,7 @@
 namespace troupe::cluster::rules {
 
 bool in_watched_maintenance(const state& s, const resource_name& resource, const node_name& node) {
-  return s.constitution().level >= level_of_watched_maintenance && !s.all<directive_key>().empty() &&
+  return s.has(feature::watched_maintenance) && !s.all<directive_key>().empty() &&
          in_maintenance(s, resource, node, group_of(s, resource));
 }
 
@@ -54,7 +54,7 @@ void end_directive(transaction& t, const directive_key& key) {
       continue;
     t.update(at, [](holder& h) { h.now = running{}; });
   }
-  if (key.kind == command::directive_kind::maintenance && t.now().constitution().level >= level_of_kinds)
+  if (key.kind == command::directive_kind::maintenance && t.now().has(feature::probe_after_maintenance))
     look_again(t, key.subject);
 }
 

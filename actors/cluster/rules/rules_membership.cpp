@@ -31,7 +31,7 @@ std::chrono::milliseconds brake_window(const state& s) {
 // From level 8 on also those for which a node may rest (rests_until).
 std::vector<loss> losses_that_count(const state& s) {
   auto window = brake_window(s);
-  if (s.constitution().level >= level_of_kinds) window = std::max<std::chrono::milliseconds>(window, 2 * rest_for);
+  if (s.has(feature::flapping_penalty)) window = std::max<std::chrono::milliseconds>(window, 2 * rest_for);
   auto kept = s.constitution().recent_losses;
   std::erase_if(kept, [&](const loss& l) { return l.at + window < s.now(); });
   return kept;
@@ -110,7 +110,7 @@ void effect(transaction& t, const provenance&, const command::node_joined& c) {
   }
   t.erase(lease_key{c.node});
   // A new daemon ends what an earlier one has left. But on the same boot it may be the same one, whose `off` goes on.
-  bool may_call = same_boot && t.now().constitution().level >= level_of_kinds;
+  bool may_call = same_boot && t.now().has(feature::late_power_off);
   end_attempts_of(t, c.node, may_call ? device_call::may_go_on : device_call::has_ended);
   if (!same_boot) forget_transient(t, c.node);
   bool revives = same_boot && was_assumed_dead(before);
@@ -126,7 +126,7 @@ void effect(transaction& t, const provenance&, const command::node_joined& c) {
     m.max_level = c.max_level;
   });
   put_inventory(t, c.node, boot, everything_to_probe(t.now(), c.node));
-  if (same_boot && t.now().constitution().level >= level_of_kinds) ask_anew(t, c.node);
+  if (same_boot && t.now().has(feature::notification_recovery)) ask_anew(t, c.node);
   end_shutdown(t);
 }
 
@@ -180,7 +180,7 @@ refusal check(const state& s, const provenance& from, const command::node_lost& 
   // Its word that it will be away has overtaken the verdict on its silence.
   auto* away = std::get_if<detached>(&m->here);
   bool by_silence = from.why == reason::node_silent || from.why == reason::daemon_away;
-  if (away && by_silence && s.constitution().level >= level_of_kinds && from.at < away->until &&
+  if (away && by_silence && s.has(feature::detach_overrides_silence) && from.at < away->until &&
       holds_only_what_is_left_alone(s, c.node))
     return refusal::stale_if;
   return is_written_off(*m) ? refusal::not_joined : refusal::none;
@@ -189,7 +189,7 @@ refusal check(const state& s, const provenance& from, const command::node_lost& 
 // From level 3 on: how many others. One that dies again and again is not a mass of them, and there is nothing else for
 // the brake to protect.
 static std::size_t lost_beside(const state& s, const std::vector<loss>& losses, const node_name& node) {
-  if (s.constitution().level < 3) return losses.size();
+  if (!s.has(feature::brake_counts_nodes)) return losses.size();
   std::set<node_name> others;
   for (auto& l : losses)
     if (l.node != node && l.at + brake_window(s) >= s.now() && is_guest(s, l.node) == is_guest(s, node))
@@ -201,7 +201,7 @@ void effect(transaction& t, const provenance& from, const command::node_lost& c)
   auto losses = losses_that_count(t.now());
   // Nothing is there that the brake protects.
   bool empty = config::is_witness(t.now().config().value, c.node) || machine_is_off(t.now(), c.node);
-  bool read_as_off = from.why == reason::result && t.now().constitution().level >= level_of_kinds; // not just silent
+  bool read_as_off = from.why == reason::result && t.now().has(feature::powered_off_loss); // not just silent
   bool spoken_for = from.by.user || empty || read_as_off || t.now().config().value.mass_loss == config::mass_loss_policy::fence;
   auto now = t.now().now();
   if (lost_beside(t.now(), losses, c.node) >= brake(t.now(), is_guest(t.now(), c.node)) && !spoken_for) {
@@ -211,7 +211,7 @@ void effect(transaction& t, const provenance& from, const command::node_lost& c)
     return;
   }
   if (!empty) losses.push_back({c.node, now});
-  if (t.now().constitution().level >= level_of_kinds) forget_oldest(losses, c.node);
+  if (t.now().has(feature::flapping_penalty)) forget_oldest(losses, c.node);
   t.update(charter_key{}, [&](charter& ch) { ch.recent_losses = losses; });
   end_attempts_of(t, c.node, device_call::may_go_on);
   forget_transient(t, c.node);

@@ -30,7 +30,7 @@ std::map<node_name, session_id> to_be_told(const state& s, const resource_name& 
   for_each_holder_of(s, resource, [&](const holder_key& key, const holder& h) {
     auto session = acting_session(s, key.node);
     bool here = session && member_of(s, key.node)->boot == key.boot;
-    bool found_crashed = h.found && std::holds_alternative<failed>(h.now) && s.constitution().level >= level_of_kinds;
+    bool found_crashed = h.found && std::holds_alternative<failed>(h.now) && s.has(feature::notification_recovery);
     if (here && (std::holds_alternative<running>(h.now) || found_crashed)) out[key.node] = *session;
   });
   return out;
@@ -54,7 +54,7 @@ bool in_bounds(const command::planned& p) {
 
 // The round tells of what a proof has ended, and of nothing else.
 bool tells_of_the_gone(const state& s, const command::notice_begun& c) {
-  auto* waits = s.constitution().level >= level_of_kinds ? s.find(untold_key{c.resource}) : nullptr;
+  auto* waits = s.has(feature::loss_notifications) ? s.find(untold_key{c.resource}) : nullptr;
   return waits && c.operation == config::action::stop &&
          std::ranges::equal(c.what.stopping, waits->value.gone, {}, &command::placement::node);
 }
@@ -169,7 +169,7 @@ void effect(transaction& t, const provenance&, const command::notice_turned& c) 
   auto told = to_be_told(t.now(), c.resource);
   if (c.from == command::notice_stage::before)
     return t.update(key, [](notices& n) { n.stage = command::notice_stage::acting, n.asked.clear(); });
-  if (c.from == command::notice_stage::acting && t.now().constitution().level >= level_of_kinds) {
+  if (c.from == command::notice_stage::acting && t.now().has(feature::notification_recovery)) {
     auto round = t.now().find(key)->value;
     if (was_in_vain(t.now(), c.resource, round)) return t.erase(key);
     if (has_stepped_down(t.now(), c.resource, round)) t.put(succession_key{c.resource}, {std::move(round.what)});

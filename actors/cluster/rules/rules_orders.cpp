@@ -20,7 +20,7 @@ static refusal check_fencing(const state& s, const provenance& from, const comma
 }
 
 refusal check_order(const state& s, const provenance& from, const command::directive& c) {
-  if (s.constitution().level < level_of_orders) return refusal::bad_level;
+  if (!s.has(feature::fence_and_shutdown_requests)) return refusal::bad_level;
   if (!from.by.user) return refusal::not_its_own;
   if (c.kind == kind::fence) return check_fencing(s, from, c);
   if (!c.subject.empty()) return refusal::unknown_node;

@@ -44,14 +44,14 @@ void count_failure(transaction& t, const resource_name& resource, const node_nam
                    const std::string& note, failed_act of = {}) {
   auto* found = t.now().find(failure_key{resource, node});
   auto before = found ? found->value : failures{};
-  bool anew = t.now().constitution().level >= level_of_kinds && has_been_well(before, t.now().now());
+  bool anew = t.now().has(feature::failure_streaks) && has_been_well(before, t.now().now());
   t.put(failure_key{resource, node},
         {before.count + 1, t.now().now(), exit_code, note, up_one(before.failed_starts, of.start), before.died_with_it,
          up_one(before.failed_promotes, of.promote), anew ? before.count : before.bygone});
 }
 
 bool counts_promotes(const state& s) {
-  return s.constitution().level >= 3;
+  return s.has(feature::promote_failure_counts);
 }
 
 // It can be promoted here after all.
@@ -66,7 +66,7 @@ void clear_failed_starts(transaction& t, const resource_name& resource, const no
   failure_key key{resource, node};
   auto* before = t.now().find(key);
   bool was_refused = before && agents::ocf::reach_of(before->value.exit_code) == agents::ocf::reach::node;
-  if (was_refused && t.now().constitution().level >= 8)
+  if (was_refused && t.now().has(feature::start_lifts_ban))
     t.erase(key);
   else if (before)
     t.update(key, [](failures& f) {
@@ -76,7 +76,7 @@ void clear_failed_starts(transaction& t, const resource_name& resource, const no
 }
 
 bool bans_nodes_alone(const state& s) {
-  return s.constitution().level >= 6;
+  return s.has(feature::unusable_node_bans);
 }
 
 // So that nobody starts it there, whatever its agent has to say.
@@ -166,7 +166,7 @@ void note_unasked(transaction& t, const command::probed& p, const node_name& nod
   bool runs = p.found == command::finding::started || p.found == command::finding::promoted;
   auto* configured = standing_of(t.now(), p.resource);
   holder_key key{p.resource, p.ordinal, node, member_of(t.now(), node)->boot};
-  if (t.now().constitution().level < level_of_kinds || !runs || !configured || t.now().find(key)) return;
+  if (!t.now().has(feature::background_probes) || !runs || !configured || t.now().find(key)) return;
   if (config::is_witness(t.now().config().value, node)) return;
   auto role = p.found == command::finding::promoted ? config::role::promoted : config::role::started;
   t.put(key, {running{}, role, std::nullopt, configured->defined_at, true});
@@ -175,7 +175,7 @@ void note_unasked(transaction& t, const command::probed& p, const node_name& nod
 
 // It ran, and has ended while nobody looked; and no round is open that will tell its peers of that anyway.
 bool ends_untold(const state& s, const holder_key& key, const holder& h) {
-  if (s.constitution().level < level_of_kinds || std::holds_alternative<starting>(h.now)) return false;
+  if (!s.has(feature::loss_notifications) || std::holds_alternative<starting>(h.now)) return false;
   auto* round = s.find(notices_key{key.resource});
   return !round || round->value.operation != config::action::stop ||
          std::ranges::count(round->value.what.stopping, key.node, &command::placement::node) == 0;
@@ -203,7 +203,7 @@ void item(reading& in, const command::probed& p) {
     phase now = p.found == command::finding::failed ? phase{failed{p.exit_code}} : phase{running{}};
     bool found = before ? before->value.found : bans_nodes_alone(t.now());
     bool doubtful = p.found == command::finding::failed &&
-                    (before ? before->value.doubtful : t.now().constitution().level >= level_of_kinds);
+                    (before ? before->value.doubtful : t.now().has(feature::failed_probe_tracking));
     t.put(key, {now, role, std::nullopt, defined_at, found, doubtful});
     if (p.found == command::finding::failed) count_failure(t, p.resource, r.node, p.exit_code, "found failed");
     if (!before) answer_twice(t, p.resource);

@@ -450,7 +450,7 @@ TEST_CASE("with a new key another machine takes a node's place") {
     auto next = three_nodes();
     next.nodes[2].key.bytes[0] = std::byte{7};
     CHECK(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), next}) == refusal::none);
-    CHECK(c.join("n3", 2, 77) == (level < 5 ? refusal::other_machine : refusal::none));
+    CHECK(c.join("n3", 2, 77) == (!has(level, feature::node_replacement) ? refusal::other_machine : refusal::none));
   }
 }
 

@@ -283,7 +283,7 @@ TEST_CASE("K1: what is configured while a node is under suspicion is looked for 
     c.say(command::suspected{node_name{"n3"}, c.session("n3"), true, "it answers again"});
     CHECK(not_inventoried(c.s, resource_name{"taken-over"}, node_name{"n2"}));
     CHECK(not_inventoried(c.s, resource_name{"taken-over"}, node_name{"n3"}) == (level == 4));
-    if (level < 4) continue;
+    if (!has(level, feature::probes_on_suspected_nodes)) continue;
     c.probe("n1", "taken-over", command::finding::not_held);
     c.probe("n2", "taken-over", command::finding::not_held);
     CHECK(c.start("taken-over", "n1") == refusal::would_run_twice);

@@ -107,10 +107,10 @@ TEST_CASE("a configuration: alerts from level 8 on") {
   a.events = {config::alert_event::node};
   a.timeout = std::chrono::seconds{30};
   with_alert.alerts = {a};
-  for (auto level : {level_of_kinds - 1, level_of_kinds}) {
+  for (auto level : {level_for(feature::alerts) - 1, level_for(feature::alerts)}) {
     script c(three_nodes(), level);
     auto said = c.operator_says(command::config_set{c.s.version_of(configuration_key{}), with_alert});
-    CHECK(said == (level < level_of_kinds ? refusal::bad_config : refusal::none));
+    CHECK(said == (!has(level, feature::alerts) ? refusal::bad_config : refusal::none));
   }
 }
 
@@ -194,7 +194,7 @@ TEST_CASE("the level rises once every member has joined with a program that know
                 n) == refusal::none);
   }
   CHECK(c.operator_says(up) == refusal::none);
-  CHECK(c.s.constitution().level == 2);
+  CHECK(c.s.constitution().level == up.level);
   CHECK(c.say(command::tick{}) == refusal::none);
   CHECK(c.operator_says(up) == refusal::bad_level);
 }
@@ -380,7 +380,7 @@ TEST_CASE("what a user had no right to is refused, and changes nothing") {
   CHECK(c.operator_says(wanted) == refusal::not_allowed);
   CHECK(c.say(wanted) == refusal::not_its_own); // only of users is anything denied
   CHECK(c.s.size() == before);
-  script old(three_nodes(), level_of_kinds - 1);
+  script old(three_nodes(), level_for(feature::denied_requests) - 1);
   CHECK(old.operator_says(wanted) == refusal::bad_level);
 }
 

@@ -66,7 +66,7 @@ TEST_CASE("only so many are kept, and large ones only while there is room; the l
 }
 
 TEST_CASE("a cluster of a lower level keeps none") {
-  script c(three_nodes(), level_of_kinds - 1);
+  script c(three_nodes(), level_for(feature::configuration_versions) - 1);
   REQUIRE(apply_port(c, 1) == refusal::none);
   CHECK(kept(c).empty());
 }

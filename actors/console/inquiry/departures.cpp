@@ -32,7 +32,7 @@ std::string cost_behind_others(const cluster::state& s, const node_name& self) {
   for (const auto& [key, m] : s.all<cluster::member_key>())
     if (cluster::acting_session(s, key.node)) here.push_back(key.node);
   auto takes_its_vote_along = [&](const node_name& node) {
-    if (s.constitution().level >= level_of_halves && voters.size() % 2 == 0) std::erase(voters, node);
+    if (s.has(feature::even_split) && voters.size() % 2 == 0) std::erase(voters, node);
   };
   std::string before;
   // Who is gone already has taken its mark along, and may have been here when our caller looked.

@@ -54,7 +54,7 @@ result<fence_order> attempt(const state& s, const node_name& target, const membe
                                last->value.id.value));
   auto by = executor_for(s, target, self);
   if (!by) return failure("no other node has joined that could fence " + target.text);
-  if (s.constitution().level >= level_of_orders) // the leader goes on with it until that boot is dead
+  if (s.has(feature::fence_and_shutdown_requests)) // the leader goes on with it until that boot is dead
     return fence_order{command::directive{.kind = command::directive_kind::fence, .subject = target.text}, {m.boot}};
   return fence_order{command::fence_attempt{target, m.boot, *by, *cluster::acting_session(s, *by), *level},
                      grounds(s, target)};

@@ -224,7 +224,7 @@ std::string way_to_free(const cluster::state& s, const node_name& node) {
   if (cluster::would_free_left_over(s, node, config::proof_kind::power) && !cluster::is_past_fencing(s, node))
     ways.push_back(fmt::format("`troupe fence {}` has a device prove it", node.text));
   if (cluster::would_free_left_over(s, node, config::proof_kind::reboot)) ways.emplace_back("its next start frees it");
-  if (s.constitution().level >= level_of_kinds)
+  if (s.has(feature::repeated_fencing))
     ways.push_back(fmt::format(
         "add \"operator\" to its `accepts`, apply that, and say `troupe fence {} --confirmed-off --reason TEXT`", node.text));
   return fmt::format("{}", fmt::join(ways, "; or "));

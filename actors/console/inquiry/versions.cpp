@@ -63,11 +63,11 @@ result<config_answer> find_version(const cluster::state& s, log_index version) {
   std::string all;
   for (const auto& [key, found] : s.all<kept_version_key>())
     all += fmt::format("{}{}", all.empty() ? "" : ", ", key.version.value);
-  if (s.constitution().level < level_of_kinds)
+  if (!s.has(feature::configuration_versions))
     return failure(
         fmt::format("a cluster of level {} keeps no configurations of the past, one of {} does: when all nodes "
                     "run this version, `troupe raise-level`",
-                    s.constitution().level, level_of_kinds));
+                    s.constitution().level, level_for(feature::configuration_versions)));
   return failure(fmt::format("version {} is not kept; {}", version.value,
                              all.empty() ? "none is, as nothing was changed yet" : "there are " + all));
 }

@@ -242,7 +242,7 @@ private:
   void hasty_watchdogs() {
     auto timers = conf::timers_of(s_.config().value);
     auto due = [&](const node_name& n) { // an older daemon counts the device's timeout only once
-      bool older = cluster::member_of(s_, n)->max_level < level_of_strict_leases;
+      bool older = !has(cluster::member_of(s_, n)->max_level, feature::strict_leases);
       return older ? timers.lease_lasts - timers.watchdog : timers.lease_lasts;
     };
     for (auto& [key, l] : s_.all<cluster::lease_key>())

@@ -252,7 +252,7 @@ void carry_out(caller_actor* self, order& asked) {
 bool lets_half_go_on(const cluster::state& s, const fence& asked) {
   auto& charter = s.constitution();
   auto* m = cluster::member_of(s, asked.target);
-  return asked.vouched && m != nullptr && m->boot == *asked.vouched && charter.level >= level_of_halves;
+  return asked.vouched && m != nullptr && m->boot == *asked.vouched && has(charter.level, feature::even_split);
 }
 
 // One of two voters can fence the other without the log. In every other case the request waits for a leader.

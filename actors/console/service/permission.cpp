@@ -42,7 +42,7 @@ void learn_passwords(conf::secrets& known, const cluster::state& s) {
 
 // Its history can have it: see command::denied.
 bool keeps_refusals(const cluster::state_ptr& s) {
-  return s && s->constitution().level >= level_of_kinds;
+  return s && s->has(feature::denied_requests);
 }
 
 } // namespace

@@ -14,7 +14,7 @@ std::optional<node_name> situation::bound_for(const command::cell& at) const {
   const auto& r = at.resource;
   const auto& to = places(r);
   const auto* h = holder(r, at.node);
-  if (!h || h->open || to.size() != 1 || holder(r, to[0].node) || s_.constitution().level < level_of_kinds) return {};
+  if (!h || h->open || to.size() != 1 || holder(r, to[0].node) || !s_.has(feature::live_migration)) return {};
   if (!cluster::can_migrate(s_, {r, 0, at.node, cluster::member_of(s_, at.node)->boot})) return {};
   if (is_shot(r) || !managed(r, at.node) || node_waits(at) || cluster::may_be_active(s_, r).active != 1) return {};
   return to[0].node;

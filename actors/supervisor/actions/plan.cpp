@@ -193,7 +193,7 @@ private:
       if (!config::can_be_proved_dead(s_.config().value, v.node)) return false;
       ++gone;
     }
-    return s_.constitution().level >= level_of_halves && 2 * gone == voters.size() &&
+    return s_.has(feature::even_split) && 2 * gone == voters.size() &&
            !cluster::fencing_rests(s_, s_.now());
   }
 

@@ -66,9 +66,9 @@ static void let_unprovable_go(const cluster::state& s, std::vector<voter>& next)
 
 std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter> candidates) {
   auto& present = s.constitution().voters;
-  if (s.constitution().level < level_of_elections) return present;
+  if (!s.has(feature::voter_changes)) return present;
   auto& c = s.config().value;
-  auto wanted = s.constitution().level < level_of_halves ? config::voters(c) : config::electors(c);
+  auto wanted = !s.has(feature::even_split) ? config::voters(c) : config::electors(c);
   std::vector<voter> next, newcomers;
   for (auto& node : wanted) {
     auto* votes = find(present, node);
@@ -94,9 +94,9 @@ std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter>
       next.push_back(could ? *could : v);
     }
   std::ranges::sort(next);
-  if (s.constitution().level >= level_of_kinds) let_witness_go(s, next);
-  if (s.constitution().level >= level_of_halves) let_one_go(s, present, next);
-  if (s.constitution().level >= level_of_kinds) let_unprovable_go(s, next);
+  if (s.has(feature::witnesses)) let_witness_go(s, next);
+  if (s.has(feature::even_split)) let_one_go(s, present, next);
+  if (s.has(feature::unfenceable_voter_removal)) let_unprovable_go(s, next);
   return fault_of(next).empty() ? next : present;
 }
 

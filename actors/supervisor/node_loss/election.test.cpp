@@ -79,7 +79,7 @@ TEST_CASE("of those who are to go the ones stay that can vote") {
 }
 
 TEST_CASE("at a level that knows no elections nothing changes") {
-  script c(nodes({"n1", "n2", "n3"}), level_of_elections - 1);
+  script c(nodes({"n1", "n2", "n3"}), level_for(feature::voter_changes) - 1);
   c.join("n3");
   CHECK(wanted_voters(c.s, voters{v("n3", 33)}) == formed);
 }

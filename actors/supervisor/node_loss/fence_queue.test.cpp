@@ -39,7 +39,7 @@ struct three_busy : scene {
 };
 
 TEST_CASE("serial fencing: stops fail on all nodes") {
-  for (auto level : {level_of_kinds, known_level}) {
+  for (auto level : {level_for(feature::serial_fencing) - 1, known_level}) {
     three_busy c(true, level);
     for (const char* name : c.names) c.fail_stop(name);
     CHECK(c.look() == "n1 by n3 level 1; ");
@@ -57,7 +57,7 @@ TEST_CASE("serial fencing: stops fail on all nodes") {
 }
 
 TEST_CASE("serial fencing: the kernel refuses conflicts from level 9 on") {
-  for (auto level : {level_of_kinds, known_level})
+  for (auto level : {level_for(feature::serial_fencing) - 1, known_level})
     for (auto [target, executor] : {std::pair("n2", "n1"), {"n3", "n1"}, {"n2", "n3"}, {"n3", "n2"}}) {
       three_busy c(true, level);
       for (const char* name : c.names) c.fail_stop(name);
@@ -159,7 +159,7 @@ TEST_CASE("power cycle: not when it would do harm") {
     c = three_busy(false);
   }
   SUBCASE("older daemons would refuse it") {
-    c = three_busy(true, level_of_kinds);
+    c = three_busy(true, level_for(feature::serial_fencing) - 1);
   }
   SUBCASE("quorum depends on the node") {
     c.s.lose("n2");

@@ -97,7 +97,7 @@ private:
     for (auto& subject : now) since_.try_emplace(subject, beginning{at, newest()});
     if (auto* a = std::get_if<command::act>(&what.what)) {
       auto since = maintained(a->at.resource.text, a->at.node);
-      bool refuses = after.constitution().level >= level_of_kinds;
+      bool refuses = after.has(feature::maintenance_blocks_actions);
       if (since && (refuses || since->at + decided_before < at))
         report(at, "I14",
                fmt::format("{} on {} is told to {}, and has been in maintenance since {}", a->at.resource.text,

@@ -41,7 +41,7 @@ int vouch_for(const options& o, const console::cluster_status& c, const console:
 
 bool may_be_half(const console::cluster_status& c, const node_name& target) {
   bool votes = std::ranges::find(c.voters, target, &console::voter_line::node) != c.voters.end();
-  return c.level >= level_of_halves && c.voters.size() % 2 == 0 && votes;
+  return has(c.level, feature::even_split) && c.voters.size() % 2 == 0 && votes;
 }
 
 int vouch(const options& o) {

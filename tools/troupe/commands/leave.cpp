@@ -20,7 +20,7 @@ int run(const options& o) {
     if (!s.cluster) return fail(o, why_no_cluster(s));
     std::vector<node_name> voters;
     for (auto& v : s.cluster->voters) voters.push_back(v.node);
-    if (s.cluster->level >= level_of_halves && voters.size() % 2 == 0)
+    if (has(s.cluster->level, feature::even_split) && voters.size() % 2 == 0)
       std::erase(voters, s.node); // its vote goes first
     auto cost = console::cost_of_going(voters, heard_by(s), s.node);
     if (!cost.empty() && !o.force)

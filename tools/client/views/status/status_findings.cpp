@@ -65,7 +65,7 @@ void add_voters(const node_status& s, std::vector<finding>& out) {
       ++here;
     else
       away += (away.empty() ? "" : ", ") + v.node.text;
-  bool halves = s.cluster->level >= level_of_halves && s.cluster->fencing == config::fencing_policy::devices;
+  bool halves = has(s.cluster->level, feature::even_split) && s.cluster->fencing == config::fencing_policy::devices;
   if (halves && voters.size() == 1)
     for (auto& m : s.cluster->members) // it had a vote, or would have one
       if (s.cluster->members.size() == 2 && m.configured && m.here != console::presence::joined)
@@ -121,7 +121,7 @@ void add_member_concerns(const node_status& s, std::vector<finding>& out) {
       break;
     case console::presence::down:
       out.push_back(
-          c.fencing == config::fencing_policy::off && c.level >= 6
+          c.fencing == config::fencing_policy::off && has(c.level, feature::rejoin_after_assumed_death)
               ? finding{name + " is down, taken for dead as fencing is off", "it comes back as soon as it is heard"}
               : finding{name + " is down, proved dead",
                         "it comes back when its machine has booted anew and its trouped joins"});
@@ -141,9 +141,10 @@ void add_member_concerns(const node_status& s, std::vector<finding>& out) {
   }
   for (auto& v : c.voters)
     if (v.as == console::standing::learner)
-      out.push_back(
-          {v.node.text + " has lost its journal, and with it what it had promised: it does not vote until it " +
-           (c.level < level_of_elections ? "can be elected anew, after `troupe raise-level`" : "is elected anew")});
+      out.push_back({v.node.text +
+                     " has lost its journal, and with it what it had promised: it does not vote until it " +
+                     (!has(c.level, feature::voter_changes) ? "can be elected anew, after `troupe raise-level`"
+                                                            : "is elected anew")});
 }
 
 // A standby that the node has asked for itself: its daemon was told to end.
@@ -244,12 +245,12 @@ namespace status_detail {
 // Half of the voters is silent: who has joined since it booted may go on without them, others may not.
 finding about_even_split(const node_status& s) {
   auto& c = *s.cluster;
-  bool halves = c.level >= level_of_halves && c.voters.size() % 2 == 0;
+  bool halves = has(c.level, feature::even_split) && c.voters.size() % 2 == 0;
   std::vector<std::string> silent;
   for (auto& v : c.voters)
     for (auto& l : s.links)
       if (l.peer == v.node && !l.datagrams) silent.push_back(v.node.text); // a daemon that hangs keeps its stream
-  if (c.level >= level_of_halves && c.voters.size() == 1 && silent.size() == 1)
+  if (has(c.level, feature::even_split) && c.voters.size() == 1 && silent.size() == 1)
     return {"no leader is known: " + silent.front() + " has the only vote, and this node starts nothing alone",
             "start " + silent.front() + ", or mend the network to it; if it is lost for good: `troupe recover`"};
   if (!halves || 2 * silent.size() != c.voters.size()) return {};

@@ -21,7 +21,7 @@ bool is_here(const cluster_status& c, const node_name& node) {
 
 // Of an even number of voters half may go on, once a fence device has proved the others dead.
 bool halves_go_on(const cluster_status& c) {
-  return c.level >= level_of_halves && c.fencing == config::fencing_policy::devices && c.voters.size() % 2 == 0;
+  return has(c.level, feature::even_split) && c.fencing == config::fencing_policy::devices && c.voters.size() % 2 == 0;
 }
 
 template <class Which>
@@ -164,9 +164,9 @@ std::string survival_text(const console::node_status& s) {
   if (c.voters.size() != 1) return "one more loss stops it";
   const auto& only = c.voters.front().node.text;
   if (c.members.size() == 1) return "does not survive the loss of " + only + ", its only node";
-  auto way = c.level < level_of_halves ? "`troupe raise-level`, and a fence device for each node"
-             : c.members.size() == 2   ? "a fence device for each node, or a third node"
-                                       : "let three nodes vote";
+  auto way = !has(c.level, feature::even_split) ? "`troupe raise-level`, and a fence device for each node"
+             : c.members.size() == 2            ? "a fence device for each node, or a third node"
+                                                : "let three nodes vote";
   return fmt::format("does not survive the loss of {}, which alone has a vote; what helps: {}", only, way);
 }
 

@@ -12,7 +12,7 @@ namespace {
 
 class stop_proof_observer final : public log_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
-    if (after.constitution().level < level_of_strict_leases) return;
+    if (!after.has(feature::strict_leases)) return;
     const auto* act = std::get_if<command::act>(&what.what);
     auto before = std::exchange(covered_, {});
     for (const auto& [key, lease] : after.all<cluster::lease_key>())

@@ -152,7 +152,8 @@ TEST_CASE("I9: what is well is to move, and nobody has said so") {
 TEST_CASE("I14: maintenance") {
   auto with = cluster::test::three_nodes();
   with.resources[0].monitors.push_back({10s, 5s, {}, 0});
-  court c(maintenance_kept(), with, level_of_kinds - 1); // whose kernel grants acts in maintenance
+  court c(maintenance_kept(), with,
+          level_for(feature::maintenance_blocks_actions) - 1); // whose kernel grants acts in maintenance
   c.start("db", n1);
   command::directive d{.kind = command::directive_kind::maintenance, .subject = "db"};
   CHECK(c.log.operator_says(d) == refusal::none);
