@@ -23,6 +23,8 @@ RULES = [
     ("level checks name a feature",
      r"\blevel_of_\w|(\b|_)level_? (<|>=) \d|(\b|_)level_? (<=|>) [1-9]|constitution\(\)\.level [=!]= \d",
      ROOMS, (), "use has(feature::NAME), with a feature from messages/level.hpp"),
+    ("one way to spawn", r"\bposix_spawnp?\(", ROOMS, ("tools/client/child_process.cpp",),
+     "client programs call spawn_child(); the daemon uses agents/runner"),
     ("no .await", r"\)\s*\.await\(", ("actors",), (), "an actor in .await is immune to kill"),
     ("clang 14 knows it", r"std::(views|format|expected)\b|"
      r"std::ranges::(subrange|(stable_)?partition|unique|remove(_if)?|rotate|search(_n)?|find_end|equal_range)\b",

@@ -12,7 +12,7 @@ namespace troupe::cli {
 inline constexpr std::size_t max_brief_output = std::size_t{1} << 20;
 
 // An error: it cannot be started, ended with another status than 0, took too long or said too much. Its standard error
-// is dropped; `what.input` is not used.
+// is dropped.
 result<std::string> run_briefly(const agents::command& what, duration at_most);
 
 } // namespace troupe::cli

@@ -2,13 +2,11 @@
 
 #include "conf/cluster/cluster_writer.hpp"
 #include "conf/file.hpp"
+#include "tools/client/child_process.hpp"
 
-#include <cerrno>
 #include <filesystem>
 #include <fstream>
-#include <spawn.h>
 #include <sys/mman.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 namespace troupe::cli {
@@ -35,24 +33,6 @@ void add_times(std::vector<std::string>& words, const config::cluster& c, const 
   if (auto proof = times.proved(); !proof.assumed) words.insert(words.end(), {"--fencing", text(proof.is)});
 }
 
-// Its exit status; none: it could not be started, or was killed.
-std::optional<int> run(std::vector<std::string> words, int output) {
-  std::vector<char*> arguments;
-  for (auto& word : words) arguments.push_back(word.data());
-  arguments.push_back(nullptr);
-  posix_spawn_file_actions_t files;
-  ::posix_spawn_file_actions_init(&files);
-  ::posix_spawn_file_actions_adddup2(&files, output, STDOUT_FILENO);
-  pid_t child = 0;
-  int failed = ::posix_spawn(&child, arguments[0], &files, nullptr, arguments.data(), environ);
-  ::posix_spawn_file_actions_destroy(&files);
-  if (failed != 0) return std::nullopt;
-  int status = 0;
-  while (::waitpid(child, &status, 0) < 0)
-    if (errno != EINTR) return std::nullopt;
-  return WIFEXITED(status) ? std::optional(WEXITSTATUS(status)) : std::nullopt;
-}
-
 } // namespace simulated_storms_detail
 
 result<std::string> find_simulator() {
@@ -67,14 +47,16 @@ result<storms_told> simulate_storms(const std::string& simulator, const config::
   using namespace simulated_storms_detail;
   memory_file given, output;
   if (!(std::ofstream(given.path) << conf::toml_text(conf::sections_of(c)) << std::flush))
-    return failure("the configuration cannot be handed to the simulator");
+    return failure("cannot pass the configuration to the simulator");
   std::vector<std::string> words{simulator, "storms", given.path, "--count", std::to_string(count)};
   if (json) words.emplace_back("--json");
   add_times(words, c, times);
-  auto status = run(std::move(words), output.descriptor);
+  auto ended = spawn_child({.arguments = std::move(words), .output = output.descriptor}).map(wait_for_exit);
+  if (!ended) return failure("cannot start " + simulator + ": " + ended.error().text);
+  if (!ended->status || *ended->status > 1) return failure(simulator + " failed: " + ended->text);
   auto verdict = conf::read_file(output.path, conf::max_file);
-  if (!status || *status > 1 || !verdict) return failure(simulator + " has failed");
-  return storms_told{std::move(verdict->text), *status == 0};
+  if (!verdict) return tl::unexpected(verdict.error());
+  return storms_told{std::move(verdict->text), ended->status == 0};
 }
 
 } // namespace troupe::cli

@@ -1,6 +1,7 @@
 // Runs a command of `troupe` beside the console: this very program, without a terminal. What it says is collected.
 #pragma once
 
+#include "agents/runner/descriptor.hpp"
 #include "tools/client/screens/screen.hpp"
 
 #include <sys/types.h>
@@ -18,7 +19,7 @@ public:
 
   std::string start(const errand& e, const std::string& socket); // empty, or why not
   [[nodiscard]] bool runs() const { return child_ > 0; }
-  [[nodiscard]] int fd() const { return from_; } // readable: call read()
+  [[nodiscard]] int fd() const { return from_.get(); } // readable: call read()
   [[nodiscard]] const errand& what() const { return what_; }
   struct outcome {
     int status = 0;
@@ -30,7 +31,7 @@ public:
 private:
   errand what_;
   pid_t child_ = 0;
-  int from_ = -1;
+  agents::descriptor from_;
   std::string output_;
 };
 

@@ -1,6 +1,7 @@
 // troupe edit: the configuration in your editor, then its plan, then a question.
 #include "conf/file.hpp"
 #include "conf/toml/tree.hpp"
+#include "tools/client/child_process.hpp"
 #include "tools/client/views/config_text.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
@@ -12,8 +13,6 @@
 #include <cstdlib>
 #include <cstring>
 #include <fcntl.h>
-#include <spawn.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 namespace troupe::cli {
@@ -64,18 +63,11 @@ std::string editor() {
 
 // Empty, or why it was not edited. The variable may have options in it, as everywhere: so a shell reads it.
 std::string edited(const std::string& path) {
-  auto line = editor() + " \"$1\"";
-  std::string shell = "sh", option = "-c", name = "sh", file = path;
-  char* arguments[] = {shell.data(), option.data(), line.data(), name.data(), file.data(), nullptr};
   auto before = std::signal(SIGINT, SIG_IGN); // it is for the editor
-  pid_t child = 0;
-  auto failed = ::posix_spawnp(&child, "sh", nullptr, nullptr, arguments, environ);
-  int status = 0;
-  while (failed == 0 && ::waitpid(child, &status, 0) < 0 && errno == EINTR) {
-  }
+  auto ended = spawn_child({.arguments = {"/bin/sh", "-c", editor() + " \"$1\"", "sh", path}}).map(wait_for_exit);
   std::signal(SIGINT, before);
-  if (failed != 0) return std::strerror(failed);
-  return WIFEXITED(status) && WEXITSTATUS(status) == 0 ? "" : "the editor (" + editor() + ") has failed";
+  if (!ended) return "cannot start the editor: " + ended.error().text;
+  return ended->status == 0 ? "" : "the editor (" + editor() + ") failed: " + ended->text;
 }
 
 // Until it can be used, or somebody has enough; nullopt: it is still the same.
@@ -85,7 +77,7 @@ std::optional<cluster_file> read_again(const file_options& o, const std::string&
     if (auto now = conf::read_file(o.file, conf::max_file); now && now->text == text) return std::nullopt;
     auto file = read_to_run(o);
     if (file.cluster || !on_terminal()) return file;
-    if (!typed("It cannot be used. Type e to edit it again: ", "e")) return file;
+    if (!typed("The configuration has errors. Type e to edit it again: ", "e")) return file;
   }
 }
 
@@ -101,20 +93,21 @@ int run(change_options o) {
         file->cluster ? change_to(o, now.version.value, std::move(*file->cluster), file->found) : refuse(o, *file);
     if (status == good) return status;
     mine.keep();
-    return fail("what you have written stays in " + mine.path());
+    return fail("your changes are saved in " + mine.path());
   });
 }
 
 } // namespace edit_command
 
 void add_edit(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(
-      troupe, "edit", "Change the configuration in your editor",
-      "  troupe edit\n"
-      "  troupe edit -m 'a second address for the shop'\n"
-      "Opens what is in force in $VISUAL or $EDITOR. Afterwards it is checked, what would be done is shown, and\n"
-      "you are asked. If somebody else has changed it meanwhile, yours is refused and kept as a file. Comments\n"
-      "are not kept by the cluster: where you have a cluster.toml of your own, edit that.");
+  auto& sub = declare(troupe, "edit", "Edit the configuration in your editor",
+                      "  troupe edit\n"
+                      "  troupe edit -m 'second virtual IP for the shop'\n\n"
+                      "Opens the active configuration in $VISUAL or $EDITOR, validates the result,\n"
+                      "shows the plan and asks for confirmation. If someone else changes the\n"
+                      "configuration in the meantime, your change is refused and saved to a file.\n\n"
+                      "The cluster does not store comments. If you maintain your own cluster.toml, edit\n"
+                      "that file and use `troupe apply`.");
   auto o = std::make_shared<change_options>();
   add_change_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return edit_command::run(*o); }; });
