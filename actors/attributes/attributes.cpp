@@ -64,7 +64,7 @@ void on_time(attributes_actor* self) {
       continue;
     }
     if (one.for_ever)
-      one.by.deliver(because("no leader has taken it into the log; it may still come to that"));
+      one.by.deliver(because("the attribute is not committed yet: no leader confirmed it. It may still take effect"));
     else
       one.by.deliver(attribute_noted{});
     at = state.waiting.erase(at);
@@ -79,7 +79,7 @@ caf::result<attribute_noted> on_note(attributes_actor* self, const note_attribut
   if (taken_in.how == taken::same) {
     promise.deliver(attribute_noted{});
   } else if (taken_in.how == taken::full) {
-    promise.deliver(because("too many attributes wait for the log"));
+    promise.deliver(because("too many attribute changes are waiting to be committed"));
   } else {
     bool for_ever = asked_for.what.lasts == command::lifetime::forever;
     state.waiting[taken_in.number] = {promise, env::now_of(self) + (for_ever ? long_patience : patience), for_ever};

@@ -36,7 +36,7 @@ charter_on_disk parse_charter(const env::disk_answer& answer) {
   charter_on_disk out;
   if (answer.found.at(0)) {
     auto content = checked(answer.results.at(0));
-    auto read = content ? formation::decode_genesis(*content) : failure("its digest does not fit");
+    auto read = content ? formation::decode_genesis(*content) : failure("checksum mismatch");
     if (read) out.formed = std::move(*read);
     else out.damage = "the file genesis is damaged: " + read.error().text;
   }

@@ -21,7 +21,7 @@ founder::founder(config::cluster c, lineage_id lineage, std::uint64_t round, sta
   , voters_(config::voters(genesis_.configuration))
   , give_up_(now + o.patience)
   , ask_again_(now) {
-  if (voters_.empty()) fail("no node of the configuration may vote");
+  if (voters_.empty()) fail("the configuration has no voting node");
   else ask_missing(now);
 }
 
@@ -52,12 +52,13 @@ void founder::receive(const node_name& from, const formation::message& m, instan
     else if (news && from == voters_.front())
       ask_missing(now);
   } else if (auto* t = std::get_if<formation::taken>(&m); t && t->round == round_ && !fixed_) {
-    fail(from.text + " belongs to a cluster already; to form a new one there, empty its data folder first");
+    fail(from.text + " already belongs to a cluster. To discard that cluster, stop trouped there and empty its data "
+                     "directory.");
   } else if (auto* f = std::get_if<formation::formed>(&m); f && fixed_ && f->lineage == genesis_.lineage) {
     formed_.insert(from);
     if (formed_.size() == voters_.size()) outcome_ = success{genesis_.lineage};
   } else if (auto* no = std::get_if<formation::refused>(&m); no && fixed_ && no->lineage == genesis_.lineage) {
-    fail(from.text + " refused to take part: " + no->why);
+    fail(from.text + " refused to join: " + no->why);
   }
 }
 
@@ -67,9 +68,11 @@ void founder::on_time(instant now) {
     std::vector<node_name> missing;
     for (auto& v : voters_)
       if (fixed_ ? !formed_.contains(v) : !reserved_.contains(v)) missing.push_back(v);
-    return fail(fixed_ ? "the cluster may be formed, but " + names(missing) +
-                             " did not confirm; see `troupe status` on the others, it takes part as soon as it is reached"
-                       : "no answer from " + names(missing) + "; nothing was formed. Start trouped there and try again");
+    return fail(fixed_ ? "the cluster may have been created, but " + names(missing) +
+                             " did not confirm. Check `troupe status` on the other nodes. A missing node joins as "
+                             "soon as it is reachable."
+                       : "no answer from " + names(missing) + "; no cluster was created. Start trouped there and try "
+                                                              "again.");
   }
   if (now >= ask_again_) ask_missing(now);
 }

@@ -110,7 +110,7 @@ TEST_CASE("who is silent is asked again, and named in the end") {
   CHECK(asked(f, reserve) == std::vector<std::string>{"n1", "n2", "n3"});
   f.on_time(start + 10s);
   CHECK(std::get<founder::failed>(*f.ended()).why ==
-        "no answer from n1, n3; nothing was formed. Start trouped there and try again");
+        "no answer from n1, n3; no cluster was created. Start trouped there and try again.");
   CHECK_FALSE(f.next_deadline());
   f.receive(node_name{"n1"}, formation::reserved{5, journal_id{11}}, start + 11s); // too late changes nothing
   CHECK(f.take_orders().empty());
@@ -121,7 +121,7 @@ TEST_CASE("a node of another cluster stops it before anything was formed") {
   f.take_orders();
   f.receive(node_name{"n2"}, formation::taken{5, lineage}, start);
   CHECK(std::get<founder::failed>(*f.ended()).why ==
-        "n2 belongs to a cluster already; to form a new one there, empty its data folder first");
+        "n2 already belongs to a cluster. To discard that cluster, stop trouped there and empty its data directory.");
   CHECK(f.take_orders().empty());
 }
 
@@ -134,7 +134,7 @@ TEST_CASE("after the genesis is fixed a silent node leaves the cluster possibly 
   CHECK(asked(f, form) == std::vector<std::string>{"n2", "n3"});
   SUBCASE("silence") {
     f.on_time(start + 10s);
-    CHECK(std::get<founder::failed>(*f.ended()).why.starts_with("the cluster may be formed, but n2, n3 did not"));
+    CHECK(std::get<founder::failed>(*f.ended()).why.starts_with("the cluster may have been created, but n2, n3 did not"));
   }
   SUBCASE("refusal") {
     f.receive(node_name{"n2"}, formation::refused{lineage, "its disk is full"}, start);

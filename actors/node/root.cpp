@@ -88,7 +88,7 @@ caf::result<cluster::told_outcome> delegate_command(root_actor* self, operator_c
   if (state.yielding)
     return caf::make_error(caf::sec::runtime_error, "the log of this node has forked and is stale; use another node");
   if (!state.ledger)
-    return caf::make_error(caf::sec::runtime_error, "this node belongs to no cluster; see `troupe init`");
+    return caf::make_error(caf::sec::runtime_error, "this node is not in a cluster yet. Run `troupe init` to create one.");
   command::command c;
   c.from.why = asked.why;
   c.from.causes = asked.causes;

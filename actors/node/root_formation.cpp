@@ -70,8 +70,8 @@ void take(root_actor* self, const node_name& from, const formation::reserve& r) 
 std::string misnamed(root_actor* self, const config::cluster& c) {
   auto& nodes = c.nodes;
   auto us = std::find_if(nodes.begin(), nodes.end(), [&](auto& n) { return n.name == self->state.options.name; });
-  if (us == nodes.end()) return "the configuration does not name this node";
-  return us->key == self->state.key ? std::string{} : "the configuration gives this node another key";
+  if (us == nodes.end()) return "this node is not in the configuration";
+  return us->key == self->state.key ? std::string{} : "this node's key does not match its key in the configuration";
 }
 
 std::string why_not(root_actor* self, const formation::form& f) {
@@ -124,8 +124,8 @@ void begin_founding(root_actor* self, init_cluster& order, caf::response_promise
   auto& state = self->state;
   auto refuse = [&](const std::string& why) { promise.deliver(caf::make_error(caf::sec::runtime_error, why)); };
   if (!state.charter_read) return refuse("this node is starting; try again");
-  if (state.formed || state.old) return refuse("this node belongs to a cluster already");
-  if (state.founding) return refuse("a cluster is being formed here already");
+  if (state.formed || state.old) return refuse("this node already belongs to a cluster");
+  if (state.founding) return refuse("`troupe init` is already in progress on this node");
   // Before anybody is asked: the others would form it without us.
   if (auto wrong = misnamed(self, order.configuration); !wrong.empty()) return refuse(wrong);
   know(self, order.configuration);

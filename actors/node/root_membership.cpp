@@ -69,7 +69,7 @@ std::string never_taken_in(const root_actor* self) {
   auto& state = self->state;
   auto& marks = state.self->dead_marks;
   if (std::find(marks.begin(), marks.end(), state.env->host.boot) != marks.end())
-    return "this boot of the machine was proved dead, and a dead boot never joins again: reboot the machine";
+    return "this node was fenced and has not rebooted since. Reboot the machine to rejoin";
   return {};
 }
 

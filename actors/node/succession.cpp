@@ -26,15 +26,16 @@ bool named(const std::vector<cluster::gone_node>& gone, const node_name& n) {
 
 result<estate> read_estate(const charter_on_disk& charter, const std::vector<std::string>& names,
                            const std::map<std::string, byte_buffer>& files) {
-  if (!charter.formed) return failure(charter.damage.empty() ? "no cluster's data lie there" : charter.damage);
+  if (!charter.formed)
+    return failure(charter.damage.empty() ? "the directory contains no cluster data" : charter.damage);
   const auto& formed = *charter.formed;
   if (auto why = cluster::why_not(formed); !why.empty()) return failure(std::move(why));
   auto seen = consensus::store::look(names, files);
   if (!seen) return tl::unexpected(seen.error());
   if (seen->whose.lineage != formed.lineage) {
     bool waits = formed.recovered && std::ranges::count(formed.recovered->after, seen->whose.lineage) > 0;
-    return failure(waits ? "its cluster has been recovered already: start trouped"
-                         : "its journal is of another lineage than its genesis");
+    return failure(waits ? "the cluster has already been recovered. Start trouped."
+                         : "the journal and the genesis file belong to different clusters (lineages)");
   }
   auto& log = seen->start.log;
   log.begin_with(consensus::make_configuration(formed.voters));
@@ -65,45 +66,45 @@ std::string why_not_recover(const estate& e, const cluster::heir& h, const std::
   };
   for (const auto& g : gone)
     if (!is_configured(g.node)) return "there is no node '" + g.node.text + "' in cluster " + c.name;
-  if (!is_configured(h.node)) return "this node, " + h.node.text + ", is none of cluster " + c.name;
+  if (!is_configured(h.node)) return "this node, " + h.node.text + ", is not in cluster " + c.name;
   if (config::is_witness(c, h.node))
     return h.node.text +
-           " is a witness, and could run nothing: go on with a node that can. If the command above is the "
-           "newest, take a copy of this data folder there: --data COPY";
+           " is a witness and cannot run resources. Recover on another node. If this node has the highest log entry, "
+           "copy its data directory there and use --data COPY.";
   bool its_own = e.whose.node == h.node && e.whose.machine == h.machine;
-  if (its_own && named(gone, h.node)) return h.node.text + " is this node, and here: leave out its --gone";
+  if (its_own && named(gone, h.node)) return h.node.text + " is this node. Remove its --gone option.";
   if (!its_own && !named(gone, e.whose.node))
-    return "this is the data of " + e.whose.node.text + " on another machine: say that it is gone as well, --gone " +
+    return "this data belongs to " + e.whose.node.text +
+           " on another machine. Confirm that the original is lost with "
+           "--gone " +
            e.whose.node.text + "=WHY";
   if (!its_own && e.whose.node != h.node && !named(gone, h.node))
-    return h.node.text + " has been a member with a journal of its own: say what became of that, --gone " +
+    return h.node.text + " had its own data directory in this cluster. Confirm that it is lost with --gone " +
            h.node.text + "=WHY";
 
   bool votes = its_own && !e.is_copy && std::ranges::find(e.voters, voter{h.node, e.whose.journal}) != e.voters.end();
   if (votes && e.voters.size() == 1)
-    return h.node.text + " has the only vote. Start trouped here, and the cluster goes on by itself";
+    return h.node.text + " has the only vote, so no recovery is needed. Start trouped on this node.";
   std::vector<node_name> left; // of those who vote, beside this node
   for (const auto& v : e.voters)
     if (v.node != h.node && !named(gone, v.node)) left.push_back(v.node);
   if (2 * (left.size() + (votes ? 1 : 0)) > e.voters.size())
-    return "a majority of the voters is left, as far as you have said: " + listed(left) +
-           (votes ? " and this node" : "") +
-           ". Start trouped on them, and the cluster goes on by itself. Whose data folder is wiped, or never returns, "
-           "you name with --gone NODE=WHY";
+    return "Enough voting nodes remain for quorum: " + listed(left) + (votes ? " and this node" : "") +
+           ". Start trouped on them; no recovery is needed. If a node's data is wiped or permanently lost, confirm "
+           "that with --gone NODE=WHY.";
   std::vector<node_name> others; // voters or not: they may have been elected since
   for (const auto& n : c.nodes)
     if (n.name != h.node && !named(gone, n.name)) others.push_back(n.name);
   if (!others.empty())
-    return listed(others) + " may have gone on without this node. Recover there if its command is newer. Else end "
-                            "trouped there, wipe its "
-                            "data folder, and name it as well: --gone NODE=WHY";
+    return listed(others) + " may have newer data. Recover there if the log entry there is higher. Otherwise stop "
+                            "trouped there, wipe the data directory, and add --gone NODE=WHY.";
   return {};
 }
 
 std::string why_not_replace(const estate& own, const estate& copy) {
   if (own.state.index() <= copy.state.index()) return {};
-  return "this node's own data folder is newer than the copy, at command " + std::to_string(own.state.index().value) +
-         ": leave out --data, or empty that folder first";
+  return "this node's data directory is newer than the copy (log entry " + std::to_string(own.state.index().value) +
+         "). Omit --data, or empty the data directory first.";
 }
 
 bool must_reboot(const estate& e, const cluster::heir& h, const std::vector<cluster::gone_node>& gone,
@@ -118,7 +119,7 @@ result<genesis> begin_anew(estate e, const cluster::heir& h, const std::vector<c
   std::string lost;
   for (const auto& g : gone) lost += (lost.empty() ? "" : ", ") + g.node.text + " (" + g.why + ")";
   auto story = "recovered " + by.when + " by " + by.user + " on " + h.node.text +
-               (lost.empty() ? "" : "; gone for good: " + lost);
+               (lost.empty() ? "" : "; permanently lost: " + lost);
   if (auto why = cluster::begin_lineage(e.state, by.fresh, h, gone, by.user, story); !why.empty())
     return failure(std::move(why));
   genesis g;
@@ -132,7 +133,8 @@ result<genesis> begin_anew(estate e, const cluster::heir& h, const std::vector<c
   if (g.recovered->after.size() > max_ancestors) g.recovered->after.erase(g.recovered->after.begin());
   if (!command::carriage_fault(formation::encode(formation::form{g, true})).empty())
     return failure(
-        "its state is too large to begin a lineage with: `troupe config` on the last copy, then `troupe init`");
+        "the cluster state is too large to recover. Save the configuration with `troupe config` on the node with the "
+        "newest data, then create a new cluster with `troupe init`.");
   if (auto why = cluster::why_not(g); !why.empty()) return failure(std::move(why));
   return g;
 }

@@ -93,15 +93,13 @@ TEST_CASE(
 
 TEST_CASE("nobody goes on while the old cluster could") {
   folder f;
-  CHECK(why_not(f, {}).starts_with("a majority of the voters is left, as far as you have said: n2, n3 and this node."));
-  CHECK(why_not(f, {{n("n2"), "burnt"}})
-            .starts_with("a majority of the voters is left, as far as you have said: n3 and this node."));
+  CHECK(why_not(f, {}).starts_with("Enough voting nodes remain for quorum: n2, n3 and this node."));
+  CHECK(why_not(f, {{n("n2"), "burnt"}}).starts_with("Enough voting nodes remain for quorum: n3 and this node."));
   CHECK(why_not(f, {{n("n2"), "burnt"}, {n("n3"), "sold"}}).empty());
   CHECK(why_not(f, {{n("n4"), "burnt"}}) == "there is no node 'n4' in cluster test");
-  CHECK(why_not(f, {{n("n1"), "burnt"}}) == "n1 is this node, and here: leave out its --gone");
+  CHECK(why_not(f, {{n("n1"), "burnt"}}) == "n1 is this node. Remove its --gone option.");
   folder two(formed(2));
-  CHECK(why_not(two, {{n("n3"), "burnt"}})
-            .starts_with("a majority of the voters is left, as far as you have said: n2 and this node."));
+  CHECK(why_not(two, {{n("n3"), "burnt"}}).starts_with("Enough voting nodes remain for quorum: n2 and this node."));
   CHECK(why_not(folder(formed(1)), {}).starts_with("n1 has the only vote."));
 }
 
@@ -116,8 +114,7 @@ TEST_CASE("the only voter goes on from a copy of its own folder, but not from on
   copy.is_copy = true;
   CHECK(why_not_recover(copy, heir(), {{n("n2"), "burnt"}, {n("n3"), "sold"}}).empty());
   CHECK(why_not_replace(folder{}.read(), copy)
-            .starts_with("this node's own data folder is newer than the copy, at "
-                         "command 5"));
+            .starts_with("this node's data directory is newer than the copy (log entry 5"));
   CHECK(why_not_replace(copy, folder{}.read()).empty());
 }
 
@@ -141,7 +138,9 @@ TEST_CASE("a copy on another machine: what was there is gone as well") {
   auto other = heir();
   other.machine = machine_id{mark(9)};
   std::vector<gone_node> gone{{n("n2"), "burnt"}, {n("n3"), "burnt"}};
-  CHECK(why_not(f, gone, other).starts_with("this is the data of n1 on another machine: say that it is gone as well"));
+  CHECK(why_not(f, gone, other)
+            .starts_with("this data belongs to n1 on another machine. Confirm that the original "
+                         "is lost"));
   gone.push_back({n("n1"), "burnt"});
   CHECK(why_not(f, gone, other).empty());
   auto g = begin_anew(f.read(), other, gone, {"root (0)", "today", stamp{2000s}, fresh});

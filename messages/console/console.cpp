@@ -90,8 +90,7 @@ std::string cost_of_going(const std::vector<node_name>& voters, const std::vecto
   auto needed = voters.size() / 2 + 1;
   if (before != needed) return {};
   return "without " + going.text + " only " + std::to_string(before - 1) + " of " + std::to_string(voters.size()) +
-         " voters are left, which is no majority: nothing is started, moved or recovered any more until another "
-         "voter is back";
+         " votes remain, so the cluster loses quorum and cannot start, move or recover resources";
 }
 
 bool may_order(const command::body& what) {

@@ -76,5 +76,5 @@ def test_fencing(sbd_disks, failing, folder, request):
     wait_for("the daemon ends in order", lambda: "command exit" in node.log.read_text(),
              details=node.log.read_text)
     sent = ask(disks, "off", plug="n1", self="n2")
-    assert sent[0] == 1 and "told to exit" in sent[1], ("nobody is shot who would not obey", sent)
+    assert sent[0] == 1 and "an exit message" in sent[1], ("nobody is shot who would not obey", sent)
     assert ask(disks, "status", plug="n1") == (0, "Status: ON"), "nor proved dead"

@@ -163,7 +163,7 @@ def upgrade_and_remove(machines):
     wait("somebody is told", lambda: any(f"node {server.name}: lost" in m.run("cat /var/log/troupe-alerts").stdout
                                          for m in machines.values()))
     told = type_at(other, "apt remove troupe-server")
-    assert f"WARNING: without {other.name} only 1 of 3 voters are left" in told, told
+    assert f"WARNING: without {other.name} only 1 of 3 votes remain" in told, told
 
 
 @pytest.fixture

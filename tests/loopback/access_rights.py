@@ -78,11 +78,11 @@ def test_a_viewer_looks_and_changes_nothing(c):
                          (["maintenance", "on"], "maintenance"), (["attribute", "set", "n2", "a", "b"], "attributes")):
         answer = as_nobody(n1, *order)
         assert answer.status == 1
-        assert f'nobody (65534) has no right to that; root gives it in cluster.toml: [access] {right} = ["nobody"]' in \
+        assert f'nobody (65534): permission denied. Ask root to grant access in cluster.toml: [access] {right} = ["nobody"]' in \
             answer.err, answer
     for order in (["apply", path, "--no-agents"], ["raise-level"]):
         answer = as_nobody(n1, *order)
-        assert answer.status == 1 and "only root and the user of the daemon may" in answer.err, answer
+        assert answer.status == 1 and "as root or as the daemon's user" in answer.err, answer
     assert n1.version() == version
     assert n1.status()["cluster"]["directives"] == []
     line = history(c, "standby n2")
@@ -98,7 +98,7 @@ def test_a_viewer_sees_no_password_of_the_past(c):
         told = as_nobody(c["n1"], *question).out.replace('fake = "hunter2"', "")
         assert shown in told and not any(word in told for word in ("hunter2", "Zx9", "Qq7")), told
     tried = as_nobody(c["n1"], "alert", "test")
-    assert tried.status == 1 and "chat: not tried" in tried.out, tried
+    assert tried.status == 1 and "chat: not sent" in tried.out, tried
 
 
 def test_single_rights(c):

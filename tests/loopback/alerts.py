@@ -128,6 +128,6 @@ def test_a_trial_says_who_cannot_be_told(cluster):
     assert none.status == 1 and "no alert is configured" in none.err, none
     apply(cluster, f'[alert.file]\nprogram = "{writer}"\nrecipients = ["{log}", "/nowhere/log"]\n')
     tried = node.troupe("alert", "test")
-    assert tried.status == 1 and f"file to {log}: told\n" in tried.out, tried
+    assert tried.status == 1 and f"file to {log}: sent\n" in tried.out, tried
     assert "/nowhere/log: exit status" in tried.out, tried
     assert "trial of the alert file" in log.read_text()

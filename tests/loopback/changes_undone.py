@@ -23,7 +23,7 @@ def test_set_diff_and_rollback(c):
     first = c.wait("n2 has it", lambda: two.version() != formed and two.version())
     assert tolerate(two) == "600ms"
     same = two.troupe("set", "cluster.tolerate", "600ms")
-    assert (same.status, same.out) == (0, f"nothing changed: version {first} is the same\n")
+    assert (same.status, same.out) == (0, f"nothing changed: the configuration is identical to version {first}\n")
 
     shown = two.troupe("diff")
     assert shown.status == 1
@@ -51,7 +51,7 @@ def test_set_diff_and_rollback(c):
     assert two.troupe("rollback", formed, "--json").json["applied"] is True
     assert tolerate(two) == "500ms"
     newest = two.troupe("history", "--versions", "--json").json["versions"][0]
-    assert (newest["message"], len(newest["changes"])) == (f"back to version {formed}", 1)
+    assert (newest["message"], len(newest["changes"])) == (f"rollback to version {formed}", 1)
     assert second in [v["version"] for v in two.troupe("history", "--versions", "--json").json["versions"]]
 
 
@@ -73,8 +73,8 @@ def test_what_cannot_be_set_or_brought_back(c):
                       (["set", "cluster.tolerat", "3s"], "did you mean 'tolerate'"),
                       (["set", "resource.db.target", "stopped"], "there is no resource"),
                       (["rollback"], "no other configuration is kept"),
-                      (["rollback", "77"], "version 77 is not kept"),
-                      (["config", "--version", "77"], "version 77 is not kept"),
+                      (["rollback", "77"], "version 77 is not stored"),
+                      (["config", "--version", "77"], "version 77 is not stored"),
                       (["diff", "/nonexistent"], "/nonexistent")):
         done = node.troupe(*args)
         assert (args, done.status) == (args, 1)

@@ -79,7 +79,7 @@ def test_live_and_with_actions(c):
         t.type("b")
         t.wait("$ troupe unstandby n3")
         t.press("Enter")
-        t.wait("n3 is no longer on standby (command ")
+        t.wait("n3 is no longer in standby (history entry ")
         assert c["n1"].status()["cluster"]["directives"] == []
         t.press("Enter")
         t.wait("› n3", "WHOM IT HEARS", "HOW IT CAME TO THAT")
@@ -172,11 +172,11 @@ def test_a_daemon_that_hangs_is_not_taken_for_a_calm_one(c):
         follows.wait("members")
         c["n1"].process.send_signal(signal.SIGSTOP)
         for each in (t, follows):
-            assert "the daemon is silent" in each.wait("the daemon is silent").splitlines()[0], each.seen()
+            assert "the daemon is not responding" in each.wait("the daemon is not responding").splitlines()[0], each.seen()
             assert "all is well" not in each.seen(), each.seen()
         c["n1"].process.send_signal(signal.SIGCONT)
         for each in (t, follows):
-            c.wait("it is heard again", lambda each=each: "the daemon is silent" not in each.seen())
+            c.wait("it is heard again", lambda each=each: "the daemon is not responding" not in each.seen())
     finally:
         t.end()
         follows.end()

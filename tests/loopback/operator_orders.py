@@ -55,7 +55,7 @@ def test_apply_at_a_terminal(c):
     cut = c.config()
     status, seen = at_terminal(n1, "apply", cut, types="no\n")
     assert status == 1
-    assert "  removes resource note\n" in seen and "type yes: " in seen, seen
+    assert "  removes resource note\n" in seen and "Type yes to apply the change: " in seen, seen
     assert resources(n1) == {"note"}
     mine = c.folder / "mine.toml"
     mine.write_text(n1.troupe("config").out)
@@ -69,7 +69,7 @@ def test_apply_at_a_terminal(c):
     # A script goes on as it always did, and is warned.
     done = n2.troupe("apply", mine)
     assert done.status == 0
-    assert f"was made from version {before}, and " in done.err, done
+    assert f"is based on version {before}, but " in done.err, done
     done = n2.troupe("apply", cut)
     assert done.status == 0
     assert "removes resource note" in done.err, done
@@ -79,7 +79,7 @@ def test_fence_asks_for_who_is_well(c):
     c.form()
     status, seen = at_terminal(c["n1"], "fence", "n2", types="n3\n")
     assert status == 1
-    assert "n2 is joined: nothing is known to be wrong with it." in seen, seen
+    assert "n2 is online." in seen, seen
     assert "not confirmed; nothing was done" in seen, seen
 
 
@@ -92,15 +92,15 @@ def test_orders_without_a_leader(c):
     void = n3.troupe("standby", "n3", "--wait", "2")
     assert void.status == 1
     first, last = void.err.strip().split("\n")
-    assert first.startswith("troupe: no leader is known since ") and first.endswith("; waiting up to 2 s more"), void
+    assert first.startswith("troupe: no quorum for ") and first.endswith("; waiting up to 2 s more"), void
     assert last.startswith("troupe: no answer within 2s: "), last
     assert 'he order "standby n3" ' in last and "void" in last, last
     vouched = n3.troupe("fence", "n2", "--confirmed-off", "--reason", "seen")
     assert vouched.status == 1
-    assert "not even by your word. What n3 knows of n2 is that old: joined" in vouched.err, vouched
+    assert "cannot be recorded. Last state that n3 recorded for n2: joined" in vouched.err, vouched
     stays = n3.troupe("leave")
     assert stays.status == 1
-    assert "refused: nobody leads, so nothing can be moved" in stays.err, stays
+    assert "refused: no quorum, so resources cannot be moved" in stays.err, stays
     c["n1"].start()
     c.wait("there is a leader", lambda: c.leader(among=[c["n1"], n3]))
     assert n3.troupe("maintenance", "on").status == 0  # so far the log has come
@@ -120,9 +120,9 @@ def test_leave(c):
                                    if (m["node"], m["state"]) == ("n1", "left")])
     refused = n3.troupe("leave")
     assert refused.status == 1
-    assert "refused: without n3 only 1 of 3 voters are left, which is no majority" in refused.err, refused
+    assert "refused: without n3 only 1 of 3 votes remain, which is no majority" in refused.err, refused
     assert n3.end() == 0  # whoever has it end by a signal is not asked, but can read it
-    assert "without n3 only 1 of 3 voters are left" in n3.log.read_text()
+    assert "without n3 only 1 of 3 votes remain" in n3.log.read_text()
     n3.start()
     c.wait("n3 is back", lambda: n3.session() and c.leader(among=[n2, n3]))
     assert n3.troupe("leave", "--force").status == 0
@@ -171,7 +171,7 @@ def test_shutdown_and_back(c):
     assert c["n2"].troupe("shutdown").status == 2
     refused = c["n2"].troupe("shutdown", "--all")
     assert refused.status == 1
-    assert "refused: All of cluster loopback stops: no service runs." in refused.err, refused
+    assert "refused: This shuts down cluster loopback. Resources to stop: none." in refused.err, refused
     assert at_terminal(c["n2"], "shutdown", "--all", types="n2\n")[0] == 1
     assert at_terminal(c["n2"], "shutdown", "--all", types="loopback\n")[0] == 0
     for n in c:

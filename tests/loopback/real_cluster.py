@@ -42,7 +42,7 @@ def test_form_and_agree(c):
     assert seen == {"n1": "votes", "n2": "votes", "n3": "votes"}
     again = c["n2"].troupe("init", c.folder / "cluster.toml")
     assert again.status == 1
-    assert "belongs to a cluster already" in again.err, again
+    assert "already belongs to a cluster" in again.err, again
 
 
 def test_init_on_all_nodes_at_once_forms_one_cluster(c):
@@ -52,7 +52,7 @@ def test_init_on_all_nodes_at_once_forms_one_cluster(c):
     with concurrent.futures.ThreadPoolExecutor() as pool:
         answers = list(pool.map(lambda n: n.troupe("init", file), c))
     assert sorted(a.status for a in answers) == [0, 1, 1]
-    assert all(a.status == 0 or "belongs to a cluster already" in a.err for a in answers), answers
+    assert all(a.status == 0 or "already belongs to a cluster" in a.err for a in answers), answers
     c.settled()
     assert len({n.status()["cluster"]["lineage"] for n in c}) == 1
 
@@ -95,7 +95,7 @@ def test_config_is_what_is_in_force(c):
     copy.write_text(printed.out)
     assert subprocess.run([TROUPE, "check", "--no-agents", copy], stdout=subprocess.DEVNULL, timeout=60).returncode == 0
     again = c["n3"].troupe("apply", copy, "--no-agents")
-    assert (again.status, again.out) == (0, f"nothing changed: version {version} is the same\n")
+    assert (again.status, again.out) == (0, f"nothing changed: the configuration is identical to version {version}\n")
     assert {n.version() for n in c} == {version}
     told = c["n2"].troupe("config", "--json").json
     assert (told["version"], told["node"]) == (version, "n1")
@@ -340,8 +340,8 @@ def test_trace(c):
 def test_fence_and_move_are_refused_with_the_way_out(c):
     c.form()
     cases = {("fence", "n2"): "no fence device has n2 as a target", ("fence", "n9"): "there is no node n9",
-             ("fence", "n2", "--confirmed-off", "--reason", "unplugged"): "it talks to this cluster, so it is not off",
-             ("move", "db", "n2", "--expires", "1h"): "no resource or group 'db'", ("unmove", "db"): "db was not moved"}
+             ("fence", "n2", "--confirmed-off", "--reason", "unplugged"): "is online, so it cannot be confirmed off",
+             ("move", "db", "n2", "--expires", "1h"): "no resource or group 'db'", ("unmove", "db"): "db has no move request to cancel"}
     for args, why in cases.items():
         done = c["n1"].troupe(*args)
         assert (args, done.status) == (args, 1)
@@ -581,7 +581,7 @@ def test_init_with_a_wrong_key_of_its_own_forms_nothing(c):
     wrong.write_text(wrong.read_text().replace(c["n1"].key, c["n1"].new_key("other.key")))
     refused = c["n1"].troupe("init", wrong)
     assert refused.status == 1
-    assert "gives this node another key" in refused.err, refused
+    assert "this node's key does not match" in refused.err, refused
     answer = c["n1"].troupe("init", c.config())  # and nobody has kept anything of the first one
     assert answer.status == 0
     c.settled()
@@ -591,7 +591,7 @@ def test_what_an_apply_must_not_do(c):
     c.form()
     version = c["n1"].version()
     same = c["n2"].troupe("apply", c.config())
-    assert (same.status, same.out) == (0, f"nothing changed: version {version} is the same\n")
+    assert (same.status, same.out) == (0, f"nothing changed: the configuration is identical to version {version}\n")
     wrong = c.config()
     wrong.write_text(wrong.read_text().replace(c["n2"].key, c["n2"].new_key("other.key")))
     for command in ("plan", "apply"):
@@ -614,15 +614,15 @@ def test_what_agents_would_refuse_is_not_applied(c):
         refused = c["n2"].troupe(command, path)
         assert (refused.status, refused.out) == (1, "")
         assert "resource.plate.params.fil: no parameter of ocf:troupe:nameplate; did you mean 'file'?" in refused.err, refused
-        assert "--no-agents goes on" in refused.err, refused
+        assert "add --no-agents" in refused.err, refused
     assert c["n2"].version() == version
     assert c["n2"].troupe("apply", path, "--no-agents").status == 0
     c.wait("it is applied", lambda: c["n2"].version() != version)
     path.write_text(path.read_text().replace("ocf:troupe:nameplate", "ocf:nobody:nothing"))
     done = c["n2"].troupe("apply", path)
     assert done.status == 0  # it need not run here
-    assert "not compared with the agent on this machine: ocf:nobody:nothing: " in done.err, done
-    assert c["n2"].troupe("attributes", "n3").out == "nothing is kept of n3\n"
+    assert "parameters not checked: ocf:nobody:nothing: " in done.err, done
+    assert c["n2"].troupe("attributes", "n3").out == "No attributes are set on n3\n"
     nobody = c["n2"].troupe("attributes", "n4")
     assert (nobody.status, nobody.err) == (1, "troupe: there is no node 'n4'; did you mean 'n1'?\n")
 

@@ -21,16 +21,16 @@ def test_one_goes_on_and_who_returns_follows(c):
     old = lineage(c["n1"])
     assert c["n1"].troupe("standby", "n3", "--reason", "kept").status == 0
     status, out = recover(c["n1"])
-    assert status == 1 and "end it first" in out, out
+    assert status == 1 and "stop it first" in out, out
     for n in c:
         n.kill()
     status, out = recover(c["n1"])
-    assert status == 1 and "a majority of the voters is left, as far as you have said: n2, n3 and this node" in out, out
+    assert status == 1 and "Enough voting nodes remain for quorum: n2, n3 and this node" in out, out
     gone = ("--gone", "n2=its disk burnt", "--gone", "n3=sold")
     status, out = recover(c["n1"], *gone, typed="yes\n")
     assert status == 1 and "nothing was done" in out, out
     status, out = recover(c["n1"], *gone)
-    assert status == 0 and "goes on here" in out, out
+    assert status == 0 and "recovered on this node" in out, out
     c["n1"].start()
     c.wait("it leads alone", lambda: lineage(c["n1"]) not in (None, "", old))
     s = c["n1"].status()
@@ -127,7 +127,7 @@ def test_who_gives_up_its_own_boot_is_told_to_reboot(c):
     shutil.rmtree(c["n1"].folder / "data")
     gone = [word for n in c for word in ("--gone", f"{n.name}=wiped")]
     status, out = recover(c["n1"], "--data", c["n2"].folder / "data", *gone)
-    assert status == 0 and "reboot this machine" in out, out
+    assert status == 0 and "Reboot this machine" in out, out
 
 
 def test_from_its_own_backup(c):
@@ -143,7 +143,7 @@ def test_from_its_own_backup(c):
         n.kill()
     gone = ("--gone", "n2=burnt", "--gone", "n3=burnt")
     status, out = recover(c["n1"], "--data", copy, *gone)
-    assert status == 1 and "own data folder is newer than the copy" in out, out
+    assert status == 1 and "data directory is newer than the copy" in out, out
     shutil.rmtree(data)
     status, out = recover(c["n1"], "--data", copy, *gone)
     assert status == 0 and "start trouped" in out, out

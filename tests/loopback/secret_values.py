@@ -157,8 +157,8 @@ def test_a_witness_gets_none(c):
 
 def test_what_cannot_be_one(c):
     c.form()
-    for name, value, why in (("a b", VALUE, "letters, digits"), ("db", "abc", "the value has 3 bytes"),
-                             ("db", "", "the value has 0 bytes")):
+    for name, value, why in (("a b", VALUE, "letters, digits"), ("db", "abc", "the value is 3 bytes"),
+                             ("db", "", "the value is 0 bytes")):
         done = subprocess.run([TROUPE, "secret", "set", name, "--socket", c["n1"].control], input=value, text=True,
                               capture_output=True, timeout=DEADLINE)
         assert done.returncode == 1 and why in done.stderr, done

@@ -25,8 +25,8 @@ def test_usage(folder):
         status, out, err = run(*args)
         assert (status, out) == (2, "")
         assert err, args
-    assert run("chekc")[2] == "troupe: no command 'chekc'; did you mean 'check'?\n"
-    for args, why in (["stats"], "no command 'stats'; did you mean 'status'?"), (["standby"], "NODE is required"):
+    assert run("chekc")[2] == "troupe: unknown command 'chekc'; did you mean 'check'?\n"
+    for args, why in (["stats"], "unknown command 'stats'; did you mean 'status'?"), (["standby"], "NODE is required"):
         status, out, err = run(*args, "--json")
         assert (status, json.loads(out)) == (2, {"error": why})
         assert why in err, err
@@ -121,10 +121,10 @@ params = { foldr = "/x" }
     status, out, err = run("check", path, *where)
     assert (status, err) == (1, "")
     assert ": error: resource.d.params.fil: no parameter of ocf:troupe:nameplate; did you mean 'file'?" in out, out
-    assert ": error: resource.p.promotable: ocf:troupe:nameplate has no actions promote and demote; " in out, out
+    assert ": error: resource.p.promotable: ocf:troupe:nameplate does not support promote and demote; " in out, out
     assert ": error: fence.f.params.foldr: no parameter of fence_pid; did you mean 'folder'?" in out, out
     assert "\n  ocf:nobody:nothing: " in out, out
-    assert "\n  ocf:t:hangs: does not say what it takes: no answer in time\n" in out, out
+    assert "\n  ocf:t:hangs: cannot read its metadata: timed out\n" in out, out
     assert json.loads(run("check", path, "--json", *where)[1])["agents"]["compared"] == [
         "ocf:troupe:nameplate", "fence_pid"]
     assert run("check", path, "--no-agents")[0] == 0
@@ -152,11 +152,11 @@ def test_check_names_what_is_not_on_this_machine(folder):
             f'resource-agents = ["{folder}", "{folder}/agents"]\n')
     path.write_text('name = "n1"\nlisten = ["127.0.0.1:1"]\n' + rest)
     status, out, _ = run("check", path)
-    missing = [line.split("; ")[0] for line in out.splitlines() if "not on this machine" in line]
-    assert (status, missing) == (0, [f"{path}:5:1: warning: data: {folder}/disk is not on this machine",
-                                     f"{path}:6:1: warning: resource-agents: {folder}/agents is not on this machine"])
+    missing = [line.split("; ")[0] for line in out.splitlines() if "does not exist on this machine" in line]
+    assert (status, missing) == (0, [f"{path}:5:1: warning: data: {folder}/disk does not exist on this machine",
+                                     f"{path}:6:1: warning: resource-agents: {folder}/agents does not exist on this machine"])
     path.write_text('name = "n1"\nlisten = ["192.0.2.1:1"]\n' + rest)  # of another machine
-    assert "not on this machine" not in run("check", path)[1]
+    assert "does not exist on this machine" not in run("check", path)[1]
 
 
 def test_check_warnings_are_good(folder):
@@ -207,10 +207,10 @@ def test_a_misspelt_agent(folder):
                     '[fence.ipmi]\nagent = "fence_ipmiln"\ntargets = ["n1"]\n')
     status, out, _ = run("check", "--json", "--resource-agents", folder / "agents", "--fence-agents", folder, path)
     found = {d["key"]: (d["severity"], d["what"], d["fix"]) for d in json.loads(out)["diagnostics"]}
-    fix = "did you mean '{}'? One that is installed elsewhere alone is no fault"
-    assert found.get("resource.web.agent") == ("warning", "ocf:mine:apche is not on this machine", fix.format("apache"))
+    fix = "did you mean '{}'? Ignore this if it is installed on the nodes that will run it"
+    assert found.get("resource.web.agent") == ("warning", "ocf:mine:apche is not installed on this machine", fix.format("apache"))
     assert found.get("fence.ipmi.agent") == (
-        "warning", "fence_ipmiln is not on this machine", fix.format("fence_ipmilan"))
+        "warning", "fence_ipmiln is not installed on this machine", fix.format("fence_ipmilan"))
     assert "resource.far.agent" not in found, found
 
 
@@ -230,7 +230,7 @@ def test_an_agent_that_is_not_executable(folder):
     answer = json.loads(out)
     found = {d["key"]: (d["severity"], d["what"], d["fix"]) for d in answer["diagnostics"]}
     for key, (name, path) in closed.items():
-        assert found.get(key) == ("warning", f"{name} is on this machine and is not executable", f"chmod +x {path}")
+        assert found.get(key) == ("warning", f"{name} is not executable on this machine", f"chmod +x {path}")
         assert any(why.startswith(name) and f"{path}, which is not executable" in why
                    for why in answer["agents"]["not_compared"]), answer
 
@@ -242,7 +242,7 @@ def test_a_file_that_is_too_large_as_a_whole(folder):
                     f'[resource.long]\nagent = "ocf:nobody:nothing"\nmonitor = {{ interval = "10s" }}\n[resource.long.params]\n{long}\n')
     status, out, _ = run("check", "--no-agents", path)
     assert status == 1
-    assert "error: too large as a whole: the command takes " in out, out[-500:]
+    assert "error: the configuration is too large: the command takes " in out, out[-500:]
 
 
 def fence_agent(folder, name, parameters, actions):
@@ -281,7 +281,7 @@ def test_what_switches_no_power_is_no_fence_device(folder):
              "fence_sbd": "asks a machine to end itself, and nobody reads back that it has"}
     for agent, why in cases.items():  # fence_kdump is known by its name: it is not here
         assert device_faults(folder, f'agent = "{agent}"\ntargets = ["n1", "n2", "n3"]\n') == [
-            ("error", "fence.f.agent", f"{agent} {why}: it proves no death, and is not used")]
+            ("error", "fence.f.agent", f"{agent} {why}: this device cannot confirm that a node is off and is not used")]
 
 
 def test_old_names_of_a_fence_agent_s_parameters(folder):
@@ -294,7 +294,7 @@ def test_old_names_of_a_fence_agent_s_parameters(folder):
                                              for old in ("ipaddr", "login")]
     one_for_all = device.replace('"x"', '"x", port = "server-17"')
     assert [fault for fault in device_faults(folder, one_for_all) if fault[0] == "error"] == [
-        ("error", "fence.f.params.port", "it names one machine, and this device has 3 targets")]
+        ("error", "fence.f.params.port", "this parameter names one machine, but the device has 3 targets")]
     assert [fault for fault in device_faults(folder, one_for_all.replace('"n1", "n2", ', "")) if fault[0] == "error"] == [
         ]
 
@@ -305,7 +305,7 @@ def test_one_board_cannot_switch_several_nodes(folder):
     device = 'agent = "fence_board"\ntargets = ["n1", "n2", "n3"]\n'
     assert device_faults(folder, device + 'params = { ip = "h" }\n') == [
         ("error", "fence.f.targets",
-         "fence_board switches the one machine at its address, whichever of these 3 is lost")]
+         "fence_board controls only the machine at its address, but this device has 3 targets")]
     assert device_faults(folder, device + 'params = { port_as_ip = "1" }\nplugs = { n1 = "a", n2 = "b", n3 = "c" }\n') == [
         ]
 
@@ -377,8 +377,7 @@ def test_keygen(folder):
     content = path.read_text()
     assert content.endswith("\n" + out), content
     assert run("keygen", path) == (
-        1, "", f"troupe: {path}: exists already and is not overwritten; remove it first, or choose "
-               "another name\n")
+        1, "", f"troupe: {path}: key already exists. Public key: {out}")
     assert path.read_text() == content
     status, out_of_other, _ = run("keygen", "--json", folder / "other.key")
     other = json.loads(out_of_other)
@@ -442,5 +441,5 @@ def test_timers(folder):
     assert run("timers", "--tolerate", "soon")[0] == 2
     assert run("timers", EXAMPLES / "cluster.toml")[0] == 0
     status, out, err = run("timers", "--socket", folder / "none.sock")
-    assert (status, err) == (0, "troupe: no daemon answers here: these are the timers of the default `tolerate`\n")
+    assert (status, err) == (0, "troupe: cannot reach the daemon; showing the timers for the default `tolerate`\n")
     assert "2s" in out, out

@@ -104,7 +104,7 @@ def test_words_for_two_add_up(c):
     for name in ("n1", "n4"):
         lose_with_board(c, name)
     c.wait("both boards have failed", lambda: readings() > 0)
-    assert "still needs a proof for n4" in c.wait("the first word is taken", lambda: vouch(c, "n1"))
+    assert "Fence n4 too" in c.wait("the first word is taken", lambda: vouch(c, "n1"))
     before = readings()
     c.wait("more time has passed than a loss takes", lambda: readings() >= before + 2)
     assert asks_for("n4"), c["n2"].says()["pending"]

@@ -90,7 +90,7 @@ def test_by_multipath_and_the_address_waits(c: Cluster, disk: Disk) -> None:
     says(c, "n1 may still run site; the proof 'storage' does not free that")
     assert c.run_log.starts("site") == ["n1"]
     refused = c["n2"].troupe("fence", "n1")
-    assert refused.status != 0 and "no fence device switches the power of n1" in refused.err, refused
+    assert refused.status != 0 and "no fence device can power off n1" in refused.err, refused
 
 
 def test_a_disk_that_has_forgotten_its_keys_proves_nothing(c: Cluster, disk: Disk) -> None:

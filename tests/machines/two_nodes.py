@@ -85,7 +85,7 @@ def test_the_lock_manager_waits_for_the_proof(c):
         asks.stdin.close()
         c.wait("the device fails", lambda: "fencing of n2 failed" in c["n2"].troupe("history").out)
         back = subprocess.run(on("n2", "stonith_admin", "--fence", "n1"), capture_output=True, text=True, timeout=60)
-        assert back.returncode != 0 and "n2 is to be fenced itself" in back.stderr, back
+        assert back.returncode != 0 and "n2 is itself about to be fenced" in back.stderr, back
         assert asks.poll() is None
         c.power.broken.clear()
         assert asks.wait(60) == 0

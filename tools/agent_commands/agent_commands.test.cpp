@@ -113,36 +113,37 @@ TEST_CASE("cibadmin: attributes of members, by XPath") {
         "value=\"rabbit@n1\"/>\n");
   CHECK(got("//crm_config//@value") == "<nvpair id=\"cluster-primary\" name=\"primary\" value=\"n2\"/>\n");
   CHECK(got("//primitive") == "(none)");
-  CHECK(got("//node[").substr(0, 33) == "wrong: '//node[' is no XPath of e");
+  CHECK(got("//node[").substr(0, 33) == "wrong: '//node[' is not an XPath ");
   CHECK(got("count(//node)").substr(0, 6) == "wrong:");
 }
 
 TEST_CASE("what is not understood is said") {
-  CHECK(attribute("-v 5") == "wrong: which attribute? --name");
-  CHECK(attribute("-n a -l sometimes") == "wrong: 'sometimes' is no lifetime: reboot, or forever");
-  CHECK(attribute("-n a -t tickets -G") == "wrong: attributes of the kind 'tickets' are not kept here");
+  CHECK(attribute("-v 5") == "wrong: --name is required");
+  CHECK(attribute("-n a -l sometimes") == "wrong: 'sometimes' is not a valid lifetime: use reboot or forever");
+  CHECK(attribute("-n a -t tickets -G") == "wrong: attributes of type 'tickets' are not supported");
   CHECK(attribute("-n a -v") == "wrong: -v needs a value");
   CHECK(attribute("-n a --frobnicate") == "wrong: unknown option --frobnicate");
   CHECK(attribute("-n a -G --quiet=1") == "wrong: --quiet takes no value");
   CHECK(told(read_crm_master({"-G"}, {"n1", ""})) ==
-        "wrong: a promotion score is of a resource: no agent calls, and none is named");
+        "wrong: a promotion score needs a resource: name one, or call this command from an agent");
 }
 
 TEST_CASE("what means something to Pacemaker is not set as an attribute that does nothing") {
   CHECK(attribute("-N n2 -n standby -v sometimes") ==
-        "wrong: standby does nothing as an attribute here: `troupe standby n2`, `troupe unstandby n2`");
+        "wrong: standby has no effect as an attribute in Troupe: `troupe standby n2`, `troupe unstandby n2`");
   CHECK(attribute("-n maintenance-mode -v true") ==
-        "wrong: maintenance-mode does nothing as an attribute here: `troupe maintenance on`, `troupe maintenance off`");
+        "wrong: maintenance-mode has no effect as an attribute in Troupe: `troupe maintenance on`, `troupe "
+        "maintenance off`");
   CHECK(attribute("-t crm_config -n no_quorum_policy -v ignore") ==
-        "wrong: no_quorum_policy does nothing as an attribute here: no-quorum = \"stop\" or \"freeze\" in [cluster]");
+        "wrong: no_quorum_policy has no effect as an attribute in Troupe: no-quorum = \"stop\" or \"freeze\" in [cluster]");
   CHECK(attribute("-n stonith-enabled -v false") ==
-        "wrong: stonith-enabled does nothing as an attribute here: a [fence.NAME] for each fence device, or fencing = "
-        "\"off\" in [cluster]");
+        "wrong: stonith-enabled has no effect as an attribute in Troupe: a [fence.NAME] for each fence device, or "
+        "fencing = \"off\" in [cluster]");
   CHECK(attribute("-n symmetric-cluster -v false") ==
-        "wrong: symmetric-cluster is not carried out by this version: a node is allowed unless a [[location]] with "
-        "score = \"-infinity\" forbids it");
+        "wrong: symmetric-cluster is not supported: a node is allowed unless a [[location]] with score = "
+        "\"-infinity\" forbids it");
   CHECK(attribute("-n stop-all-resources -v true") ==
-        "wrong: stop-all-resources does nothing as an attribute here: `troupe stop NAME`, of each");
+        "wrong: stop-all-resources has no effect as an attribute in Troupe: `troupe stop NAME`, of each");
 }
 
 TEST_CASE("what an operator orders of a node, an agent may order so") {

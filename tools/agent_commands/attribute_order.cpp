@@ -73,7 +73,7 @@ const std::vector<option> attrd_updater_options{{'n', "name", takes::value},
 result<command::lifetime> lifetime_of(const std::string& word) {
   if (word == "reboot" || word == "status") return command::lifetime::reboot;
   if (word == "forever" || word == "nodes") return command::lifetime::forever;
-  return failure("'" + word + "' is no lifetime: reboot, or forever");
+  return failure("'" + word + "' is not a valid lifetime: use reboot or forever");
 }
 
 // The last of them counts, as each of them says what is wanted; a name alone is a question. How long changes are
@@ -101,7 +101,7 @@ std::optional<std::string> first_of(const std::vector<given>& all, std::string_v
 // Whose score: named, or that of the agent which calls.
 result<std::string> promoted(const std::string& named, const surroundings& from) {
   auto resource = named.empty() ? from.resource : named;
-  if (resource.empty()) return failure("a promotion score is of a resource: no agent calls, and none is named");
+  if (resource.empty()) return failure("a promotion score needs a resource: name one, or call this command from an agent");
   return promotion_attribute(resource_name{base_of(resource)});
 }
 
@@ -124,7 +124,7 @@ std::optional<console::request> ordered_of_node(const attribute_order& o, const 
   auto kind = name == "standby"       ? directive_kind::standby
               : name == "maintenance" ? directive_kind::maintenance
                                       : directive_kind::fence;
-  auto note = from.resource.empty() ? std::string{} : "asked for by the agent of " + base_of(from.resource);
+  auto note = from.resource.empty() ? std::string{} : "requested by the agent of " + base_of(from.resource);
   return console::order{command::directive{
       .kind = kind, .subject = o.item.node.text, .lifted = !*on, .note = *on ? std::move(note) : std::string{}}};
 }
@@ -144,7 +144,7 @@ std::string other_way(attribute_order& o, const surroundings& from) {
     for (auto at = way.find(any); at != std::string::npos; at = way.find(any, at + o.item.node.text.size()))
       way.replace(at, any.size(), o.item.node.text);
   return o.item.name +
-         (word->carried_out ? " does nothing as an attribute here: " : " is not carried out by this version: ") + way;
+         (word->carried_out ? " has no effect as an attribute in Troupe: " : " is not supported: ") + way;
 }
 
 std::int32_t number_in(std::string_view text) {
@@ -161,7 +161,7 @@ std::optional<std::int32_t> increase_in(std::string_view value) {
 
 result<attribute_order> finished(attribute_order out, const std::vector<given>& all, std::string_view updates,
                                  const surroundings& from) {
-  if (out.item.name.empty()) return failure("which attribute? --name");
+  if (out.item.name.empty()) return failure("--name is required");
   if (out.item.name.size() > command::max_attribute_name) return failure("the name is too long");
   if (out.wanted == what::update) out.item.value = first_of(all, updates).value_or("");
   out.adds = increase_in(out.item.value.value_or(""));
@@ -190,7 +190,7 @@ result<attribute_order> of_node(const std::vector<given>& all, std::string name,
 result<attribute_order> read_crm_attribute(const std::vector<std::string>& words, const surroundings& from) {
   auto all = read_arguments(crm_attribute_options, words);
   if (!all) return tl::unexpected(all.error());
-  if (has(*all, 'z')) return failure("utilization is not set by agents here: write capacity in [node.NAME]");
+  if (has(*all, 'z')) return failure("agents cannot set utilization: set capacity in [node.NAME]");
   auto name = last_of(*all, 'n').value_or("");
   bool score = has(*all, 'p');
   if (score) {
@@ -201,7 +201,7 @@ result<attribute_order> read_crm_attribute(const std::vector<std::string>& words
   auto type = last_of(*all, 't').value_or("");
   bool of_cluster = type == "crm_config" || (type.empty() && !score && !has(*all, 'l') && !first_of(*all, "NU"));
   if (!type.empty() && !of_cluster && type != "nodes" && type != "status")
-    return failure("attributes of the kind '" + type + "' are not kept here");
+    return failure("attributes of type '" + type + "' are not supported");
   auto usually = score || type == "status" ? command::lifetime::reboot : command::lifetime::forever;
   auto out = of_node(*all, name, usually, from);
   if (!out) return out;

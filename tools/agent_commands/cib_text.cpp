@@ -84,7 +84,8 @@ result<std::optional<std::string>> select(const std::string& xml, const std::str
   try {
     found = pugi::xpath_query(xpath.c_str()).evaluate_node_set(doc);
   } catch (const pugi::xpath_exception& wrong) {
-    return failure(fmt::format("'{}' is no XPath of elements: {} (at {})", xpath, wrong.what(), wrong.result().offset));
+    return failure(fmt::format("'{}' is not an XPath expression that selects elements: {} (at {})",
+                               xpath, wrong.what(), wrong.result().offset));
   }
   found.sort();
   std::string lines;

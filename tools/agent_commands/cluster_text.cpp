@@ -133,8 +133,7 @@ result<std::vector<numbered>> numbers_of(const console::node_status& s) {
     numbered one{agents::ocf::node_number(m.node.text), m.node.text, m.here == presence::joined};
     auto same = std::ranges::find(out, one.number, &numbered::number);
     if (same != out.end())
-      return failure(fmt::format("{} and {} have the same number, which follows from a node's name: give one of them "
-                                 "another name",
+      return failure(fmt::format("{} and {} have the same node ID, which is derived from the name: rename one of them",
                                  same->name, one.name));
     out.push_back(std::move(one));
   }

@@ -30,7 +30,8 @@ result<Wanted> asked(const console::request& r, int& code) {
   code = told.code;
   if (code == ok)
     if (auto* wanted = std::get_if<Wanted>(&told.what)) return std::move(*wanted);
-  if (code == ok) code = say_why("the daemon answered another question; use programs of one version", error);
+  if (code == ok) code = say_why("unexpected response from the daemon. Use the same version for all Troupe programs.",
+                                 error);
   return failure("no answer");
 }
 
@@ -72,7 +73,7 @@ int query_all(attribute_order o) {
   int code = ok;
   auto all = asked<console::attribute_list>(console::ask_attributes{}, code);
   if (!all) return code;
-  if (all->left_out > 0) return say_why("the cluster has more attributes than fit into an answer", error);
+  if (all->left_out > 0) return say_why("the cluster has too many attributes for one response", error);
   std::erase_if(all->items, [&](auto& i) { return i.name != o.item.name || i.lasts != o.item.lasts; });
   for (auto& item : all->items) {
     o.item.node = item.node;
@@ -149,7 +150,7 @@ int ban(const resource_order& o) {
     if (told->what.refused == refusal::none || told->what.refused == refusal::nothing_changes) return ok;
     if (told->what.refused != refusal::stale_config) return say_why(std::string(name_of(told->what.refused)), error);
   }
-  return say_why("others change the configuration all the time", error);
+  return say_why("the configuration keeps changing concurrently. Try again.", error);
 }
 
 int settle(const resource_order& o) {
@@ -160,7 +161,7 @@ int settle(const resource_order& o) {
     if (!s) return code;
     if (is_settled(*s)) return ok;
   }
-  return say_why("something is still to be done; `troupe status` says what", timed_out);
+  return say_why("timed out: actions are still outstanding. Check `troupe status`.", timed_out);
 }
 
 int do_it(const resource_order& o, const surroundings&) {
@@ -200,7 +201,7 @@ int do_it(const cib_question& q, const surroundings&) {
   if (!s) return code;
   auto attributes = asked<console::attribute_list>(console::ask_attributes{}, code);
   if (!attributes) return code;
-  if (attributes->left_out > 0) return say_why("the cluster has more attributes than fit into an answer", error);
+  if (attributes->left_out > 0) return say_why("the cluster has too many attributes for one response", error);
   auto cib = cib_of(*s, *attributes);
   if (!q.xpath) return print(cib), ok;
   auto found = select(cib, *q.xpath);
@@ -254,7 +255,7 @@ int do_it(const fence_order& o, const surroundings& from) {
   if (is_dead(*before)) return ok;
   if (m->here != console::presence::down && !is_to_be_fenced(*before->cluster, o.target.text)) {
     // Two that ask for each other's death must not both get it.
-    if (is_to_be_fenced(*before->cluster, from.node)) return say_why(from.node + " is to be fenced itself", error);
+    if (is_to_be_fenced(*before->cluster, from.node)) return say_why(from.node + " is itself about to be fenced", error);
     if (code = give(console::fence{.target = o.target}); code != ok) return code;
   }
   for (duration waited{}; waited < o.patience; waited += look_again) {
@@ -263,7 +264,7 @@ int do_it(const fence_order& o, const surroundings& from) {
     if (!s) return code;
     if (is_dead(*s)) return ok;
   }
-  return say_why(o.target.text + " is not proved dead; the order stands, `troupe status` follows it", timed_out);
+  return say_why(o.target.text + " is not fenced yet. The request stays active; check `troupe status`.", timed_out);
 }
 
 // That of the Pacemaker whose ways the agents find here; it says which words they may use.

@@ -29,7 +29,7 @@ bool set_marks(const std::vector<std::string>& nodes, const std::string& mark, c
     if (auto* done = std::get_if<console::ordered>(&told.what); told.code == ok && done != nullptr) {
       auto refused = done->what.refused;
       if (refused == refusal::none || refused == refusal::nothing_changes) return true;
-      return say_why(std::string(name_of(refused)) + "; DRBD's hosts must be called as the nodes are", error) == ok;
+      return say_why(std::string(name_of(refused)) + "; the host names in DRBD must match the node names", error) == ok;
     }
     if (told.code == disconnected || --tries_left == 0) return false;
   }
@@ -40,9 +40,9 @@ bool set_marks(const std::vector<std::string>& nodes, const std::string& mark, c
 int drbd_fence_peer(const drbd_peers& peers, const std::string& here) {
   using namespace drbd_detail;
   auto refuse = [&] {
-    return say_why(here + " may have old data: " + peers.mark + " is set, or cannot be read", error);
+    return say_why(here + " may have outdated data: " + peers.mark + " is set, or cannot be read", error);
   };
-  if (peers.outdated.empty()) return say_why("DRBD names no peer that has old data", error);
+  if (peers.outdated.empty()) return say_why("DRBD reports no outdated peer", error);
   if (is_marked(here, peers.mark) != false) return refuse();
   std::vector<std::string> unmarked;
   for (const auto& n : peers.outdated)

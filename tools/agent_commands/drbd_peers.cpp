@@ -29,9 +29,11 @@ result<drbd_peers> read_drbd_peers(const std::function<std::string(const std::st
   }
   auto mask = said.starts_with("0x") ? drbd_detail::number_of(std::string_view(said).substr(2), 16) : std::nullopt;
   auto own = drbd_detail::number_of(variable("DRBD_MY_NODE_ID"), 10);
-  if (!mask || !own || *own >= drbd_detail::max_ids) return failure("UP_TO_DATE_NODES or DRBD_MY_NODE_ID is no number");
+  if (!mask || !own || *own >= drbd_detail::max_ids)
+    return failure("UP_TO_DATE_NODES or DRBD_MY_NODE_ID is not a "
+                   "valid number");
   auto is_current = [&](std::uint64_t id) { return ((*mask >> id) & 1U) != 0; };
-  if (!is_current(*own)) return failure("the data of this node are not up to date");
+  if (!is_current(*own)) return failure("the data on this node is not up to date");
   for (std::uint64_t id = 0; id < drbd_detail::max_ids; ++id)
     if (auto name = variable("DRBD_NODE_ID_" + std::to_string(id)); id != *own && !name.empty())
       (is_current(id) ? out.current : out.outdated).push_back(name);

@@ -25,9 +25,9 @@ TEST_CASE("DRBD says who has old data by a mask, or names its one peer") {
 }
 
 TEST_CASE("who has old data himself, or cannot be understood, says nothing of others") {
-  CHECK(read(nine("0x11", "1")).error().text == "the data of this node are not up to date");
+  CHECK(read(nine("0x11", "1")).error().text == "the data on this node is not up to date");
   for (auto [mask, own] : {std::pair{"17", "0"}, {"0x", "0"}, {"0x1g", "0"}, {"0x1", ""}, {"0x1", "64"}})
-    CHECK(read(nine(mask, own)).error().text == "UP_TO_DATE_NODES or DRBD_MY_NODE_ID is no number");
+    CHECK(read(nine(mask, own)).error().text == "UP_TO_DATE_NODES or DRBD_MY_NODE_ID is not a valid number");
   CHECK(read({}).error().text == "DRBD_RESOURCE is not set: this is a handler for drbd.conf");
 }
 

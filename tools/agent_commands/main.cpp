@@ -50,6 +50,6 @@ int main(int argc, char** argv) {
   try {
     return troupe::agent_commands::run(called.substr(called.rfind('/') + 1), {argv + 1, argv + argc});
   } catch (const std::exception& e) {
-    return troupe::agent_commands::say_why(std::string("a bug: ") + e.what(), troupe::agent_commands::error);
+    return troupe::agent_commands::say_why(std::string("internal error (this is a bug, please report it): ") + e.what(), troupe::agent_commands::error);
   }
 }

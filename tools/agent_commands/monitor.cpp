@@ -26,7 +26,7 @@ std::string shown(const monitor_order& how) {
   auto told = ask_daemon(console::ask_status{});
   auto* s = std::get_if<console::node_status>(&told.what);
   if (how.as == monitor_order::form::xml) return s ? monitor_xml(*s) : std::string{};
-  auto text = s ? monitor_text(*s) : std::string("The daemon of this node does not answer.\n");
+  auto text = s ? monitor_text(*s) : std::string("The daemon on this node is not responding.\n");
   return how.as == monitor_order::form::html ? page_of(text, how.every) : text;
 }
 
@@ -42,7 +42,7 @@ int watch_cluster(const monitor_order& how) {
   if (!write_file(how.file, first)) return no_file(how.file);
   if (!how.stays) return ok;
   auto child = ::fork();
-  if (child < 0) return say_why(std::string("no process: ") + std::strerror(errno), error);
+  if (child < 0) return say_why(std::string("cannot fork: ") + std::strerror(errno), error);
   if (child > 0) { // whoever asks right after us whether it runs finds the file
     if (how.pid_file.empty() || write_file(how.pid_file, std::to_string(child) + "\n")) return ok;
     return no_file(how.pid_file);

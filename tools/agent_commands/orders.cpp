@@ -20,7 +20,7 @@ result<duration> time_of(const std::vector<given>& all, char letter, duration us
   auto said = last_of(all, letter);
   if (!said) return usual;
   auto read = agents::parse_time(*said);
-  return read ? result<duration>(*read) : failure("'" + *said + "' is no time; write a number of seconds");
+  return read ? result<duration>(*read) : failure("'" + *said + "' is not a valid duration: use a number of seconds");
 }
 
 result<order> read_node(const word_list& said, const surroundings&) {
@@ -41,15 +41,17 @@ result<order> read_node(const word_list& said, const surroundings&) {
     case 'q': out = node_question{asks::quorum}; break;
     default: break;
     }
-  return out ? result<order>(*out) : failure("what is asked? -n, -i, -l, -p, -q or -N NUMBER");
+  return out ? result<order>(*out) : failure("one of -n, -i, -l, -p, -q or -N NUMBER is required");
 }
 
 // What is configured stands in cluster.toml, and is changed there.
 std::string never_done(const std::vector<given>& all) {
-  if (has(all, 'z')) return "utilization is not set by agents here: write uses in [resource.NAME]";
-  if (has(all, 'p') || has(all, 'd')) return "parameters are changed in cluster.toml, with `troupe apply`";
-  if (has(all, 'F')) return "a monitor says that a resource has failed; when a process of it ends, that is at once";
-  if (has(all, 'R')) return "a ban is of all roles here: leave out --promoted";
+  if (has(all, 'z')) return "agents cannot set utilization: set uses in [resource.NAME]";
+  if (has(all, 'p') || has(all, 'd')) return "agents cannot change parameters: use `troupe set` or `troupe apply`";
+  if (has(all, 'F'))
+    return "--fail is not supported: monitors detect failures, and run immediately when a "
+           "resource's process exits";
+  if (has(all, 'R')) return "a ban applies to all roles: omit --promoted";
   return {};
 }
 
@@ -90,14 +92,14 @@ result<order> read_resource(const word_list& said, const surroundings& from) {
   if (has(*all, 'C') || has(*all, 'P')) return of(asks::cleanup);
   if (has(*all, 'O') || has(*all, 'o')) return resource_order{asks::operations, last_of(*all, 'r').value_or(""), node};
   if (has(*all, long_only)) return of(asks::settle);
-  if (one.empty()) return failure("of which resource? --resource");
+  if (one.empty()) return failure("--resource is required");
   if (has(*all, 'B')) {
     if (node.empty()) node = from.node;
     return of(asks::ban);
   }
   if (auto name = last_of(*all, 'g')) return of(has(*all, 'm') ? asks::meta : asks::parameter, *name);
   if (has(*all, 'W')) return of(has(*all, 'Q') || has(*all, 'q') ? asks::nodes : asks::locate);
-  return failure("what is asked? --locate, --get-parameter, --ban, --cleanup, --list-operations or --wait");
+  return failure("one of --locate, --get-parameter, --ban, --cleanup, --list-operations or --wait is required");
 }
 
 result<order> read_monitor(const word_list& said, const surroundings&) {
@@ -119,7 +121,7 @@ result<order> read_monitor(const word_list& said, const surroundings&) {
   monitor_order out;
   auto as = last_of(*all, 'o').value_or("text");
   if (as != "text" && as != "xml" && as != "html")
-    return failure("output as '" + as + "': there is text, xml and html");
+    return failure("unknown output format '" + as + "': use text, xml or html");
   if (as == "xml" || has(*all, 'X')) out.as = form::xml;
   if (as == "html" || has(*all, 'h')) out.as = form::html;
   out.file = last_of(*all, 'h').value_or(last_of(*all, 'f').value_or(""));
@@ -128,7 +130,7 @@ result<order> read_monitor(const word_list& said, const surroundings&) {
   auto every = time_of(*all, 'i', out.every);
   if (!every) return tl::unexpected(every.error());
   out.every = std::max<duration>(*every, 1s);
-  if (out.stays && out.file.empty()) return failure("in the background it writes a file: which? --output-to");
+  if (out.stays && out.file.empty()) return failure("--daemonize requires --output-to");
   return out;
 }
 
@@ -136,16 +138,16 @@ result<order> read_cib(const word_list& said, const surroundings&) {
   static const std::vector<option> known{
       {'Q', "query"}, {'A', "xpath", takes::value}, {'l', "local"}, {'V', "verbose"}};
   auto all = read_arguments(known, said);
-  if (!all) return failure(all.error().text + "; of cibadmin agents have --query here");
-  if (!has(*all, 'Q')) return failure("what is asked? --query");
+  if (!all) return failure(all.error().text + "; Troupe's cibadmin supports only --query");
+  if (!has(*all, 'Q')) return failure("--query is required");
   return cib_question{last_of(*all, 'A')};
 }
 
 result<order> read_simulation(const word_list& said, const surroundings&) {
   static const std::vector<option> known{{'L', "live-check"}, {'s', "show-scores"}, {'V', "verbose"}, {'Q', "quiet"}};
   auto all = read_arguments(known, said);
-  if (!all) return failure(all.error().text + "; `troupe plan` and `troupe simulate` do what the others do");
-  if (!has(*all, 'L')) return failure("of what? --live-check");
+  if (!all) return failure(all.error().text + "; use `troupe plan` or `troupe simulate` instead");
+  if (!has(*all, 'L')) return failure("--live-check is required");
   return plan_question{};
 }
 
@@ -158,9 +160,9 @@ result<order> read_fencing(const word_list& said, const surroundings&) {
                                          {'Q', "quiet"},
                                          {'V', "verbose"}};
   auto all = read_arguments(known, said);
-  if (!all) return failure(all.error().text + "; of stonith_admin agents have --fence and --reboot here");
+  if (!all) return failure(all.error().text + "; Troupe's stonith_admin supports only --fence and --reboot");
   auto target = last_of(*all, 'F') ? last_of(*all, 'F') : last_of(*all, 'B');
-  if (!target || target->empty()) return failure("which node? --fence NODE");
+  if (!target || target->empty()) return failure("--fence NODE is required");
   auto patience = time_of(*all, 't', usual_fencing);
   if (!patience) return tl::unexpected(patience.error());
   return fence_order{node_name{*target}, *patience};
@@ -169,7 +171,7 @@ result<order> read_fencing(const word_list& said, const surroundings&) {
 result<order> read_version(const word_list& said, const surroundings&) {
   static const std::vector<option> known{{'$', "version"}};
   auto all = read_arguments(known, said);
-  if (!all || !has(*all, '$')) return failure("the daemon of this cluster is trouped; agents ask here for --version");
+  if (!all || !has(*all, '$')) return failure("only --version is supported: this cluster's daemon is trouped");
   return version_question{};
 }
 
@@ -200,8 +202,8 @@ result<order> read_order(const std::string& command, const word_list& said, cons
     if (r.command == command) return r.read(said, from);
   std::string all;
   for (auto& r : readers) all += (all.empty() ? "" : ", ") + std::string(r.command);
-  return failure("this program is called by the name of a command of Pacemaker: " + all +
-                 "; agents find them in their PATH");
+  return failure("run this program through a link named after a Pacemaker command: " + all +
+                 ". Agents have these links in their PATH.");
 }
 
 } // namespace troupe::agent_commands

@@ -20,8 +20,8 @@ namespace link_detail {
 // version.
 constexpr std::chrono::seconds grace{1};
 
-constexpr const char* closed_to_you = "only root and the members of a group may open it, which is usually called "
-                                      "troupe (adduser NAME troupe, then log in anew)";
+constexpr const char* closed_to_you = "permission denied. Run as root, or join the socket's group (usually `adduser "
+                                      "NAME troupe`) and log in again";
 
 class connection {
 public:
@@ -37,7 +37,7 @@ public:
   std::string open(const std::string& path, unsigned wait) {
     sockaddr_un address{};
     address.sun_family = AF_UNIX;
-    if (path.empty() || path.size() >= sizeof address.sun_path) return "the path of a socket has 1 to 107 bytes";
+    if (path.empty() || path.size() >= sizeof address.sun_path) return "a socket path must be 1 to 107 bytes long";
     std::memcpy(address.sun_path, path.c_str(), path.size());
     timeval limit{static_cast<time_t>(wait), 0};
     if (fd_ < 0 || ::setsockopt(fd_, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit) != 0 ||
@@ -76,14 +76,15 @@ private:
 };
 
 no_answer unreachable_at(const std::string& socket, const std::string& why) {
-  if (why == closed_to_you) return {unreachable, "you cannot reach the daemon at " + socket + ": " + why};
+  if (why == closed_to_you) return {unreachable, "cannot reach the daemon at " + socket + ": " + why};
   return {unreachable, "cannot reach the daemon at " + socket + ": " + why +
-                           "; is trouped running here, and is `control` of its node.toml this path (--socket)?"};
+                           ". Check that trouped is running (`systemctl status trouped`) and that --socket matches "
+                           "`control` in node.toml."};
 }
 
 void say_waiting(const console::waiting& w) {
   auto seconds = [](duration d) { return std::chrono::ceil<std::chrono::seconds>(d).count(); };
-  fail(fmt::format("no leader is known since {} s; waiting up to {} s more", seconds(w.unled), seconds(w.left)));
+  fail(fmt::format("no quorum for {} s; waiting up to {} s more", seconds(w.unled), seconds(w.left)));
 }
 
 told read_answer(connection& c, const talk_options& o) {
@@ -92,10 +93,10 @@ told read_answer(connection& c, const talk_options& o) {
   c.patience(std::chrono::seconds{o.wait} + grace);
   for (;;) {
     if (auto next = reader.next(); !next) {
-      return no_answer{bad, "the daemon's answer is " + next.error().text};
+      return no_answer{bad, "invalid response from the daemon: " + next.error().text};
     } else if (*next) {
       auto read = console::decode_answer(**next);
-      if (!read) return no_answer{bad, "the daemon's answer: " + read.error().text};
+      if (!read) return no_answer{bad, "invalid response from the daemon: " + read.error().text};
       auto* waits = std::get_if<console::waiting>(&*read);
       if (waits == nullptr) return std::move(*read);
       say_waiting(*waits);
@@ -105,12 +106,11 @@ told read_answer(connection& c, const talk_options& o) {
     auto got = c.read(room);
     if (got == -EAGAIN || got == -EWOULDBLOCK)
       return no_answer{bad, "no answer within " + std::to_string(o.wait) +
-                                "s: the daemon hangs, or is of an older version. A command may still take effect; "
-                                "`troupe status` says who leads, `troupe history` what was done"};
+                                "s: the daemon is hung or is an older version. The request may still take effect. "
+                                "Check `troupe status` and `troupe history`."};
     if (got <= 0)
-      return no_answer{unreachable, "the daemon ended the conversation: it ends, or speaks with as many as it can; "
-                                    "whether a command took effect is told by "
-                                    "`troupe history`"};
+      return no_answer{unreachable, "the daemon closed the connection: it is shutting down or has too many clients. "
+                                    "Check `troupe history` to see whether the request took effect."};
     reader.feed(byte_view(room).first(static_cast<std::size_t>(got)));
   }
 }
@@ -126,12 +126,12 @@ told ask(const talk_options& o, const console::request& r) {
   link_detail::connection c;
   if (auto wrong = c.open(o.socket, o.wait); !wrong.empty()) return link_detail::unreachable_at(o.socket, wrong);
   auto bytes = console::encode(r, std::chrono::seconds{o.wait});
-  if (bytes.size() > console::max_request) return no_answer{bad, "the request is larger than a daemon takes"};
+  if (bytes.size() > console::max_request) return no_answer{bad, "the request is too large for the daemon"};
   // It was there, and hung up before it heard anything.
   if (!c.write(console::frame(bytes)))
     return no_answer{unreachable,
-                     fmt::format("the daemon at {} hung up at once ({}): it ends, or speaks with as many as "
-                                 "it can; nothing was done, try again",
+                     fmt::format("the daemon at {} closed the connection ({}): it is shutting down or has too many "
+                                 "clients. Nothing was done. Try again.",
                                  o.socket, std::strerror(errno))};
   return link_detail::read_answer(c, o);
 }

@@ -18,10 +18,10 @@ namespace conversation_detail {
 std::string reach(int fd, const std::string& path) {
   sockaddr_un address{};
   address.sun_family = AF_UNIX;
-  if (path.empty() || path.size() >= sizeof address.sun_path) return "the path of a socket has 1 to 107 bytes";
+  if (path.empty() || path.size() >= sizeof address.sun_path) return "a socket path must be 1 to 107 bytes long";
   std::memcpy(address.sun_path, path.c_str(), path.size());
   if (fd < 0 || ::connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
-    return errno == EAGAIN ? "it takes no calls, and seems to hang" : std::strerror(errno);
+    return errno == EAGAIN ? "the daemon is not accepting connections and may be hung" : std::strerror(errno);
   return {};
 }
 
@@ -76,14 +76,14 @@ std::vector<console::answer> conversation::read(std::string& ended) {
     if (got < 0 && errno == EINTR) continue;
     if (got < 0 && (errno == EAGAIN || errno == EWOULDBLOCK)) break;
     if (got <= 0) {
-      end("the daemon has ended the conversation");
+      end("the daemon closed the connection");
       break;
     }
     reader_.feed(byte_view(room).first(static_cast<std::size_t>(got)));
     for (auto next = reader_.next(); fd_ >= 0 && (!next || *next); next = reader_.next()) {
       auto read = next ? console::decode_answer(**next) : result<console::answer>(tl::unexpected(next.error()));
       if (!read) {
-        end("the daemon's answer is " + read.error().text);
+        end("invalid response from the daemon: " + read.error().text);
         break;
       }
       out.push_back(std::move(*read));

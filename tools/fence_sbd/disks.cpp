@@ -38,7 +38,7 @@ child begin(const errand& what, const std::string& disk) {
 }
 
 answer heard(const child& c) {
-  if (c.said.empty()) return {verdict::unknown, c.disk + ": nothing could be done with it"};
+  if (c.said.empty()) return {verdict::unknown, c.disk + ": the disk operation ended without a result"};
   auto is = static_cast<verdict>(std::clamp(c.said[0] - '0', 0, 2));
   return {is, c.said.size() > 1 ? c.disk + ": " + c.said.substr(1) : ""};
 }
@@ -98,7 +98,7 @@ poll_of_disks ask_all(const errand& what, const std::vector<std::string>& disks,
     while (answers.size() < disks.size() && hear_some(children, limit, answers)) {
     }
     for (const auto& c : children)
-      if (c.from >= 0) answers.push_back({verdict::unknown, c.disk + ": it does not answer"});
+      if (c.from >= 0) answers.push_back({verdict::unknown, c.disk + ": the disk is not responding"});
     decided(answers, disks.size(), out);
   }
   // Nobody waits for one that its disk holds.

@@ -24,10 +24,14 @@ answer trouble(const error& e) {
 
 answer send(const disk& d, std::uint32_t slot, const std::string& self) {
   auto there = d.read(slot); // it lies there until an sbd starts again
-  if (there && *there == message::exit) return {verdict::no, "its sbd was told to exit, and would not obey"};
+  if (there && *there == message::exit)
+    return {verdict::no, "sbd on the target received an exit message and would "
+                         "ignore a reset"};
   auto back = d.write(slot, message::reset, self);
   if (!back) return trouble(back.error());
-  if (*back != message::reset) return {verdict::unknown, "another message was read back"};
+  if (*back != message::reset)
+    return {verdict::unknown, "the reset message was written, but a different message was "
+                              "read back"};
   return {verdict::yes};
 }
 
@@ -48,12 +52,12 @@ answer listen(const disk& d, std::uint32_t slot, const std::string& self) {
   for (int waited = 0; waited <= longest_test; ++waited) {
     auto there = d.read(slot);
     if (!there) return trouble(there.error());
-    if (ends_machine(*there)) return {verdict::no, "this node is told to end itself, and does not"};
+    if (ends_machine(*there)) return {verdict::no, "this node has a fencing message on the disk but has not reset"};
     if (waited == 0 && *there == message::clear) there = d.write(slot, message::test, self);
     if (waited > 0 && *there == message::clear) return {verdict::yes};
     wait_a_second();
   }
-  return {verdict::no, "no sbd of this node reads its messages: systemctl status sbd"};
+  return {verdict::no, "sbd is not reading this node's messages. Check `systemctl status sbd`"};
 }
 
 } // namespace errand_detail

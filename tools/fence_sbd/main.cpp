@@ -82,7 +82,7 @@ int monitor(const std::vector<std::string>& disks, const std::string& self) {
       ask_all({self.empty() ? task::times : task::listen, self, self}, disks, std::chrono::seconds{longest_test});
   if (found.is != verdict::yes) return fail(found.text);
   if (!self.empty() && !sbd_has_watchdog())
-    return fail("sbd runs on this node without a watchdog: if it cannot read its disks, nothing ends the machine");
+    return fail("sbd runs on this node without a watchdog, so the node would not reset if it lost its disks");
   std::cout << found.text;
   return good;
 }
@@ -95,12 +95,12 @@ int carry_out(const given& p) {
     return describe(disks ? *disks : std::vector<std::string>(), rejoin_in(value("rejoin")).value_or(errand{}.rejoin));
   if (!disks) return fail("devices: " + disks.error().text);
   if (action == "monitor") return monitor(*disks, value("self"));
-  if (value("plug").empty()) return fail("no node is named (plug)");
+  if (value("plug").empty()) return fail("the plug parameter (the target node) is missing");
   if (action == "on") return good;
   auto rejoin = rejoin_in(value("rejoin"));
-  if (!rejoin) return fail("rejoin: '" + value("rejoin") + "' is no number of seconds up to 200");
+  if (!rejoin) return fail("rejoin: '" + value("rejoin") + "' must be a number of seconds, at most 200");
   if (action == "status") return status(*disks, {task::watch, value("plug"), value("self"), *rejoin});
-  if (action != "off") return fail("'" + action + "' is no action of sbd");
+  if (action != "off") return fail("'" + action + "' is not a supported action");
   // One disk is enough to end the machine. Where that could not be proved, it would only cost its services.
   if (auto usable = ask_all({task::times}, *disks); usable.is != verdict::yes) return fail(usable.text);
   auto sent = ask_all({task::send, value("plug"), value("self")}, *disks);
@@ -112,6 +112,8 @@ int carry_out(const given& p) {
 
 int main(int argc, char**) {
   using namespace troupe::fence_sbd::main_detail;
-  if (argc > 1) return fail("troupe-fence-sbd is called by trouped; its parameters come on standard input");
+  if (argc > 1)
+    return fail("troupe-fence-sbd is a fence agent for trouped. It takes no arguments and reads its "
+                "parameters from standard input");
   return carry_out(read_parameters());
 }

@@ -80,7 +80,7 @@ int serve(const std::string& listen, const std::string& socket) {
   try {
     prometheus::Exposer exposer(listen);
     exposer.RegisterCollectable(all);
-    for (auto port : exposer.GetListeningPorts()) std::fprintf(stderr, "troupe-metrics: listens on port %d\n", port);
+    for (auto port : exposer.GetListeningPorts()) std::fprintf(stderr, "troupe-metrics: listening on port %d\n", port);
     int which = 0;
     sigwait(&ends, &which);
   } catch (const std::exception& e) {
@@ -98,8 +98,8 @@ int write_once(const std::string& socket) {
 int write_manual(const CLI::App& app) {
   std::cout << manual::man_page(manual::read(app),
                                 {8, TROUPE_VERSION,
-                                 "/usr/share/troupe/prometheus/troupe.rules.yml    the usual alerts\n"
-                                 "/run/troupe/control.sock                         the daemon\n",
+                                 "/usr/share/troupe/prometheus/troupe.rules.yml    alerting rules\n"
+                                 "/run/troupe/control.sock                         control socket of the daemon\n",
                                  ".BR troupe (1),\n.BR trouped (8)"});
   return std::cout.flush() ? 0 : 1;
 }
@@ -109,23 +109,22 @@ int write_manual(const CLI::App& app) {
 } // namespace troupe::metrics
 
 int main(int argc, char** argv) {
-  CLI::App app(
-      "Metrics of this node and its cluster for Prometheus, under the names of ha_cluster_exporter and our own",
-      "troupe-metrics");
+  CLI::App app("Export the metrics of a Troupe cluster to Prometheus", "troupe-metrics");
   app.set_version_flag("--version", "troupe-metrics " TROUPE_VERSION, "Print the version and exit");
   std::string listen = "9664", socket = troupe::conf::node_file{}.control;
   bool once = false, manual = false;
-  app.add_option("--listen", listen, "A port, for all IPv4 addresses, or ADDRESS:PORT; [::]:PORT for IPv6")
+  app.add_option("--listen", listen, "PORT (all IPv4 addresses), ADDRESS:PORT, or [::]:PORT for IPv6")
       ->capture_default_str();
-  app.add_option("--socket", socket, "Where the daemon listens (`control` in its node.toml)")
+  app.add_option("--socket", socket, "The daemon's socket (`control` in node.toml)")
       ->envname("TROUPE_SOCKET")
       ->capture_default_str();
-  app.add_flag("--once", once, "Write them to standard output, and exit");
-  app.add_flag("--manual", manual, "Print the manual page, in the form that man reads, and exit");
+  app.add_flag("--once", once, "Print the metrics once and exit");
+  app.add_flag("--manual", manual, "Print the manual page (roff source) and exit");
   app.footer("Examples:\n"
              "  troupe-metrics --listen 127.0.0.1:9664\n"
-             "  troupe-metrics --once | grep troupe_\n"
-             "They are at http://NODE:9664/metrics. Each node tells what it knows itself; scrape all of them.");
+             "  troupe-metrics --once | grep troupe_\n\n"
+             "The metrics are served at http://NODE:9664/metrics. They include those of\n"
+             "ha_cluster_exporter. Each node reports its own view, so scrape all nodes.");
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& e) {

@@ -101,7 +101,7 @@ std::optional<run_report> run_traced(world_options options, const std::string& t
   }
   auto report = run_seed(std::move(options), standard_invariants(), meter);
   if (!trace_file.empty() && !out.flush()) {
-    fmt::print(stderr, "{}: was not written whole\n", trace_file);
+    fmt::print(stderr, "{}: write failed, the file is incomplete\n", trace_file);
     return {};
   }
   return report;
@@ -121,7 +121,7 @@ int crowd_command(const arguments& a) {
   crowd::meter meter;
   auto report = run_traced(std::move(*world), a.trace_file, &meter);
   if (!report) return exit_usage;
-  fmt::print("{} nodes and {} light ones, in virtual time\n{}", crowd::full_nodes, a.light, to_text(meter.read()));
+  fmt::print("{} full nodes and {} light nodes, in virtual time\n{}", crowd::full_nodes, a.light, to_text(meter.read()));
   return tell_verdict(*report);
 }
 
@@ -142,7 +142,7 @@ int run_command(const arguments& a) {
   fmt::print("{} messages handled, {} datagrams, {} trace lines, trace {:016x}\n", report.resumes, report.datagrams,
              report.trace_lines, report.trace_hash);
   if (a.load) fmt::print("messages handled, by kind of actor:\n{}", report.load);
-  fmt::print("{}services were away for {}\n", show(report.effects), show(report.away));
+  fmt::print("{}services were down for {}\n", show(report.effects), show(report.away));
   return tell_verdict(report);
 }
 
@@ -183,43 +183,43 @@ int sweep_command(const arguments& a) {
   });
   fmt::print("{} seeds, {} failed{}; how often each fault had its effect:\n{}", report.seeds, report.failed.size(),
              report.seeds <= seeds->second - seeds->first ? " (stopped there)" : "", show(report.effects));
-  fmt::print("services were away for {}\n", show(report.away));
+  fmt::print("services were down for {}\n", show(report.away));
   for (auto e : report.never) fmt::print("NEVER: {}: this sweep did not test it\n", name_of(e));
   return report.good() ? exit_good : exit_violation;
 }
 
 void common_options(CLI::App& command, arguments& a, bool with_plants, std::int64_t least_seconds = 10) {
-  command.add_option("--nodes", a.machines_asked, "how many machines (5, or what the plant asks for)")
+  command.add_option("--nodes", a.machines_asked, "Number of nodes (default: 5, or what the planted bug needs)")
       ->check(CLI::Range(std::size_t{1}, max_machines));
-  command.add_option("--seconds", a.seconds, "virtual seconds of faults")
+  command.add_option("--seconds", a.seconds, "Virtual seconds with faults")
       ->check(CLI::Range(least_seconds, std::int64_t{80'000}));
-  command.add_option("--theme", a.theme_asked, "what plans are made of: any, storm, agents, machines, coups or days")
+  command.add_option("--theme", a.theme_asked, "Kind of fault plan: any, storm, agents, machines, coups or days")
       ->check([](const std::string& name) {
-        return theme_named(name) ? "" : "'" + name + "' is no theme; any, storm, agents, machines, coups or days";
+        return theme_named(name) ? "" : "'" + name + "' is not a theme; use any, storm, agents, machines, coups or days";
       });
-  command.add_option("--quiet", a.quiet, "virtual seconds of quiet after them")->check(CLI::Range(0, 6'000));
-  command.add_option("--also", a.also, "draw this as well, which shows faults that are not mended yet; or all")
+  command.add_option("--quiet", a.quiet, "Virtual seconds without faults at the end")->check(CLI::Range(0, 6'000));
+  command.add_option("--also", a.also, "Enable an optional fault class, or all (may expose known bugs)")
       ->check([](const std::string& name) {
         auto names = optional_draw_names();
         names.insert(names.begin(), draw_names.begin(), draw_names.end());
         bool known = name == "all" || std::ranges::count(names, name) != 0;
-        return known ? "" : fmt::format("'{}' is no draw; {}, or all", name, fmt::join(names, ", "));
+        return known ? "" : fmt::format("'{}' is not an optional fault class; use {}, or all", name, fmt::join(names, ", "));
       });
   if (with_plants)
-    command.add_option("--plant", a.plants, "plant this bug (see --list-plants)")->check([](const std::string& name) {
-      return plant_named(name) ? "" : "'" + name + "' is no plant; see --list-plants";
+    command.add_option("--plant", a.plants, "Plant this bug (see --list-plants)")->check([](const std::string& name) {
+      return plant_named(name) ? "" : "'" + name + "' is not a bug that can be planted; see --list-plants";
     });
 }
 
 CLI::App* add_storms(CLI::App& app, storms::arguments& a) {
-  auto* sub = app.add_subcommand("storms", "your own configuration through storms; exit 1 if a service ran twice or stayed away");
-  sub->add_option("FILE", a.file, "a cluster.toml")->required();
-  sub->add_option("--count", a.count, "how many (100)")->check(CLI::Range(1, 10'000));
-  sub->add_option("--first", a.first, "the number of the first one (1)");
-  sub->add_option("--start", a.starts, "RESOURCE MILLISECONDS: what its start takes")->allow_extra_args(false);
-  sub->add_option("--fencing", a.fencing, "the milliseconds that it takes to switch a machine off");
-  sub->add_option("--trace", a.trace_file, "write all that happens there");
-  sub->add_flag("--json", a.json, "one JSON value instead of text");
+  auto* sub = app.add_subcommand("storms", "Test a cluster.toml against random sequences of failures");
+  sub->add_option("FILE", a.file, "The cluster.toml")->required();
+  sub->add_option("--count", a.count, "Number of storms (default: 100)")->check(CLI::Range(1, 10'000));
+  sub->add_option("--first", a.first, "Number of the first storm (default: 1)");
+  sub->add_option("--start", a.starts, "RESOURCE MILLISECONDS: how long the resource takes to start")->allow_extra_args(false);
+  sub->add_option("--fencing", a.fencing, "How long fencing takes, in milliseconds");
+  sub->add_option("--trace", a.trace_file, "Write the full trace to this file");
+  sub->add_flag("--json", a.json, "Print the result as JSON");
   return sub;
 }
 
@@ -228,38 +228,46 @@ CLI::App* add_storms(CLI::App& app, storms::arguments& a) {
 int main_of_troupe_sim(int argc, char** argv) {
   arguments a;
   int status = exit_good;
-  CLI::App app{"Whole clusters in virtual time, reproducible from a seed.", "troupe-sim"};
+  CLI::App app{"Simulate Troupe clusters in virtual time, reproducibly from a seed", "troupe-sim"};
   app.require_subcommand(0, 1);
   bool list = false;
   app.add_flag("--list-plants", list,
-               "the bugs that can be planted: a name first on each line, who finds it, and where it shows soon");
+               "List the bugs that can be planted, with the judge and the settings that detect each");
 
-  auto* plan = app.add_subcommand("plan", "print the fault plan of a seed, as a scenario file");
+  auto* plan = app.add_subcommand("plan", "Print the fault plan of a seed as a scenario file");
   common_options(*plan, a, false);
-  plan->add_option("--seed", a.seed, "the seed")->required();
-  plan->add_option("--scenario", a.scenario_file, "check this file and print it in full");
+  plan->add_option("--seed", a.seed, "The random seed")->required();
+  plan->add_option("--scenario", a.scenario_file, "Validate this scenario file and print it in full");
 
-  auto* run = app.add_subcommand("run", "run one seed; exit 1 on a violation");
+  auto* run = app.add_subcommand("run", "Run one seed");
   common_options(*run, a, true);
-  run->add_option("--seed", a.seed, "the seed")->required();
-  run->add_option("--scenario", a.scenario_file, "faults from this file; the seed still decides everything else");
-  run->add_option("--trace", a.trace_file, "write every line of the trace there");
-  run->add_flag("--calm", a.calm, "a cluster at rest: no faults, operators who seldom speak, the default tolerate")
+  run->add_option("--seed", a.seed, "The random seed")->required();
+  run->add_option("--scenario", a.scenario_file, "Read the faults from this file; the seed decides everything else");
+  run->add_option("--trace", a.trace_file, "Write the full trace to this file");
+  run->add_flag("--calm", a.calm, "Simulate an idle cluster: no faults, few requests, default tolerate")
       ->excludes("--scenario");
-  run->add_flag("--load", a.load, "say how many messages each kind of actor handled");
+  run->add_flag("--load", a.load, "Print the number of messages handled by each kind of actor");
 
-  auto* sweep_app = app.add_subcommand("sweep", "run many seeds; exit 1 on a violation or a fault that never fired");
+  auto* sweep_app = app.add_subcommand("sweep", "Run a range of seeds");
   common_options(*sweep_app, a, true, 120);
-  sweep_app->add_option("--seeds", a.seeds, "A..B")->required();
+  sweep_app->add_option("--seeds", a.seeds, "The first and last seed, as A..B")->required();
 
-  auto* crowd_app = app.add_subcommand("crowd", "three nodes and many light ones form, rest and lose some; exit 1 on a violation");
-  crowd_app->add_option("--light", a.light, "how many light ones (1000)")
+  auto* crowd_app = app.add_subcommand("crowd", "Simulate three full nodes and many light nodes, some of which fail");
+  crowd_app->add_option("--light", a.light, "Number of light nodes (default: 1000)")
       ->check(CLI::Range(crowd::fewest_light, crowd::most_light));
-  crowd_app->add_option("--seed", a.seed, "the seed (1)");
-  crowd_app->add_option("--trace", a.trace_file, "write every line of the trace there");
+  crowd_app->add_option("--seed", a.seed, "The random seed (default: 1)");
+  crowd_app->add_option("--trace", a.trace_file, "Write the full trace to this file");
 
   storms::arguments of_storms;
   auto* storms_app = add_storms(app, of_storms);
+
+  plan->footer("Examples:\n  troupe-sim plan --seed 7 > scenario.toml");
+  run->footer("Examples:\n  troupe-sim run --seed 7 --trace trace.txt\n\nThe exit status is 1 if an invariant is violated.");
+  sweep_app->footer("Examples:\n  troupe-sim sweep --seeds 1..300\n\n"
+                    "The exit status is 1 if an invariant is violated or a fault never took effect.");
+  crowd_app->footer("Examples:\n  troupe-sim crowd --light 200\n\nThe exit status is 1 if an invariant is violated.");
+  storms_app->footer("Examples:\n  troupe-sim storms cluster.toml --count 20\n\n"
+                     "The exit status is 1 if a resource runs twice or does not recover.");
 
   try {
     app.parse(argc, argv);

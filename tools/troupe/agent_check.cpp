@@ -27,9 +27,9 @@ using described = result<agents::metadata>;
 described ask(const result<agents::command>& call) {
   if (!call) return failure(call.error().text);
   auto said = run_briefly(*call, metadata_time);
-  if (!said) return failure("does not say what it takes: " + said.error().text);
+  if (!said) return failure("cannot read its metadata: " + said.error().text);
   auto read = agents::parse_metadata(*said);
-  if (!read) return failure("does not say what it takes: " + read.error().text);
+  if (!read) return failure("cannot read its metadata: " + read.error().text);
   return *read;
 }
 
@@ -85,12 +85,12 @@ std::optional<conf::finding> way_out(const conf::key_path& key, const std::strin
                                      const std::vector<std::string>& paths) {
   for (const auto& path : paths)
     if (::access(path.c_str(), F_OK) == 0)
-      return conf::finding{conf::severity::warning, key, name + " is on this machine and is not executable",
+      return conf::finding{conf::severity::warning, key, name + " is not executable on this machine",
                            "chmod +x " + path};
   auto near = nearest_in(paths);
   if (near.empty()) return std::nullopt;
-  return conf::finding{conf::severity::warning, key, name + " is not on this machine",
-                       "did you mean '" + near + "'? One that is installed elsewhere alone is no fault"};
+  return conf::finding{conf::severity::warning, key, name + " is not installed on this machine",
+                       "did you mean '" + near + "'? Ignore this if it is installed on the nodes that will run it"};
 }
 
 described of(const config::agent_ref& agent, const console::agent_folders& folders) {
@@ -142,7 +142,8 @@ public:
   void judge_promotion(const config::resource& r, const agents::metadata& m, const std::string& name) {
     if (!r.promotable || (m.can("promote") && m.can("demote"))) return;
     out.found.push_back({conf::severity::error, conf::key_path{"resource", r.name.text, "promotable"},
-                         name + " has no actions promote and demote", "remove promotable, or name an agent that has"});
+                         name + " does not support promote and demote", "remove promotable, or use an agent that "
+                                                                      "supports both"});
   }
 
   void judge_device(const config::fence_device& d, const agents::metadata* m, bool in_force) {
@@ -150,14 +151,14 @@ public:
     auto level = in_force ? conf::severity::warning : conf::severity::error;
     auto why = agents::fence::unfit(d, m);
     if (!why.empty() && !config::shuts_out(d)) {
-      const auto* other = agents::fence::shuts_nodes_out(d.agent, why) ? "; or write proves = \"storage\"" : "";
-      out.found.push_back({level, at / "agent", why + ": it proves no death, and is not used",
+      const auto* other = agents::fence::shuts_nodes_out(d.agent, why) ? "; or set proves = \"storage\"" : "";
+      out.found.push_back({level, at / "agent", why + ": this device cannot confirm that a node is off and is not used",
                            std::string(agents::fence::way_to_a_proof) + other});
       return;
     }
     if (!why.empty() && m != nullptr) {
       out.found.push_back({conf::severity::error, at / "proves", why,
-                           "remove it, or name an agent such as fence_scsi, fence_mpath or fence_brocade"});
+                           "remove this key, or use an agent such as fence_scsi, fence_mpath or fence_brocade"});
       return;
     }
     if (m == nullptr) return;
@@ -176,25 +177,26 @@ private:
     if (d.targets.size() < 2) return;
     if (agents::fence::is_of_one_machine(d, m))
       out.found.push_back({level, at / "targets",
-                           d.agent + " switches the one machine at its address, whichever of these " +
-                               std::to_string(d.targets.size()) + " is lost",
-                           "write one [fence.NAME] for each node, with the address of its own board"});
+                           d.agent + " controls only the machine at its address, but this device has " +
+                               std::to_string(d.targets.size()) + " targets",
+                           "define one [fence.NAME] for each node, with the address of that node's BMC"});
     if (d.plugs.size() == d.targets.size()) return; // then no parameter names a machine
     for (const auto& name : agents::fence::target_names_of(&m).given_in(d.params)) {
       std::string all;
       for (const auto& t : d.targets) all += (all.empty() ? "" : ", ") + t.text + " = \"...\"";
       out.found.push_back({level, at / "params" / name,
-                           "it names one machine, and this device has " + std::to_string(d.targets.size()) + " targets",
-                           "say what the device calls each: plugs = { " + all + " }"});
+                           "this parameter names one machine, but the device has " +
+                           std::to_string(d.targets.size()) + " targets",
+                           "give each target its own plug: plugs = { " + all + " }"});
     }
   }
   void judge_time(const config::fence_device& d, const agents::metadata& m, const conf::key_path& at) {
     auto asked = agents::fence::times_of(d.params, &m).call;
     if (asked <= d.timeout || asked < agents::fence::longest_asked) return;
     out.found.push_back({conf::severity::warning, at / "timeout",
-                         conf::text_of(d.timeout) + "; " + d.agent + " itself may wait for " + conf::text_of(asked) +
-                             " or more until the power is off",
-                         "give it as long: what is ended in the middle proves nothing"});
+                         conf::text_of(d.timeout) + "; " + d.agent + " may take " + conf::text_of(asked) +
+                             " or longer to power off a node",
+                         "set the timeout at least that high, because an interrupted attempt counts as failed"});
   }
 
   const console::agent_folders& folders_;
@@ -208,8 +210,8 @@ std::optional<conf::finding> mute(const config::resource& r, const console::agen
   if (called.empty()) return std::nullopt;
   return conf::finding{conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"},
                        conf::text_of(r.agent) + " calls " + called +
-                           ", and the cluster's commands are missing on this machine: it would not be started here",
-                       "install troupe-agent-commands with trouped, or see agent-commands in node.toml"};
+                           ", but the agent commands are missing on this machine, so the resource cannot start here",
+                       "install troupe-agent-commands with trouped, or set agent-commands in node.toml"};
 }
 
 // It runs without what it asks for in vain.
@@ -223,8 +225,8 @@ void judge_calls(const config::cluster& c, const config::resource& r, const cons
                      std::string(u.why)});
   if (!c.health && agents::ocf::reports_health({*program}))
     found.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"},
-                     conf::text_of(r.agent) + " tells of its node's health, which moves nothing in this cluster",
-                     "write health = {} in [cluster]"});
+                     conf::text_of(r.agent) + " reports node health, but this cluster ignores node health",
+                     "set health = {} in [cluster]"});
 }
 
 } // namespace agent_detail

@@ -15,7 +15,7 @@ namespace change_detail {
 int refuse_removal(const talk_options& o, const std::vector<node_name>& kept) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     auto names = s.cluster ? still_needed(*s.cluster, kept) : std::string();
-    return fail("refused: " + (names.empty() ? "" : "it leaves out " + names + "; ") +
+    return fail("refused: " + (names.empty() ? "" : "the new configuration removes " + names + "; ") +
                 std::string(name_of(refusal::still_holds)));
   });
 }
@@ -24,15 +24,16 @@ void say_outcome(const talk_options& o, std::uint64_t version, const outcome& wh
                  const std::vector<node_name>& kept) {
   switch (what.refused) {
   case refusal::none:
-    std::printf("applied: version %llu, in the place of %llu\n", static_cast<unsigned long long>(what.index.value),
+    std::printf("applied: version %llu replaces version %llu\n", static_cast<unsigned long long>(what.index.value),
                 static_cast<unsigned long long>(version));
     return;
   case refusal::nothing_changes:
-    std::printf("nothing changed: version %llu is the same\n", static_cast<unsigned long long>(version));
+    std::printf("nothing changed: the configuration is identical to version %llu\n",
+                static_cast<unsigned long long>(version));
     return;
   case refusal::stale_config:
     fail("refused: version " + std::to_string(version) +
-         " is not the present one; see what has changed (`troupe status`, `troupe history`), then apply again");
+         " is not the active version. Review the changes with `troupe history --versions`, then apply again.");
     return;
   case refusal::still_holds: refuse_removal(o, kept); return;
   default: fail("refused: " + std::string(name_of(what.refused)));
@@ -67,13 +68,14 @@ int change_to(const change_options& o, std::uint64_t replaces, config::cluster n
   return ask_for<console::plan_answer>(o, question, [&](const console::plan_answer& p) -> int {
     if (p.changes.empty() && p.refused.empty()) {
       if (o.json) return give_configuration(o, replaces, std::move(next), o.note, found); // the cluster says so as well
-      std::printf("nothing changed: version %llu is the same\n", static_cast<unsigned long long>(replaces));
+      std::printf("nothing changed: the configuration is identical to version %llu\n",
+                  static_cast<unsigned long long>(replaces));
       return good;
     }
     if (!o.json) std::fputs((plan_text(p) + "\n").c_str(), stdout);
     if (!p.refused.empty()) return fail(o, "the configuration cannot be used: " + p.refused);
     std::fflush(stdout);
-    if (on_terminal() && !o.yes && !typed("If that is what you want, type yes: ", "yes"))
+    if (on_terminal() && !o.yes && !typed("Type yes to apply the change: ", "yes"))
       return fail(o, "not confirmed; nothing was done");
     return give_configuration(o, replaces, std::move(next), o.note, found);
   });
@@ -87,8 +89,8 @@ int with_configuration(const talk_options& o, std::optional<std::uint64_t> versi
 }
 
 void add_message(CLI::App& sub, std::string& note) {
-  sub.add_option("-m,--message", note, "Why, for those who see it later")->check([](const std::string& text) {
-    if (text.size() > command::max_note) return std::string("at most 1024 bytes are kept");
+  sub.add_option("-m,--message", note, "The reason, recorded in the history")->check([](const std::string& text) {
+    if (text.size() > command::max_note) return std::string("must be at most 1024 bytes long");
     bool plain = std::ranges::none_of(text, [](char c) { return c == 127 || (c >= 0 && c < ' '); });
     return plain && valid_utf8(text) ? std::string() : std::string("must be one line of plain UTF-8 text");
   });
@@ -96,7 +98,7 @@ void add_message(CLI::App& sub, std::string& note) {
 
 void add_change_options(CLI::App& sub, change_options& o) {
   add_message(sub, o.note);
-  sub.add_flag("--yes", o.yes, "Ask nothing");
+  sub.add_flag("--yes", o.yes, "Do not ask for confirmation");
   add_no_agents(sub, o);
   add_talk_options(sub, o);
 }

@@ -29,7 +29,7 @@ cluster_file read(const std::string& path, const conf::more_checks& more) {
   auto file = conf::read_file(path, conf::max_file);
   if (file) return read_text(path, file->text, more);
   cluster_file out{path, {}, {}};
-  out.found.error({}, {}, file.error().text, "name a file that can be read");
+  out.found.error({}, {}, file.error().text, "check the path and its permissions");
   fail(file.error().text);
   return out;
 }
@@ -71,7 +71,7 @@ void check_size(const std::optional<config::cluster>& c, conf::diagnostics& foun
   command::command whole;
   whole.what = command::config_set{{}, *c};
   if (auto why = command::carriage_fault(command::encode(whole)); !why.empty())
-    found.error({}, {}, "too large as a whole: " + why,
+    found.error({}, {}, "the configuration is too large: " + why,
                 "keep long values in files that the agents read: params = { config = \"/etc/...\" }");
 }
 
@@ -97,10 +97,10 @@ cluster_file compared_with_agents(const file_options& o, Read read_it) {
     return asked.found;
   });
   for (auto& why : asked.not_checked)
-    std::fprintf(stderr, "troupe: not compared with the agent on this machine: %s\n", why.c_str());
+    std::fprintf(stderr, "troupe: parameters not checked: %s\n", why.c_str());
   bool refused =
       std::any_of(asked.found.begin(), asked.found.end(), [](auto& f) { return f.level == conf::severity::error; });
-  if (!what.cluster && refused) std::fputs("troupe: --no-agents goes on whatever agents say of themselves\n", stderr);
+  if (!what.cluster && refused) std::fputs("troupe: add --no-agents to skip the checks against agent metadata\n", stderr);
   return what;
 }
 
@@ -117,7 +117,7 @@ cluster_file read_text_to_run(const file_options& o, const std::string& name, co
 }
 
 void add_no_agents(CLI::App& sub, file_options& o) {
-  sub.add_flag("--no-agents", o.no_agents, "Do not ask the agents on this machine what parameters they take");
+  sub.add_flag("--no-agents", o.no_agents, "Do not check parameters against the installed agents");
 }
 
 } // namespace troupe::cli

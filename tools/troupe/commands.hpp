@@ -48,13 +48,23 @@ void add_alert(CLI::App& troupe, work& chosen);
 void add_completion(CLI::App& troupe, work& chosen);
 void add_manual(CLI::App& troupe, work& chosen);
 
-inline constexpr add_command commands[] = {
-    add_check,       add_keygen,   add_init,   add_status,    add_console,    add_why,         add_plan,
-    add_rehearse,    add_apply,    add_diff,   add_edit,      add_set,        add_rollback,    add_config,
-    add_history,     add_actors,   add_trace,  add_attribute, add_attributes, add_standby,     add_unstandby,
-    add_maintenance, add_start,    add_stop,   add_move,      add_unmove,     add_cleanup,     add_fence,
-    add_leave,       add_shutdown, add_timers, add_simulate,  add_import_cib, add_raise_level, add_recover,
-    add_ticket,      add_secret,   add_alert,  add_report,    add_completion, add_manual,
+struct command_group {
+  const char* heading;
+  std::vector<add_command> commands;
 };
+
+inline std::vector<command_group> command_groups() {
+  return {
+      {"Monitor the cluster", {add_status, add_why, add_history, add_console, add_rehearse, add_alert}},
+      {"Manage resources", {add_start, add_stop, add_move, add_unmove, add_cleanup, add_maintenance, add_ticket}},
+      {"Manage nodes", {add_standby, add_unstandby, add_fence, add_leave, add_shutdown, add_attribute, add_attributes}},
+      {"Change the configuration",
+       {add_config, add_check, add_diff, add_plan, add_apply, add_edit, add_set, add_rollback, add_secret}},
+      {"Set up, upgrade and restore", {add_keygen, add_init, add_raise_level, add_recover}},
+      {"Migrate from Pacemaker", {add_import_cib, add_simulate}},
+      {"Troubleshoot", {add_report, add_trace, add_actors, add_timers}},
+      {"Shell support", {add_completion, add_manual}},
+  };
+}
 
 } // namespace troupe::cli

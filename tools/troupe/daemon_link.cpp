@@ -12,12 +12,12 @@ namespace troupe::cli {
 
 void add_talk_options(CLI::App& sub, talk_options& o) {
   o.socket = conf::node_file{}.control;
-  sub.add_option("--socket", o.socket, "Where the daemon listens (`control` in its node.toml)")
+  sub.add_option("--socket", o.socket, "The daemon's socket (`control` in node.toml)")
       ->type_name("SOCKET")
       ->envname("TROUPE_SOCKET")
       ->capture_default_str();
-  sub.add_option("--wait", o.wait, "Seconds to wait for the answer")->check(CLI::Range(1, 3600))->capture_default_str();
-  sub.add_flag("--json", o.json, "Print one JSON value");
+  sub.add_option("--wait", o.wait, "Seconds to wait for the daemon's response")->check(CLI::Range(1, 3600))->capture_default_str();
+  sub.add_flag("--json", o.json, "Print the result as JSON");
 }
 
 int fail(const talk_options& o, const std::string& why, exit_status status) {
@@ -37,7 +37,7 @@ int follow(const talk_options& o, const console::watch& what,
     for (const auto& answer : talk.read(ended)) {
       if (auto status = show(answer)) return *status;
       std::fflush(stdout);
-      if (std::ferror(stdout) != 0) return fail("the answer could not be written to standard output");
+      if (std::ferror(stdout) != 0) return fail("the result could not be written to standard output");
     }
   }
   return fail(o, ended, unreachable);
@@ -55,9 +55,9 @@ int say_outcome(const talk_options& o, const console::request& r, const console:
   if (o.json)
     print({{"applied", applied}, {"outcome", outcome}, {"index", index.value}});
   else if (applied)
-    std::printf("%s (command %llu)\n", done.c_str(), static_cast<unsigned long long>(index.value));
+    std::printf("%s (history entry %llu)\n", done.c_str(), static_cast<unsigned long long>(index.value));
   else
-    fail("refused: " + outcome + " (command " + std::to_string(index.value) + ")");
+    fail("refused: " + outcome + " (history entry " + std::to_string(index.value) + ")");
   return applied ? good : bad;
 }
 

@@ -29,7 +29,7 @@ int ask_for(const talk_options& o, const console::request& r, Show show) {
   auto& answer = std::get<console::answer>(heard);
   if (auto* refused = std::get_if<console::failed>(&answer)) return fail(o, refused->why);
   if (auto* wanted = std::get_if<Wanted>(&answer)) return show(*wanted);
-  return fail(o, "the daemon answered another question; use programs of one version");
+  return fail(o, "unexpected response from the daemon. Use the same version for all Troupe programs.");
 }
 
 // Goes on with what comes for who watches, until the daemon ends it or `show` returns an exit status.

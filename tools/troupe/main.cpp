@@ -12,13 +12,25 @@
 
 namespace troupe::cli {
 
+static void add_commands(CLI::App& app, work& chosen) {
+  for (const auto& group : command_groups()) {
+    app.group(group.heading); // a new subcommand inherits the group
+    for (auto add : group.commands) add(app, chosen);
+  }
+  // Only the command list gets the narrow first column, so that it fits in 80 characters.
+  auto list = std::make_shared<CLI::Formatter>();
+  list->column_width(15);
+  list->label("SUBCOMMAND", "COMMAND");
+  app.formatter(list);
+}
+
 // CLI11 would only say that a command is required. Empty: the first argument is an option, or a command.
 static std::string unknown_command(const CLI::App& app, int argc, char** argv) {
   if (argc < 2 || argv[1][0] == '-') return {};
   std::vector<std::string> names;
   for (const auto* sub : app.get_subcommands({})) names.push_back(sub->get_name());
   if (std::find(names.begin(), names.end(), argv[1]) != names.end()) return {};
-  return "no command '" + std::string(argv[1]) + "'; " + conf::suggestion(argv[1], names, "there are");
+  return "unknown command '" + std::string(argv[1]) + "'; " + conf::suggestion(argv[1], names, "commands");
 }
 
 // Whoever asked for JSON gets it, though what he asked could not be parsed.
@@ -32,13 +44,15 @@ static int bad_usage(const std::string& why, int argc, char** argv) {
 
 int main(int argc, char** argv) {
   using namespace troupe::cli;
-  CLI::App app("Troupe keeps services running on a set of machines, and never runs one twice.", "troupe");
+  CLI::App app("Manage a Troupe high-availability cluster", "troupe");
   app.set_version_flag("--version", "troupe " TROUPE_VERSION, "Print the version and exit");
   app.require_subcommand(1);
-  app.footer("`troupe COMMAND --help` says more, with examples. Exit status: 0 good, 1 bad, 2 usage,\n"
+  app.footer("Run `troupe COMMAND --help` for options and examples.\n"
+             "To troubleshoot, start with `troupe status`, then `troupe why NAME`.\n\n"
+             "Exit status: 0 success, 1 failure or problems found, 2 usage error,\n"
              "3 the daemon cannot be reached.");
   work chosen;
-  for (auto add : commands) add(app, chosen);
+  add_commands(app, chosen);
   if (auto fault = unknown_command(app, argc, argv); !fault.empty()) {
     fail(fault);
     return bad_usage(fault, argc, argv);
@@ -51,9 +65,9 @@ int main(int argc, char** argv) {
   try {
     auto status = chosen();
     // A script that reads a cut answer must see it: a full disk, a closed pipe.
-    if (std::fflush(stdout) != 0 || std::ferror(stdout)) return fail("the answer could not be written to standard output");
+    if (std::fflush(stdout) != 0 || std::ferror(stdout)) return fail("the result could not be written to standard output");
     return status;
   } catch (const std::exception& e) {
-    return fail(std::string("a bug: ") + e.what());
+    return fail(std::string("internal error (this is a bug, please report it): ") + e.what());
   }
 }

@@ -37,19 +37,20 @@ void check_paths(const std::string& node_file_text, conf::diagnostics& found) {
   auto need = [&](const char* key, const std::filesystem::path& path, const std::string& way_out) {
     if (!path.empty() && is_missing(path))
       found.add(conf::place_of(*root, {key}),
-                {conf::severity::warning, {key}, path.string() + " is not on this machine", way_out});
+                {conf::severity::warning, {key}, path.string() + " does not exist on this machine", way_out});
   };
-  need("identity", node->identity, "`troupe keygen " + node->identity + "` makes it");
-  need("machine-id", node->machine_id, "`systemd-machine-id-setup` makes /etc/machine-id");
+  need("identity", node->identity, "run `troupe keygen " + node->identity + "` to create it");
+  need("machine-id", node->machine_id, "run `systemd-machine-id-setup` to create /etc/machine-id");
   need("data", std::filesystem::path(node->data).parent_path(),
-       "make it, or mount it: trouped makes only the last folder");
+       "create or mount it: trouped creates only the last directory of the path");
   if (node->control != conf::node_file{}.control) // systemd makes that one's
-    need("control", std::filesystem::path(node->control).parent_path(), "make it at each boot");
-  need("agent-commands", node->agent_commands, "leave the key out, and those beside trouped are used");
-  need("watchdog", node->watchdog, "load its driver, or leave the key out");
+    need("control", std::filesystem::path(node->control).parent_path(), "create it at each boot");
+  need("agent-commands", node->agent_commands, "remove this key to use the commands installed with trouped");
+  need("watchdog", node->watchdog, "load the watchdog driver, or remove this key");
   for (const auto& folder : node->resource_agents)
-    need("resource-agents", folder, "install agents there, or leave it out");
-  for (const auto& folder : node->fence_agents) need("fence-agents", folder, "install agents there, or leave it out");
+    need("resource-agents", folder, "install agents there, or remove this entry");
+  for (const auto& folder : node->fence_agents)
+    need("fence-agents", folder, "install agents there, or remove this entry");
 }
 
 } // namespace troupe::cli

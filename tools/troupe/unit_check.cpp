@@ -35,13 +35,13 @@ std::vector<conf::finding> compare(const config::resource& r, const std::string&
   conf::key_path at{"resource", r.name.text};
   if (s.enabled.starts_with("enabled"))
     out.push_back({conf::severity::warning, at / "agent",
-                   unit + " is enabled on this machine: systemd starts it at boot, whatever the cluster wants",
+                   unit + " is enabled on this machine: systemd starts it at boot, outside the cluster's control",
                    "systemctl disable " + unit});
   if (s.stop_within && r.stop_timeout <= *s.stop_within)
     out.push_back({conf::severity::warning, at / "stop" / "timeout",
                    "systemd gives " + unit + " " + conf::text_of(*s.stop_within) +
                        " to stop before it kills it; the node would be fenced after " + conf::text_of(r.stop_timeout),
-                   "make it longer than TimeoutStopSec="});
+                   "set it higher than the unit's TimeoutStopSec="});
   return out;
 }
 
@@ -52,7 +52,7 @@ void check_unit(const config::resource& r, agent_check& out) {
   auto unit = agents::systemd::unit_name(r.agent.type);
   auto name = conf::text_of(r.agent);
   auto said = run_briefly(agents::systemd::show(unit), metadata_time);
-  if (!said) return out.not_checked.push_back(name + ": systemd does not answer on this machine");
+  if (!said) return out.not_checked.push_back(name + ": systemd is not responding on this machine");
   auto state = agents::systemd::read_state(*said);
   if (state.load != "not-found") {
     out.checked.push_back(name);
@@ -62,8 +62,8 @@ void check_unit(const config::resource& r, agent_check& out) {
   out.not_checked.push_back(name + ": " + unit + " is not known to systemd on this machine");
   if (auto near = nearest_unit(unit); !near.empty())
     out.found.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"},
-                         name + " is not on this machine",
-                         "did you mean '" + near + "'? One that is installed elsewhere alone is no fault"});
+                         name + " is not installed on this machine",
+                         "did you mean '" + near + "'? Ignore this if it is installed on the nodes that will run it"});
 }
 
 void check_boot(const config::cluster& c, agent_check& out) {

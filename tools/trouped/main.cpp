@@ -39,9 +39,9 @@ static int start(const std::string& file, bool verbose) {
 
 static int write_manual(const CLI::App& app) {
   auto text = manual::man_page(manual::read(app), {8, TROUPE_VERSION,
-                                                   "/etc/troupe/node.toml       what it must know at its start\n"
-                                                   "/var/lib/troupe             its journal and its history\n"
-                                                   "/run/troupe/control.sock    where it answers\n",
+                                                   "/etc/troupe/node.toml       node configuration\n"
+                                                   "/var/lib/troupe             cluster state and history\n"
+                                                   "/run/troupe/control.sock    control socket\n",
                                                    ".BR troupe (1),\n.BR node.toml (5)"});
   return std::fputs(text.c_str(), stdout) < 0 ? failed : ended;
 }
@@ -50,18 +50,22 @@ static int write_manual(const CLI::App& app) {
 
 int main(int argc, char** argv) {
   using namespace troupe::daemon;
-  CLI::App app("The daemon of Troupe, one on each node. It logs to standard error and stays in the foreground.",
+  CLI::App app("The Troupe cluster daemon",
                "trouped");
   app.set_version_flag("--version", "trouped " TROUPE_VERSION, "Print the version and exit");
   std::string file = "/etc/troupe/node.toml";
   bool verbose = false, manual = false;
-  app.add_option("--config", file, "This node's file")->capture_default_str();
-  app.add_flag("--verbose", verbose, "Log details as well");
-  app.add_flag("--manual", manual, "Print the manual page, in the form that man reads, and exit");
+  app.add_option("--config", file, "The node configuration file")->capture_default_str();
+  app.add_flag("--verbose", verbose, "Also log debug messages");
+  app.add_flag("--manual", manual, "Print the manual page (roff source) and exit");
   app.footer(
       "Examples:\n"
-      "  trouped --config /etc/troupe/node.toml\n"
-      "Exit status: 0 ended as asked (SIGTERM, SIGINT), 1 could not start or gave up, 2 wrong usage or configuration.");
+      "  trouped --config /etc/troupe/node.toml\n\n"
+      "Run one trouped on each node. It stays in the foreground and logs to standard\n"
+      "error. On SIGTERM or SIGINT it leaves the cluster gracefully. A second signal\n"
+      "makes it exit immediately.\n\n"
+      "Exit status: 0 stopped on request, 1 startup failure or fatal error, 2 usage or\n"
+      "configuration error.");
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& e) {
@@ -71,6 +75,6 @@ int main(int argc, char** argv) {
     if (manual) return write_manual(app);
     return start(file, verbose);
   } catch (const std::exception& e) {
-    return say(failed, std::string("a bug: ") + e.what());
+    return say(failed, std::string("internal error (this is a bug, please report it): ") + e.what());
   }
 }

@@ -32,8 +32,8 @@ void find_commands(const std::string& named, agents::ocf::installation& out) {
   out.commands = named.empty() ? agents::ocf::commands_beside_us() : named;
   if (agents::ocf::has_commands(out.commands)) return;
   out.commands.clear();
-  out.no_commands = "the cluster's commands are missing: no crm_attribute in " +
-                    (named.empty() ? "the folders beside trouped" : named);
+  out.no_commands = "the agent commands are missing: no crm_attribute in " +
+                    (named.empty() ? "the directories next to trouped" : named);
 }
 
 // As Debian has it, and as others have.

@@ -35,7 +35,8 @@ int serve(const server_options& o, const std::string& socket) {
   std::fprintf(stderr, "troupe-web: http://%s/\n", o.listen.c_str());
   if (!is_of_this_machine_only(o.listen))
     std::fprintf(stderr,
-                 "troupe-web: whoever reaches this address may look; a proxy in front can ask for a password\n");
+                 "troupe-web: warning: anyone who can reach this address has read-only access. Use a reverse proxy "
+                 "for authentication.\n");
   int which = 0;
   sigwait(&ends, &which);
   pages.end(); // whoever looks is let go, so that the server's threads end
@@ -43,7 +44,9 @@ int serve(const server_options& o, const std::string& socket) {
 }
 
 int write_manual(const CLI::App& app) {
-  std::cout << manual::man_page(manual::read(app), {8, TROUPE_VERSION, "/run/troupe/control.sock    the daemon\n",
+  std::cout << manual::man_page(manual::read(app), {8, TROUPE_VERSION,
+                                                    "/run/troupe/control.sock    control socket "
+                                                    "of the daemon\n",
                                                     ".BR troupe (1),\n.BR trouped (8),\n.BR troupe-metrics (8)"});
   return std::cout.flush() ? 0 : 1;
 }
@@ -58,8 +61,7 @@ std::string address_fault(const std::string& text) {
 } // namespace troupe::web
 
 int main(int argc, char** argv) {
-  CLI::App app("The cluster in a browser: what is wrong, services, nodes, and what happened, as it happens",
-               "troupe-web");
+  CLI::App app("Serve a live, read-only web view of a Troupe cluster", "troupe-web");
   app.set_version_flag("--version", "troupe-web " TROUPE_VERSION, "Print the version and exit");
   troupe::web::server_options o;
   std::string socket = troupe::conf::node_file{}.control;
@@ -67,19 +69,18 @@ int main(int argc, char** argv) {
   app.add_option("--listen", o.listen, "ADDRESS:PORT, or [ADDRESS]:PORT for IPv6")
       ->check([](const std::string& text) { return troupe::web::address_fault(text); })
       ->capture_default_str();
-  app.add_option("--name", o.names,
-                 "A name by which browsers call it, besides its address and localhost; may be given several times");
-  app.add_option("--socket", socket, "Where the daemon listens (`control` in its node.toml)")
+  app.add_option("--name", o.names, "Accept this host name besides the address and localhost (repeatable)");
+  app.add_option("--socket", socket, "The daemon's socket (`control` in node.toml)")
       ->envname("TROUPE_SOCKET")
       ->capture_default_str();
-  app.add_flag("--manual", manual, "Print the manual page, in the form that man reads, and exit");
-  app.footer(
-      "Examples:\n"
-      "  troupe-web\n"
-      "  ssh -L 7631:127.0.0.1:7631 n1      from elsewhere; then http://127.0.0.1:7631/\n"
-      "  troupe-web --listen 10.0.0.1:7631 --name n1.example.org\n"
-      "It only looks: nothing can be changed from there. There is no password, and who reaches the port sees what\n"
-      "`troupe status`, `why` and `history` tell, and what agents say.");
+  app.add_flag("--manual", manual, "Print the manual page (roff source) and exit");
+  app.footer("Examples:\n"
+             "  troupe-web\n"
+             "  ssh -L 7631:127.0.0.1:7631 n1    # then open http://127.0.0.1:7631/\n"
+             "  troupe-web --listen 10.0.0.1:7631 --name n1.example.org\n\n"
+             "The page cannot change the cluster. There is no authentication: anyone who can\n"
+             "reach the port sees the output of `troupe status`, `why` and `history`, and of\n"
+             "the agents.");
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& e) {

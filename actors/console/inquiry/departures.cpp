@@ -46,7 +46,8 @@ std::string cost_behind_others(const cluster::state& s, const node_name& self) {
   }
   takes_its_vote_along(self);
   auto cost = before.empty() ? "" : cost_of_going(voters, here, self);
-  return cost.empty() ? cost : before + " was told to leave just before; " + cost + ". --force ends this one, too";
+  return cost.empty() ? cost
+                      : before + " left or began to leave first; " + cost + ". Add --force to stop this node anyway.";
 }
 
 } // namespace troupe::console

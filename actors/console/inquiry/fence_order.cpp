@@ -36,24 +36,24 @@ std::vector<log_index> grounds(const state& s, const node_name& target) {
 }
 
 result<fence_order> attempt(const state& s, const node_name& target, const member& m, const node_name& self) {
-  if (cluster::is_past_fencing(s, target)) return failure(target.text + " is proved dead already");
+  if (cluster::is_past_fencing(s, target)) return failure(target.text + " is already fenced");
   auto level = cluster::is_guest(s, target) ? cluster::by_its_machine : first_level(s, target);
   if (!level && !config::storage_devices_of(s.config().value, target).empty())
-    return failure(fmt::format("no fence device switches the power of {0}; it is shut out of the storage without an order, "
-                               "when that frees something. Switch it off by hand, see that it is off, and vouch for that: "
-                               "troupe fence {0} --confirmed-off --reason TEXT",
+    return failure(fmt::format("no fence device can power off {0}, and storage fencing runs only automatically. "
+                               "Power off {0} by hand, verify that it is off, then run: troupe fence {0} "
+                               "--confirmed-off --reason TEXT",
                                target.text));
   if (!level)
     return failure(
-        fmt::format("no fence device has {0} as a target. Switch it off by hand, see that it is off, and vouch for "
-                    "that: troupe fence {0} --confirmed-off --reason TEXT",
+        fmt::format("no fence device has {0} as a target. Power off {0} by hand, verify that it is off, then run: "
+                    "troupe fence {0} --confirmed-off --reason TEXT",
                     target.text));
   auto* last = s.find(cluster::attempt_key{target});
   if (last && last->value.ended == cluster::attempt::end::open)
-    return failure(fmt::format("{} is being fenced by {} already (attempt {})", target.text, last->value.executor.text,
+    return failure(fmt::format("{} is already being fenced by {} (attempt {})", target.text, last->value.executor.text,
                                last->value.id.value));
   auto by = executor_for(s, target, self);
-  if (!by) return failure("no other node has joined that could fence " + target.text);
+  if (!by) return failure("no other node is online to fence " + target.text);
   if (s.has(feature::fence_and_shutdown_requests)) // the leader goes on with it until that boot is dead
     return fence_order{command::directive{.kind = command::directive_kind::fence, .subject = target.text}, {m.boot}};
   return fence_order{command::fence_attempt{target, m.boot, *by, *cluster::acting_session(s, *by), *level},
@@ -65,15 +65,15 @@ result<fence_order> proof(const state& s, const fence& asked, const member& m) {
   if (auto left = cluster::dead_but_held(s, asked.target); left && *asked.vouched == *left)
     return fence_order{command::fence_proof{asked.target, *left, config::proof_kind::operator_word, {}, asked.note},
                        grounds(s, asked.target)};
-  if (m.dead_up_to && m.boot <= *m.dead_up_to) return failure(name + " is proved dead already");
+  if (m.dead_up_to && m.boot <= *m.dead_up_to) return failure(name + " is already fenced");
   if (cluster::is_trusted(m))
     return failure(name +
-                   " is a joined member: it talks to this cluster, so it is not off. Once it is off and was missed, "
-                   "`troupe status` calls it lost; vouch for it then");
+                   " is online, so it cannot be confirmed off. Power it off, wait until `troupe status` no longer "
+                   "shows it online, then confirm again.");
   if (*asked.vouched != m.boot)
     return failure(
-        fmt::format("{0} has started again since: its present boot is {1}, not {2}. Look at it once more, then "
-                    "vouch for that one",
+        fmt::format("{0} has rebooted in the meantime (boot {1}, was {2}). Verify again that it is off, then repeat "
+                    "the confirmation.",
                     name, m.boot.value, asked.vouched->value));
   return fence_order{command::fence_proof{asked.target, m.boot, config::proof_kind::operator_word, {}, asked.note},
                      grounds(s, asked.target)};
@@ -83,7 +83,8 @@ result<fence_order> proof(const state& s, const fence& asked, const member& m) {
 
 result<fence_order> order_fence(const cluster::state& s, const fence& asked, const node_name& self) {
   auto* m = cluster::member_of(s, asked.target);
-  if (!m) return failure("there is no node " + asked.target.text + " in this cluster; `troupe status` lists them");
+  if (!m) return failure("there is no node " + asked.target.text + " in this cluster. Run `troupe status` to list "
+                                                                   "the nodes.");
   return asked.vouched ? fence_detail::proof(s, asked, *m) : fence_detail::attempt(s, asked.target, *m, self);
 }
 
@@ -98,7 +99,7 @@ void add_ordered_fencings(cluster_status& out, const cluster::state& s) {
     bool failed = last && last->value.id > order->version && last->value.ended == cluster::attempt::end::failed;
     append(out.waits, out.left_out,
            {{}, 0, w.target, "fence-ordered",
-            cut(fmt::format("{0} is to be fenced, by order of {1}: {2}{3}. `troupe fence {0} --take-back` ends that",
+            cut(fmt::format("fencing of {0} was requested by {1}: {2}{3}. To cancel, run `troupe fence {0} --take-back`",
                             w.target.text, order->value.owner, w.text,
                             failed ? "; the last attempt failed: " + last->value.note : ""),
                 max_shown)});

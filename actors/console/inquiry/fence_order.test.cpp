@@ -41,8 +41,8 @@ TEST_CASE("an order names the boot that it is meant for, and stands in `status` 
     add_ordered_fencings(out, c.s);
     return out.waits.empty() ? "" : out.waits[0].what;
   };
-  CHECK(waits() == "n1 is to be fenced, by order of alice (1000): n2 is about to fence it. `troupe fence n1 --take-back` "
-                   "ends that");
+  CHECK(waits() == "fencing of n1 was requested by alice (1000): n2 is about to fence it. To cancel, run `troupe "
+                   "fence n1 --take-back`");
   REQUIRE(c.attempt("n1") == refusal::none);
   REQUIRE(c.say(command::fence_failed{node_name{"n1"}, c.attempt_id("n1"), "no route"}, "n2") == refusal::none);
   CHECK(waits().find("; the last attempt failed: no route. ") != std::string::npos);
@@ -65,23 +65,24 @@ TEST_CASE("before level 6, an attempt: the lowest level, executed by the node th
   c.lose("n2");
   CHECK(of("n2").executor.text == "n3");
   c.lose("n3");
-  CHECK(refused(c, {node_name{"n1"}, {}, {}}) == "no other node has joined that could fence n1");
+  CHECK(refused(c, {node_name{"n1"}, {}, {}}) == "no other node is online to fence n1");
 }
 
 TEST_CASE("what an attempt is refused for, with the way out") {
   script c(with_device(1), 5);
   c.assemble();
-  CHECK(refused(c, {node_name{"n9"}, {}, {}}) == "there is no node n9 in this cluster; `troupe status` lists them");
-  CHECK(refused(c, {node_name{"n2"}, {}, {}}) == "no fence device has n2 as a target. Switch it off by hand, see that "
-                                                 "it is off, and vouch for that: troupe fence n2 "
-                                                 "--confirmed-off --reason TEXT");
+  CHECK(refused(c, {node_name{"n9"}, {}, {}}) == "there is no node n9 in this cluster. Run `troupe status` to list "
+                                                 "the nodes.");
+  CHECK(refused(c, {node_name{"n2"}, {}, {}}) == "no fence device has n2 as a target. Power off n2 by hand, verify "
+                                                 "that it is off, then run: troupe fence n2 --confirmed-off --reason "
+                                                 "TEXT");
   c.run("db", "n1");
   c.lose("n1");
   REQUIRE(c.operator_says(order_fence(c.s, {node_name{"n1"}, {}, {}}, node_name{"n2"})->what) == refusal::none);
   CHECK(refused(c, {node_name{"n1"}, {}, {}}).starts_with("n1 is being fenced by n2 already (attempt "));
   REQUIRE(c.prove("n1") == refusal::none);
-  CHECK(refused(c, {node_name{"n1"}, {}, {}}) == "n1 is proved dead already");
-  CHECK(refused(c, {node_name{"n1"}, c.node("n1").boot, "x"}) == "n1 is proved dead already");
+  CHECK(refused(c, {node_name{"n1"}, {}, {}}) == "n1 is already fenced");
+  CHECK(refused(c, {node_name{"n1"}, c.node("n1").boot, "x"}) == "n1 is already fenced");
 }
 
 TEST_CASE("an operator's word: for a node that is away, and for the boot that he has seen") {
@@ -89,9 +90,9 @@ TEST_CASE("an operator's word: for a node that is away, and for the boot that he
   c.assemble();
   c.run("db", "n1");
   auto boot = c.node("n1").boot;
-  CHECK(refused(c, {node_name{"n1"}, boot, "x"}).starts_with("n1 is a joined member: it talks to this cluster"));
+  CHECK(refused(c, {node_name{"n1"}, boot, "x"}).starts_with("n1 is online, so it cannot be confirmed off"));
   c.lose("n1");
-  CHECK(refused(c, {node_name{"n1"}, log_index{boot.value - 1}, "x"}).starts_with("n1 has started again since: "));
+  CHECK(refused(c, {node_name{"n1"}, log_index{boot.value - 1}, "x"}).starts_with("n1 has rebooted in the meantime "));
   auto order = order_fence(c.s, {node_name{"n1"}, boot, "unplugged"}, node_name{"n2"});
   REQUIRE(order);
   CHECK(c.operator_says(order->what) == refusal::none);
@@ -111,7 +112,7 @@ TEST_CASE("an operator's word: for what a dead boot has left over, whoever start
   REQUIRE(order);
   CHECK(c.operator_says(order->what) == refusal::none);
   CHECK(c.held("db", "n1") == nullptr);
-  CHECK(refused(c, {node_name{"n1"}, boot, "seen"}).starts_with("n1 is a joined member"));
+  CHECK(refused(c, {node_name{"n1"}, boot, "seen"}).starts_with("n1 is online"));
 }
 
 } // namespace troupe::fence_order_test

@@ -65,11 +65,11 @@ result<config_answer> find_version(const cluster::state& s, log_index version) {
     all += fmt::format("{}{}", all.empty() ? "" : ", ", key.version.value);
   if (!s.has(feature::configuration_versions))
     return failure(
-        fmt::format("a cluster of level {} keeps no configurations of the past, one of {} does: when all nodes "
-                    "run this version, `troupe raise-level`",
+        fmt::format("earlier configurations are not stored at feature level {}; level {} is required. Upgrade all "
+                    "nodes, then run `troupe raise-level`.",
                     s.constitution().level, level_for(feature::configuration_versions)));
-  return failure(fmt::format("version {} is not kept; {}", version.value,
-                             all.empty() ? "none is, as nothing was changed yet" : "there are " + all));
+  return failure(fmt::format("version {} is not stored; {}", version.value,
+                             all.empty() ? "the configuration has not been changed yet" : "stored versions: " + all));
 }
 
 } // namespace troupe::console

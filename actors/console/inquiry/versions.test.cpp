@@ -14,7 +14,8 @@ TEST_CASE("what was in force, who changed it, and what") {
   auto only = list_versions(c.s);
   REQUIRE(only.versions.size() == 1);
   CHECK(only.versions[0] == version_line{formed, {}, {}, {}, {}, true, {}});
-  CHECK(find_version(c.s, log_index{5}).error().text == "version 5 is not kept; none is, as nothing was changed yet");
+  CHECK(find_version(c.s, log_index{5}).error().text == "version 5 is not stored; the configuration has not been "
+                                                        "changed yet");
 
   auto next = three_nodes();
   next.resources[0].params = {{"port", "5433"}};
@@ -38,14 +39,15 @@ TEST_CASE("what was in force, who changed it, and what") {
   CHECK(old->past);
   CHECK_FALSE(old->applied);
   CHECK(find_version(c.s, log_index{77}).error().text ==
-        "version 77 is not kept; there are " + std::to_string(formed.value) + ", " + std::to_string(version.value));
+        "version 77 is not stored; stored versions: " + std::to_string(formed.value) + ", " +
+            std::to_string(version.value));
 }
 
 TEST_CASE("a cluster of a lower level says why it has none") {
   script c(three_nodes(), 7);
   CHECK(find_version(c.s, log_index{5}).error().text ==
-        "a cluster of level 7 keeps no configurations of the past, one of 8 does: when all nodes run this version, "
-        "`troupe raise-level`");
+        "earlier configurations are not stored at feature level 7; level 8 is required. Upgrade all nodes, then run "
+        "`troupe raise-level`.");
 }
 
 } // namespace troupe::console::versions_test

@@ -50,7 +50,7 @@ void reply(caller_actor* self, answer a) {
   auto& state = self->state;
   if (!state.may_all) hide_secrets(a, state.passwords);
   auto bytes = encode(a);
-  if (bytes.size() > max_answer) bytes = encode(failed{"the answer is too large to be sent"});
+  if (bytes.size() > max_answer) bytes = encode(failed{"the response is too large to send"});
   state.set.socket->write(state.id, frame(bytes));
   state.busy = false;
   state.order_waits = false;
@@ -139,7 +139,9 @@ void if_sound(caller_actor* self, const cluster::state_ptr& present, const confi
 
 void carry_out(caller_actor* self, init& asked) {
   if (auto size = config::encode(asked.configuration).size(); size > max_founded)
-    return reply(self, failed{fmt::format("the configuration takes {} bytes, at most {} can be formed with", size,
+    return reply(self, failed{fmt::format("the configuration is {} bytes, but `troupe init` accepts at most {}. "
+                                          "Create the cluster with fewer resources, then add the rest with `troupe "
+                                          "apply`.", size,
                                           max_founded)});
   if_sound(self, {}, asked.configuration, [self, configuration = asked.configuration] {
     self->request(self->state.set.root, caf::infinite, node::init_cluster{configuration})
@@ -209,7 +211,8 @@ void with_state(caller_actor* self, Use use) {
   self->request(self->state.set.root, part_patience, node::ask_parts{})
       .then(
           [self, use](const node::node_parts& parts) {
-            if (!parts.ledger) return reply(self, failed{"this node belongs to no cluster; see `troupe init`"});
+            if (!parts.ledger) return reply(self, failed{"this node is not in a cluster yet. Run `troupe init` to "
+                                                         "create one."});
             self->request(parts.ledger, part_patience, cluster::ask_state{})
                 .then([use, parts](const cluster::state_is& s) { use(s.whole, parts); }, fail(self));
           },
@@ -282,7 +285,8 @@ void carry_out(caller_actor* self, const fence& asked) {
       if (unled && lets_half_go_on(*s, asked)) {
         fencing::vouched_for word{asked.target, *asked.vouched, self->state.user, asked.note};
         auto no = [self] {
-          reply(self, failed{"no leader is known, and no proof is sought for this node just now; `troupe status` says why"});
+          reply(self, failed{"no quorum, and fencing this node cannot restore it now. Run `troupe status` for the "
+                             "next step."});
         };
         self->request(whom, part_patience, std::move(word))
             .then([self, s, no](bool taken) { taken ? reply(self, ordered{{s->index(), refusal::none}}) : no(); },
@@ -292,7 +296,7 @@ void carry_out(caller_actor* self, const fence& asked) {
       auto& here = self->state.set.self;
       auto order = order_fence(*s, asked, here);
       if (!order && unled)
-        return reply(self, failed{cut(fmt::format("no leader is known, and as {} last knew it, {}", here.text,
+        return reply(self, failed{cut(fmt::format("no quorum. According to the last state on {}, {}", here.text,
                                                   order.error().text),
                                       max_shown)});
       if (!order) return reply(self, failed{cut(order.error().text, max_shown)});
@@ -400,7 +404,8 @@ void ask_book(caller_actor* self, Asked asked, Use use) {
   self->request(self->state.set.root, part_patience, node::ask_parts{})
       .then(
           [self, asked = std::move(asked), use](const node::node_parts& parts) {
-            if (!parts.attributes) return reply(self, failed{"this node belongs to no cluster; see `troupe init`"});
+            if (!parts.attributes) return reply(self, failed{"this node is not in a cluster yet. Run `troupe init` "
+                                                             "to create one."});
             self->request(parts.attributes, caf::infinite, asked)
                 .then([self, use](Answered& told) { reply(self, use(told)); }, fail(self));
           },

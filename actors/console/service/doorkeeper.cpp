@@ -15,7 +15,7 @@ caller_known judge(const name_lists& lists, const who_is_it& asked) {
   bool granted = std::ranges::any_of(asked.granted, [&](const std::string& one) {
     return one.starts_with('%') ? in_group(one.substr(1)) : name == one;
   });
-  return {fmt::format("{} ({})", name.value_or("nobody known"), asked.who.user), granted};
+  return {fmt::format("{} ({})", name.value_or("unknown user"), asked.who.user), granted};
 }
 
 caf::behavior doorkeeper(doorkeeper_actor* self, const watching::directory_ptr& directory, name_lists lists) {

@@ -29,7 +29,7 @@ TEST_CASE("nobody else has it") {
 
 TEST_CASE("he is called by his name and number") {
   CHECK(judged(7, {}, {}).name == "alice (7)");
-  CHECK(judged(8, {}, {}).name == "nobody known (8)");
+  CHECK(judged(8, {}, {}).name == "unknown user (8)");
 }
 
 TEST_CASE("of many refusals a few are told, and later again") {

@@ -21,8 +21,9 @@ namespace troupe::console {
 
 std::string text_of(caf::local_actor* self, const caf::error& e) {
   if (e.context().match_elements<std::string>()) return e.context().get_as<std::string>(0);
-  if (e == caf::sec::request_timeout) return "a part of this node does not answer; see `troupe actors`";
-  if (e == caf::sec::request_receiver_down) return "this node is ending";
+  if (e == caf::sec::request_timeout)
+    return "a component of the daemon is not responding. Run `troupe actors` to find it.";
+  if (e == caf::sec::request_receiver_down) return "the daemon is shutting down";
   return self->system().render(e);
 }
 

@@ -261,8 +261,9 @@ void answer_caller(peers_actor* self, const ask_node& asked, caf::response_promi
                 [=](const links::links_status& s) {
                   if (!asked.node.empty() && std::ranges::count(s.on_demand, asked.node) == 0 &&
                       std::ranges::none_of(s.links, [&](auto& l) { return l.peer == asked.node; }))
-                    return fail(caf::make_error(caf::sec::runtime_error, "there is no node " + asked.node.text +
-                                                                             "; `troupe status` lists them"));
+                    return fail(
+                        caf::make_error(caf::sec::runtime_error, "there is no node " + asked.node.text +
+                                                                     ". Run `troupe status` to list the names."));
                   ask_others(self, asked, s, then);
                 },
                 [fail](const caf::error& e) { fail(e); });

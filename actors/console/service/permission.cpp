@@ -63,7 +63,8 @@ void with_permission(caller_actor* self, const request& asked, answer_to then) {
               then(refusal_of(known.name, needed));
             },
             [then](const caf::error&) {
-              then("this node's lists of users and groups do not answer, so nobody knows whether you may; root may");
+              then("cannot check your permissions: the user and group lookup is not responding. Run the command as "
+                   "root.");
             });
   });
 }

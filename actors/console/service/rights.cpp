@@ -58,16 +58,16 @@ struct table {
 struct teller {
   std::string operator()(const order& r) const { return history::describe(r.what); }
   std::string operator()(const fence& r) const {
-    return r.vouched ? "the word that " + r.target.text + " is dead" : "fencing of " + r.target.text;
+    return r.vouched ? "confirmation that " + r.target.text + " is off" : "fencing of " + r.target.text;
   }
   std::string operator()(const note_attribute& r) const {
     return fmt::format("attribute {} of {}", r.what.name, r.what.node.empty() ? "the cluster" : r.what.node.text);
   }
-  std::string operator()(const init&) const { return "the forming of a cluster"; }
-  std::string operator()(const leave&) const { return "that this node leaves"; }
+  std::string operator()(const init&) const { return "cluster creation"; }
+  std::string operator()(const leave&) const { return "shutdown of this node"; }
   template <class Question>
   std::string operator()(const Question&) const {
-    return "a question";
+    return "a query";
   }
 };
 
@@ -83,9 +83,9 @@ std::string told(const request& r) {
 
 std::string refusal_of(const std::string& user, const need& missing) {
   const auto* right = std::get_if<config::right>(&missing);
-  if (right == nullptr) return user + " may not do that: only root and the user of the daemon may";
+  if (right == nullptr) return user + ": permission denied. Run this command as root or as the daemon's user.";
   auto name = user.substr(0, user.rfind(" ("));
-  return fmt::format("{0} has no right to that; root gives it in cluster.toml: [access] {1} = [\"{2}\"]", user,
+  return fmt::format("{0}: permission denied. Ask root to grant access in cluster.toml: [access] {1} = [\"{2}\"]", user,
                      name_of(*right), name);
 }
 

@@ -72,9 +72,9 @@ TEST_CASE("a refusal says what was refused, what is missing, and who gives it") 
   CHECK(told(directed(command::directive_kind::standby)) == "standby n1");
   CHECK(told(fence{node_name{"n2"}, {}, {}}) == "fencing of n2");
   CHECK(refusal_of("alice (1000)", right::standby) ==
-        "alice (1000) has no right to that; root gives it in cluster.toml: [access] standby = [\"alice\"]");
+        "alice (1000): permission denied. Ask root to grant access in cluster.toml: [access] standby = [\"alice\"]");
   CHECK(refusal_of("alice (1000)", root_only{}) ==
-        "alice (1000) may not do that: only root and the user of the daemon may");
+        "alice (1000): permission denied. Run this command as root or as the daemon's user.");
 }
 
 } // namespace troupe::rights_test

@@ -30,7 +30,7 @@ struct meaning {
 };
 constexpr std::array<meaning, 11> meanings{{{"FILE", kind::file},
                                             {"SOCKET", kind::file},
-                                            {"FOLDER", kind::folder},
+                                            {"DIR", kind::folder},
                                             {"SUBJECT", kind::name},
                                             {"NODE", kind::name, "nodes"},
                                             {"RESOURCE", kind::name, "resources"},
@@ -80,7 +80,7 @@ void read_options(const CLI::App& app, command& into) {
 }
 
 command read_command(const CLI::App& app) {
-  command out{app.get_name(), app.get_description(), app.get_footer(), {}, {}};
+  command out{app.get_name(), app.get_description(), app.get_footer(), {}, {}, app.get_group()};
   read_options(app, out);
   return out;
 }

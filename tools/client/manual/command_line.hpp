@@ -9,7 +9,7 @@
 
 namespace troupe::manual {
 
-// What a shell may offer for a value. It follows from the word that stands for the value in --help: FILE, FOLDER, NODE,
+// What a shell may offer for a value. It follows from the word that stands for the value in --help: FILE, DIR, NODE,
 // RESOURCE and so on (command_line.cpp has them all). That is its type_name(), or the name of its place.
 enum class kind { nothing, choice, file, folder, name }; // name: of something that the cluster has
 
@@ -30,6 +30,7 @@ struct command {
   std::string footer;
   std::vector<option> options;
   std::vector<option> places;
+  std::string group; // the heading under which --help lists the command
 };
 
 struct program {

@@ -25,6 +25,11 @@ std::string plain(const std::string& text) {
   return out;
 }
 
+std::string upper_case(std::string text) {
+  std::ranges::transform(text, text.begin(), [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
+  return text;
+}
+
 std::string named(const option& o) {
   std::string out;
   for (const auto& name : o.names) out += (out.empty() ? "\\fB" : ", \\fB") + plain(name) + "\\fR";
@@ -59,8 +64,7 @@ void write_lines(std::ostream& out, const std::string& text) {
 std::string man_page(const program& of, const page& about) {
   std::ostringstream out;
   const auto& name = of.itself.name;
-  auto title = name;
-  std::ranges::transform(title, title.begin(), [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
+  auto title = upper_case(name);
   out << ".TH " << title << " " << about.section << " \"\" \"Troupe " << about.version << "\" \""
       << (about.section == 8 ? "System administration" : "User commands") << "\"\n";
   out << ".SH NAME\n" << name << " \\- " << plain(of.itself.what) << "\n.SH SYNOPSIS\n";
@@ -71,8 +75,10 @@ std::string man_page(const program& of, const page& about) {
   out << ".SH OPTIONS\n";
   write_options(out, of.itself);
   write_lines(out, of.itself.footer);
-  if (!of.commands.empty()) out << ".SH COMMANDS\n";
+  std::string group;
   for (const auto& c : of.commands) {
+    if (c.group != group) out << ".SH COMMANDS: " << upper_case(c.group) << "\n";
+    group = c.group;
     out << ".SS " << usage(name, c) << "\n" << plain(c.what) << ".\n";
     write_options(out, c);
     write_lines(out, c.footer);

@@ -28,12 +28,12 @@ std::string facts_text(const console::node_facts& told) {
   using namespace facts_text_detail;
   std::string out;
   for (const auto& n : told.silent) out += "no answer from " + n.text + "\n";
-  std::vector<table_row> paths{{"NODE", "HEARS", "DATAGRAMS", "STREAM", "ROUND TRIP", "LOST"}};
+  std::vector<table_row> paths{{"NODE", "PEER", "DATAGRAMS", "STREAM", "ROUND TRIP", "LOST"}};
   for (const auto& p : told.paths)
     paths.push_back({p.from.text, p.to.text, yes_or_no(p.datagrams), yes_or_no(p.stream), ago(p.round_trip),
                      fmt::format("{} of {}", p.lost, p.sent)});
   add(out, paths);
-  std::vector<table_row> devices{{"NODE", "FENCE DEVICE", "REHEARSED", "GOOD", "DOES NOW", "TROUBLE"}};
+  std::vector<table_row> devices{{"NODE", "FENCE DEVICE", "LAST CHECK", "OK", "CURRENT ACTION", "ERROR"}};
   for (const auto& d : told.devices)
     devices.push_back(
         {d.node.text, d.device.text, ago(d.rehearsed), d.good ? yes_or_no(*d.good) : "-", d.at, d.trouble});
@@ -45,7 +45,7 @@ std::string facts_text(const console::node_facts& told) {
   for (const auto& o : told.outputs)
     out += fmt::format("{} on {}, {}, {} ago: {}\n{}\n\n", o.resource.text, o.node.text, o.call, ago(o.age),
                        agents::ocf::exit_text(o.exit_code), o.text);
-  if (told.left_out > 0) out += fmt::format("{} lines are left out\n", told.left_out);
+  if (told.left_out > 0) out += fmt::format("{} lines omitted\n", told.left_out);
   return out;
 }
 

@@ -6,7 +6,7 @@ namespace troupe::cli {
 
 namespace {
 
-constexpr const char* listed = "; `troupe status` lists them";
+constexpr const char* listed = ". Run `troupe status` to list the names.";
 
 std::string no_node(const node_name& n) {
   return "there is no node '" + n.text + "'" + listed;
@@ -17,13 +17,14 @@ std::string no_resource(const std::string& name) {
 
 std::string nothing_to_lift(const command::directive& d) {
   switch (d.kind) {
-  case command::directive_kind::standby: return d.subject + " is not on standby";
+  case command::directive_kind::standby: return d.subject + " is not in standby";
   case command::directive_kind::maintenance:
     return "maintenance is not on for " + (d.subject.empty() ? "the whole cluster" : d.subject);
-  case command::directive_kind::target_role: return d.subject + " is as configured";
-  case command::directive_kind::move: return d.subject + " was not moved";
+  case command::directive_kind::target_role: return d.subject + " has no start or stop request to cancel";
+  case command::directive_kind::move: return d.subject + " has no move request to cancel";
   case command::directive_kind::fence:
-    return "no order to fence " + d.subject + " stands: it was carried out, or there was none; `troupe history` tells";
+    return "there is no request to fence " +
+           d.subject + ". Check `troupe history` to see whether the node was already fenced.";
   case command::directive_kind::shutdown: break;
   }
   return {};
@@ -33,7 +34,7 @@ std::string nothing_to_lift(const command::directive& d) {
 std::string text_of(const command::directive& d, refusal why) {
   using kind = command::directive_kind;
   if (why == refusal::no_directive) return nothing_to_lift(d);
-  if (why == refusal::not_promotable) return d.subject + " is not promotable: its cluster.toml has no `promotable`";
+  if (why == refusal::not_promotable) return d.subject + " is not promotable: `promotable` is not set in its configuration";
   if (why == refusal::unknown_node) return no_node(d.kind == kind::move ? d.to : node_name{d.subject});
   if (why != refusal::unknown_resource) return {};
   return d.kind == kind::maintenance ? "there is no node, resource or group '" + d.subject + "'" + listed
@@ -48,13 +49,13 @@ std::string text_of(const command::attributes& c, refusal why) {
 }
 std::string text_of(const command::level_set& c, refusal why) {
   return why == refusal::bad_level
-             ? "the level is " + std::to_string(c.level) + " already, or a member's trouped does not " +
-                   "know it yet: `troupe status` shows the level; upgrade and restart the others first"
+             ? "the feature level is already " + std::to_string(c.level) + ", or a node runs a version that does not "
+                   "support it. Upgrade and restart trouped on every node first."
              : std::string();
 }
 std::string text_of(const console::fence& c, refusal why) {
   if (why != refusal::boot_gone) return {};
-  return c.target.text + " has started again since, or is proved dead by now; nothing was done. `troupe status` shows it";
+  return c.target.text + " has rebooted or was fenced in the meantime; nothing was done. Check `troupe status`.";
 }
 std::string text_of(const auto&, refusal) {
   return {};
@@ -72,7 +73,7 @@ std::string refusal_text(const console::request& asked, refusal why) {
 
 std::string nothing_to_move(const console::cluster_status& c, const command::directive& move) {
   if (std::ranges::any_of(c.members, [&](auto& m) { return m.node == move.to && m.witness; }))
-    return move.to.text + " is a witness, and runs nothing";
+    return move.to.text + " is a witness and cannot run resources";
   bool known = false;
   for (auto& s : c.services) {
     if (s.resource.text != move.subject && s.group != move.subject) continue;
@@ -81,10 +82,9 @@ std::string nothing_to_move(const console::cluster_status& c, const command::dir
     if (!s.cloned || s.wanted == config::role::promoted || s.places.size() < 2 || !there) return {};
   }
   if (!known) return {}; // the cluster says so
-  return move.subject + " is a clone and has an instance on " + move.to.text +
-         ", and others elsewhere, which no move takes away: `troupe standby NODE` empties a node, and a [[location]] "
-         "in "
-         "the configuration keeps one clone off a node";
+  return move.subject + " is a clone that already has an instance on " + move.to.text +
+         ", and a move does not stop its other instances. Run `troupe standby NODE` to drain a node, or add a "
+         "[[location]] to ban the clone from a node.";
 }
 
 std::string still_needed(const console::cluster_status& c, const std::vector<node_name>& kept) {

@@ -10,15 +10,15 @@ namespace troupe::cli {
 std::string versions_text(const console::version_list& list) {
   std::string out;
   for (const auto& v : list.versions) {
-    out += fmt::format("{}version {}{}", out.empty() ? "" : "\n", v.version.value, v.in_force ? ", in force" : "");
+    out += fmt::format("{}version {}{}", out.empty() ? "" : "\n", v.version.value, v.in_force ? " (active)" : "");
     if (v.version == log_index{})
       out += ", from `troupe init`" + (v.at ? ", " + text_of(*v.at) : "");
     else if (v.at)
-      out += fmt::format(", applied {} by {}", text_of(*v.at), v.user.empty() ? v.node : v.user + " at " + v.node);
+      out += fmt::format(", applied {} by {}", text_of(*v.at), v.user.empty() ? v.node : v.user + " on " + v.node);
     out += (v.note.empty() ? "" : ": " + v.note) + "\n" + changes_text(v.changes);
   }
   return out +
-         (list.left_out > 0 ? fmt::format("{} changes are left out; `troupe diff` has them\n", list.left_out) : "");
+         (list.left_out > 0 ? fmt::format("{} changes omitted. Run `troupe diff` to see them.\n", list.left_out) : "");
 }
 
 nlohmann::ordered_json versions_json(const console::version_list& list) {

@@ -21,13 +21,14 @@ console::proof_line held_by(const console::cluster_status& c, const node_name& n
 std::string at_stake(const console::cluster_status& c, const node_name& node, log_index boot) {
   auto found = std::find_if(c.proofs.begin(), c.proofs.end(), [&](auto& p) { return p.node == node && p.boot == boot; });
   auto there = found != c.proofs.end() ? *found : held_by(c, node);
-  if (there.held.empty()) return "Nothing that is known runs there.\n";
+  if (there.held.empty()) return "No resources are known to run on this node.\n";
   std::string held;
   for (auto& r : there.held) held += (held.empty() ? "" : ", ") + r.text;
   if (there.more > 0) held += fmt::format(" and {} more", there.more);
   return fmt::format(
-      "It may still run {0}. On your word they are started elsewhere at once: if {1} still runs them, they\n"
-      "run twice, and what both of them write is damaged.\n",
+      "{1} may still be running {0}.\n"
+      "If you confirm, these resources start on other nodes immediately.\n"
+      "If {1} is not really off, they run twice (split brain) and their data can be corrupted.\n",
       held, node.text);
 }
 
@@ -38,19 +39,20 @@ std::string vouch_text(const console::cluster_status& c, const console::member_l
   auto seen = m.since ? fmt::format(" since {}", text_of(*m.since)) : std::string();
   auto evidence = m.evidence.empty() ? std::string() : " (" + m.evidence + ")";
   return fmt::format(
-      "{} is {}{}{}.\n{}"
-      "You vouch that {} is powered off, or was started anew and runs nothing of this cluster: this boot\n"
-      "({}) never comes back. No device checks it.\n"
-      "If that is so, type the node's name: ",
-      n, name_of(m.here), seen, evidence, vouch_detail::at_stake(c, m.node, boot), n, boot.value);
+      "{} is {}{}{}.\n"
+      "{}Confirm only if {} is powered off, or has rebooted and runs no cluster resources.\n"
+      "No fence device verifies this.\n"
+      "Type the node's name to confirm: ",
+      n, name_of(m.here), seen, evidence, vouch_detail::at_stake(c, m.node, boot), n);
 }
 
 std::string word_for_half_text(const console::node_status& s, const node_name& target) {
   std::string others;
   for (const auto& n : s.unproved)
     if (n != target) others += (others.empty() ? "" : ", ") + n.text;
-  return target.text + " is taken for dead, by your word: this half of the voters " +
-         (others.empty() ? "goes on" : "still needs a proof for " + others + ", or your word on this node");
+  return target.text + " is marked as fenced: you confirmed that it is off. The remaining nodes " +
+         (others.empty() ? "can now regain quorum" : "have no quorum yet. Fence " + others +
+             " too, or run the confirmation on this same node");
 }
 
 } // namespace troupe::cli

@@ -7,11 +7,11 @@ namespace troupe::cli {
 
 void add_actors(CLI::App& troupe, work& chosen) {
   auto& sub =
-      declare(troupe, "actors", "The actors of this node: what waits in their mailboxes, what they have handled",
-              "  troupe actors\n"
-              "STATE is busy (at a message), waiting (messages lie in its mailbox, and the node's thread is at\n"
-              "another actor) or idle. One that is busy for long, with others waiting behind, is stuck. WAITING\n"
-              "includes the messages being handled: an actor that answers shows at least its own.");
+      declare(troupe, "actors", "List the daemon's internal tasks (actors) and their queues",
+              "  troupe actors\n\n"
+              "STATE is busy (handling a message), waiting (messages are queued while another\n"
+              "actor runs) or idle. An actor that stays busy while others wait is stuck.\n"
+              "WAITING includes the messages that are being handled.");
   auto o = std::make_shared<talk_options>();
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {

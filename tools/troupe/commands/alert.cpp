@@ -39,7 +39,9 @@ std::vector<line> tell_all(const config::cluster& c, const options& o) {
     auto recipients = a.recipients.empty() ? std::vector<std::string>{""} : a.recipients;
     for (const auto& whom : recipients) {
       if (is_masked(a)) {
-        out.push_back({a.name.text, whom, "not tried: it has a password or a token that only root may see"});
+        out.push_back({a.name.text, whom,
+                       "not sent: only root can read the password or token of this alert. Run the "
+                       "test as root"});
         continue;
       }
       auto call = agents::alert::call_of(a, whom, agents::alert::trial(a, now), c.name, commands);
@@ -56,7 +58,7 @@ int show(const options& o, const std::vector<line>& all) {
   for (const auto& l : all) {
     well = well && l.failure.empty();
     auto whom = l.recipient.empty() ? l.alert : l.alert + " to " + l.recipient;
-    if (!o.talk.json) std::printf("%s: %s\n", whom.c_str(), l.failure.empty() ? "told" : l.failure.c_str());
+    if (!o.talk.json) std::printf("%s: %s\n", whom.c_str(), l.failure.empty() ? "sent" : l.failure.c_str());
     json.push_back({{"alert", l.alert}, {"recipient", l.recipient}, {"told", l.failure.empty()}, {"why", l.failure}});
   }
   if (o.talk.json) print(json);
@@ -75,16 +77,15 @@ int run(const options& o) {
 } // namespace alert_detail
 
 void add_alert(CLI::App& troupe, work& chosen) {
-  auto& sub =
-      declare(troupe, "alert", "Try the alerts: every recipient is told something, from this node",
-              "  troupe alert test\n"
-              "  troupe alert test mail\n"
-              "The exit status is 1 if somebody could not be told. The leader sends the alerts, and any voter may\n"
-              "lead: try it on each of them.");
+  auto& sub = declare(troupe, "alert", "Send a test alert to every recipient (program or webhook)",
+                      "  troupe alert test\n"
+                      "  troupe alert test mail\n\n"
+                      "The test is sent from this node. Any voting node may have to send real alerts,\n"
+                      "so run the test on each of them. The exit status is 1 if a delivery fails.");
   auto o = std::make_shared<alert_detail::options>();
   add_talk_options(sub, o->talk);
-  sub.add_option("ACTION", o->action, "What to do")->required()->check(CLI::IsMember({"test"}));
-  sub.add_option("ALERT", o->name, "Only this one");
+  sub.add_option("ACTION", o->action, "The action")->required()->check(CLI::IsMember({"test"}));
+  sub.add_option("ALERT", o->name, "Test only this alert");
   sub.callback([o, &chosen] { chosen = [o] { return alert_detail::run(*o); }; });
 }
 

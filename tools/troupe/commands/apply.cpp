@@ -45,19 +45,20 @@ std::optional<std::string> losses_of(const options& o, const config::cluster& ne
 bool wanted(const options& o, const config::cluster& next) {
   auto losses = losses_of(o, next);
   if (losses && losses->empty()) return true;
-  auto text = losses ? "this configuration\n" + *losses : "what this configuration takes away cannot be told now\n";
+  auto text = losses ? "this configuration removes or stops the following:\n" +
+                       *losses : "cannot determine what this configuration removes or stops\n";
   bool asks = on_terminal() && !o.yes;
   if (losses || asks) std::fprintf(stderr, "troupe: %s", text.c_str());
-  return !asks || typed("If that is what you want, type yes: ", "yes");
+  return !asks || typed("Type yes to apply the change: ", "yes");
 }
 
 int replace(const options& o, std::uint64_t present, cluster_file file) {
   auto made_from = version_of_file(o.file);
   bool other = !o.version && made_from && *made_from != present;
   if (other && !on_terminal())
-    fail("warning: " + o.file + " was made from version " + std::to_string(*made_from) + ", and " +
-         std::to_string(present) + " is in force: what was changed since is undone. --version " +
-         std::to_string(*made_from) + " would refuse that");
+    fail("warning: " + o.file + " is based on version " + std::to_string(*made_from) + ", but version " +
+         std::to_string(present) + " is active. Applying it undoes the later changes. Use --version " +
+         std::to_string(*made_from) + " to prevent this.");
   auto version = o.version ? *o.version : other && on_terminal() ? *made_from : present;
   // One that is not the present one is refused: nothing is lost.
   if (version == present && !wanted(o, *file.cluster)) return fail(o, "not confirmed; nothing was done");
@@ -77,20 +78,20 @@ int run(const options& o) {
 
 void add_apply(CLI::App& troupe, work& chosen) {
   auto& sub = declare(
-      troupe, "apply", "Make a cluster.toml the cluster's configuration",
+      troupe, "apply", "Apply a cluster.toml as the new configuration",
       "  troupe apply cluster.toml\n"
       "  troupe apply cluster.toml --version 17\n"
-      "  troupe apply cluster.toml -m 'a second address for the shop'\n"
-      "It replaces one version and no other: that of --version, or the present one as this node knows it\n"
-      "(`troupe status` shows it). If somebody else was faster it is refused, and nothing has changed. Name the\n"
-      "version that the file was made from: without it, what others have changed since is undone. On a terminal\n"
-      "the version counts that `troupe config` wrote into the file's first line. What it removes, and which running\n"
-      "services it stops, is shown, and on a terminal asked for.\n"
-      "It works on any node. Parameters are compared with what the agents on this machine say of themselves, as\n"
-      "`troupe check` does; what they do not take is refused.");
+      "  troupe apply cluster.toml -m 'second virtual IP for the shop'\n\n"
+      "Run this on any node. It lists what the change removes or stops, and asks for\n"
+      "confirmation on a terminal. For a dry run, use `troupe plan FILE`.\n\n"
+      "With --version, the change is refused if another version is active. On a\n"
+      "terminal, the default is the version that `troupe config` wrote in the first\n"
+      "line of the file. Otherwise the file replaces the active version, including any\n"
+      "changes that others have made.\n\n"
+      "Parameters are checked against the agents on this machine, as in `troupe check`.");
   auto o = std::make_shared<apply_detail::options>();
   sub.add_option("FILE", o->file, "The cluster.toml")->required();
-  sub.add_option("--version", o->version, "The version that it replaces")
+  sub.add_option("--version", o->version, "Apply only if this version is active")
       ->type_name("VERSION")->check(CLI::NonNegativeNumber);
   add_change_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return apply_detail::run(*o); }; });

@@ -21,9 +21,9 @@ int note(const options& o) {
   if (sets && o.name == fencing::slowest_off_attribute) {
     auto time = conf::parse_duration(o.value);
     if (!time || *time > fencing::max_slowest_off || o.until_reboot)
-      return fail(o, o.name + " is a time of up to " + conf::text_of(fencing::max_slowest_off) +
-                         ", with its unit and without --until-reboot: troupe attribute set " + o.node + " " + o.name +
-                         " 45s");
+      return fail(o, o.name + " must be a duration of at most " + conf::text_of(fencing::max_slowest_off) +
+                         ", with a unit and without --until-reboot. Example: troupe attribute set " + o.node + " " +
+                         o.name + " 45s");
   }
   command::attribute_item item{
       node_name{o.node}, o.until_reboot ? command::lifetime::reboot : command::lifetime::forever, o.name, {}};
@@ -32,7 +32,7 @@ int note(const options& o) {
   console::request order = console::order{command::attributes{{std::move(item)}}};
   return ask_for<console::ordered>(o, order, [&](const console::ordered& told_of) {
     if (told_of.what.refused != refusal::none || o.json) return say_outcome(o, order, told_of, {});
-    auto now = sets ? "is " + o.value : std::string("is not set any more, but as configured");
+    auto now = sets ? "is " + o.value : std::string("is unset; the configured value applies, if there is one");
     std::printf("%s of %s %s\n", o.name.c_str(), o.node.c_str(), now.c_str());
     return int{good};
   });
@@ -41,16 +41,17 @@ int note(const options& o) {
 } // namespace attribute_detail
 
 void add_attribute(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "attribute", "Say something of a node, for locations and agents to go by",
+  auto& sub = declare(troupe, "attribute", "Set or unset a node attribute",
                       "  troupe attribute set n1 site berlin\n"
-                      "  troupe attribute unset n1 site\n"
-                      "It goes before what [node.NAME] attributes say. `troupe attributes` shows all.");
+                      "  troupe attribute unset n1 site\n\n"
+                      "Location constraints and agents read node attributes. A value set here overrides\n"
+                      "`attributes` in [node.NAME]. Run `troupe attributes` to list all values.");
   auto o = std::make_shared<attribute_detail::options>();
   sub.add_option("SET_UNSET", o->what, "set or unset")->required()->check(CLI::IsMember({"set", "unset"}));
   sub.add_option("NODE", o->node, "The node")->required();
   sub.add_option("NAME", o->name, "The attribute")->required();
-  sub.add_option("VALUE", o->value, "What it is set to");
-  sub.add_flag("--until-reboot", o->until_reboot, "Only until the node starts anew, or is lost");
+  sub.add_option("VALUE", o->value, "The new value");
+  sub.add_flag("--until-reboot", o->until_reboot, "Keep the value only until the node restarts or is lost");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return attribute_detail::note(*o); }; });
 }

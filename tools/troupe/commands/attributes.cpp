@@ -26,7 +26,7 @@ int show(const talk_options& o, console::attribute_list list, const std::string&
     return good;
   }
   if (list.items.empty()) {
-    std::printf("nothing is kept%s\n", node.empty() ? "" : (" of " + node).c_str());
+    std::printf("No attributes are set%s\n", node.empty() ? "" : (" on " + node).c_str());
     return good;
   }
   std::vector<table_row> rows{{"NODE", "UNTIL", "NAME", "VALUE"}};
@@ -56,15 +56,16 @@ int run(const talk_options& o, const std::string& node) {
 
 void add_attributes(CLI::App& troupe, work& chosen) {
   auto& sub =
-      declare(troupe, "attributes", "Attributes of nodes and of the cluster: promotion scores, what agents keep",
+      declare(troupe, "attributes", "List node and cluster attributes, including promotion scores",
               "  troupe attributes\n"
-              "  troupe attributes n1\n"
-              "Agents set them with crm_attribute, crm_master and attrd_updater; those of the configuration last\n"
-              "forever. One until a reboot goes with the node's loss.");
+              "  troupe attributes n1\n\n"
+              "Agents set attributes with crm_attribute, crm_master and attrd_updater. UNTIL is\n"
+              "`forever` for permanent and configured attributes, and `reboot` for those that\n"
+              "are deleted when the node restarts or is lost.");
   auto o = std::make_shared<talk_options>();
   auto node = std::make_shared<std::string>();
   add_talk_options(sub, *o);
-  sub.add_option("NODE", *node, "only of this node");
+  sub.add_option("NODE", *node, "Show only this node");
   sub.callback([o, node, &chosen] { chosen = [o, node] { return attributes_detail::run(*o, *node); }; });
 }
 

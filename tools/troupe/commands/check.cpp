@@ -34,8 +34,8 @@ std::string counted(std::size_t n, const char* thing) {
 // What was asked of the agents of this machine, for the last line.
 std::string asked_text(const agent_check& asked) {
   if (asked.checked.empty() && asked.not_checked.empty()) return "";
-  auto out = "; compared with " + counted(asked.checked.size(), "agent") + " of this machine";
-  if (!asked.not_checked.empty()) out += ", not with " + std::to_string(asked.not_checked.size());
+  auto out = "; checked against " + counted(asked.checked.size(), "agent") + " on this machine";
+  if (!asked.not_checked.empty()) out += ", could not check " + std::to_string(asked.not_checked.size());
   for (auto& why : asked.not_checked) out += "\n  " + why;
   return out;
 }
@@ -77,9 +77,9 @@ void check_watchdog(const std::string& text, conf::diagnostics& found) {
   found.add(conf::place_of(*root, {"watchdog"}),
             {conf::severity::warning,
              {"watchdog"},
-             "this is a virtual machine: if its host pauses, suspends or moves it while it runs, its watchdog stands still, "
-             "and what accepts 'watchdog' may run twice",
-             "have its host switch it off (fence_virsh and the like), or never pause it"});
+             "this is a virtual machine: its watchdog stops while the host pauses, suspends or migrates it, so a "
+             "resource that accepts 'watchdog' may run twice",
+             "fence it through its host (for example with fence_virsh), or never pause it"});
 }
 
 int run(const options& o) {
@@ -90,7 +90,7 @@ int run(const options& o) {
   if (!o.no_agents)
     more = [&](const config::cluster& c) {
       auto folders = o.folders;
-      if (agents::ocf::commands_beside_us().empty()) folders.no_commands = "the cluster's commands are missing";
+      if (agents::ocf::commands_beside_us().empty()) folders.no_commands = "the agent commands are missing";
       asked = check_agents(c, folders);
       return asked.found;
     };
@@ -104,7 +104,7 @@ int run(const options& o) {
   } else if (!o.json) {
     return fail(file.error().text);
   } else {
-    answer.found.error({}, {}, file.error().text, "name a file that can be read");
+    answer.found.error({}, {}, file.error().text, "check the path and its permissions");
   }
   (o.json ? print_json : print_text)(o.file, answer, asked);
   return answer.found.good() ? good : bad;
@@ -114,24 +114,24 @@ int run(const options& o) {
 
 void add_check(CLI::App& troupe, work& chosen) {
   auto& sub =
-      declare(troupe, "check", "Check a node.toml or cluster.toml, and say everything that is wrong with it",
+      declare(troupe, "check", "Validate a node.toml or cluster.toml",
               "  troupe check /etc/troupe/node.toml\n"
               "  troupe check cluster.toml --json\n"
-              "  troupe check cluster.toml --no-agents\n"
-              "Parameters are compared with what the agents on this machine say of themselves, if it has them.\n"
-              "Every line names the file, line, column, key, what is wrong and the way out. Errors make the\n"
-              "exit status 1; warnings state a price and do not.");
+              "  troupe check cluster.toml --no-agents\n\n"
+              "Each message gives the file, line, column, key, problem and fix. Parameters are\n"
+              "checked against the metadata of the agents installed on this machine. No daemon\n"
+              "is needed. The exit status is 1 if there are errors; warnings do not change it.");
   auto o = std::make_shared<check_detail::options>();
   sub.add_option("FILE", o->file, "The file")->required();
-  sub.add_option("--as", o->as, "Which file it is, if its keys do not tell")->check(CLI::IsMember({"node", "cluster"}));
-  sub.add_option("--resource-agents", o->folders.resource, "Where resource agents are (`resource-agents` in node.toml)")
-      ->type_name("FOLDER")
+  sub.add_option("--as", o->as, "The file type, if it cannot be detected")->check(CLI::IsMember({"node", "cluster"}));
+  sub.add_option("--resource-agents", o->folders.resource, "Resource agent directory (`resource-agents` in node.toml)")
+      ->type_name("DIR")
       ->allow_extra_args(false);
-  sub.add_option("--fence-agents", o->folders.fence, "Where fence agents are (`fence-agents` in node.toml)")
-      ->type_name("FOLDER")
+  sub.add_option("--fence-agents", o->folders.fence, "Fence agent directory (`fence-agents` in node.toml)")
+      ->type_name("DIR")
       ->allow_extra_args(false);
-  sub.add_flag("--no-agents", o->no_agents, "Do not ask the agents on this machine what parameters they take");
-  sub.add_flag("--json", o->json, "Print one JSON object");
+  sub.add_flag("--no-agents", o->no_agents, "Do not check parameters against the installed agents");
+  sub.add_flag("--json", o->json, "Print the result as JSON");
   sub.callback([o, &chosen] { chosen = [o] { return check_detail::run(*o); }; });
 }
 

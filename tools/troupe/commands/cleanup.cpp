@@ -13,22 +13,23 @@ struct options : talk_options {
 } // namespace cleanup_detail
 
 void add_cleanup(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "cleanup", "Forget the failures of a resource or group, or of all",
+  auto& sub = declare(troupe, "cleanup", "Clear fail counts and retry failed resources",
                       "  troupe cleanup db\n"
                       "  troupe cleanup db --node n2\n"
-                      "  troupe cleanup\n"
-                      "That of a group is that of each of its members. Without a resource it also ends the rest of a\n"
+                      "  troupe cleanup\n\n"
+                      "Fix the cause of the failure first. Cleaning up a group cleans up all its\n"
+                      "members. Without a resource, the command also clears the flapping penalty of a\n"
                       "node that was lost three times within an hour.");
   auto o = std::make_shared<cleanup_detail::options>();
-  sub.add_option("RESOURCE", o->resource, "The resource or group; without it: all");
-  sub.add_option("--node", o->node, "Only those on this node")->type_name("NODE");
+  sub.add_option("RESOURCE", o->resource, "The resource or group (default: all)");
+  sub.add_option("--node", o->node, "Clear only the failures on this node")->type_name("NODE");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {
       command::cleanup what{resource_name{o->resource}, node_name{o->node}};
       return give_order(*o, what,
-                        "failures of " + (o->resource.empty() ? "all resources" : o->resource) +
-                            (o->node.empty() ? "" : " on " + o->node) + " are forgotten");
+                        "Fail counts of " + (o->resource.empty() ? "all resources" : o->resource) +
+                            (o->node.empty() ? "" : " on " + o->node) + " cleared");
     };
   });
 }

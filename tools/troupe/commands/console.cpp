@@ -15,18 +15,17 @@ struct options : talk_options {
 } // namespace console_command
 
 void add_console(CLI::App& troupe, work& chosen) {
-  auto& sub =
-      declare(troupe, "console", "The cluster on a full screen, live: what is wrong, services, nodes, what happens",
-              "  troupe console\n"
-              "  troupe console --readonly\n"
-              "Keys are shown at the bottom; ? tells all of them. An action shows the command that it means, and runs\n"
-              "it when you say so. --readonly has none.");
+  auto& sub = declare(troupe, "console", "Watch and operate the cluster in a full-screen terminal view",
+                      "  troupe console\n"
+                      "  troupe console --readonly\n\n"
+                      "The main keys are listed at the bottom of the screen. Press ? for all keys. Each\n"
+                      "action shows its `troupe` command and asks for confirmation.");
   auto o = std::make_shared<console_command::options>();
-  sub.add_flag("--readonly", o->readonly, "Change nothing");
+  sub.add_flag("--readonly", o->readonly, "Disable all actions");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {
-      if (o->json) return fail(*o, "the console is for people; `troupe status --follow --json` is for programs", usage);
+      if (o->json) return fail(*o, "the console has no JSON output. Use `troupe status --follow --json`.", usage);
       auto why = screens::run_console({o->socket, o->readonly});
       return why.empty() ? good : fail(*o, why);
     };

@@ -5,6 +5,7 @@
 #include "messages/types/utf8.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/client/views/progress_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
 
 #include <algorithm>
@@ -26,17 +27,17 @@ using options_ptr = std::shared_ptr<options>;
 // The options that all of these have, and what is done when this one was chosen.
 template <class Run>
 void finish(CLI::App& sub, const options_ptr& o, work& chosen, Run run) {
-  sub.add_option("--reason", o->what.note, "Why, for those who see it later")->check([](const std::string& text) {
-    if (text.size() > command::max_note) return std::string("at most 1024 bytes are kept");
+  sub.add_option("--reason", o->what.note, "The reason, recorded in the history")->check([](const std::string& text) {
+    if (text.size() > command::max_note) return std::string("must be at most 1024 bytes long");
     bool plain = std::none_of(text.begin(), text.end(), [](char c) { return c == 127 || (c >= 0 && c < ' '); });
     return plain && valid_utf8(text) ? std::string() : std::string("must be one line of plain UTF-8 text");
   });
   if (!o->what.lifted)
-    sub.add_option("--expires", o->expires, "Lift it by itself after this time, like 30m or 2h")
+    sub.add_option("--expires", o->expires, "Cancel automatically after this time, such as 30m or 2h")
         ->check([](const std::string& text) {
           auto read = conf::parse_duration(text);
           if (!read) return read.error().text;
-          return *read > duration{} ? std::string() : std::string("must be longer than nothing");
+          return *read > duration{} ? std::string() : std::string("must be greater than zero");
         });
   add_talk_options(sub, *o);
   sub.callback([o, &chosen, run] {
@@ -71,65 +72,85 @@ std::string lift_own_stops(const options& given, const console::node_status& s) 
   return {};
 }
 
+// The cluster only records a request, so the result also says what remains to be done and what blocks it.
+int request(const options& given, const std::string& recorded) {
+  auto status = give_order(given, given.what, recorded);
+  if (status != good || given.json) return status;
+  constexpr unsigned status_wait = 3; // seconds; the request stands even if the status does not arrive
+  auto heard = ask({given.socket, std::min(given.wait, status_wait)}, console::ask_status{});
+  auto* now = std::get_if<console::node_status>(std::get_if<console::answer>(&heard));
+  std::puts(now && now->cluster ? progress_text(*now->cluster, given.what).c_str() : follow_progress);
+  return status;
+}
+
 int start_as(options given, bool promoted) {
   given.what.role = promoted ? config::role::promoted : config::role::started;
-  auto becomes = given.what.lifted ? " is as configured" : promoted ? " is to be promoted" : " is to be started";
-  return give_order(given, given.what, given.what.subject + becomes);
+  auto& name = given.what.subject;
+  if (given.what.lifted) return give_order(given, given.what, "Start or stop request for " + name + " cancelled");
+  return request(given, (promoted ? "Promotion of " : "Start of ") + name + " requested");
 }
 
 } // namespace directive_detail
 
 void add_standby(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "standby", "Keep services off a node; those that run there go elsewhere",
-                      "  troupe standby n2 --reason 'new disk'");
+  auto& sub = declare(troupe, "standby", "Drain a node: move its resources to other nodes",
+                      "  troupe standby n2 --reason 'new disk'\n\n"
+                      "The node stays online and keeps its quorum vote. Resources that cannot run\n"
+                      "elsewhere are stopped. The command returns before the resources have moved:\n"
+                      "check `troupe status --node n2` before you work on the node.");
   auto o = std::make_shared<directive_detail::options>();
   sub.add_option("NODE", o->what.subject, "The node")->required();
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    return give_order(given, given.what, given.what.subject + " is on standby");
+    return directive_detail::request(given, "Standby requested for " + given.what.subject);
   });
 }
 
 void add_unstandby(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "unstandby", "Let a node have services again", "  troupe unstandby n2");
+  auto& sub = declare(troupe, "unstandby", "Allow a node in standby to run resources again",
+      "  troupe unstandby n2\n\n"
+      "Resources move back (failback) only if their preference for the node outweighs\n"
+      "their stickiness.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.lifted = true;
   sub.add_option("NODE", o->what.subject, "The node")->required();
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    return give_order(given, given.what, given.what.subject + " is no longer on standby");
+    return give_order(given, given.what, given.what.subject + " is no longer in standby");
   });
 }
 
 void add_maintenance(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "maintenance", "Leave services alone: nothing is started, stopped or recovered",
-                      "  troupe maintenance on --reason 'switch replaced'\n"
+  auto& sub = declare(troupe, "maintenance", "Turn maintenance mode on or off",
+                      "  troupe maintenance on --reason 'replacing a switch'\n"
                       "  troupe maintenance on db\n"
-                      "  troupe maintenance off\n"
-                      "Without WHAT it is for the whole cluster. A daemon that is told to end meanwhile (SIGTERM)\n"
-                      "leaves its services running, for the next one; it may be away for half an hour. End\n"
-                      "maintenance when it is back: from then on a node that is away is lost, and fenced.");
+                      "  troupe maintenance off\n\n"
+                      "In maintenance mode, resources keep running but are not started, stopped or\n"
+                      "recovered. If you stop trouped in maintenance mode, it leaves its resources\n"
+                      "running and may stay offline for 30 minutes. Start it again before you turn\n"
+                      "maintenance off, or the node is fenced.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::maintenance;
   sub.add_option("ON_OFF", o->on_off, "on or off")->required()->check(CLI::IsMember({"on", "off"}));
-  sub.add_option("WHAT", o->what.subject, "A node, a resource or a group")->type_name("SUBJECT");
+  sub.add_option("WHAT", o->what.subject, "A node, resource or group (default: the whole cluster)")->type_name("SUBJECT");
   directive_detail::finish(sub, o, chosen, [](auto given) {
     given.what.lifted = given.on_off == "off";
     auto where = given.what.subject.empty() ? "the whole cluster" : given.what.subject;
-    return give_order(given, given.what, "maintenance is " + given.on_off + " for " + where);
+    return give_order(given, given.what, "Maintenance is " + given.on_off + " for " + where);
   });
 }
 
 void add_start(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "start", "Want a resource or group started, whatever the configuration says",
+  auto& sub = declare(troupe, "start", "Start a resource or group",
                       "  troupe start db\n"
                       "  troupe start db --role started\n"
-                      "  troupe start db --as-configured\n"
-                      "The last one lifts what start and stop have asked for.");
+                      "  troupe start db --as-configured\n\n"
+                      "The request overrides `target` in the configuration. The command returns before\n"
+                      "the resource has started. Run `troupe status` to follow the progress.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::target_role;
   sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
-  auto* role = sub.add_option("--role", o->role, "The role; by default, of what is promotable, promoted")
+  auto* role = sub.add_option("--role", o->role, "Target role (default for promotable resources: promoted)")
                    ->check(CLI::IsMember({"started", "promoted"}));
-  sub.add_flag("--as-configured", o->what.lifted, "As the configuration says")->excludes(role);
+  sub.add_flag("--as-configured", o->what.lifted, "Cancel earlier start and stop requests")->excludes(role);
   directive_detail::finish(sub, o, chosen, [](auto given) {
     if (!given.role.empty() || given.what.lifted) return directive_detail::start_as(given, given.role == "promoted");
     return ask_for<console::node_status>(given, console::ask_status{}, [&](const console::node_status& s) {
@@ -140,45 +161,53 @@ void add_start(CLI::App& troupe, work& chosen) {
 }
 
 void add_stop(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "stop", "Want a resource or group stopped, until `troupe start`",
-                      "  troupe stop db --reason 'schema change'");
+  auto& sub = declare(troupe, "stop", "Stop a resource or group",
+                      "  troupe stop db --reason 'schema change'\n\n"
+                      "The resource stays stopped until you run `troupe start`. The command returns\n"
+                      "before the resource has stopped. Run `troupe status` to follow the progress.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::target_role;
   sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    return give_order(given, given.what, given.what.subject + " is to be stopped");
+    return directive_detail::request(given, "Stop of " + given.what.subject + " requested");
   });
 }
 
 void add_move(CLI::App& troupe, work& chosen) {
   auto& sub =
-      declare(troupe, "move", "Want a resource or group on a node, as long as it can run there",
+      declare(troupe, "move", "Move a resource or group to a node (switchover)",
               "  troupe move db n2 --reason 'new disk in n1'\n"
-              "  troupe move db n2 --expires 1h\n"
-              "It stands until `troupe unmove db`, or until it expires; if n2 fails, db runs elsewhere all the\n"
-              "same, and returns with n2.");
+              "  troupe move db n2 --expires 1h\n\n"
+              "The request stays active until it expires or you run `troupe unmove db`. If n2\n"
+              "fails, db fails over to another node, and moves back when n2 returns.\n\n"
+              "For a promotable resource, the promoted role moves. A resource with `migrate`\n"
+              "moves by live migration. For a permanent node affinity, configure a\n"
+              "[[location]]. The command returns before the resource has moved.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::move;
   sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
-  sub.add_option("NODE", o->what.to.text, "Where it is to run")->required();
+  sub.add_option("NODE", o->what.to.text, "The destination node")->required();
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
     return ask_for<console::node_status>(given, console::ask_status{}, [&](const console::node_status& s) {
       auto why = s.cluster ? nothing_to_move(*s.cluster, given.what) : std::string();
       if (!why.empty()) return fail(given, "refused: " + why);
-      return give_order(given, given.what, given.what.subject + " is to run on " + given.what.to.text);
+      return directive_detail::request(given, "Move of " + given.what.subject + " to " + given.what.to.text + " requested");
     });
   });
 }
 
 void add_unmove(CLI::App& troupe, work& chosen) {
   auto& sub =
-      declare(troupe, "unmove", "Let a moved resource or group run where the configuration says", "  troupe unmove db");
+      declare(troupe, "unmove", "Cancel a move request",
+          "  troupe unmove db\n\n"
+          "Constraints and stickiness decide the placement again, so the resource may stay\n"
+          "where it is.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::move;
   o->what.lifted = true;
   sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    return give_order(given, given.what, given.what.subject + " runs where the configuration says");
+    return give_order(given, given.what, "Move request for " + given.what.subject + " cancelled");
   });
 }
 

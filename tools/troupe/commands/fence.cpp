@@ -31,12 +31,12 @@ bool talks(const console::member_line& m) {
 int vouch_for(const options& o, const console::cluster_status& c, const console::member_line& m, log_index boot) {
   if (boot == m.boot && talks(m))
     return fail(o, o.what.target.text +
-                       " is a joined member: it talks to this cluster, so it is not off. Once it is off and "
-                       "was missed, `troupe status` calls it lost; vouch for it then");
+                       " is online, so it cannot be confirmed off. Power it off, wait until `troupe status` no "
+                       "longer shows it online, then confirm again.");
   if (!confirmed(c, m, boot)) return fail(o, "not confirmed; nothing was done");
   auto proof = o.what;
   proof.vouched = boot;
-  return give_request(o, proof, o.what.target.text + " is taken for dead, by your word");
+  return give_request(o, proof, o.what.target.text + " is marked as fenced: you confirmed that it is off");
 }
 
 bool may_be_half(const console::cluster_status& c, const node_name& target) {
@@ -54,7 +54,7 @@ int vouch(const options& o) {
     auto& members = s.cluster->members;
     auto found = std::find_if(members.begin(), members.end(), [&](auto& m) { return m.node == o.what.target; });
     if (found == members.end())
-      return fail(o, "there is no node " + o.what.target.text + " in this cluster; `troupe status` lists them");
+      return fail(o, "there is no node " + o.what.target.text + " in this cluster. Run `troupe status` to list the nodes.");
     if (s.replica.leader.empty()) { // half of the voters needs no more to go on
       if (!confirmed(*s.cluster, *found, found->boot)) return fail(o, "not confirmed; nothing was done");
       auto word = o.what;
@@ -71,7 +71,7 @@ int vouch(const options& o) {
 }
 
 int order(const options& o) {
-  return give_request(o, o.what, o.what.target.text + " is to be fenced; `troupe status` follows it");
+  return give_request(o, o.what, "Fencing of " + o.what.target.text + " requested. Check `troupe status` for the result");
 }
 
 int run(const options& o) {
@@ -80,7 +80,7 @@ int run(const options& o) {
   if (o.take_back)
     return give_order(
         o, command::directive{.kind = command::directive_kind::fence, .subject = node.text, .lifted = true},
-        node.text + " is not to be fenced any more; what was switched off already is switched on again");
+        "Fencing request for " + node.text + " cancelled. If it already powered off the node, power will be restored");
   if (!on_terminal()) return order(o);
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     auto question = s.cluster ? shot_text(*s.cluster, node) : std::string();
@@ -93,27 +93,30 @@ int run(const options& o) {
 
 void add_fence(CLI::App& troupe, work& chosen) {
   auto& sub =
-      declare(troupe, "fence", "Have a node switched off, or vouch for it that it is off",
+      declare(troupe, "fence", "Fence a node (STONITH), or confirm that it is off",
               "  troupe fence n1\n"
               "  troupe fence n1 --confirmed-off --reason 'pulled both power cords'\n"
-              "  troupe fence n1 --take-back\n"
-              "The first has the fence devices switch it off that have it as a target; what runs there is cut off.\n"
-              "The order stands until that is done, or n1 has started again, or you take it back.\n"
-              "The second is for when no device can: what may run on n1 is started elsewhere on your word. Look\n"
-              "first that it is off. It asks for the node's name on standard input before it does anything; so does\n"
-              "the first one on a terminal, if n1 is well.");
+              "  troupe fence n1 --take-back\n\n"
+              "Fencing powers off the node through its fence devices (such as a BMC), without\n"
+              "stopping its resources first. The request stays active until the node is fenced,\n"
+              "the node reboots, or you cancel it. On a terminal, fencing an online node asks\n"
+              "for confirmation.\n\n"
+              "Use --confirmed-off for an unclean node that no device can fence. Its resources\n"
+              "then start on other nodes. Make sure that the node is off first: a wrong\n"
+              "confirmation causes split brain and can corrupt data. You must type the node's\n"
+              "name on standard input.");
   auto o = std::make_shared<fence_detail::options>();
   sub.add_option("NODE", o->what.target.text, "The node")->required();
-  auto* off = sub.add_flag("--confirmed-off", o->confirmed, "It is off, I have seen to it");
+  auto* off = sub.add_flag("--confirmed-off", o->confirmed, "Confirm that the node is powered off");
   auto* reason =
-      sub.add_option("--reason", o->what.note, "How you know, for those who see it later")
+      sub.add_option("--reason", o->what.note, "How you verified it, recorded in the history")
           ->needs(off)
           ->check([](const std::string& text) {
-            if (text.empty()) return std::string("say how you know that it is off");
-            return text.size() <= command::max_note ? std::string() : std::string("at most 1024 bytes are kept");
+            if (text.empty()) return std::string("state how you verified that the node is off");
+            return text.size() <= command::max_note ? std::string() : std::string("must be at most 1024 bytes long");
           });
   off->needs(reason);
-  sub.add_flag("--take-back", o->take_back, "It is not to be fenced any more")->excludes(off);
+  sub.add_flag("--take-back", o->take_back, "Cancel a fencing request")->excludes(off);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return fence_detail::run(*o); }; });
 }

@@ -56,18 +56,17 @@ int show_versions(const options& o) {
 } // namespace history_detail
 
 void add_history(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "history", "What happened in the cluster: when, who, why, what, and what became of it",
+  auto& sub = declare(troupe, "history", "Show past events: failures, failovers, fencing and changes",
                       "  troupe history\n"
                       "  troupe history --last 200 --json\n"
-                      "  troupe history --versions\n"
-                      "Each node keeps its own, of all that it has seen; the oldest goes when its file is full.\n"
-                      "--versions shows the configurations that the cluster keeps: who applied each, when and why, and what it\n"
-                      "has changed.");
+                      "  troupe history --versions\n\n"
+                      "Each node keeps its own history and drops the oldest entries when the file is\n"
+                      "full. --versions shows who applied each stored configuration, when and why.");
   auto o = std::make_shared<history_detail::options>();
-  sub.add_option("--last", o->last, "How many entries, the newest")
+  sub.add_option("--last", o->last, "Number of recent entries to show")
       ->check(CLI::Range(std::size_t{1}, console::max_history))
       ->capture_default_str();
-  sub.add_flag("--versions", o->versions, "The configurations that are kept, and what each has changed");
+  sub.add_flag("--versions", o->versions, "List the stored configuration versions and their changes");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {

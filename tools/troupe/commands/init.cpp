@@ -17,8 +17,7 @@ int run(const file_options& o) {
     if (o.json)
       print({{"cluster", name}, {"lineage", lineage}, {"diagnostics", json_of(file.found)}});
     else
-      std::printf("cluster %s is formed, lineage %s; see `troupe status`\n", name.c_str(),
-                  lineage.substr(0, 8).c_str());
+      std::printf("Cluster %s created. Run `troupe status` to check it.\n", name.c_str());
     return good;
   });
 }
@@ -26,10 +25,11 @@ int run(const file_options& o) {
 } // namespace init_detail
 
 void add_init(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "init", "Form a cluster from a cluster.toml, once; all nodes that vote must be reachable",
-                      "  troupe init cluster.toml\n"
-                      "Run it on one node. The others need trouped running, with this node among the seeds of their\n"
-                      "node.toml. A node that belongs to a cluster already makes it fail, and nothing is formed.");
+  auto& sub = declare(troupe, "init", "Create a new cluster from a cluster.toml",
+                      "  troupe init cluster.toml\n\n"
+                      "Run this once, on one node. Every voting node must be running trouped and must\n"
+                      "list this node as a seed in its node.toml. If one of them already belongs to a\n"
+                      "cluster, the command fails and no cluster is created.");
   auto o = std::make_shared<file_options>();
   sub.add_option("FILE", o->file, "The cluster.toml")->required();
   add_no_agents(sub, *o);

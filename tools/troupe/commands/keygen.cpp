@@ -7,6 +7,7 @@
 #include <sodium.h>
 
 #include <cstdio>
+#include <filesystem>
 #include <memory>
 #include <sys/random.h>
 
@@ -25,10 +26,15 @@ int no_key(const options& o, const std::string& why) {
 }
 
 int run(const options& o) {
+  // Never suggest deleting the file: a node that loses its key cannot rejoin its cluster.
+  std::error_code unreadable;
+  if (std::filesystem::is_regular_file(o.file, unreadable)) // opening a FIFO would block
+    if (auto existing = conf::read_identity(o.file))
+      return no_key(o, o.file + ": key already exists. Public key: " + conf::text_of(existing->public_key()));
   std::array<std::byte, 32> seed;
   // Up to 256 bytes come whole, from the kernel's generator once it is seeded: getrandom(2).
   if (::getrandom(seed.data(), seed.size(), 0) != static_cast<ssize_t>(seed.size()))
-    return no_key(o, "the kernel gave no random bytes; no key was made");
+    return no_key(o, "cannot generate a key: getrandom() failed");
   conf::identity made{seed};
   sodium_memzero(seed.data(), seed.size());
   auto text = conf::identity_file_text(made);
@@ -47,13 +53,16 @@ int run(const options& o) {
 
 void add_keygen(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "keygen",
-                      "Make the identity of a node: a key file (mode 0600), and its public key on standard output",
-                      "  troupe keygen /etc/troupe/identity.key\n"
-                      "The public key goes into cluster.toml ([node.NAME] key) and into the seeds of the other nodes'\n"
-                      "node.toml. The file never leaves its node. What exists is not overwritten.");
+                      "Generate a node's private key and print its public key",
+                      "  troupe keygen /etc/troupe/identity.key\n\n"
+                      "Nodes use these keys to authenticate each other and to encrypt their traffic.\n"
+                      "Put the public key in cluster.toml (`key` in [node.NAME]) and in the seeds in\n"
+                      "the other nodes' node.toml. Keep the key file (mode 0600) on this node.\n\n"
+                      "An existing file is never overwritten. If it contains a key, the error message\n"
+                      "shows the public key.");
   auto o = std::make_shared<keygen_detail::options>();
   sub.add_option("FILE", o->file, "Where to write the key")->required();
-  sub.add_flag("--json", o->json, "Print one JSON object");
+  sub.add_flag("--json", o->json, "Print the result as JSON");
   sub.callback([o, &chosen] { chosen = [o] { return keygen_detail::run(*o); }; });
 }
 

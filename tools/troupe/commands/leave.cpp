@@ -24,18 +24,20 @@ int run(const options& o) {
       std::erase(voters, s.node); // its vote goes first
     auto cost = console::cost_of_going(voters, heard_by(s), s.node);
     if (!cost.empty() && !o.force)
-      return fail(o, "refused: " + cost + ". `troupe shutdown --all` ends all nodes in order; --force ends this one");
+      return fail(o, "refused: " + cost +
+                         ". Run `troupe shutdown --all` to stop the whole cluster, or add --force "
+                         "to stop this node anyway.");
     if (auto cut = cost_across_cut(*s.cluster, s.node); !cut.empty() && !o.force)
-      return fail(o, "refused: " + cut + ". Mend that first; --force ends this one all the same");
+      return fail(o, "refused: " + cut + ". Fix the link first, or add --force to stop this node anyway.");
     if (s.unled && *s.unled > an_election && !o.force)
-      return fail(o, "refused: nobody leads, so nothing can be moved, and the others would take this node for lost; "
-                     "--force ends it as it is");
+      return fail(o, "refused: no quorum, so resources cannot be moved and the other nodes would treat this node as "
+                     "failed. Add --force to stop it anyway.");
     return ask_for<console::noted>(o, console::leave{!o.force}, [&](const console::noted&) {
       if (o.json)
         print({{"leaves", s.node.text}});
       else
-        std::printf("%s leaves: what runs here is moved or stopped, then its trouped ends; `troupe status` on another "
-                    "node follows it\n",
+        std::printf("%s is leaving the cluster. Its resources will be moved or stopped, then trouped will exit.\n"
+                    "Run `troupe status` on another node to follow the progress.\n",
                     s.node.text.c_str());
       return good;
     });
@@ -45,13 +47,13 @@ int run(const options& o) {
 } // namespace leave_detail
 
 void add_leave(CLI::App& troupe, work& chosen) {
-  auto& sub =
-      declare(troupe, "leave", "Have this node leave the cluster in order, and end its daemon",
-              "  troupe leave\n"
-              "Its services are moved first, as with SIGTERM to trouped. It is refused where the others could do\n"
-              "nothing any more without this node. It comes back when trouped is started again.");
+  auto& sub = declare(troupe, "leave", "Take this node offline gracefully and stop its daemon",
+                      "  troupe leave\n\n"
+                      "The node's resources are moved first, as when trouped receives SIGTERM. The\n"
+                      "command is refused if the remaining nodes would lose quorum. Start trouped again\n"
+                      "to rejoin the cluster.");
   auto o = std::make_shared<leave_detail::options>();
-  sub.add_flag("--force", o->force, "Also if no majority of the voters is left");
+  sub.add_flag("--force", o->force, "Leave even if the cluster loses quorum");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return leave_detail::run(*o); }; });
 }

@@ -37,31 +37,31 @@ int say_names(const std::string& kind) {
 } // namespace manual_detail
 
 void add_manual(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "manual", "The manual page of this command, in the form that man reads",
-                      "  troupe manual | man -l -\n"
-                      "An installation has it as troupe(1).");
+  auto& sub = declare(troupe, "manual", "Print the troupe(1) manual page",
+                      "  troupe manual | man -l -\n\n"
+                      "The output is roff source. If Troupe is installed, run `man troupe` instead.");
   sub.callback([&troupe, &chosen] {
     chosen = [&troupe] {
       return manual_detail::say(
           manual::man_page(manual::read(troupe), {1, TROUPE_VERSION,
-                                                  "/etc/troupe/node.toml       this node\n"
-                                                  "/etc/troupe/identity.key    who it is; never leaves it\n"
-                                                  "/run/troupe/control.sock    where the daemon answers\n",
+                                                  "/etc/troupe/node.toml       node configuration\n"
+                                                  "/etc/troupe/identity.key    private key of this node\n"
+                                                  "/run/troupe/control.sock    control socket of the daemon\n",
                                                   ".BR trouped (8),\n.BR node.toml (5),\n.BR cluster.toml (5)"}));
     };
   });
 }
 
 void add_completion(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "completion", "What a shell needs to complete the command line of `troupe`",
+  auto& sub = declare(troupe, "completion", "Print a completion script for bash, zsh or fish",
                       "  source <(troupe completion bash)\n"
-                      "  troupe completion fish > ~/.config/fish/completions/troupe.fish\n"
-                      "An installation has put it where bash, zsh and fish find it. `names` are those of the nodes,\n"
-                      "resources and groups that the daemon of this node knows; the shells ask for them.");
+                      "  troupe completion fish > ~/.config/fish/completions/troupe.fish\n\n"
+                      "The packages install these scripts. The scripts call `troupe completion names`\n"
+                      "to get node, resource and group names from the local daemon.");
   auto what = std::make_shared<std::string>();
-  sub.add_option("SHELL", *what, "For whom")->required()->check(CLI::IsMember({"bash", "zsh", "fish", "names"}));
+  sub.add_option("SHELL", *what, "The shell")->required()->check(CLI::IsMember({"bash", "zsh", "fish", "names"}));
   auto kind = std::make_shared<std::string>();
-  sub.add_option("KIND", *kind, "Of `names`: only those of this kind")
+  sub.add_option("KIND", *kind, "With `names`: list only this kind")
       ->check(CLI::IsMember({"nodes", "resources", "alerts", "tickets", "secrets", "versions", "keys"}));
   sub.callback([&troupe, &chosen, what, kind] {
     chosen = [&troupe, what, kind] {

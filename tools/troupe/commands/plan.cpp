@@ -38,20 +38,21 @@ int run(const options& o) {
 
 void add_plan(CLI::App& troupe, work& chosen) {
   auto& sub =
-      declare(troupe, "plan", "What would change, and what the cluster would do; nothing happens",
+      declare(troupe, "plan", "Dry run: show what a change or a node failure would do",
               "  troupe plan cluster.toml\n"
               "  troupe plan\n"
               "  troupe plan --fail n1\n"
-              "  troupe plan cluster.toml --standby n2 --json\n"
-              "Without FILE: what is still to be done now. --fail and --standby ask what if. Steps of one number\n"
-              "wait for those before, not for each other. It assumes that every step succeeds. The exit status\n"
-              "is 1 if something would stay undone: what, and what it waits for, stands at the end.");
+              "  troupe plan cluster.toml --standby n2 --json\n\n"
+              "Nothing is changed. Without arguments, the plan shows the actions that are\n"
+              "outstanding now. Steps with the same number run in parallel, after the earlier\n"
+              "steps. The plan assumes that every step succeeds. The exit status is 1 if\n"
+              "something would stay blocked; the reasons are listed at the end.");
   auto o = std::make_shared<plan_detail::options>();
-  sub.add_option("FILE", o->file, "A cluster.toml, in the place of the present one");
-  sub.add_option("--fail", o->failing, "What if this node were lost (may be given more than once)")
+  sub.add_option("FILE", o->file, "The cluster.toml to preview");
+  sub.add_option("--fail", o->failing, "Assume that this node fails (repeatable)")
       ->type_name("NODE")
       ->allow_extra_args(false);
-  sub.add_option("--standby", o->standby, "What if this node were on standby (may be given more than once)")
+  sub.add_option("--standby", o->standby, "Assume that this node is in standby (repeatable)")
       ->type_name("NODE")
       ->allow_extra_args(false);
   add_no_agents(sub, *o);

@@ -9,16 +9,16 @@ namespace troupe::cli {
 
 void add_raise_level(CLI::App& troupe, work& chosen) {
   auto& sub =
-      declare(troupe, "raise-level", "After an upgrade of all nodes: let the cluster do what their programs can",
-              "  troupe raise-level\n"
-              "A cluster keeps the level that it was formed with (`troupe status` shows it), so that nodes can be\n"
-              "upgraded one by one. Once it is raised an older trouped cannot take part any more, and it is never\n"
-              "lowered.");
+      declare(troupe, "raise-level", "Finish a rolling upgrade: enable the new version's features",
+              "  troupe raise-level\n\n"
+              "A cluster keeps its feature level while you upgrade the nodes one at a time. Run\n"
+              "this command when every node runs the new version. You cannot lower the level\n"
+              "afterwards, and older versions of trouped can no longer join.");
   auto o = std::make_shared<talk_options>();
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {
-      return give_order(*o, command::level_set{known_level}, fmt::format("the level is {}", known_level));
+      return give_order(*o, command::level_set{known_level}, fmt::format("Feature level raised to {}", known_level));
     };
   });
 }

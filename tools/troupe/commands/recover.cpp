@@ -41,7 +41,7 @@ struct here { // this node
 
 void fill_random(std::span<std::byte> out) {
   auto size = static_cast<ssize_t>(out.size());
-  if (::getrandom(out.data(), out.size(), 0) != size) throw std::runtime_error("the kernel gave no random bytes");
+  if (::getrandom(out.data(), out.size(), 0) != size) throw std::runtime_error("getrandom() failed");
 }
 
 std::string user() {
@@ -73,9 +73,9 @@ result<env::disk_answer> run_on(env::posix_folder& folder, const env::disk_reque
 }
 
 result<std::unique_ptr<env::posix_folder>> open_folder(const std::string& path) {
-  if (!std::filesystem::is_directory(path)) return failure(path + ": there is no such folder");
+  if (!std::filesystem::is_directory(path)) return failure(path + ": no such directory");
   auto folder = env::posix_folder::open(path);
-  if (!folder) return failure(folder.error().text + "; if trouped runs there, end it first: `systemctl stop trouped`");
+  if (!folder) return failure(folder.error().text + ". If trouped is running, stop it first: `systemctl stop trouped`");
   return folder;
 }
 
@@ -102,8 +102,9 @@ result<std::vector<cluster::gone_node>> gone_nodes(const options& o) {
   for (const auto& word : o.gone) {
     auto at = word.find('=');
     if (at == std::string::npos || at == 0 || at + 1 == word.size() || word.size() > command::max_note / 4)
-      return failure("--gone " + word +
-                     ": write NODE=WHY, with how you know that its data folder is wiped, or never returns");
+      return failure(
+          "--gone " + word +
+          ": expected NODE=WHY, where WHY states how you know that the node's data is wiped or permanently lost");
     out.push_back({node_name{word.substr(0, at)}, word.substr(at + 1)});
   }
   return out;
@@ -119,7 +120,12 @@ bool votes(const node::estate& e, const node_name& n) {
   return std::ranges::find(e.voters, n, &voter::node) != e.voters.end();
 }
 
-// Why a node is or was what it is, in one word for people.
+std::string state_text(const cluster::member& m) {
+  constexpr std::array words{"never seen", "online", "restarting", "suspected", "unclean", "fenced", "offline"};
+  return words.at(m.here.index());
+}
+
+// The released values of `state` in JSON.
 std::string_view word_of(const cluster::member& m) {
   constexpr std::array words{"never seen", "here", "away for a planned restart", "suspected", "lost", "down", "left"};
   return words.at(m.here.index());
@@ -152,16 +158,16 @@ void show(const options& o, const here& us, const node::estate& e, const std::st
                   {"members", members},
                   {"why_not", why_not}});
   }
-  std::printf("cluster %s, lineage %s, as %s last knew it: command %llu of %s\n\n", c.name.c_str(), of.c_str(),
+  std::printf("Cluster %s (lineage %s), as last recorded by %s: log entry %llu at %s\n\n", c.name.c_str(), of.c_str(),
               e.whose.node.text.c_str(), static_cast<unsigned long long>(e.state.index().value), date_text(e).c_str());
-  std::vector<table_row> rows{{"NODE", "VOTES", "WAS", "MAY HAVE RUN"}};
+  std::vector<table_row> rows{{"NODE", "VOTES", "LAST STATE", "LAST KNOWN RESOURCES"}};
   for (const auto& [key, m] : e.state.all<cluster::member_key>())
     rows.push_back({key.node.text + (key.node == us.who.node ? " (this node)" : ""), votes(e, key.node) ? "yes" : "no",
-                    std::string(word_of(m.value)), held_by(e, key.node)});
+                    state_text(m.value), held_by(e, key.node)});
   std::printf("%s\n", table_of(rows, "  ").c_str());
   if (!e.told.empty()) std::printf("%s\n", e.told.c_str());
-  std::printf("%s\n", why_not.empty() ? "This node can go on alone. Do that where the command above is the newest: run "
-                                        "this on each node that is left."
+  std::printf("%s\n", why_not.empty() ? "This node can recover the cluster. Run `troupe recover` on each surviving "
+                                        "node, and continue on the node with the highest log entry."
                                       : why_not.c_str());
 }
 
@@ -169,23 +175,27 @@ void show(const options& o, const here& us, const node::estate& e, const std::st
 
 std::string question(const here& us, const node::estate& e, const std::vector<cluster::gone_node>& gone) {
   std::string out =
-      fmt::format("{} goes on with what {} last knew: command {} of {}. What was decided after that is lost.\n",
+      fmt::format("{} will recover the cluster from the data of {}: log entry {} at {}. All later changes are lost.\n",
                   us.who.node.text, e.whose.node.text, e.state.index().value, date_text(e));
+  std::string names;
   for (const auto& g : gone) {
+    names += (names.empty() ? "" : ", ") + g.node.text + (g.node == us.who.node ? " (the old machine)" : "");
     auto ran = held_by(e, g.node);
-    out += fmt::format("{} is gone for good, by your word ({}){}\n", g.node.text, g.why,
+    out += fmt::format("You confirm that {} is permanently lost ({}){}.\n", g.node.text, g.why,
                        ran.empty() ? ""
                                    : ": " + ran +
-                                         " may start elsewhere at once, if it accepts an operator's word. If it still "
-                                         "runs there, it runs twice");
+                                         " may start elsewhere immediately, if manual confirmation is accepted. A "
+                                         "resource that is still running there will run twice");
   }
   return out +
-         fmt::format("A node that was added after that command, and is not named here, must be wiped as well.\n"
-                     "Whoever returns to cluster {} can only follow from now on, unless it has its data and votes "
-                     "enough to go on by itself: then there are two clusters, which switch each other off.\nIf that is "
-                     "what you want, type the "
-                     "cluster's name: ",
-                     e.state.config().value.name);
+         fmt::format("\n"
+                     "Risk of split brain: wipe the data directory (here: {}) on {} before trouped starts there "
+                     "again.\n"
+                     "Also wipe any node that was added after that log entry. Nodes that return with their old data "
+                     "and have quorum\n"
+                     "among themselves form a second cluster {}, and the two clusters fence each other.\n"
+                     "Type the cluster's name to recover: ",
+                     us.file.data, names, e.state.config().value.name);
 }
 
 int begin(const options& o, const here& us, env::posix_folder& to, node::estate e,
@@ -206,8 +216,8 @@ int begin(const options& o, const here& us, env::posix_folder& to, node::estate 
   if (o.json)
     print({{"cluster", name}, {"lineage", lineage}, {"reboot", reboot}});
   else
-    std::printf("cluster %s goes on here, lineage %s: %s\n", name.c_str(), lineage.substr(0, 8).c_str(),
-                reboot ? "reboot this machine, whose present boot counts as dead" : "start trouped");
+    std::printf("Cluster %s recovered on this node (lineage %s). %s\n", name.c_str(), lineage.substr(0, 8).c_str(),
+                reboot ? "Reboot this machine, because it is marked as fenced." : "Start trouped.");
   return good;
 }
 
@@ -242,22 +252,22 @@ int run(const options& o) {
 } // namespace recover_detail
 
 void add_recover(CLI::App& troupe, work& chosen) {
-  auto& sub =
-      declare(troupe, "recover", "A majority of the voters is lost for good: this node goes on with what it knows",
-              "  troupe recover\n"
-              "  troupe recover --gone n2='its disk burnt' --gone n3='sold'\n"
-              "  troupe recover --data /backup/troupe --gone n1=... --gone n2=... --gone n3=...\n"
-              "The first shows what the data folder of this node has of the cluster, and what is in the way. Run it\n"
-              "on each node that is left, with its trouped ended, and go on where the command is the newest.\n"
-              "The second has this node go on. It takes one --gone for every other node, and that says that its data\n"
-              "folder is wiped, or never returns: that the machine is off is not enough, for it could come back as\n"
-              "the old cluster.\n"
-              "The third does so from a copy of any member's data folder.");
+  auto& sub = declare(troupe, "recover", "Restore a cluster after permanent quorum loss, or from a backup",
+                      "  troupe recover\n"
+                      "  troupe recover --gone n2='disk destroyed' --gone n3='disk wiped'\n"
+                      "  troupe recover --data /backup/troupe --gone n1=... --gone n2=... --gone n3=...\n\n"
+                      "Stop trouped first. Without --gone, the command only shows this node's data and\n"
+                      "what prevents recovery. Run it on each surviving node, and continue on the node\n"
+                      "with the highest log entry.\n\n"
+                      "To recover, give one --gone for every other node. This confirms that the node's\n"
+                      "data directory is wiped or permanently lost. Powering it off is not enough: a\n"
+                      "node that returns with its old data can cause split brain.\n\n"
+                      "With --data, the cluster is restored from a backup of any node's data directory.");
   auto o = std::make_shared<recover_detail::options>();
-  sub.add_option("--gone", o->gone, "NODE=WHY: its data folder is wiped, or never returns");
-  sub.add_option("--config", o->config, "This node's file")->type_name("FILE")->capture_default_str();
-  sub.add_option("--data", o->data, "A copy of a data folder, instead of this node's own")->type_name("FOLDER");
-  sub.add_flag("--json", o->json, "Print one JSON object");
+  sub.add_option("--gone", o->gone, "NODE=WHY: confirm that the node's data is wiped or permanently lost");
+  sub.add_option("--config", o->config, "The node configuration file")->type_name("FILE")->capture_default_str();
+  sub.add_option("--data", o->data, "Restore from this copy of a data directory")->type_name("DIR");
+  sub.add_flag("--json", o->json, "Print the result as JSON");
   sub.callback([o, &chosen] { chosen = [o] { return recover_detail::run(*o); }; });
 }
 

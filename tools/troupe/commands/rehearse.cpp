@@ -183,19 +183,22 @@ int run(const options& o) {
 } // namespace rehearse_command
 
 void add_rehearse(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(
-      troupe, "rehearse", "What the loss of each node, pair, fence device and network would mean; nothing happens",
-      "  troupe rehearse\n"
-      "  troupe rehearse cluster.toml --json\n"
-      "  troupe rehearse --simulate\n"
-      "For each loss: which services would be down, which would move, where to and for how long. Where they\n"
-      "go is the daemon's own plan (`troupe plan --fail`); how long that takes is what this node's history has\n"
-      "seen of your agents. The exit status is 1 if the loss of one thing leaves a service down, or if in a\n"
-      "simulated storm one runs twice or does not come back.");
+  auto& sub = declare(troupe, "rehearse", "Find single points of failure and estimate failover times",
+                      "  troupe rehearse\n"
+                      "  troupe rehearse cluster.toml --json\n"
+                      "  troupe rehearse --simulate\n\n"
+                      "Nothing is changed. For the failure of each node, pair of nodes, fence device\n"
+                      "and network, the command shows which resources would stay down and which would\n"
+                      "fail over. Placement comes from the scheduler (`troupe plan --fail`). Times come\n"
+                      "from this node's history.\n\n"
+                      "The exit status is 1 if a single failure leaves a resource down, or if a\n"
+                      "resource runs twice or does not recover in a simulation.");
   auto o = std::make_shared<rehearse_command::options>();
-  sub.add_option("FILE", o->file, "A cluster.toml, as if it had been applied and all its nodes had joined");
-  auto* simulate = sub.add_flag("--simulate", o->simulate, "Also run this configuration through simulated storms");
-  sub.add_option("--storms", o->storms, "How many (100)")->check(CLI::Range(1, 10'000))->needs(simulate);
+  sub.add_option("FILE", o->file, "Analyze this cluster.toml, assuming that all its nodes are online");
+  auto* simulate = sub.add_flag("--simulate", o->simulate, "Also simulate random sequences of failures (storms)");
+  sub.add_option("--storms", o->storms, "Number of storms to simulate (default: 100)")
+      ->check(CLI::Range(1, 10'000))
+      ->needs(simulate);
   add_no_agents(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return rehearse_command::run(*o); }; });

@@ -165,7 +165,7 @@ void collect_others(const options& o, const console::node_status& s, const fs::p
     if (got) continue;
     std::error_code ignored;
     fs::remove(at, ignored);
-    std::fprintf(stderr, "troupe: nothing from %s: ssh to %s: %s\n", n.name.text.c_str(), n.addresses[0].host.c_str(),
+    std::fprintf(stderr, "troupe: no report from %s: ssh to %s: %s\n", n.name.text.c_str(), n.addresses[0].host.c_str(),
                  got.error().text.c_str());
   }
 }
@@ -182,12 +182,12 @@ int run(const options& o) {
   const auto* a = std::get_if<console::answer>(&heard);
   const auto* s = a == nullptr ? nullptr : std::get_if<console::node_status>(a);
   if (s == nullptr)
-    fail("the daemon does not answer: the report has what the machine knows, and only passwords that are called so "
-         "are masked");
+    fail("warning: the daemon is not responding. The report contains only local data, and passwords are masked only "
+         "where a parameter name identifies them.");
   auto name = name_of(s);
   ::umask(0077);
   folder here(name);
-  if (!here.is_there()) return fail(o, "cannot make a folder in " + fs::temp_directory_path().string());
+  if (!here.is_there()) return fail(o, "cannot create a directory in " + fs::temp_directory_path().string());
   if (auto why = collect(o, here.inner(), s == nullptr ? conf::secrets() : all_secrets(o)); !why.empty())
     return fail(o, why);
   if (o.ssh && s != nullptr) collect_others(o, *s, here.inner());
@@ -218,19 +218,17 @@ int run(const options& o) {
 } // namespace report_detail
 
 void add_report(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(
-      troupe, "report", "One archive for whoever is to help: status, history, configuration, logs; without passwords",
-      "  troupe report\n"
-      "  troupe report --ssh\n"
-      "  troupe report --output /tmp/n1.tar.gz\n"
-      "It has what this node knows of the cluster, what all nodes say of themselves, and the log of this node's\n"
-      "daemon. --ssh adds the reports of the other nodes. Masked are all values of parameters that are called\n"
-      "like passwords, wherever they stand. Look through it before you give it away: what else is secret, only\n"
-      "you know.");
+  auto& sub = declare(troupe, "report", "Collect status, history, configuration and logs in an archive",
+                      "  troupe report\n"
+                      "  troupe report --ssh\n"
+                      "  troupe report --output /tmp/n1.tar.gz\n\n"
+                      "The archive contains this node's view of the cluster, diagnostics from all\n"
+                      "nodes, and this node's daemon log. Values of parameters with password-like names\n"
+                      "are masked everywhere. Check the archive for other confidential data before you\n"
+                      "share it.");
   auto o = std::make_shared<report_detail::options>();
-  sub.add_option("--output", o->output, "The file to make; - is standard output")->type_name("FILE");
-  sub.add_flag("--ssh", o->ssh,
-               "Also run `troupe report` on the other nodes, which let you in by ssh without a question");
+  sub.add_option("--output", o->output, "The archive to create, or - for standard output")->type_name("FILE");
+  sub.add_flag("--ssh", o->ssh, "Also collect the other nodes' reports (needs ssh without a password)");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return report_detail::run(*o); }; });
 }

@@ -14,7 +14,7 @@ struct options : change_options {
 };
 
 int to(options o, std::uint64_t version, std::uint64_t present) {
-  if (o.note.empty()) o.note = fmt::format("back to version {}", version);
+  if (o.note.empty()) o.note = fmt::format("rollback to version {}", version);
   return with_configuration(
       o, version, [&](const console::config_answer& old) { return change_to(o, present, old.configuration, {}); });
 }
@@ -29,10 +29,11 @@ int run(const options& o) {
       else if (!before)
         before = v.version.value;
     }
-    if (!present) return fail(o, "this node cannot tell which version is in force; ask another one");
+    if (!present) return fail(o, "this node cannot determine the active version. Run the command on another node.");
     if (o.version) return to(o, *o.version, *present);
     if (!before)
-      return fail(o, "no other configuration is kept: nothing has changed since this cluster, or its level 8, began");
+      return fail(o, "no earlier configuration is stored: there has been no change since the cluster was created or "
+                     "reached feature level 8");
     return to(o, *before, *present);
   });
 }
@@ -40,15 +41,14 @@ int run(const options& o) {
 } // namespace rollback_command
 
 void add_rollback(CLI::App& troupe, work& chosen) {
-  auto& sub =
-      declare(troupe, "rollback", "Return to a configuration that was in force",
-              "  troupe rollback\n"
-              "  troupe rollback 44 -m 'the new port is blocked'\n"
-              "Without VERSION: to the one before. `troupe history --versions` shows which are kept, and what each\n"
-              "has changed. What would be done is shown, and on a terminal you are asked. It is a change like any\n"
-              "other: the next `troupe rollback` undoes it.");
+  auto& sub = declare(troupe, "rollback", "Restore an earlier configuration version",
+                      "  troupe rollback\n"
+                      "  troupe rollback 44 -m 'the new port is blocked'\n\n"
+                      "Run `troupe history --versions` to list the stored versions. The command shows\n"
+                      "the plan, and asks for confirmation on a terminal. A rollback creates a new\n"
+                      "version, so a second `troupe rollback` undoes the first.");
   auto o = std::make_shared<rollback_command::options>();
-  sub.add_option("VERSION", o->version, "Which");
+  sub.add_option("VERSION", o->version, "The version to restore (default: the previous one)");
   add_change_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return rollback_command::run(*o); }; });
 }

@@ -32,10 +32,11 @@ command::attributes items_for(const config::cluster& c, const std::string& name,
 
 std::string fault_of(const std::string& value) {
   if (value.size() < conf::min_secret || value.size() > conf::max_secret)
-    return fmt::format("the value has {} bytes; it may have {} to {}", value.size(), conf::min_secret,
+    return fmt::format("the value is {} bytes long; it must be {} to {} bytes", value.size(), conf::min_secret,
                        conf::max_secret);
-  return value.find('\0') == std::string::npos ? std::string()
-                                               : "the value has a NUL character, which no agent can be told";
+  return value.find('\0') == std::string::npos
+             ? std::string()
+             : "the value contains a NUL character, which cannot be passed to an agent";
 }
 
 // A failure keeps a resource from its node until somebody cleans up, whether the secret was its reason or not.
@@ -47,8 +48,8 @@ void name_what_has_failed(const options& o, const config::cluster& c) {
   for (const auto& r : c.resources) {
     bool needs = std::ranges::any_of(r.params, [&](const auto& p) { return config::secret_in(p.second) == o.name; });
     if (needs && std::ranges::count(s->cluster->failures, r.name, &console::failure_line::resource) > 0)
-      fmt::print(o.json ? stderr : stdout, "{0} needs it, and has failed: `troupe cleanup {0}` has it tried again\n",
-                 r.name.text);
+      fmt::print(o.json ? stderr : stdout,
+                 "{0} uses this secret and has failed. Run `troupe cleanup {0}` to retry now.\n", r.name.text);
   }
 }
 
@@ -57,7 +58,7 @@ int run(const options& o) {
   bool sets = o.what == "set";
   std::string value;
   if (sets) {
-    value = hidden_line("value of " + o.name + ": ");
+    value = hidden_line("Value of secret " + o.name + ": ");
     if (auto fault = fault_of(value); !fault.empty()) return fail(o, fault);
   }
   return ask_for<console::config_answer>(o, console::ask_config{}, [&](const console::config_answer& a) {
@@ -65,7 +66,7 @@ int run(const options& o) {
     auto readers = std::ranges::count(nodes, false, &config::node::witness);
     auto status =
         give_order(o, items_for(a.configuration, o.name, sets ? &value : nullptr),
-                   fmt::format("secret {} is {} {} nodes", o.name, sets ? "sealed for" : "gone from", readers));
+                   fmt::format("Secret {} {} {} nodes", o.name, sets ? "encrypted for" : "removed from", readers));
     if (sets && status == good) name_what_has_failed(o, a.configuration);
     return status;
   });
@@ -74,17 +75,18 @@ int run(const options& o) {
 } // namespace secret_detail
 
 void add_secret(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(
-      troupe, "secret", "Passwords for agents that stand in no configuration, log or report",
-      "  troupe secret set ipmi\n"
-      "  pass show ipmi | troupe secret set ipmi\n"
-      "  troupe secret remove ipmi\n"
-      "In cluster.toml a parameter names it: password = { secret = \"ipmi\" }. It asks for the value, or\n"
-      "reads one line of standard input. Each node but a witness gets it sealed for its own key, wherever\n"
-      "the service may run. So set it again when a node is added, or gets another key; `troupe status` says so.");
+  auto& sub = declare(troupe, "secret", "Store or remove an encrypted password for agents",
+                      "  troupe secret set ipmi\n"
+                      "  pass show ipmi | troupe secret set ipmi\n"
+                      "  troupe secret remove ipmi\n\n"
+                      "The command prompts for the value or reads one line from standard input. Refer\n"
+                      "to it in cluster.toml as `password = { secret = \"ipmi\" }`. The value does not\n"
+                      "appear in the configuration, logs or reports.\n\n"
+                      "The value is encrypted with the key of each node, except witnesses. Set it again\n"
+                      "after you add a node or change a node's key; `troupe status` reminds you.");
   auto o = std::make_shared<secret_detail::options>();
   sub.add_option("SET_REMOVE", o->what, "set or remove")->required()->check(CLI::IsMember({"set", "remove"}));
-  sub.add_option("NAME", o->name, "What the configuration calls it")->type_name("SECRET")->required();
+  sub.add_option("NAME", o->name, "The name of the secret in the configuration")->type_name("SECRET")->required();
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return secret_detail::run(*o); }; });
 }

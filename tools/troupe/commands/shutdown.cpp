@@ -19,27 +19,29 @@ int run(const options& o) {
     if (!s.cluster) return fail(o, why_no_cluster(s));
     auto text = shutdown_text(s);
     auto& name = s.cluster->name;
-    if (!o.force && !on_terminal()) return fail(o, "refused: " + text + "--force does it without a question");
-    if (!o.force && !typed(text + "If that is what you want, type the cluster's name: ", name))
+    if (!o.force && !on_terminal())
+      return fail(o, "refused: " + text + "Add --force to shut down without confirmation.");
+    if (!o.force && !typed(text + "Type the cluster's name to confirm: ", name))
       return fail(o, "not confirmed; nothing was done");
     return give_order(o, command::directive{.kind = command::directive_kind::shutdown, .note = o.reason},
-                      "all managed services stop, then every trouped of " + name + " ends");
+                      "Shutdown of " + name +
+                          " requested. All managed resources will stop, then trouped will exit on every node");
   });
 }
 
 } // namespace shutdown_detail
 
 void add_shutdown(CLI::App& troupe, work& chosen) {
-  auto& sub =
-      declare(troupe, "shutdown", "Stop all services of the cluster in order, then end all daemons",
-              "  troupe shutdown --all --reason 'power cut at 18:00'\n"
-              "Nothing is moved meanwhile, and nobody is fenced. Machines stay on. When a majority of the nodes is\n"
-              "started again, the services start as before. One node alone: `troupe leave`.");
+  auto& sub = declare(troupe, "shutdown", "Stop all resources gracefully, then stop all daemons",
+                      "  troupe shutdown --all --reason 'power cut at 18:00'\n\n"
+                      "No resource is moved and no node is fenced. The machines stay powered on.\n"
+                      "Resources start again when trouped runs on enough nodes for quorum. To stop only\n"
+                      "this node, use `troupe leave`.");
   auto o = std::make_shared<shutdown_detail::options>();
-  sub.add_flag("--all", o->all, "All nodes")->required();
-  sub.add_flag("--force", o->force, "Ask nothing");
-  sub.add_option("--reason", o->reason, "Why, for those who see it later")->check([](const std::string& text) {
-    return text.size() <= command::max_note / 2 ? std::string() : std::string("at most 512 bytes are kept");
+  sub.add_flag("--all", o->all, "Shut down the whole cluster")->required();
+  sub.add_flag("--force", o->force, "Do not ask for confirmation");
+  sub.add_option("--reason", o->reason, "The reason, recorded in the history")->check([](const std::string& text) {
+    return text.size() <= command::max_note / 2 ? std::string() : std::string("must be at most 512 bytes long");
   });
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return shutdown_detail::run(*o); }; });

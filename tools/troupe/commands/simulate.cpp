@@ -10,10 +10,11 @@
 namespace troupe::cli {
 
 void add_simulate(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "simulate", "What the scheduler would do with the state of a Pacemaker cluster",
+  auto& sub = declare(troupe, "simulate", "Run the scheduler on a Pacemaker CIB, like crm_simulate",
                       "  troupe simulate --cib cib.xml\n"
-                      "  cibadmin -Q | troupe simulate --cib /dev/stdin --why vip\n"
-                      "Prints the present status, what would be done, and the status after it. Nothing happens.");
+                      "  cibadmin -Q | troupe simulate --cib /dev/stdin --why vip\n\n"
+                      "Prints the current status, the planned actions and the resulting status. Nothing\n"
+                      "is changed, and no daemon is needed.");
   auto arguments = std::make_shared<pacemaker::simulate::arguments>();
   arguments->clock = [] { return env::posix_calendar().now(); };
   pacemaker::simulate::add_options(sub, *arguments);

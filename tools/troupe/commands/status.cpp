@@ -83,22 +83,24 @@ int go_on(const options& o) {
 } // namespace status_command
 
 void add_status(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "status", "Members, services, and what is pending and why, as this node knows it",
+  auto& sub = declare(troupe, "status", "Show health, quorum, nodes, resources and problems",
                       "  troupe status\n"
                       "  troupe status --json\n"
                       "  troupe status --follow\n"
-                      "  troupe status --node n2 --state wrong --name 'web-*'\n"
-                      "The exit status is 0 if all is as it should be, and 1 if anything is pending: what that is, and the one\n"
-                      "thing that frees it, stands at the end. `troupe why RESOURCE` tells how it came to it.\n"
-                      "--node, --state and --name choose services; what is pending is that of the whole cluster. On a terminal\n"
-                      "services that are well are folded where all would not fit.");
+                      "  troupe status --node n2 --state wrong --name 'web-*'\n\n"
+                      "Shows this node's view: whether the cluster is quorate, which nodes are online,\n"
+                      "and each problem with its fix. Run `troupe why RESOURCE` for details. You can\n"
+                      "use the exit status as a health check: it is 0 if the cluster is healthy, and 1\n"
+                      "if there is a problem or an action is in progress.\n\n"
+                      "--node, --state and --name filter the resources, but not the problems. On a\n"
+                      "terminal, healthy resources are summarized if they do not fit on the screen.");
   auto o = std::make_shared<status_command::options>();
-  sub.add_flag("--follow", o->follow, "Go on, and show it again whenever it has changed");
-  sub.add_option("--node", o->only.node, "Only services of this node")->type_name("NODE");
-  sub.add_option("--state", o->only.state, "Only services in this state; wrong is all that is not well")
+  sub.add_flag("--follow", o->follow, "Keep running and show every change");
+  sub.add_option("--node", o->only.node, "Show only the resources on this node")->type_name("NODE");
+  sub.add_option("--state", o->only.state, "Show only resources in this state (wrong: any unhealthy state)")
       ->check(CLI::IsMember(state_words()));
-  sub.add_option("--name", o->only.name, "Only resources and groups of this name, with * and ?")->type_name("RESOURCE");
-  sub.add_flag("--all", o->all, "Fold nothing");
+  sub.add_option("--name", o->only.name, "Show only resources and groups that match (wildcards: * and ?)")->type_name("RESOURCE");
+  sub.add_flag("--all", o->all, "List every resource");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] { return o->follow ? status_command::go_on(*o) : status_command::once(*o); };

@@ -73,8 +73,9 @@ int note(const options& o, std::string_view is, const consequences& after) {
   std::vector<std::string> fenced;
   for (const auto& n : after.fenced) {
     if (auto why = ordered(o, console::fence{n, {}, {}}); !why.empty())
-      return fail(
-          o, fmt::format("the ticket is {}, but {} is not fenced: {}; `troupe fence {}`", is, n.text, why, n.text));
+      return fail(o, fmt::format("the ticket is {}, but fencing of {} could not be requested: {}\n"
+                                 "Run `troupe fence {}`.",
+                                 is, n.text, why, n.text));
     fenced.push_back(n.text);
   }
   if (o.json)
@@ -82,7 +83,7 @@ int note(const options& o, std::string_view is, const consequences& after) {
   else
     std::printf("ticket %s is %s\n", o.name.c_str(), std::string(is).c_str());
   for (const auto& n : fenced)
-    if (!o.json) std::printf("%s is to be fenced\n", n.c_str());
+    if (!o.json) std::printf("Fencing of %s requested\n", n.c_str());
   return good;
 }
 
@@ -96,7 +97,8 @@ int revoke(const options& o, const std::vector<config::ticket>& needed, const co
   std::string nodes;
   for (const auto& n : after.fenced) nodes += (nodes.empty() ? "" : ", ") + n.text;
   if (!nodes.empty() && on_terminal() &&
-      !typed(fmt::format("{} will be switched off, for what runs there needs this ticket. To go on, type its name: ",
+      !typed(fmt::format("{} will be fenced, because resources there depend on this ticket. Type the ticket's name "
+                         "to confirm: ",
                          nodes),
              o.name))
     return fail(o, "not confirmed; nothing was done");
@@ -124,7 +126,7 @@ int show(const options& o, const std::vector<config::ticket>& all) {
               list.items, [&](auto& a) { return a.node.empty() && a.name == config::ticket_attribute(name); });
           return found == list.items.end() ? "not granted" : *found->value;
         };
-        std::vector<table_row> rows{{"TICKET", "IS", "NEEDED BY", "WHEN IT IS LOST"}};
+        std::vector<table_row> rows{{"TICKET", "STATE", "NEEDED BY", "ON LOSS"}};
         auto json = nlohmann::ordered_json::array();
         for (const auto& t : all) {
           auto whose = t.what + (t.promoted ? " (promoted)" : "");
@@ -138,7 +140,7 @@ int show(const options& o, const std::vector<config::ticket>& all) {
         if (o.json)
           print({{"tickets", json}});
         else
-          std::fputs(all.empty() ? "nothing needs a ticket\n" : table_of(rows).c_str(), stdout);
+          std::fputs(all.empty() ? "No tickets are configured\n" : table_of(rows).c_str(), stdout);
         return good;
       });
 }
@@ -147,14 +149,14 @@ int run(const options& o) {
   return ask_for<console::config_answer>(o, console::ask_config{}, [&](const console::config_answer& a) -> int {
     auto needed = tickets_of(a.configuration, o.name);
     if (o.what.empty() || o.what == "list") return show(o, needed);
-    if (o.name.empty()) return fail(o, "which ticket? troupe ticket " + o.what + " NAME");
+    if (o.name.empty()) return fail(o, "the ticket name is missing: troupe ticket " + o.what + " NAME");
     if (needed.empty()) {
       std::vector<std::string> names;
       for (const auto& t : tickets_of(a.configuration, {})) names.push_back(t.name);
-      return fail(o, "nothing needs a ticket '" + o.name + "'; " + conf::suggestion(o.name, names, "tickets"));
+      return fail(o, "there is no ticket '" + o.name + "'; " + conf::suggestion(o.name, names, "tickets"));
     }
     return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
-      if (!s.cluster) return fail(o, "this node is in no cluster yet");
+      if (!s.cluster) return fail(o, "this node is not in a cluster yet. Run `troupe init` to create one.");
       if (o.what == "revoke") return revoke(o, needed, *s.cluster);
       return thaw(o, o.what == "grant" ? config::ticket_granted : config::ticket_standby, *s.cluster);
     });
@@ -164,14 +166,15 @@ int run(const options& o) {
 } // namespace ticket_detail
 
 void add_ticket(CLI::App& troupe, work& chosen) {
-  auto& sub =
-      declare(troupe, "ticket", "Whether this cluster may run what needs a ticket",
-              "  troupe ticket\n"
-              "  troupe ticket grant payments\n"
-              "  troupe ticket standby payments\n"
-              "  troupe ticket revoke payments\n"
-              "The first lists them. Grant it where no other cluster has it: nobody else looks. Standby stops in\n"
-              "order what needs it; what revoke does besides says `on-loss` of each [[ticket]].");
+  auto& sub = declare(troupe, "ticket", "List, grant or revoke tickets for multi-site failover",
+                      "  troupe ticket\n"
+                      "  troupe ticket grant payments\n"
+                      "  troupe ticket standby payments\n"
+                      "  troupe ticket revoke payments\n\n"
+                      "Resources that depend on a ticket run only while it is granted. Before you grant\n"
+                      "a ticket, make sure that no other cluster holds it: Troupe does not check this.\n"
+                      "`standby` stops the resources gracefully. `revoke` applies the `on-loss` policy\n"
+                      "of each [[ticket]].");
   auto o = std::make_shared<ticket_detail::options>();
   sub.add_option("WHAT", o->what, "list, grant, standby or revoke")
       ->check(CLI::IsMember({"list", "grant", "standby", "revoke"}));

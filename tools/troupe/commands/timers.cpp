@@ -39,8 +39,8 @@ std::optional<conf::timer_inputs> of_this_cluster(const options& o) {
   auto* answer = std::get_if<console::answer>(&heard);
   auto* status = answer ? std::get_if<console::node_status>(answer) : nullptr;
   if (!status || !status->cluster) {
-    std::fputs(status ? "troupe: this node belongs to no cluster yet: these are the timers of the default `tolerate`\n"
-                      : "troupe: no daemon answers here: these are the timers of the default `tolerate`\n",
+    std::fputs(status ? "troupe: this node is not in a cluster yet; showing the timers for the default `tolerate`\n"
+                      : "troupe: cannot reach the daemon; showing the timers for the default `tolerate`\n",
                stderr);
     return std::nullopt;
   }
@@ -78,14 +78,14 @@ int run(const options& o) {
 } // namespace timers_detail
 
 void add_timers(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "timers", "Every timer that follows from `tolerate`, with the reasons",
+  auto& sub = declare(troupe, "timers", "Show the timeouts that are derived from `tolerate`",
                       "  troupe timers\n"
                       "  troupe timers --tolerate 500ms\n"
-                      "  troupe timers cluster.toml --json\n"
-                      "Without FILE and --tolerate: of the cluster that this node belongs to.");
+                      "  troupe timers cluster.toml --json\n\n"
+                      "Without FILE or --tolerate, the command shows the timers of the running cluster.");
   auto o = std::make_shared<timers_detail::options>();
-  sub.add_option("FILE", o->file, "A cluster.toml to take `tolerate` and the graces from");
-  sub.add_option("--tolerate", o->tolerate, "The longest silence that must not cost a node its membership");
+  sub.add_option("FILE", o->file, "Read `tolerate` and the grace periods from this cluster.toml");
+  sub.add_option("--tolerate", o->tolerate, "How long a node may be unresponsive without being declared lost");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return timers_detail::run(*o); }; });
 }

@@ -16,7 +16,8 @@ struct options : talk_options {
 
 void show(const options& o, const console::node_facts& facts) {
   if (facts.left_out > 0 && !o.json)
-    std::printf("(%llu more, which came too fast to be kept)\n", static_cast<unsigned long long>(facts.left_out));
+    std::printf("(%llu entries dropped because they arrived too fast)\n",
+                static_cast<unsigned long long>(facts.left_out));
   auto now = env::posix_calendar{}.now();
   for (const auto& d : facts.passed) {
     auto at = text_of(now - std::chrono::floor<std::chrono::milliseconds>(d.age));
@@ -36,8 +37,8 @@ int run(const options& o) {
     const auto* facts = std::get_if<console::node_facts>(&answer);
     if (facts == nullptr) return {};
     if (!facts->silent.empty())
-      return static_cast<exit_status>(fail(o, o.node + " does not answer, or does not know this question yet"));
-    if (!std::exchange(begun, true)) std::fputs("from now on, what is decided:\n", stderr); // maybe nothing for long
+      return static_cast<exit_status>(fail(o, o.node + " is not responding, or its version does not support tracing"));
+    if (!std::exchange(begun, true)) std::fputs("Tracing. Press Ctrl-C to stop.\n", stderr); // maybe nothing for long
     show(o, *facts);
     return {};
   });
@@ -46,21 +47,22 @@ int run(const options& o) {
 } // namespace trace_command
 
 void add_trace(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "trace", "What a part of a node decides, as it decides it, until you end it",
+  auto& sub = declare(troupe, "trace", "Follow the decisions of one daemon component live",
                       "  troupe trace consensus\n"
                       "  troupe trace detector --node n2\n"
-                      "  troupe trace placing | grep db\n"
-                      "detector    who answers, who is suspect or faulty, on whose word\n"
-                      "consensus   who campaigns, leads and follows, and what is chosen\n"
-                      "loss-watch  on the leader: who has been silent, and how long he may be\n"
-                      "placing     on the leader: where services are placed anew, and what spoke for each node\n"
-                      "executor    what is done to each service here, and what came of it\n"
-                      "Nothing is noted while nobody looks, so it begins with what comes next.");
+                      "  troupe trace placing | grep db\n\n"
+                      "Areas:\n"
+                      "  detector    failure detection: responsive, suspected and failed nodes\n"
+                      "  consensus   leader elections and committed log entries\n"
+                      "  loss-watch  unresponsive nodes and their deadlines (leader only)\n"
+                      "  placing     resource placement and node scores (leader only)\n"
+                      "  executor    resource actions on the node and their results\n\n"
+                      "Decisions are recorded only while a trace is running.");
   auto o = std::make_shared<trace_command::options>();
-  sub.add_option("AREA", o->area, "Whose decisions")
+  sub.add_option("AREA", o->area, "The component to trace")
       ->required()
       ->check(CLI::IsMember(std::vector<std::string>(std::begin(watching::area::all), std::end(watching::area::all))));
-  sub.add_option("--node", o->node, "Of this node, and not of the one that is asked")->type_name("NODE");
+  sub.add_option("--node", o->node, "Trace this node instead of the local one")->type_name("NODE");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return trace_command::run(*o); }; });
 }

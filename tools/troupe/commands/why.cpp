@@ -15,15 +15,15 @@ struct options : talk_options {
 
 void add_why(CLI::App& troupe, work& chosen) {
   auto& sub =
-      declare(troupe, "why", "How a resource, a group or a node came to be as it is, and what it waits for",
+      declare(troupe, "why", "Explain the state and placement of a resource, group or node",
               "  troupe why db\n"
               "  troupe why n1\n"
-              "  troupe why db --json\n"
-              "The commands that led to it, newest first; `<- #70` names the causes of each, down to those that\n"
-              "have none. Then why it is placed here and not elsewhere, and what it waits for now.");
+              "  troupe why db --json\n\n"
+              "Shows the events that led to the current state and their causes, why a resource\n"
+              "is placed on its node, and what it is waiting for.");
   auto o = std::make_shared<why_detail::options>();
   sub.add_option("SUBJECT", o->subject, "A resource, a group or a node")->required()->check([](const std::string& text) {
-    return text.size() <= config::max_name ? std::string() : std::string("no name is that long");
+    return text.size() <= config::max_name ? std::string() : std::string("the name is too long");
   });
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {

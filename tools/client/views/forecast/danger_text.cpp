@@ -51,11 +51,11 @@ std::string shot_text(const console::cluster_status& c, const node_name& node) {
   auto m = std::find_if(c.members.begin(), c.members.end(), [&](auto& each) { return each.node == node; });
   if (m == c.members.end() || m->here != console::presence::joined) return {};
   auto held = joined(running(c, &node));
-  return fmt::format("{0} is joined: nothing is known to be wrong with it. {1}\n"
-                     "It is switched off like a machine that hangs, without a word to what runs there.\n"
-                     "`troupe standby {0}` moves its services away in order.\n"
-                     "If you want it switched off, type the node's name: ",
-                     node.text, held.empty() ? "Nothing runs there." : "It runs " + held + ".");
+  return fmt::format("{0} is online. {1}\n"
+                     "Fencing powers it off without stopping its resources first.\n"
+                     "To move the resources gracefully, run `troupe standby {0}` instead.\n"
+                     "Type the node's name to fence it: ",
+                     node.text, held.empty() ? "It runs no resources." : "It runs " + held + ".");
 }
 
 std::string losses_text(const console::plan_answer& p) {
@@ -108,13 +108,10 @@ std::string shutdown_text(const console::node_status& s) {
   for (auto& h : c.holders)
     if (h.now == console::phase::running)
       (is_left_alone(c, h.resource, h.node) ? kept : services).insert(h.resource.text);
-  std::string out = fmt::format("All of cluster {} stops: {}.\n", c.name,
-                                !services.empty() ? joined(services)
-                                : kept.empty()    ? "no service runs"
-                                                  : "only its daemons");
-  if (!kept.empty())
-    out += "Left alone (maintenance, or managed = false), and so runs on unwatched: " + joined(kept) + ".\n";
-  if (!away.empty()) out += joined(away) + " cannot be told: not joined now.\n";
+  std::string out = fmt::format("This shuts down cluster {}. Resources to stop: {}.\n", c.name,
+                                services.empty() ? "none" : joined(services));
+  if (!kept.empty()) out += "These unmanaged resources keep running without monitoring: " + joined(kept) + ".\n";
+  if (!away.empty()) out += joined(away) + " will not receive the request: not online.\n";
   return out;
 }
 
@@ -124,11 +121,10 @@ std::string unled_refusal(const console::node_status& s, const node_name& about)
   for (auto& v : c.voters) voters += (voters.empty() ? "" : ", ") + v.node.text;
   for (auto& m : c.members)
     if (m.node == about)
-      known = fmt::format(". What {} knows of {} is that old: {}", s.node.text, about.text, name_of(m.here));
-  return fmt::format(
-      "no leader is known{}, so nothing can be decided, not even by your word{}. First a majority of the "
-      "voters must run and reach each other: {}",
-      s.unled ? " since " + seconds(*s.unled) : "", known, voters);
+      known = fmt::format(". Last state that {} recorded for {}: {}", s.node.text, about.text, name_of(m.here));
+  return fmt::format("no quorum{}, so the confirmation cannot be recorded{}. Restore quorum first: start and connect a "
+                     "majority of {}.",
+                     s.unled ? " for " + seconds(*s.unled) : "", known, voters);
 }
 
 } // namespace troupe::cli

@@ -28,7 +28,7 @@ console::node_status three() {
 
 TEST_CASE("who is well is asked for before it is shot") {
   auto c = *three().cluster;
-  CHECK(shot_text(c, n2) == R"(n2 is joined: nothing is known to be wrong with it. It runs db.
+  CHECK(shot_text(c, n2) == R"(n2 is online. It runs db.
 It is switched off like a machine that hangs, without a word to what runs there.
 `troupe standby n2` moves its services away in order.
 If you want it switched off, type the node's name: )");
@@ -67,7 +67,8 @@ TEST_CASE("the version in a file's first line") {
 }
 
 TEST_CASE("what ends with a shutdown, and who cannot be told") {
-  CHECK(shutdown_text(three()) == "All of cluster shop stops: db, web.\nn3 cannot be told: not joined now.\n");
+  CHECK(shutdown_text(three()) == "This shuts down cluster shop. Resources to stop: db, web.\n"
+                                  "n3 will not receive the request: not online.\n");
   CHECK(heard_by(three()) == std::vector{n1, n2});
   auto s = three();
   console::directive_line own;
@@ -80,17 +81,17 @@ TEST_CASE("what ends with a shutdown, and who cannot be told") {
 TEST_CASE("what is left alone outlives a shutdown, and that is said") {
   auto s = three();
   s.cluster->services.push_back({.resource = resource_name{"db"}, .managed = false});
-  CHECK(shutdown_text(s) == "All of cluster shop stops: web.\n"
-                            "Left alone (maintenance, or managed = false), and so runs on unwatched: db.\n"
-                            "n3 cannot be told: not joined now.\n");
+  CHECK(shutdown_text(s) == "This shuts down cluster shop. Resources to stop: web.\n"
+                            "These unmanaged resources keep running without monitoring: db.\n"
+                            "n3 will not receive the request: not online.\n");
 }
 
 TEST_CASE("without a leader a refusal says what is known, and how old that is") {
   auto s = three();
   s.unled = 12s;
   CHECK(unled_refusal(s, n2) ==
-        "no leader is known since 12 s, so nothing can be decided, not even by your word. What n1 knows of n2 is that "
-        "old: joined. First a majority of the voters must run and reach each other: n1, n2, n3");
+        "no quorum for 12 s, so the confirmation cannot be recorded. Last state that n1 recorded for n2: joined. "
+        "Restore quorum first: start and connect a majority of n1, n2, n3.");
 }
 
 } // namespace troupe::danger_text_test

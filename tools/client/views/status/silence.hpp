@@ -11,7 +11,7 @@
 namespace troupe::cli {
 
 inline constexpr duration max_silence = 3 * console::pulse;
-inline constexpr const char* silence_text = "the daemon is silent: what it said is old";
+inline constexpr const char* silence_text = "the daemon is not responding: the data shown is out of date";
 
 class silence_watch {
 public:

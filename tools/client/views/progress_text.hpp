@@ -1,0 +1,15 @@
+// What remains to be done after the cluster has recorded a standby, move, start or stop request.
+#pragma once
+
+#include "messages/console/console.hpp"
+
+#include <string>
+
+namespace troupe::cli {
+
+inline constexpr const char* follow_progress = "Run `troupe status` to follow the progress.";
+
+// `cluster` is the status after the request. Names the obstacles that the status shows; `troupe why` knows the others.
+std::string progress_text(const console::cluster_status& cluster, const command::directive& request);
+
+} // namespace troupe::cli
