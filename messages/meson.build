@@ -62,6 +62,7 @@ consensus_codec_dep = declare_dependency(link_with: consensus_codec_lib, include
 
 # The conversation over the control socket.
 console_codec_lib = static_library('console_codec', 'console/console.cpp', 'console/console_codec.cpp', 'console/console_fields.cpp',
+  'console/forecast.cpp', 'console/wait_reason.cpp',
   include_directories: root_inc, dependencies: command_dep)
 console_codec_dep = declare_dependency(link_with: console_codec_lib, include_directories: root_inc,
   dependencies: command_dep)

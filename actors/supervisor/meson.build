@@ -1,5 +1,6 @@
 # On the leader: who is lost and must be shot, what is due and how soon, what the cluster would do. Pure.
-supervisor_needs = [cluster_core_dep, consensus_core_dep, detector_core_dep, scheduler_native_dep, agents_dep, fmt_dep]
+supervisor_needs = [cluster_core_dep, consensus_core_dep, detector_core_dep, scheduler_native_dep, agents_dep, fmt_dep,
+  console_codec_dep, fencing_core_dep, sbd_dep]
 supervisor_core_lib = static_library('supervisor_core',
     'placement/adoption.cpp',
     'actions/handover_waits.cpp',

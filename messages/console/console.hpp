@@ -6,6 +6,8 @@
 #pragma once
 
 #include "messages/command/command.hpp"
+#include "messages/console/forecast.hpp"
+#include "messages/console/wait_reason.hpp"
 
 #include <string>
 #include <variant>
@@ -39,6 +41,7 @@ std::string shortened(std::string text, std::size_t max);
 
 // --- requests ---
 struct ask_status {
+  bool with_survival = false; // costs one plan for each node
   bool operator==(const ask_status&) const = default;
 };
 struct ask_actors {
@@ -377,8 +380,10 @@ struct wait_line { // what an instance that is not as it should be waits for
   resource_name resource{};
   std::uint32_t ordinal = 0;
   node_name node{};
-  std::string why{};  // one word of a fixed list, for programs
+  wait_reason why{};
   std::string what{}; // a sentence
+  node_name blocking_node{};
+  resource_name blocking_resource{};
   bool operator==(const wait_line&) const = default;
 };
 struct overdue_line { // an open act older than its time-out
@@ -436,6 +441,7 @@ struct cluster_status { // from the state
   std::string halted{};       // why this node applies no more commands; empty: it does
   std::vector<finding> findings{}; // from the state
   std::vector<calendar_line> calendars{};
+  std::optional<survival> survives{}; // unset: not requested, no quorum, or an older daemon
   bool operator==(const cluster_status&) const = default;
 };
 struct replica_line {
@@ -526,11 +532,12 @@ struct change_line {
 };
 struct step_line {
   std::uint32_t wave = 0; // those of one wave wait for earlier ones only; 0: under way
-  std::string kind{};     // "look", "place", "fence", "act", "withdraw"
+  step_kind kind{};
   resource_name resource{};
   node_name node{};
   std::string what{};
   std::string because{};
+  std::optional<step_action> action{}; // of step_kind::act
   bool operator==(const step_line&) const = default;
 };
 struct running_line {
@@ -552,6 +559,12 @@ struct plan_answer {
   std::optional<stamp> unled{};      // no leader is heard: nothing of it can be done, and so old is what it rests on
   std::vector<running_line> after{}; // what would run in the end, on nodes that are there
   bool leaderless = false;           // too few voters would be left: nothing would be done, and no-quorum decides
+  std::optional<failover_obstacle> obstacle{}; // why resources would stay down after the loss of ask_plan::failing
+  std::optional<duration> watchdog_wait{};     // how long the failover would wait for a watchdog
+  std::vector<node_name> self_fencing{};       // nodes whose watchdog makes them stop everything without quorum
+  std::vector<resource_name> deferred_stops{}; // the new configuration stops them once they are managed again
+  std::vector<device_name> last_sbd_disks{};   // SBD devices that reset their targets if one more disk fails
+  std::vector<dead_address> dead_addresses{};
   bool operator==(const plan_answer&) const = default;
 };
 

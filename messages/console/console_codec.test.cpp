@@ -56,7 +56,7 @@ node_status full_status() {
                  service_state::removed,
                  true,
                  stamp{9s}}};
-  c.waits = {{resource_name{"vip"}, 3, node_name{"n2"}, "unclean", "vip on n2 waits"}};
+  c.waits = {{resource_name{"vip"}, 3, node_name{"n2"}, console::wait_reason::unclean, "vip on n2 waits"}};
   c.overdue = {
       {resource_name{"vip"}, 3, node_name{"n2"}, config::action::demote, log_index{38}, stamp{1s}, 20s, 25s, false}};
   c.proofs = {{node_name{"n1"},
@@ -97,7 +97,7 @@ explanation full_explanation() {
           true,
           {"db: on n2"},
           {{node_name{"n2"}, "joined", true, -5, 2, true, {{"location", -5}}}},
-          {{resource_name{"db"}, 0, node_name{"n2"}, "gated", "db waits"}},
+          {{resource_name{"db"}, 0, node_name{"n2"}, console::wait_reason::gated, "db waits"}},
           {"n1: no device"},
           stamp{9s}};
 }
@@ -107,8 +107,8 @@ plan_answer full_plan() {
           "no",
           config::fencing_policy::off,
           {{change_kind::changed, "resource db", {"params.port: 1 -> 2"}, true}},
-          {{2, "act", resource_name{"db"}, node_name{"n2"}, "start db on n2", "recovery"}},
-          {{resource_name{"db"}, 0, node_name{"n2"}, "gated", "db waits"}},
+          {{2, console::step_kind::act, resource_name{"db"}, node_name{"n2"}, "start db on n2", "recovery", console::step_action::start}},
+          {{resource_name{"db"}, 0, node_name{"n2"}, console::wait_reason::gated, "db waits"}},
           {"n1: no device"},
           7,
           true,

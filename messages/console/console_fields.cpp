@@ -107,7 +107,8 @@ static void fields(wire_fields& w, ask_attribute& x) {
   if (w.reads()) x = {item.node, item.lasts, item.name};
 }
 
-static bool is(wire_fields& w, ask_status&) {
+static bool is(wire_fields& w, ask_status& x) {
+  w("withSurvival", x.with_survival);
   return w.member("status");
 }
 static bool is(wire_fields& w, ask_actors&) {
@@ -165,6 +166,39 @@ static bool is(wire_fields& w, order& x) {
   if (!may_order(read->what)) throw malformed{"a command that only a node may give"};
   x.what = std::move(read->what);
   return true;
+}
+
+// --- forecasts ---
+
+template <class Enum>
+static Enum enum_named(const std::string& word) {
+  std::uint8_t i = 0;
+  while (Enum{i} != Enum::unknown && name_of(Enum{i}) != word) ++i;
+  return Enum{i};
+}
+template <class Enum>
+static void as_word(wire_fields& w, const char* field, Enum& x) {
+  std::string word(name_of(x));
+  w(field, word, config::max_name);
+  if (w.reads()) x = enum_named<Enum>(word);
+}
+
+static void fields(wire_fields& w, failover_obstacle& x) {
+  as_word(w, "kind", x.kind);
+  w("node", x.node);
+  w("device", x.device);
+  w("directiveSubject", x.directive_subject, config::max_name);
+  w("lost", x.lost);
+  w("resources", x.resources, max_obstacle_resources);
+  w("more", x.more);
+}
+static void fields(wire_fields& w, survival& x) {
+  w("toleratedLosses", x.tolerated_losses);
+  w.maybe("hasObstacle", "obstacle", x.obstacle);
+}
+static void fields(wire_fields& w, dead_address& x) {
+  w("node", x.node);
+  w("network", x.network);
 }
 
 // --- status ---
@@ -252,8 +286,10 @@ static void fields(wire_fields& w, wait_line& x) {
   w("resource", x.resource);
   w("ordinal", x.ordinal);
   w("node", x.node);
-  w("why", x.why, config::max_name);
+  as_word(w, "why", x.why);
   w("what", x.what);
+  w("blockingNode", x.blocking_node);
+  w("blockingResource", x.blocking_resource);
 }
 static void fields(wire_fields& w, overdue_line& x) {
   w("resource", x.resource);
@@ -304,6 +340,7 @@ static void fields(wire_fields& w, cluster_status& x) {
   w("halted", x.halted);
   w("findings", x.findings, max_findings);
   w("calendars", x.calendars);
+  w.maybe("hasSurvival", "survival", x.survives);
 }
 static void fields(wire_fields& w, link_line& x) {
   w("peer", x.peer);
@@ -385,11 +422,15 @@ static void fields(wire_fields& w, change_line& x) {
 }
 static void fields(wire_fields& w, step_line& x) {
   w("wave", x.wave);
-  w("kind", x.kind, config::max_name);
+  as_word(w, "kind", x.kind);
   w("resource", x.resource);
   w("node", x.node);
   w("what", x.what);
   w("because", x.because);
+  std::string action(x.action ? name_of(*x.action) : "");
+  w("action", action, config::max_name);
+  if (w.reads() && x.kind == step_kind::act)
+    x.action = action.empty() ? action_of_released_step(x.what) : enum_named<step_action>(action);
 }
 static void fields(wire_fields& w, running_line& x) {
   w("resource", x.resource);
@@ -409,6 +450,12 @@ static void fields(wire_fields& w, plan_answer& x) {
   w.maybe("unled", "asOf", x.unled);
   w("after", x.after);
   w("leaderless", x.leaderless);
+  w.maybe("hasObstacle", "obstacle", x.obstacle);
+  w.unless(duration{-1}, "watchdogWait", x.watchdog_wait);
+  w("selfFencing", x.self_fencing);
+  w("deferredStops", x.deferred_stops);
+  w("lastSbdDisks", x.last_sbd_disks);
+  w("deadAddresses", x.dead_addresses);
 }
 static void fields(wire_fields& w, version_line& x) {
   w("version", x.version);

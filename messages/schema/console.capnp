@@ -32,6 +32,7 @@ struct Request @0xc3a58e2f70d1964b {
   wait @13 :UInt32;         # milliseconds; 0: it does not say
   unlessNeeded @20 :Bool;   # of leave
   settled @21 :Bool;        # of plan
+  withSurvival @22 :Bool;
 }
 
 struct NodeQuestion @0xb8a4e153e69ef4c0 {
@@ -173,6 +174,8 @@ struct Wait @0xe3c80af951ad4267 {
   node @2 :Text;
   why @3 :Text;
   what @4 :Text;
+  blockingNode @5 :Text;
+  blockingResource @6 :Text;
 }
 
 struct Overdue @0xf4d91b0a62be5378 {
@@ -226,6 +229,8 @@ struct Cluster @0xdc3e17b8096a2fd4 {
   lateMargin @22 :Int64;
   findings @23 :List(Finding);
   calendars @24 :List(Calendar);
+  hasSurvival @25 :Bool;
+  survival @26 :Survival;
 }
 
 struct Finding @0xb6f04d1e93a8c572 {
@@ -321,6 +326,7 @@ struct Step @0xfc519382ea36dbf0 {
   node @3 :Text;
   what @4 :Text;
   because @5 :Text;
+  action @6 :Text;
 }
 
 struct Plan @0x8d62a493fb47ec01 {
@@ -337,6 +343,34 @@ struct Plan @0x8d62a493fb47ec01 {
   asOf @10 :Int64;
   after @11 :List(Running);
   leaderless @12 :Bool;
+  hasObstacle @13 :Bool;
+  obstacle @14 :Obstacle;
+  watchdogWait @15 :Int64 = -1;
+  selfFencing @16 :List(Text);
+  deferredStops @17 :List(Text);
+  lastSbdDisks @18 :List(Text);
+  deadAddresses @19 :List(DeadAddress);
+}
+
+struct Obstacle @0xd1f3a6c48be20759 {
+  kind @0 :Text;
+  node @1 :Text;
+  device @2 :Text;
+  directiveSubject @3 :Text;
+  lost @4 :List(Text);
+  resources @5 :List(Text);
+  more @6 :UInt32;
+}
+
+struct Survival @0xa94c07e5d2b8f163 {
+  toleratedLosses @0 :UInt32;
+  hasObstacle @1 :Bool;
+  obstacle @2 :Obstacle;
+}
+
+struct DeadAddress @0xe27b59d0c6a3418f {
+  node @0 :Text;
+  network @1 :UInt32;
 }
 
 struct Running @0xeda63e22f083141a {

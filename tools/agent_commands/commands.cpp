@@ -216,7 +216,7 @@ int do_it(const plan_question&, const surroundings&) {
   if (!plan) return code;
   print("\nTransition Summary:\n");
   for (auto& step : plan->steps)
-    if (step.kind == "act") print("  * " + step.what + "\n");
+    if (step.kind == console::step_kind::act) print("  * " + step.what + "\n");
   return ok;
 }
 

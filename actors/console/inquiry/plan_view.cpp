@@ -13,17 +13,6 @@ namespace troupe::console {
 
 namespace plan_detail {
 
-const char* word_of(supervisor::step_kind k) {
-  switch (k) {
-  case supervisor::step_kind::look: return "look";
-  case supervisor::step_kind::place: return "place";
-  case supervisor::step_kind::fence: return "fence";
-  case supervisor::step_kind::act: return "act";
-  case supervisor::step_kind::withdraw: return "withdraw";
-  }
-  return "unknown";
-}
-
 change_kind kind_of(conf::change::what k) {
   switch (k) {
   case conf::change::what::added: return change_kind::added;
@@ -47,16 +36,17 @@ void promotions_to_come(plan_answer& out, const supervisor::plan& made) {
   auto wave = made.steps.empty() ? 1 : made.steps.back().wave + 1;
   for (auto& r : made.after.config().value.resources) {
     bool starts = std::any_of(made.steps.begin(), made.steps.end(), [&](auto& step) {
-      return step.resource == r.name && step.kind == supervisor::step_kind::act && step.action == config::action::start;
+      return step.resource == r.name && step.kind == supervisor::step_kind::act && step.action == step_action::start;
     });
     if (starts && waits_for_its_agent(made.after, r, known.group_of(r.name)))
       append(out.steps, out.left_out,
              {wave,
-              word_of(supervisor::step_kind::act),
+              step_kind::act,
               r.name,
               {},
               "promote " + r.name.text + " where its agent says",
-              "promotion scores are set once it runs"});
+              "promotion scores are set once it runs",
+              step_action::promote});
   }
 }
 
@@ -67,6 +57,15 @@ void runs_after(plan_answer& out, const cluster::state& s, const std::vector<nod
     bool gone = !there || !cluster::is_present(*there) || std::ranges::count(failing, key.node) > 0;
     if (!gone && std::holds_alternative<cluster::running>(found.value.now))
       append(out.after, out.left_out, {key.resource, key.node, found.value.role});
+  }
+}
+
+void add_deferred_stops(plan_answer& out, const cluster::state& before, const config::cluster& next) {
+  for (auto& r : next.resources) {
+    auto* known = r.target == config::role::stopped ? cluster::standing_of(before, r.name) : nullptr;
+    if (known == nullptr || std::ranges::count(out.after, r.name, &running_line::resource) == 0) continue;
+    if (cluster::definition_of(before, r.name, known->defined_at)->target != r.target)
+      append(out.deferred_stops, out.left_out, r.name);
   }
 }
 
@@ -95,14 +94,15 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
   std::ranges::stable_sort(made.steps, {}, &supervisor::planned_step::wave);
   for (auto& step : made.steps)
     append(out.steps, out.left_out,
-           {step.wave, word_of(step.kind), step.resource, step.node, cut(step.text, max_shown),
-            cut(step.because, max_noted)});
+           {step.wave, step.kind, step.resource, step.node, cut(step.text, max_shown),
+            cut(step.because, max_noted), step.kind == step_kind::act ? std::optional(step.action) : std::nullopt});
   if (made.refused.empty()) promotions_to_come(out, made);
   for (auto& w : made.waits)
-    append(out.waits, out.left_out, {w.at.resource, w.at.ordinal, w.at.node, std::string(name_of(w.why)), text_of(w)});
+    append(out.waits, out.left_out, {w.at.resource, w.at.ordinal, w.at.node, w.why, text_of(w), w.other, w.resource});
   for (auto& o : made.others) append(out.others, out.left_out, cut(o, max_shown));
   out.leaderless = made.leaderless;
   runs_after(out, made.after, asked.failing);
+  if (asked.configuration) add_deferred_stops(out, s, *asked.configuration);
   return out;
 }
 

@@ -22,7 +22,7 @@ config::cluster promoting(std::optional<std::int32_t> score = {}) {
 lines steps_of(const cluster::state& s) {
   lines out;
   for (auto& step : answer_plan(s, {}, node_name{"n1"}).steps)
-    out.push_back(std::to_string(step.wave) + " " + step.kind + " " + step.what + " (" + step.because + ")");
+    out.push_back(std::to_string(step.wave) + " " + std::string(name_of(step.kind)) + " " + step.what + " (" + step.because + ")");
   return out;
 }
 

@@ -167,7 +167,7 @@ private:
     append(out_.services, out_.left_out, std::move(line));
     for (auto& w : advice.waits)
       append(out_.waits, out_.left_out,
-             {w.at.resource, w.at.ordinal, w.at.node, std::string(name_of(w.why)), text_of(w)});
+             {w.at.resource, w.at.ordinal, w.at.node, w.why, text_of(w), w.other, w.resource});
   }
 
   void removed() {
@@ -294,7 +294,7 @@ void add_stopped(cluster_status& out, const own_knowledge& known) {
     auto line = std::ranges::find(out.services, resource, &service_line::resource);
     if (line != out.services.end()) line->now = service_state::waits;
     append(out.waits, out.left_out,
-           {resource, ordinal, known.self, "alone", stopped_text(resource, known.self, known.stopped.why)});
+           {resource, ordinal, known.self, wait_reason::alone, stopped_text(resource, known.self, known.stopped.why)});
   }
 }
 

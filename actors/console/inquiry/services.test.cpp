@@ -33,7 +33,7 @@ struct shop : script {
     auto told = status();
     std::vector<std::string> out;
     for (auto& l : told.services) out.push_back(l.resource.text + " " + states[static_cast<std::size_t>(l.now)]);
-    for (auto& w : told.waits) out.push_back(w.resource.text + " " + w.node.text + " " + w.why);
+    for (auto& w : told.waits) out.push_back(w.resource.text + " " + w.node.text + " " + std::string(name_of(w.why)));
     return out;
   }
 };

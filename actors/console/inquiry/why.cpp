@@ -203,7 +203,7 @@ private:
     again(r, advice);
     for (auto& w : advice.waits)
       if (out_.waits.size() < max_rows)
-        out_.waits.push_back({w.at.resource, w.at.ordinal, w.at.node, std::string(name_of(w.why)), text_of(w)});
+        out_.waits.push_back({w.at.resource, w.at.ordinal, w.at.node, w.why, text_of(w), w.other, w.resource});
     return true;
   }
 

@@ -86,8 +86,9 @@ private:
   }
 
   void note(step_kind kind, const resource_name& r, const node_name& n, std::string text, std::string because,
-            config::action action = {}) {
-    bool begins = kind == step_kind::act && (action == config::action::start || action == config::action::promote);
+            step_action action = {}) {
+    bool begins = kind == step_kind::act && (action == step_action::start || action == step_action::promote ||
+                                             action == step_action::migrate_from);
     auto wave = begins && wave_ > 0 ? starts_in_ : wave_;
     numbered_ = std::max(numbered_, wave);
     out_.steps.push_back({wave, kind, r, n, action, std::move(text), std::move(because)});
@@ -213,7 +214,7 @@ private:
     bool back = h.open->withdrawn;
     note(back ? step_kind::withdraw : step_kind::act, key.resource, key.node,
          fmt::format("{} {} on {}", back ? "take back" : name_of(h.open->action), key.resource.text, key.node.text),
-         "under way", h.open->action);
+         "under way", console::step_action_of(h.open->action));
     report(key.node, {command::act_done{key.resource, key.ordinal, h.open->id,
                                         back ? command::act_end::not_run : command::act_end::ok}});
   }
@@ -385,20 +386,25 @@ private:
         }
         auto* act = std::get_if<command::act>(&step.what);
         note(act ? step_kind::act : step_kind::withdraw, a.resource, step.at.node, text_of(step, act),
-             std::string(name_of(step.why)), act ? act->action : config::action::start);
+             std::string(name_of(step.why)), act ? action_of(*act) : step_action::start);
         open.push_back({a.resource, step.at.ordinal, step.at.node, cluster::member_of(s_, step.at.node)->boot});
       }
     }
     return told;
   }
 
+  [[nodiscard]] step_action action_of(const command::act& act) const {
+    if (command::destination_of(act)) return step_action::migrate_to;
+    auto* h = s_.find(holder_key{act.at.resource, act.at.ordinal, act.at.node, cluster::member_of(s_, act.at.node)->boot});
+    bool arrives = act.action == config::action::start && h && cluster::arrives(h->value);
+    return arrives ? step_action::migrate_from : console::step_action_of(act.action);
+  }
+
   [[nodiscard]] std::string text_of(const step& one, const command::act* act) const {
     auto &r = one.at.resource.text, &n = one.at.node.text;
     if (auto to = act ? command::destination_of(*act) : std::nullopt)
       return fmt::format("move {} from {} to {} while it runs", r, n, to->text);
-    auto* h =
-        s_.find(holder_key{one.at.resource, one.at.ordinal, one.at.node, cluster::member_of(s_, one.at.node)->boot});
-    if (act && act->action == config::action::start && h && cluster::arrives(h->value))
+    if (act && action_of(*act) == step_action::migrate_from)
       return fmt::format("see that {} has come to {}", r, n);
     return fmt::format("{} {} on {}", act ? name_of(act->action) : "take back", r, n);
   }

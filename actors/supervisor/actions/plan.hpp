@@ -14,6 +14,7 @@
 #pragma once
 
 #include "actors/supervisor/actions/ready.hpp"
+#include "messages/console/forecast.hpp"
 
 namespace troupe::supervisor {
 
@@ -30,13 +31,14 @@ struct plan_question { // what if; empty: what is still to be done
   bool settled = false;
 };
 
-enum class step_kind : std::uint8_t { look, place, fence, act, withdraw };
+using console::step_action;
+using console::step_kind;
 struct planned_step {
   std::uint32_t wave = 0; // from 1; 0: under way when it was asked
   step_kind kind{};
   resource_name resource{}; // look: empty, all that was not looked for
   node_name node{};         // where; fence: the target; place: empty
-  config::action action{};  // act
+  step_action action{};     // act
   std::string text{};       // "start db on n2"
   std::string because{};
   bool operator==(const planned_step&) const = default;

@@ -297,7 +297,7 @@ TEST_CASE("a new target that an operator's word goes before is said to change no
 
 // --- I12 ---
 
-using what = std::tuple<step_kind, std::string, std::string, action>;
+using what = std::tuple<step_kind, std::string, std::string, step_action>;
 std::vector<what> rest(const plan& p, std::size_t from) {
   std::vector<what> out;
   for (std::size_t i = from; i < p.steps.size(); ++i) {
@@ -327,9 +327,11 @@ void carry_out(cluster::test::script& log, const plan& p, const planned_step& st
     REQUIRE(log.prove(n) == refusal::none);
     return;
   case step_kind::act:
-    REQUIRE(log.act(step.action, r, n) == refusal::none);
+    for (auto each : {action::start, action::stop, action::promote, action::demote})
+      if (console::step_action_of(each) == step.action) REQUIRE(log.act(each, r, n) == refusal::none);
     REQUIRE(log.done(r, n) == refusal::none);
     return;
+  case step_kind::unknown:
   case step_kind::withdraw: FAIL("none in these stories");
   }
 }

@@ -4,32 +4,6 @@
 
 namespace troupe::supervisor {
 
-std::string_view name_of(hold why) {
-  switch (why) {
-  case hold::act_open: return "act-open";
-  case hold::not_joined: return "not-joined";
-  case hold::unclean: return "unclean";
-  case hold::gated: return "gated";
-  case hold::not_probed: return "not-probed";
-  case hold::active_elsewhere: return "active-elsewhere";
-  case hold::predecessor: return "predecessor";
-  case hold::ordered_stop: return "ordered-stop";
-  case hold::kept_apart: return "kept-apart";
-  case hold::failed_stop: return "failed-stop";
-  case hold::not_touched: return "not-touched";
-  case hold::turn: return "turn";
-  case hold::notices: return "notices";
-  case hold::unmanaged: return "unmanaged";
-  case hold::not_let_in: return "not-let-in";
-  case hold::no_room: return "no-room";
-  case hold::serial: return "serial";
-  case hold::guest_in_use: return "guest-in-use";
-  case hold::guest_alive: return "guest-alive";
-  case hold::replaces: return "replaces";
-  }
-  return "unknown";
-}
-
 namespace {
 
 std::tm end_of(stamp until) {
@@ -73,6 +47,8 @@ std::string text_of(const wait& w) {
   case hold::guest_in_use: return subject + " waits: " + w.resource.text + " must stop on its guest " + w.other.text;
   case hold::guest_alive:
     return subject + " waits: its guest " + w.other.text + " is not known to be dead, so it may run somewhere already";
+  case hold::alone:
+  case hold::unknown: break;
   }
   return subject;
 }

@@ -75,7 +75,8 @@ known troubled() {
   c.members[2].evidence = "no answer for 2.1s";
   c.services[0] = service("db", {"n2"}, service_state::waits);
   c.holders = {held("db", "n3", phase::unknown), held("haproxy", "n1"), held("vip", "n1")};
-  c.waits = {{resource_name{"db"}, 0, node_name{"n2"}, "unclean", "db on n2 waits until n3 is proved dead"}};
+  c.waits = {{resource_name{"db"}, 0, node_name{"n2"}, console::wait_reason::unclean,
+              "db on n2 waits until n3 is proved dead"}};
   c.proofs = {{node_name{"n3"}, log_index{4}, false, false, false, {}, "", {resource_name{"db"}}, 0}};
   return k;
 }

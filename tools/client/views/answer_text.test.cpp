@@ -41,7 +41,7 @@ TEST_CASE("why: how it stands, the chain, the place, what waits") {
   e.chain[2].refused = refusal::unknown_node;
   e.forgotten = {log_index{69}, log_index{3}};
   e.placement = {"db: on n2: the highest score", "* n2: 101 (stickiness 1)", "  n3: standby"};
-  e.waits = {{resource_name{"db"}, 0, node_name{"n2"}, "gated", "db on n2 waits: for a gate"}};
+  e.waits = {{resource_name{"db"}, 0, node_name{"n2"}, console::wait_reason::gated, "db on n2 waits: for a gate"}};
   e.others = {"n1: no device"};
   CHECK(cli::why_text(e) == R"(db runs on n2
 it belongs on n2
@@ -72,10 +72,10 @@ plan_answer small_plan() {
   plan_answer p;
   p.version = log_index{12};
   p.fencing = config::fencing_policy::devices;
-  p.steps = {{0, "act", resource_name{"redis"}, node_name{"n3"}, "stop redis on n3", "under way"},
-             {1, "fence", {}, node_name{"n1"}, "fence n1 with ipmi-n1, done by n2", "may still run there"},
-             {1, "place", resource_name{"db"}, {}, "db: n1 -> n2", "the highest score"},
-             {2, "act", resource_name{"db"}, node_name{"n2"}, "start db on n2", "placement"}};
+  p.steps = {{0, console::step_kind::act, resource_name{"redis"}, node_name{"n3"}, "stop redis on n3", "under way", console::step_action::stop},
+             {1, console::step_kind::fence, {}, node_name{"n1"}, "fence n1 with ipmi-n1, done by n2", "may still run there"},
+             {1, console::step_kind::place, resource_name{"db"}, {}, "db: n1 -> n2", "the highest score"},
+             {2, console::step_kind::act, resource_name{"db"}, node_name{"n2"}, "start db on n2", "placement", console::step_action::start}};
   return p;
 }
 
@@ -92,7 +92,7 @@ TEST_CASE("plan: what changes, what would be done, what would not") {
   p.changes = {{change_kind::added, "resource zed", {}, false},
                {change_kind::changed, "resource db", {"params.port: 1 -> 2"}, true}};
   p.steps.clear();
-  p.waits = {{resource_name{"db"}, 0, node_name{"n2"}, "unclean", "db on n2 waits"}};
+  p.waits = {{resource_name{"db"}, 0, node_name{"n2"}, console::wait_reason::unclean, "db on n2 waits"}};
   p.others = {"n1: no fence device"};
   p.left_out = 3;
   CHECK_FALSE(cli::ends_well(p));

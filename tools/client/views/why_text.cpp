@@ -1,5 +1,6 @@
 #include "tools/client/views/why_text.hpp"
 
+#include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/status_text.hpp"
@@ -53,8 +54,7 @@ ordered_json json_of(const console::node_score& n) {
 }
 
 ordered_json json_of(const console::wait_line& w) {
-  return {
-      {"resource", w.resource.text}, {"ordinal", w.ordinal}, {"node", w.node.text}, {"why", w.why}, {"what", w.what}};
+  return wait_json(w);
 }
 
 template <class Lines>

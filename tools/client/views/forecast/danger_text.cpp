@@ -31,14 +31,6 @@ bool is_left_alone(const console::cluster_status& c, const resource_name& r, con
          std::ranges::any_of(c.directives, of_the_node);
 }
 
-// A resource that is to be stopped from now on, and runs on as long as it is left alone.
-std::string stopped_later(const console::change_line& c, const console::plan_answer& p) {
-  auto stops = [](const std::string& d) { return d.starts_with("target-role: ") && d.ends_with("-> stopped"); };
-  if (std::ranges::none_of(c.details, stops)) return {};
-  auto runs = std::ranges::find_if(p.after, [&](auto& a) { return c.subject == "resource " + a.resource.text; });
-  return runs == p.after.end() ? std::string{} : runs->resource.text;
-}
-
 std::string seconds(duration d) {
   return fmt::format("{} s", std::chrono::ceil<std::chrono::seconds>(d).count());
 }
@@ -63,9 +55,8 @@ std::string losses_text(const console::plan_answer& p) {
   for (auto& c : p.changes)
     if (c.kind == console::change_kind::removed) lines.push_back("removes " + c.subject);
   for (auto& s : p.steps)
-    if (s.kind == "act" && s.what.starts_with("stop ")) lines.push_back(s.what);
-  for (auto& c : p.changes)
-    if (auto name = stopped_later(c, p); !name.empty()) lines.push_back("stops " + name + " when it is managed again");
+    if (s.action == console::step_action::stop) lines.push_back("stops " + s.resource.text + " on " + s.node.text);
+  for (const auto& r : p.deferred_stops) lines.push_back("stops " + r.text + " when it is managed again");
   std::string out;
   for (std::size_t i = 0; i < lines.size() && i < max_dangers; ++i) out += "  " + lines[i] + "\n";
   if (lines.size() > max_dangers)

@@ -41,10 +41,11 @@ TEST_CASE("what a configuration takes away") {
   p.changes = {{console::change_kind::removed, "resource db", {}, false},
                {console::change_kind::changed, "resource web", {}, true},
                {console::change_kind::added, "resource mail", {}, false}};
-  p.steps = {{1, "place", resource_name{"db"}, {}, "db: n1 -> nowhere", ""},
-             {1, "act", resource_name{"db"}, n1, "stop db on n1", ""},
-             {2, "act", resource_name{"web"}, n1, "start web on n1", ""}};
-  CHECK(losses_text(p) == "  removes resource db\n  stop db on n1\n");
+  p.steps = {
+      {1, console::step_kind::place, resource_name{"db"}, {}, "db: n1 -> nowhere", ""},
+      {1, console::step_kind::act, resource_name{"db"}, n1, "stop db on n1", "", console::step_action::stop},
+      {2, console::step_kind::act, resource_name{"web"}, n1, "start web on n1", "", console::step_action::start}};
+  CHECK(losses_text(p) == "  removes resource db\n  stops db on n1\n");
   p.steps.assign(30, p.steps[1]);
   CHECK(losses_text(p).ends_with("  and 11 more such lines; `troupe plan` has them\n"));
   CHECK(losses_text({}).empty());
@@ -54,7 +55,7 @@ TEST_CASE("what a configuration stops only when maintenance ends is a loss as we
   console::plan_answer p;
   p.changes = {{console::change_kind::changed, "resource db", {"target-role: started -> stopped"}}};
   CHECK(losses_text(p).empty());
-  p.after = {{resource_name{"db"}, n1, config::role::started}};
+  p.deferred_stops = {resource_name{"db"}};
   CHECK(losses_text(p) == "  stops db when it is managed again\n");
 }
 

@@ -78,22 +78,29 @@ std::string plan_text(const console::plan_answer& p) {
   return out;
 }
 
+nlohmann::ordered_json wait_json(const console::wait_line& w) {
+  using nlohmann::ordered_json;
+  return {{"resource", w.resource.text},
+          {"ordinal", w.ordinal},
+          {"node", w.node.text},
+          {"why", name_of(w.why)},
+          {"what", w.what},
+          {"blocking_node", w.blocking_node.empty() ? ordered_json() : ordered_json(w.blocking_node.text)},
+          {"blocking_resource", w.blocking_resource.empty() ? ordered_json() : ordered_json(w.blocking_resource.text)}};
+}
+
 nlohmann::ordered_json plan_json(const console::plan_answer& p) {
   using namespace plan_detail;
   auto steps = ordered_json::array(), waits = ordered_json::array();
   for (auto& s : p.steps)
     steps.push_back({{"wave", s.wave},
-                     {"kind", s.kind},
+                     {"kind", name_of(s.kind)},
+                     {"action", s.action ? ordered_json(name_of(*s.action)) : ordered_json()},
                      {"resource", s.resource.empty() ? ordered_json() : ordered_json(s.resource.text)},
                      {"node", s.node.empty() ? ordered_json() : ordered_json(s.node.text)},
                      {"what", s.what},
                      {"because", s.because}});
-  for (auto& w : p.waits)
-    waits.push_back({{"resource", w.resource.text},
-                     {"ordinal", w.ordinal},
-                     {"node", w.node.text},
-                     {"why", w.why},
-                     {"what", w.what}});
+  for (auto& w : p.waits) waits.push_back(wait_json(w));
   auto after = ordered_json::array();
   for (auto& r : p.after)
     after.push_back({{"resource", r.resource.text}, {"node", r.node.text}, {"role", name_of(r.role)}});

@@ -16,5 +16,6 @@ std::string changes_text(const std::vector<console::change_line>& changes);
 nlohmann::ordered_json changes_json(const std::vector<console::change_line>& changes);
 std::string plan_text(const console::plan_answer& p);
 nlohmann::ordered_json plan_json(const console::plan_answer& p);
+nlohmann::ordered_json wait_json(const console::wait_line& w);
 
 } // namespace troupe::cli

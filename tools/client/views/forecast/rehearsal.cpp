@@ -47,10 +47,8 @@ public:
   time_away(const config::cluster& c, const plan_answer& planned, const agent_times& times)
     : before_(waits_for(c)) {
     for (const auto& s : planned.steps)
-      if (auto act = s.kind == "act" ? act_in(s.what) : std::nullopt) {
-        auto& own = acts_[s.resource][act->what]; // of several instances the longest one
-        own = longer(own, times.of(act->what, s.resource));
-      }
+      for (auto action : {config::action::start, config::action::stop, config::action::promote, config::action::demote})
+        if (s.action == console::step_action_of(action)) acts_[s.resource][action] = times.of(action, s.resource);
   }
 
   // Its own acts, after those of what it waits for.
@@ -74,9 +72,8 @@ private:
 std::map<resource_name, service_places> interrupted_by(const plan_answer& p) {
   std::map<resource_name, service_places> out;
   for (const auto& s : p.steps) {
-    auto act = s.kind == "act" ? act_in(s.what) : std::nullopt;
-    if (act && act->what == config::action::stop) out[s.resource].nodes.insert(s.node);
-    if (act && act->what == config::action::demote) out[s.resource].promoted.insert(s.node);
+    if (s.action == console::step_action::stop) out[s.resource].nodes.insert(s.node);
+    if (s.action == console::step_action::demote) out[s.resource].promoted.insert(s.node);
   }
   return out;
 }

@@ -69,7 +69,8 @@ std::vector<console::event> history() {
 
 plan_answer without_n1() {
   auto p = runs({at(cache, n2), at(db, n2), at(site, n2)});
-  p.steps = {{2, "act", db, n2, "start db on n2", ""}, {3, "act", site, n2, "start site on n2", ""}};
+  p.steps = {{2, console::step_kind::act, db, n2, "start db on n2", "", console::step_action::start},
+             {3, console::step_kind::act, site, n2, "start site on n2", "", console::step_action::start}};
   return p;
 }
 
@@ -91,9 +92,9 @@ TEST_CASE("how long a service is away: noticed, proved dead, and its start after
   SUBCASE("what stays, and is stopped because it comes after what moves, is away as well") {
     auto apart = runs({at(db, n1), at(site, n2)});
     auto then = runs({at(db, n3), at(site, n2)});
-    then.steps = {{1, "act", site, n2, "stop site on n2", ""},
-                  {2, "act", db, n3, "start db on n3", ""},
-                  {3, "act", site, n2, "start site on n2", ""}};
+    then.steps = {{1, console::step_kind::act, site, n2, "stop site on n2", "", console::step_action::stop},
+                  {2, console::step_kind::act, db, n3, "start db on n3", "", console::step_action::start},
+                  {3, console::step_kind::act, site, n2, "start site on n2", "", console::step_action::start}};
     l = cli::judge_loss(lost_thing::node, "n1", c, apart, {{n1}, then}, seen);
     CHECK(l.unharmed == 0);
     CHECK(cli::rehearsal_text({l}).find("; restarts: site (4.0s)") != std::string::npos);

@@ -3,6 +3,7 @@
 #include "agents/ocf/exit_codes.hpp"
 #include "conf/timers.hpp"
 #include "tools/client/views/colours.hpp"
+#include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/show.hpp"
 
 #include <fmt/format.h>
@@ -43,7 +44,7 @@ namespace services_detail {
 // By its `on-fail` it counts as something that cannot be stopped, though nobody has tried.
 bool is_not_touched(const console::cluster_status& c, const console::holder_line& h) {
   return std::ranges::any_of(
-      c.waits, [&](auto& w) { return w.resource == h.resource && w.node == h.node && w.why == "not-touched"; });
+      c.waits, [&](auto& w) { return w.resource == h.resource && w.node == h.node && w.why == console::wait_reason::not_touched; });
 }
 
 std::string troubles(const console::cluster_status& c, const service_line& s) {
@@ -164,12 +165,12 @@ std::string end_of_maintenance(const console::cluster_status& c, const console::
 }
 
 void add_wait(const console::cluster_status& c, const console::wait_line& w, sentences& say) {
-  if (w.why == "act-open") return; // told with the acts
+  if (w.why == console::wait_reason::act_open) return; // told with the acts
   auto h = std::ranges::find_if(c.holders, [&](auto& each) {
     return each.resource == w.resource && each.ordinal == w.ordinal && each.node == w.node;
   });
   bool away = h == c.holders.end() && c.left_out == 0, failed = h != c.holders.end() && h->now == console::phase::failed;
-  if (w.why != "unmanaged" || !(away || failed)) return say.add(w.what);
+  if (w.why != console::wait_reason::unmanaged || !(away || failed)) return say.add(w.what);
   auto lifts = end_of_maintenance(c, w);
   say.add(fmt::format("{} {}, and nobody starts it, as it is {}", instance(w.resource, w.ordinal, w.node),
                       failed ? fmt::format("has failed ({})", exit_text(h->exit_code)) : "does not run",
@@ -280,7 +281,7 @@ void running_too_often(const console::cluster_status& c, std::vector<console::fi
   sentences say(out);
   for (auto& s : c.services) {
     if (!s.too_many) continue;
-    auto is_left_alone = [&](auto& w) { return w.resource == s.resource && w.why == "unmanaged"; };
+    auto is_left_alone = [&](auto& w) { return w.resource == s.resource && w.why == console::wait_reason::unmanaged; };
     bool alone = !s.managed || std::ranges::any_of(c.waits, is_left_alone);
     auto on = runs_on(c, s);
     bool unstopped = false;
@@ -345,8 +346,7 @@ ordered_json json_of(const service_line& s) {
 }
 
 ordered_json json_of(const console::wait_line& w) {
-  return {
-      {"resource", w.resource.text}, {"ordinal", w.ordinal}, {"node", w.node.text}, {"why", w.why}, {"what", w.what}};
+  return wait_json(w);
 }
 
 ordered_json json_of(const console::overdue_line& o) {

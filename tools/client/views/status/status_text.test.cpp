@@ -94,8 +94,8 @@ node_status troubled() {
   c.holders = {held("db", "n2"), held("haproxy", "n3", phase::stop_failed),
                held("vip", "n1", phase::starting, action::start)};
   c.holders[1].exit_code = 6;
-  c.waits = {{resource_name{"db"}, 0, node_name{"n3"}, "unclean", "db on n3 waits: for n2"},
-             {resource_name{"vip"}, 0, node_name{"n1"}, "act-open", "vip on n1: its operation is under way"}};
+  c.waits = {{resource_name{"db"}, 0, node_name{"n3"}, console::wait_reason::unclean, "db on n3 waits: for n2"},
+             {resource_name{"vip"}, 0, node_name{"n1"}, console::wait_reason::act_open, "vip on n1: its operation is under way"}};
   c.overdue = {
       {resource_name{"vip"}, 0, node_name{"n1"}, action::start, log_index{38}, stamp{1s}, 20s, 25s + 700ms, true}};
   c.proofs = {{node_name{"n2"},
@@ -213,7 +213,7 @@ TEST_CASE("what runs twice comes first, in the table and among what is pending")
   CHECK(status_text(s).find("db             n1, n2   runs twice\n") != std::string::npos);
   CHECK(concerns(s)[0] == "db runs twice: on n1, n2; what the cluster did not start is stopped at once");
   CHECK(status_json(s)["cluster"]["services"][0]["too_many"] == true);
-  c.waits.push_back({resource_name{"db"}, 0, node_name{"n1"}, "unmanaged", ""});
+  c.waits.push_back({resource_name{"db"}, 0, node_name{"n1"}, console::wait_reason::unmanaged, ""});
   CHECK(concerns(s)[0] ==
         "db runs twice: on n1, n2; it is left alone (maintenance, or managed = false), so nobody ends that");
   c.services[0].cloned = true;
@@ -573,7 +573,7 @@ TEST_CASE("what has died in maintenance says so, and how to end it") {
   auto& c = *s.cluster;
   c.holders[0].now = phase::failed;
   c.holders[0].exit_code = 7;
-  c.waits = {{resource_name{"db"}, 0, node_name{"n2"}, "unmanaged", "db on n2 is left alone"}};
+  c.waits = {{resource_name{"db"}, 0, node_name{"n2"}, console::wait_reason::unmanaged, "db on n2 is left alone"}};
   CHECK(concerns(s) ==
         std::vector<std::string>{"db on n2 has failed (exit code 7, not running), and nobody starts it, "
                                  "as it is not managed: start it by hand"});
@@ -600,7 +600,7 @@ TEST_CASE("what this node has told the others is told once") {
 TEST_CASE("a thousand sentences are cut, not in JSON") {
   auto s = healthy();
   for (int i = 0; i < 1000; ++i)
-    s.cluster->waits.push_back({resource_name{"db"}, 0, node_name{"n2"}, "gated", "db waits"});
+    s.cluster->waits.push_back({resource_name{"db"}, 0, node_name{"n2"}, console::wait_reason::gated, "db waits"});
   CHECK(concerns(s).size() == 51);
   CHECK(concerns(s).back() == "and 950 more such lines; --json has them");
   CHECK(status_json(s)["cluster"]["waits"].size() == 1000);

@@ -25,7 +25,7 @@ namespace {
 constexpr std::uint64_t one_in = 64; // commands
 constexpr std::uint64_t stride = 16; // so that which part is carried out varies
 
-using step = std::tuple<supervisor::step_kind, resource_name, node_name, config::action, std::string>;
+using step = std::tuple<supervisor::step_kind, resource_name, node_name, supervisor::step_action, std::string>;
 
 // Which waves they are in is no matter: a wave that is half done is two.
 std::vector<step> steps_from(const supervisor::plan& p, std::size_t first) {
@@ -116,7 +116,7 @@ class stability_observer final : public log_observer {
         auto& clone = c.resources[need.resource].name;
         auto rises = [&](auto& one) {
           return one.kind == supervisor::step_kind::act && one.resource == clone &&
-                 one.action == (need.promoted ? config::action::promote : config::action::start);
+                 one.action == (need.promoted ? supervisor::step_action::promote : supervisor::step_action::start);
         };
         auto there = cluster::may_be_active(s, clone);
         if ((need.promoted ? there.promoted : there.active) > 0 && std::ranges::any_of(p.steps, rises)) return true;
@@ -128,7 +128,8 @@ class stability_observer final : public log_observer {
   static bool mends_a_failure(const supervisor::plan& p, const cluster::state& s) {
     return std::ranges::any_of(p.steps, [&](auto& one) {
       auto* past = s.find(cluster::failure_key{one.resource, one.node});
-      return past && past->value.failed_starts > 0 && one.action == config::action::start;
+      return past && past->value.failed_starts > 0 &&
+             (one.action == supervisor::step_action::start || one.action == supervisor::step_action::migrate_from);
     });
   }
 
