@@ -63,9 +63,14 @@ consensus_codec_dep = declare_dependency(link_with: consensus_codec_lib, include
 # The conversation over the control socket.
 console_codec_lib = static_library('console_codec', 'console/console.cpp', 'console/console_codec.cpp', 'console/console_fields.cpp',
   'console/forecast.cpp', 'console/wait_reason.cpp',
-  include_directories: root_inc, dependencies: command_dep)
+    'events/event.cpp',
+    'events/event_fields.cpp',
+    'events/outcome_text.cpp',
+    'events/released.cpp',
+    'events/text.cpp',
+  include_directories: root_inc, dependencies: [command_dep, fmt_dep])
 console_codec_dep = declare_dependency(link_with: console_codec_lib, include_directories: root_inc,
-  dependencies: command_dep)
+  dependencies: [command_dep, fmt_dep])
 
 unit_tests += [['messages',
   files(

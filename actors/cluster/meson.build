@@ -50,7 +50,8 @@ cluster_core_lib = static_library('cluster_core',
 cluster_core_dep = declare_dependency(link_with: cluster_core_lib, include_directories: root_inc,
   dependencies: [console_codec_dep, consensus_values_dep, exit_codes_dep])
 
-actor_sources += files('ledger/ledger.cpp', 'ledger/ledger_apply.cpp', 'ledger/ledger_calendars.cpp', 'ledger/ledger_leader.cpp', 'ledger/ledger_orders.cpp')
+actor_sources += files('ledger/history_context.cpp',
+    'ledger/ledger.cpp', 'ledger/ledger_apply.cpp', 'ledger/ledger_calendars.cpp', 'ledger/ledger_leader.cpp', 'ledger/ledger_orders.cpp')
 
 unit_tests += [['cluster',
   files(

@@ -204,6 +204,16 @@ void log_new_stalls(replica_actor* self) {
                            fmt::format("{} is stalled: {}", s.node.text, stall_text(s.cause)));
 }
 
+void report_quorum(replica_actor* self) {
+  auto& state = self->state;
+  auto change = state.quorum.check(*state.core, env::now_of(self));
+  if (!change) return;
+  auto level_of_loss = change->at_start ? env::log_level::warning : env::log_level::error;
+  state.env->log.signal({change->quorate ? env::log_kind::quorum_gained : env::log_kind::quorum_lost},
+                        change->quorate ? env::log_level::info : level_of_loss, "cluster", text_of(*change));
+  if (state.quorum_watcher) self->send(state.quorum_watcher, std::move(*change));
+}
+
 // Everything that one input led to, and the alarm for the next.
 void carry_out(replica_actor* self) {
   auto& state = self->state;
@@ -213,6 +223,7 @@ void carry_out(replica_actor* self) {
   for (auto& e : std::exchange(state.effects, {})) std::visit([self](auto& one) { carry_out_one(self, one); }, e);
   post_what_was_said(self);
   tell_if_written_down(self);
+  report_quorum(self);
   auto next = std::min(state.guard->step(), state.core->next_deadline());
   if (state.settle_at && !state.disk_busy && !state.disk_lost) next = std::min(next, *state.settle_at);
   state.alarm.move(self, next);
@@ -245,6 +256,7 @@ void receive(replica_actor* self, const links::delivered& d) {
   if (read == nullptr) return carry_out(self);
   if (auto* a = std::get_if<ack>(&read->body); a && a->calendar)
     state.calendars.heard(d.from, *a->calendar, env::now_of(self));
+  state.quorum.heard(*state.core, d.from, read->sender, env::now_of(self));
   state.core->receive(d.from, *read, env::now_of(self), state.effects);
   if (std::holds_alternative<tick>(read->body)) log_new_stalls(self);
   carry_out(self);
@@ -339,6 +351,10 @@ caf::behavior running(replica_actor* self) {
         self->monitor(w.who);
         self->state.guard->fencing_is(w.who);
         self->state.split_watcher = std::move(w.who);
+      },
+      [=](watch_quorum& w) {
+        if (const auto& loss = self->state.quorum.loss()) self->send(w.who, *loss);
+        self->state.quorum_watcher = std::move(w.who);
       },
       [=](watch_candidates& w) {
         self->send(w.who, candidates_are{self->state.candidates_known});

@@ -12,6 +12,7 @@
 #include "actors/consensus/calendars.hpp"
 #include "actors/consensus/forks/fork_guard.hpp"
 #include "actors/consensus/messages.hpp"
+#include "actors/consensus/quorum_messages.hpp"
 #include "actors/consensus/store.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/env/env.hpp"
@@ -55,6 +56,8 @@ struct replica_actor_state {
   std::uint64_t no_proof_in = 0; // the round in which every way has failed
   std::optional<instant> search_ended; // see contact_list
   std::vector<stalled_node> stalled;   // as logged
+  quorum_watch quorum;
+  caf::actor quorum_watcher;
   caf::actor candidates_watcher;
   std::vector<voter> candidates_known;
   std::unique_ptr<store> writing;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "actors/env/disk.hpp"
+#include "actors/env/log_signal.hpp"
 #include "actors/env/watchdog.hpp"
 #include "agents/processes.hpp"
 #include "messages/types/bytes.hpp"
@@ -39,6 +40,10 @@ class log_sink {
 public:
   virtual ~log_sink() = default;
   virtual void write(log_level level, std::string_view where, std::string_view text) = 0;
+  // A line that also has a meaning for programs.
+  virtual void signal(const log_signal&, log_level level, std::string_view where, std::string_view text) {
+    write(level, where, text);
+  }
 };
 
 // Who this machine is.

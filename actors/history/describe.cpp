@@ -2,204 +2,217 @@
 
 #include "messages/command/late_shot.hpp"
 #include "messages/command/migration.hpp"
-#include "messages/promotion.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
-
-#include <fmt/format.h>
+#include "messages/events/released.hpp"
+#include "messages/promotion.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace troupe::history {
 
 using namespace console;
 
-namespace told {
+namespace typed {
 
-std::string_view name_of(config::proof_kind k) {
+using kind = event_kind;
+
+event_result result_of(config::proof_kind k) {
   switch (k) {
-  case config::proof_kind::power: return "power";
-  case config::proof_kind::reboot: return "reboot";
-  case config::proof_kind::storage: return "storage";
-  case config::proof_kind::watchdog: return "watchdog";
-  case config::proof_kind::operator_word: return "an operator's word";
-  case config::proof_kind::assumed: return "assumed";
+  case config::proof_kind::power: return event_result::power;
+  case config::proof_kind::reboot: return event_result::reboot;
+  case config::proof_kind::storage: return event_result::storage;
+  case config::proof_kind::watchdog: return event_result::watchdog;
+  case config::proof_kind::operator_word: return event_result::confirmed;
+  case config::proof_kind::assumed: return event_result::assumed;
   }
-  return "unknown";
+  return event_result::none;
 }
 
-std::string with_note(std::string text, const std::string& note) {
-  return note.empty() ? text : std::move(text) + ": " + note;
+event_result result_of(config::role r) {
+  switch (r) {
+  case config::role::stopped: return event_result::stopped;
+  case config::role::started: return event_result::started;
+  case config::role::promoted: return event_result::promoted;
+  case config::role::unpromoted: return event_result::unpromoted;
+  }
+  return event_result::none;
 }
 
-std::string text_of(const command::cell& c) {
-  return c.ordinal == 0 ? fmt::format("{} on {}", c.resource.text, c.node.text)
-                        : fmt::format("{}:{} on {}", c.resource.text, c.ordinal, c.node.text);
+struct of_item {
+  event_data operator()(const command::act_done& d) const {
+    static constexpr std::array ends{event_result::ok, event_result::failed, event_result::cancelled,
+                                     event_result::stuck};
+    auto end = ends.at(static_cast<std::size_t>(d.end));
+    if (d.end == command::act_end::not_run && d.exit_code != 0) end = event_result::not_run;
+    return {.kind = kind::action_result, .result = end, .request = d.act, .exit_code = d.exit_code, .cause = d.note};
+  }
+  event_data operator()(const command::probed& p) const {
+    static constexpr std::array found{event_result::stopped, event_result::started, event_result::promoted,
+                                      event_result::failed};
+    return {
+        .kind = kind::probe_result, .result = found.at(static_cast<std::size_t>(p.found)), .exit_code = p.exit_code};
+  }
+  event_data operator()(const command::monitored& m) const {
+    auto found = m.healthy ? event_result::ok : event_result::failed;
+    return {.kind = kind::monitor_result, .result = found, .exit_code = m.exit_code, .cause = m.note};
+  }
+  event_data operator()(const command::notified& n) const { return {.kind = kind::notify_result, .request = n.round}; }
+};
+
+event_data of_attribute(const command::attribute_item& item) {
+  if (item.value && item.name.starts_with(config::secret_attribute))
+    return {.kind = kind::secret_set, .name = item.name.substr(config::secret_attribute.size())};
+  return {.kind = item.value ? kind::attribute_set : kind::attribute_removed,
+          .node = item.node,
+          .resource = resource_name{cut(std::string(promoted_resource(item.name)), config::max_name)},
+          .name = item.name,
+          .value = cut(item.value.value_or(""), max_noted)};
 }
 
-struct teller {
-  std::string operator()(const command::node_joined& c) { return c.node.text + " joins"; }
-  std::string operator()(const command::node_left& c) { return c.node.text + " leaves"; }
-  std::string operator()(const command::detach& c) { return c.node.text + " will be away for a planned restart"; }
-  std::string operator()(const command::suspected& c) {
-    return with_note(c.node.text + (c.lifted ? " is no longer suspected" : " is suspected"), c.evidence);
+event_data of_directive(const command::directive& c, bool subject_is_node) {
+  auto subject = cut(c.subject, config::max_name); // a rejected request may name anything
+  node_name node{subject};
+  resource_name resource{subject};
+  switch (c.kind) {
+  case command::directive_kind::standby: return {.kind = c.lifted ? kind::standby_off : kind::standby_on, .node = node};
+  case command::directive_kind::maintenance:
+    return {.kind = c.lifted ? kind::maintenance_off : kind::maintenance_on,
+            .node = subject_is_node ? node : node_name{},
+            .resource = subject_is_node ? resource_name{} : resource,
+            .name = subject};
+  case command::directive_kind::target_role:
+    if (c.lifted) return {.kind = kind::target_role_cleared, .resource = resource};
+    return {.kind = kind::target_role_set, .result = result_of(c.role), .resource = resource};
+  case command::directive_kind::move:
+    return {.kind = c.lifted ? kind::move_cleared : kind::move_requested, .node = c.to, .resource = resource};
+  case command::directive_kind::fence:
+    return {.kind = c.lifted ? kind::fence_request_cancelled : kind::fence_requested, .node = node};
+  case command::directive_kind::shutdown: return {.kind = kind::shutdown_requested};
   }
-  std::string operator()(const command::node_lost& c) { return with_note(c.node.text + " is lost", c.evidence); }
-  std::string operator()(const command::config_set& c) {
-    return with_note(fmt::format("configuration: {} nodes, {} resources, in the place of version {}",
-                                 c.configuration.nodes.size(), c.configuration.resources.size(), c.replaces.value),
-                     c.note);
+  return {};
+}
+
+event_data of_cell(kind is, const command::cell& at) {
+  return {.kind = is, .instance = at.ordinal, .node = at.node, .resource = at.resource};
+}
+
+// Returns the data of the entry, and adds its parts to `out`.
+struct of_command {
+  event& out;
+  bool subject_is_node = false;
+  std::size_t bytes = 0;
+
+  void add(event_data part) {
+    part.cause = shortened(std::move(part.cause), max_noted);
+    bytes += weight_of(part);
+    if (out.parts.size() == max_event_parts || bytes > max_parts_bytes)
+      ++out.parts_left_out;
+    else
+      out.parts.push_back(std::move(part));
   }
-  std::string operator()(const command::directive& c) {
-    std::string on = c.subject.empty() ? "the whole cluster" : c.subject;
-    switch (c.kind) {
-    case command::directive_kind::standby: return with_note(c.lifted ? "unstandby " + on : "standby " + on, c.note);
-    case command::directive_kind::maintenance:
-      return with_note(fmt::format("maintenance {} for {}", c.lifted ? "off" : "on", on), c.note);
-    case command::directive_kind::target_role:
-      return with_note(
-          c.lifted ? fmt::format("{} as configured", on) : fmt::format("{} is to be {}", on, name_of(c.role)), c.note);
-    case command::directive_kind::move:
-      return with_note(
-          c.lifted ? fmt::format("{} goes where it likes", on) : fmt::format("move {} to {}", on, c.to.text), c.note);
-    case command::directive_kind::fence:
-      return with_note(fmt::format("{} is {} fenced", on, c.lifted ? "no longer to be" : "to be"), c.note);
-    case command::directive_kind::shutdown: return with_note("shutdown of " + on, c.note);
+
+  event_data operator()(const command::node_joined& c) { return {.kind = kind::node_joined, .node = c.node}; }
+  event_data operator()(const command::node_left& c) { return {.kind = kind::node_left, .node = c.node}; }
+  event_data operator()(const command::detach& c) { return {.kind = kind::node_restarting, .node = c.node}; }
+  event_data operator()(const command::suspected& c) {
+    return {.kind = c.lifted ? kind::node_responding : kind::node_suspected, .node = c.node, .cause = c.evidence};
+  }
+  event_data operator()(const command::node_lost& c) {
+    auto silence = released_history::silence_in(c.evidence);
+    return {.kind = kind::node_lost, .node = c.node, .time = silence, .cause = c.evidence};
+  }
+  event_data operator()(const command::config_set& c) { return {.kind = kind::config_changed, .cause = c.note}; }
+  event_data operator()(const command::directive& c) {
+    auto d = of_directive(c, subject_is_node);
+    d.cause = c.note;
+    return d;
+  }
+  event_data operator()(const command::cleanup& c) {
+    return {.kind = kind::cleanup, .node = c.node, .resource = c.resource};
+  }
+  event_data operator()(const command::assigned& c) {
+    for (const auto& item : c.items) {
+      event_data part{.kind = kind::resource_placed, .resource = item.resource};
+      for (const auto& place : item.places) {
+        part.nodes.push_back(place.node);
+        if (place.role == config::role::promoted) part.promoted.push_back(place.node);
+      }
+      add(std::move(part));
     }
-    return "an unknown directive";
+    return {.kind = kind::placement};
   }
-  std::string operator()(const command::cleanup& c) {
-    return fmt::format("cleanup of {}{}", c.resource.empty() ? "all resources" : c.resource.text,
-                       c.node.empty() ? "" : " on " + c.node.text);
+  event_data operator()(const command::act& c) {
+    auto d = of_cell(kind::action_requested, c.at);
+    auto to = destination_of(c);
+    d.action = to ? event_action::migrate : action_of(c.action);
+    if (to) d.nodes = {*to};
+    return d;
   }
-  std::string operator()(const command::assigned& c) {
-    for (auto& item : c.items) {
-      auto text = item.resource.text + " ->";
-      if (item.places.empty()) text += " nowhere";
-      for (auto& p : item.places) text += " " + p.node.text + (p.role == config::role::promoted ? " (promoted)" : "");
-      if (!add({item.resource.text, {}, std::move(text)})) break;
-    }
-    return "assigned";
+  event_data operator()(const command::withdraw& c) {
+    auto d = of_cell(kind::action_cancel_requested, c.at);
+    d.request = c.act;
+    return d;
   }
-  std::string operator()(const command::act& c) {
-    if (auto to = destination_of(c))
-      return fmt::format("move {} from {} to {} while it runs", c.at.resource.text, c.at.node.text, to->text);
-    return fmt::format("{} {}", name_of(c.action), text_of(c.at));
+  event_data operator()(const command::report& c) {
+    for (const auto& item : c.items) add(data_of(item, c.node));
+    return {.kind = kind::report, .node = c.node};
   }
-  std::string operator()(const command::withdraw& c) {
-    return fmt::format("withdraws act {} of {}", c.act.value, text_of(c.at));
+  event_data operator()(const command::fence_attempt& c) {
+    return {.kind = kind::fence_started, .node = c.target, .nodes = {c.executor}, .level = c.level};
   }
-  std::string operator()(const command::report& c) {
-    for (auto& item : c.items)
-      if (!add(std::visit([](auto& i) { return of(i); }, item))) break;
-    return c.node.text + " reports";
+  event_data operator()(const command::fence_failed& c) {
+    if (command::is_late_shot(c)) return {.kind = kind::fence_may_complete, .node = c.target};
+    return {.kind = kind::fence_failed,
+            .result = event_result::failed,
+            .node = c.target,
+            .request = c.attempt,
+            .cause = c.note};
   }
-  std::string operator()(const command::fence_attempt& c) {
-    return fmt::format("fencing of {} by {}, level {}", c.target.text, c.executor.text, c.level);
+  event_data operator()(const command::fence_proof& c) {
+    return {.kind = kind::fenced, .result = result_of(c.kind), .node = c.target, .request = c.attempt, .cause = c.note};
   }
-  std::string operator()(const command::fence_failed& c) {
-    if (command::is_late_shot(c))
-      return fmt::format("an off for {}, given while the voters were split, may still land", c.target.text);
-    return with_note(fmt::format("fencing of {} failed", c.target.text), c.note);
+  event_data operator()(const command::lease& c) {
+    return {.kind = kind::watchdog_renewed, .node = c.node, .time = c.lasts};
   }
-  std::string operator()(const command::fence_proof& c) {
-    if (c.kind == config::proof_kind::storage)
-      return with_note(fmt::format("boot {} of {} is shut out of the storage", c.boot.value, c.target.text), c.note);
-    return with_note(fmt::format("boot {} of {} is dead ({})", c.boot.value, c.target.text, name_of(c.kind)), c.note);
+  event_data operator()(const command::voters_elected& c) {
+    event_data d{.kind = kind::voters_changed};
+    for (const auto& v : c.voters) d.nodes.push_back(v.node);
+    return d;
   }
-  std::string operator()(const command::lease& c) {
-    return fmt::format("the watchdog of {} guards what runs there, for {}s", c.node.text, c.lasts.count() / 1000);
+  event_data operator()(const command::calendars& c) {
+    for (const auto& off : c.off) add({.kind = kind::clock_skew, .node = off.node, .time = off.by});
+    return {.kind = kind::clocks_measured, .time = c.ahead};
   }
-  std::string operator()(const command::voters_elected& c) {
-    std::string text = "voters:";
-    for (auto& v : c.voters) text += " " + v.node.text;
-    return text;
-  }
-  std::string operator()(const command::calendars& c) {
-    auto text = fmt::format("calendars are {}s ahead of cluster time", c.ahead.count() / 1000);
-    for (auto& off : c.off) text += fmt::format(", that of {} by {}s more", off.node.text, off.by.count() / 1000);
-    return text;
-  }
-  std::string operator()(const command::level_set& c) { return fmt::format("level {}", c.level); }
-  std::string operator()(const command::denied& c) { return c.what; }
-  std::string operator()(const command::tick&) { return "a deadline is due"; }
-  std::string operator()(const command::attributes& c) {
-    static constexpr std::string_view steps[] = {"asks to be let in", "is let in", "could not be let in"};
+  event_data operator()(const command::level_set& c) { return {.kind = kind::level_raised, .level = c.level}; }
+  event_data operator()(const command::denied& c) { return {.kind = kind::request_denied, .cause = c.what}; }
+  event_data operator()(const command::tick&) { return {.kind = kind::timer_expired}; }
+  event_data operator()(const command::attributes& c) {
+    static constexpr std::array steps{kind::storage_access_requested, kind::storage_access_granted,
+                                      kind::storage_access_failed};
     if (c.items.size() == 1 && c.items[0].name == config::storage_attribute)
       if (auto word = config::storage_word_in(c.items[0].value.value_or("")))
-        return with_note(fmt::format("{} {} to the storage", c.items[0].node.text, steps[static_cast<std::size_t>(word->what)]),
-                         word->note);
-    for (auto& item : c.items) {
-      auto of = item.node.empty() ? std::string("of the cluster") : "of " + item.node.text;
-      bool sealed = item.name.starts_with(config::secret_attribute);
-      auto text = item.value ? fmt::format("{} {} = {}", item.name, of, sealed ? "(sealed)" : *item.value)
-                             : fmt::format("{} {} is gone", item.name, of);
-      if (!add({std::string(promoted_resource(item.name)), {}, std::move(text)})) break;
-    }
-    return "attributes";
+        return {.kind = steps.at(static_cast<std::size_t>(word->what)), .node = c.items[0].node, .cause = word->note};
+    for (const auto& item : c.items) add(of_attribute(item));
+    return {.kind = kind::attributes};
   }
-  std::string operator()(const command::notice_begun& c) {
-    return fmt::format("notices of {}: {}", c.resource.text, name_of(c.operation));
+  event_data operator()(const command::notice_begun& c) {
+    return {.kind = kind::notify_started, .action = action_of(c.operation), .resource = c.resource};
   }
-  std::string operator()(const command::notice_turned& c) {
-    static constexpr std::string_view ends[] = {"told before", "done", "told after"};
-    return fmt::format("notices of {}: {}", c.resource.text, ends[static_cast<std::size_t>(c.from)]);
+  event_data operator()(const command::notice_turned& c) {
+    static constexpr std::array steps{kind::notify_pre_done, kind::notify_actions_done, kind::notify_post_done};
+    return {.kind = steps.at(static_cast<std::size_t>(c.from)), .resource = c.resource, .request = c.round};
   }
-
-  static event_part of(const command::act_done& d) {
-    static constexpr std::string_view ends[] = {"done", "failed", "not run", "stuck"};
-    auto end = ends[static_cast<std::size_t>(d.end)];
-    if (d.end == command::act_end::not_run && d.exit_code != 0) end = "failed, and left nothing";
-    return {d.resource.text, d.act, with_note(fmt::format("{} act {} {}", d.resource.text, d.act.value, end), d.note)};
-  }
-  static event_part of(const command::probed& p) {
-    static constexpr std::string_view found[] = {"not there", "started", "promoted", "failed"};
-    return {p.resource.text, {}, fmt::format("{} {}", p.resource.text, found[static_cast<std::size_t>(p.found)])};
-  }
-  static event_part of(const command::monitored& m) {
-    return {m.resource.text,
-            {},
-            with_note(fmt::format("{} {}", m.resource.text, m.healthy ? "healthy" : "not healthy"), m.note)};
-  }
-
-  static event_part of(const command::notified& n) {
-    return {n.resource.text, n.round, n.resource.text + " told"};
-  }
-
-  // False: there is no room for more.
-  bool add(event_part part) {
-    part.text = cut(std::move(part.text), max_noted);
-    bytes += part.text.size();
-    if (parts.size() == max_event_parts || bytes > max_parts_bytes) return false;
-    parts.push_back(std::move(part));
-    return true;
-  }
-
-  std::vector<event_part> parts{};
-  std::size_t bytes = 0;
 };
 
-// What led to it: as its author says, and what it answers.
-struct causes_of {
-  std::vector<log_index>& out;
-
-  void operator()(const command::report& c) {
-    for (auto& item : c.items)
-      if (auto* done = std::get_if<command::act_done>(&item)) out.push_back(done->act);
-  }
-  void operator()(const command::withdraw& c) { out.push_back(c.act); }
-  void operator()(const command::notice_turned& c) { out.push_back(c.round); }
-  void operator()(const command::fence_failed& c) {
-    if (!command::is_late_shot(c)) out.push_back(c.attempt);
-  }
-  void operator()(const command::fence_proof& c) { out.push_back(c.attempt); }
-  template <class Other>
-  void operator()(const Other&) {}
-};
-
-std::vector<log_index> all_causes(const command::command& c) {
+// The causes that the author names, and the requests that the command answers.
+std::vector<log_index> all_causes(const command::command& c, log_index request) {
   auto out = c.from.causes;
-  std::visit(causes_of{out}, c.what);
+  out.push_back(request);
+  if (const auto* report = std::get_if<command::report>(&c.what))
+    for (const auto& item : report->items)
+      if (const auto* done = std::get_if<command::act_done>(&item)) out.push_back(done->act);
   std::sort(out.begin(), out.end());
   out.erase(std::unique(out.begin(), out.end()), out.end());
   std::erase(out, log_index{});
@@ -207,26 +220,38 @@ std::vector<log_index> all_causes(const command::command& c) {
   return out;
 }
 
-} // namespace told
+} // namespace typed
+
+event_action action_of(config::action action) {
+  static constexpr std::array actions{event_action::start, event_action::stop, event_action::promote,
+                                      event_action::demote};
+  return actions.at(static_cast<std::size_t>(action));
+}
+
+event_data data_of(const command::report_item& item, const node_name& node) {
+  auto d = std::visit(typed::of_item{}, item);
+  d.node = node;
+  d.resource = std::visit([](const auto& i) { return i.resource; }, item);
+  d.instance = std::visit([](const auto& i) { return i.ordinal; }, item);
+  return d;
+}
 
 bool is_for_people(const command::command& c) {
   const auto* noted = std::get_if<command::attributes>(&c.what);
   return noted == nullptr || c.from.by.user || !std::ranges::all_of(noted->items, is_bookkeeping);
 }
 
-event event_of(log_index at, const command::command& c, refusal refused) {
-  event e{at,
-          c.from.at,
-          c.from.by.node.text,
-          cut(c.from.by.user.value_or(""), max_noted),
-          c.from.why,
-          {},
-          refused,
-          told::all_causes(c),
-          {}};
-  told::teller tells;
-  e.what = cut(std::visit(tells, c.what), max_shown);
-  e.parts = std::move(tells.parts);
+event event_of(log_index at, const command::command& c, refusal refused, const command_context& context) {
+  event e{.index = at,
+          .at = c.from.at,
+          .node = c.from.by.node.text,
+          .user = cut(c.from.by.user.value_or(""), max_noted),
+          .why = c.from.why,
+          .refused = refused};
+  e.data = std::visit(typed::of_command{e, context.subject_is_node}, c.what);
+  e.data.devices = context.devices;
+  e.data.cause = cut(std::move(e.data.cause), max_shown);
+  e.causes = typed::all_causes(c, e.data.request);
   return e;
 }
 

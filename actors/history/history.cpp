@@ -41,7 +41,7 @@ bool history_failed(history_actor* self, const env::disk_result& result) {
   if (!failure) return false;
   self->state.failed = failure->what;
   self->state.env->log.write(env::log_level::error, "history",
-                             "nothing more is written to the history: " + failure->what);
+                             "cannot write the history: " + failure->what + ". Fix the disk, then restart trouped.");
   return true;
 }
 
@@ -57,15 +57,15 @@ caf::behavior keeping(history_actor* self) {
         if (!is_for_people(n.what)) return;
         auto& s = self->state;
         auto lost = s.book.lost();
-        if (s.book.note(event_of(n.at, n.what, n.refused))) write_history(self);
+        if (s.book.note(event_of(n.at, n.what, n.refused, n.context))) write_history(self);
         if (s.book.lost() > lost && lost == 0 && s.failed.empty())
-          s.env->log.write(env::log_level::warning, "history", "the disk is too slow: lines of the history are lost");
+          s.env->log.write(env::log_level::warning, "history", "history entries were not saved: the disk is too slow");
       },
       [=](const note_recovery& n) {
         event e{.index = n.at,
                 .at = n.date,
                 .why = reason::operator_request,
-                .what = cut(new_lineage_begins + n.story, max_shown)};
+                .data = {.kind = event_kind::cluster_recovered, .cause = cut(n.story, max_shown)}};
         if (self->state.book.note(std::move(e))) write_history(self);
       },
       [=](const history_written& w) {
@@ -97,7 +97,7 @@ caf::behavior history(history_actor* self, env::environment* env, const watching
     if (!history_failed(self, r.result)) s.book.opened(std::get<env::disk_answer>(r.result));
     if (s.book.damaged() > 0)
       s.env->log.write(env::log_level::warning, "history",
-                       fmt::format("{} damaged lines of the history are left out", s.book.damaged()));
+                       fmt::format("skipped {} damaged lines in the history file", s.book.damaged()));
     self->set_default_handler(caf::print_and_drop);
     self->become(keeping(self));
   }};

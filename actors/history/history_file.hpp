@@ -1,5 +1,5 @@
 // The history's file: a line of text for each event, appended; when the file is full it becomes the older one, and the
-// older one goes. A line is a checksum and fields between tabs, with tabs, line ends and backslashes escaped; a
+// older one goes. history_line.hpp describes a line; a
 // line that was damaged is left out and counted, a last one without its end is a torn write.
 //
 // Where a cluster was recovered, the commands of its new lineage take the numbers of those that this node alone had. A
@@ -13,6 +13,7 @@
 #pragma once
 
 #include "actors/env/disk.hpp"
+#include "actors/history/history_line.hpp"
 #include "messages/console/console.hpp"
 
 #include <deque>
@@ -26,11 +27,7 @@ inline constexpr std::uint64_t max_history_file = std::uint64_t{4} << 20; // the
 inline constexpr std::size_t history_sync_every = std::size_t{64} << 10;
 inline constexpr std::size_t max_kept_events = 4096; // in memory: how far back `why` can look
 inline constexpr std::size_t max_unwritten = std::size_t{1} << 20; // bytes that wait for the disk; then lines are lost
-
-inline const std::string new_lineage_begins = "a new lineage begins: "; // how that line's `what` begins
-
-std::string line_of(const console::event& e);                    // with its end
-std::optional<console::event> parse_line(std::string_view line); // without its end
+inline constexpr std::size_t max_kept_parts_bytes = std::size_t{8} << 20; // in memory, by weight_of()
 
 class history_book {
 public:
@@ -45,7 +42,7 @@ public:
   void written() { writing_ = false; }
 
   [[nodiscard]] std::vector<console::event>
-  newest(std::size_t count) const; // oldest first; their parts within their text
+  newest(std::size_t count) const; // oldest first; with their text, for an answer
   [[nodiscard]] const std::deque<console::event>& kept() const { return tail_; }
   [[nodiscard]] std::uint64_t damaged() const { return damaged_; }
   [[nodiscard]] std::uint64_t lost() const { return lost_; } // lines that the disk was too slow for
@@ -55,6 +52,7 @@ private:
   bool keep(console::event e);                 // false: it is known, or out of order
 
   std::deque<console::event> tail_; // at most max_kept_events, oldest first
+  std::size_t parts_bytes_ = 0;     // of tail_
   log_index last_;
   std::optional<console::event> lineage_; // how the present one began, if by a recovery
   std::string heading_;                   // the same as a line, as far as it is in the file

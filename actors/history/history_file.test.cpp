@@ -9,11 +9,20 @@ namespace troupe::history_test {
 using namespace troupe::history;
 using namespace troupe::console;
 
-event numbered(std::uint64_t n, std::string what = "standby n2") {
-  return {log_index{n}, stamp{std::chrono::seconds{n}}, "n1", "root (0)", reason::operator_request, std::move(what),
-          refusal::none,
-          {},
-          {}};
+event numbered(std::uint64_t n, std::string cause = "new disk", event_kind kind = event_kind::config_changed) {
+  return {.index = log_index{n},
+          .at = stamp{std::chrono::seconds{n}},
+          .node = "n1",
+          .user = "root (0)",
+          .why = reason::operator_request,
+          .data = {.kind = kind, .cause = std::move(cause)}};
+}
+
+// The newest entries without their text, which is not stored.
+std::vector<event> newest(const history_book& book, std::size_t count) {
+  auto all = book.newest(count);
+  for (auto& e : all) e.what.clear();
+  return all;
 }
 
 // A folder that does what a history asks of it.
@@ -75,10 +84,16 @@ TEST_CASE("a line comes back as it was, whatever its texts hold") {
           "n1",
           "a\tb\\n\n\\",
           reason::mass_loss,
-          "tab\t, line\n, \\t and \\ at its end\\",
+          {},
           refusal::would_run_twice,
           {log_index{3}, log_index{4}},
-          {{"db", log_index{4}, "db act 4 failed: a\tb\n\\t c\\"}, {"web", {}, ""}}};
+          {{event_kind::action_result, event_action::migrate, event_result::stuck, 2, node_name{"n1"},
+            resource_name{"db"}, {device_name{"a"}, device_name{"b"}}, {node_name{"n2"}, node_name{"n3"}},
+            {node_name{"n3"}}, log_index{4}, -1, 3, std::chrono::milliseconds{-7}, "a=b", "\tkind=fenced",
+            "a\tb\n\\t c\\"},
+           {}},
+          {.kind = event_kind::report, .cause = "tab\t, line\n, \\t and \\ at its end\\"},
+          5};
   auto line = line_of(e);
   CHECK(line.find('\n') == line.size() - 1);
   CHECK(parse_line(std::string_view(line).substr(0, line.size() - 1)) == e);
@@ -106,7 +121,7 @@ TEST_CASE("what was written is there after a start, and is not noted again") {
     disk.write(book);
   }
   auto book = disk.open();
-  CHECK(book.newest(3) == std::vector{numbered(3), numbered(4), numbered(5)});
+  CHECK(newest(book, 3) == std::vector{numbered(3), numbered(4), numbered(5)});
   CHECK_FALSE(book.note(numbered(5)));
   CHECK(book.note(numbered(6)));
   disk.write(book);
@@ -118,23 +133,23 @@ TEST_CASE("a new lineage takes the place of what this node alone had, once") {
   folder disk;
   auto book = disk.open();
   for (std::uint64_t n = 1; n <= 9; ++n) book.note(numbered(n));
-  auto recovery = numbered(3, new_lineage_begins + "n2 is gone");
+  auto recovery = numbered(3, "n2 is gone", event_kind::cluster_recovered);
   CHECK(book.note(recovery));
   CHECK(book.note(numbered(4, "new")));
   disk.write(book);
   std::vector all{numbered(1), numbered(2), recovery, numbered(4, "new")};
-  CHECK(book.newest(99) == all);
+  CHECK(newest(book, 99) == all);
 
   book = disk.open();
   CHECK_FALSE(book.note(recovery));
-  CHECK(book.newest(99) == all);
+  CHECK(newest(book, 99) == all);
   CHECK(book.damaged() == 0);
 
   SUBCASE("a second recovery may begin before the first") {
-    auto again = numbered(2, new_lineage_begins + "n3 is gone");
+    auto again = numbered(2, "n3 is gone", event_kind::cluster_recovered);
     CHECK(book.note(again));
     disk.write(book);
-    CHECK(disk.open().newest(99) == std::vector{numbered(1), again});
+    CHECK(newest(disk.open(), 99) == std::vector{numbered(1), again});
   }
   SUBCASE("also when the file that it was written to has gone") {
     const std::string long_text(max_shown, 'x');
@@ -145,7 +160,7 @@ TEST_CASE("a new lineage takes the place of what this node alone had, once") {
     }
     book = disk.open();
     auto& older = disk.files[history_older];
-    REQUIRE(std::string(reinterpret_cast<const char*>(older.data()), older.size()).find("\tnew\t") == std::string::npos);
+    REQUIRE(std::string(reinterpret_cast<const char*>(older.data()), older.size()).find("=new\n") == std::string::npos);
     CHECK_FALSE(book.note(recovery));
     CHECK(book.kept().back().index == log_index{n - 1});
     CHECK(book.damaged() == 0);
@@ -178,7 +193,7 @@ TEST_CASE("a damaged line costs that line") {
   disk.write(book);
   disk.files[history_file][line_of(numbered(1)).size() + 20] ^= std::byte{1};
   auto again = disk.open();
-  CHECK(again.newest(9) == std::vector{numbered(1), numbered(3)});
+  CHECK(newest(again, 9) == std::vector{numbered(1), numbered(3)});
   CHECK(again.damaged() == 1);
 }
 
@@ -192,13 +207,13 @@ TEST_CASE("a full file becomes the older one; two are kept, and the newest lines
     disk.write(book);
   }
   CHECK(disk.files.size() == 2);
-  std::size_t most = max_history_file + 110'000;
+  std::size_t most = max_history_file + 120'000;
   CHECK(disk.files[history_file].size() <= most);
   CHECK(disk.files[history_older].size() <= most);
   CHECK(disk.files[history_older].size() >= max_history_file);
   CHECK(disk.syncs >= 14'000 * 1000 / 1'000'000);
   CHECK(book.newest(99'999).size() == max_kept_events);
-  CHECK(book.newest(1) == std::vector{numbered(n, text)});
+  CHECK(newest(book, 1) == std::vector{numbered(n, text)});
   CHECK(disk.open().newest(99'999) == book.newest(99'999));
 }
 

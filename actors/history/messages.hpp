@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/env/caf.hpp"
+#include "actors/history/describe.hpp"
 #include "messages/console/console.hpp"
 
 #include <memory>
@@ -15,6 +16,7 @@ struct note_command {
   log_index at;
   command::command what;
   refusal refused = refusal::none;
+  command_context context{};
 };
 
 // The cluster was recovered, and goes on from `at`. Before any command of that lineage, at each start of a ledger.

@@ -25,24 +25,6 @@ std::string shortened(std::string text, std::size_t max) {
   return text.substr(0, end) + "..." + text.substr(from);
 }
 
-std::string text_of(const event& e, const std::string& subject) {
-  constexpr std::size_t some = 3; // of what it does not ask for
-  auto asked = [&](const event_part& p) { return p.subject == subject; };
-  bool filter = !subject.empty() && std::any_of(e.parts.begin(), e.parts.end(), asked);
-  std::size_t shown = 0, left_out = 0;
-  auto text = e.what;
-  for (auto& p : e.parts) {
-    bool wanted = filter ? asked(p) : subject.empty() || shown < some;
-    if (!wanted || text.size() > max_shown) {
-      left_out += !filter;
-      continue;
-    }
-    text += (shown++ == 0 ? ": " : "; ") + p.text;
-  }
-  if (left_out > 0 && text.size() <= max_shown) text += " and " + std::to_string(left_out) + " more";
-  return cut(std::move(text), max_shown);
-}
-
 void add(std::vector<finding>& to, finding f) {
   if (to.size() == max_findings) {
     to.back() = {"there are more such lines than an answer holds", {}, std::min(to.back().how, f.how)};

@@ -4,6 +4,7 @@
 #include "messages/command/command_codec.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/config/config_wire.hpp"
+#include "messages/events/event_fields.hpp"
 #include "messages/packed.hpp"
 
 #include <utility>
@@ -388,6 +389,7 @@ static void fields(wire_fields& w, event& x) {
   w("what", x.what);
   w("refused", x.refused);
   w("causes", x.causes, max_event_causes);
+  typed_fields(w, x);
 }
 static void fields(wire_fields& w, score_line& x) {
   w("rule", x.rule);
@@ -406,6 +408,7 @@ static void fields(wire_fields& w, explanation& x) {
   w("subject", x.subject, config::max_name);
   w("now", x.now);
   w("chain", x.chain, max_chain);
+  if (w.reads()) complete_received(x.chain);
   w("forgotten", x.forgotten);
   w("longer", x.longer);
   w("placement", x.placement);
@@ -569,7 +572,9 @@ static bool is(wire_fields& w, ordered& x) {
   return w.member("ordered", x.what);
 }
 static bool is(wire_fields& w, event_list& x) {
-  return w.member("events", x.events, max_history);
+  if (!w.member("events", x.events, max_history)) return false;
+  if (w.reads()) complete_received(x.events);
+  return true;
 }
 static bool is(wire_fields& w, noted&) {
   return w.member("noted");

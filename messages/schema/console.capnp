@@ -74,6 +74,28 @@ struct Event @0xe5c7a04192f3b86d {
   what @5 :Text;
   refused @6 :UInt8;
   causes @7 :List(UInt64);
+  data @8 :EventData;       # absent up to level 8
+  parts @9 :List(EventData);
+  partsLeftOut @10 :UInt32;
+}
+
+struct EventData @0xd41f6b7a93c2e805 {
+  kind @0 :UInt8;
+  action @1 :UInt8;
+  result @2 :UInt8;
+  instance @3 :UInt32;
+  node @4 :Text;
+  resource @5 :Text;
+  devices @6 :List(Text);
+  nodes @7 :List(Text);
+  promoted @8 :List(Text);
+  request @9 :UInt64;
+  exitCode @10 :Int32;
+  level @11 :UInt32;
+  time @12 :Int64;          # milliseconds
+  name @13 :Text;
+  value @14 :Text;
+  cause @15 :Text;
 }
 
 struct Member @0xf6d8b152a304c97e {

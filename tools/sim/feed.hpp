@@ -32,7 +32,8 @@ struct log_line {
   machine_index machine;
   env::log_level level{};
   std::string_view where;
-  std::string_view text;
+  std::string_view text; // for reports only: judges go by the signal
+  env::log_signal signal{};
 };
 
 template <class Event>

@@ -1,11 +1,12 @@
 // The ledger on every node: what is chosen is applied, in order, and told to whoever waits or watches.
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/ledger/history_context.hpp"
 #include "actors/cluster/ledger/ledger_parts.hpp"
 #include "actors/cluster/ledger/log_history.hpp"
+#include "actors/cluster/rules/unreadable.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/storage_access.hpp"
-#include "actors/cluster/rules/unreadable.hpp"
 #include "actors/consensus/forks/fork_messages.hpp"
 #include "actors/history/messages.hpp"
 #include "messages/command/command_codec.hpp"
@@ -161,8 +162,9 @@ static bool apply_one(ledger_actor* self, const byte_buffer& bytes, slot_effects
   bool everyday = done.repeated || overtaken || std::holds_alternative<command::tick>(read->what) ||
                   std::holds_alternative<command::lease>(read->what);
   read->from.at = date_of(state.content, read->from.at); // the history is for people
-  if (state.set.history && !everyday)
-    self->send(state.set.history, history::note_command{at, std::move(*read), done.answer.refused});
+  if (!state.set.history || everyday) return true;
+  auto context = history_context(state.content, read->what);
+  self->send(state.set.history, history::note_command{at, std::move(*read), done.answer.refused, std::move(context)});
   return true;
 }
 

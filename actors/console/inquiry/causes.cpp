@@ -1,6 +1,7 @@
 #include "actors/console/inquiry/causes.hpp"
 
 #include <algorithm>
+#include <functional>
 
 namespace troupe::console {
 
@@ -14,8 +15,8 @@ const event* causes::find(log_index index) const {
 std::vector<log_index> causes::concerning(const event& e) const {
   std::set<log_index> ours, theirs;
   for (auto& p : e.parts)
-    if (p.cause != log_index{}) (p.subject == subject_ ? ours : theirs).insert(p.cause);
-  bool told = std::any_of(e.parts.begin(), e.parts.end(), [&](auto& p) { return p.subject == subject_; });
+    if (p.request != log_index{}) (p.resource.text == subject_ ? ours : theirs).insert(p.request);
+  bool told = std::any_of(e.parts.begin(), e.parts.end(), [&](auto& p) { return p.resource.text == subject_; });
   std::vector<log_index> out;
   for (auto& c : e.causes)
     if (!told || ours.contains(c) || !theirs.contains(c)) out.push_back(c);
@@ -23,6 +24,7 @@ std::vector<log_index> causes::concerning(const event& e) const {
 }
 
 void causes::follow(explanation& out) {
+  std::size_t parts_bytes = 0;
   while (!ahead_.empty()) {
     auto newest = std::prev(ahead_.end());
     auto index = *newest;
@@ -38,7 +40,9 @@ void causes::follow(explanation& out) {
     }
     auto told = *e;
     told.what = text_of(*e, subject_);
-    told.parts.clear();
+    auto is_asked = [&](const event_data& p) { return p.resource.text == subject_; };
+    if (std::ranges::any_of(told.parts, is_asked)) std::erase_if(told.parts, std::not_fn(is_asked));
+    limit_parts(told, parts_bytes);
     told.causes = concerning(*e);
     for (auto& c : told.causes)
       if (c < index) ahead_.insert(c); // a command cannot have been caused by a later one

@@ -8,7 +8,7 @@ namespace troupe::causes_test {
 
 using namespace troupe::console;
 
-event numbered(std::uint64_t n, std::vector<std::uint64_t> led_to_it, std::vector<event_part> parts = {}) {
+event numbered(std::uint64_t n, std::vector<std::uint64_t> led_to_it, std::vector<event_data> parts = {}) {
   event e;
   e.index = log_index{n};
   e.what = "e" + std::to_string(n);
@@ -47,8 +47,9 @@ TEST_CASE("what the history has no more is named") {
 }
 
 TEST_CASE("a report of many acts is followed for the one that is asked for") {
-  auto report =
-      numbered(9, {3, 4, 5}, {{"db", log_index{3}, "db act 3 done"}, {"web", log_index{4}, "web act 4 done"}});
+  auto report = numbered(9, {3, 4, 5},
+                         {{.resource = resource_name{"db"}, .request = log_index{3}},
+                          {.resource = resource_name{"web"}, .request = log_index{4}}});
   std::vector<event> history{numbered(3, {}), numbered(4, {}), numbered(5, {}), report};
   CHECK(followed(history, {9}, "db") == "9<-3,5 5 3");
   CHECK(followed(history, {9}, "web") == "9<-4,5 5 4");

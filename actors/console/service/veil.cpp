@@ -8,21 +8,32 @@ struct veil {
   const conf::secrets& known;
 
   void hide(std::string& text) const { text = known.masked(text); }
+  void hide(event& e) const {
+    hide(e.what);
+    hide(e.data.cause);
+    for (auto& part : e.parts) {
+      hide(part.cause);
+      hide(part.value);
+    }
+  }
 
   void operator()(version_list& a) const { // changes leave out passwords and addresses by themselves
     for (auto& v : a.versions) hide(v.note);
   }
-  void operator()(config_answer& a) const { a.configuration = conf::without_secrets(std::move(a.configuration)); }
+  void operator()(config_answer& a) const {
+    a.configuration = conf::without_secrets(std::move(a.configuration));
+    if (a.applied) hide(*a.applied);
+  }
   void operator()(node_facts& a) const {
     for (auto& o : a.outputs) hide(o.text);
     for (auto& d : a.devices) hide(d.trouble);
     for (auto& p : a.passed) hide(p.what);
   }
   void operator()(event_list& a) const {
-    for (auto& e : a.events) hide(e.what);
+    for (auto& e : a.events) hide(e);
   }
   void operator()(explanation& a) const {
-    for (auto& e : a.chain) hide(e.what);
+    for (auto& e : a.chain) hide(e);
     for (auto& now : a.now) hide(now);
   }
   void operator()(node_status& a) const {

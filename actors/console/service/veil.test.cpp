@@ -26,9 +26,13 @@ TEST_CASE("who may only look sees no password, neither in the configuration nor 
   hide_secrets(a, known);
   CHECK(std::get<node_facts>(a).outputs[0].text == "login as admin with (secret) failed");
 
-  a = event_list{{{.what = "fencing of n1 failed: hunter2 is wrong"}}};
+  a = event_list{{{.what = "fencing of n1 failed: hunter2 is wrong",
+                   .parts = {{.value = "hunter2", .cause = "hunter2"}},
+                   .data = {.cause = "hunter2"}}}};
   hide_secrets(a, known);
   CHECK(std::get<event_list>(a).events[0].what == "fencing of n1 failed: (secret) is wrong");
+  CHECK(std::get<event_list>(a).events[0].data.cause == "(secret)");
+  CHECK(std::get<event_list>(a).events[0].parts[0] == event_data{.value = "(secret)", .cause = "(secret)"});
 }
 
 } // namespace troupe::veil_test

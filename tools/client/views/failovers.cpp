@@ -2,10 +2,10 @@
 
 #include "conf/timers.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
-#include <charconv>
 #include <map>
-#include <optional>
 #include <set>
 
 namespace troupe::cli {
@@ -13,90 +13,32 @@ namespace troupe::cli {
 namespace failovers_detail {
 
 using console::event;
+using console::event_data;
+using kind = console::event_kind;
 using how = failover_step::how;
-
-// What stands between two words; empty: they are not there.
-std::string between(const std::string& text, std::string_view before, std::string_view after) {
-  auto from = text.find(before);
-  if (from == std::string::npos) return {};
-  from += before.size();
-  auto to = text.find(after, from);
-  return to == std::string::npos ? std::string() : text.substr(from, to - from);
-}
-
-std::string lost_node(const event& e) {
-  auto end = e.what.find(" is lost");
-  auto name = end == std::string::npos ? std::string() : e.what.substr(0, end);
-  return name.find(' ') == std::string::npos ? name : std::string();
-}
-
-// "n3 is lost: no answer for 2.05s; ..."
-stamp::duration silence_before(const event& lost) {
-  auto text = between(lost.what + ";", "no answer for ", ";");
-  double count = 0;
-  auto [unit, fault] = std::from_chars(text.data(), text.data() + text.size(), count);
-  if (fault != std::errc{} || count < 0) return {};
-  auto name = std::string_view(unit, static_cast<std::size_t>(text.data() + text.size() - unit));
-  auto longest = std::chrono::duration<double>(std::chrono::hours{1});
-  auto seconds = std::min(std::chrono::duration<double>(name == "s"    ? count
-                                                        : name == "ms" ? count / 1000
-                                                                       : 0),
-                          longest);
-  return std::chrono::duration_cast<stamp::duration>(seconds);
-}
-
-bool proves_dead(const event& e, const std::string& node) {
-  return e.what.starts_with("boot ") && e.what.find(" of " + node + " is dead (") != std::string::npos;
-}
-
-// "start mail on n1" -> "mail starts on n1"; empty: it is no act that brings a service back.
-std::string brought_back(const event& e) {
-  for (auto [order, word] : {std::pair{"start ", " starts on "}, std::pair{"promote ", " is promoted on "}})
-    if (auto service = between(e.what, order, " on "); e.what.starts_with(order) && !service.empty())
-      return service + word + e.what.substr(e.what.find(" on ") + 4);
-  return {};
-}
-
-// A report names its first results, and then only counts them.
-bool went_wrong(const event& report, log_index act) {
-  auto name = "act " + std::to_string(act.value) + " ";
-  auto at = report.what.find(name);
-  return at != std::string::npos && report.what.compare(at + name.size(), 4, "done") != 0;
-}
 
 class follower { // of one loss through the events after it
 public:
-  explicit follower(const event& lost, std::string node) {
-    out_.node = std::move(node);
+  explicit follower(const event& lost) {
+    out_.node = lost.data.node.text;
     out_.lost = lost.index;
     caused_.insert(lost.index);
-    out_.from = lost.at - silence_before(lost);
-    add(out_.node + " is silent", out_.from, lost.at, how::done);
-    proof_ = add("it is proved dead", lost.at, lost.at, how::under_way);
+    out_.from = lost.at - std::clamp<stamp::duration>(lost.data.time, {}, std::chrono::hours{1});
+    out_.steps = {{out_.node + " not responding", out_.from, lost.at, how::done},
+                  {out_.node + " is not fenced", lost.at, lost.at, how::under_way}};
   }
 
-  [[nodiscard]] const std::string& node() const { return out_.node; }
-
-  // False: what follows is another story.
-  bool hear(const event& e) {
-    if (e.refused != refusal::none) return true;
-    if (e.what == out_.node + " joins" || lost_node(e) == out_.node) return false;
+  void hear(const event& e) {
+    if (e.refused != refusal::none) return;
     newest_ = std::max(newest_, e.at);
-    if (proves_dead(e, out_.node)) {
-      if (e.what.find("(assumed)") != std::string::npos) out_.steps[proof_].what = "it is taken for dead";
-      out_.by_device = out_.by_device || e.what.find("(power)") != std::string::npos ||
-                       e.what.find("(storage)") != std::string::npos;
-      end(proof_, e.at, how::done);
-    }
-    for (auto cause : e.causes) {
-      if (auto act = acts_.find(cause); act != acts_.end() && e.what.find(" reports") != std::string::npos)
-        end(act->second, e.at, went_wrong(e, cause) ? how::failed : how::done);
-      if (caused_.contains(cause)) caused_.insert(e.index);
-    }
-    if (!caused_.contains(e.index)) return true;
-    if (auto what = brought_back(e); !what.empty() && out_.steps.size() < max_steps)
-      acts_[e.index] = add(std::move(what), e.at, e.at, how::under_way);
-    return true;
+    end_actions(e);
+    if (!closed_ && e.data.node.text == out_.node) follow_fencing(e);
+    if (closed_ || std::ranges::none_of(e.causes, [&](log_index cause) { return caused_.contains(cause); })) return;
+    caused_.insert(e.index);
+    bool brings_up = e.data.action == console::event_action::start || e.data.action == console::event_action::promote;
+    if (e.data.kind != kind::action_requested || !brings_up) return;
+    open_[e.index] = {out_.steps.size(), e.data};
+    out_.steps.push_back({console::text_of(e.data) + ": in progress", e.at, e.at, how::under_way});
   }
 
   failover told() && {
@@ -105,62 +47,91 @@ public:
       if (s.end == how::under_way) s.to = std::max(s.from, newest_), out_.over = false;
       out_.to = std::max(out_.to, s.to);
     }
+    for (const auto& [resource, is_up] : outcomes_) ++(is_up ? out_.recovered : out_.not_recovered);
+    if (out_.steps.size() > max_steps) out_.steps.resize(max_steps);
     return std::move(out_);
   }
 
 private:
-  std::size_t add(std::string what, stamp from, stamp to, how end) {
-    out_.steps.push_back({std::move(what), from, to, end});
-    return out_.steps.size() - 1;
+  [[nodiscard]] std::string failed_attempts() const {
+    auto count = out_.failed_attempts;
+    return count == 0 ? "" : fmt::format(", {} attempt{} failed", count, count == 1 ? "" : "s");
   }
-  void end(std::size_t step, stamp at, how end) {
-    auto& s = out_.steps[step];
-    if (s.end != how::under_way) return;
-    s.to = std::max(s.from, at);
-    s.end = end;
+
+  void follow_fencing(const event& e) {
+    closed_ = e.data.kind == kind::node_joined || e.data.kind == kind::node_lost;
+    if (out_.steps[fencing_step].end != how::under_way) return;
+    if (closed_) {
+      end(fencing_step, e.at, out_.failed_attempts == 0 ? how::done : how::failed,
+          out_.node + " rejoined without being fenced" + failed_attempts());
+    } else if (e.data.kind == kind::fence_started || e.data.kind == kind::fence_failed) {
+      if (e.data.kind == kind::fence_failed) ++out_.failed_attempts;
+      out_.steps[fencing_step].what = "Fencing " + out_.node + ": in progress" + failed_attempts();
+    } else if (e.data.kind == kind::fenced) {
+      out_.by_device = e.data.result == console::event_result::power || e.data.result == console::event_result::storage;
+      end(fencing_step, e.at, how::done, label_of(e.data));
+    }
+  }
+
+  void end_actions(const event& e) {
+    std::erase_if(open_, [&](const auto& entry) {
+      const auto& [step, request] = entry.second;
+      auto part = std::ranges::find(e.parts, entry.first, &event_data::request);
+      bool reported = part != e.parts.end();
+      bool left_out = e.data.kind == kind::report && std::ranges::count(e.causes, entry.first) > 0;
+      bool node_gone =
+          (e.data.kind == kind::node_lost || e.data.kind == kind::node_joined) && e.data.node == request.node;
+      if (!reported && !left_out && !node_gone) return false;
+      bool is_up = reported && part->result == console::event_result::ok;
+      outcomes_[request.resource] = is_up;
+      end(step, e.at, is_up ? how::done : how::failed,
+          reported ? label_of(*part) : console::text_of(request) + ": result unknown");
+      return true;
+    });
+  }
+
+  static std::string label_of(event_data d) {
+    d.cause.clear(); // too long for a chart
+    return console::text_of(d);
+  }
+
+  void end(std::size_t step, stamp at, how ending, std::string what) {
+    auto from = out_.steps[step].from;
+    out_.steps[step] = {std::move(what), from, std::max(from, at), ending};
   }
 
   failover out_;
-  std::size_t proof_ = 0;
-  std::set<log_index> caused_;            // by the loss, over however many commands
-  std::map<log_index, std::size_t> acts_; // that bring something back -> its step
+  bool closed_ = false;        // the node has rejoined: only the open actions are followed
+  std::set<log_index> caused_; // by the loss, directly or not
+  std::map<log_index, std::pair<std::size_t, event_data>> open_; // request -> its step and its data
+  std::map<resource_name, bool> outcomes_;                       // whether the last action succeeded
   stamp newest_{};
 };
+
+std::string resources(std::size_t count) {
+  return fmt::format("{} resource{}", count, count == 1 ? "" : "s");
+}
 
 } // namespace failovers_detail
 
 std::string text_of(const failover& f) {
-  auto readable = [](stamp::duration d) {
-    return std::chrono::floor<std::chrono::duration<std::int64_t, std::centi>>(d);
-  };
-  constexpr std::size_t before_starts = 2; // its silence, and the proof
-  auto failed = [](const failover_step& s) { return s.end == failover_step::how::failed; };
-  std::string how = !f.over                                ? "this is not made up for yet"
-                    : std::ranges::any_of(f.steps, failed) ? "not all that it ran could start elsewhere at once"
-                    : f.steps.size() == before_starts
-                        ? "nothing had to start elsewhere"
-                        : "what it ran was back after " + conf::to_text(readable(span(f.from, f.to)));
-  return f.node + " was lost: " + how;
+  using failovers_detail::resources;
+  auto head = "Failover from " + f.node;
+  if (!f.over) return head + " is not complete";
+  if (f.not_recovered > 0) return head + ": " + resources(f.not_recovered) + " did not start at once";
+  if (f.recovered == 0) return head + ": no resource was started";
+  auto took = std::chrono::floor<std::chrono::duration<std::int64_t, std::centi>>(span(f.from, f.to));
+  return head + ": " + resources(f.recovered) + " recovered in " + conf::to_text(took);
 }
 
 std::vector<failover> failovers_of(const std::deque<console::event>& events) {
-  using namespace failovers_detail;
   std::vector<failover> out;
-  std::vector<follower> open;
-  for (const auto& e : events) {
-    for (auto each = open.begin(); each != open.end();) {
-      if (each->hear(e)) {
-        ++each;
-        continue;
-      }
-      out.push_back(std::move(*each).told());
-      each = open.erase(each);
-    }
-    if (auto node = lost_node(e); !node.empty() && e.refused == refusal::none) open.emplace_back(e, node);
+  for (auto lost = events.rbegin(); lost != events.rend() && out.size() < max_failovers; ++lost) {
+    if (lost->data.kind != console::event_kind::node_lost || lost->refused != refusal::none) continue;
+    failovers_detail::follower story(*lost);
+    for (auto later = lost.base(); later != events.end(); ++later) story.hear(*later);
+    out.push_back(std::move(story).told());
   }
-  for (auto& each : open) out.push_back(std::move(each).told());
-  std::ranges::sort(out, std::ranges::greater{}, &failover::lost);
-  if (out.size() > max_failovers) out.resize(max_failovers);
   return out;
 }
 

@@ -10,7 +10,7 @@ using namespace troupe::command;
 using std::chrono::milliseconds;
 using how = cli::failover_step::how;
 
-// Events as a daemon makes them of commands, so that none of their words can change unseen.
+// Events as a daemon makes them of commands.
 struct story {
   std::deque<console::event> events;
 
@@ -22,8 +22,7 @@ struct story {
     c.from.causes = std::move(causes);
     c.what = std::move(what);
     auto e = history::event_of(index, c, refusal::none);
-    e.what = console::text_of(e); // as answers have it
-    e.parts.clear();
+    link_results(e, events);
     events.push_back(e);
     return index;
   }
@@ -47,9 +46,10 @@ TEST_CASE("a failover has its stages: silence, the proof, and what starts becaus
   auto told = cli::failovers_of(s.events);
   REQUIRE(told.size() == 1);
   CHECK_FALSE(told[0].over);
-  CHECK(text_of(told[0]) == "n3 was lost: this is not made up for yet");
+  CHECK(text_of(told[0]) == "Failover from n3 is not complete");
   REQUIRE(told[0].steps.size() == 3);
   CHECK(told[0].steps[2].end == how::under_way);
+  CHECK(told[0].steps[2].what == "starting db on n1: in progress");
 
   s.add(13'500, started(db, start));
   told = cli::failovers_of(s.events);
@@ -58,10 +58,10 @@ TEST_CASE("a failover has its stages: silence, the proof, and what starts becaus
   CHECK(told[0].over);
   CHECK(told[0].from == at(7'950));
   CHECK(told[0].to == at(13'500));
-  CHECK(told[0].steps == std::vector<cli::failover_step>{{"n3 is silent", at(7'950), at(10'000), how::done},
-                                                         {"it is proved dead", at(10'000), at(12'000), how::done},
-                                                         {"db starts on n1", at(12'010), at(13'500), how::done}});
-  CHECK(text_of(told[0]) == "n3 was lost: what it ran was back after 5.55s");
+  CHECK(told[0].steps == std::vector<cli::failover_step>{{"n3 not responding", at(7'950), at(10'000), how::done},
+                                                         {"n3 fenced", at(10'000), at(12'000), how::done},
+                                                         {"db started on n1", at(12'010), at(13'500), how::done}});
+  CHECK(text_of(told[0]) == "Failover from n3: 1 resource recovered in 5.55s");
 }
 
 TEST_CASE("a start that fails is told; what comes after the node's return is another story") {
@@ -75,14 +75,52 @@ TEST_CASE("a start that fails is told; what comes after the node's return is ano
   s.add(5'001, fence_proof{n1, log_index{1}, config::proof_kind::assumed, {}, ""});
   auto told = cli::failovers_of(s.events);
   REQUIRE(told.size() == 2);
-  CHECK(told[0].steps.back().what == "it is taken for dead");
-  CHECK(text_of(told[0]) == "n1 was lost: nothing had to start elsewhere");
-  CHECK(text_of(told[1]) == "n3 was lost: this is not made up for yet");
+  CHECK(told[0].steps.back().what == "n1 assumed to be off without fencing");
+  CHECK(text_of(told[0]) == "Failover from n1: no resource was started");
+  CHECK(text_of(told[1]) == "Failover from n3: 1 resource did not start at once");
   CHECK(told[0].node == "n1"); // the newest first
   CHECK(told[1].from == stamp{milliseconds{500}});
   REQUIRE(told[1].steps.size() == 3);
-  CHECK(told[1].steps[2] ==
-        cli::failover_step{"db starts on n1", stamp{milliseconds{1'010}}, stamp{milliseconds{1'500}}, how::failed});
+  CHECK(told[1].steps[2] == cli::failover_step{"db failed to start on n1 (exit code 1)", stamp{milliseconds{1'010}},
+                                               stamp{milliseconds{1'500}}, how::failed});
+}
+
+TEST_CASE("fencing that keeps failing is never shown as finished") {
+  story s;
+  auto fencing = [&] { return cli::failovers_of(s.events).at(0).steps.at(cli::fencing_step); };
+  auto lost = s.add(1'000, node_lost{n3, {}, ""});
+  CHECK(fencing().what == "n3 is not fenced");
+  for (int i = 0; i < 5; ++i) {
+    auto attempt = s.add(2'000 + i, fence_attempt{.target = n3, .executor = n1}, {lost});
+    s.add(2'000 + i, fence_failed{n3, attempt, "boot 3 of n3 is dead (power)"});
+  }
+  s.add(3'000, fence_proof{n3, log_index{3}, config::proof_kind::power, {}, ""});
+  s.events.back().refused = refusal::attempt_closed;
+  s.add(3'001, fence_proof{n2, log_index{2}, config::proof_kind::power, {}, ""});
+  CHECK(fencing().what == "Fencing n3: in progress, 5 attempts failed");
+  CHECK(fencing().end == how::under_way);
+  SUBCASE("the node rejoins") {
+    s.add(4'000, node_joined{.node = n3});
+    CHECK(fencing().what == "n3 rejoined without being fenced, 5 attempts failed");
+    CHECK(fencing().end == how::failed);
+  }
+  SUBCASE("storage fencing succeeds") {
+    s.add(4'000, fence_proof{n3, log_index{3}, config::proof_kind::storage, {}, ""});
+    CHECK(fencing().end == how::done);
+  }
+}
+
+TEST_CASE("a start beyond the steps that are shown keeps the failover open") {
+  story s;
+  auto lost = s.add(1'000, node_lost{n3, {}, ""});
+  s.add(1'001, fence_proof{n3, log_index{3}, config::proof_kind::power, {}, ""});
+  auto start = [&] { return s.add(2'000, act{{db, 0, n1}, config::action::start, {}, {}}, {lost}); };
+  for (std::size_t i = 0; i < cli::max_steps; ++i) s.add(2'000, started(db, start()));
+  auto last = start();
+  s.add(3'000, node_joined{.node = n3});
+  CHECK_FALSE(cli::failovers_of(s.events).at(0).over);
+  s.add(4'000, started(db, last));
+  CHECK(cli::failovers_of(s.events).at(0).over);
 }
 
 } // namespace troupe::failovers_test

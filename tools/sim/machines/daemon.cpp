@@ -37,8 +37,12 @@ public:
     : kernel_(k)
     , machine_(machine) {}
   void write(env::log_level level, std::string_view where, std::string_view text) override {
+    signal({}, level, where, text);
+  }
+  void signal(const env::log_signal& meaning, env::log_level level, std::string_view where,
+              std::string_view text) override {
     if (shut) return;
-    kernel_.logs().tell({kernel_.now(), machine_, level, where, text});
+    kernel_.logs().tell({kernel_.now(), machine_, level, where, text, meaning});
     if (level == env::log_level::debug) {
       kernel_.record().detail(kernel_.now(), kernel_.name(machine_), where, text, {});
       return;

@@ -1,8 +1,9 @@
 // troupe history: what happened, when, by whom and why.
-#include "tools/troupe/commands.hpp"
-#include "tools/troupe/daemon_link.hpp"
+#include "tools/client/views/event_json.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/versions_text.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/daemon_link.hpp"
 
 namespace troupe::cli {
 
@@ -13,32 +14,17 @@ struct options : talk_options {
   bool versions = false;
 };
 
-nlohmann::ordered_json causes_of(const console::event& e) {
-  auto out = nlohmann::ordered_json::array();
-  for (auto& c : e.causes) out.push_back(c.value);
-  return out;
-}
-
 int show(const options& o, const console::event_list& list) {
   if (o.json) {
     auto out = nlohmann::ordered_json::array();
-    for (auto& e : list.events)
-      out.push_back({{"index", e.index.value},
-                     {"at", text_of(e.at)},
-                     {"node", e.node},
-                     {"user", e.user.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(e.user)},
-                     {"reason", std::string(name_of(e.why))},
-                     {"what", e.what},
-                     {"causes", causes_of(e)},
-                     {"outcome", std::string(name_of(e.refused))}});
+    for (auto& e : list.events) out.push_back(event_json(e));
     print(out);
     return good;
   }
   std::vector<table_row> rows;
   for (auto& e : list.events)
-    rows.push_back({std::to_string(e.index.value), text_of(e.at), e.user.empty() ? e.node : e.user + " at " + e.node,
-                    std::string(name_of(e.why)),
-                    e.what + (e.refused == refusal::none ? "" : " -- refused: " + std::string(name_of(e.refused)))});
+    rows.push_back({std::to_string(e.index.value), text_of(e.at), e.user.empty() ? e.node : e.user + " on " + e.node,
+                    std::string(plain_text(e.why)), display_text(e)});
   std::fputs(table_of(rows).c_str(), stdout);
   return good;
 }

@@ -1,0 +1,205 @@
+#include "actors/history/history_line.hpp"
+
+#include "messages/console/console.hpp"
+#include "messages/events/released.hpp"
+#include "messages/types/digest.hpp"
+#include "messages/types/utf8.hpp"
+
+#include <charconv>
+
+namespace troupe::history {
+
+using namespace console;
+
+namespace lines {
+
+constexpr std::size_t checksum_digits = 16;
+constexpr std::string_view format_mark = "v2";
+
+std::string checksum_of(std::string_view text) {
+  return to_hex(byte_view(short_digest_of(view_of(text))).first(checksum_digits / 2));
+}
+
+std::string escaped(std::string_view text) {
+  std::string out;
+  for (char c : text) {
+    if (c == '\t')
+      out += "\\t";
+    else if (c == '\n')
+      out += "\\n";
+    else if (c == '\\')
+      out += "\\\\";
+    else
+      out += c;
+  }
+  return out;
+}
+
+std::optional<std::string> unescaped(std::string_view text, std::size_t max = max_shown) {
+  std::string out;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (auto plain = std::min(text.find('\\', i), text.size()); plain > i) {
+      out += text.substr(i, plain - i);
+      i = plain - 1;
+      continue;
+    }
+    if (++i == text.size()) return std::nullopt;
+    if (text[i] == 't')
+      out += '\t';
+    else if (text[i] == 'n')
+      out += '\n';
+    else if (text[i] == '\\')
+      out += '\\';
+    else
+      return std::nullopt;
+  }
+  if (out.size() > max || !valid_utf8(out)) return std::nullopt;
+  return out;
+}
+
+// An empty text has no pieces.
+std::vector<std::string_view> split(std::string_view text, char separator) {
+  std::vector<std::string_view> out;
+  if (text.empty()) return out;
+  for (auto end = text.find(separator); end != std::string_view::npos; end = text.find(separator)) {
+    out.push_back(text.substr(0, end));
+    text.remove_prefix(end + 1);
+  }
+  out.push_back(text);
+  return out;
+}
+
+template <class Event, class Visit>
+void for_each_header_field(Event& e, Visit visit) {
+  visit("index", e.index);
+  visit("at", e.at);
+  visit("origin", e.node);
+  visit("user", e.user);
+  visit("reason", e.why);
+  visit("refused", e.refused);
+  visit("causes", e.causes);
+  visit("parts_left_out", e.parts_left_out);
+}
+
+template <class Value>
+void put(std::string& line, std::string_view name, const Value& value) {
+  if constexpr (std::is_convertible_v<Value, std::string_view>)
+    line.append("\t").append(name).append("=").append(escaped(value));
+  else if constexpr (std::is_arithmetic_v<Value>)
+    put(line, name, std::to_string(value));
+  else if constexpr (requires { value_names(value); })
+    put(line, name, value_name(value));
+  else if constexpr (std::is_enum_v<Value>)
+    put(line, name, static_cast<unsigned>(value));
+  else if constexpr (std::is_same_v<Value, log_index>)
+    put(line, name, value.value);
+  else if constexpr (std::is_same_v<Value, stamp>)
+    put(line, name, value.time_since_epoch());
+  else if constexpr (requires { value.count(); })
+    put(line, name, value.count());
+  else if constexpr (requires { value.text; })
+    put(line, name, value.text);
+  else
+    for (const auto& item : value) put(line, name, item);
+}
+
+// Appends to a list. False: the text is malformed, or exceeds what an answer can carry.
+template <class Value>
+bool get(std::string_view text, Value& value) {
+  if constexpr (std::is_same_v<Value, std::string>) {
+    auto plain = unescaped(text);
+    if (plain) value = std::move(*plain);
+    return plain.has_value();
+  } else if constexpr (std::is_arithmetic_v<Value>) {
+    auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), value);
+    return fault == std::errc{} && end == text.data() + text.size();
+  } else if constexpr (requires { value_names(value); }) {
+    value = value_named<Value>(text);
+    return true;
+  } else if constexpr (std::is_enum_v<Value>) {
+    std::uint8_t number = 0;
+    bool valid = get(text, number);
+    value = static_cast<Value>(number);
+    return valid;
+  } else if constexpr (std::is_same_v<Value, log_index>) {
+    return get(text, value.value);
+  } else if constexpr (std::is_same_v<Value, stamp> || std::is_same_v<Value, std::chrono::milliseconds>) {
+    std::int64_t count = 0;
+    bool valid = get(text, count);
+    value = Value{std::chrono::milliseconds{count}};
+    return valid;
+  } else if constexpr (requires { value.text; }) {
+    return get(text, value.text) && value.text.size() <= config::max_name;
+  } else {
+    return value.size() < max_rows && get(text, value.emplace_back());
+  }
+}
+
+bool read_fields(std::span<const std::string_view> all, event& e) {
+  event_data* data = nullptr;
+  bool valid = true;
+  for (auto field : all) {
+    auto equals = field.find('=');
+    if (equals == std::string_view::npos || e.parts.size() > max_event_parts) return false;
+    auto name = field.substr(0, equals);
+    auto take = [&](std::string_view known, auto& value) {
+      if (known == name && !lines::get(field.substr(equals + 1), value)) valid = false;
+    };
+    if (name == "kind") data = data == nullptr ? &e.data : &e.parts.emplace_back();
+    if (data == nullptr)
+      for_each_header_field(e, take);
+    else
+      for_each_event_field(*data, [&](const char* known, const char*, auto& value) { take(known, value); });
+  }
+  return valid && data != nullptr;
+}
+
+// index, time, node, user, reason, refusal, sentence, causes, parts. The last field is escaped twice, and has a line
+// for each part: resource, request, sentence.
+bool read_released(std::span<const std::string_view> all, event& e) {
+  std::string sentence;
+  if (all.size() != 9 || !get(all[0], e.index) || !get(all[1], e.at) || !get(all[2], e.node) || !get(all[3], e.user) ||
+      !get(all[4], e.why) || !get(all[5], e.refused) || !get(all[6], sentence))
+    return false;
+  for (auto cause : split(all[7], ','))
+    if (!get(cause, e.causes)) return false;
+  auto inner = unescaped(all[8], all[8].size());
+  if (!inner) return false;
+  std::vector<std::string> sentences;
+  std::vector<log_index> requests;
+  for (auto part : split(*inner, '\n')) {
+    auto columns = split(part, '\t');
+    if (columns.size() != 3 || !get(columns[1], requests) || !get(columns[2], sentences)) return false;
+  }
+  released_history::read(e, sentence, sentences);
+  for (std::size_t i = 0; i < std::min(requests.size(), e.parts.size()); ++i) e.parts[i].request = requests[i];
+  return true;
+}
+
+} // namespace lines
+
+std::string line_of(const event& e) {
+  std::string text{lines::format_mark};
+  auto put_field = [&]<class Value>(const char* name, const Value& value) {
+    if (std::is_same_v<Value, event_kind> || value != Value{}) lines::put(text, name, value);
+  };
+  auto put_data = [&](const char* name, const char*, const auto& value) { put_field(name, value); };
+  lines::for_each_header_field(e, put_field);
+  for_each_event_field(e.data, put_data);
+  for (const auto& part : e.parts) for_each_event_field(part, put_data);
+  return lines::checksum_of(text) + "\t" + text + "\n";
+}
+
+std::optional<event> parse_line(std::string_view line) {
+  auto all = lines::split(line, '\t');
+  if (all.size() < 2 || all[0] != lines::checksum_of(line.substr(all[0].size() + 1))) return std::nullopt;
+  event e;
+  bool valid = all[1] == lines::format_mark ? lines::read_fields(std::span(all).subspan(2), e)
+                                            : lines::read_released(std::span(all).subspan(1), e);
+  if (!valid || e.why > reason::formation || e.refused > last_refusal || e.causes.size() > max_event_causes ||
+      e.parts.size() > max_event_parts)
+    return std::nullopt;
+  return e;
+}
+
+} // namespace troupe::history

@@ -1,0 +1,18 @@
+// One line of the history file: a checksum, "v2", and NAME=VALUE fields, all separated by tabs. The first `kind` field
+// begins the data of the entry, and each further one begins a part. Empty fields are omitted, a list repeats its name,
+// and a reader skips names that it does not know. Tabs, newlines and backslashes in values are escaped.
+//
+// Lines of released versions have nine positional fields and are still read. A released daemon skips "v2" lines as
+// damaged, and fills its history again from the replicated log.
+#pragma once
+
+#include "messages/events/event.hpp"
+
+#include <optional>
+
+namespace troupe::history {
+
+std::string line_of(const console::event& e);                    // with its newline; `what` is not stored
+std::optional<console::event> parse_line(std::string_view line); // without its newline
+
+} // namespace troupe::history

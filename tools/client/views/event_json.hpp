@@ -1,0 +1,12 @@
+// A history entry in `history --json` and `why --json`. docs/EVENTS.md describes it.
+#pragma once
+
+#include "messages/events/event.hpp"
+
+#include <nlohmann/json_fwd.hpp>
+
+namespace troupe::cli {
+
+nlohmann::ordered_json event_json(const console::event& e);
+
+} // namespace troupe::cli
