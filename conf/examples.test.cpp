@@ -3,7 +3,6 @@
 #include "conf/cluster/cluster_file.hpp"
 #include "conf/file.hpp"
 #include "conf/node_file.hpp"
-#include "messages/config/ticket.hpp"
 #include "messages/types/random.hpp"
 
 #include <doctest/doctest.h>
@@ -164,8 +163,7 @@ TEST_CASE("sites.toml: conditions of nodes, and what follows a failure") {
   CHECK(c.nodes.at(2).attributes == config::parameters{{"site", "paris"}});
   CHECK(c.locations.at(1).where == "site == berlin");
   CHECK(c.locations.at(2).score_of == "pingd");
-  CHECK(config::ticket_in(c.locations.at(3)) ==
-        config::ticket{"billing", "address", false, config::ticket_loss::freeze});
+  CHECK(c.tickets.at(0) == config::ticket{"billing", "address", false, config::ticket_loss::freeze});
   auto& data = c.resources.at(1);
   CHECK(c.resources.at(3).migrate == std::chrono::minutes{10});
   CHECK(data.monitors.at(0).on_fail == config::consequence::fence);

@@ -20,6 +20,7 @@ config_values_lib = static_library('config_values',
     'config/numbered.cpp',
     'config/plugs.cpp',
     'config/storage_fencing.cpp',
+  'config/ticket.cpp',
   include_directories: root_inc, dependencies: [types_dep, fmt_dep])
 config_values_dep = declare_dependency(link_with: config_values_lib, include_directories: root_inc,
   dependencies: [types_dep, fmt_dep])

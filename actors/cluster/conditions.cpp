@@ -13,11 +13,14 @@ static const std::string* granted(const state& s, const std::string& name) {
   return said && said->value.value == config::ticket_granted ? &said->value.value : nullptr;
 }
 
+bool is_granted(const state& s, const std::string& ticket) {
+  return granted(s, config::ticket_attribute(ticket)) != nullptr;
+}
+
 std::map<std::pair<std::string, bool>, std::string> missed_tickets(const state& s) {
   std::map<std::pair<std::string, bool>, std::string> out;
-  for (auto& l : s.config().value.locations)
-    if (auto t = config::ticket_in(l); t && !granted(s, config::ticket_attribute(t->name)))
-      out.emplace(std::pair{l.what, l.promoted}, t->name);
+  for (auto& t : s.config().value.tickets)
+    if (!is_granted(s, t.name)) out.emplace(std::pair{t.what, t.promoted}, t.name);
   return out;
 }
 

@@ -15,6 +15,8 @@ const std::string* known_of(const state& s, const node_name& node, const std::st
 
 bool holds_on(const state& s, const config::condition& c, const node_name& node);
 
+bool is_granted(const state& s, const std::string& ticket);
+
 // Who misses a ticket to run, or with `true` to be promoted, by the name of the resource or group: which one.
 std::map<std::pair<std::string, bool>, std::string> missed_tickets(const state& s);
 

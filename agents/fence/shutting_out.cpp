@@ -15,7 +15,7 @@ std::string unfit(const config::fence_device& d, const metadata* described) {
 }
 
 config::parameters parameters_for(const config::fence_device& d, const node_name& target) {
-  auto out = config::agent_parameters(d);
+  auto out = d.params;
   drop_disabled_network_fencing(out);
   if (config::shuts_out(d) && d.agent == config::scsi_agent && !target.empty())
     out["key"] = config::reservation_key(d, target);

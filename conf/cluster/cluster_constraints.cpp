@@ -1,7 +1,6 @@
 #include "conf/cluster/cluster_file.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/condition.hpp"
-#include "messages/config/ticket.hpp"
 
 namespace troupe::conf {
 
@@ -107,7 +106,7 @@ config::location read_location(const slot& s) {
   return l;
 }
 
-config::location read_ticket(const slot& s) {
+config::ticket read_ticket(const slot& s) {
   table_reader in(s);
   config::ticket t;
   in.require("name", t.name, as_name_text(), "which one, as `troupe ticket grant` will call it");
@@ -121,7 +120,7 @@ config::location read_ticket(const slot& s) {
           as_choice<ticket_loss>(
               {{"stop", ticket_loss::stop}, {"freeze", ticket_loss::freeze}, {"fence", ticket_loss::fence}}));
   in.finish();
-  return config::location_of(t);
+  return t;
 }
 
 config::order read_order(const slot& s) {

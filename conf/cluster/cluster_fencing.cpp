@@ -42,7 +42,7 @@ config::fence_device read_device(const std::string& name, const slot& s) {
   in.read("params", d.params, as_parameters());
   bool storage = false;
   in.read("proves", storage, as_choice<bool>({{"power", false}, {"storage", true}}));
-  if (storage) config::mark_as_shutting_out(d);
+  if (storage) d.proves = config::proof_kind::storage;
   in.read("action", d.reboot, as_choice<bool>({{"reboot", true}, {"off", false}}));
   in.read("level", d.level, as_count(1, config::max_fence_level));
   in.read("retries", d.retries, as_count(0, config::max_fence_retries));

@@ -4,6 +4,7 @@
 #include "conf/file_kind.hpp"
 #include "conf/timers.hpp"
 #include "messages/config/numbered.hpp"
+#include "messages/config/ticket.hpp"
 
 #include <algorithm>
 
@@ -105,7 +106,7 @@ config::cluster read_cluster_tree(const value& root, const abilities& can, diagn
   in.named("group", config::max_groups,
            [&](const auto& name, const slot& s) { c.groups.push_back(read_group(name, s)); });
   in.listed("location", config::max_constraints, [&](const slot& s) { c.locations.push_back(read_location(s)); });
-  in.listed("ticket", config::max_constraints, [&](const slot& s) { c.locations.push_back(read_ticket(s)); });
+  in.listed("ticket", config::max_constraints, [&](const slot& s) { c.tickets.push_back(read_ticket(s)); });
   in.listed("colocation", config::max_constraints, [&](const slot& s) { c.colocations.push_back(read_colocation(s)); });
   in.listed("order", config::max_constraints, [&](const slot& s) { c.orders.push_back(read_order(s)); });
   in.named("fence", config::max_devices,
@@ -123,6 +124,7 @@ config::cluster read_cluster_tree(const value& root, const abilities& can, diagn
   sort_by_name(c.devices);
   sort_by_name(c.alerts);
   place(validate(c, can), root, out);
+  config::convert_ticket_locations(c);
   return c;
 }
 

@@ -28,7 +28,7 @@ std::optional<config::cluster> parse_cluster_file(std::string_view text, diagnos
 config::resource read_resource(const std::string& name, const slot& s);
 config::group read_group(const std::string& name, const slot& s);
 config::location read_location(const slot& s);
-config::location read_ticket(const slot& s); // as it travels (messages/config/ticket.hpp)
+config::ticket read_ticket(const slot& s);
 config::order read_order(const slot& s);
 config::colocation read_colocation(const slot& s);
 config::fence_device read_device(const std::string& name, const slot& s);

@@ -7,7 +7,6 @@
 #include "messages/config/numbered.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
-#include "messages/config/ticket.hpp"
 
 #include <map>
 
@@ -210,7 +209,7 @@ table device(const config::fence_device& d) {
   out.put("agent", d.agent);
   out.put("targets", list_of(d.targets, name_text<node_name>));
   out.put_if(!plugs.empty(), "plugs", of(plugs));
-  auto params = config::agent_parameters(d);
+  auto params = d.params;
   out.put_if(!params.empty(), "params", of(params));
   out.put_if(config::shuts_out(d), "proves", text("storage"));
   out.put_if(!d.reboot, "action", text("off"));
@@ -313,10 +312,8 @@ public:
     for (const auto& s : order) add(s);
     for (const auto& a : c_.alerts) named("alert", a.name.text, alert(a));
     if (!c_.access.empty()) out_.push_back({"access", {}, false, access(c_.access)});
-    for (const auto& l : c_.locations)
-      if (!config::ticket_in(l)) out_.push_back({"location", {}, true, location(l)});
-    for (const auto& l : c_.locations)
-      if (auto t = config::ticket_in(l)) out_.push_back({"ticket", {}, true, ticket(*t)});
+    for (const auto& l : c_.locations) out_.push_back({"location", {}, true, location(l)});
+    for (const auto& t : c_.tickets) out_.push_back({"ticket", {}, true, ticket(t)});
     for (const auto& l : c_.colocations) out_.push_back({"colocation", {}, true, colocation(l)});
     for (const auto& o : c_.orders) out_.push_back({"order", {}, true, writer_detail::order(o)});
     return std::move(out_);

@@ -4,7 +4,6 @@
 #include "conf/toml/units.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
-#include "messages/config/ticket.hpp"
 
 #include <fmt/format.h>
 
@@ -189,7 +188,7 @@ details of(const config::fence_device& a, const config::fence_device& b) {
   value(out, "agent", a.agent, b.agent);
   other(out, "targets", a.targets, b.targets);
   other(out, "plugs", a.plugs, b.plugs);
-  parameters(out, config::agent_parameters(a), config::agent_parameters(b), false);
+  parameters(out, a.params, b.params, false);
   other(out, "proves", config::shuts_out(a), config::shuts_out(b));
   value(out, "reboot", a.reboot, b.reboot);
   value(out, "level", a.level, b.level);
@@ -250,10 +249,12 @@ std::string order_text(const config::order& o) {
                      name_of(o.kind), o.symmetrical ? "" : ", not when stopping");
 }
 
+std::string ticket_text(const config::ticket& t) {
+  return fmt::format("ticket {}: needed by {}{}, {} when it is lost", t.name, t.what, t.promoted ? " (promoted)" : "",
+                     name_of(t.on_loss));
+}
+
 std::string location_text(const config::location& l) {
-  if (auto t = config::ticket_in(l))
-    return fmt::format("ticket {}: needed by {}{}, {} when it is lost", t->name, t->what,
-                       t->promoted ? " (promoted)" : "", name_of(t->on_loss));
   auto where = !l.node.empty() ? "on " + l.node.text : "where " + l.where;
   return fmt::format("location: {}{} {}, {}{}", l.what, l.promoted ? " (promoted)" : "", where,
                      l.score_of.empty() ? text(l.weight) : "as its " + l.score_of, l.look ? "" : ", not looked for");
@@ -315,6 +316,7 @@ std::vector<change> difference(const config::cluster& before, const config::clus
   if (after.on_removal == config::removal_policy::release) mark_releases(out);
   named(out, "group", before.groups, after.groups);
   unnamed(out, before.locations, after.locations, location_text);
+  unnamed(out, before.tickets, after.tickets, ticket_text);
   unnamed(out, before.colocations, after.colocations, colocation_text);
   unnamed(out, before.orders, after.orders, order_text);
   named(out, "fence", before.devices, after.devices);

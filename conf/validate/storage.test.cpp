@@ -31,7 +31,7 @@ TEST_CASE("it is read, written, and read again as the same; agents are told noth
   CHECK(found.text("f").empty());
   CHECK(config::shuts_out(c.devices.at(0)));
   CHECK_FALSE(config::shuts_out(c.devices.at(1)));
-  CHECK(config::agent_parameters(c.devices.at(0)) == config::parameters{{"devices", "/dev/sdb"}});
+  CHECK(c.devices.at(0).params == config::parameters{{"devices", "/dev/sdb"}});
   CHECK(config::needs_kinds(c));
   CHECK(parse_cluster_file(toml_text(sections_of(c)), found).value() == c);
   CHECK(config::reservation_key(c.devices.at(0), node_name{"n1"}) ==

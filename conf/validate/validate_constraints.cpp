@@ -2,7 +2,6 @@
 #include "messages/actions.hpp"
 #include "messages/config/condition.hpp"
 #include "messages/config/node_kinds.hpp"
-#include "messages/config/ticket.hpp"
 
 #include <algorithm>
 #include <set>
@@ -46,15 +45,11 @@ static void check_where(subject& s, const key_path& at, const config::location& 
 
 static void check_locations(subject& s) {
   std::set<std::pair<std::string, node_name>> seen;
-  std::size_t tickets = 0;
   for (std::size_t i = 0; i < s.c.locations.size(); ++i) {
     const auto& l = s.c.locations[i];
-    auto ticket = config::ticket_in(l);
-    auto at = ticket ? key_path{"ticket"}[tickets++] : key_path{"location"}[i - tickets];
+    auto at = key_path{"location"}[i];
     check_reference(s, at / "resource", l.what);
     check_can_promote(s, at / "resource", l.what, l.promoted);
-    if (ticket && ticket->on_loss == config::ticket_loss::fence && s.c.devices.empty())
-      s.warning(at / "on-loss", "there is no fence device", "add [fence.NAME], or write \"stop\"");
     if (!l.look && (!l.weight.must_not() || l.promoted))
       s.error(at / "look", "where it may run it must be looked for", "remove it, or write score = \"-infinity\"");
     else if (!l.look && !config::goes_by_names(l))
@@ -69,6 +64,17 @@ static void check_locations(subject& s) {
     if (!l.promoted && !seen.emplace(l.what, l.node).second)
       s.error(at, "another location has a score for '" + l.what + "' on '" + l.node.text + "' already",
               "keep one of them");
+  }
+}
+
+static void check_tickets(subject& s) {
+  for (std::size_t i = 0; i < s.c.tickets.size(); ++i) {
+    const auto& t = s.c.tickets[i];
+    auto at = key_path{"ticket"}[i];
+    check_reference(s, at / "resource", t.what);
+    check_can_promote(s, at / "resource", t.what, t.promoted);
+    if (t.on_loss == config::ticket_loss::fence && s.c.devices.empty())
+      s.warning(at / "on-loss", "there is no fence device", "add [fence.NAME], or write \"stop\"");
   }
 }
 
@@ -134,6 +140,7 @@ static void check_orders(subject& s) {
 
 void check_constraints(subject& s) {
   check_locations(s);
+  check_tickets(s);
   check_colocations(s);
   check_orders(s);
 }

@@ -48,7 +48,7 @@ bool needs_kinds(const cluster& c) {
     return o.kind == order_kind::serial || !o.or_first.empty() || o.at_least > 0;
   };
   auto node = [](const config::node& n) { return n.witness || n.light || !n.capacity.empty(); };
-  return !c.alerts.empty() || !c.access.empty() || std::ranges::any_of(c.nodes, node) ||
+  return !c.alerts.empty() || !c.access.empty() || !c.tickets.empty() || std::ranges::any_of(c.nodes, node) ||
          c.shutdown_lock || c.on_removal != removal_policy::stop ||
          c.health || c.placement != placement_policy::spread || std::ranges::any_of(c.orders, order) ||
          std::ranges::any_of(c.resources, resource) || std::ranges::any_of(c.resources, in_a_group) ||
@@ -163,6 +163,32 @@ std::string_view name_of(order_kind k) {
   case order_kind::mandatory: return "mandatory";
   case order_kind::optional: return "optional";
   case order_kind::serial: return "serial";
+  }
+  return "unknown";
+}
+
+std::string_view name_of(ticket_loss l) {
+  switch (l) {
+  case ticket_loss::stop: return "stop";
+  case ticket_loss::freeze: return "freeze";
+  case ticket_loss::fence: return "fence";
+  }
+  return "unknown";
+}
+
+std::string_view name_of(alert_severity s) {
+  switch (s) {
+  case alert_severity::info: return "info";
+  case alert_severity::warning: return "warning";
+  case alert_severity::critical: return "critical";
+  }
+  return "unknown";
+}
+
+std::string_view name_of(alert_format f) {
+  switch (f) {
+  case alert_format::json: return "json";
+  case alert_format::slack: return "slack";
   }
   return "unknown";
 }

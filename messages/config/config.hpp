@@ -3,6 +3,8 @@
 //
 // Lists are sorted by name unless their order means something (group members). Names refer within one value: a
 // configuration is whole or refused. All durations are > 0 unless said otherwise.
+//
+// Members are bound to the fields of schema/config.capnp by position. Append a new member here and a new field there.
 #pragma once
 
 #include "messages/types/ids.hpp"
@@ -165,7 +167,7 @@ struct resource {
   std::optional<duration> failure_timeout; // after which a failure is forgotten; unset: never
   std::set<proof_kind> accepts;
   std::map<action, consequence> on_fail{}; // what is not here follows as usual
-  std::chrono::minutes migrate{}; // it moves while it runs; each half may take so long. 0: never (level 8)
+  duration migrate{}; // timeout of each half of a live migration; 0: no live migration
   // From here on: level 8.
   amounts uses{};                         // of its node's capacity
   std::optional<twice_policy> on_twice{}; // unset: keep
@@ -194,6 +196,20 @@ struct location {
   bool promoted = false;  // it says where it is promoted, not where it runs
   bool look = true;       // false: where it forbids, nobody looks whether it runs there
   bool operator==(const location&) const = default;
+};
+
+// What happens to a running resource when its ticket is revoked. For a ticket of the promoted role, `stop` demotes.
+enum class ticket_loss : std::uint8_t { stop, freeze, fence };
+
+struct ticket { // see ticket.hpp
+  std::string name;
+  std::string what;      // the resource or group that needs the ticket
+  bool promoted = false; // only the promoted role needs it
+  ticket_loss on_loss = ticket_loss::stop;
+  // Below level 9 tickets and locations share one list, whose order is part of the digest. This many locations follow
+  // the ticket there. It has no effect on placement.
+  std::uint32_t locations_after = 0;
+  bool operator==(const ticket&) const = default;
 };
 
 struct colocation { // `what` goes where `with` is
@@ -236,11 +252,14 @@ struct fence_device {
   std::uint32_t retries = 2;
   duration timeout{}; // of one call of the agent
   duration budget{};  // of one attempt: all calls, retries and the read-back
+  proof_kind proves = proof_kind::power; // or storage: see storage_fencing.hpp
   bool operator==(const fence_device&) const = default;
 };
 
 // --- alerts: who is told of what happens (level 8) ---
 enum class alert_event : std::uint8_t { node, fencing, resource, attribute };
+enum class alert_severity : std::uint8_t { info, warning, critical };
+enum class alert_format : std::uint8_t { json, slack };
 
 struct alert {
   alert_name name;
@@ -251,6 +270,11 @@ struct alert {
   parameters params;                   // environment of the program, or headers
   std::string timestamp_format;        // empty: the usual one
   duration timeout{};                  // of one call
+  alert_severity min_severity = alert_severity::info;
+  duration fold_repeats{}; // repeats of an event within this time become one summary; 0: off
+  std::string ca_file{};   // empty: the system's certificate authorities
+  std::string proxy{};
+  alert_format format = alert_format::json; // of a webhook's body
   bool operator==(const alert&) const = default;
 };
 
@@ -316,6 +340,9 @@ struct cluster {
   std::optional<health_scores> health;                   // unset: it does not count
   std::optional<duration> shutdown_lock; // so long services wait for a node that has left in order; unset: they move
   removal_policy on_removal = removal_policy::stop;
+  std::vector<ticket> tickets;
+
+  static constexpr std::size_t member_count = 23; // for the codec, which can count only the members of an aggregate
 
   // In config.cpp: every source would make them again.
   cluster();
@@ -348,6 +375,9 @@ std::string_view name_of(consequence c); // "fence" ...
 std::string_view name_of(twice_policy p);
 std::string_view name_of(placement_policy p);
 std::string_view name_of(order_kind k);
+std::string_view name_of(ticket_loss l);
+std::string_view name_of(alert_severity s);
+std::string_view name_of(alert_format f);
 // What was started as the one is the other one, too: they differ at most in how they are looked after.
 bool is_same_service(const resource& a, const resource& b);
 consequence on_fail(const resource& r, action a);

@@ -3,6 +3,7 @@
 #include "messages/config/config_codec.hpp"
 #include "messages/config/config_more.hpp"
 #include "messages/config/config_wire.hpp"
+#include "messages/config/ticket.hpp"
 
 #include <algorithm>
 #include <config.capnp.h>
@@ -253,6 +254,7 @@ fence_device device_from(schema::FenceDevice::Reader d) {
   out.targets = list_from(d.getTargets(), max_nodes, "targets", [](auto n) { return node_name(name_from(n)); });
   for (auto& [n, plug] : pairs_from(d.getPlugs(), max_nodes, "plugs")) out.plugs.emplace(node_name(n), plug);
   out.params = pairs_from(d.getParams(), max_parameters, "parameters");
+  if (out.params.erase(storage_mark) > 0) out.proves = proof_kind::storage;
   out.reboot = d.getReboot();
   out.level = at_most(d.getLevel(), max_fence_level, "level");
   out.retries = at_most(d.getRetries(), max_fence_retries, "retries");
@@ -325,7 +327,9 @@ cluster cluster_from(schema::Cluster::Reader c) {
   out.resources = list_from(c.getResources(), max_resources, "resources", resource_from);
   out.groups = list_from(c.getGroups(), max_groups, "groups", group_from);
   out.locations = list_from(c.getLocations(), max_constraints, "locations", location_from);
+  convert_ticket_locations(out);
   out.colocations = list_from(c.getColocations(), max_constraints, "colocations", colocation_from);
+  convert_ticket_locations(out);
   out.orders = list_from(c.getOrders(), max_constraints, "orders", order_from);
   at_most(c.getDevices().size(), max_devices + max_alerts + 2, "devices and alerts");
   for (auto d : c.getDevices())

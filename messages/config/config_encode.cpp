@@ -2,6 +2,7 @@
 #include "messages/config/config_codec.hpp"
 #include "messages/config/config_more.hpp"
 #include "messages/config/config_wire.hpp"
+#include "messages/config/ticket.hpp"
 
 #include <config.capnp.h>
 
@@ -109,7 +110,7 @@ void fill(schema::Resource::Builder b, const resource& r) {
   unsigned on_fail = 0;
   for (auto [action, then] : r.on_fail) on_fail |= static_cast<unsigned>(then) << 3 * static_cast<unsigned>(action);
   b.setOnFail(static_cast<std::uint16_t>(on_fail));
-  b.setMigrate(static_cast<std::uint8_t>(r.migrate.count()));
+  b.setMigrate(static_cast<std::uint8_t>(r.migrate / std::chrono::minutes{1}));
 }
 
 void fill(schema::Group::Builder b, const group& g) {
@@ -155,7 +156,9 @@ void fill(schema::FenceDevice::Builder b, const fence_device& d) {
   parameters plugs;
   for (const auto& [n, plug] : d.plugs) plugs.emplace(n.text, plug);
   fill_pairs(b.initPlugs(list_size(plugs)), plugs);
-  fill_pairs(b.initParams(list_size(d.params)), d.params);
+  auto params = d.params;
+  if (d.proves == proof_kind::storage) params[storage_mark] = "storage";
+  fill_pairs(b.initParams(list_size(params)), params);
   b.setReboot(d.reboot);
   b.setLevel(d.level);
   b.setRetries(d.retries);
@@ -221,6 +224,17 @@ void fill_policies(schema::Cluster::Builder b, const cluster& c) {
   b.setStickiness(c.stickiness.value());
 }
 
+std::vector<location> locations_with_tickets(const cluster& c) {
+  std::vector<location> all;
+  auto next = c.locations.begin();
+  for (const auto& t : c.tickets) {
+    while (c.locations.end() - next > std::int64_t{t.locations_after}) all.push_back(*next++);
+    all.push_back(ticket_as_location(t));
+  }
+  all.insert(all.end(), next, c.locations.end());
+  return all;
+}
+
 } // namespace encoding
 
 void fill(wire::config::Cluster::Builder b, const cluster& c) {
@@ -229,7 +243,8 @@ void fill(wire::config::Cluster::Builder b, const cluster& c) {
   encoding::fill_list(b.initNodes(list_size(c.nodes)), c.nodes, each);
   encoding::fill_list(b.initResources(list_size(c.resources)), c.resources, each);
   encoding::fill_list(b.initGroups(list_size(c.groups)), c.groups, each);
-  encoding::fill_list(b.initLocations(list_size(c.locations)), c.locations, each);
+  auto locations = encoding::locations_with_tickets(c);
+  encoding::fill_list(b.initLocations(list_size(locations)), locations, each);
   encoding::fill_list(b.initColocations(list_size(c.colocations)), c.colocations, each);
   encoding::fill_list(b.initOrders(list_size(c.orders)), c.orders, each);
   auto others = list_size(c.devices) + list_size(c.alerts);

@@ -15,6 +15,7 @@ inline constexpr const char *wire_alert = "alert", *wire_alert_target = "!alert"
 inline constexpr const char *wire_access = "access", *wire_access_target = "!access";
 // And what the cluster has no field for.
 inline constexpr const char *wire_more = "more", *wire_more_target = "!more";
+inline constexpr const char* storage_mark = "=proves"; // a parameter of a device that fences storage
 inline constexpr char between_choices = '|', before_attribute = '?', numbered_mark = ':'; // which no name has
 inline constexpr char between_names = ':'; // which no name of a user or group has (passwd(5))
 

@@ -10,7 +10,6 @@ namespace troupe::config {
 
 namespace storage_detail {
 
-constexpr const char* mark = "=proves";
 constexpr std::array<std::string_view, 3> words{"ask", "in", "failed"};
 
 // FNV-1a. Keys on disks and records in the log are made of it: it never changes.
@@ -27,17 +26,7 @@ bool is_target(const fence_device& d, const node_name& n) {
 } // namespace storage_detail
 
 bool shuts_out(const fence_device& d) {
-  return d.params.contains(storage_detail::mark);
-}
-
-void mark_as_shutting_out(fence_device& d) {
-  d.params[storage_detail::mark] = "storage";
-}
-
-parameters agent_parameters(const fence_device& d) {
-  auto out = d.params;
-  out.erase(storage_detail::mark);
-  return out;
+  return d.proves == proof_kind::storage;
 }
 
 bool switches_power_of(const fence_device& d, const node_name& n) {

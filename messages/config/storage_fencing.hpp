@@ -1,9 +1,5 @@
 // Fence devices that shut a node out of a storage or a network (`proves = "storage"`, level 8), and what a node
 // says about its being let in by them. What that proves is in actors/cluster/storage_access.hpp.
-//
-// Such a device carries a mark among its parameters, under a name that no file can give one, and a node's word is an
-// attribute. Rejected: a field and a command of their own. They would change the digest of clusters that have no such
-// device.
 #pragma once
 
 #include "messages/config/config.hpp"
@@ -16,8 +12,6 @@
 namespace troupe::config {
 
 bool shuts_out(const fence_device& d);
-void mark_as_shutting_out(fence_device& d);
-parameters agent_parameters(const fence_device& d); // without that mark
 
 bool switches_power_of(const fence_device& d, const node_name& n);
 // All that shut it out; they act together. None for a witness.

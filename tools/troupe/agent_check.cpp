@@ -162,7 +162,7 @@ public:
       return;
     }
     if (m == nullptr) return;
-    auto params = config::agent_parameters(d);
+    auto params = d.params;
     judge({*m, d.agent, params, at / "params", agents::fence::supplied_parameters()});
     judge_target(d, *m, at, level);
     judge_time(d, *m, at);

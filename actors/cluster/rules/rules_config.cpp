@@ -227,6 +227,7 @@ refusal check(const state& s, const provenance&, const command::config_set& c) {
   if (!unsound(c.configuration).empty()) return refusal::bad_config;
   bool conditions = std::ranges::any_of(c.configuration.locations, [](auto& l) { return l.node.empty(); });
   if (conditions && !s.has(feature::location_conditions)) return refusal::bad_config;
+  if (!c.configuration.tickets.empty() && !s.has(feature::tickets)) return refusal::bad_config;
   if (!c.configuration.alerts.empty() && !s.has(feature::alerts)) return refusal::bad_config;
   if (s.has(feature::configuration_limits) && !beyond_limits(c.configuration).empty()) return refusal::bad_config;
   for (auto& n : c.configuration.nodes) {

@@ -1,5 +1,6 @@
 // Configurations that were in force are kept, for who wants one back: the newest, as many as fit.
 #include "actors/cluster/rules/rules.hpp"
+#include "messages/config/storage_fencing.hpp"
 
 #include <iterator>
 
@@ -16,10 +17,11 @@ std::size_t bytes_of(const config::parameters& params) {
 // Roughly, and by every program alike: what a record is encoded to may grow with a version.
 std::size_t bytes_of(const config::cluster& c) {
   constexpr std::size_t each = 256;
+  constexpr std::size_t storage_device = 14; // released versions count this much for `proves = "storage"`
   std::size_t out = each * (1 + c.nodes.size() + c.resources.size() + c.groups.size() + c.locations.size() +
-                            c.colocations.size() + c.orders.size() + c.devices.size());
+                            c.tickets.size() + c.colocations.size() + c.orders.size() + c.devices.size());
   for (const auto& r : c.resources) out += bytes_of(r.params);
-  for (const auto& d : c.devices) out += bytes_of(d.params);
+  for (const auto& d : c.devices) out += bytes_of(d.params) + (config::shuts_out(d) ? storage_device : 0);
   return out;
 }
 

@@ -56,6 +56,8 @@ std::string unsound(const config::cluster& c) {
     if (!services.contains(l.what) || (!l.node.empty() && !nodes.contains(l.node.text)))
       return "a location refers to what is not defined";
   }
+  for (auto& t : c.tickets)
+    if (!services.contains(t.what)) return "ticket '" + t.name + "' refers to an undefined resource";
   for (auto& l : c.colocations)
     if (!services.contains(l.what) || !services.contains(l.with)) return "a colocation refers to what is not defined";
   for (auto& o : c.orders)

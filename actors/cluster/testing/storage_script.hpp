@@ -16,7 +16,7 @@ inline config::fence_device disks(const char* name = "disks", std::uint32_t leve
   d.level = level;
   d.timeout = 20s;
   d.budget = 60s;
-  config::mark_as_shutting_out(d);
+  d.proves = config::proof_kind::storage;
   return d;
 }
 

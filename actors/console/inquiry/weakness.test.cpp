@@ -2,7 +2,6 @@
 
 #include "actors/cluster/testing/storage_script.hpp"
 #include "actors/console/inquiry/services.hpp"
-#include "messages/config/ticket.hpp"
 
 #include <doctest/doctest.h>
 
@@ -72,7 +71,7 @@ struct shop : script {
 
 TEST_CASE("who lacks a ticket is told of with the way to grant it") {
   auto config = shop::only_db();
-  config.locations = {config::location_of({"berlin", "db"})};
+  config.tickets = {{"berlin", "db"}};
   shop c(config);
   CHECK(c.told().at(0).starts_with("ticket berlin is not granted here: db STILL RUNS -> "));
   c.stop("db", "n1");

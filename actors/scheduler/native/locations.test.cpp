@@ -47,7 +47,7 @@ TEST_CASE("who needs a ticket runs, or is promoted, only while it is granted") {
   db.promotable = config::promotable_options{.max = 1, .node_max = 1, .score = 1};
   db.target = config::role::promoted;
   auto c = cluster_of(2, {plain("vip"), db});
-  c.locations = {config::location_of({"berlin", "vip"}), config::location_of({"berlin", "db", true})};
+  c.tickets = {{"berlin", "vip"}, {"berlin", "db", true}};
   world w(c);
   auto says = [&](std::optional<std::string> is) {
     w.log.say(command::attributes{{{{}, command::lifetime::forever, "ticket:berlin", std::move(is)}}});
@@ -62,7 +62,7 @@ TEST_CASE("who needs a ticket runs, or is promoted, only while it is granted") {
     says(no);
     CHECK(w.places("vip db") == "-, n1 n2");
   }
-  CHECK(cluster::spoken_of({config::location_of({"berlin", "vip", false, config::ticket_loss::fence})}) ==
+  CHECK(cluster::spoken_of({config::ticket_as_location({"berlin", "vip", false, config::ticket_loss::fence})}) ==
         std::set<std::string>{"ticket:berlin"});
 }
 

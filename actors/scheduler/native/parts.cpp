@@ -59,6 +59,7 @@ configuration_parts::configuration_parts(const config::cluster& c)
   auto part = [&](std::string_view name) -> positions& { return members_[number.at(tied.set_of(tied.find(name)))]; };
   for (std::size_t i = 0; i < c.groups.size(); ++i) part(c.groups[i].name.text).groups.push_back(i);
   for (std::size_t i = 0; i < c.locations.size(); ++i) part(c.locations[i].what).locations.push_back(i);
+  for (std::size_t i = 0; i < c.tickets.size(); ++i) part(c.tickets[i].what).tickets.push_back(i);
   for (std::size_t i = 0; i < c.colocations.size(); ++i) part(c.colocations[i].what).colocations.push_back(i);
   for (std::size_t i = 0; i < c.orders.size(); ++i)
     if (auto& first = part(c.orders[i].first); &first == &part(c.orders[i].then)) first.orders.push_back(i);
@@ -87,6 +88,7 @@ config::cluster configuration_parts::only(const config::cluster& whole, const st
   pick(c.resources, whole.resources, &positions::resources);
   pick(c.groups, whole.groups, &positions::groups);
   pick(c.locations, whole.locations, &positions::locations);
+  pick(c.tickets, whole.tickets, &positions::tickets);
   pick(c.colocations, whole.colocations, &positions::colocations);
   pick(c.orders, whole.orders, &positions::orders);
   return c;

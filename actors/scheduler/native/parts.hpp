@@ -23,7 +23,7 @@ public:
 
 private:
   struct positions { // in the configuration's lists, ascending
-    std::vector<std::size_t> resources, groups, locations, colocations, orders;
+    std::vector<std::size_t> resources, groups, locations, tickets, colocations, orders;
   };
   std::vector<std::size_t> part_of_;
   std::vector<positions> members_;

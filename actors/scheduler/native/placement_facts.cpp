@@ -8,7 +8,6 @@
 #include "actors/scheduler/native/node_facts.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/config/node_kinds.hpp"
-#include "messages/config/ticket.hpp"
 
 #include <fmt/format.h>
 
@@ -293,9 +292,7 @@ private:
   // On the node that it names, or on those where its condition holds.
   void locate(score_sheet& s, const config::location& l) {
     auto what = f_.unit_of[outer(l.what)];
-    auto ticket = config::ticket_in(l);
-    auto why = origin(ticket ? "ticket " + ticket->name + " is not granted"
-                             : "location of " + l.what + (l.node.empty() ? " where " + l.where : " on " + l.node.text));
+    auto why = origin("location of " + l.what + (l.node.empty() ? " where " + l.where : " on " + l.node.text));
     auto say = [&](node_id n) {
       auto weight = l.score_of.empty() ? l.weight.value() : attributed(l.score_of, c_.nodes[n.at()].name);
       if (l.promoted)
@@ -311,6 +308,18 @@ private:
       if (cluster::holds_on(state_, *where, c_.nodes[n.at()].name)) say(n);
   }
 
+  void require_ticket(score_sheet& s, const config::ticket& t) {
+    if (cluster::is_granted(state_, t.name)) return;
+    auto what = f_.unit_of[outer(t.what)];
+    auto why = origin("ticket " + t.name + " is not granted");
+    for (auto n : ids_of(f_.nodes)) {
+      if (t.promoted)
+        s.promoted.push_back({what, n, -score::limit});
+      else
+        s.give(f_, what, n, -score::limit, "location", why);
+    }
+  }
+
   // A node that has no such attribute has nothing to offer.
   [[nodiscard]] std::int32_t attributed(const std::string& name, const node_name& node) const {
     auto* said = cluster::known_of(state_, node, name);
@@ -324,6 +333,7 @@ private:
       s.give(f_, f_.unit_of[what], where, weight.value(), "location", origin(std::move(why)));
     };
     for (auto& l : c_.locations) locate(s, l);
+    for (auto& t : c_.tickets) require_ticket(s, t);
     health(s);
     for (auto& [key, d] : state_.all<cluster::directive_key>()) {
       if (key.kind != command::directive_kind::move) continue;

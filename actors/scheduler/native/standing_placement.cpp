@@ -3,6 +3,7 @@
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/health.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "messages/config/ticket.hpp"
 #include "messages/promotion.hpp"
 
 #include <algorithm>
@@ -20,6 +21,7 @@ standing_placement::knowledge::knowledge(const cluster::state& s)
   for (auto& l : c.locations)
     if (l.node.empty())
       for (auto& attribute : cluster::spoken_of({l})) spoken_of[attribute].insert(part_named.at(l.what));
+  for (auto& t : c.tickets) spoken_of[config::ticket_attribute(t.name)].insert(part_named.at(t.what));
   for (auto& l : c.colocations)
     if (!l.by.empty()) spoken_of[l.by].insert(part_named.at(l.what));
   turns_at = cluster::locations_change_at(s);

@@ -10,6 +10,7 @@
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/companions.hpp"
 #include "actors/supervisor/placement/adoption.hpp"
+#include "messages/config/ticket.hpp"
 #include "messages/types/assert.hpp"
 
 #include <algorithm>
@@ -52,6 +53,7 @@ void placing::know(const cluster::state& s) {
   for (auto& n : c.nodes)
     if (!n.runs_in.empty()) machines_.insert(n.runs_in);
   spoken_of_ = cluster::spoken_of(c.locations);
+  for (auto& t : c.tickets) spoken_of_.insert(config::ticket_attribute(t.name));
   for (auto& l : c.colocations)
     if (!l.by.empty()) spoken_of_.insert(l.by);
   turns_at_ = cluster::locations_change_at(s);

@@ -3,7 +3,6 @@
 #include "messages/actions.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/numbered.hpp"
-#include "messages/config/ticket.hpp"
 #include "tools/pacemaker/cib/read.hpp"
 #include "tools/pacemaker/cib/rules.hpp"
 #include "tools/pacemaker/cib/values.hpp"
@@ -244,16 +243,6 @@ private:
     std::size_t n = 0;
     auto id = [&](const char* kind) { return std::string(kind) + "-" + std::to_string(++n); };
     for (auto& l : c_.locations) {
-      if (auto t = config::ticket_in(l)) {
-        add(to, "rsc_ticket",
-            {{"id", id("ticket")},
-             {"rsc", outer(t->what)},
-             {"rsc-role", t->promoted ? "Promoted" : ""},
-             {"ticket", t->name},
-             {"loss-policy",
-              t->promoted && t->on_loss == config::ticket_loss::stop ? "demote" : std::string{name_of(t->on_loss)}}});
-        continue;
-      }
       named_values said{{"id", id("location")}, {"rsc", outer(l.what)}, {"resource-discovery", l.look ? "" : "never"}};
       auto role = l.promoted ? std::string{"Promoted"} : std::string{};
       auto weight =
@@ -269,6 +258,14 @@ private:
       for (auto& [name, value] : weight)
         if (!value.empty()) rule.append_attribute(name) = value.c_str();
     }
+    for (auto& t : c_.tickets)
+      add(to, "rsc_ticket",
+          {{"id", id("ticket")},
+           {"rsc", outer(t.what)},
+           {"rsc-role", t.promoted ? "Promoted" : ""},
+           {"ticket", t.name},
+           {"loss-policy",
+            t.promoted && t.on_loss == config::ticket_loss::stop ? "demote" : std::string{name_of(t.on_loss)}}});
     for (auto& l : c_.colocations)
       add(to, "rsc_colocation",
           {{"id", id("colocation")},

@@ -112,7 +112,8 @@ int import(const arguments& args) {
       static_cast<std::size_t>(std::count_if(d->notes.begin(), d->notes.end(), [](auto& n) { return n.differs; }));
   std::cerr << fmt::format("{}, {}, {}, {}, {}; ", counted(c.nodes.size(), "node"),
                            counted(c.resources.size(), "resource"), counted(c.groups.size(), "group"),
-                           counted(c.locations.size() + c.colocations.size() + c.orders.size(), "constraint"),
+                           counted(c.locations.size() + c.tickets.size() + c.colocations.size() + c.orders.size(),
+                                   "constraint"),
                            counted(c.devices.size(), "fence device"))
             << (differ == 0 ? "nothing that matters was left out"
                             : fmt::format("{} handled otherwise: see the head of the file", counted(differ, "item")))

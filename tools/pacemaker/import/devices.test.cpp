@@ -233,7 +233,7 @@ TEST_CASE("what shuts a node out of its disks frees only what does nothing but u
           with("vip", "IPaddr2", "x"),
       ""));
   CHECK(devices(d) == "scsi: n1 n2 @1\npaths: n1=a1 n2=2 @1\n");
-  CHECK(config::agent_parameters(d.cluster.devices.at(0)) == config::parameters{{"devices", "/dev/sdb"}});
+  CHECK(d.cluster.devices.at(0).params == config::parameters{{"devices", "/dev/sdb"}});
   for (auto& r : d.cluster.resources) CHECK(r.accepts.contains(config::proof_kind::storage) == (r.name.text == "data"));
   CHECK(notes(d).find("is not dead: that frees only data.") != std::string::npos);
   conf::diagnostics found;

@@ -1,6 +1,5 @@
 // Colocations and orders: pairs of names, as the scheduler's input has them.
 #include "messages/actions.hpp"
-#include "messages/config/ticket.hpp"
 #include "tools/pacemaker/import/draft.hpp"
 
 #include <fmt/format.h>
@@ -246,9 +245,8 @@ void drafter::tickets() {
       differs("ticket", fmt::format("{}: when it is lost, all instances of {} are left alone", id, what));
     if (d.in_role == sched::role::unpromoted && t.on_loss != config::ticket_loss::stop)
       differs("ticket", fmt::format("{}: of the unpromoted: here it is of all instances of {}", id, what));
-    auto to = config::location_of(t);
-    auto& list = out_.cluster.locations;
-    if (std::ranges::find(list, to) == list.end()) list.push_back(to);
+    auto& list = out_.cluster.tickets;
+    if (std::ranges::find(list, t) == list.end()) list.push_back(t);
     if (ticket.granted && granted.insert(t.name).second)
       remark("ticket",
              fmt::format("ticket {}: {}, an operator's word: `troupe ticket {} {}`", t.name,

@@ -125,7 +125,7 @@ void drafter::migration(const cib::resource& from, config::resource& to) {
     if (auto then = said["on-fail"]; !then.empty() && then != "restart")
       differs("on-fail", fmt::format("{}: on-fail={} of its {}: it is stopped and started anew", from.id, then, half));
   }
-  to.migrate = std::clamp(std::chrono::ceil<std::chrono::minutes>(longest), 1min, config::longest_migration);
+  to.migrate = std::clamp<duration>(longest, 1min, config::longest_migration);
   if (longest > to.migrate)
     differs("live migration",
             fmt::format("{}: it may take {} here, not {}", from.id, conf::text_of(to.migrate), conf::text_of(longest)));

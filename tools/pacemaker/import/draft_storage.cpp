@@ -30,7 +30,7 @@ bool only_uses_a_disk(const config::resource& r) {
 } // namespace storage_detail
 
 void drafter::shutter(const cib::resource& from, config::fence_device& d) {
-  config::mark_as_shutting_out(d);
+  d.proves = config::proof_kind::storage;
   d.reboot = true;
   if (d.agent == config::multipath_agent)
     for (auto& [node, key] : d.plugs) key = storage_detail::as_compared(key);

@@ -205,11 +205,11 @@ TEST_CASE("tickets: who needs which, and what becomes of their loss, there and b
         cib_with(master + dummy("a") + fence("f", "fence_apc", {}), "<rsc_ticket id=\"t\" ticket=\"T\" " + rest + "/>");
     auto d = drafted(from);
     CHECK(notes(d).find("differs: ticket") == std::string::npos);
-    REQUIRE(d.cluster.locations.size() == 1);
+    REQUIRE(d.cluster.tickets.size() == 1);
     auto now = stamp{std::chrono::seconds{1'700'000'000}};
     auto back = simulate::from_cib(cib::cib_of(d.cluster, {}, &from), now).input;
     CHECK(back.ticket_dependencies.size() == 1);
-    return config::ticket_in(d.cluster.locations[0]).value();
+    return d.cluster.tickets[0];
   };
   CHECK(of(R"(rsc="a")") == config::ticket{"T", "a"});
   CHECK(of(R"(rsc="a" loss-policy="fence")") == config::ticket{"T", "a", false, ticket_loss::fence});

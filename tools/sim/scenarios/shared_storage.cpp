@@ -19,7 +19,7 @@ void rest_on_storage(config::cluster& c, random_source random) {
   d.name = device_name{std::string(array_device)};
   d.agent = config::scsi_agent;
   d.params["devices"] = "/dev/shared";
-  config::mark_as_shutting_out(d);
+  d.proves = config::proof_kind::storage;
   for (const auto& n : c.nodes)
     if (!n.witness) d.targets.push_back(n.name);
   std::ranges::sort(d.targets);

@@ -24,6 +24,7 @@ config::cluster stand_in(config::cluster real, const measured_times& times) {
   }
   for (auto& d : real.devices) {
     d.agent = "fence_sim";
+    d.proves = config::proof_kind::power;
     d.plugs.clear();
     d.params = taking(times.fencing, d.timeout);
   }

@@ -25,8 +25,8 @@ struct options : talk_options {
 
 std::vector<config::ticket> tickets_of(const config::cluster& c, const std::string& name) {
   std::vector<config::ticket> out;
-  for (const auto& l : c.locations)
-    if (auto t = config::ticket_in(l); t && (name.empty() || t->name == name)) out.push_back(*t);
+  for (const auto& t : c.tickets)
+    if (name.empty() || t.name == name) out.push_back(t);
   return out;
 }
 
