@@ -106,5 +106,5 @@ def test_edit(c):
     assert edit(c, node, "exit 3").returncode == 1
     bad = edit(c, node, "echo '[resource.x]' >> \"$1\"")  # which has no agent
     assert bad.returncode == 1
-    kept = pathlib.Path(bad.stderr.splitlines()[-1].split(" stays in ")[1])
+    kept = pathlib.Path(bad.stderr.splitlines()[-1].split(" saved in ")[1])
     assert "[resource.x]" in kept.read_text(), bad

@@ -172,7 +172,7 @@ def test_a_daemon_that_hangs_is_not_taken_for_a_calm_one(c):
         follows.wait("members")
         c["n1"].process.send_signal(signal.SIGSTOP)
         for each in (t, follows):
-            assert "the daemon is not responding" in each.wait("the daemon is not responding").splitlines()[0], each.seen()
+            assert "not responding" in each.wait("the daemon is not responding").splitlines()[0], each.seen()
             assert "all is well" not in each.seen(), each.seen()
         c["n1"].process.send_signal(signal.SIGCONT)
         for each in (t, follows):

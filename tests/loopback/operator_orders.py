@@ -65,7 +65,7 @@ def test_apply_at_a_terminal(c):
     # A file that was made from an older version undoes nothing: its first line counts.
     status, seen = at_terminal(n2, "apply", mine)
     assert status == 1
-    assert f"version {before} is not the present one" in seen, seen
+    assert f"version {before} is not the active version" in seen, seen
     # A script goes on as it always did, and is warned.
     done = n2.troupe("apply", mine)
     assert done.status == 0

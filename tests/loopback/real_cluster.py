@@ -27,7 +27,7 @@ def test_before_a_cluster(c):
     assert "belongs to no cluster" in s.out, s
     refused = standby(c["n1"], "n2")
     assert refused.status == 1
-    assert "see `troupe init`" in refused.err, refused
+    assert "`troupe init`" in refused.err, refused
     assert c["n2"].troupe("status").status == 3  # nobody there
 
 
@@ -70,7 +70,7 @@ def test_apply_from_any_node(c):
     assert timers["tolerate"] == 600.0  # the cluster's own, not the default
     stale = c["n3"].troupe("apply", c.config(tolerate="700ms"), "--version", before)
     assert stale.status == 1
-    assert "is not the present one" in stale.err, stale
+    assert "is not the active version" in stale.err, stale
     assert {n.version() for n in c} == {version}
 
 
@@ -315,7 +315,7 @@ def test_trace(c):
                 looking.append(subprocess.Popen([TROUPE, "trace", area, "--node", node, "--socket", asked.control],
                                                 stdout=out, stderr=subprocess.STDOUT))
         for area in areas:
-            c.wait(f"{area} is looked at", lambda: "from now on" in told(area))
+            c.wait(f"{area} is looked at", lambda: "Tracing" in told(area))
         path = c.config()
         with open(path, "a") as f:
             f.write('[resource.web]\nagent = "ocf:troupe:nameplate"\nparams = { file = "/x" }\ntarget = "stopped"\n'

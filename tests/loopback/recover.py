@@ -146,6 +146,6 @@ def test_from_its_own_backup(c):
     assert status == 1 and "data directory is newer than the copy" in out, out
     shutil.rmtree(data)
     status, out = recover(c["n1"], "--data", copy, *gone)
-    assert status == 0 and "start trouped" in out, out
+    assert status == 0 and "Start trouped" in out, out
     c["n1"].start()
     c.wait("it leads, and has joined", lambda: lineage(c["n1"]) and c["n1"].session())

@@ -108,5 +108,5 @@ def test_words_for_two_add_up(c):
     before = readings()
     c.wait("more time has passed than a loss takes", lambda: readings() >= before + 2)
     assert asks_for("n4"), c["n2"].says()["pending"]
-    assert "goes on" in vouch(c, "n4")
+    assert "can now regain quorum" in vouch(c, "n4")
     c.wait("the other two have it all", lambda: all_runs_on(c, "n2", "n3"))

@@ -155,7 +155,7 @@ def test_apply_where_the_news_has_not_come(c):
         c.wait("it asks the others", lambda: asked.done() or cut.troupe("actors").out.count("console/") > 1)
         cut.cable.mend()
         done = asked.result()
-    assert (done.status, "is not the present one" in done.err) == (1, True)
+    assert (done.status, "is not the active version" in done.err) == (1, True)
     assert "extra" in cut.order("config").out
 
 

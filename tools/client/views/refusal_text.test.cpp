@@ -43,13 +43,13 @@ TEST_CASE("a move of a clone to where it has an instance among others changes no
   };
   CHECK(
       said("web", "n2") ==
-      "web is a clone and has an instance on n2, and others elsewhere, which no move takes away: `troupe standby NODE` "
-      "empties a node, and a [[location]] in the configuration keeps one clone off a node");
-  CHECK(said("both", "n1").starts_with("both is a clone and has an instance on n1,"));
+      "web is a clone that already has an instance on n2, and a move does not stop its other instances. Run `troupe "
+      "standby NODE` to drain a node, or add a [[location]] to ban the clone from a node.");
+  CHECK(said("both", "n1").starts_with("both is a clone that already has an instance on n1,"));
   CHECK(said("web", "n3") == ""); // it may have fewer instances than there are nodes
   CHECK(said("db", "n1") == "");
   c.members = {{.node = node_name{"n1"}}, {.node = node_name{"w"}, .witness = true}};
-  CHECK(said("db", "w") == "w is a witness, and runs nothing");
+  CHECK(said("db", "w") == "w is a witness and cannot run resources");
   CHECK(said("db", "n1") == "");
   c.services[0].wanted = config::role::promoted;
   CHECK(said("web", "n2") == "");

@@ -17,15 +17,16 @@ TEST_CASE("the question says what is vouched for, and what it costs if it is wro
   m.evidence = "no answer for 2.1s";
   m.boot = log_index{4};
   CHECK(cli::vouch_text(c, m, log_index{4}) == R"(n1 is lost since 1970-01-01 00:00:01.000Z (no answer for 2.1s).
-It may still run db, vip and 3 more. On your word they are started elsewhere at once: if n1 still runs them, they
-run twice, and what both of them write is damaged.
-You vouch that n1 is powered off, or was started anew and runs nothing of this cluster: this boot
-(4) never comes back. No device checks it.
-If that is so, type the node's name: )");
+n1 may still be running db, vip and 3 more.
+If you confirm, these resources start on other nodes immediately.
+If n1 is not really off, they run twice (split brain) and their data can be corrupted.
+Confirm only if n1 is powered off, or has rebooted and runs no cluster resources.
+No fence device verifies this.
+Type the node's name to confirm: )");
   c.proofs.clear();
-  CHECK(cli::vouch_text(c, m, log_index{4}).find("\nNothing that is known runs there.\n") != std::string::npos);
+  CHECK(cli::vouch_text(c, m, log_index{4}).find("\nNo resources are known to run on this node.\n") != std::string::npos);
   c.holders.push_back({.resource = resource_name{"db"}, .node = m.node}); // nobody leads who could find it lost
-  CHECK(cli::vouch_text(c, m, log_index{4}).find("\nIt may still run db. ") != std::string::npos);
+  CHECK(cli::vouch_text(c, m, log_index{4}).find("\nn1 may still be running db.\n") != std::string::npos);
 }
 
 } // namespace troupe::vouch_text_test

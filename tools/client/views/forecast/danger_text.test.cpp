@@ -29,9 +29,9 @@ console::node_status three() {
 TEST_CASE("who is well is asked for before it is shot") {
   auto c = *three().cluster;
   CHECK(shot_text(c, n2) == R"(n2 is online. It runs db.
-It is switched off like a machine that hangs, without a word to what runs there.
-`troupe standby n2` moves its services away in order.
-If you want it switched off, type the node's name: )");
+Fencing powers it off without stopping its resources first.
+To move the resources gracefully, run `troupe standby n2` instead.
+Type the node's name to fence it: )");
   CHECK(shot_text(c, n3).empty());
   CHECK(shot_text(c, node_name{"n9"}).empty());
 }
