@@ -158,12 +158,12 @@ def upgrade_and_remove(machines):
     web, daemon = server.run(processes).stdout.split()
     assert (web, daemon != before[1]) == (before[0], True), "a new daemon is below the same web server"
     told = type_at(server, "apt remove troupe-server")
-    assert "WARNING: this node runs services of its cluster: address site" in told, told
+    assert "WARNING: this node runs cluster resources: address site" in told, told
     wait("another one serves", lambda: server_of(other) not in (server.name, [], False))
     wait("somebody is told", lambda: any(f"node {server.name}: lost" in m.run("cat /var/log/troupe-alerts").stdout
                                          for m in machines.values()))
     told = type_at(other, "apt remove troupe-server")
-    assert f"WARNING: without {other.name} only 1 of 3 votes remain" in told, told
+    assert f"without {other.name} only 1 of 3 votes remain" in told and "WARNING: stopping trouped" in told, told
 
 
 @pytest.fixture

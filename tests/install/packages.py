@@ -84,7 +84,7 @@ def test_removal_names_what_the_daemon_holds(folder):
     services = Services(folder)
     try:
         told = apt("remove", "troupe-server", TROUPE_SOCKET=str(services.n1.control))
-        assert "WARNING: this node runs services of its cluster: first" in told, told
+        assert "WARNING: this node runs cluster resources: first" in told, told
     finally:
         services.cluster.end()
         apt("install", *DEBS)
@@ -98,7 +98,7 @@ def test_removal_names_what_runs_here(folder):
     try:
         (group / "cgroup.procs").write_text(str(process.pid))
         told = apt("remove", "troupe-server")
-        assert "WARNING: this node runs services of its cluster: database" in told, told
+        assert "WARNING: this node runs cluster resources: database" in told, told
         assert process.poll() is None
     finally:
         process.kill()
