@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Many nodes on one machine: how long they take to form, what each costs at rest, and the loss of one. Needs root."""
+"""Many nodes on one machine: cluster creation time, idle cost per node, and failover time. Needs root."""
 import argparse
 import os
 import pathlib
@@ -36,9 +36,9 @@ def all_joined(node: Node) -> bool:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, prog="tools/bench crowd")
-    parser.add_argument("--nodes", type=int, default=3, help="that keep the log")
+    parser.add_argument("--nodes", type=int, default=3, help="number of full nodes")
     parser.add_argument("--light", type=int, default=100)
-    parser.add_argument("--seconds", type=int, default=30, help="at rest")
+    parser.add_argument("--seconds", type=int, default=30, help="idle time to measure")
     parser.add_argument("--losses", type=int, default=3)
     parser.add_argument("--bin", default=SOURCE / "build/bin")
     o = parser.parse_args()

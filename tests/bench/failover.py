@@ -93,7 +93,7 @@ def main():
     parser.add_argument("--tolerate", type=float, default=2.0, help="seconds")
     parser.add_argument("--bin", default=SOURCE / "build/bin")
     parser.add_argument("--only", choices=("loss", "process", "move"))
-    parser.add_argument("--nodes", type=int, choices=(2, 3), default=3, help="of which one is lost")
+    parser.add_argument("--nodes", type=int, choices=(2, 3), default=3, help="cluster size")
     o = parser.parse_args()
     tolerate = f"{round(o.tolerate * 1000)}ms"
     print(f"{measure.machine_line()}; tolerate {tolerate}; all times net of agents")

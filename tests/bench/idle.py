@@ -33,7 +33,7 @@ def cpu(pid):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, prog="tools/bench idle")
     parser.add_argument("--runs", type=int, default=5)
-    parser.add_argument("--seconds", type=int, default=30, help="of one run")
+    parser.add_argument("--seconds", type=int, default=30, help="duration of one run")
     parser.add_argument("--resources", type=int, default=20)
     parser.add_argument("--bin", default=SOURCE / "build/bin")
     o = parser.parse_args()

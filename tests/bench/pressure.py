@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Pressure: three nodes on this computer while others take all processors and the memory runs out again and again.
-Says how long a node took to answer at most, and ends with 1 if one was lost or its daemon was killed. Needs root and a
+"""Pressure: three nodes on this computer under CPU overload and repeated memory exhaustion.
+Prints the longest response time. The exit status is 1 if a node was lost or its daemon was killed. Needs root and a
 memory cgroup, so that only what belongs to this bench is killed.
 """
 import argparse
@@ -77,7 +77,7 @@ def press(seconds: int, cluster: measure.Bench, group: MemoryGroup, hogs: int) -
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, prog="tools/bench pressure")
     parser.add_argument("--seconds", type=int, default=30)
-    parser.add_argument("--hogs", type=int, default=8, help="programs for each processor that only compute")
+    parser.add_argument("--hogs", type=int, default=8, help="busy processes per CPU")
     parser.add_argument("--tolerate", default="2s")
     parser.add_argument("--resources", type=int, default=20)
     parser.add_argument("--bin", default=SOURCE / "build/bin")

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Random clusters, decided by our scheduler and by Pacemaker's crm_simulate: how often do they disagree?
 
-Compared are the set of actions and where everything ends up, not reasons nor numbers of anonymous instances. Printed are
-the rates by profile and by feature; the smallest disagreeing cases are kept, shrunk, with what differs as a comment.
+Compares the actions and the final placement, but not reasons or the numbers of anonymous instances. Prints the rate of
+disagreement by profile and by feature. The smallest differing cases are minimized and saved with a comment.
 """
 import argparse
 import collections
@@ -20,13 +20,13 @@ from scheduler_diff import peers, profiles, shrink  # noqa: E402
 def arguments():
     p = argparse.ArgumentParser(prog="tools/bench scheduler-diff", description=__doc__)
     p.add_argument("--seeds", default="1..100", help="FIRST..LAST, of each profile (default %(default)s)")
-    p.add_argument("--profile", action="append", help="only this one (more than once); else all: " + ", ".join(profiles.names()))
+    p.add_argument("--profile", action="append", help="run this profile (repeatable); default: " + ", ".join(profiles.names()))
     p.add_argument("--bin", default=HERE.parents[1] / "build/bin", type=pathlib.Path)
     p.add_argument("--peer", metavar="PROGRAM", help="another crm_simulate than the one in PATH, for example one of a newer release")
-    p.add_argument("--keep", default=HERE.parents[1] / "build/scheduler-diff", type=pathlib.Path, help="folder of disagreeing cases")
+    p.add_argument("--keep", default=HERE.parents[1] / "build/scheduler-diff", type=pathlib.Path, help="directory for differing cases")
     p.add_argument("--smallest", default=3, type=int, help="how many to shrink and keep, of each profile (default %(default)s)")
-    p.add_argument("--tries", default=400, type=int, help="of removing an element, a case (default %(default)s)")
-    p.add_argument("--actions-only", action="store_true", help="leave out where everything ends up, which takes the peer ten times as long")
+    p.add_argument("--tries", default=400, type=int, help="shrinking attempts per case (default %(default)s)")
+    p.add_argument("--actions-only", action="store_true", help="do not compare the final placement (ten times faster)")
     p.add_argument("--jobs", default=2, type=int)
     p.add_argument("--print", action="store_true", help="print the CIBs and compare nothing")
     return p.parse_args()
@@ -76,7 +76,7 @@ def main():
     peers.ACTIONS_ONLY = o.actions_only
     program = o.bin / "troupe-simulate"
     if not program.exists():
-        sys.exit(f"{program} is not there: run tools/build first, or name its folder with --bin")
+        sys.exit(f"{program} does not exist: run tools/build first, or give its directory with --bin")
     o.keep.mkdir(parents=True, exist_ok=True)
     by_profile, by_feature = {}, collections.defaultdict(lambda: [0, 0])
     began, refused_by, cases = time.monotonic(), collections.Counter(), 0

@@ -34,7 +34,7 @@ def run(*args, user=None):
 
 
 def check_story(text):
-    for part in (r"troupe status", r"troupe apply cluster.toml", r"curl", r"serves, and loses its power",
+    for part in (r"troupe status", r"troupe apply cluster.toml", r"curl", r"runs the web server and loses power",
                  r"\d\.\d\d  n\d is lost", r"\d\.\d\d  boot \d+ of n\d is dead \(power\)", r"\d\.\d\d  start site on n\d",
                  r"\d\.\d\d  http://127\.0\.0\.1:\d+/ answers: n\d", r"troupe why", r"nothing ran twice"):
         assert re.search(part, text), f"'{part}' is not told:\n{text}"
@@ -55,11 +55,11 @@ def test_kept_and_ended(request):
     assert node + " status" in done.stdout.replace("n1/", "n2/")
     assert "joined" in subprocess.run([node, "status"], capture_output=True, text=True).stdout
     second = run()
-    assert (second.returncode, "is up already" in second.stderr) == (1, True), second
+    assert (second.returncode, "is already running" in second.stderr) == (1, True), second
     ended = run("--stop")
     assert ended.returncode == 0, ended
     assert left_behind(os.getuid()) == [], left_behind(os.getuid())
-    assert "no demo is up" in run("--stop").stdout
+    assert "No demo is running" in run("--stop").stdout
 
 
 def test_without_root():

@@ -78,8 +78,8 @@ def test_a_viewer_looks_and_changes_nothing(c):
                          (["maintenance", "on"], "maintenance"), (["attribute", "set", "n2", "a", "b"], "attributes")):
         answer = as_nobody(n1, *order)
         assert answer.status == 1
-        assert f'nobody (65534): permission denied. Ask root to grant access in cluster.toml: [access] {right} = ["nobody"]' in \
-            answer.err, answer
+        assert "nobody (65534): permission denied" in answer.err, answer
+        assert f'[access] {right} = ["nobody"]' in answer.err, answer
     for order in (["apply", path, "--no-agents"], ["raise-level"]):
         answer = as_nobody(n1, *order)
         assert answer.status == 1 and "as root or as the daemon's user" in answer.err, answer

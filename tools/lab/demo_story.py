@@ -23,7 +23,7 @@ def settings():
 
 def services(c, port):
     return f"""
-[resource.nameplate]              # a file that names the node which serves: it stands for a floating address
+[resource.nameplate]              # stands in for a virtual IP: a file with the name of the active node
 agent = "ocf:troupe:nameplate"
 params = {{ file = {toml(c.folder / "nameplate")} }}
 monitor = {{ interval = "2s" }}
@@ -75,15 +75,15 @@ def all_run(c, whom):
 
 def play(c):
     port = c.port = network.free_ports(1)[0]
-    say(f"Three machines on this computer, each a PID namespace with a process 1 of its own; their files: {c.folder}\n")
+    say(f"Starting three nodes on this computer, each in its own PID namespace. Their files are in {c.folder}\n")
     c.form(c.config("", file="empty.toml", **settings()))
     n1 = c["n1"]
     c.wait("all three have joined", lambda: all(m["state"] == "joined" for m in n1.status()["cluster"]["members"]))
-    say("1. They form a cluster, by `troupe init`:\n")
+    say("1. `troupe init` has created the cluster:\n")
     show(n1, "status")
 
-    say("2. What should run is one file: a web server and the file that names its holder, as a group; a cache on each\n"
-        "   node; and how a node is made sure to be dead. It can be applied on any node:\n")
+    say("2. One file configures a web server grouped with a stand-in for its virtual IP, a cache on every node,\n"
+        "   and a fence device. You can apply it on any node:\n")
     show(n1, "apply", c.config(services(c, port), **settings()))
     c.wait("everything runs", lambda: all_run(c, n1))
     serves = c.wait("the site answers", lambda: ask_site(port))
@@ -95,27 +95,27 @@ def play(c):
 
 def fail_over(c, port, serves):
     other = next(n for n in c if n.name != serves)
-    say(f"3. {serves} serves, and loses its power (SIGKILL to its process 1: all of its processes die):\n")
+    say(f"3. {serves} runs the web server and loses power (all its processes are killed):\n")
     before = max(e["index"] for e in other.history())
     killed, killed_at = time.monotonic(), time.time()
     c[serves].machine.crash()
     now = c.wait("the site answers again", lambda: (a := ask_site(port)) != serves and a)
     answered = time.monotonic() - killed
     c.wait("the machine is back, and everything runs", lambda: c[serves].machine.on() and all_run(c, other))
-    say(f"     seconds after {serves} lost its power")
+    say(f"     seconds after {serves} lost power")
     for event in other.history():
         if event["index"] > before and event["outcome"] == "applied":
             say(f"    {seconds(event['at']) - killed_at:6.2f}  {event['what'][:100]}")
     say(f"    {answered:6.2f}  http://127.0.0.1:{port}/ answers: {now}\n")
-    say(f"   {TOLERATE} of silence is tolerated. On loopback a dead machine's host still answers (it refuses connections), as it\n"
-        f"   does while only the daemon is restarted; such a node is given restart-grace, by default 5s. The demo sets {GRACE}.\n"
-        f"   Then it is fenced, and only when it is known to be dead its services start elsewhere.\n")
-    say("4. Why there?\n")
+    say(f"   A node may be unresponsive for {TOLERATE} (`tolerate`). On loopback, a failed node refuses connections, which\n"
+        f"   looks like a daemon restart. It therefore gets `restart-grace`: {GRACE} in this demo, 5s by default.\n"
+        f"   Then the node is fenced. Its resources fail over only after the fence device confirms that it is off.\n")
+    say("4. `troupe why` explains the failover:\n")
     show(other, "why", "site")
     faults = c.run_log.faults(clones=("cache",))
     assert not faults, faults
     say(f"5. The services log their own starts and stops. In {len(c.run_log.lines())} lines, nothing ran twice. "
-        f"{serves} was switched on again:\n")
+        f"{serves} was powered on and has rejoined:\n")
     show(other, "status")
 
 
@@ -130,12 +130,12 @@ def what_to_try(c):
         path = n.folder / "troupe"
         path.write_text(f'#!/bin/sh\nTROUPE_SOCKET="/proc/$(cat {n.folder}/pid)/root{CONTROL}" exec "{c.bin}/troupe" "$@"\n')
         path.chmod(0o755)
-    say(f"""The cluster stays up until `tools/demo --stop`. Try:
+    say(f"""The cluster keeps running until you run `tools/demo --stop`. Try:
 
-    {n1.folder}/troupe status              on n1; likewise n2, n3
+    {n1.folder}/troupe status              run on n1; n2 and n3 work the same way
     {n1.folder}/troupe history
-    {n1.folder}/troupe standby n2          its services move; `unstandby n2` lets them return
-    {n1.folder}/troupe apply {c.folder}/cluster.toml    after a change of yours
-    kill -9 $(cat {c["n2"].folder}/pid)                pull the plug of n2
-    curl http://127.0.0.1:{c.port}/                         who serves?
+    {n1.folder}/troupe standby n2          drain n2; undo with `unstandby n2`
+    {n1.folder}/troupe apply {c.folder}/cluster.toml    apply your edits
+    kill -9 $(cat {c["n2"].folder}/pid)                cut the power of n2
+    curl http://127.0.0.1:{c.port}/                         show the active node
 """)
