@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 
 namespace troupe {
 
@@ -21,10 +22,23 @@ lead read_lead(unsigned char c) {
   return {0, 0, 0};
 }
 
+// The number of leading bytes that are ASCII, rounded down to blocks of 32.
+std::size_t ascii_prefix(std::string_view text) {
+  auto word = [&](std::size_t at) {
+    std::uint64_t bytes = 0;
+    std::memcpy(&bytes, text.data() + at, sizeof bytes);
+    return bytes;
+  };
+  constexpr std::uint64_t high_bits = 0x8080808080808080;
+  std::size_t i = 0;
+  while (i + 32 <= text.size() && ((word(i) | word(i + 8) | word(i + 16) | word(i + 24)) & high_bits) == 0) i += 32;
+  return i;
+}
+
 } // namespace utf8_detail
 
 bool valid_utf8(std::string_view text) {
-  for (std::size_t i = 0; i < text.size();) {
+  for (std::size_t i = utf8_detail::ascii_prefix(text); i < text.size();) {
     if (static_cast<unsigned char>(text[i]) < 0x80) { // nearly all that we read
       ++i;
       continue;

@@ -1,6 +1,7 @@
 # All that knows Pacemaker. Each folder uses only those before it: cib/ reads the text of a CIB and makes the scheduler's input
 # of it, facts/ what its status comes to, transition/ what would be done, simulate/ and import/ are the commands.
 pacemaker_cib_lib = static_library('pacemaker_cib',
+    'cib/outline.cpp',
     'cib/read.cpp',
     'cib/reading.cpp',
     'cib/read_constraints.cpp',
@@ -64,7 +65,8 @@ simulate_parts_lib = static_library('simulate_parts',
     'simulate/plan_text.cpp',
     'simulate/what_if.cpp',
     'simulate/why.cpp',
-  include_directories: root_inc, dependencies: [pacemaker_transition_dep, pacemaker_cib_dep, nettle_dep, json_dep, fmt_dep])
+  override_options: for_speed, include_directories: root_inc,
+  dependencies: [pacemaker_transition_dep, pacemaker_cib_dep, nettle_dep, json_dep, fmt_dep])
 simulate_parts_dep = declare_dependency(link_with: simulate_parts_lib, include_directories: root_inc,
   dependencies: [pacemaker_transition_dep, pacemaker_cib_dep])
 

@@ -1,76 +1,48 @@
 #include "tools/pacemaker/cib/reading.hpp"
 
-#include "messages/types/utf8.hpp"
 #include "tools/pacemaker/cib/read.hpp"
 
+#include <sstream>
 #include <utility>
 
 namespace troupe::pacemaker::cib {
 
-namespace {
-
-constexpr std::size_t nowhere = text::npos;
-
-// Behind the tag that begins at `at`; a > in an attribute's value does not end it.
-std::size_t after_tag(text t, std::size_t at) {
-  char quote = 0;
-  for (; at < t.size(); ++at) {
-    if (quote ? t[at] == quote : t[at] == '"' || t[at] == '\'')
-      quote = quote ? '\0' : t[at];
-    else if (!quote && t[at] == '>')
-      return at + 1;
-  }
-  return nowhere;
-}
-
-// The node states, each from its first byte to its last; none: they cannot be told.
-std::vector<text> states_in(text t) {
-  constexpr text opening = "<node_state", closing = "</node_state";
-  std::vector<text> all;
-  auto from = t.find("</configuration>");
-  if (from == nowhere || !valid_utf8(t)) return {};
-  for (text aside : {"<!", "<?", "-->"})
-    if (t.find(aside, from) != nowhere) return {};
-  for (auto at = t.find(opening, from); at != nowhere; at = t.find(opening, from)) {
-    auto end = after_tag(t, at);
-    if (end != nowhere && t[end - 2] != '/') {
-      auto close = t.find(closing, end);
-      end = close == nowhere ? close : after_tag(t, close);
-    }
-    if (end == nowhere) return {};
-    all.push_back(t.substr(at, end - at));
-    from = end;
-  }
-  return all;
-}
-
-} // namespace
-
-reading::reading(std::string whole)
-  : text_(std::move(whole))
-  , states_(states_in(text_))
-  , reader_(std::make_unique<reader>(head_))
-  , piece_(std::make_unique<document>()) {}
+reading::reading(std::unique_ptr<std::istream> source, std::size_t size)
+  : source_(std::move(source)), size_(size), reader_(std::make_unique<reader>(head_)) {}
 
 reading::~reading() = default;
 
+result<void> reading::load(byte_range range, std::string& into) {
+  into.resize(range.size);
+  source_->clear();
+  source_->seekg(static_cast<std::streamoff>(range.offset));
+  if (!source_->read(into.data(), static_cast<std::streamsize>(range.size)))
+    return failure("the file was truncated or became unreadable while it was being read");
+  return {};
+}
+
+result<contents> reading::parse_whole() {
+  std::string whole;
+  if (auto loaded = load({0, size_}, whole); !loaded) return tl::unexpected(loaded.error());
+  return parse(std::move(whole));
+}
+
 result<std::unique_ptr<reading>> reading::begin(std::string whole) {
-  std::unique_ptr<reading> r{new reading(std::move(whole))};
-  std::string frame;
-  auto rest = text{r->text_};
-  for (auto s : r->states_) {
-    auto before = static_cast<std::size_t>(s.data() - rest.data());
-    frame += rest.substr(0, before);
-    rest.remove_prefix(before + s.size());
-  }
-  frame += rest;
-  auto head = r->states_.empty() ? parse(std::move(r->text_)) : parse(std::move(frame));
-  if (!head && !r->states_.empty()) { // said with the place in the whole
-    r->states_.clear();
-    head = parse(std::move(r->text_));
-  }
-  if (!head) return tl::unexpected(head.error());
-  r->head_ = std::move(*head);
+  auto size = whole.size();
+  return begin(std::make_unique<std::istringstream>(std::move(whole)), size);
+}
+
+result<std::unique_ptr<reading>> reading::begin(std::unique_ptr<std::istream> source, std::size_t size) {
+  std::unique_ptr<reading> r{new reading(std::move(source), size)};
+  if (auto found = outline_of(*r->source_))
+    if (auto head = parse(std::move(found->frame))) {
+      r->head_ = std::move(*head);
+      r->states_ = std::move(found->states);
+      return r;
+    }
+  auto whole = r->parse_whole(); // an error then has its position in the file
+  if (!whole) return tl::unexpected(whole.error());
+  r->head_ = std::move(*whole);
   return r;
 }
 
@@ -79,12 +51,11 @@ result<const node_state*> reading::next() {
   if (given_ == states_.size()) return nullptr;
   auto state = states_[given_++];
   if (!piece_) piece_ = std::make_unique<document>();
-  piece_->source = state;
+  if (auto loaded = load(state, piece_->source); !loaded) return tl::unexpected(loaded.error());
+  if (auto wrong = text_fault(piece_->source, state.offset); !wrong.empty()) return failure(wrong);
   auto parsed = piece_->xml.load_buffer_inplace(piece_->source.data(), piece_->source.size());
-  auto at = static_cast<std::size_t>(state.data() - text_.data());
-  if (auto wrong = text_fault(state, at); !wrong.empty()) return failure(wrong);
   if (!parsed || too_deep(piece_->xml.document_element(), 2))
-    if (auto whole = parse(text_); !whole) return tl::unexpected(whole.error());
+    if (auto whole = parse_whole(); !whole) return tl::unexpected(whole.error());
   last_ = reader_->read_node_state(piece_->xml.document_element());
   return &last_;
 }

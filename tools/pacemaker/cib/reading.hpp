@@ -10,6 +10,7 @@
 #pragma once
 
 #include "tools/pacemaker/cib/cib.hpp"
+#include "tools/pacemaker/cib/outline.hpp"
 
 #include <memory>
 
@@ -20,6 +21,8 @@ class reader;
 class reading {
 public:
   static result<std::unique_ptr<reading>> begin(std::string whole);
+  // `source` must be seekable and hold `size` bytes. Only one node state is in memory at a time.
+  static result<std::unique_ptr<reading>> begin(std::unique_ptr<std::istream> source, std::size_t size);
   ~reading();
 
   [[nodiscard]] const contents& head() const { return head_; }
@@ -27,9 +30,13 @@ public:
   void keep_last();                 // what next() gave last stays valid as long as this
 
 private:
-  explicit reading(std::string whole);
-  std::string text_;
-  std::vector<std::string_view> states_; // of the text
+  reading(std::unique_ptr<std::istream> source, std::size_t size);
+  result<void> load(byte_range range, std::string& into);
+  result<contents> parse_whole();
+
+  std::unique_ptr<std::istream> source_;
+  std::size_t size_;
+  std::vector<byte_range> states_;
   contents head_;
   std::unique_ptr<reader> reader_;
   std::size_t given_ = 0; // how many states

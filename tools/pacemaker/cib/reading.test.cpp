@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+#include <sstream>
+
 namespace troupe::pacemaker::cib::reading_test {
 
 std::string told(const node_state& s) {
@@ -69,6 +71,28 @@ TEST_CASE("in pieces as in one: states by themselves") {
   auto text = head + "<status>" + first + second + tickets + first + "</status></cib>";
   CHECK(by_pieces(text) == whole(text));
   CHECK(by_pieces(text).ends_with("a>b>c:\nn1: db/start,5,0,0/monitor,6,198,2\nticket T\n"));
+}
+
+TEST_CASE("node states are found wherever a read ends") {
+  auto rest = head + "<status>" + first + second + "</status></cib>";
+  for (std::size_t cut = 0; cut <= rest.size(); ++cut) {
+    CAPTURE(cut);
+    auto text = std::string(outline_chunk - cut, ' ') + rest;
+    std::istringstream source{text};
+    auto found = outline_of(source);
+    REQUIRE(found);
+    REQUIRE(found->states.size() == 2);
+    CHECK(text.substr(found->states[0].offset, found->states[0].size) == first);
+    CHECK(text.substr(found->states[1].offset, found->states[1].size) == second);
+    CHECK(found->frame.substr(outline_chunk - cut) == head + "<status></status></cib>");
+  }
+}
+
+TEST_CASE("a byte that is not UTF-8 is refused at any position of a node state") {
+  for (std::size_t at = 0; at < 70; ++at) {
+    auto name = std::string(70, 'n').replace(at, 1, "\xff");
+    CHECK_FALSE(reading::begin(head + "<status><node_state uname='" + name + "'/></status></cib>"));
+  }
 }
 
 TEST_CASE("without a node state, or with one where none belongs, it is read as one") {

@@ -25,9 +25,18 @@ result<std::string> text_of_cib(const std::string& path) {
 }
 
 result<std::unique_ptr<cib::reading>> open_cib(const std::string& path) {
-  auto text = text_of_cib(path);
-  if (!text) return tl::unexpected(text.error());
-  auto opened = cib::reading::begin(std::move(*text));
+  std::error_code not_regular;
+  auto size = std::filesystem::file_size(path, not_regular);
+  auto file = std::make_unique<std::ifstream>();
+  if (!not_regular && size <= cib::max_read) file->open(path, std::ios::binary);
+  result<std::unique_ptr<cib::reading>> opened;
+  if (file->is_open()) {
+    opened = cib::reading::begin(std::move(file), size);
+  } else { // a pipe cannot be read twice; text_of_cib also explains why a file cannot be read
+    auto text = text_of_cib(path);
+    if (!text) return tl::unexpected(text.error());
+    opened = cib::reading::begin(std::move(*text));
+  }
   if (!opened) return failure(fmt::format("{}: {}", path, opened.error().text));
   return opened;
 }
