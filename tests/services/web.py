@@ -19,7 +19,7 @@ NOTHING_STORED = "nothing is stored"
 
 
 class Web(Service):
-    heading, resource, program = "An address with HAProxy", "proxy", "haproxy"
+    heading, resource, program = "A virtual IP with HAProxy", "proxy", "haproxy"
     needs = ["/usr/sbin/haproxy", "/usr/sbin/apache2", "/usr/bin/curl"]
     folders = {"/etc/haproxy": "root", "/srv": "root"}
     left_out = dict.fromkeys(("behind", "deposed", "missing", "rested"), NOTHING_STORED)
