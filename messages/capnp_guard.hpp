@@ -12,8 +12,7 @@
 // `cluster_from(Reader) -> cluster` throws `malformed` for what Cap'n Proto cannot know: ranges, names, references.
 // Enumerations from the wire are raw numbers, also unknown ones: convert them with enum_from().
 //
-// Equal values are encoded to equal bytes (for one build: a later schema may append fields), so bytes may be digested.
-// Rejected: canonicalize(), which costs as much again and changes nothing for builders that are filled in one order.
+// Bytes that enter a digest use encode_canonical() of wire_format.hpp.
 // Source of the limits: capnp/message.h, ReaderOptions. A rejected message costs a stack trace, some microseconds.
 #pragma once
 

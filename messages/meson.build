@@ -27,20 +27,26 @@ config_values_dep = declare_dependency(link_with: config_values_lib, include_dir
 
 # Cap'n Proto: schema/meson.build lists the schemas; capnp_guard.hpp is the door between bytes and values.
 subdir('schema')
-capnp_guard_lib = static_library('capnp_guard', 'capnp_guard.cpp', include_directories: root_inc,
+capnp_guard_lib = static_library('capnp_guard', 'capnp_guard.cpp', 'wire_format.cpp', include_directories: root_inc,
   dependencies: [types_dep, schema_dep])
 capnp_guard_dep = declare_dependency(link_with: capnp_guard_lib, include_directories: root_inc,
   dependencies: [types_dep, schema_dep])
 
-config_codec_lib = static_library('config_codec', 'config/config_decode.cpp', 'config/config_encode.cpp', 'config/config_more.cpp',
-  include_directories: root_inc, dependencies: [config_values_dep, capnp_guard_dep])
-config_codec_dep = declare_dependency(link_with: config_codec_lib, include_directories: root_inc,
-  dependencies: [config_values_dep, capnp_guard_dep])
+command_values_lib = static_library('command_values', 'command/command.cpp', 'command/outcome.cpp',
+  include_directories: root_inc, dependencies: config_values_dep)
+command_values_dep = declare_dependency(link_with: command_values_lib, dependencies: config_values_dep)
+
+subdir('legacy')
+
+config_codec_lib = static_library('config_codec', 'binding/layout.cpp', 'config/config_codec.cpp',
+  include_directories: root_inc, dependencies: legacy_dep)
+config_codec_dep = declare_dependency(link_with: config_codec_lib, dependencies: legacy_dep)
 
 packed_lib = static_library('packed', 'packed.cpp', include_directories: root_inc, dependencies: types_dep)
 packed_dep = declare_dependency(link_with: packed_lib, include_directories: root_inc, dependencies: types_dep)
 
-command_lib = static_library('command', 'command/command.cpp', 'command/outcome.cpp', 'command/command_codec.cpp', 'command/command_pieces.cpp', 'command/genesis_codec.cpp',
+command_lib = static_library('command', 'command/command_codec.cpp', 'command/command_pieces.cpp', 'command/genesis_codec.cpp',
+  'command/record_decode.cpp', 'command/record_encode.cpp',
   include_directories: root_inc, dependencies: [config_codec_dep, packed_dep])
 command_dep = declare_dependency(link_with: command_lib, include_directories: root_inc,
   dependencies: [config_codec_dep, packed_dep])
@@ -75,6 +81,7 @@ console_codec_dep = declare_dependency(link_with: console_codec_lib, include_dir
 
 unit_tests += [['messages',
   files(
+    'binding/binding.test.cpp',
     'capnp_guard.test.cpp',
     'command/command_pieces.test.cpp',
     'config/condition.test.cpp',

@@ -15,6 +15,7 @@
 #pragma once
 
 #include "messages/command/command_wire.hpp"
+#include "messages/config/config_wire.hpp"
 
 #include <capnp/dynamic.h>
 
@@ -102,6 +103,9 @@ private:
       to.set(at, capnp::Text::Reader(value.c_str()));
     } else if constexpr (std::is_same_v<Value, byte_buffer>) {
       set_bytes(to.init(at, list_size(value)).template as<capnp::Data>(), value);
+    } else if constexpr (std::is_same_v<Value, config::cluster>) {
+      to.clear(at); // selects the member of a union
+      config::embed_compatible(to.get(at).template as<capnp::AnyPointer>(), value);
     } else if constexpr (std::is_arithmetic_v<Value>) {
       to.set(at, value);
     } else if constexpr (std::is_enum_v<Value> || std::is_same_v<Value, stamp>) {
@@ -137,6 +141,8 @@ private:
       auto data = from.as<capnp::Data>();
       auto bytes = std::as_bytes(std::span(data.begin(), data.size()));
       value.assign(bytes.begin(), bytes.end());
+    } else if constexpr (std::is_same_v<Value, config::cluster>) {
+      value = config::embedded_cluster(from.as<capnp::AnyPointer>());
     } else if constexpr (std::is_arithmetic_v<Value>) {
       value = from.as<Value>();
     } else if constexpr (std::is_enum_v<Value>) {

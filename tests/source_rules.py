@@ -29,6 +29,10 @@ RULES = [
     ("clang 14 knows it", r"std::(views|format|expected)\b|"
      r"std::ranges::(subrange|(stable_)?partition|unique|remove(_if)?|rotate|search(_n)?|find_end|equal_range)\b",
      ROOMS + ("tests",), (), "clang 14 does not compile it with this standard library (a subrange neither)"),
+    ("frozen encodings", r'#include\s*("messages/legacy/|<legacy_)', ROOMS + ("tests",),
+     ("messages/legacy/", "messages/config/config_codec.cpp", "messages/command/command_codec.cpp",
+      "messages/command/genesis_codec.cpp", "actors/cluster/state_codec.cpp"),
+     "only the codec entry points know the encodings of levels up to 8"),
     ("cores know no CAF", r'#include\s*[<"]caf/', ("messages", "conf", "transport", "agents"), (),
      "CAF stays in actors/ and in the simulator"),
     ("one way to hold a message", r'#include\s*[<"]caf/(all|make_message|message|send|event_based_actor)\.hpp',

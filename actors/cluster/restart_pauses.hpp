@@ -1,7 +1,7 @@
 // How long a start waits after failures in a row on its node, and when such a row is over.
 #pragma once
 
-#include "actors/cluster/records.hpp"
+#include "messages/command/records.hpp"
 
 #include <algorithm>
 

@@ -30,8 +30,8 @@ void subtract(digest& sum, const digest& part) {
 constexpr auto number = le_bytes<std::uint64_t>;
 
 template <class Key>
-digest record_hash(const Key& key, const record_of_t<Key>& value, log_index version) {
-  return digest_of({encode_record(key, value), number(version.value)});
+digest record_hash(const Key& key, const entry<record_of_t<Key>>& e, std::uint32_t level) {
+  return digest_of({encode_record(std::pair{&key, &e.value}, level), number(e.version.value)});
 }
 
 } // namespace
@@ -63,8 +63,28 @@ const charter& state::constitution() const {
   return found->value;
 }
 
+std::uint32_t state::encoding_level() const {
+  auto* found = find(charter_key{});
+  return found ? found->value.level : known_level;
+}
+
+void state::rehash() {
+  // Everything that can throw comes before the first change, so that a transaction can still be undone.
+  std::vector<std::pair<digest*, digest>> hashes;
+  auto hash_table = [&, level = encoding_level()](auto& t) {
+    for (auto& [key, found] : t) hashes.emplace_back(&found.hash, record_hash(key, found, level));
+  };
+  std::apply([&](auto&... t) { (hash_table(t), ...); }, tables_);
+  sum_ = {};
+  for (auto& [place, hash] : hashes) {
+    *place = hash;
+    add(sum_, hash);
+  }
+}
+
 transaction::transaction(state& of, log_index at, stamp now, because origin)
-  : state_(of), at_(at), origin_(origin), index_before_(of.index_), now_before_(of.now_), sum_before_(of.sum_) {
+  : state_(of), at_(at), origin_(origin), index_before_(of.index_), now_before_(of.now_), sum_before_(of.sum_),
+    level_before_(of.encoding_level()) {
   state_.index_ = at;
   state_.now_ = std::max(state_.now_, now);
 }
@@ -78,6 +98,7 @@ transaction::~transaction() {
 }
 
 std::vector<record_key> transaction::commit() {
+  if (state_.encoding_level() != level_before_) state_.rehash();
   for (auto& one : touched_) std::visit([&](auto& key) { add_hash(key); }, one);
   committed_ = true;
   return std::move(touched_);
@@ -114,7 +135,7 @@ void transaction::add_hash(const Key& key) {
   auto& t = std::get<table<Key>>(state_.tables_);
   auto found = t.find(key);
   if (found == t.end() || found->second.hash != digest{}) return;
-  found->second.hash = record_hash(key, found->second.value, found->second.version);
+  found->second.hash = record_hash(key, found->second, state_.encoding_level());
   add(state_.sum_, found->second.hash);
 }
 
@@ -131,15 +152,13 @@ void transaction::erase(const Key& key) {
 template <class Key>
 void restorer::put(const Key& key, record_of_t<Key> value, log_index version, because origin) {
   auto& t = std::get<table<Key>>(state_.tables_);
-  auto hash = record_hash(key, value, version);
-  if (auto [at, fresh] = t.insert_or_assign(key, entry<record_of_t<Key>>{std::move(value), version, origin, hash});
-      fresh)
-    add(state_.sum_, hash);
+  t.insert_or_assign(key, entry<record_of_t<Key>>{std::move(value), version, origin, {}});
 }
 
 state restorer::finish(log_index index, stamp now) {
   state_.index_ = index;
   state_.now_ = now;
+  state_.rehash();
   return std::move(state_);
 }
 
@@ -156,6 +175,7 @@ std::vector<change> changes_of(const state& s, const std::vector<record_key>& to
 }
 
 void mirror::follow(const delta& d) {
+  auto level_before = state_.encoding_level();
   state_.index_ = d.at;
   state_.now_ = d.now;
   for (auto& one : d.changes)
@@ -171,6 +191,7 @@ void mirror::follow(const delta& d) {
           t[row.key] = *row.now;
         },
         one);
+  if (state_.encoding_level() != level_before) state_.rehash();
 }
 
 #define TROUPE_DOOR(key, record)                                                                                       \

@@ -7,7 +7,7 @@
 // watchers. Nothing else writes.
 #pragma once
 
-#include "actors/cluster/records.hpp"
+#include "messages/command/records.hpp"
 #include "messages/types/assert.hpp"
 #include "messages/types/digest.hpp"
 
@@ -78,6 +78,9 @@ public:
   [[nodiscard]] const charter& constitution() const;
   [[nodiscard]] bool has(feature f) const { return troupe::has(constitution().level, f); }
 
+  // The level that decides how records are encoded and hashed: that of the charter, if there is one yet.
+  [[nodiscard]] std::uint32_t encoding_level() const;
+
   [[nodiscard]] std::size_t size() const;
   // Calls `visit(key, entry)` for every record, table by table, in the order of the keys.
   template <class Visit>
@@ -93,6 +96,8 @@ private:
   static void visit_table(const Table& t, Visit& visit) {
     for (auto& [key, found] : t) visit(key, found);
   }
+  // Hashes all records again, after a change of level. Values and versions stay, so no watcher sees a change.
+  void rehash();
 
   tables tables_;
   log_index index_;
@@ -142,6 +147,7 @@ private:
   log_index index_before_;
   stamp now_before_;
   digest sum_before_;
+  std::uint32_t level_before_;
   std::vector<std::function<void()>> undo_;
   std::vector<record_key> touched_;
   bool committed_ = false;

@@ -3,15 +3,13 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
+#include "messages/command/snapshot.hpp"
 #include "messages/types/result.hpp"
 
 namespace troupe::cluster {
 
-inline constexpr std::size_t max_snapshot = std::size_t{64} << 20;
-
-// Equal records have equal bytes.
-template <class Key>
-byte_buffer encode_record(const Key& key, const record_of_t<Key>& value);
+// Equal records have equal bytes at one level.
+byte_buffer encode_record(const record_view& record, std::uint32_t level);
 
 byte_buffer encode_snapshot(const state& s);
 

@@ -125,6 +125,7 @@ result<genesis> begin_anew(estate e, const cluster::heir& h, const std::vector<c
   genesis g;
   g.lineage = by.fresh;
   g.at = by.at;
+  g.level = e.state.constitution().level; // nodes that still run an older version must be able to follow
   g.configuration = e.state.config().value;
   g.voters = {{h.node, h.journal}};
   g.recovered = genesis::recovery{e.formed.recovered ? e.formed.recovered->after : std::vector<lineage_id>{},

@@ -6,7 +6,7 @@
 // an act that was withdrawn further down the log.
 #pragma once
 
-#include "actors/cluster/records.hpp"
+#include "messages/command/records.hpp"
 #include "messages/level.hpp"
 
 #include <memory>

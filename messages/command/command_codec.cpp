@@ -1,8 +1,9 @@
 #include "messages/command/command_codec.hpp"
 
-#include "messages/capnp_guard.hpp"
 #include "messages/command/command_wire.hpp"
 #include "messages/config/config_wire.hpp"
+#include "messages/legacy/legacy.hpp"
+#include "messages/wire_format.hpp"
 
 namespace troupe::command {
 
@@ -433,16 +434,29 @@ body body_from(wire_command::Reader r) {
 } // namespace
 
 byte_buffer encode(const command& c) {
-  return encode_message<wire_command>([&](wire_command::Builder b) {
+  if (!has(c.from.level, feature::typed_schema)) return legacy::encode(c);
+  return encode_canonical<wire_command>([&](wire_command::Builder b) {
     fill(b, c.from);
     std::visit([&](auto& what) { fill(b, what); }, c.what);
   });
 }
 
 result<command> decode(byte_view bytes) {
-  return decode_message<wire_command>(bytes, {.max_bytes = max_encoded}, [](wire_command::Reader r) {
+  if (!has_canonical_marker(bytes)) return legacy::decode(bytes);
+  return decode_canonical<wire_command>(bytes, {.max_bytes = max_encoded}, [](wire_command::Reader r) {
     return command{provenance_from(r), body_from(r)};
   });
+}
+
+byte_buffer encode_compatible(const body& what) {
+  return encode({{.level = can_encode(what, last_legacy_level) ? last_legacy_level : known_level}, what});
+}
+
+bool can_encode(const body& what, std::uint32_t level) {
+  if (has(level, feature::typed_schema)) return true;
+  auto back = legacy::decode(legacy::encode({{.level = level}, what}));
+  // A command that no level can decode is not a question of the level. The receiver's decoder reports what is wrong.
+  return back ? back->what == what : !decode(encode({{}, what}));
 }
 
 } // namespace troupe::command

@@ -9,7 +9,13 @@ namespace troupe::command {
 
 inline constexpr std::size_t max_encoded = std::size_t{8} << 20; // a ConfigSet of max_resources fits
 
+// In the encoding of c.from.level. The body must pass can_encode() at that level.
 byte_buffer encode(const command& c);
+// For a program of unknown version: a command without provenance, in the oldest encoding that holds all of it.
+byte_buffer encode_compatible(const body& what);
+// Reads the encoding of any level.
 result<command> decode(byte_view bytes);
+// False if the encoding of this level would lose part of the command.
+bool can_encode(const body& what, std::uint32_t level);
 
 } // namespace troupe::command

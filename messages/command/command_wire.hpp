@@ -2,37 +2,11 @@
 // Proto's generated headers.
 #pragma once
 
-#include "messages/capnp_guard.hpp"
 #include "messages/command/command.hpp"
+#include "messages/wire_values.hpp"
 #include <command.capnp.h>
 
-#include <cstring>
-
 namespace troupe {
-
-template <class Enum>
-  requires std::is_enum_v<Enum>
-std::uint8_t to_wire(Enum value) {
-  return static_cast<std::uint8_t>(value);
-}
-inline std::int64_t to_wire(stamp at) { return at.time_since_epoch().count(); }
-inline stamp stamp_from(std::int64_t milliseconds) { return stamp{std::chrono::milliseconds{milliseconds}}; }
-
-inline void set_bytes(capnp::Data::Builder out, byte_view in) {
-  TROUPE_ASSERT(out.size() == in.size(), "the builder was made for these bytes");
-  if (!in.empty()) std::memcpy(out.begin(), in.data(), in.size());
-}
-
-inline void bounded(std::size_t size, std::size_t max, const char* what) {
-  if (size > max)
-    throw malformed{std::to_string(size) + " " + what + ", at most " + std::to_string(max) + " are allowed"};
-}
-
-// An empty name is a name here: which fields need one is the kernel's business.
-template <class Name>
-Name name_from(capnp::Text::Reader text, const char* what) {
-  return Name{text_from(text, config::max_name, what)};
-}
 
 inline void fill_places(capnp::List<wire::command::Placement>::Builder w,
                         const std::vector<command::placement>& places) {

@@ -1,6 +1,9 @@
 #include "messages/command/command_wire.hpp"
-#include "messages/config/config_wire.hpp"
 #include "messages/command/genesis.hpp"
+#include "messages/config/config_codec.hpp"
+#include "messages/config/config_wire.hpp"
+#include "messages/legacy/legacy.hpp"
+#include "messages/wire_format.hpp"
 
 #include <formation.capnp.h>
 
@@ -64,7 +67,11 @@ void fill_body(wire_message::Builder b, const taken& m) {
   b.setTaken();
 }
 void fill_body(wire_message::Builder b, const form& m) {
-  fill(b.initForm(), m.of);
+  // An older daemon must be able to read the level, so that it can say why it refuses to join.
+  if (!has(m.of.level, feature::typed_schema) || config::can_encode(m.of.configuration, last_legacy_level))
+    legacy::embed(b.initLegacyForm(), m.of);
+  else
+    fill(b.initForm(), m.of);
   b.setMember(m.member);
 }
 void fill_body(wire_message::Builder b, const formed& m) {
@@ -83,6 +90,7 @@ message message_from(wire_message::Reader r) {
   case wire_message::RESERVE: return reserve{r.getRound()};
   case wire_message::RESERVED: return reserved{r.getRound(), journal_id{r.getReserved()}};
   case wire_message::TAKEN: return taken{r.getRound(), lineage()};
+  case wire_message::LEGACY_FORM: return form{legacy::embedded_genesis(r.getLegacyForm()), r.getMember()};
   case wire_message::FORM: return form{genesis_from(r.getForm()), r.getMember()};
   case wire_message::FORMED: return formed{lineage()};
   case wire_message::REFUSED: return refused{lineage(), text_from(r.getRefused(), 1024, "reason")};
@@ -104,11 +112,13 @@ result<message> decode(byte_view bytes) {
 }
 
 byte_buffer encode_genesis(const genesis& g) {
-  return encode_message<wire::formation::Genesis>([&](wire::formation::Genesis::Builder b) { fill(b, g); });
+  if (!has(g.level, feature::typed_schema)) return legacy::encode_genesis(g);
+  return encode_canonical<wire::formation::Genesis>([&](wire::formation::Genesis::Builder b) { fill(b, g); });
 }
 
 result<genesis> decode_genesis(byte_view bytes) {
-  return decode_message<wire::formation::Genesis>(bytes, {.max_bytes = max_encoded}, genesis_from);
+  if (!has_canonical_marker(bytes)) return legacy::decode_genesis(bytes);
+  return decode_canonical<wire::formation::Genesis>(bytes, {.max_bytes = max_encoded}, genesis_from);
 }
 
 } // namespace troupe::formation

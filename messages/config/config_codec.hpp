@@ -7,16 +7,23 @@
 #pragma once
 
 #include "messages/config/config.hpp"
+#include "messages/level.hpp"
 #include "messages/types/bytes.hpp"
 #include "messages/types/result.hpp"
 
 namespace troupe::config {
 
 // Every configuration that conf reads (a file of 8 MiB at most) stays below it: the densest text, a parameter in five
-// bytes ("ab=1,"), takes 32.
+// bytes ("ab=1,"), takes 40.
 inline constexpr std::size_t max_encoded = std::size_t{64} << 20;
 
-byte_buffer encode(const cluster& c);
+// `c` must pass can_encode() at this level.
+byte_buffer encode(const cluster& c, std::uint32_t level = known_level);
+// For a program of unknown version: the oldest encoding that holds all of `c`.
+byte_buffer encode_compatible(const cluster& c);
+// Reads the encoding of any level.
 result<cluster> decode_cluster(byte_view bytes);
+// False if the encoding of this level would lose a setting.
+bool can_encode(const cluster& c, std::uint32_t level);
 
 } // namespace troupe::config

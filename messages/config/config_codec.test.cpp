@@ -1,7 +1,9 @@
 #include "messages/config/config_codec.hpp"
 
-#include "messages/capnp_guard.hpp"
+#include "messages/config/secret_reference.hpp"
+#include "messages/config/ticket.hpp"
 #include "messages/types/random.hpp"
+#include "messages/wire_format.hpp"
 
 #include <doctest/doctest.h>
 
@@ -10,7 +12,9 @@
 
 namespace troupe::config_codec_test {
 
+using namespace std::chrono_literals;
 using namespace troupe::config;
+using config::cluster; // hides the namespace of that name
 
 // Random configurations: every field over its whole range, whether or not they make sense.
 class generator {
@@ -178,11 +182,13 @@ TEST_CASE("every configuration comes back, and equal ones give equal bytes") {
   CHECK(generator(1).make() != generator(2).make());
   for (std::uint64_t seed = 0; seed < 500; ++seed) {
     auto c = generator(seed).make();
-    auto bytes = encode(c);
-    auto back = decode_cluster(bytes);
-    REQUIRE_MESSAGE(back.has_value(), why(back));
-    CHECK(*back == c);
-    CHECK(encode(*back) == bytes);
+    for (auto level : {last_legacy_level, known_level}) {
+      auto bytes = encode(c, level);
+      auto back = decode_cluster(bytes);
+      REQUIRE_MESSAGE(back.has_value(), why(back));
+      CHECK(*back == c);
+      CHECK(encode(*back, level) == bytes);
+    }
   }
 }
 
@@ -190,7 +196,7 @@ TEST_CASE("any bytes end in a configuration or an error; what is accepted can be
   random_source random{11};
   unsigned accepted = 0, refused = 0;
   for (int i = 0; i < 20'000; ++i) {
-    auto bytes = encode(generator(random.below(50)).make());
+    auto bytes = encode(generator(random.below(50)).make(), i % 2 == 0 ? last_legacy_level : known_level);
     for (auto n = 1 + random.below(4); n > 0; --n)
       bytes[random.below(bytes.size())] = static_cast<std::byte>(random.below(256));
     if (random.below(8) == 0) bytes.resize(random.below(bytes.size()));
@@ -212,7 +218,9 @@ TEST_CASE("what the schema allows and config.hpp does not is refused") {
   auto with = [&](auto change) {
     auto other = c;
     change(other);
-    return why(decode_cluster(encode(other)));
+    auto old = decode_cluster(encode(other, last_legacy_level));
+    CHECK(decode_cluster(encode(other)).has_value() == old.has_value());
+    return why(old);
   };
   auto device = [](const char* name) {
     fence_device d;
@@ -245,9 +253,9 @@ TEST_CASE("what the schema allows and config.hpp does not is refused") {
 }
 
 TEST_CASE("the least message, and a key of another size") {
-  auto empty = encode_message<wire::config::Cluster>([](auto) {});
-  CHECK(why(decode_cluster(empty)) == "malformed message: a name is empty");
-  auto short_key = encode_message<wire::config::Cluster>([](wire::config::Cluster::Builder b) {
+  auto empty = encode_canonical<wire::config::Cluster>([](auto) {});
+  CHECK(why(decode_cluster(empty)) == "malformed message: name is too short");
+  auto short_key = encode_canonical<wire::config::Cluster>([](wire::config::Cluster::Builder b) {
     b.setName("c");
     b.setTolerate(1);
     b.setRestartGrace(1);
@@ -258,6 +266,74 @@ TEST_CASE("the least message, and a key of another size") {
     n.initKey(31);
   });
   CHECK(why(decode_cluster(short_key)) == "malformed message: key of 31 bytes");
+}
+
+cluster one_of_each() {
+  cluster c;
+  c.name = "c";
+  auto& r = c.resources.emplace_back();
+  r.name = resource_name{"vm"};
+  r.agent = {"ocf", "heartbeat", "VirtualDomain"};
+  r.params = {{"password", secret_reference("kvm")}};
+  r.start_timeout = r.stop_timeout = r.promote_timeout = r.demote_timeout = 20s;
+  r.stickiness = score{-5};
+  r.clone.emplace();
+  r.on_fail = {{action::stop, consequence::block}};
+  r.critical = false;
+  c.locations = {{"vm", {}, score{7}, "site == berlin"}};
+  c.tickets = {{"billing", "vm", false, ticket_loss::freeze}};
+  c.devices = {{device_name{"disk"}, "fence_scsi", {}, {}, {}, true, 1, 2, 1s, 2s, proof_kind::storage}};
+  c.alerts = {{alert_name{"mail"}, "/bin/mail", "", {"root"}, {alert_event::fencing}, {}, "", 5s}};
+  c.access = {{right::move, {"%ops"}}};
+  c.shutdown_lock = 1h;
+  return c;
+}
+
+TEST_CASE("the generated reader finds each setting in the field of its name") {
+  namespace schema = wire::config;
+  auto inspect = [](schema::Cluster::Reader c) {
+    auto r = c.getResources()[0];
+    CHECK((r.getParams()[0].getSecret() == "kvm"));
+    CHECK(r.getStickiness().getValue() == -5);
+    CHECK(r.getFailureTimeout().isUnset());
+    CHECK(r.hasClone());
+    CHECK(r.getOnFail()[0].getConsequence() == schema::Consequence::BLOCK);
+    CHECK(r.getManaged());
+    CHECK_FALSE(r.getCritical());
+    CHECK(c.getLocations().size() == 1);
+    CHECK((c.getLocations()[0].getWhere() == "site == berlin"));
+    CHECK(c.getTickets()[0].getOnLoss() == schema::TicketLoss::FREEZE);
+    CHECK(c.getDevices().size() == 1);
+    CHECK(c.getDevices()[0].getProves() == schema::ProofKind::STORAGE);
+    CHECK(c.getAlerts()[0].getEvents()[0] == schema::AlertEvent::FENCING);
+    CHECK((c.getAccess()[0].getUsers()[0] == "%ops"));
+    CHECK(duration{c.getShutdownLock().getValue()} == 1h);
+    return true;
+  };
+  CHECK(decode_canonical<schema::Cluster>(encode(one_of_each()), {.max_bytes = max_encoded}, inspect));
+}
+
+TEST_CASE("a setting that level 8 cannot hold is never dropped") {
+  auto c = one_of_each();
+  CHECK(can_encode(c, last_legacy_level));
+  CHECK(encode_compatible(c) == encode(c, last_legacy_level));
+  SUBCASE("migrate") { c.resources[0].migrate = 90s; }
+  SUBCASE("proxy") { c.alerts[0].proxy = "http://proxy:3128"; }
+  CHECK_FALSE(can_encode(c, last_legacy_level));
+  CHECK(can_encode(c, known_level));
+  CHECK(decode_cluster(encode_compatible(c)).value() == c);
+}
+
+TEST_CASE("tickets keep their place among the locations of level 8") {
+  auto c = one_of_each();
+  location ban{"vm", node_name{"n1"}, score::minus_infinity()};
+  location compound{"vm", {}, score::minus_infinity(), "not ticket:a or not pingd"};
+  c.locations = {compound, ticket_as_location({"a", "vm"}), ban};
+  auto bytes = encode(c, last_legacy_level);
+  auto back = decode_cluster(bytes).value();
+  CHECK(back.locations == std::vector{compound, ban});
+  CHECK(back.tickets == std::vector<ticket>{{"a", "vm", false, ticket_loss::stop, 1}, c.tickets[0]});
+  CHECK(encode(back, last_legacy_level) == bytes);
 }
 
 } // namespace troupe::config_codec_test

@@ -1,29 +1,20 @@
-// Configuration values inside of other messages: for the codecs of commands, of a genesis and of the state.
+// Configuration values inside other messages. The readers throw `malformed`.
 #pragma once
 
 #include "messages/config/config.hpp"
 
+#include <capnp/any.h>
 #include <config.capnp.h>
 
 namespace troupe::config {
 
-inline constexpr unsigned on_fail_shift = 12; // in a monitor's tolerateFailures
-
-// An alert among the fence devices; see the schema.
-inline constexpr const char *wire_alert = "alert", *wire_alert_target = "!alert";
-// And who may change what, in the same way.
-inline constexpr const char *wire_access = "access", *wire_access_target = "!access";
-// And what the cluster has no field for.
-inline constexpr const char *wire_more = "more", *wire_more_target = "!more";
-inline constexpr const char* storage_mark = "=proves"; // a parameter of a device that fences storage
-inline constexpr char between_choices = '|', before_attribute = '?', numbered_mark = ':'; // which no name has
-inline constexpr char between_names = ':'; // which no name of a user or group has (passwd(5))
-
 void fill(wire::config::Cluster::Builder b, const cluster& c);
 void fill(wire::config::Resource::Builder b, const resource& r);
-
-// Throw `malformed`: inside of decode_message only.
 cluster cluster_from(wire::config::Cluster::Reader r);
 resource resource_from(wire::config::Resource::Reader r);
+
+// For a program of unknown version: the struct of level 8 if it holds all of `c`, otherwise the bytes of encode().
+void embed_compatible(capnp::AnyPointer::Builder to, const cluster& c);
+cluster embedded_cluster(capnp::AnyPointer::Reader from);
 
 } // namespace troupe::config

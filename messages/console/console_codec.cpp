@@ -1,6 +1,9 @@
 #include "messages/console/console_codec.hpp"
 
+#include "messages/command/command_codec.hpp"
+#include "messages/config/config_codec.hpp"
 #include "messages/console/console_fields.hpp"
+#include "messages/wire_format.hpp"
 
 #include <console.capnp.h>
 
@@ -23,9 +26,19 @@ static Said read(capnp::DynamicStruct::Reader in) {
   return said;
 }
 
+// A request that needs the encoding of level 9 announces it, so that an older daemon reports a version mismatch.
+constexpr std::uint32_t canonical_protocol = protocol + 1;
+
+static bool needs_canonical_encoding(const request& r) {
+  if (auto* i = std::get_if<init>(&r)) return !config::can_encode(i->configuration, last_legacy_level);
+  if (auto* o = std::get_if<order>(&r)) return !command::can_encode(o->what, last_legacy_level);
+  auto* plan = std::get_if<ask_plan>(&r);
+  return plan && plan->configuration && !config::can_encode(*plan->configuration, last_legacy_level);
+}
+
 byte_buffer encode(const request& r, std::chrono::milliseconds wait) {
   return encode_message<wire::console::Request>([&](wire::console::Request::Builder out) {
-    out.setProtocol(protocol);
+    out.setProtocol(needs_canonical_encoding(r) ? canonical_protocol : protocol);
     out.setWait(static_cast<std::uint32_t>(wait.count()));
     write(out, r);
   });
@@ -37,7 +50,7 @@ byte_buffer encode(const answer& a) {
 
 result<call> decode_request(byte_view bytes) {
   return decode_message<wire::console::Request>(bytes, {.max_bytes = max_request}, [](wire::console::Request::Reader in) {
-    if (in.getProtocol() != protocol)
+    if (in.getProtocol() != protocol && in.getProtocol() != canonical_protocol)
       throw malformed{"the daemon speaks protocol " + std::to_string(protocol) + ", the command " +
                       std::to_string(in.getProtocol()) + "; use those of one version"};
     return call{read<request>(in), std::chrono::milliseconds{in.getWait()}};

@@ -256,6 +256,18 @@ TEST_CASE("what only a node may say is refused, and another protocol as well") {
   CHECK(refused);
 }
 
+TEST_CASE("settings of level 9 reach the daemon and come back") {
+  auto shown = full_config();
+  auto& c = shown.configuration;
+  c.alerts = {{config::alert_name{"chat"}, "", "https://chat", {}, {}, {}, "", duration{1}}};
+  c.alerts[0].format = config::alert_format::slack;
+  ask_plan plan;
+  plan.configuration = c;
+  for (const auto& asked : std::vector<request>{init{c}, plan, order{command::config_set{log_index{4}, c}}})
+    CHECK(decode_request(encode(asked)).value().what == asked);
+  CHECK(decode_answer(encode(shown)).value() == answer{shown});
+}
+
 TEST_CASE("damage ends in an error or in a value, never in a crash") {
   random_source random(5);
   for (auto& good : {encode(full_status()), encode(full_explanation()), encode(full_plan()), encode(full_config()),

@@ -3,7 +3,6 @@
 
 #include "messages/command/command_codec.hpp"
 #include "messages/config/config_codec.hpp"
-#include "messages/config/config_wire.hpp"
 #include "messages/events/event_fields.hpp"
 #include "messages/packed.hpp"
 
@@ -58,12 +57,6 @@ static console::change_kind last_of(wire_fields&, console::change_kind) {
 
 // --- what has a codec of its own ---
 
-static void fields(wire_fields& w, config::cluster& x) {
-  if (w.reads())
-    x = config::cluster_from(w.in<wire::config::Cluster>());
-  else
-    config::fill(w.out<wire::config::Cluster>(), x);
-}
 static void fields(wire_fields& w, command::attribute_item& x) {
   if (w.reads())
     x = attribute_from(w.in<wire::command::AttributeItem>());
@@ -157,9 +150,7 @@ static bool is(wire_fields& w, leave& x) {
   return w.member("leave");
 }
 static bool is(wire_fields& w, order& x) {
-  // The daemon reads only the body. The level in the header is fixed, so that a new level does not change a request.
-  auto bytes = w.reads() ? byte_buffer{}
-                         : command::encode(command::command{{.level = level_for(feature::typed_schema) - 1}, x.what});
+  auto bytes = w.reads() ? byte_buffer{} : command::encode_compatible(x.what);
   if (!w.member("order", bytes)) return false;
   if (!w.reads()) return true;
   auto read = command::decode(bytes);
@@ -474,7 +465,7 @@ static void fields(wire_fields& w, version_list& x) {
   w("versions", x.versions);
 }
 static void fields(wire_fields& w, config_answer& x) {
-  auto packed = w.reads() ? byte_buffer{} : pack(config::encode(x.configuration));
+  auto packed = w.reads() ? byte_buffer{} : pack(config::encode_compatible(x.configuration));
   w("version", x.version);
   w("packed", packed);
   w.maybe("hasApplied", "applied", x.applied);

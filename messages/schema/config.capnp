@@ -1,167 +1,275 @@
-# The configuration as it travels in the log (ConfigSet) and lies in snapshots: messages/config/config.hpp, field by field.
-# Durations are nanoseconds. An enumeration's numbers are those of its C++ counterpart.
+# The configuration from level 9 on. Each struct mirrors one of messages/config/config.hpp, which explains the fields:
+# same order, same types, same defaults (see messages/binding/binding.hpp). Durations are nanoseconds.
+# Append only. Never change a default or lower a limit, because stored data depends on them.
 @0xc5d0b6f1a37e4d28;
 
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("troupe::wire::config");
 
-enum Role @0x9a3b5f0de4c17a61 { stopped @0; started @1; promoted @2; unpromoted @3; }
-enum ProofKind @0xa1e7c94b20d85f36 { power @0; reboot @1; storage @2; watchdog @3; operatorWord @4; assumed @5; }
-enum Action @0xb8d24f6c13a9e507 { start @0; stop @1; promote @2; demote @3; }
-enum OrderKind @0xc94e1a7d5b3f2806 { mandatory @0; optional @1; serial @2; }
-enum FencingPolicy @0xd07f3b9a6e5c4812 { devices @0; none @1; off @2; }
-enum NoQuorumPolicy @0xe16a8c2d4f7b9035 { stop @0; freeze @1; }
-enum MassLossPolicy @0xf25b9d3e6a8c0147 { wait @0; fence @1; }
-enum Vote @0x8c36ae4f7b9d1258 { automatic @0; no @1; yes @2; witness @3; light @4; }
+using import "limits.capnp".min;
+using import "limits.capnp".max;
+using import "limits.capnp".maxItems;
+using import "limits.capnp".sorted;
 
-# From level 8 on, pairs whose names begin with "~" say what a node, a resource or the cluster has no field for
-# (config_more.hpp): a new field would change the digest of every configuration.
-struct Pair @0x93c47bd05e8f6a19 {
-  name @0 :Text;
-  value @1 :Text;
+const maxNodes :Int64 = 1024;
+const maxAddresses :Int64 = 8;
+const maxAttributes :Int64 = 64;
+const maxAmounts :Int64 = 16;
+const maxChoices :Int64 = 32;
+const maxResources :Int64 = 20000;
+const maxGroups :Int64 = 20000;
+const maxConstraints :Int64 = 50000;
+const maxDevices :Int64 = 512;
+const maxParameters :Int64 = 256;
+const maxMonitors :Int64 = 16;
+const maxInstances :Int64 = 128;
+const maxName :Int64 = 63;
+const maxText :Int64 = 65536;
+const maxFailures :Int64 = 1000;
+const maxTimeouts :Int64 = 100;
+const maxDepth :Int64 = 255;
+const maxFenceLevel :Int64 = 9;
+const maxFenceRetries :Int64 = 20;
+const maxAlerts :Int64 = 32;
+const maxRecipients :Int64 = 16;
+const maxGranted :Int64 = 64;
+const maxUserOrGroup :Int64 = 256;
+const maxEnumerants :Int64 = 256;
+const minScore :Int64 = -1000000;
+const maxScore :Int64 = 1000000;
+const longestMigration :Int64 = 14400000000000; # 4 hours
+const longestShutdownLock :Int64 = 604800000000000; # 7 days
+const lastTargetRole :Int64 = 2; # only a colocation can name the role `unpromoted`
+
+enum Role { stopped @0; started @1; promoted @2; unpromoted @3; }
+enum Action { start @0; stop @1; promote @2; demote @3; }
+enum Consequence { usual @0; ignore @1; block @2; stop @3; standby @4; fence @5; demote @6; }
+enum ProofKind { power @0; reboot @1; storage @2; watchdog @3; operatorWord @4; assumed @5; }
+enum TwicePolicy { keep @0; restart @1; stop @2; block @3; }
+enum TicketLoss { stop @0; freeze @1; fence @2; }
+enum OrderKind { mandatory @0; optional @1; serial @2; }
+enum AlertEvent { node @0; fencing @1; resource @2; attribute @3; }
+enum AlertSeverity { info @0; warning @1; critical @2; }
+enum AlertFormat { json @0; slack @1; }
+enum Right { standby @0; maintenance @1; move @2; start @3; cleanup @4; fence @5; attributes @6; }
+enum FencingPolicy { devices @0; none @1; off @2; }
+enum NoQuorumPolicy { stop @0; freeze @1; }
+enum MassLossPolicy { wait @0; fence @1; }
+enum RemovalPolicy { stop @0; release @1; }
+enum PlacementPolicy { spread @0; balanced @1; packed @2; }
+
+struct Parameter {
+  name @0 :Text $min(1) $max(.maxName);
+  value @1 :Text $max(.maxText);
+  secret @2 :Text $max(.maxText); # the name of the secret that holds the value
 }
 
-struct Address @0xa4d58ce16f907b2a {
-  host @0 :Text;
-  port @1 :UInt16;
+struct Amount {
+  kind @0 :Text $max(.maxName);
+  amount @1 :Int32 $min(0);
 }
 
-struct Node @0xb5e69df270a18c3b {
-  name @0 :Text;
+struct Address {
+  host @0 :Text $min(1) $max(45); # INET6_ADDRSTRLEN without the NUL
+  port @1 :UInt16 $min(1);
+}
+
+struct Node {
+  name @0 :Text $min(1) $max(.maxName);
   key @1 :Data;
-  addresses @2 :List(Address);
-  vote @3 :Vote;
-  attributes @4 :List(Pair);
+  addresses @2 :List(Address) $maxItems(.maxAddresses);
+  voter :union { unset @3 :Void; value @4 :Bool; }
+  attributes @5 :List(Parameter) $maxItems(.maxAttributes);
+  witness @6 :Bool;
+  light @7 :Bool;
+  runsIn @8 :Text $max(.maxName);
+  capacity @9 :List(Amount) $maxItems(.maxAmounts);
 }
 
-struct Monitor @0xc6f7ae0381b29d4c {
-  interval @0 :Int64;
-  timeout @1 :Int64;
-  onlyIn :union {
-    anyRole @2 :Void;
-    role @3 :Role;
-  }
-  # The next three lie where tolerateFailures was alone until level 8: at most 1000, so that its upper half was 0. Its own
-  # upper four bits say what follows when the monitor fails (config::consequence).
-  tolerateFailures @4 :UInt16;
-  depth @5 :UInt8;
-  timeouts @6 :UInt8; # tolerated, and 1 more; 0: not said
+struct Agent {
+  standard @0 :Text $min(1) $max(.maxName);
+  provider @1 :Text $max(.maxName);
+  type @2 :Text $min(1) $max(.maxName);
 }
 
-struct Clone @0xd708bf1492c3ae5d {
-  max @0 :UInt32; # 0: one per node
-  nodeMax @1 :UInt32;
-  interleave @2 :Bool;
-  ordered @3 :Bool;
-  notify @4 :Bool;
+struct Monitor {
+  interval @0 :Int64 $min(1);
+  timeout @1 :Int64 $min(1);
+  onlyIn :union { unset @2 :Void; value @3 :Role $max(.lastTargetRole); }
+  tolerateFailures @4 :UInt32 $max(.maxFailures);
+  depth @5 :UInt32 $max(.maxDepth);
+  tolerateTimeouts :union { unset @6 :Void; value @7 :UInt32 $max(.maxTimeouts); }
+  onFail @8 :Consequence;
 }
 
-struct Promotable @0xe819c025a3d4bf6e {
-  max @0 :UInt32;
-  nodeMax @1 :UInt32;
+struct Clone {
+  instances :union { unset @0 :Void; value @1 :UInt32 $min(1) $max(.maxInstances); }
+  nodeMax @2 :UInt32 = 1 $max(.maxInstances);
+  interleave @3 :Bool;
+  ordered @4 :Bool;
+  notify @5 :Bool;
 }
 
-struct Resource @0xf92ad136b4e5c07f {
-  name @0 :Text;
-  standard @1 :Text;
-  provider @2 :Text;
-  type @3 :Text;
-  params @4 :List(Pair);
-  startTimeout @5 :Int64;
-  stopTimeout @6 :Int64;
-  promoteTimeout @7 :Int64;
-  demoteTimeout @8 :Int64;
-  monitors @9 :List(Monitor);
-  clone @10 :Clone;           # absent: no clone
-  promotable @11 :Promotable; # absent: not promotable
-  target @12 :Role;
-  managed @13 :Bool;
-  priority @14 :Int32;
-  stickiness :union {
-    ofCluster @15 :Void;
-    own @16 :Int32;
-  }
-  failureThreshold @17 :UInt32;
-  failureTimeout @18 :Int64; # 0: never forgotten
-  accepts @19 :List(ProofKind);
-  hasPromotionScore @20 :Bool; # of an instance whose agent has said none
-  promotionScore @21 :Int32;
-  migrate @23 :UInt8; # minutes; 0: it does not move while it runs
-  onFail @22 :UInt16; # three bits for each action, the lowest for a start: what follows when it fails
+struct Promotable {
+  instances @0 :UInt32 = 1 $max(.maxInstances);
+  nodeMax @1 :UInt32 = 1 $max(.maxInstances);
+  score :union { unset @2 :Void; value @3 :Int32 $min(.minScore) $max(.maxScore); }
+  failureThreshold @4 :UInt32 $max(.maxFailures);
 }
 
-struct Group @0x8a3be247c5f6d180 {
-  name @0 :Text; # with ":" behind it: a numbered clone
-  members @1 :List(Text);
-  clone @2 :Clone; # absent: no clone
+struct InstanceNumber {
+  number @0 :UInt32 $max(.maxInstances);
+  instances @1 :UInt32 = 1 $min(1) $max(.maxInstances);
+  nodeMax @2 :UInt32 = 1 $min(1) $max(.maxInstances);
 }
 
-struct Location @0x9b4cf358d607e291 {
-  what @0 :Text;
-  node @1 :Text; # or "?", the attribute that has the score, if one has, "?", and the condition: no node's name begins so
-  weight @2 :Int32;
-  promoted @3 :Bool;
-  unsought @4 :Bool; # look = false
+struct OnFail {
+  action @0 :Action;
+  consequence @1 :Consequence;
 }
 
-struct Colocation @0xac5d0469e718f3a2 {
-  what @0 :Text; # and "?" and the attribute by which it goes, if it does
-  whatRole :union {
-    any @1 :Void;
-    role @2 :Role;
-  }
-  with @3 :Text;
-  withRole :union {
-    any @4 :Void;
-    role @5 :Role;
-  }
-  weight @6 :Int32;
-  hasInfluence @7 :Bool;
-  influence @8 :Bool;
+struct Resource {
+  name @0 :Text $min(1) $max(.maxName);
+  agent @1 :Agent;
+  params @2 :List(Parameter) $maxItems(.maxParameters);
+  startTimeout @3 :Int64 $min(1);
+  stopTimeout @4 :Int64 $min(1);
+  promoteTimeout @5 :Int64 $min(1);
+  demoteTimeout @6 :Int64 $min(1);
+  monitors @7 :List(Monitor) $maxItems(.maxMonitors);
+  clone @8 :Clone;
+  promotable @9 :Promotable;
+  target @10 :Role = started $max(.lastTargetRole);
+  managed @11 :Bool = true;
+  priority @12 :Int32 $min(.minScore) $max(.maxScore);
+  stickiness :union { unset @13 :Void; value @14 :Int32 $min(.minScore) $max(.maxScore); }
+  failureThreshold @15 :UInt32 $max(.maxFailures);
+  failureTimeout :union { unset @16 :Void; value @17 :Int64 $min(1); }
+  accepts @18 :List(ProofKind) $maxItems(.maxEnumerants);
+  onFail @19 :List(OnFail) $maxItems(.maxEnumerants);
+  migrate @20 :Int64 $min(0) $max(.longestMigration);
+  uses @21 :List(Amount) $maxItems(.maxAmounts);
+  onTwice :union { unset @22 :Void; value @23 :TwicePolicy; }
+  anyHealth @24 :Bool;
+  critical @25 :Bool = true;
+  numbered @26 :InstanceNumber;
 }
 
-struct Order @0xbd6e157af82904b3 {
-  first @0 :Text; # and after a "|" each that does as well
+struct Group {
+  name @0 :Text $min(1) $max(.maxName);
+  members @1 :List(Text) $min(1) $max(.maxName) $maxItems(.maxResources);
+  clone @2 :Clone;
+  numbered @3 :Bool;
+}
+
+struct Location {
+  what @0 :Text $min(1) $max(.maxName);
+  node @1 :Text $max(.maxName);
+  weight @2 :Int32 $min(.minScore) $max(.maxScore);
+  where @3 :Text $max(.maxText); # a condition, as its author wrote it
+  scoreOf @4 :Text $max(.maxText);
+  promoted @5 :Bool;
+  look @6 :Bool = true;
+}
+
+struct Ticket {
+  name @0 :Text $min(1) $max(.maxName);
+  what @1 :Text $min(1) $max(.maxName);
+  promoted @2 :Bool;
+  onLoss @3 :TicketLoss;
+  locationsAfter @4 :UInt32 $max(.maxConstraints);
+}
+
+struct Colocation {
+  what @0 :Text $min(1) $max(.maxName);
+  whatRole :union { unset @1 :Void; value @2 :Role; }
+  with @3 :Text $min(1) $max(.maxName);
+  withRole :union { unset @4 :Void; value @5 :Role; }
+  weight @6 :Int32 = 1000000 $min(.minScore) $max(.maxScore);
+  by @7 :Text $max(.maxName);
+  influence :union { unset @8 :Void; value @9 :Bool; }
+}
+
+struct Order {
+  first @0 :Text $min(1) $max(.maxName);
   firstAction @1 :Action;
-  then @2 :Text;
+  then @2 :Text $min(1) $max(.maxName);
   thenAction @3 :Action;
   kind @4 :OrderKind;
-  symmetrical @5 :Bool;
-  atLeast @6 :UInt8;
+  symmetrical @5 :Bool = true;
+  orFirst @6 :List(Text) $min(1) $max(.maxName) $maxItems(.maxChoices);
+  atLeast @7 :UInt32 $max(.maxInstances);
 }
 
-# Also an alert, from level 8 on: a list of its own in Cluster would change the digest of every cluster that has none. Its
-# agent is "alert", and its one target "!alert", which no node can be: so a program that knows no alerts finds it unsound.
-# `plugs` has what it is, by name. So do users' rights: one of agent "access" and target "!access", whose `params` say who
-# has each of them, with colons between. And one of agent "more" and target "!more" has the cluster's further pairs.
-struct FenceDevice @0xce7f268b093a15c4 {
-  name @0 :Text;
-  agent @1 :Text;
-  targets @2 :List(Text);
-  plugs @3 :List(Pair);
-  params @4 :List(Pair);
-  reboot @5 :Bool;
-  level @6 :UInt32;
-  retries @7 :UInt32;
-  timeout @8 :Int64;
-  budget @9 :Int64;
+struct Plug {
+  node @0 :Text $min(1) $max(.maxName);
+  plug @1 :Text $max(.maxText);
 }
 
-struct Cluster @0xdf80379c1a4b26d5 {
-  name @0 :Text;
-  tolerate @1 :Int64;
-  restartGrace @2 :Int64;
-  bootGrace @3 :Int64;
-  lateMargin @4 :Int64;
+struct FenceDevice {
+  name @0 :Text $min(1) $max(.maxName);
+  agent @1 :Text $min(1) $max(.maxName);
+  targets @2 :List(Text) $min(1) $max(.maxName) $maxItems(.maxNodes);
+  plugs @3 :List(Plug) $maxItems(.maxNodes);
+  params @4 :List(Parameter) $maxItems(.maxParameters);
+  reboot @5 :Bool = true;
+  level @6 :UInt32 = 1 $max(.maxFenceLevel);
+  retries @7 :UInt32 = 2 $max(.maxFenceRetries);
+  timeout @8 :Int64 $min(1);
+  budget @9 :Int64 $min(1);
+  proves @10 :ProofKind;
+}
+
+struct Alert {
+  name @0 :Text $min(1) $max(.maxName);
+  program @1 :Text $max(.maxText);
+  url @2 :Text $max(.maxText);
+  recipients @3 :List(Text) $max(.maxText) $maxItems(.maxRecipients);
+  events @4 :List(AlertEvent) $maxItems(.maxEnumerants);
+  params @5 :List(Parameter) $maxItems(.maxParameters);
+  timestampFormat @6 :Text $max(.maxText);
+  timeout @7 :Int64 $min(1);
+  minSeverity @8 :AlertSeverity;
+  foldRepeats @9 :Int64 $min(0);
+  caFile @10 :Text $max(.maxText);
+  proxy @11 :Text $max(.maxText);
+  format @12 :AlertFormat;
+}
+
+struct Grant {
+  right @0 :Right;
+  users @1 :List(Text) $min(1) $max(.maxUserOrGroup) $maxItems(.maxGranted) $sorted;
+}
+
+struct HealthScores {
+  red @0 :Int32 = -1000000 $min(.minScore) $max(.maxScore);
+  yellow @1 :Int32 $min(.minScore) $max(.maxScore);
+  green @2 :Int32 $min(.minScore) $max(.maxScore);
+  base @3 :Int32 $min(.minScore) $max(.maxScore);
+}
+
+struct Cluster {
+  name @0 :Text $min(1) $max(.maxName);
+  tolerate @1 :Int64 = 2000000000 $min(1);
+  restartGrace @2 :Int64 = 5000000000 $min(1);
+  bootGrace @3 :Int64 = 120000000000 $min(1);
+  lateMargin @4 :Int64 = 10000000000 $min(1);
   noQuorum @5 :NoQuorumPolicy;
   massLoss @6 :MassLossPolicy;
-  fencing @7 :FencingPolicy;
-  stickiness @8 :Int32;
-  nodes @9 :List(Node);
-  resources @10 :List(Resource);
-  groups @11 :List(Group);
-  locations @12 :List(Location);
-  colocations @13 :List(Colocation);
-  orders @14 :List(Order);
-  devices @15 :List(FenceDevice);
+  fencing @7 :FencingPolicy = none;
+  stickiness @8 :Int32 = 1 $min(.minScore) $max(.maxScore);
+  nodes @9 :List(Node) $maxItems(.maxNodes) $sorted;
+  resources @10 :List(Resource) $maxItems(.maxResources) $sorted;
+  groups @11 :List(Group) $maxItems(.maxGroups) $sorted;
+  locations @12 :List(Location) $maxItems(.maxConstraints);
+  colocations @13 :List(Colocation) $maxItems(.maxConstraints);
+  orders @14 :List(Order) $maxItems(.maxConstraints);
+  devices @15 :List(FenceDevice) $maxItems(.maxDevices) $sorted;
+  alerts @16 :List(Alert) $maxItems(.maxAlerts) $sorted;
+  access @17 :List(Grant) $maxItems(.maxEnumerants);
+  placement @18 :PlacementPolicy;
+  health @19 :HealthScores;
+  shutdownLock :union { unset @20 :Void; value @21 :Int64 $min(1) $max(.longestShutdownLock); }
+  onRemoval @22 :RemovalPolicy;
+  tickets @23 :List(Ticket) $maxItems(.maxConstraints);
 }

@@ -5,7 +5,6 @@ using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("troupe::wire::console");
 
 using Command = import "command.capnp";
-using Config = import "config.capnp";
 
 struct Request @0xc3a58e2f70d1964b {
   protocol @0 :UInt32;
@@ -13,7 +12,7 @@ struct Request @0xc3a58e2f70d1964b {
     status @1 :Void;
     actors @2 :Void;
     history @3 :UInt32;
-    init @4 :Config.Cluster;
+    init @4 :AnyPointer;    # a configuration: see config::embed_compatible()
     order @5 :Data;         # a command of command.capnp; of its provenance nothing counts
     fence @6 :Fence;
     why @7 :Text;
@@ -44,7 +43,7 @@ struct NodeQuestion @0xb8a4e153e69ef4c0 {
 
 struct PlanQuestion @0xa70c4e3d95e186ab {
   hasConfiguration @0 :Bool;
-  configuration @1 :Config.Cluster;
+  configuration @1 :AnyPointer; # see config::embed_compatible()
   failing @2 :List(Text);
   standby @3 :List(Text);
 }

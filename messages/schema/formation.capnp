@@ -16,7 +16,7 @@ struct Genesis {
   at @1 :Int64;
   configuration @2 :Config.Cluster;
   voters @3 :List(Voter);
-  level @4 :UInt32 = 1;
+  level @4 :UInt32;
   recovered @5 :Recovery; # absent: it was formed
 }
 
@@ -32,10 +32,11 @@ struct Message {
     reserve @2 :Void;
     reserved @3 :UInt64;    # the journal
     taken @4 :Void;
-    form @5 :Genesis;
+    legacyForm @5 :AnyPointer; # a genesis in the encoding of level 8
     formed @6 :Void;
     refused @7 :Text;
     seek @8 :Void;
+    form @10 :Genesis;
   }
   member @9 :Bool;          # form
 }

@@ -5,6 +5,7 @@
 # schema: a fixed file id and struct ids, namespace troupe::wire::NAME; fields are only ever appended, never retyped;
 # lists that may grow fields are lists of structs. A Reader never leaves its codec (see messages/capnp_guard.hpp).
 schemas = [
+  'binding_test',
   'command',    # command::command
   'config',     # config::cluster
   'consensus',  # consensus::message
@@ -12,6 +13,7 @@ schemas = [
   'formation',  # formation::message, genesis
   'gossip',     # the detector's
   'guard_test', # of capnp_guard.test.cpp
+  'limits',     # annotations for messages/binding
   'state',      # the cluster's records and snapshots
 ]
 

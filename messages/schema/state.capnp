@@ -1,4 +1,4 @@
-# The records of the cluster's state (actors/cluster/records.hpp says what they mean), as they travel in snapshots and
+# The records of the cluster's state (messages/command/records.hpp says what they mean), as they travel in snapshots and
 # enter the state's digest. Append only: never change a type or a number.
 @0x8af0e689b7c84560;
 

@@ -33,6 +33,7 @@ static void deliver_due(ledger_actor* self) {
     d.what.from.at += std::chrono::floor<stamp::duration>(now.time_since_epoch());
     if (d.what.from.at == stamp{}) d.what.from.at += stamp::duration{1}; // that would say nothing
     if (d.what.from.by.user) d.what.from.read_to = state.content.index();
+    d.what.from.level = state.content.constitution().level; // selects an encoding that the leader can read
     if (d.to == state.set.self) {
       if (state.leads) add_to_batch(self, std::move(d.what));
     } else {
@@ -52,15 +53,26 @@ void go_on(ledger_actor* self) {
   state.alarm.set(self, leader_deadline(self));
 }
 
+// The level may be raised while the command waits, so the command must fit in both encodings.
+static std::string encoding_fault(command::command c, std::uint32_t level) {
+  c.from.level = known_level;
+  if (auto why = command::carriage_fault(command::encode(c)); !why.empty() || level == known_level) return why;
+  if (!command::can_encode(c.what, level))
+    return "cluster level " + std::to_string(level) +
+           " cannot store this change. Upgrade all nodes, then run `troupe raise-level`";
+  c.from.level = level;
+  return command::carriage_fault(command::encode(c));
+}
+
 static void take_in(ledger_actor* self, submit& s, caf::response_promise promise) {
   auto& state = self->state;
   // What our calendar shows now, less our monotonic clock: whenever the command leaves, that is added again. So its dates
   // mean what they meant when it was said, whatever becomes of our calendar until there is a leader.
   s.what.from.at = state.env->calendar.now() -
                    std::chrono::floor<stamp::duration>(env::now_of(self).time_since_epoch());
-  if (auto why = command::carriage_fault(command::encode(s.what)); !why.empty())
-    return promise.deliver(caf::make_error(caf::sec::runtime_error, why));
   if (auto why = why_not_yet(state.content, s.what.what); !why.empty())
+    return promise.deliver(caf::make_error(caf::sec::runtime_error, why));
+  if (auto why = encoding_fault(s.what, state.content.constitution().level); !why.empty())
     return promise.deliver(caf::make_error(caf::sec::runtime_error, why));
   std::optional<instant> until;
   if (s.patience) until = env::now_of(self) + *s.patience;

@@ -35,6 +35,8 @@ void note_time(ledger_actor* self) {
 // Whatever else lies in the mailbox comes before the flush, and into the same batch.
 bool add_to_batch(ledger_actor* self, command::command c) {
   auto& state = self->state;
+  // The sender may have applied a raise of the level before this node. It will send the command again.
+  if (!command::can_encode(c.what, state.content.constitution().level)) return false;
   if (!may_propose(self, c) || !state.to_log->wants(c.from.client, c.from.sequence)) return false;
   auto now = time_now(self);
   if (counts_cluster_time(state)) dates_to_cluster_time(c, state.env->calendar.now(), now);

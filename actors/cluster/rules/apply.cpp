@@ -3,10 +3,11 @@
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/kept_news.hpp"
-#include "actors/cluster/rules/lease_coverage.hpp"
 #include "actors/cluster/power_cycle.hpp"
+#include "actors/cluster/rules/lease_coverage.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/state_codec.hpp"
+#include "messages/config/config_codec.hpp"
 #include "messages/types/assert.hpp"
 
 #include <algorithm>
@@ -133,6 +134,8 @@ std::string why_not(const genesis& g) {
   if (auto wrong = rules::unsound(g.configuration); !wrong.empty()) return wrong;
   if (has(g.level, feature::configuration_limits))
     if (auto wrong = rules::beyond_limits(g.configuration); !wrong.empty()) return wrong;
+  if (!config::can_encode(g.configuration, g.level))
+    return "the configuration needs a higher level than " + std::to_string(g.level);
   if (auto wrong = fault_of(g.voters); !wrong.empty()) return std::string(wrong);
   for (auto& v : g.voters) {
     auto& nodes = g.configuration.nodes;

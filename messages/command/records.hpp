@@ -1,5 +1,5 @@
 // What the cluster remembers: the records of its state, each under a key of its own type. The log is the source; these
-// are its fold. A record changes only through the door (state.hpp), which gives it a version: the index of the
+// are its fold. A record changes only through the door (actors/cluster/state.hpp), which gives it a version: the index of the
 // command that wrote it.
 #pragma once
 
@@ -362,7 +362,7 @@ struct charter { // what makes it this cluster
 };
 
 // Every kind of record, with its key, in the order in which a snapshot has them. Tables, changes and the door follow
-// from this list; a new kind needs its bytes beside it (state_codec.cpp).
+// from this list; a new kind needs its bytes beside it (record_codec.hpp).
 #define TROUPE_RECORDS(each)                                                                                           \
   each(configuration_key, configuration) each(definition_key, definition) each(member_key, member)                     \
   each(inventory_key, inventory) each(holder_key, holder) each(assignment_key, assignment) each(attempt_key, attempt)  \

@@ -4,7 +4,7 @@
 
 #include "messages/config/config.hpp"
 
-namespace troupe::config {
+namespace troupe::config::legacy {
 
 inline constexpr std::size_t max_more = max_amounts + 8; // pairs of one node or resource
 
@@ -18,4 +18,4 @@ parameters take_more(parameters pairs, node& n);
 parameters take_more(parameters pairs, resource& r);
 parameters take_more(parameters pairs, cluster& c);
 
-} // namespace troupe::config
+} // namespace troupe::config::legacy

@@ -1,18 +1,19 @@
 #include "messages/capnp_guard.hpp"
 #include "messages/config/condition.hpp"
 #include "messages/config/config_codec.hpp"
-#include "messages/config/config_more.hpp"
-#include "messages/config/config_wire.hpp"
 #include "messages/config/ticket.hpp"
+#include "messages/legacy/config_more.hpp"
+#include "messages/legacy/config_wire.hpp"
+#include "messages/legacy/legacy.hpp"
 
 #include <algorithm>
-#include <config.capnp.h>
+#include <legacy_config.capnp.h>
 
-namespace troupe::config {
+namespace troupe::config::legacy {
 
 namespace decoding {
 
-namespace schema = wire::config;
+namespace schema = wire::legacy_config;
 
 constexpr std::size_t max_host = 45; // INET6_ADDRSTRLEN less its NUL
 
@@ -111,7 +112,7 @@ node node_from(schema::Node::Reader n) {
 }
 
 consequence consequence_from(unsigned n) {
-  return static_cast<consequence>(at_most(n, static_cast<unsigned>(last_consequence), "consequence"));
+  return static_cast<consequence>(at_most(n, static_cast<unsigned>(consequence::demote), "consequence"));
 }
 
 monitor monitor_from(schema::Monitor::Reader m) {
@@ -283,8 +284,8 @@ std::vector<std::string> granted_from(const std::string& text) {
 
 access_rights access_from(schema::FenceDevice::Reader d) {
   access_rights out;
-  auto who = pairs_from(d.getParams(), static_cast<std::size_t>(last_right) + 1, "rights");
-  for (std::uint8_t i = 0; i <= static_cast<std::uint8_t>(last_right); ++i)
+  auto who = pairs_from(d.getParams(), static_cast<std::size_t>(right::attributes) + 1, "rights");
+  for (std::uint8_t i = 0; i <= static_cast<std::uint8_t>(right::attributes); ++i)
     if (auto found = who.find(std::string(name_of(right{i}))); found != who.end())
       out.emplace(right{i}, granted_from(found->second));
   if (out.size() != who.size() || out.empty()) throw malformed{"a right that nobody knows"};
@@ -353,16 +354,20 @@ cluster cluster_from(schema::Cluster::Reader c) {
 
 } // namespace decoding
 
-cluster cluster_from(wire::config::Cluster::Reader r) {
+cluster cluster_from(wire::legacy_config::Cluster::Reader r) {
   return decoding::cluster_from(r);
 }
 
-resource resource_from(wire::config::Resource::Reader r) {
+resource resource_from(wire::legacy_config::Resource::Reader r) {
   return decoding::resource_from(r);
 }
 
-result<cluster> decode_cluster(byte_view bytes) {
-  return decode_message<wire::config::Cluster>(bytes, {.max_bytes = max_encoded}, decoding::cluster_from);
+cluster embedded_cluster(capnp::AnyPointer::Reader from) {
+  return decoding::cluster_from(from.getAs<wire::legacy_config::Cluster>());
 }
 
-} // namespace troupe::config
+result<cluster> decode_cluster(byte_view bytes) {
+  return decode_message<wire::legacy_config::Cluster>(bytes, {.max_bytes = max_encoded}, decoding::cluster_from);
+}
+
+} // namespace troupe::config::legacy

@@ -1,16 +1,17 @@
 #include "messages/capnp_guard.hpp"
 #include "messages/config/config_codec.hpp"
-#include "messages/config/config_more.hpp"
-#include "messages/config/config_wire.hpp"
 #include "messages/config/ticket.hpp"
+#include "messages/legacy/config_more.hpp"
+#include "messages/legacy/config_wire.hpp"
+#include "messages/legacy/legacy.hpp"
 
-#include <config.capnp.h>
+#include <legacy_config.capnp.h>
 
-namespace troupe::config {
+namespace troupe::config::legacy {
 
 namespace encoding {
 
-namespace schema = wire::config;
+namespace schema = wire::legacy_config;
 
 kj::StringPtr text(const std::string& s) {
   return {s.c_str(), s.size()};
@@ -237,7 +238,7 @@ std::vector<location> locations_with_tickets(const cluster& c) {
 
 } // namespace encoding
 
-void fill(wire::config::Cluster::Builder b, const cluster& c) {
+void fill(wire::legacy_config::Cluster::Builder b, const cluster& c) {
   auto each = [](auto to, const auto& from) { encoding::fill(to, from); };
   encoding::fill_policies(b, c);
   encoding::fill_list(b.initNodes(list_size(c.nodes)), c.nodes, each);
@@ -256,14 +257,16 @@ void fill(wire::config::Cluster::Builder b, const cluster& c) {
   if (!more.empty()) encoding::fill_more(outside[outside.size() - 1], more);
 }
 
-void fill(wire::config::Resource::Builder b, const resource& r) {
+void fill(wire::legacy_config::Resource::Builder b, const resource& r) {
   encoding::fill(b, r);
 }
 
-byte_buffer encode(const cluster& c) {
-  auto bytes = encode_message<wire::config::Cluster>([&](wire::config::Cluster::Builder b) { fill(b, c); });
-  TROUPE_ASSERT(bytes.size() <= max_encoded, "a configuration that no other node could decode");
-  return bytes;
+void embed(capnp::AnyPointer::Builder to, const cluster& c) {
+  fill(to.initAs<wire::legacy_config::Cluster>(), c);
 }
 
-} // namespace troupe::config
+byte_buffer encode(const cluster& c) {
+  return encode_message<wire::legacy_config::Cluster>([&](wire::legacy_config::Cluster::Builder b) { fill(b, c); });
+}
+
+} // namespace troupe::config::legacy

@@ -1,11 +1,11 @@
-#include "messages/config/config_more.hpp"
+#include "messages/legacy/config_more.hpp"
 
 #include "messages/capnp_guard.hpp"
 
 #include <charconv>
 #include <limits>
 
-namespace troupe::config {
+namespace troupe::config::legacy {
 
 namespace more {
 
@@ -143,4 +143,4 @@ parameters take_more(parameters pairs, cluster& c) {
   return in.rest(0);
 }
 
-} // namespace troupe::config
+} // namespace troupe::config::legacy

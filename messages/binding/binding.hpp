@@ -1,0 +1,286 @@
+// Converts between a C++ struct and a Cap'n Proto struct without code for each field. The nth member is the nth field.
+//
+//   bool, enum, integer        the same               std::optional<struct>    the struct, or null
+//   duration                   Int64 (nanoseconds)    any other std::optional  union { unset :Void; value :T }
+//   score                      Int32                  std::vector, std::set    List of structs, texts or enums
+//   std::string, label         Text                   std::map                 List of structs (key, value)
+//   struct with `bytes`        Data
+//
+// Empty texts, empty lists and default structs stay null, so an unused field never changes the canonical form.
+#pragma once
+
+#include "messages/binding/layout.hpp"
+#include "messages/binding/members.hpp"
+#include "messages/types/score.hpp"
+#include "messages/wire_values.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+namespace troupe::binding {
+
+template <class T>
+concept number = std::is_integral_v<T> || std::is_enum_v<T> || std::is_same_v<T, duration> || std::is_same_v<T, score>;
+template <class T>
+concept text = std::is_same_v<T, std::string> || requires(T value) {
+  value.text;
+  value.empty();
+};
+template <class T>
+concept fixed_bytes = requires(T value) {
+  value.bytes.size();
+};
+template <class T>
+concept optional = requires(T value) {
+  value.has_value();
+};
+template <class T>
+concept list = !text<T> && requires(T value) {
+  value.begin();
+};
+template <class T>
+concept map = requires {
+  typename T::mapped_type;
+};
+
+// One entry of a map, as the schema has it. Specialize it for a map whose entries have other fields.
+template <class Key, class Value>
+struct map_entry {
+  Key key;
+  Value value;
+
+  static map_entry from(const Key& k, const Value& v) { return {k, v}; }
+  Value take_value() { return std::move(value); }
+};
+
+template <class T>
+struct item_of {
+  using type = typename T::value_type;
+};
+template <map T>
+struct item_of<T> {
+  using type = map_entry<typename T::key_type, typename T::mapped_type>;
+};
+
+template <class T>
+auto& string_in(T& value) {
+  if constexpr (requires { value.text; })
+    return value.text;
+  else
+    return value;
+}
+
+// --- checking that the struct and the schema agree ---
+
+template <class T>
+constexpr capnp::schema::Type::Which wire_type_of() {
+  using type = capnp::schema::Type;
+  if (std::is_same_v<T, bool>) return type::BOOL;
+  if (std::is_enum_v<T>) return type::ENUM;
+  if (std::is_same_v<T, std::uint16_t>) return type::UINT16;
+  if (std::is_same_v<T, std::uint32_t>) return type::UINT32;
+  if (std::is_same_v<T, std::int32_t> || std::is_same_v<T, score>) return type::INT32;
+  if (std::is_same_v<T, std::int64_t> || std::is_same_v<T, duration>) return type::INT64;
+  if (text<T>) return type::TEXT;
+  return fixed_bytes<T> ? type::DATA : type::STRUCT;
+}
+
+template <number T>
+std::int64_t to_number(T value) {
+  if constexpr (std::is_same_v<T, duration>)
+    return value.count();
+  else if constexpr (std::is_same_v<T, score>)
+    return value.value();
+  else
+    return static_cast<std::int64_t>(value);
+}
+
+template <class Struct>
+void check_struct(const struct_layout& layout);
+
+template <class T>
+void check_type(const field_layout& field) {
+  if constexpr (optional<T> || list<T>) {
+    check_type<typename item_of<T>::type>(field);
+  } else {
+    TROUPE_ASSERT(field.type == wire_type_of<T>(), "a member has the type of its field");
+    if constexpr (wire_type_of<T>() == capnp::schema::Type::STRUCT) check_struct<T>(*field.inner);
+  }
+}
+
+template <class Struct>
+void check_struct(const struct_layout& layout) {
+  TROUPE_ASSERT(layout.fields.size() == count_members<Struct>(), "the schema has one field for each member");
+  const Struct defaults{};
+  auto next = layout.fields.begin();
+  for_each_member(defaults, [&]<class T>(const T& member) {
+    const auto& field = *next++;
+    check_type<T>(field);
+    TROUPE_ASSERT(field.is_list == list<T>, "a container is a list");
+    TROUPE_ASSERT(field.tag_offset.has_value() == (optional<T> && !field.inner), "an optional value is a union");
+    if constexpr (number<T>)
+      TROUPE_ASSERT(to_number(member) == static_cast<std::int64_t>(field.default_bits),
+                    "a member has the default of its field");
+    else
+      TROUPE_ASSERT(member == T{}, "only numbers have defaults");
+  });
+}
+
+template <class Schema, class Struct>
+const struct_layout& checked_layout() {
+  static const auto checked = [] {
+    auto layout = layout_of(capnp::Schema::from<Schema>());
+    check_struct<Struct>(layout);
+    return layout;
+  }();
+  return checked;
+}
+
+// --- writing ---
+
+template <class Struct>
+void write_struct(capnp::AnyStruct::Builder to, const struct_layout& layout, const Struct& value);
+
+template <list T>
+void write_list(capnp::AnyPointer::Builder to, const field_layout& field, const T& items) {
+  using item_type = typename item_of<T>::type;
+  unsigned i = 0;
+  if constexpr (std::is_enum_v<item_type>) {
+    auto out = to.initAs<capnp::List<std::uint16_t>>(list_size(items));
+    for (auto item : items) out.set(i++, static_cast<std::uint16_t>(item));
+  } else if constexpr (text<item_type>) {
+    auto out = to.initAs<capnp::List<capnp::Text>>(list_size(items));
+    for (const auto& item : items) out.set(i++, text_reader(string_in(item)));
+  } else {
+    auto out = to.initAsListOfAnyStruct(field.inner->data_words, field.inner->pointers, list_size(items));
+    for (const auto& item : items) {
+      if constexpr (map<T>)
+        write_struct(out[i++], *field.inner, item_type::from(item.first, item.second));
+      else
+        write_struct(out[i++], *field.inner, item);
+    }
+  }
+}
+
+template <class T>
+void write_field(capnp::AnyStruct::Builder to, const field_layout& field, const T& value) {
+  if constexpr (optional<T>) {
+    mark_present(to, field);
+    write_field(to, field, *value);
+  } else if constexpr (number<T>) {
+    write_number(to, field, to_number(value));
+  } else {
+    capnp::AnyPointer::Builder out = to.getPointerSection()[field.offset];
+    if constexpr (text<T>)
+      out.setAs<capnp::Text>(text_reader(string_in(value)));
+    else if constexpr (fixed_bytes<T>)
+      set_bytes(out.initAs<capnp::Data>(list_size(value.bytes)), value.bytes);
+    else if constexpr (list<T>)
+      write_list(out, field, value);
+    else
+      write_struct(out.initAsAnyStruct(field.inner->data_words, field.inner->pointers), *field.inner, value);
+  }
+}
+
+template <class Struct>
+void write_struct(capnp::AnyStruct::Builder to, const struct_layout& layout, const Struct& value) {
+  auto field = layout.fields.begin();
+  for_each_member(value, [&]<class T>(const T& member) {
+    if (number<T> || member != T{}) write_field(to, *field, member);
+    ++field;
+  });
+}
+
+// --- reading; throws `malformed` ---
+
+template <class Struct>
+Struct read_struct(capnp::AnyStruct::Reader from, const struct_layout& layout);
+
+inline std::string read_text(capnp::Text::Reader from, const field_layout& field) {
+  if (std::cmp_less(from.size(), field.min)) throw malformed{std::string(field.name) + " is too short"};
+  return text_from(from, static_cast<std::size_t>(field.max), field.name);
+}
+
+template <class T, class Item>
+void append(T& items, Item item, const field_layout& field) {
+  bool in_order = true;
+  if constexpr (map<T>) {
+    in_order = items.empty() || items.rbegin()->first < item.key;
+    items.emplace_hint(items.end(), std::move(item.key), item.take_value());
+  } else {
+    bool sorted = field.sorted || requires {
+      typename T::key_type;
+    };
+    if (sorted && !items.empty()) {
+      if constexpr (requires { item.name; })
+        in_order = items.rbegin()->name < item.name;
+      else if constexpr (std::totally_ordered<Item>)
+        in_order = *items.rbegin() < item;
+    }
+    items.insert(items.end(), std::move(item));
+  }
+  if (!in_order) throw malformed{std::string(field.name) + " out of order"};
+}
+
+template <list T>
+T read_list(capnp::AnyPointer::Reader from, const field_layout& field) {
+  using item_type = typename item_of<T>::type;
+  T items;
+  auto read_all = [&](auto in, auto convert) {
+    bounded(in.size(), field.max_items, field.name);
+    if constexpr (requires { items.reserve(0); }) items.reserve(in.size());
+    for (auto item : in) append(items, convert(item), field);
+  };
+  if constexpr (std::is_enum_v<item_type>)
+    read_all(from.getAs<capnp::List<std::uint16_t>>(),
+             [&](auto n) { return static_cast<item_type>(in_range(n, field)); });
+  else if constexpr (text<item_type>)
+    read_all(from.getAs<capnp::List<capnp::Text>>(), [&](auto t) { return item_type(read_text(t, field)); });
+  else
+    read_all(struct_list(from), [&](auto s) { return read_struct<item_type>(s, *field.inner); });
+  return items;
+}
+
+template <class T>
+T read_field(capnp::AnyStruct::Reader from, const field_layout& field) {
+  if constexpr (optional<T>) {
+    if (!is_present(from, field)) return std::nullopt;
+    return read_field<typename T::value_type>(from, field);
+  } else if constexpr (number<T>) {
+    return static_cast<T>(read_number(from, field));
+  } else {
+    capnp::AnyPointer::Reader in = read_pointer(from, field);
+    if constexpr (text<T>)
+      return T(read_text(in.getAs<capnp::Text>(), field));
+    else if constexpr (fixed_bytes<T>)
+      return in.isNull() ? T{} : T{bytes_from<sizeof(T::bytes)>(in.getAs<capnp::Data>(), field.name)};
+    else if constexpr (list<T>)
+      return read_list<T>(in, field);
+    else
+      return read_struct<T>(in.getAs<capnp::AnyStruct>(), *field.inner);
+  }
+}
+
+template <class Struct>
+Struct read_struct(capnp::AnyStruct::Reader from, const struct_layout& layout) {
+  refuse_unknown_fields(from, layout);
+  Struct value{};
+  auto field = layout.fields.begin();
+  for_each_member(value, [&]<class T>(T& member) { member = read_field<T>(from, *field++); });
+  return value;
+}
+
+// --- entry points ---
+
+template <class Builder, class Struct>
+void write(Builder to, const Struct& value) {
+  write_struct(std::move(to), checked_layout<typename Builder::Builds, Struct>(), value);
+}
+
+template <class Struct, class Reader>
+Struct read(Reader from) {
+  return read_struct<Struct>(from, checked_layout<typename Reader::Reads, Struct>());
+}
+
+} // namespace troupe::binding

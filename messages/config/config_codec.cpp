@@ -1,0 +1,119 @@
+#include "messages/config/config_codec.hpp"
+
+#include "messages/binding/binding.hpp"
+#include "messages/config/config_wire.hpp"
+#include "messages/config/secret_reference.hpp"
+#include "messages/legacy/legacy.hpp"
+#include "messages/wire_format.hpp"
+
+namespace troupe::binding {
+
+// A parameter has either a literal value or the name of a secret.
+template <>
+struct map_entry<std::string, std::string> {
+  std::string key;
+  std::string value;
+  std::string secret;
+
+  static map_entry from(const std::string& k, const std::string& v) {
+    auto name = config::secret_in(v);
+    return {k, name.empty() ? v : "", std::string(name)};
+  }
+  std::string take_value() {
+    if (secret.empty()) return std::move(value);
+    if (!value.empty()) throw malformed{"a parameter has both a value and a secret"};
+    return config::secret_reference(secret);
+  }
+};
+
+} // namespace troupe::binding
+
+namespace troupe::config {
+
+namespace schema = wire::config;
+
+// A value that conf accepts must also pass the decoder.
+static_assert(schema::MAX_NODES == max_nodes);
+static_assert(schema::MAX_ADDRESSES == max_addresses);
+static_assert(schema::MAX_ATTRIBUTES == max_attributes);
+static_assert(schema::MAX_AMOUNTS == max_amounts);
+static_assert(schema::MAX_CHOICES == max_choices);
+static_assert(schema::MAX_RESOURCES == max_resources);
+static_assert(schema::MAX_GROUPS == max_groups);
+static_assert(schema::MAX_CONSTRAINTS == max_constraints);
+static_assert(schema::MAX_DEVICES == max_devices);
+static_assert(schema::MAX_PARAMETERS == max_parameters);
+static_assert(schema::MAX_MONITORS == max_monitors);
+static_assert(schema::MAX_INSTANCES == max_instances);
+static_assert(schema::MAX_NAME == max_name);
+static_assert(schema::MAX_TEXT == max_text);
+static_assert(schema::MAX_FAILURES == max_failures);
+static_assert(schema::MAX_TIMEOUTS == max_timeouts);
+static_assert(schema::MAX_DEPTH == max_depth);
+static_assert(schema::MAX_FENCE_LEVEL == max_fence_level);
+static_assert(schema::MAX_FENCE_RETRIES == max_fence_retries);
+static_assert(schema::MAX_ALERTS == max_alerts);
+static_assert(schema::MAX_RECIPIENTS == max_recipients);
+static_assert(schema::MAX_GRANTED == max_granted);
+static_assert(schema::MAX_USER_OR_GROUP == max_user_name + 1);
+static_assert(schema::MAX_SCORE == score::limit && schema::MIN_SCORE == -score::limit);
+static_assert(duration{schema::LONGEST_MIGRATION} == longest_migration);
+static_assert(duration{schema::LONGEST_SHUTDOWN_LOCK} == longest_shutdown_lock);
+
+void fill(schema::Cluster::Builder b, const cluster& c) {
+  binding::write(b, c);
+}
+
+void fill(schema::Resource::Builder b, const resource& r) {
+  binding::write(b, r);
+}
+
+cluster cluster_from(schema::Cluster::Reader r) {
+  auto c = binding::read<cluster>(r);
+  for (const auto& n : c.nodes) {
+    if (!n.runs_in.empty() && !n.light) throw malformed{"guest " + n.name.text + " is not a light node"};
+    if (n.witness && n.light) throw malformed{"witness " + n.name.text + " is a light node"};
+  }
+  return c;
+}
+
+resource resource_from(schema::Resource::Reader r) {
+  return binding::read<resource>(r);
+}
+
+byte_buffer encode(const cluster& c, std::uint32_t level) {
+  auto bytes = has(level, feature::typed_schema) ? encode_canonical<schema::Cluster>([&](auto b) { fill(b, c); })
+                                                 : legacy::encode(c);
+  TROUPE_ASSERT(bytes.size() <= max_encoded, "a configuration that no other node could decode");
+  return bytes;
+}
+
+result<cluster> decode_cluster(byte_view bytes) {
+  if (!has_canonical_marker(bytes)) return legacy::decode_cluster(bytes);
+  return decode_canonical<schema::Cluster>(bytes, {.max_bytes = max_encoded}, cluster_from);
+}
+
+// A round trip needs no list of the newer settings, so it cannot miss one.
+bool can_encode(const cluster& c, std::uint32_t level) {
+  if (has(level, feature::typed_schema)) return true;
+  auto back = legacy::decode_cluster(legacy::encode(c));
+  // A value that no level can decode is not a question of the level. The receiver's decoder reports what is wrong.
+  return back ? *back == c : !decode_cluster(encode(c));
+}
+
+byte_buffer encode_compatible(const cluster& c) {
+  return encode(c, can_encode(c, last_legacy_level) ? last_legacy_level : known_level);
+}
+
+void embed_compatible(capnp::AnyPointer::Builder to, const cluster& c) {
+  if (can_encode(c, last_legacy_level)) return legacy::embed(to, c);
+  auto bytes = encode(c);
+  set_bytes(to.initAs<capnp::Data>(list_size(bytes)), bytes);
+}
+
+cluster embedded_cluster(capnp::AnyPointer::Reader from) {
+  if (!from.isList()) return legacy::embedded_cluster(from);
+  return or_malformed(decode_cluster(bytes_in(from.getAs<capnp::Data>())));
+}
+
+} // namespace troupe::config
