@@ -120,21 +120,21 @@ const parameter* metadata::called(std::string_view parameter_name) const {
 }
 
 result<metadata> parse_metadata(std::string_view xml) {
-  if (xml.size() > max_xml) return failure("its metadata is larger than 1 MiB");
+  if (xml.size() > max_xml) return failure("the agent's metadata is larger than 1 MiB");
   pugi::xml_document document; // knows no external entities, and parses without recursion
   auto parsed = document.load_buffer(xml.data(), xml.size());
   if (!parsed)
-    return failure("its metadata is no XML: " + std::string(parsed.description()) + " at byte " +
+    return failure("the agent's metadata is not valid XML: " + std::string(parsed.description()) + " at byte " +
                    std::to_string(parsed.offset));
   auto root = document.child("resource-agent");
-  if (!root) return failure("its metadata is no description of an agent (no <resource-agent>)");
+  if (!root) return failure("the agent's metadata has no <resource-agent> element");
   metadata m;
   m.name = text_of(root.attribute("name"));
   m.version = version_of(root);
   for (const auto& node : root.child("parameters").children("parameter")) m.parameters.push_back(read_parameter(node));
   for (const auto& node : root.child("actions").children("action")) m.actions.push_back(read_action(node));
   if (std::max(m.parameters.size(), m.actions.size()) > max_described)
-    return failure("its metadata describes more than " + std::to_string(max_described) + " parameters or actions");
+    return failure("the agent's metadata has more than " + std::to_string(max_described) + " parameters or actions");
   return m;
 }
 

@@ -75,9 +75,9 @@ TEST_CASE("metadata, as values") {
 }
 
 TEST_CASE("what is no metadata is refused, whatever it is") {
-  CHECK(parse_metadata("").error().text == "its metadata is no XML: No document element found at byte 0");
-  CHECK(parse_metadata("Usage: x {start|stop}").error().text.starts_with("its metadata is no XML"));
-  CHECK(parse_metadata("<a/>").error().text == "its metadata is no description of an agent (no <resource-agent>)");
+  CHECK(parse_metadata("").error().text == "the agent's metadata is not valid XML: No document element found at byte 0");
+  CHECK(parse_metadata("Usage: x {start|stop}").error().text.starts_with("the agent's metadata is not valid XML"));
+  CHECK(parse_metadata("<a/>").error().text == "the agent's metadata has no <resource-agent> element");
   std::string text = example;
   for (std::size_t n = 0; n + 1 < text.size(); ++n) CHECK_FALSE(parse_metadata(text.substr(0, n)));
   std::string deep;
@@ -86,8 +86,8 @@ TEST_CASE("what is no metadata is refused, whatever it is") {
   std::string many = "<resource-agent><parameters>";
   for (std::size_t i = 0; i <= max_described; ++i) many += "<parameter/>";
   CHECK(parse_metadata(many + "</parameters></resource-agent>").error().text ==
-        "its metadata describes more than 1000 parameters or actions");
-  CHECK(parse_metadata(std::string(1024 * 1024 + 1, ' ')).error().text == "its metadata is larger than 1 MiB");
+        "the agent's metadata has more than 1000 parameters or actions");
+  CHECK(parse_metadata(std::string(1024 * 1024 + 1, ' ')).error().text == "the agent's metadata is larger than 1 MiB");
 }
 
 TEST_CASE("times as agents write them") {
@@ -107,11 +107,11 @@ TEST_CASE("parameters against metadata") {
             .empty());
   CHECK(faults({}) == "error: resource.web.params: ocf:x:Web requires 'ip'; set ip (The address)\n");
   CHECK(faults({{"ip", "x"}, {"prot", "1"}}) ==
-        "error: resource.web.params.prot: no parameter of ocf:x:Web; did you mean 'port'?\n");
-  CHECK(faults({{"ip", "x"}, {"colour", "1"}}) == "error: resource.web.params.colour: no parameter of ocf:x:Web; "
+        "error: resource.web.params.prot: not a parameter of ocf:x:Web; did you mean 'port'?\n");
+  CHECK(faults({{"ip", "x"}, {"colour", "1"}}) == "error: resource.web.params.colour: not a parameter of ocf:x:Web; "
                                                   "its parameters: ip, mode, odd, port, secure, user, wait\n");
   CHECK(faults({{"ip", "x"}, {"ipaddr", "y"}}) ==
-        "warning: resource.web.params.ipaddr: ocf:x:Web calls it deprecated; its metadata: use ip\n");
+        "warning: resource.web.params.ipaddr: ocf:x:Web has deprecated this parameter; its metadata: use ip\n");
   CHECK(faults({{"ip", "x"}, {"port", "http"}}) ==
         "error: resource.web.params.port: 'http' is not what ocf:x:Web takes; write a whole number\n");
   CHECK(faults({{"ip", "x"}, {"secure", "maybe"}}) ==

@@ -55,16 +55,16 @@ bool is_explained(const parameter& p, const std::string& value) {
 std::string wanted(const parameter& p) {
   switch (p.type) {
   case value_type::text: break;
-  case value_type::integer: return "write a whole number";
-  case value_type::boolean: return "write true or false";
-  case value_type::seconds: return "write a number of seconds";
+  case value_type::integer: return "use an integer";
+  case value_type::boolean: return "use true or false";
+  case value_type::seconds: return "use a number of seconds";
   case value_type::choice: {
     std::string out = "one of:";
     for (const auto& each : p.choices) out += " '" + each + "'";
     return out;
   }
   }
-  return "write a text";
+  return "use a string";
 }
 
 std::vector<std::string> names_of(const metadata& agent) {
@@ -89,8 +89,8 @@ std::string successor_of(const metadata& agent, std::string_view old) {
 }
 
 std::string instead_of(const metadata& agent, std::string_view old, const std::string& summary) {
-  if (auto now = successor_of(agent, old); !now.empty()) return "it is called '" + now + "' now; both work";
-  return summary.empty() ? "see what its metadata names instead" : "its metadata: " + summary;
+  if (auto now = successor_of(agent, old); !now.empty()) return "use the new name '" + now + "'; both work";
+  return summary.empty() ? "see the agent's metadata for a replacement" : "the agent's metadata says: " + summary;
 }
 
 } // namespace parameter_check_detail
@@ -106,16 +106,16 @@ std::vector<conf::finding> check_parameters(const parameter_question& q) {
     const auto* p = q.agent.called(name);
     if (p == nullptr) {
       if (std::find(common.begin(), common.end(), name) == common.end())
-        add(conf::severity::error, q.key / name, "no parameter of " + q.agent_name,
+        add(conf::severity::error, q.key / name, "not a parameter of " + q.agent_name,
             conf::suggestion(name, names_of(q.agent), "its parameters"));
       continue;
     }
     if (p->deprecated || p->name != name)
-      add(conf::severity::warning, q.key / name, q.agent_name + " calls it deprecated",
+      add(conf::severity::warning, q.key / name, q.agent_name + " has deprecated this parameter",
           instead_of(q.agent, name, p->summary));
     bool honest = !p->usual || p->usual->empty() || fits(*p, *p->usual);
     if (honest && !fits(*p, value))
-      add(is_explained(*p, value) ? conf::severity::warning : conf::severity::error, q.key / name, "'" + readable(value) + "' is not what " + q.agent_name + " takes",
+      add(is_explained(*p, value) ? conf::severity::warning : conf::severity::error, q.key / name, "'" + readable(value) + "' is not a valid value for " + q.agent_name,
           wanted(*p));
   }
   for (const auto& p : q.agent.parameters) {

@@ -221,7 +221,7 @@ TEST_CASE("fence_pid: an attempt kills a node, and reads back that it is dead") 
   CHECK(std::get<exited>(s.ask(fence::action::list, "")).output == "n1,\n");
   CHECK(s.status("n1").is == fence::power::on);
   CHECK(s.status("n2").is == fence::power::unknown);
-  CHECK(s.status("n2").why == "exit code 1: nothing is known of 'n2': No such file or directory");
+  CHECK(s.status("n2").why == "exit code 1: cannot read the record of 'n2': No such file or directory");
 
   fence::attempt core{{fence::aim::off, 0, generous, 10 * generous}};
   constexpr instant now{1s};
@@ -231,8 +231,8 @@ TEST_CASE("fence_pid: an attempt kills a node, and reads back that it is dead") 
   CHECK(std::get<fence::attempt::over>(todo.at(0)) == fence::attempt::over{true, {}});
   CHECK_FALSE(lives(pid));
   CHECK(s.failure(fence::action::off, "n1").empty());
-  CHECK(s.failure(fence::action::on, "n1") == "exit code 1: it cannot switch on: no command for that was given (on=)");
-  CHECK(s.failure(fence::action::off, "../n1") == "exit code 1: '../n1' is no name of a node");
+  CHECK(s.failure(fence::action::on, "n1") == "exit code 1: cannot power on: the parameter on= is missing");
+  CHECK(s.failure(fence::action::off, "../n1") == "exit code 1: '../n1' is not a valid node name");
 }
 
 TEST_CASE("fence_pid: a number is no identity") {
@@ -253,10 +253,10 @@ TEST_CASE("fence_pid: a number is no identity") {
   CHECK(s.failure(fence::action::off, "n1") == "exit code 1: 'n1' was recorded in another boot, or on another machine");
   CHECK(s.status("n1").is == fence::power::unknown);
   write("pid", "x");
-  CHECK(s.status("n1").why == "exit code 1: the record of 'n1' is not one of fence_pid --record");
+  CHECK(s.status("n1").why == "exit code 1: the record of 'n1' was not written by fence_pid --record");
   std::ofstream(s.folder / "nodes/n1") << record.substr(0, 20);
   CHECK(s.status("n1").is == fence::power::unknown);
-  CHECK(s.failure(fence::action::off, "n1") == "exit code 1: the record of 'n1' is not one of fence_pid --record");
+  CHECK(s.failure(fence::action::off, "n1") == "exit code 1: the record of 'n1' was not written by fence_pid --record");
 }
 
 TEST_CASE("fence_pid: process 1 takes its namespace along; from inside of another nobody is taken for dead") {

@@ -108,8 +108,8 @@ void secret_processes::run(const scope_name& scope, command run, done on_end) {
     return on_end(exited{static_cast<int>(ocf::code::configured),
                          false,
                          {},
-                         prefix + "this node cannot read secret " + all.missing + "; `troupe secret set " +
-                             all.missing + "` seals it anew\n"});
+                         prefix + "secret " + all.missing + " is not set for this node; run `troupe secret set " +
+                             all.missing + "`\n"});
   }
   if (describes) return real_.run(scope, std::move(run), std::move(on_end));
   add_plain_passwords(run, all.values);

@@ -73,7 +73,7 @@ TEST_CASE("a secret that begins with another one is masked whole") {
 
 TEST_CASE("what this node cannot read begins nothing") {
   stage s;
-  const std::string why = "this node cannot read secret other; `troupe secret set other` seals it anew\n";
+  const std::string why = "secret other is not set for this node; run `troupe secret set other`\n";
   for (const char* action : {"start", "promote"}) {
     auto ended = s.run(of_resource(action, "other"));
     CHECK(ended.status == 6);

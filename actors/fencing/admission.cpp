@@ -63,7 +63,7 @@ orders::outputs admission::over(instant now, const device_name& device, const jo
   orders::outputs out;
   if (outstanding_.erase(device) == 0) return out;
   if (!how.reached && why_not_.empty()) why_not_ = device.text + ": " + how.note;
-  if (at_ == step::checking && how.note == agents::fence::reads_as_off) {
+  if (at_ == step::checking && how.opposite_state) {
     key_gone_ = true;
     out.emplace_back(orders::remark{true, device.text + " has forgotten that this node is let in"});
   }

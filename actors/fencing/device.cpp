@@ -45,7 +45,7 @@ void carry_out_one(device_actor* self, job_over& over) {
 void carry_out_one(device_actor* self, const device_work::health& h) {
   auto level = h.good ? env::log_level::info : env::log_level::warning;
   self->state.env->log.write(level, "fencing",
-                             "device " + self->state.of.text + (h.good ? " is in order" : ": " + h.trouble));
+                             "fence device " + self->state.of.text + (h.good ? " is OK" : " cannot be used: " + h.trouble));
   self->send(self->state.owner, device_health{self->state.of, h.good ? std::string() : h.trouble, h.weakness});
 }
 

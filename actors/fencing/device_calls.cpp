@@ -43,9 +43,10 @@ void device_work::launch(instant now, std::optional<call>& which, outputs& out) 
   fence::call_of c;
   c.program = paths->at((found_at_ + which->tried) % paths->size());
   c.what = which->what;
-  if (const auto* at = std::get_if<working>(&now_)) {
-    c.node = at->what.target.text;
-    c.plug = fence::plugs_of(device_, at->what.target, description()).at(which->plug);
+  const auto* at = std::get_if<working>(&now_);
+  if (const auto& target = at != nullptr ? at->what.target : std::get<checking>(now_).target; !target.empty()) {
+    c.node = target.text;
+    c.plug = fence::plugs_of(device_, target, description()).at(which->plug);
   }
   c.params = fence::parameters_for(device_, node_name{c.node});
   c.described = description();
@@ -61,11 +62,7 @@ void device_work::launch(instant now, std::optional<call>& which, outputs& out) 
 void device_work::conclude(instant now, std::optional<call>& which, const agents::outcome& how, outputs& out) {
   auto over = *std::exchange(which, std::nullopt);
   if (over.what == fence::action::metadata) return described(now, how, out);
-  if (over.what == fence::action::monitor) {
-    auto trouble = fence::failure_of(how);
-    bool tells = trouble.empty() && device_.agent == fence::own_agent;
-    return checked(now, std::move(trouble), out, tells ? std::get<agents::exited>(how).output : std::string());
-  }
+  if (std::holds_alternative<checking>(now_)) return check_answered(now, over, how, out);
   auto& at = std::get<working>(now_);
   carry(now, at.core->answered(now, over.of_core, how), out);
 }
@@ -83,32 +80,10 @@ void device_work::described(instant now, const agents::outcome& how, outputs& ou
   bool answered = e != nullptr && !e->timed_out;
   if (std::holds_alternative<working>(now_)) {
     if (answered || std::holds_alternative<agents::not_started>(how)) return begin_job(now, out);
-    return end_job(now, false, false, device_.agent + " does not say whether it switches power: " + trouble, out);
+    return end_job(now, false, false, device_.agent + " did not return its metadata: " + trouble, out);
   }
   if (!trouble.empty() || std::get<checking>(now_).gives_way) return checked(now, std::move(trouble), out);
   check(now, out);
-}
-
-void device_work::check(instant now, outputs& out) {
-  if (auto why = fence::unfit(device_, description()); !why.empty())
-    return checked(now, why + "; it proves nothing, and is not used", out);
-  start(now, {.what = fence::action::monitor, .timeout = device_.timeout, .stem = "monitor"}, out);
-}
-
-void device_work::checked(instant now, std::string trouble, outputs& out, std::string weakness) {
-  bool complete = !std::get<checking>(now_).gives_way; // else it is made after the jobs
-  now_ = idle{};
-  if (complete) {
-    bool good = trouble.empty();
-    bool news = good_ != good || trouble_ != trouble || weakness_ != weakness;
-    good_ = good;
-    trouble_ = std::move(trouble);
-    weakness_ = std::move(weakness);
-    checked_ = now;
-    check_at_ = now + (device_.agent == fence::own_agent ? check_sbd_every : good ? check_every : check_again);
-    if (news) out.push_back(health{good, trouble_, weakness_});
-  }
-  go_on(now, out);
 }
 
 void device_work::carry(instant now, const std::vector<fence::attempt::output>& said, outputs& out) {
@@ -131,17 +106,21 @@ void device_work::carry(instant now, const std::vector<fence::attempt::output>& 
     }
     const auto& over = std::get<fence::attempt::over>(each);
     patience_ = at.core->patience();
-    return end_job(now, over.reached, true, over.note, out); // it is the last
+    return end_job(now, {at.what, over.reached, true, over.note, true, {}, over.opposite_state}, out); // the last output
   }
 }
 
 void device_work::end_job(instant now, bool reached, bool called, std::string note, outputs& out, bool proves) {
+  end_job(now, {std::get<working>(now_).what, reached, called, std::move(note), proves}, out);
+}
+
+void device_work::end_job(instant now, job_over how, outputs& out) {
   const auto& at = std::get<working>(now_);
-  last_ = job_over{at.what, reached, called, std::move(note), proves};
-  if (reached && at.off_since) last_->off_took = now - *at.off_since;
+  if (how.reached && at.off_since) how.off_took = now - *at.off_since;
+  out.push_back(how);
+  if (how.reached || !at.withdrawn) learn_health(now, how, out);
+  last_ = std::move(how);
   now_ = idle{};
-  if (reached && last_->what.what == aim::confirm_on && good_ != true) check_at_ = now; // no monitor is good before
-  out.push_back(*last_);
   go_on(now, out);
 }
 

@@ -26,8 +26,8 @@ static bool may_expire(const job& j) {
 // --- what comes in ---
 
 device_work::outputs device_work::take(instant now, const job& j) {
-  if (retired_) return {job_over{j, false, false, "the device is not configured any more"}};
-  if (queue_.size() >= max_jobs) return {job_over{j, false, false, "too much waits for the device"}};
+  if (retired_) return {job_over{j, false, false, "the device is no longer configured"}};
+  if (queue_.size() >= max_jobs) return {job_over{j, false, false, "too many requests are queued for the device"}};
   outputs out;
   queue_.push_back({j, now});
   give_way(out);
@@ -38,7 +38,7 @@ device_work::outputs device_work::take(instant now, const job& j) {
 device_work::outputs device_work::withdraw(instant now, log_index attempt) {
   outputs out;
   for (const auto& w : queue_)
-    if (w.what.attempt == attempt) out.push_back(job_over{w.what, false, false, "withdrawn before it began"});
+    if (w.what.attempt == attempt) out.push_back(job_over{w.what, false, false, "canceled before it started"});
   std::erase_if(queue_, [&](const waiting& w) { return w.what.attempt == attempt; });
   auto* at = std::get_if<working>(&now_);
   if (at != nullptr && at->what.attempt == attempt) {
@@ -61,7 +61,7 @@ device_work::outputs device_work::retire(instant now) {
   outputs out;
   retired_ = true;
   for (const auto& w : std::exchange(queue_, {}))
-    out.push_back(job_over{w.what, false, false, "the device is not configured any more"});
+    out.push_back(job_over{w.what, false, false, "the device is no longer configured"});
   give_way(out);
   if (auto* at = std::get_if<working>(&now_)) {
     at->withdrawn = true;
@@ -108,6 +108,8 @@ void device_work::go_on(instant now, outputs& out) {
     }
     patience_ = {};
     std::tie(device_, check_at_) = *std::exchange(next_, std::nullopt);
+    check_pause_ = check_again;
+    std::erase_if(failed_targets_, [&](const auto& t) { return !std::ranges::binary_search(device_.targets, t); });
   }
   since_ = now;
   if (!queue_.empty()) {
@@ -125,9 +127,9 @@ void device_work::go_on(instant now, outputs& out) {
 
 void device_work::begin_job(instant now, outputs& out) {
   auto& at = std::get<working>(now_);
-  if (at.withdrawn) return end_job(now, false, false, "withdrawn before it began", out);
+  if (at.withdrawn) return end_job(now, false, false, "canceled before it started", out);
   if (at.what.storage != config::shuts_out(device_))
-    return end_job(now, false, false, "it is configured for another proof by now", out);
+    return end_job(now, false, false, "the device's `proves` setting has changed", out);
   if (auto why = fence::unfit(device_, description()); !why.empty())
     return end_job(now, false, false, std::move(why), out, false);
   auto asked = fence::times_of(device_.params, description());
@@ -148,13 +150,13 @@ void device_work::give_way(outputs& out) {
   auto* check = std::get_if<checking>(&now_);
   if (check == nullptr || check->gives_way) return;
   check->gives_way = true;
-  if (call_ && call_->what == fence::action::monitor) out.push_back(end_call{call_->scope});
+  if (call_ && call_->what != fence::action::metadata) out.push_back(end_call{call_->scope});
 }
 
 void device_work::expire(instant now, outputs& out) {
   auto is_over = [&](const waiting& w) { return may_expire(w.what) && now >= w.since + device_.budget; };
   for (const auto& w : queue_)
-    if (is_over(w)) out.push_back(job_over{w.what, false, false, "the device was busy for all of its budget"});
+    if (is_over(w)) out.push_back(job_over{w.what, false, false, "the device was busy until its budget ran out"});
   std::erase_if(queue_, is_over);
 }
 

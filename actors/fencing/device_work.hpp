@@ -13,12 +13,13 @@
 //
 // A device that is configured to shut nodes out of a storage takes the jobs of shut_outs.hpp and admission.hpp instead.
 //
-// A device that is broken should be known before it is needed. So its agent's `monitor` is run once at the beginning
-// and then every check_every, and every check_again while it fails. Rejected: a short interval, as for services. What a
-// check can gain is the time for which a device is broken and nobody knows: with an hour, a node that is lost once a
-// year meets it in one of 8,760 cases, and every node logs in to every device at each check (it asks from where it
-// would shoot). A check gives way: it is ended when a job comes. That of SBD is made every check_sbd_every: it logs in
-// nowhere, and a proof rests on it (obedience.hpp).
+// A broken device should be known before it is needed, so the agent's `monitor` runs at startup and then every
+// check_every. A shorter interval gains little, and every node logs in to every device at each check. A failed check is
+// repeated after check_again, doubling up to longest_check_again. A job cancels a running check. SBD is checked every
+// check_sbd_every: that needs no login, and proofs depend on it (obedience.hpp).
+//
+// A real power-off counts as a check. After a failed one, checks also read the power state of that target, because
+// `monitor` does not notice a wrong plug.
 #pragma once
 
 #include "agents/fence/attempt.hpp"
@@ -26,6 +27,7 @@
 
 #include <deque>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -33,7 +35,8 @@
 namespace troupe::fencing {
 
 inline constexpr duration check_every = std::chrono::hours{1};
-inline constexpr duration check_again = std::chrono::minutes{5};
+inline constexpr duration check_again = std::chrono::seconds{10};
+inline constexpr duration longest_check_again = std::chrono::minutes{1};
 inline constexpr duration check_sbd_every = std::chrono::minutes{1};
 // Between TERM and KILL. Short: an `off` that lives on may still shoot, and the gate counts from its `timeout` [K7].
 inline constexpr duration call_grace = std::chrono::milliseconds{200};
@@ -56,6 +59,7 @@ struct job_over {
   std::string note{};  // why it was not reached
   bool proves = true;  // false: the agent switches no power, and was not called
   duration off_took{}; // from the call that did it until the power was read as off
+  bool opposite_state = false; // the device works, and reports the opposite of the state to confirm
   bool operator==(const job_over&) const = default;
 };
 
@@ -64,7 +68,7 @@ struct device_status { // for people
   std::optional<job> at; // unset: idle
   instant since{};       // at it
   std::size_t waiting = 0;
-  std::optional<bool> good; // by its own monitor; unset: not yet known
+  std::optional<bool> good; // by the last check or power-off; unset: not yet known
   std::string trouble;      // why it is not good
   instant checked{};
   std::optional<job_over> last;
@@ -113,6 +117,7 @@ private:
   struct idle {};
   struct checking {
     bool gives_way = false;
+    node_name target{}; // whose power state is being read, after `monitor` has passed
   };
   struct working {
     job what;
@@ -148,6 +153,10 @@ private:
   void checked(instant now, std::string trouble, outputs& out, std::string weakness = {});
   void carry(instant now, const std::vector<agents::fence::attempt::output>& said, outputs& out);
   void end_job(instant now, bool reached, bool called, std::string note, outputs& out, bool proves = true);
+  void end_job(instant now, job_over how, outputs& out);
+  void check_answered(instant now, const call& over, const agents::outcome& how, outputs& out);
+  void learn_health(instant now, const job_over& how, outputs& out);
+  void set_health(instant now, health found, outputs& out);
 
   config::fence_device device_;
   std::optional<std::pair<config::fence_device, instant>> next_; // and when to check it
@@ -166,6 +175,8 @@ private:
   bool retired_ = false;
 
   instant check_at_;
+  duration check_pause_ = check_again; // after the next failed check
+  std::set<node_name> failed_targets_; // their last power-off failed, and no check has cleared them
   std::optional<bool> good_;
   std::string trouble_, weakness_;
   instant checked_{};

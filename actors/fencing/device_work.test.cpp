@@ -136,8 +136,8 @@ TEST_CASE("a program is where it can be started; then it is known") {
   b.answer(absent);
   b.answer(absent);
   CHECK(b.told() ==
-        "5-status.7 5-status.8 5:failed off failed: exit code 1: Unable to connect; its state cannot be read: "
-        "fence_x is not installed: no such file; no such file (tried 2 times) ");
+        "5-status.7 5-status.8 5:failed off failed: exit code 1: Unable to connect; cannot read the power state: "
+        "fence_x is not installed: no such file; no such file (tries: 2) ");
 }
 
 TEST_CASE("what switches no power is never called, and its checks say so") {
@@ -145,7 +145,7 @@ TEST_CASE("what switches no power is never called, and its checks say so") {
       exited{0, false, R"(<resource-agent name="x"><actions><action name="on" automatic="1"/><action name="off"/>
 <action name="status"/></actions></resource-agent>)",
              ""};
-  const std::string why = "fence_x shuts a node out of a storage or a network, and its machine lives on";
+  const std::string why = "fence_x only cuts off storage or network access, so the node keeps running";
   bench b;
   b.take(job_of(5));
   b.answer(storage);
@@ -153,14 +153,14 @@ TEST_CASE("what switches no power is never called, and its checks say so") {
   CHECK(b.told() == "metadata.1 5:failed " + why + " uncalled 5:failed " + why + " uncalled ");
   CHECK_FALSE(b.work.status().last->proves);
   b.at_deadline();
-  CHECK(b.told() == "bad:" + why + "; it proves nothing, and is not used ");
+  CHECK(b.told() == "bad:" + why + "; the device is not used for fencing ");
 }
 
 TEST_CASE("an agent that has no time to say what it is proves nothing now") {
   bench b;
   b.take(job_of(5));
   b.answer(exited{143, true, "", ""});
-  CHECK(b.told() == "metadata.1 5:failed fence_x does not say whether it switches power: timed out uncalled ");
+  CHECK(b.told() == "metadata.1 5:failed fence_x did not return its metadata: timed out uncalled ");
   CHECK(b.work.status().last->proves); // who knows
   b.take(job_of(6));
   CHECK(b.told() == "metadata.2 ");
@@ -256,7 +256,7 @@ TEST_CASE("what waits longer than its budget is over") {
   CHECK(b.told() == "metadata.1 ");
   CHECK(b.work.next_deadline() == instant{170s});
   b.at_deadline();
-  CHECK(b.told() == "6:failed the device was busy for all of its budget uncalled ");
+  CHECK(b.told() == "6:failed the device was busy until its budget ran out uncalled ");
 }
 
 TEST_CASE("an on waits as long as it takes: nobody else would do it") {
@@ -276,7 +276,7 @@ TEST_CASE("more than max_jobs are turned away") {
   for (std::size_t i = 0; i <= max_jobs; ++i) b.take(job_of(i + 1));
   b.told();
   b.take(job_of(999));
-  CHECK(b.told() == "999:failed too much waits for the device uncalled ");
+  CHECK(b.told() == "999:failed too many requests are queued for the device uncalled ");
 }
 
 TEST_CASE("withdrawn: what waits is over at once, what is under way ends with its present call") {
@@ -286,16 +286,16 @@ TEST_CASE("withdrawn: what waits is over at once, what is under way ends with it
   b.take(job_of(6));
   b.told();
   b.see(b.work.withdraw(b.now, log_index{6}));
-  CHECK(b.told() == "6:failed withdrawn before it began uncalled ");
+  CHECK(b.told() == "6:failed canceled before it started uncalled ");
   b.see(b.work.withdraw(b.now, log_index{5}));
   CHECK(b.told().empty());
   b.answer(good);
-  CHECK(b.told() == "5:failed nobody waits for it any more ");
+  CHECK(b.told() == "5:failed canceled: no longer needed ");
   bench c;
   c.take(job_of(5));
   c.see(c.work.withdraw(c.now, log_index{5}));
   c.answer(describes("plug"));
-  CHECK(c.told() == "metadata.1 5:failed withdrawn before it began uncalled ");
+  CHECK(c.told() == "metadata.1 5:failed canceled before it started uncalled ");
 }
 
 TEST_CASE("what is withdrawn between two calls makes no room for what the same news withdraws") {
@@ -309,7 +309,7 @@ TEST_CASE("what is withdrawn between two calls makes no room for what the same n
   b.told();
   b.see(b.work.withdraw(b.now, log_index{5}));
   b.see(b.work.withdraw(b.now, log_index{6}));
-  CHECK(b.told() == "5:failed nobody waits for it any more 6:failed withdrawn before it began uncalled ");
+  CHECK(b.told() == "5:failed canceled: no longer needed 6:failed canceled before it started uncalled ");
   b.at_deadline();
   CHECK(b.told() == "7-off.4 ");
 }
@@ -350,9 +350,9 @@ TEST_CASE("SBD is checked every minute, and what it does without is news") {
   CHECK(b.told() == "metadata.1 monitor.2 good ");
   CHECK(b.work.next_deadline() == b.now + check_sbd_every);
   b.at_deadline();
-  auto said = b.work.answered(b.now, b.number, exited{0, false, "/dev/c: it does not answer", ""});
+  auto said = b.work.answered(b.now, b.number, exited{0, false, "/dev/c: the disk does not respond", ""});
   REQUIRE(said.size() == 1);
-  CHECK(std::get<device_work::health>(said[0]) == device_work::health{true, "", "/dev/c: it does not answer"});
+  CHECK(std::get<device_work::health>(said[0]) == device_work::health{true, "", "/dev/c: the disk does not respond"});
 }
 
 TEST_CASE("a check gives way to a job, and is made after it") {
@@ -391,12 +391,12 @@ TEST_CASE("retired: nothing new, over when nothing is under way") {
   b.take(job_of(6));
   b.told();
   b.see(b.work.retire(b.now));
-  CHECK(b.told() == "6:failed the device is not configured any more uncalled ");
+  CHECK(b.told() == "6:failed the device is no longer configured uncalled ");
   CHECK_FALSE(b.work.done());
   b.take(job_of(7));
-  CHECK(b.told() == "7:failed the device is not configured any more uncalled ");
+  CHECK(b.told() == "7:failed the device is no longer configured uncalled ");
   b.answer(good);
-  CHECK(b.told() == "5:failed nobody waits for it any more ");
+  CHECK(b.told() == "5:failed canceled: no longer needed ");
   CHECK(b.work.done());
   CHECK_FALSE(b.work.next_deadline());
 }
@@ -409,8 +409,49 @@ TEST_CASE("a parameter that no agent can be told fails the job, without a call")
   b.see(b.work.configure(b.now, d, instant{1h}));
   b.take(job_of(5));
   CHECK(b.told() == "5:failed off failed: the value of 'password' has more than one line; a fence agent cannot be told "
-                    "that; its state cannot be read: the value of 'password' has more than one line; a fence agent "
-                    "cannot be told that (tried 1 times) ");
+                    "that; cannot read the power state: the value of 'password' has more than one line; a fence agent "
+                    "cannot be told that (tries: 1) ");
+}
+
+TEST_CASE("a failed check is retried soon, and the same error is reported once") {
+  bench b;
+  b.at_deadline();
+  b.answer(describes("plug"));
+  for (auto pause : {10s, 20s, 40s, 60s, 60s}) {
+    b.answer(exited{1, false, "", "2026-01-01 10:00:" + std::to_string(pause.count()) + ",123 ERROR: No login\n"});
+    CHECK(b.work.next_deadline() == b.now + pause);
+    b.at_deadline();
+  }
+  b.answer(good);
+  CHECK(b.told() ==
+        "metadata.1 monitor.2 bad:exit code 1: No login monitor.3 monitor.4 monitor.5 monitor.6 monitor.7 good ");
+}
+
+TEST_CASE("a failed power-off makes the device unusable") {
+  bench b;
+  b.take(job_of(5));
+  b.answer(describes("plug"));
+  b.answer(bad), b.answer(bad);
+  b.at_deadline();
+  b.answer(bad), b.answer(bad);
+  REQUIRE(b.work.status().good == false);
+  SUBCASE("until the target's power state can be read") {
+    b.at_deadline();
+    b.answer(good);
+    CHECK(b.last.input == "action=status\nip=10.0.9.1\nnodename=n1\nplug=7\n");
+    b.answer(bad);
+    CHECK(b.work.status().good == false);
+    b.at_deadline();
+    b.answer(good), b.answer(is_on);
+  }
+  SUBCASE("until the same target is powered off") {
+    b.take(job_of(6, aim::off, "n2"));
+    b.answer(good), b.answer(is_off);
+    CHECK(b.work.status().good == false);
+    b.take(job_of(7));
+    b.answer(good), b.answer(is_off);
+  }
+  CHECK(b.work.status().good == true);
 }
 
 } // namespace troupe::device_work_test

@@ -179,10 +179,10 @@ TEST_CASE("two power supplies: on again by then is no proof; what went off is no
   c.over("pdu-a", aim::off, true);
   c.over("pdu-b", aim::off, true);
   c.told();
-  c.over("pdu-a", aim::confirm_off, false, true, "it is on again");
+  c.over("pdu-a", aim::confirm_off, false, true, "the node is powered on again");
   CHECK(c.told() == "withdraw:pdu-b ");
   c.over("pdu-b", aim::confirm_off, true);
-  CHECK(c.told() == "FAILED(pdu-a: it is on again) on:pdu-a on:pdu-b ");
+  CHECK(c.told() == "FAILED(pdu-a: the node is powered on again) on:pdu-a on:pdu-b ");
 }
 
 TEST_CASE("one of two fails: the other is withdrawn, the attempt failed, what did go off comes on again") {

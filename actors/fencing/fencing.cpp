@@ -9,6 +9,7 @@
 #include "agents/alert/call.hpp"
 #include "messages/command/late_shot.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "messages/config/secret_reference.hpp"
 
 #include <fmt/format.h>
 
@@ -37,8 +38,8 @@ namespace {
 // --- devices ---
 
 // Within the spread, by lot.
-duration check_delay(fencing_actor* self, const config::cluster& c) {
-  auto spread = check_spread * static_cast<std::int64_t>(std::max(c.nodes.size(), c.devices.size()));
+duration check_delay(fencing_actor* self) {
+  auto spread = self->state.check_window;
   auto milliseconds = static_cast<std::uint64_t>(std::chrono::floor<std::chrono::milliseconds>(spread).count());
   return std::chrono::milliseconds{self->state.env->entropy.number() % milliseconds};
 }
@@ -72,6 +73,7 @@ void follow_devices(fencing_actor* self, const config::cluster& c) {
     state.first->configuration = c;
     return;
   }
+  state.check_window = check_spread * static_cast<std::int64_t>(std::max(c.nodes.size(), c.devices.size()));
   std::set<device_name> wanted;
   state.has_storage = !config::storage_devices_of(c, state.set.self).empty();
   for (const auto& d : c.devices) {
@@ -83,10 +85,10 @@ void follow_devices(fencing_actor* self, const config::cluster& c) {
     wanted.insert(d.name);
     auto there = state.devices.find(d.name);
     if (there == state.devices.end()) {
-      start_device(self, d, lets_in ? check_every : check_delay(self, c)); // or as soon as it has
+      start_device(self, d, lets_in ? check_every : check_delay(self)); // or as soon as it has
     } else if (there->second.first != d) {
       there->second.first = d;
-      self->send(there->second.second, configure_device{as_seen_here(self, d), check_delay(self, c)});
+      self->send(there->second.second, configure_device{as_seen_here(self, d), check_delay(self)});
     }
   }
   std::erase_if(state.devices, [&](auto& each) {
@@ -312,7 +314,20 @@ void on_slice_end(fencing_actor* self, const slice_ended& s) {
   if (--self->state.first->left == 0) begin(self);
 }
 
+// A secret was set or removed: the last check of each device that uses it is out of date.
+void follow_secret(fencing_actor* self, const cluster::attribute_key& key) {
+  if (key.node != self->state.set.self || !key.name.starts_with(config::secret_attribute)) return;
+  auto secret = key.name.substr(config::secret_attribute.size());
+  for (const auto& [name, device] : self->state.devices) {
+    if (std::ranges::none_of(device.first.params, [&](auto& p) { return config::secret_in(p.second) == secret; }))
+      continue;
+    self->send(device.second, configure_device{as_seen_here(self, device.first), check_delay(self)});
+  }
+}
+
 void follow(fencing_actor* self, const cluster::delta& d, bool more) {
+  for (const auto& one : d.changes)
+    if (const auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&one)) follow_secret(self, a->key);
   for (const auto& one : d.changes)
     if (const auto* c = std::get_if<cluster::row_change<cluster::configuration_key>>(&one); c != nullptr && c->now)
       follow_devices(self, c->now->value.value);

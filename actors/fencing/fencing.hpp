@@ -71,6 +71,7 @@ struct fencing_state {
   std::map<node_name, instant> hosts; // that have answered, though their daemon did not
   std::optional<clearing> first{clearing{}}; // unset: it is done
   std::map<device_name, std::pair<config::fence_device, caf::actor>> devices;
+  duration check_window = check_spread; // over which this node spreads its checks
   device_troubles troubles;
   std::map<device_name, bool> obeys;                   // our own sbd, by the device's last check
   std::set<std::pair<device_name, log_index>> doubted; // jobs that wait until it is known whether their target obeys

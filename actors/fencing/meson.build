@@ -1,6 +1,6 @@
 # Fencing on a node: what it has to shoot, and an actor per device.
 fencing_core_lib = static_library('fencing_core',
-    'device_calls.cpp',
+    'device_calls.cpp', 'device_health.cpp',
     'device_work.cpp',
     'duties.cpp',
     'duties_steps.cpp',

@@ -51,9 +51,9 @@ std::string disobedience(const cluster::state& s, const node_name& target, const
   auto word = said(s, target, device);
   if (!boot.empty() && word == word_for(boot, disks)) return {};
   if (!boot.empty() && !disks.empty() && word && word->starts_with(boot + " "))
-    return fmt::format("the sbd of {} reads {}, and that of this node {}: a message would prove nothing", target.text,
+    return fmt::format("sbd on {} uses {}, but this node uses {}: configure the same disks on both", target.text,
                        word->substr(boot.size() + 1), disks);
-  return fmt::format("{} has not said since it booted that its sbd obeys: a message would prove nothing", target.text);
+  return fmt::format("{} has not reported a working sbd since it booted, so SBD cannot fence it", target.text);
 }
 
 } // namespace troupe::fencing

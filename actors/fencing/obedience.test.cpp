@@ -19,8 +19,7 @@ TEST_CASE("a message proves a death only of a node that has said in this boot th
   cluster::test::script s(cluster::test::three_nodes());
   CHECK_FALSE(word_of(s.s, n1, disk, true)); // it has not joined: there is no boot to speak of
   s.assemble();
-  CHECK(disobedience(s.s, n1, disk) ==
-        "n1 has not said since it booted that its sbd obeys: a message would prove nothing");
+  CHECK(disobedience(s.s, n1, disk) == "n1 has not reported a working sbd since it booted, so SBD cannot fence it");
   auto word = word_of(s.s, n1, disk, true);
   REQUIRE(word);
   say(s, *word);

@@ -125,6 +125,7 @@ split_duties::outputs split_duties::over(instant now, const device_name& device,
     auto& p = w->parts.at(device);
     p.outstanding = false;
     p.reached = how.reached;
+    p.powered_on = how.opposite_state;
     p.proves = p.proves && how.proves;
     p.note = how.note;
     auto has_it = [&](const config::fence_device& d) { return d.name == device && d.reboot; };
@@ -150,9 +151,7 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
   bool reached =
       any && std::ranges::all_of(w.parts, [](const auto& each) { return each.second.reached || !each.second.proves; });
   bool several = std::ranges::count_if(w.parts, [](const auto& each) { return each.second.proves; }) > 1;
-  auto was_read = [](const auto& each) {
-    return each.second.reached || !each.second.proves || each.second.note == agents::fence::reads_as_on;
-  };
+  auto was_read = [](const auto& each) { return each.second.reached || !each.second.proves || each.second.powered_on; };
   if (w.at == phase::reading) {
     w.reading = std::max(w.reading, now - w.since);
     w.readable = any && std::ranges::all_of(w.parts, was_read);

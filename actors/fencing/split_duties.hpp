@@ -103,6 +103,7 @@ private:
     bool reached = false;
     bool proves = true;
     std::string note{};
+    bool powered_on = false; // the device works, and reports the target as on
   };
   struct work {
     wanted what;

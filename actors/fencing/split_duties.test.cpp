@@ -49,7 +49,7 @@ struct scene {
   }
   void over(const char* by, bool reached, bool proves = true) {
     auto how = job_over{last, reached, last.what != aim::confirm_off, reached ? "" : "no", proves};
-    if (!reached && last.what == aim::confirm_off) how.note = agents::fence::reads_as_on;
+    if (!reached && last.what == aim::confirm_off) how.opposite_state = true;
     see(mine.over(now, device_name{by}, how));
   }
   void pass(duration time) {
@@ -199,12 +199,12 @@ TEST_CASE("of two, nobody is switched off while the power of the other one canno
     for (const auto& each : out)
       if (const auto* o = std::get_if<duties::order>(&each)) last[o->what.target.text] = o->what;
   };
-  auto read = [&](const char* target, std::string_view note) {
-    see(mine.over(now, device_name{"ipmi"}, {last.at(target), false, false, std::string(note)}));
+  auto read = [&](const char* target, bool powered_on) {
+    see(mine.over(now, device_name{"ipmi"}, {.what = last.at(target), .opposite_state = powered_on}));
   };
   see(mine.begin(now, {7, {{node_name{"n3"}, {}, {device("ipmi")}}, {node_name{"n4"}, {}, {device("ipmi")}}}, now}));
-  read("n4", agents::fence::reads_as_on);
-  read("n3", "its state cannot be read");
+  read("n4", true);
+  read("n3", false); // the device fails
   see(mine.tick(now));
   CHECK(last.at("n3").what == aim::confirm_off);
   CHECK(last.at("n4").what == aim::confirm_off);
@@ -213,7 +213,7 @@ TEST_CASE("of two, nobody is switched off while the power of the other one canno
                                "n4 is not switched off while the power of n3 cannot be read: it takes both to go on"});
   SUBCASE("its board answers again") {
     see(mine.tick(now += first_split_pause));
-    read("n3", agents::fence::reads_as_on);
+    read("n3", true);
     CHECK(last.at("n3").what == aim::confirm_off); // the first turn is over
     now += 2 * off_at_least - first_split_pause;
   }

@@ -85,7 +85,8 @@ TEST_CASE("disks that have forgotten all keys prove nothing") {
   shooter c({disks()});
   c.begin();
   c.answer();
-  CHECK(c.answer("it reads back as off") == "failed: disks: the key of n2 itself: it reads back as off; ");
+  CHECK(c.answer("the device reports the node as off") ==
+        "failed: disks: the key of n2 itself: the device reports the node as off; ");
   CHECK(c.held("db", "n1") != nullptr);
 }
 
@@ -131,7 +132,7 @@ TEST_CASE("a device takes no job that was meant for another kind of proof") {
   device_work work(disks(), {}, instant{1h});
   auto asked = work.take(instant{}, {log_index{7}, aim::off, node_name{"n1"}});
   auto said = work.answered(instant{}, std::get<device_work::start_call>(asked.at(0)).number, agents::exited{});
-  CHECK(std::get<job_over>(said.at(0)).note == "it is configured for another proof by now");
+  CHECK(std::get<job_over>(said.at(0)).note == "the device's `proves` setting has changed");
 
   asked = work.take(instant{}, {log_index{8}, aim::off, node_name{"n1"}, true});
   said = work.answered(instant{}, std::get<device_work::start_call>(asked.at(0)).number, agents::exited{});
@@ -146,9 +147,9 @@ struct newcomer : bench {
   std::string look() { return look_at(s); }
   std::string look_at(const cluster::state& known) { return take(core.look(now, known, clock, session("n1")), "n1"); }
   std::string hear() { return take(core.answered(now, taken), "n1"); }
-  std::string answer(const std::string& trouble = {}) {
+  std::string answer(const std::string& trouble = {}, bool key_gone = false) {
     auto o = next();
-    return take(core.over(now, o.device, {o.what, trouble.empty(), true, trouble}), "n1");
+    return take(core.over(now, o.device, {o.what, trouble.empty(), true, trouble, true, {}, key_gone}), "n1");
   }
   void enter() {
     CHECK(look() == "word; ");
@@ -174,7 +175,7 @@ TEST_CASE("a node asks, calls on, reads it back, and says so") {
     CHECK(c.look().empty());
   }
   SUBCASE("a key that is gone is put back") {
-    c.answer(std::string(agents::fence::reads_as_off));
+    c.answer(std::string(agents::fence::reads_as_off), true);
     c.enter();
     CHECK(c.is("n1") == access::in);
   }

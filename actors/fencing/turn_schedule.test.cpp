@@ -40,7 +40,7 @@ static instant accepted_off(int turn, bool first_by_name, duration call_takes, o
     if (called.what == aim::off && works) return now;
     bool reads = called.what == aim::confirm_off && (works || broken.status_works);
     now += call_takes;
-    out = half.over(now, bmc.name, {called, false, true, std::string(reads ? agents::fence::reads_as_on : "refused")});
+    out = half.over(now, bmc.name, {.what = called, .called = true, .note = "failed", .opposite_state = reads});
   }
   FAIL("no off within a minute after the outage");
   return now;

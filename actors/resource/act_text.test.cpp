@@ -20,7 +20,7 @@ TEST_CASE("an act in the log: its node, what became of it, and how long it took"
        {row{act_end::ok, 0, "", log_level::info, "start on n1 done in 1.50s"},
         row{act_end::failed, 1, "no disk", log_level::warning, "start on n1 failed after 1.50s: exit code 1, no disk"},
         row{act_end::stuck, 1, "", log_level::warning, "start on n1 is stuck after 1.50s: exit code 1"},
-        row{act_end::not_run, 0, "", log_level::info, "start on n1 was withdrawn before it began"},
+        row{act_end::not_run, 0, "", log_level::info, "start on n1 was canceled before it started"},
         row{act_end::not_run, 5, "pgsql is not installed on this node", log_level::warning,
             "start on n1 could not begin: exit code 5, pgsql is not installed on this node"}}) {
     command::act_done d{resource_name{"db"}, 0, log_index{12}, r.end, r.exit_code, r.note};

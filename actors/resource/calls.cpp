@@ -76,7 +76,7 @@ std::optional<agents::exited> why_not_called(const agents::ocf::installation& wh
   auto called = where.called_by(programs);
   if (called.empty()) return {};
   return agents::exited{static_cast<int>(agents::ocf::code::installed), false, {},
-                        std::string(agents::ocf::exit_reason_prefix) + "its agent calls " + called + ", and " +
+                        std::string(agents::ocf::exit_reason_prefix) + "the agent calls " + called + ", and " +
                             where.no_commands + "\n"};
 }
 

@@ -324,24 +324,24 @@ lifecycle::activity lifecycle::doing() const {
   if (auto* c = std::get_if<calling>(&state_))
     out.what = name_of(c->what);
   else if (auto* l = std::get_if<looking>(&state_))
-    out.what = name_of(l->what) + ": looks for its processes";
+    out.what = name_of(l->what) + ": listing processes";
   else if (auto* e = std::get_if<emptying>(&state_))
-    out.what = name_of(e->what) + ": ends what is left of it";
+    out.what = name_of(e->what) + ": killing remaining processes";
   else
-    out.what = std::holds_alternative<dropping>(state_) ? "ends what is not wanted any more" : "rests";
+    out.what = std::holds_alternative<dropping>(state_) ? "canceling an operation" : "idle";
   if (!std::holds_alternative<resting>(state_)) out.since = since_;
-  static constexpr std::array by_urgency{"a monitor", "a probe", "a probe", "a notice", "an act"};
+  static constexpr std::array by_urgency{"a monitor", "a probe", "a probe", "a notification", "an action"};
   if (asked_) out.next = by_urgency.at(static_cast<std::size_t>(*asked_));
   return out;
 }
 
 std::string lifecycle::name_of(const job& j) const {
-  if (auto* act = std::get_if<act_job>(&j)) return fmt::format("{} (act {})", config::name_of(act->action), act->id.value);
+  if (auto* act = std::get_if<act_job>(&j)) return fmt::format("{} (action {})", config::name_of(act->action), act->id.value);
   if (std::holds_alternative<probe_job>(j)) return "probe";
   if (std::holds_alternative<glance_job>(j)) return "glance";
   if (std::holds_alternative<notice_job>(j)) return "notice";
-  if (std::holds_alternative<pulse_job>(j)) return "monitor: does it hang?";
-  return std::holds_alternative<monitor_job>(j) ? "monitor" : "stop, because this node is alone";
+  if (std::holds_alternative<pulse_job>(j)) return "monitor (checking for a hang)";
+  return std::holds_alternative<monitor_job>(j) ? "monitor" : "stop (no quorum)";
 }
 
 } // namespace troupe::resource

@@ -40,7 +40,7 @@ TEST_CASE("a start that fails says why, in the agent's words") {
   CHECK(b.ends(exit_of(7)) == "done 13 failed 7: not running; turn back");
   b.act(14, action::start);
   b.turn();
-  CHECK(b.ends(timed_out()) == "done 14 failed 143: no answer within 60000ms; turn back");
+  CHECK(b.ends(timed_out()) == "done 14 failed 143: timed out after 60000ms; turn back");
 }
 
 TEST_CASE("a stop is good only with 0, and only when its slice is empty") {
@@ -272,7 +272,7 @@ TEST_CASE("an agent that is missing") {
     CHECK(nowhere() == "list");
     SUBCASE("") {
       CHECK(b.lists(agents::living{{}, {"web"}}) ==
-            "done 13 ok 0: nothing was ever started here: ocf:heartbeat:pgsql is not installed on this node; turn back");
+            "done 13 ok 0: the resource was never started on this node: ocf:heartbeat:pgsql is not installed on this node; turn back");
     }
     SUBCASE("but something lives there") {
       CHECK(b.lists(agents::living{{}, {"db", "web"}}) ==
@@ -281,7 +281,7 @@ TEST_CASE("an agent that is missing") {
     SUBCASE("but nobody can tell what lives there") {
       CHECK(
           b.lists(failure("/proc: Too many open files")) ==
-          "done 13 failed 5: ocf:heartbeat:pgsql is not installed on this node; what lives here cannot be told: /proc: "
+          "done 13 failed 5: ocf:heartbeat:pgsql is not installed on this node; cannot list the resource's processes: /proc: "
           "Too many open files; turn back");
     }
   }
@@ -342,7 +342,7 @@ TEST_CASE("an agent that can do nothing here") {
   SUBCASE("it does not like what it is given: neither for the start nor for the stop") {
     CHECK(starts(2) == "done 12 failed 2: invalid arguments; turn back");
     CHECK(stops(2) == "list");
-    CHECK(b.lists(agents::living{}) == "done 13 ok 0: nothing was ever started here: invalid arguments; turn back");
+    CHECK(b.lists(agents::living{}) == "done 13 ok 0: the resource was never started on this node: invalid arguments; turn back");
   }
   SUBCASE("it lacks a permission, maybe in the middle of its start") {
     CHECK(starts(4) == "done 12 failed 4: insufficient permissions; turn back");
@@ -374,7 +374,7 @@ TEST_CASE("an agent that can do nothing here") {
     b.w.unseen = true;
     CHECK(stops(4) == "list");
     CHECK(b.lists(agents::living{}) ==
-          "done 13 ok 0: nothing was ever started here: insufficient permissions; turn back");
+          "done 13 ok 0: the resource was never started on this node: insufficient permissions; turn back");
   }
 }
 

@@ -117,14 +117,14 @@ void lifecycle::listed(call_number number, const result<agents::living>& found, 
   state_ = resting{};
   bool empty = found && !std::binary_search(found->slices.begin(), found->slices.end(), slice_of(what_));
   auto& note = before.so_far.note;
-  if (!found) note = agents::sentence(note + "; what lives here cannot be told: " + found.error().text);
+  if (!found) note = agents::sentence(note + "; cannot list the resource's processes: " + found.error().text);
   if (auto* act = std::get_if<act_job>(&before.what)) {
     if (!empty)
       act_is_done(*act, act_end::failed, before.so_far, out);
     else if (act->action == config::action::start)
       started_nothing(*act, before.so_far, out);
     else
-      act_is_done(*act, act_end::ok, {true, false, 0, agents::sentence("nothing was ever started here: " + note)}, out);
+      act_is_done(*act, act_end::ok, {true, false, 0, agents::sentence("the resource was never started on this node: " + note)}, out);
   } else {
     probe_is_done(empty ? finding::not_held : finding::failed, before.so_far.exit_code, out);
   }

@@ -57,7 +57,7 @@ TEST_CASE("what is on its way is looked at each second, and not beyond its time"
     CHECK(b.after(500ms) == "");
   }
   SUBCASE("its time is over") {
-    CHECK(b.after(1s) == "done 12 failed 143: no answer within 40000ms: postgresql.service is deactivating; turn back");
+    CHECK(b.after(1s) == "done 12 failed 143: timed out after 40000ms: postgresql.service is deactivating; turn back");
     CHECK(b.core.next_deadline() == std::nullopt);
   }
 }
@@ -134,7 +134,7 @@ TEST_CASE("a monitor says in systemd's words what has failed") {
   b.after(10s);
   b.turn(urgency::monitor);
   CHECK(b.ends(shown("failed", "SubState=failed\nResult=signal\nExecMainStatus=9\n")) ==
-        "monitored failed 1: postgresql.service is failed (signal 9); turn back");
+        "monitored failed 1: postgresql.service is in the failed state (signal 9); turn back");
 }
 
 TEST_CASE("in a group that is told of others, a unit has been told without any program") {

@@ -38,13 +38,13 @@ static std::optional<verdict> silent(const agents::outcome& o, const std::string
   if (auto* s = std::get_if<stuck>(&o)) return verdict{false, false, exit_generic, agents::sentence(s->what)};
   if (missing(o)) return verdict{false, false, exit_not_installed, agent + " is not installed on this node"};
   if (auto* n = std::get_if<not_started>(&o))
-    return verdict{false, false, exit_generic, "could not be run: " + agents::sentence(n->reason)};
+    return verdict{false, false, exit_generic, "cannot run the agent: " + agents::sentence(n->reason)};
   auto& e = std::get<exited>(o);
   if (!e.timed_out) return {};
   auto seconds = std::chrono::duration_cast<std::chrono::milliseconds>(timeout).count();
   auto reason = ocf::read_error_output(e.error_output).reason;
   return verdict{false, false, e.status,
-                 fmt::format("no answer within {}ms{}{}", seconds, reason.empty() ? "" : ": ", reason)};
+                 fmt::format("timed out after {}ms{}{}", seconds, reason.empty() ? "" : ": ", reason)};
 }
 
 verdict of_action(const agents::outcome& o, const std::string& agent, duration timeout) {
@@ -60,8 +60,8 @@ verdict of_monitor(const agents::outcome& o, const std::string& agent, duration 
   auto found = ocf::monitored(e.status).what;
   auto expected = role == config::role::promoted ? ocf::found::promoted : ocf::found::started;
   if (found == expected) return {true, true, 0, {}};
-  if (found == ocf::found::started) return {false, true, e.status, "runs, but is not promoted any more"};
-  if (found == ocf::found::promoted) return {false, true, e.status, "is promoted, and must not be"};
+  if (found == ocf::found::started) return {false, true, e.status, "running, but no longer promoted"};
+  if (found == ocf::found::promoted) return {false, true, e.status, "promoted, but expected to be unpromoted"};
   return {false, true, e.status, said(e)};
 }
 

@@ -11,7 +11,7 @@ namespace troupe::agents::fence {
 
 namespace attempt_detail {
 
-constexpr std::string_view unwanted = "nobody waits for it any more";
+constexpr std::string_view unwanted = "canceled: no longer needed";
 
 action first_call(aim what) {
   constexpr std::array calls{action::off, action::status, action::on, action::status};
@@ -138,29 +138,29 @@ std::vector<attempt::output> attempt::after_off(instant now, std::size_t plug) {
 std::vector<attempt::output> attempt::read_back(instant now, std::size_t plug, const outcome& how) {
   auto read = read_status(how);
   if (rules_.what == aim::confirm_on) {
-    if (read.is == power::off) return end(false, std::string(reads_as_off));
-    if (read.is != power::on) return again(now, "its state cannot be read: " + read.why);
+    if (read.is == power::off) return end(false, std::string(reads_as_off), true);
+    if (read.is != power::on) return again(now, "cannot read the power state: " + read.why);
     return plug + 1 == rules_.plugs ? end(true, {}) : next_call(now, action::status, plug + 1);
   }
   if (read.is == power::off) {
     if (plug + 1 == rules_.plugs) return end(true, {});
     return cancelled_ ? end(false, std::string(unwanted)) : next_call(now, action::status, plug + 1);
   }
-  auto why = read.is == power::on ? std::string("it reads back as on") : "its state cannot be read: " + read.why;
-  if (rules_.what == aim::confirm_off && read.is == power::on) return end(false, std::string(reads_as_on));
+  auto why = read.is == power::on ? std::string("the device still reports the node as on") : "cannot read the power state: " + read.why;
+  if (rules_.what == aim::confirm_off && read.is == power::on) return end(false, std::string(reads_as_on), true);
   if (!off_said_.empty()) why = "off failed: " + off_said_ + "; " + why;
   if (read.is == power::on && too_short_) {
     patience_ = std::max(patience_, std::min(2 * patience_, longest_off));
-    return end(false, fmt::format("{} (tried {} times)", why, ++failures_));
+    return end(false, fmt::format("{} (tries: {})", why, ++failures_));
   }
   return again(now, std::move(why));
 }
 
 std::vector<attempt::output> attempt::again(instant now, std::string why) {
   if (cancelled_) return end(false, std::string(unwanted));
-  if (failures_++ >= rules_.retries) return end(false, fmt::format("{} (tried {} times)", why, failures_));
+  if (failures_++ >= rules_.retries) return end(false, fmt::format("{} (tries: {})", why, failures_));
   if (now + retry_pause >= ends_)
-    return end(false, fmt::format("{} (tried {} times; its budget is used up)", why, failures_));
+    return end(false, fmt::format("{} (tries: {}; the device's budget has run out)", why, failures_));
   now_ = pausing{now + retry_pause};
   return {};
 }
@@ -183,9 +183,9 @@ std::vector<attempt::output> attempt::next_call(instant now, action what, std::s
   return {make_call{next.number, what, plug, timeout}};
 }
 
-std::vector<attempt::output> attempt::end(bool reached, std::string note) {
+std::vector<attempt::output> attempt::end(bool reached, std::string note, bool opposite_state) {
   now_ = ended{};
-  return {over{reached, std::move(note)}};
+  return {over{reached, std::move(note), opposite_state}};
 }
 
 } // namespace troupe::agents::fence

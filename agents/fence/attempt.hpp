@@ -37,8 +37,8 @@ inline constexpr duration look_again = std::chrono::seconds{10}; // the next one
 inline constexpr duration wound_up = std::chrono::seconds{5};    // an `off` whose target is off already ends by then
 inline constexpr duration longest_off = std::chrono::minutes{5}; // whatever a device says, unless `timeout` is more
 
-inline constexpr std::string_view reads_as_off = "it reads back as off"; // why confirm_on was not reached
-inline constexpr std::string_view reads_as_on = "it is on again";        // and confirm_off, though the device works
+inline constexpr std::string_view reads_as_off = "the device reports the node as off"; // why confirm_on was not reached
+inline constexpr std::string_view reads_as_on = "the node is powered on again";        // and confirm_off, though the device works
 
 // How long one at this target can take, grace aside, as far as the configuration tells. It needs no agent: who waits
 // for an attempt may have none.
@@ -74,6 +74,7 @@ public:
   struct over { // the last output
     bool reached = false;
     std::string note; // why it was not reached
+    bool opposite_state = false; // the device works, and reports the opposite of the state to confirm
     bool operator==(const over&) const = default;
   };
   using output = std::variant<make_call, end_call, over>;
@@ -115,7 +116,7 @@ private:
   [[nodiscard]] std::vector<output> after_off(instant now, std::size_t plug);
   [[nodiscard]] std::vector<output> read_back(instant now, std::size_t plug, const outcome& how);
   [[nodiscard]] std::vector<output> again(instant now, std::string why);
-  [[nodiscard]] std::vector<output> end(bool reached, std::string note);
+  [[nodiscard]] std::vector<output> end(bool reached, std::string note, bool opposite_state = false);
 
   rules rules_;
   std::variant<ended, calling, pausing> now_;

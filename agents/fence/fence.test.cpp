@@ -87,7 +87,7 @@ TEST_CASE("the read-back decides: an off that failed may have landed, one that s
   carrier lied{off(0)};
   lied.answer(good);
   lied.answer(is_on);
-  CHECK(lied.said == "off status over:failed it reads back as on (tried 1 times)");
+  CHECK(lied.said == "off status over:failed the device still reports the node as on (tries: 1)");
 }
 
 TEST_CASE("retries, after a pause, each with its own read-back") {
@@ -104,7 +104,7 @@ TEST_CASE("retries, after a pause, each with its own read-back") {
   c.answer(failed);
   c.answer(is_on);
   CHECK(c.said == "off status off status off status over:failed off failed: exit code 1: Unable to connect; "
-                  "it reads back as on (tried 3 times)");
+                  "the device still reports the node as on (tries: 3)");
 }
 
 TEST_CASE("on again, with retries") {
@@ -117,7 +117,7 @@ TEST_CASE("on again, with retries") {
   d.answer(failed);
   d.pause_over();
   d.answer(late);
-  CHECK(d.said == "on on over:failed timed out (tried 2 times)");
+  CHECK(d.said == "on on over:failed timed out (tries: 2)");
 }
 
 TEST_CASE("still off? one that is on again is told at once; one that cannot be read is asked again") {
@@ -128,14 +128,14 @@ TEST_CASE("still off? one that is on again is told at once; one that cannot be r
   CHECK(c.said == "status status over:reached");
   carrier d{rules(aim::confirm_off, 1)};
   d.answer(is_on);
-  CHECK(d.said == "status over:failed it is on again");
+  CHECK(d.said == "status over:failed the node is powered on again");
 }
 
 TEST_CASE("cancelled: no further call; what is under way is let end, and what it reads counts") {
   carrier c{off(2)};
   CHECK(c.core.cancel().empty());
   c.answer(good);
-  CHECK(c.said == "off over:failed nobody waits for it any more");
+  CHECK(c.said == "off over:failed canceled: no longer needed");
   carrier d{off(2)};
   d.answer(good);
   CHECK(d.core.cancel().empty());
@@ -145,12 +145,12 @@ TEST_CASE("cancelled: no further call; what is under way is let end, and what it
   e.answer(good);
   CHECK(e.core.cancel().empty());
   e.answer(is_on);
-  CHECK(e.said == "off status over:failed nobody waits for it any more");
+  CHECK(e.said == "off status over:failed canceled: no longer needed");
   carrier f{off(2)};
   f.answer(good);
   f.answer(is_on);
   f.take(f.core.cancel());
-  CHECK(f.said == "off status over:failed nobody waits for it any more");
+  CHECK(f.said == "off status over:failed canceled: no longer needed");
   CHECK_FALSE(f.core.due());
 }
 
@@ -165,11 +165,11 @@ TEST_CASE("no try is begun after the budget; what has begun has its time, and is
   c.answer(good);
   CHECK(c.timeout == 20s);
   c.answer(is_on);
-  CHECK(c.said == "off status off status over:failed it reads back as on (tried 2 times; its budget is used up)");
+  CHECK(c.said == "off status off status over:failed the device still reports the node as on (tries: 2; the device's budget has run out)");
   carrier d{off(20, 3s)};
   d.answer(good);
   d.answer(is_on);
-  CHECK(d.said == "off status over:failed it reads back as on (tried 1 times; its budget is used up)");
+  CHECK(d.said == "off status over:failed the device still reports the node as on (tries: 1; the device's budget has run out)");
 }
 
 TEST_CASE("an off that takes long goes on while its device says on, and is asked for after it") {
@@ -213,8 +213,8 @@ TEST_CASE("an off whose device is dead is ended in time") {
   CHECK(c.now == instant{120s});
   c.take(c.core.answered(c.now, 1, exited{143, false, "", "no route"}));
   c.answer(failed);
-  CHECK(c.said == "off status end status over:failed off failed: timed out: no route; its state cannot be read: exit "
-                  "code 1: Unable to connect (tried 1 times)");
+  CHECK(c.said == "off status end status over:failed off failed: timed out: no route; cannot read the power state: exit "
+                  "code 1: Unable to connect (tries: 1)");
   CHECK(c.core.patience() == 20s); // more time would not have helped
 }
 
@@ -267,7 +267,7 @@ TEST_CASE("nobody waits any more: an off that was given longer is ended when its
   c.at_due();
   CHECK(c.now == instant{120s});
   c.take(c.core.answered(c.now, 1, exited{143, false, "", ""}));
-  CHECK(c.said == "off status end over:failed nobody waits for it any more");
+  CHECK(c.said == "off status end over:failed canceled: no longer needed");
 }
 
 TEST_CASE("nobody waits any more: a look that finds the power on gives the off no more time") {
@@ -316,7 +316,7 @@ TEST_CASE("a target with two plugs is off when both are") {
   carrier e{r};
   e.answer(is_off);
   e.answer(is_on);
-  CHECK(e.said == "status status#1 over:failed it is on again");
+  CHECK(e.said == "status status#1 over:failed the node is powered on again");
 }
 
 TEST_CASE("answers of another call are ignored, also after the end") {
@@ -338,7 +338,7 @@ TEST_CASE("status: 0 is on, 2 is off only if it says so, all else is unknown") {
        {"", "Status: ON\n", "offline", "action: on, off, reboot\n", "-o on|off\n", "could not turn\nit off\n"}) {
     auto read = read_status(exited{2, false, no, "usage: fence_x [-h]"});
     CHECK(read.is == power::unknown);
-    CHECK(read.why == "exit code 2 without saying OFF: usage: fence_x [-h]");
+    CHECK(read.why == "exit code 2, but the output does not contain OFF: usage: fence_x [-h]");
   }
   CHECK(read_status(exited{2, true, "Status: OFF", ""}).is == power::unknown);
   CHECK(read_status(exited{1, false, "Status: OFF", "no\x1b login\n\nat all"}).why ==
@@ -384,7 +384,7 @@ TEST_CASE("a call: parameters on standard input, the target under the agent's ow
   CHECK(call({}, c)->input == "action=monitor\nip=10.0.0.1\npassword=a=b\nport=8\n");
   c.params["password"] = "two\nlines";
   CHECK(call({}, c).error().text ==
-        "the value of 'password' has more than one line; a fence agent cannot be told that");
+        "the value of 'password' has more than one line, which fence agents do not accept");
 }
 
 TEST_CASE(
@@ -503,14 +503,14 @@ TEST_CASE("what switches no power proves no death, by what it says of itself, or
   auto power = acts({"on", "off", "reboot", "status", "monitor"});
   CHECK(no_proof("fence_apc", &power).empty());
   CHECK(no_proof("fence_apc", nullptr).empty());
-  CHECK(no_proof("fence_sbd", &power) == "fence_sbd asks a machine to end itself, and nobody reads back that it has");
+  CHECK(no_proof("fence_sbd", &power) == "fence_sbd asks a node to reset itself and does not verify the reset");
   for (const char* name : {"fence_dummy", "fence_crosslink", "fence_evacuate"})
     CHECK_FALSE(no_proof(name, &power).empty());
   auto storage = acts({"on", "off", "status"}, true);
   CHECK(no_proof("fence_ours", &storage) ==
-        "fence_ours shuts a node out of a storage or a network, and its machine lives on");
+        "fence_ours only cuts off storage or network access, so the node keeps running");
   auto silent = acts({"off", "monitor"});
-  CHECK(no_proof("fence_ours", &silent) == "fence_ours cannot tell whether a machine is off");
+  CHECK(no_proof("fence_ours", &silent) == "fence_ours cannot report whether a node is off");
   for (const char* name : {"fence_scsi", "fence_mpath", "fence_brocade", "fence_kdump", "fence_heuristics_ping"}) {
     CHECK_FALSE(no_proof(name, nullptr).empty());
     CHECK(no_proof(name, &power).empty()); // another one of that name, which says what it does

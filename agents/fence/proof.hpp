@@ -20,13 +20,18 @@ namespace troupe::agents::fence {
 // itself, nullptr where that is not known.
 std::string no_proof(std::string_view agent, const metadata* described);
 
-// It shuts a node out of a storage or a network, and lets it in again: it can give the proof `storage`. `why`:
-// what no_proof() says of it.
-bool shuts_nodes_out(std::string_view agent, std::string_view why);
+// It shuts a node out of a storage or a network, and lets it in again: it can give the proof `storage`.
+bool shuts_nodes_out(std::string_view agent, const metadata* described);
+
+struct proof_ability { // both answers above
+  std::string no_proof;
+  bool shuts_nodes_out = false;
+};
+proof_ability ability_of(std::string_view agent, const metadata* described);
 
 // What to do about it.
 inline constexpr std::string_view way_to_a_proof =
-    "name what switches the machine's power: its management board (fence_ipmilan, fence_redfish), a power strip "
+    "use a device that switches power: a BMC (fence_ipmilan, fence_redfish), a PDU "
     "(fence_apc_snmp), or the host of a virtual machine (fence_virsh)";
 
 } // namespace troupe::agents::fence

@@ -61,8 +61,25 @@ config::parameters as_known(const config::parameters& given, const metadata* des
   return out;
 }
 
+// The fence-agents library starts each message with the time, which would make every repeat look like a new error.
+std::string without_log_prefixes(std::string_view text) {
+  constexpr std::string_view time = "0000-00-00 00:00:00,000 ", level = "ERROR: ";
+  auto fits = [](char pattern, char c) { return pattern == '0' ? c >= '0' && c <= '9' : pattern == c; };
+  std::string out;
+  while (!text.empty()) {
+    auto line = text.substr(0, std::min(text.find('\n'), text.size() - 1) + 1);
+    text.remove_prefix(line.size());
+    if (std::ranges::equal(time, line.substr(0, time.size()), fits)) {
+      line.remove_prefix(time.size());
+      if (line.starts_with(level)) line.remove_prefix(level.size());
+    }
+    out += line;
+  }
+  return out;
+}
+
 std::string said_by(const exited& e) {
-  auto text = sentence(e.error_output);
+  auto text = sentence(without_log_prefixes(e.error_output));
   if (text.empty()) text = sentence(e.output);
   return text.empty() ? "" : ": " + text;
 }
@@ -85,7 +102,7 @@ result<std::vector<std::string>> candidates(const installation& where, const std
                                     folder.parent_path() / "libexec/troupe/troupe-fence-sbd"};
   }
   if (!agent.starts_with("fence_") || agent.find('/') != std::string::npos)
-    return failure("'" + agent + "' is no name of a fence agent (they are called fence_...)");
+    return failure("'" + agent + "' is not a fence agent name; names start with fence_");
   std::vector<std::string> paths;
   for (const auto& folder : where.folders) paths.push_back(folder + "/" + agent);
   return paths;
@@ -117,7 +134,7 @@ result<command> call(const installation& where, const call_of& c) {
   std::string input;
   for (const auto& [name, value] : lines) {
     if (value.find_first_of(std::string_view("\n\0", 2)) != std::string::npos)
-      return failure(fmt::format("the value of '{}' has more than one line; a fence agent cannot be told that", name));
+      return failure(fmt::format("the value of '{}' has more than one line, which fence agents do not accept", name));
     input += name + "=" + value + "\n";
   }
   return command{{c.program}, {{"PATH", where.path}, {"LC_ALL", "C"}}, std::move(input), c.timeout, c.grace};
@@ -179,7 +196,7 @@ power_read read_status(const outcome& how) {
   if (e->status == status_on) return {power::on, {}};
   if (e->status != status_off) return {power::unknown, failure_of(how)};
   if (says_off(e->output)) return {power::off, {}};
-  return {power::unknown, "exit code 2 without saying OFF" + said_by(*e)};
+  return {power::unknown, "exit code 2, but the output does not contain OFF" + said_by(*e)};
 }
 
 std::string failure_of(const outcome& how) {

@@ -9,9 +9,9 @@ namespace troupe::agents::fence {
 std::string unfit(const config::fence_device& d, const metadata* described) {
   auto why = no_proof(d.agent, described);
   if (!config::shuts_out(d)) return why.empty() ? network_fencing_problem(d.agent, d.params) : why;
-  if (!shuts_nodes_out(d.agent, why)) return d.agent + " does not say that it lets a node in again";
+  if (!shuts_nodes_out(d.agent, described)) return d.agent + " does not support unfencing";
   bool reads_back = described == nullptr || described->actions.empty() || described->can("status");
-  return reads_back ? std::string() : d.agent + " cannot tell whether a node is shut out";
+  return reads_back ? std::string() : d.agent + " cannot report whether a node has storage access";
 }
 
 config::parameters parameters_for(const config::fence_device& d, const node_name& target) {

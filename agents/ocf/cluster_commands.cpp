@@ -14,8 +14,7 @@ namespace commands_detail {
 constexpr std::array<std::string_view, 7> needed{"crm_attribute", "crm_master",    "crm_node",           "crm_mon",
                                                  "cibadmin",      "attrd_updater", "ocf_promotion_score"};
 
-constexpr std::string_view no_utilization =
-    "agents do not set what nodes can bear and resources need: write capacity and uses in cluster.toml";
+constexpr std::string_view no_utilization = "agents cannot set utilization: set capacity and uses in cluster.toml";
 
 struct unmet {
   std::string_view command, sign; // both in one line
@@ -25,10 +24,11 @@ constexpr std::array unmet_here{
     unmet{"crm_attribute", " -z ", {"crm_attribute -z", no_utilization}},
     unmet{"crm_resource", " -z ", {"crm_resource -z", no_utilization}},
     unmet{"crm_resource", " --utilization ", {"crm_resource --utilization", no_utilization}},
-    unmet{"crm_resource", " --fail ", {"crm_resource --fail", "that it has failed is found by its monitor"}},
-    unmet{"stonith_admin", " -H ", {"stonith_admin -H", "the agent for the lock manager DLM is ocf:troupe:dlm here"}},
-    unmet{
-        "=/usr/sbin/attrd_updater", "", {"/usr/sbin/attrd_updater", "the cluster's commands are not in that folder"}}};
+    unmet{"crm_resource", " --fail ", {"crm_resource --fail", "failures are detected only by the monitor"}},
+    unmet{"stonith_admin", " -H ", {"stonith_admin -H", "for DLM, use the agent ocf:troupe:dlm"}},
+    unmet{"=/usr/sbin/attrd_updater",
+          "",
+          {"/usr/sbin/attrd_updater", "Troupe installs this command in another directory"}}};
 
 // Calls use(line) for each line that is no comment, until it answers true; false: it never did.
 template <class Use>

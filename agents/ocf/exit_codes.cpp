@@ -65,7 +65,7 @@ static std::string number_of(int exit_code) {
 std::string meaning_of(int exit_code) {
   constexpr int by_signal = 128;
   if (auto* signal = exit_code > by_signal ? sigabbrev_np(exit_code - by_signal) : nullptr)
-    return fmt::format("ended by SIG{}", signal);
+    return fmt::format("killed by SIG{}", signal);
   auto name = name_of(exit_code);
   return name.empty() ? number_of(exit_code) : std::string{name};
 }

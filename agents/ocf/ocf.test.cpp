@@ -64,7 +64,7 @@ TEST_CASE("exit codes: what a monitor found, and how far a failure reaches") {
                         row{190, {found::started, true}, reach::none, "degraded"},
                         row{191, {found::promoted, true}, reach::none, "degraded while promoted"},
                         row{10, {found::failed}, reach::attempt, "exit code 10"},
-                        row{137, {found::failed}, reach::attempt, "ended by SIGKILL"},
+                        row{137, {found::failed}, reach::attempt, "killed by SIGKILL"},
                         row{-1, {found::failed}, reach::attempt, "exit code -1"},
                         row{256, {found::failed}, reach::attempt, "exit code 256"},
                         row{263, {found::failed}, reach::attempt, "exit code 263"}}) {
@@ -84,8 +84,8 @@ TEST_CASE("exit codes, for people") {
   CHECK(exit_text(9) == "exit code 9, failed while promoted");
   CHECK(exit_text(42) == "exit code 42");
   CHECK(exit_text(128) == "exit code 128");
-  CHECK(exit_text(143) == "exit code 143, ended by SIGTERM");
-  CHECK(exit_text(137) == "exit code 137, ended by SIGKILL");
+  CHECK(exit_text(143) == "exit code 143, killed by SIGTERM");
+  CHECK(exit_text(137) == "exit code 137, killed by SIGKILL");
   CHECK(exit_text(190) == "exit code 190, degraded");
   CHECK(exit_text(255) == "exit code 255");
   CHECK(exit_text(-1) == "exit code -1");

@@ -126,7 +126,7 @@ std::map<std::string, std::string> environment(const installation& where, const 
 
 result<std::vector<std::string>> candidates(const installation& where, const config::agent_ref& agent) {
   if (!plain_name(agent.provider) || !plain_name(agent.type))
-    return failure("ocf:" + agent.provider + ":" + agent.type + " is no name of an agent");
+    return failure("ocf:" + agent.provider + ":" + agent.type + " is not a valid agent name");
   std::vector<std::string> paths;
   for (const auto& folder : where.folders) paths.push_back(folder + "/" + agent.provider + "/" + agent.type);
   return paths;

@@ -111,7 +111,7 @@ TEST_CASE("a record that cannot be read is not that of no process") {
   write("");
   CHECK(files.process(scope).value() == std::nullopt);
   write(boot + "4711");
-  CHECK(files.process(scope).error().text == record + ": is not the record of a process");
+  CHECK(files.process(scope).error().text == record + ": invalid process record");
   std::filesystem::remove(record);
   std::filesystem::create_directories(record);
   CHECK(files.process(scope).error().text == record + ": Is a directory");

@@ -104,7 +104,7 @@ result<bool> cgroups::occupied(const place& where) const {
   if (!*events) return false;
   if ((*events)->find("populated 0") != std::string::npos) return false;
   if ((*events)->find("populated 1") != std::string::npos) return true;
-  return failure(file + ": does not say whether it is populated");
+  return failure(file + ": the 'populated' field is missing");
 }
 
 result<std::vector<process_stat>> cgroups::members(const place& where) const {
@@ -197,16 +197,16 @@ result<std::unique_ptr<enclosure>> make_cgroups(loop::event_loop& loop, const st
   };
   if (!in_cgroup2(base)) {
     auto mount = cgroup2_mount();
-    return failure(base + " is not in a mounted cgroup2" + (mount ? ", which is at " + *mount : "; there is none here"));
+    return failure(base + " is not in a mounted cgroup2" + (mount ? ", which is at " + *mount : "; cgroup2 is not mounted"));
   }
   std::error_code failed;
   fs::create_directories(base, failed);
-  if (failed) return refuse("cannot be made", failed.value());
+  if (failed) return refuse("cannot be created", failed.value());
   if (::access((base + "/cgroup.kill").c_str(), W_OK) != 0)
-    return refuse("is not a cgroup (v2, Linux 5.14) that we may write", errno);
+    return refuse("is not a writable cgroup v2 (Linux 5.14 or later is required)", errno);
   auto folder = open_folder(base);
   if (!folder) return refuse("cannot be opened", errno);
-  if (int number = try_cgroup(folder.get()); number != 0) return refuse("no process can be made in it", number);
+  if (int number = try_cgroup(folder.get()); number != 0) return refuse("does not accept new processes", number);
   return std::make_unique<cgroups>(loop, base);
 }
 

@@ -13,7 +13,7 @@ namespace troupe::agents {
 tl::expected<descriptor, not_claimed> claim_folder(const std::string& path) {
   auto refuse = [&](const char* what, int number) {
     return tl::unexpected(
-        not_claimed{number, fmt::format("cannot {} the folder {}: {}", what, path, std::strerror(number))});
+        not_claimed{number, fmt::format("cannot {} the directory {}: {}", what, path, std::strerror(number))});
   };
   std::error_code failed;
   std::filesystem::create_directories(path, failed);
@@ -23,7 +23,7 @@ tl::expected<descriptor, not_claimed> claim_folder(const std::string& path) {
   if (::flock(folder.get(), LOCK_EX | LOCK_NB) == 0) return folder;
   if (errno != EWOULDBLOCK) return refuse("lock", errno);
   return tl::unexpected(not_claimed{
-      EWOULDBLOCK, path + " is in use by another daemon: each needs its own, or they would end each other's services"});
+      EWOULDBLOCK, path + " is in use by another daemon; configure a separate one for each daemon"});
 }
 
 } // namespace troupe::agents

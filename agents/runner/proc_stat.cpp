@@ -45,7 +45,7 @@ result<std::optional<process_stat>> stat_of(int pid) {
   if (!text) return tl::unexpected(std::move(text.error()));
   if (!*text) return std::nullopt;
   if (auto found = parse_stat(**text)) return found;
-  return failure(path + ": is not a line about a process");
+  return failure(path + ": unexpected format");
 }
 
 result<std::vector<process_stat>> all_processes() {

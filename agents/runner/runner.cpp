@@ -23,7 +23,7 @@ tl::expected<descriptor, not_started> input_of(const std::string& text) {
     sent += static_cast<std::size_t>(n);
   }
   if (!file || sent < text.size() || (!text.empty() && ::lseek(file.get(), 0, SEEK_SET) != 0))
-    return tl::unexpected(not_started{errno, std::string("no room for its input: ") + std::strerror(errno)});
+    return tl::unexpected(not_started{errno, std::string("cannot buffer standard input: ") + std::strerror(errno)});
   return file;
 }
 
@@ -135,11 +135,11 @@ void process_runner::start(const scope_name& scope, command& call, done& on_end)
 
 tl::expected<process_runner::operation, not_started> process_runner::launch(const scope_name& scope,
                                                                             const command& call) {
-  if (call.arguments.empty()) return tl::unexpected(not_started{EINVAL, "no program is named"});
+  if (call.arguments.empty()) return tl::unexpected(not_started{EINVAL, "no program was specified"});
   auto lives = enclosure_->occupied({scope.slice, scope.scope});
   if (!lives) return tl::unexpected(not_started{EBUSY, not_known({scope.slice, scope.scope}, lives.error()).what});
   if (*lives)
-    return tl::unexpected(not_started{EBUSY, survivors({scope.slice, scope.scope}).what + " from an earlier time"});
+    return tl::unexpected(not_started{EBUSY, survivors({scope.slice, scope.scope}).what + ", left over from an earlier operation"});
   auto input = input_of(call.input);
   if (!input) return tl::unexpected(std::move(input.error()));
   auto files = files_.make(scope);

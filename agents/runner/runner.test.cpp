@@ -113,9 +113,9 @@ TEST_CASE("what cannot run says why") {
   CHECK(why(text).reason == text + ": is not a program (a script needs a #! line)");
   CHECK(why(b.folder.path()).error_number == EACCES);
   auto nothing = bench::wait(b.start({"test", "1"}, {}));
-  CHECK(std::get<not_started>(nothing).reason == "no program is named");
+  CHECK(std::get<not_started>(nothing).reason == "no program was specified");
   auto unnamed = bench::wait(b.start({"", "1"}, b.script("exit")));
-  CHECK(std::get<not_started>(unnamed).reason == "'' cannot name a scope: 1 to 200 bytes");
+  CHECK(std::get<not_started>(unnamed).reason == "'' is not a valid scope name: use 1 to 200 bytes");
   CHECK(std::filesystem::is_empty(b.folder / "run"));
 }
 
@@ -252,7 +252,7 @@ TEST_CASE("a child outlives the daemon; the next life of it finds and ends it, a
     auto again = bench::wait(b.start({"vip", "2"}, b.script("exit 0")));
     REQUIRE(std::holds_alternative<not_started>(again));
     CHECK(std::get<not_started>(again).error_number == EBUSY);
-    CHECK(std::get<not_started>(again).reason.find(" of vip/2 alive: ") != std::string::npos);
+    CHECK(std::get<not_started>(again).reason.find(" of vip/2 still running: ") != std::string::npos);
     b.get([&](auto done) { b.runner->end_scope({"vip", "2"}, generous, done); });
     CHECK(b.alive() == living{{}, {"vip"}});
     CHECK(b.run({"vip", "2"}, b.script("echo free")).output == "free\n");

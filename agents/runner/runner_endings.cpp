@@ -70,14 +70,14 @@ stuck process_runner::survivors(const place& where) const {
   auto all = enclosure_->members(where);
   if (!all) return not_known(where, all.error());
   const auto& left = *all;
-  std::string text = fmt::format("{} of {} alive", left.size(), where.text());
+  std::string text = fmt::format("{} process(es) of {} still running", left.size(), where.text());
   for (std::size_t i = 0; i < std::min(left.size(), named); ++i)
     text += fmt::format("{} {} ({}, state {})", i == 0 ? ":" : ",", left[i].pid, left[i].program, left[i].state);
   return {std::move(text)};
 }
 
 stuck process_runner::not_known(const place& where, const error& why) {
-  return {fmt::format("what lives in {} cannot be told: {}", where.text(), why.text)};
+  return {fmt::format("cannot list the processes of {}: {}", where.text(), why.text)};
 }
 
 void process_runner::leave_or_clear(const scope_name& scope) {

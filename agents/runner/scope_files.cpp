@@ -79,7 +79,7 @@ std::string scope_files::path(const scope_name& scope) const {
 result<scope_files::opened> scope_files::make(const scope_name& scope) {
   for (const auto& part : {scope.slice, scope.scope})
     if (part.empty() || folder_name(part, "").size() > max_scope_name)
-      return failure(fmt::format("'{}' cannot name a scope: 1 to {} bytes", part, max_scope_name));
+      return failure(fmt::format("'{}' is not a valid scope name: use 1 to {} bytes", part, max_scope_name));
   auto boot = kernel_boot_id();
   if (!boot) return tl::unexpected(std::move(boot.error()));
   *boot += "\n";
@@ -130,7 +130,7 @@ result<std::optional<process_stat>> scope_files::process(const scope_name& scope
   auto line = std::string_view(**text).substr(end + 1);
   if (line.empty()) return std::nullopt;
   if (auto found = parse_stat(line)) return found;
-  return failure(file + ": is not the record of a process");
+  return failure(file + ": invalid process record");
 }
 
 bool scope_files::cut(const scope_name& scope) {

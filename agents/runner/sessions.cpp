@@ -23,7 +23,7 @@ public:
     , why_(std::move(why)) {}
 
   [[nodiscard]] std::string describe() const override {
-    return "sessions, which a process can leave, because cgroups cannot be used: " + why_;
+    return "sessions (processes can escape tracking), because cgroups cannot be used: " + why_;
   }
   [[nodiscard]] bool exact() const override { return false; }
   result<descriptor> enter(const scope_name&) override { return descriptor{}; }

@@ -136,7 +136,7 @@ tl::expected<child, not_started> spawn(const birth& how) {
 
   std::array<int, 2> ends{};
   if (::pipe2(ends.data(), O_CLOEXEC | O_NONBLOCK) != 0)
-    return tl::unexpected(not_started{errno, how.arguments[0] + ": no descriptors left"});
+    return tl::unexpected(not_started{errno, how.arguments[0] + ": out of file descriptors"});
   descriptor reading{ends[0]}, writing{ends[1]};
   wanted as{how, argument_pointers.data(), environment_pointers.data(), writing.get()};
   cloned made;
@@ -146,7 +146,7 @@ tl::expected<child, not_started> spawn(const birth& how) {
   }
   if (made.pid < 0) {
     auto why_not = static_cast<int>(-made.pid);
-    return tl::unexpected(not_started{why_not, std::string("no new process: ") + std::strerror(why_not)});
+    return tl::unexpected(not_started{why_not, std::string("cannot create a process: ") + std::strerror(why_not)});
   }
   child born{static_cast<int>(made.pid), descriptor{made.pidfd}};
   int why = 0;

@@ -58,7 +58,7 @@ TEST_CASE("what survives KILL is told as stuck, and its name stays taken") {
   // The program itself ends long after the runner has given it up.
   auto how = ask({{"/bin/sleep", "0.5"}, {}, {}, 1ms, 1ms});
   REQUIRE(std::holds_alternative<stuck>(how));
-  CHECK(std::get<stuck>(how).what == "1 of vip/1 alive: 4711 (nfsd, state D)");
+  CHECK(std::get<stuck>(how).what == "1 process(es) of vip/1 still running: 4711 (nfsd, state D)");
   CHECK(fake.sent == std::vector<int>{SIGTERM, SIGCONT, SIGKILL});
   auto again = ask({{"/bin/true"}, {}, {}, generous, {}});
   CHECK(std::get<not_started>(again).error_number == EBUSY);

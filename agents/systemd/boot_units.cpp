@@ -144,7 +144,8 @@ std::vector<unit_guess> started_at_boot(const std::vector<unit_guess>& guesses, 
 }
 
 std::string boot_text(const unit_guess& g) {
-  return g.unit + " is enabled: systemd starts it at boot, beside the cluster, which manages " + g.resource.text;
+  return g.unit + " is enabled: systemd starts it at boot, although the cluster manages it as resource " +
+         g.resource.text;
 }
 
 std::string way_to_end(const unit_guess& g, bool runs) {

@@ -71,7 +71,7 @@ TEST_CASE("how to end it, without ending the service") {
   nginx.own = true;
   CHECK(way_to_end(nginx, false) == "systemctl disable nginx");
   CHECK(boot_text(nginx) ==
-        "nginx.service is enabled: systemd starts it at boot, beside the cluster, which manages web");
+        "nginx.service is enabled: systemd starts it at boot, although the cluster manages it as resource web");
 }
 
 } // namespace troupe::boot_units_test

@@ -131,7 +131,7 @@ std::optional<outcome> operation::looked(const exited& said) {
   for (const auto& s : all)
     if (!s.group.empty()) groups_.push_back(s.group);
   if (all.size() != asked().size() || what_is(all.front()) == found::unknown)
-    return wait("systemd does not answer: " + words_of(said));
+    return wait("systemd does not respond: " + words_of(said));
   if (what_ == action::stop) return now() == step::look ? before_stop(all) : after_stop(all);
   const auto& unit = all.front();
   awaited_.clear();
@@ -191,11 +191,13 @@ std::optional<std::string> operation::still_up(const std::vector<unit_state>& al
   for (std::size_t i = 0; i < parts_.size(); ++i)
     if (counts(parts_[i]) && !is_down(all[i + 1]))
       return unit_ + " is " + text_of(all.front()) + ", but " + parts_[i] + " is " + text_of(all[i + 1]);
-  if (parts_.size() >= max_parts) return unit_ + " stands for more units than can be looked at";
+  if (parts_.size() >= max_parts) return unit_ + " has too many dependent units to check";
   return {};
 }
 
 std::string operation::reason(const unit_state& s) const {
+  if (what_ == action::start && what_is(s) == found::failed)
+    return unit_ + " failed to start (" + failure_cause(s) + "); see `journalctl -u " + unit_ + "`";
   return unit_ + " is " + text_of(s) + (words_.empty() ? "" : "; " + words_);
 }
 

@@ -88,20 +88,20 @@ TEST_CASE("a monitor: what runs, what does not, what has failed") {
   CHECK(of(unit("inactive", "dead", "LoadState=not-found\n")) ==
         "-> 5 haproxy.service is not known to systemd on this node");
   CHECK(of(unit("failed", "failed", "Result=exit-code\nExecMainStatus=3\n")) ==
-        "-> 1 haproxy.service is failed (exit-code 3)");
-  CHECK(of(unit("failed", "failed", "Result=timeout\n")) == "-> 1 haproxy.service is failed (timeout)");
+        "-> 1 haproxy.service is in the failed state (exit code 3)");
+  CHECK(of(unit("failed", "failed", "Result=timeout\n")) == "-> 1 haproxy.service is in the failed state (timeout)");
   CHECK(of(unit("activating", "auto-restart", "Result=signal\nExecMainStatus=9\n")) ==
-        "-> 1 haproxy.service is failed (signal 9)");
+        "-> 1 haproxy.service is in the failed state (signal 9)");
 }
 
 TEST_CASE("a probe: what has failed does not run, unless something of it is left") {
   CHECK(play(action::probe).then(unit("failed", "failed", "Result=timeout\n")) ==
-        "-> 7 haproxy.service is failed (timeout)");
+        "-> 7 haproxy.service is in the failed state (timeout)");
   CHECK(play(action::probe).then(unit("active", "running")) == "-> 0");
   CHECK(play(action::probe).then(unit("failed", "failed", "ControlGroup=/system.slice/haproxy.service\n")) ==
         "... show haproxy.service");
   CHECK(play(action::probe).then(unit("activating", "auto-restart", "Result=signal\nExecMainStatus=9\n")) ==
-        "-> 1 haproxy.service is failed (signal 9)");
+        "-> 1 haproxy.service is in the failed state (signal 9)");
 }
 
 TEST_CASE("what is on its way is looked at again, and when the time is over that is the reason") {
@@ -113,7 +113,7 @@ TEST_CASE("what is on its way is looked at again, and when the time is over that
     CHECK(p.then(unit("active", "running")) == "-> 0");
   }
   SUBCASE("it does not") {
-    CHECK(p.then(exited{143, true, {}, {}}) == "-> 143 late haproxy.service is inactive, and a job waits for it");
+    CHECK(p.then(exited{143, true, {}, {}}) == "-> 143 late haproxy.service is inactive, with a job pending");
   }
 }
 
@@ -125,7 +125,7 @@ TEST_CASE("systemd does not answer: asked again, and never taken for stopped") {
     CHECK(p.then(prints("")) == again);
     CHECK(p.then(says(1, "Failed to connect to bus: Host is down\n")) == again);
     CHECK(p.then(exited{143, true, {}, {}}) ==
-          "-> 143 late systemd does not answer: Failed to connect to bus: Host is down");
+          "-> 143 late systemd does not respond: Failed to connect to bus: Host is down");
     CHECK(play(what).then(not_started{2, "no systemctl"}) == "-> not started: no systemctl");
     CHECK(play(what).then(stuck{"D state"}) == "-> stuck");
   }
@@ -153,14 +153,14 @@ TEST_CASE("a start: with a drop-in, and good only when systemd says that it runs
     p.then(unit("inactive", "dead"));
     p.then(exited{});
     CHECK(p.then(unit("failed", "failed", "Result=exit-code\nExecMainStatus=203\n")) ==
-          "-> 1 haproxy.service is failed (exit-code 203)");
+          "-> 1 haproxy.service failed to start (exit code 203); see `journalctl -u haproxy.service`");
   }
   SUBCASE("systemctl says why not") {
     p.then(unit("inactive", "dead"));
     p.then(
         says(1, "Job for haproxy.service failed because a timeout was exceeded.\nSee \"systemctl status\" for it.\n"));
     CHECK(p.then(unit("failed", "failed", "Result=timeout\n")) ==
-          "-> 1 haproxy.service is failed (timeout); Job for haproxy.service failed because a timeout was exceeded.");
+          "-> 1 haproxy.service failed to start (timeout); see `journalctl -u haproxy.service`");
   }
 }
 
@@ -207,7 +207,7 @@ TEST_CASE("a stop: good when systemd says so, whatever systemctl said; then the 
   SUBCASE("failed, and it cannot be killed") {
     CHECK(p.then(unit("failed", "failed", "ControlGroup=/system.slice/haproxy.service\n")) == "... " + look);
     CHECK(p.then(exited{143, true, {}, {}}) ==
-          "-> 143 late haproxy.service is failed, but processes of it live on; Remote peer disconnected");
+          "-> 143 late haproxy.service is failed, but still has processes; Remote peer disconnected");
   }
   SUBCASE("failed, and what is left is to outlive it") {
     CHECK(p.then(unit("failed", "failed", "KillMode=process\nControlGroup=/system.slice/haproxy.service\n")) ==
@@ -316,7 +316,7 @@ TEST_CASE("a unit without a process is as healthy as what it stands for") {
   }
   SUBCASE("it has failed") {
     CHECK(p.then(both(shell, failed)) ==
-          "-> 1 haproxy.service is active (exited), but haproxy@main.service is failed (exit-code 1)");
+          "-> 1 haproxy.service is active (exited), but haproxy@main.service is in the failed state (exit code 1)");
   }
   SUBCASE("nothing was to run") {
     CHECK(p.then(both(shell, unit("inactive", "dead"))) == "-> 0");

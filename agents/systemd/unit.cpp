@@ -107,13 +107,19 @@ found what_is(const unit_state& s) {
   return s.active == "failed" ? found::failed : found::stopped;
 }
 
+std::string failure_cause(const unit_state& s) {
+  bool exited = s.result == "exit-code";
+  if (!exited && s.result != "signal" && s.result != "core-dump") return s.result;
+  // The status is that of the main process. It is 0 if another command of the unit failed, such as ExecStartPre.
+  if (s.status.empty() || s.status == "0") return "a command of the unit failed";
+  return (exited ? "exit code " : "signal ") + s.status;
+}
+
 std::string text_of(const unit_state& s) {
-  if (what_is(s) == found::on_its_way && s.processes) return s.active + ", but processes of it live on";
-  if (what_is(s) == found::on_its_way && s.job) return s.active + ", and a job waits for it";
+  if (what_is(s) == found::on_its_way && s.processes) return s.active + ", but still has processes";
+  if (what_is(s) == found::on_its_way && s.job) return s.active + ", with a job pending";
   if (what_is(s) == found::stopped && s.load == "not-found") return "not known to systemd";
-  bool ended = s.result == "exit-code" || s.result == "signal" || s.result == "core-dump";
-  if (s.active == "failed" || s.sub.starts_with("auto-restart"))
-    return "failed (" + s.result + (ended ? " " + s.status : "") + ")";
+  if (what_is(s) == found::failed) return "in the failed state (" + failure_cause(s) + ")";
   return s.active + (s.sub.empty() || s.sub == s.active ? "" : " (" + s.sub + ")");
 }
 

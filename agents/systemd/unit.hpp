@@ -58,4 +58,6 @@ bool is_down(const unit_state& s);
 // For people: "failed (exit-code 3)", "deactivating (stop-sigterm)".
 std::string text_of(const unit_state& s);
 
+std::string failure_cause(const unit_state& s); // of a failed unit: "exit code 3", "timeout"
+
 } // namespace troupe::agents::systemd

@@ -84,7 +84,7 @@ def test_who_has_failed_is_not_called_stopped(c):
     assert c.call("start") == 0
     (c.inside.parent / "on").unlink()
     assert c.call("monitor") == 1
-    assert "the service in it does not" in c.said
+    assert "the service inside is not" in c.said
     (c.folder / "state").write_text("Exited (137)")
     assert c.call("monitor") == 1
     assert [c.call("start"), c.call("monitor")] == [0, 0]
@@ -97,7 +97,7 @@ def test_silence_proves_nothing(c):
     (c.folder / "dumb").unlink()
     (c.folder / "sticks").touch()
     assert c.call("stop") == 1
-    assert "still there" in c.said
+    assert "still exists" in c.said
 
 
 def test_without_an_agent_inside_the_container_is_the_service(c):
@@ -115,7 +115,7 @@ def test_a_number_gives_it_a_name_and_folders_of_its_own(c):
 def test_commands_inside_need_those_of_the_node(c):
     c.params.update(commands="true", name="box")
     assert c.call("start") == 5
-    assert "this node has none" in c.said and "name=^box$" in c.calls()
+    assert "agent commands are not installed" in c.said and "name=^box$" in c.calls()
 
 
 def test_what_cannot_work_says_why(c):

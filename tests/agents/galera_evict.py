@@ -127,8 +127,8 @@ def test_what_cannot_work_says_why(c):
     assert "notify = true" in c.said, c.said
     (c.folder / "pid").write_text(str(os.getpid()))
     assert c.call("start") == 1
-    assert "cannot be seen from here" in c.said, c.said
+    assert "cannot find the database server" in c.said, c.said
     (c.folder / "dumb").touch()
     assert c.call("start") == 1
-    assert "no member of Galera answers" in c.said, c.said
+    assert "Galera does not respond" in c.said, c.said
     assert [c.call(a) for a in ("monitor", "stop")] == [7, 0]

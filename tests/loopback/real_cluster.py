@@ -613,7 +613,7 @@ def test_what_agents_would_refuse_is_not_applied(c):
     for command in ("plan", "apply"):
         refused = c["n2"].troupe(command, path)
         assert (refused.status, refused.out) == (1, "")
-        assert "resource.plate.params.fil: no parameter of ocf:troupe:nameplate; did you mean 'file'?" in refused.err, refused
+        assert "resource.plate.params.fil: not a parameter of ocf:troupe:nameplate; did you mean 'file'?" in refused.err, refused
         assert "add --no-agents" in refused.err, refused
     assert c["n2"].version() == version
     assert c["n2"].troupe("apply", path, "--no-agents").status == 0

@@ -120,9 +120,9 @@ params = { foldr = "/x" }
              "--fence-agents", agents / "fence"]
     status, out, err = run("check", path, *where)
     assert (status, err) == (1, "")
-    assert ": error: resource.d.params.fil: no parameter of ocf:troupe:nameplate; did you mean 'file'?" in out, out
+    assert ": error: resource.d.params.fil: not a parameter of ocf:troupe:nameplate; did you mean 'file'?" in out, out
     assert ": error: resource.p.promotable: ocf:troupe:nameplate does not support promote and demote; " in out, out
-    assert ": error: fence.f.params.foldr: no parameter of fence_pid; did you mean 'folder'?" in out, out
+    assert ": error: fence.f.params.foldr: not a parameter of fence_pid; did you mean 'folder'?" in out, out
     assert "\n  ocf:nobody:nothing: " in out, out
     assert "\n  ocf:t:hangs: cannot read its metadata: timed out\n" in out, out
     assert json.loads(run("check", path, "--json", *where)[1])["agents"]["compared"] == [
@@ -276,9 +276,9 @@ def test_what_switches_no_power_is_no_fence_device(folder):
     fence_agent(folder, "fence_disks", "", '<action name="on" automatic="1"/><action name="off"/><action name="status"/>')
     fence_agent(folder, "fence_ping", "", '<action name="off"/><action name="monitor"/>')
     fence_agent(folder, "fence_sbd", "", SWITCHES)
-    cases = {"fence_disks": "shuts a node out of a storage or a network, and its machine lives on",
-             "fence_ping": "cannot tell whether a machine is off", "fence_kdump": "cannot tell whether a machine is off",
-             "fence_sbd": "asks a machine to end itself, and nobody reads back that it has"}
+    cases = {"fence_disks": "only cuts off storage or network access, so the node keeps running",
+             "fence_ping": "cannot report whether a node is off", "fence_kdump": "cannot report whether a node is off",
+             "fence_sbd": "asks a node to reset itself and does not verify the reset"}
     for agent, why in cases.items():  # fence_kdump is known by its name: it is not here
         assert device_faults(folder, f'agent = "{agent}"\ntargets = ["n1", "n2", "n3"]\n') == [
             ("error", "fence.f.agent", f"{agent} {why}: this device cannot confirm that a node is off and is not used")]
@@ -290,7 +290,7 @@ def test_old_names_of_a_fence_agent_s_parameters(folder):
                 '<parameter name="username" required="1" obsoletes="login"/>'
                 '<parameter name="plug" required="1" obsoletes="port"/><parameter name="port" deprecated="1"/>', SWITCHES)
     device = 'agent = "fence_mine"\ntargets = ["n1", "n2", "n3"]\nparams = { ipaddr = "h", login = "x" }\n'
-    assert device_faults(folder, device) == [("warning", f"fence.f.params.{old}", "fence_mine calls it deprecated")
+    assert device_faults(folder, device) == [("warning", f"fence.f.params.{old}", "fence_mine has deprecated this parameter")
                                              for old in ("ipaddr", "login")]
     one_for_all = device.replace('"x"', '"x", port = "server-17"')
     assert [fault for fault in device_faults(folder, one_for_all) if fault[0] == "error"] == [

@@ -146,7 +146,7 @@ def test_runs_and_is_recovered(n):
     n.wait("it runs again", lambda: n.show("web", "MainPID") not in ("0", first))
     n.await_phase("web", "running")
     history = n.troupe("history").out
-    assert "web.service is failed (signal 9)" in history, history
+    assert "web.service is in the failed state (signal 9)" in history, history
 
 
 def test_stopped_and_started(n):
@@ -200,11 +200,11 @@ def test_daemon_killed(n):
 def test_what_cannot_start_says_why(n):
     n.form(broken="")
     said = n.wait("the reason is told", lambda: (out := n.troupe("status").out) and "exit-code 203" in out and out)
-    assert "broken.service is failed (exit-code 203)" in said, said
+    assert "broken.service failed to start (exit code 203)" in said, said
 
 
 def test_systemd_is_executed_anew(n):
-    """As by an upgrade: it does not answer meanwhile, and nothing is restarted for that."""
+    """As by an upgrade: the disk does not respond meanwhile, and nothing is restarted for that."""
     n.form(web="")
     n.await_phase("web", "running")
     unit = n.show("web", "MainPID")
@@ -330,14 +330,14 @@ def test_check(n):
     assert "eager.service is enabled on this machine: systemd starts it at boot" in answer.out, answer
     same = 'agent = "ocf:heartbeat:anything"\nparams = { binfile = "/usr/sbin/eager" }\n'
     answer = Answer(n.run(n.bin / "troupe", "check", n.config(site=same)))
-    assert "eager.service is enabled: systemd starts it at boot, beside the cluster, which manages site" in answer.out, answer
+    assert "eager.service is enabled: systemd starts it at boot, although the cluster manages it as resource site" in answer.out, answer
 
 
 def test_started_at_boot(n):
     """The node says so when it has joined, and no more when that is mended."""
     n.systemctl("enable", "--runtime", "eager")
     n.form(eager="", web="")
-    said = "eager.service is enabled: systemd starts it at boot, beside the cluster, which manages eager"
+    said = "eager.service is enabled: systemd starts it at boot, although the cluster manages it as resource eager"
     out = n.wait("it is told", lambda: (a := n.troupe("status")) and said in a.out and a.out)
     assert "`systemctl disable eager` on n1 ends that" in out and "web.service is enabled" not in out, out
     assert said in (n.folder / "trouped.log").read_text(errors="replace")

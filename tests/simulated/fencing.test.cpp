@@ -206,8 +206,8 @@ TEST_CASE("a device that fails: the attempt failed, with its words; nothing is c
   CHECK(t.said == std::vector<std::string>{"applied"});
   CHECK(t.attempt().ended == cluster::attempt::end::failed);
   CHECK(t.attempt().note ==
-        "power: off failed: exit code 1: Failed: Unable to connect; its state cannot be read: exit code 1: Failed: "
-        "Unable to connect (tried 2 times)");
+        "power: off failed: exit code 1: Failed: Unable to connect; cannot read the power state: exit code 1: Failed: "
+        "Unable to connect (tries: 2)");
   CHECK(t.story() == std::vector<std::string>{"on"});
 }
 
@@ -221,7 +221,7 @@ TEST_CASE("a device that hangs is ended, and is busy until then") {
   t.run(60s);
   CHECK(t.said == std::vector<std::string>{"applied"});
   CHECK(t.attempt().ended == cluster::attempt::end::failed);
-  CHECK(t.attempt().note == "power: off failed: timed out; it reads back as on (tried 1 times)");
+  CHECK(t.attempt().note == "power: off failed: timed out; the device still reports the node as on (tries: 1)");
 }
 
 TEST_CASE("what an earlier life's agents are at is ended before anything is begun") {
@@ -292,7 +292,7 @@ TEST_CASE(
   t.committed(t.s.operator_says(command::config_set{t.s.s.version_of(cluster::configuration_key{}), next}));
   t.run(10s);
   CHECK(t.attempt().ended == cluster::attempt::end::failed);
-  CHECK(t.attempt().note == "power: nobody waits for it any more");
+  CHECK(t.attempt().note == "power: canceled: no longer needed");
   CHECK(t.story() == std::vector<std::string>{"on"});
 }
 

@@ -55,12 +55,12 @@ int describe(const std::vector<std::string>& disks, std::uint32_t rejoin) {
       for (const auto& said : times.yes)
         wait = std::max(wait, static_cast<std::uint32_t>(std::stoul(said.substr(said.rfind(' ') + 1))));
   std::cout << fmt::format(R"(<?xml version="1.0"?>
-<resource-agent name="sbd" shortdesc="Ends a machine by a message on shared disks">
+<resource-agent name="sbd" shortdesc="Resets a node through a message on shared disks">
 <parameters>
-<parameter name="devices" required="0"><shortdesc>one to three disks, separated by commas; else those of SBD_DEVICE in /etc/default/sbd</shortdesc><content type="string"/></parameter>
-<parameter name="plug"><shortdesc>what the node is called on them</shortdesc><content type="string"/></parameter>
-<parameter name="rejoin"><shortdesc>how long a machine that was reset may take until it has joined</shortdesc><content type="second" default="60"/></parameter>
-<parameter name="power_timeout"><shortdesc>how long a message takes</shortdesc><content type="second" default="{}"/></parameter>
+<parameter name="devices" required="0"><shortdesc>one to three disks, separated by commas; default: SBD_DEVICE in /etc/default/sbd</shortdesc><content type="string"/></parameter>
+<parameter name="plug"><shortdesc>name of the node's slot</shortdesc><content type="string"/></parameter>
+<parameter name="rejoin"><shortdesc>time allowed for a node to rejoin after its reset</shortdesc><content type="second" default="60"/></parameter>
+<parameter name="power_timeout"><shortdesc>time allowed for delivering a message</shortdesc><content type="second" default="{}"/></parameter>
 </parameters>
 <actions><action name="on"/><action name="off"/><action name="status"/><action name="monitor"/><action name="metadata"/></actions>
 </resource-agent>

@@ -151,7 +151,7 @@ public:
     auto level = in_force ? conf::severity::warning : conf::severity::error;
     auto why = agents::fence::unfit(d, m);
     if (!why.empty() && !config::shuts_out(d)) {
-      const auto* other = agents::fence::shuts_nodes_out(d.agent, why) ? "; or set proves = \"storage\"" : "";
+      const auto* other = agents::fence::shuts_nodes_out(d.agent, m) ? "; or set proves = \"storage\"" : "";
       out.found.push_back({level, at / "agent", why + ": this device cannot confirm that a node is off and is not used",
                            std::string(agents::fence::way_to_a_proof) + other});
       return;
@@ -257,9 +257,9 @@ agent_check check_agents(const config::cluster& c, const console::agent_folders&
   return std::move(all.out);
 }
 
-std::string no_proof_of(const std::string& fence_agent) {
+agents::fence::proof_ability no_proof_of(const std::string& fence_agent) {
   auto described = agent_detail::of(fence_agent, {});
-  return agents::fence::no_proof(fence_agent, described ? &*described : nullptr);
+  return agents::fence::ability_of(fence_agent, described ? &*described : nullptr);
 }
 
 } // namespace troupe::cli

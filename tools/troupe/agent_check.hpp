@@ -8,6 +8,7 @@
 // it proves nothing.
 #pragma once
 
+#include "agents/fence/proof.hpp"
 #include "conf/toml/diagnostics.hpp"
 #include "messages/config/config.hpp"
 #include "messages/console/console.hpp"
@@ -30,6 +31,6 @@ agent_check check_agents(const config::cluster& c, const console::agent_folders&
                          const config::cluster* in_force = nullptr);
 
 // Why this fence agent proves no death, by what it says of itself if it is installed here; empty: it does.
-std::string no_proof_of(const std::string& fence_agent);
+agents::fence::proof_ability no_proof_of(const std::string& fence_agent);
 
 } // namespace troupe::cli

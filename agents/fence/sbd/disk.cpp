@@ -39,7 +39,7 @@ using namespace disk_detail;
 
 result<disk> disk::open(const std::string& path) {
   int fd = ::open(path.c_str(), O_RDWR | O_SYNC | O_DIRECT | O_CLOEXEC);
-  if (fd < 0) return tl::unexpected(why("it cannot be opened"));
+  if (fd < 0) return tl::unexpected(why("cannot open the disk"));
   disk out(fd);
   auto start = out.get(0, alignment);
   if (!start) return tl::unexpected(start.error());
@@ -60,8 +60,8 @@ disk::~disk() {
 result<byte_buffer> disk::get(std::size_t at, std::size_t size) const {
   auto into = aligned(rounded(size));
   auto got = ::pread(fd_, into.get(), size, static_cast<off_t>(at));
-  if (got < 0) return tl::unexpected(why("it cannot be read"));
-  if (static_cast<std::size_t>(got) < size) return failure("it is too small for SBD");
+  if (got < 0) return tl::unexpected(why("cannot read the disk"));
+  if (static_cast<std::size_t>(got) < size) return failure("the disk is too small for SBD");
   return byte_buffer(into.get(), into.get() + size);
 }
 
@@ -72,14 +72,14 @@ result<std::uint32_t> disk::slot_of(std::string_view node) const {
     auto owner = owner_of(byte_view(*all).subspan(slot_at(form_, slot) - form_.sector, form_.sector));
     if (owner && same_node(*owner, node)) return slot;
   }
-  return failure(fmt::format("{} has no slot on it: its sbd has never been started with this disk", node));
+  return failure(fmt::format("{} has no slot on this disk; start sbd on that node with this disk", node));
 }
 
 result<message> disk::read(std::uint32_t slot) const {
   auto sector = get(mailbox_at(form_, slot), form_.sector);
   if (!sector) return tl::unexpected(sector.error());
   auto found = message_in(*sector);
-  if (!found) return failure("an unknown message lies in the mailbox");
+  if (!found) return failure("the slot contains an unknown message");
   return *found;
 }
 
@@ -88,7 +88,7 @@ result<message> disk::write(std::uint32_t slot, message what, std::string_view s
   auto from = aligned(rounded(sector.size()));
   std::ranges::copy(sector, from.get());
   auto put = ::pwrite(fd_, from.get(), sector.size(), static_cast<off_t>(mailbox_at(form_, slot)));
-  if (put != static_cast<ssize_t>(sector.size())) return tl::unexpected(why("it cannot be written"));
+  if (put != static_cast<ssize_t>(sector.size())) return tl::unexpected(why("cannot write to the disk"));
   return read(slot);
 }
 

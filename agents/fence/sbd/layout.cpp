@@ -33,24 +33,23 @@ using namespace layout_detail;
 
 result<header> read_header(byte_view start) {
   if (start.size() < header_size || !std::ranges::equal(start.first(maker.size()), view_of(maker)))
-    return failure("it was not made for SBD: sbd -d DISK create");
+    return failure("not an SBD disk; initialize it with `sbd -d DISK create`");
   if (start[maker.size()] != known_version)
-    return failure(fmt::format("version {} of SBD's format is not known", std::to_integer<int>(start[maker.size()])));
+    return failure(fmt::format("unsupported SBD format version {}", std::to_integer<int>(start[maker.size()])));
   header h{number_at(start, sector_at), std::to_integer<std::uint32_t>(start[slots_at]), number_at(start, watchdog_at),
            number_at(start, loop_at), number_at(start, msgwait_at)};
   bool sound = h.sector >= 512 && h.sector <= max_sector && (h.sector & (h.sector - 1)) == 0 && h.slots > 0;
-  if (!sound) return failure("its header is damaged: sbd -d DISK create");
+  if (!sound) return failure("the SBD header is damaged; initialize the disk with `sbd -d DISK create`");
   return h;
 }
 
 std::string fault_of(const header& h) {
   if (h.watchdog == 0 || h.watchdog > longest_wait || h.msgwait > longest_wait)
-    return fmt::format("a watchdog of {} s and a msgwait of {} s are no times to wait", h.watchdog, h.msgwait);
+    return fmt::format("invalid SBD timeouts: watchdog {} s, msgwait {} s", h.watchdog, h.msgwait);
   if (h.msgwait >= h.watchdog + leeway) return {};
-  return fmt::format(
-      "after its msgwait of {} s a machine may live that its watchdog ends after {} s: make it anew with a "
-      "msgwait of at least {} s (sbd -4)",
-      h.msgwait, h.watchdog, h.watchdog + leeway);
+  return fmt::format("msgwait ({} s) is too short for the watchdog timeout ({} s): initialize the disk again with a "
+                     "msgwait of at least {} s (sbd -4)",
+                     h.msgwait, h.watchdog, h.watchdog + leeway);
 }
 
 std::optional<std::string> owner_of(byte_view sector) {
@@ -100,10 +99,10 @@ result<std::vector<std::string>> disks_in(std::string_view list) {
       out.back() += c;
   }
   std::erase(out, "");
-  if (out.empty() || out.size() > max_disks) return failure("name one to three disks");
+  if (out.empty() || out.size() > max_disks) return failure("specify one to three disks");
   for (const auto& path : out) {
-    if (path[0] != '/') return failure(fmt::format("'{}' is no path of a disk (/dev/disk/by-id/...)", path));
-    if (std::ranges::count(out, path) > 1) return failure(fmt::format("{} is named twice", path));
+    if (path[0] != '/') return failure(fmt::format("'{}' is not an absolute path; use /dev/disk/by-id/...", path));
+    if (std::ranges::count(out, path) > 1) return failure(fmt::format("{} is listed twice", path));
   }
   return out;
 }

@@ -30,7 +30,7 @@ TEST_CASE("the header that Debian's sbd writes") {
 }
 
 TEST_CASE("what is no disk of SBD is refused") {
-  CHECK(read_header(byte_buffer(512)).error().text == "it was not made for SBD: sbd -d DISK create");
+  CHECK(read_header(byte_buffer(512)).error().text == "not an SBD disk; initialize it with `sbd -d DISK create`");
   CHECK_FALSE(read_header(byte_buffer(3)));
   auto other = created();
   other[8] = std::byte{3};
@@ -38,7 +38,8 @@ TEST_CASE("what is no disk of SBD is refused") {
   for (auto [at, value] : {std::pair{14, 0}, std::pair{15, 1}, std::pair{12, 1}, std::pair{9, 0}}) {
     auto damaged = created();
     damaged[static_cast<std::size_t>(at)] = static_cast<std::byte>(value);
-    CHECK(read_header(damaged).error().text == "its header is damaged: sbd -d DISK create");
+    CHECK(read_header(damaged).error().text ==
+          "the SBD header is damaged; initialize the disk with `sbd -d DISK create`");
   }
 }
 
@@ -84,9 +85,9 @@ TEST_CASE("only what ends a machine can prove that it has ended") {
 TEST_CASE("one to three disks, and a majority of them") {
   CHECK(*disks_in("/dev/a;/dev/b") == std::vector<std::string>{"/dev/a", "/dev/b"});
   CHECK(disks_in("/dev/a, /dev/b,/dev/c")->size() == 3);
-  CHECK(disks_in("").error().text == "name one to three disks");
+  CHECK(disks_in("").error().text == "specify one to three disks");
   CHECK_FALSE(disks_in("/a /b /c /d"));
-  CHECK(disks_in("sda").error().text == "'sda' is no path of a disk (/dev/disk/by-id/...)");
+  CHECK(disks_in("sda").error().text == "'sda' is not an absolute path; use /dev/disk/by-id/...");
   CHECK(disks_in("/dev/a,/dev/a").error().text == "/dev/a is named twice");
   CHECK(majority(1) == 1);
   CHECK(majority(2) == 2);

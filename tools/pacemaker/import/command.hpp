@@ -1,6 +1,7 @@
 // `troupe import-cib`: a Pacemaker configuration as cluster.toml.
 #pragma once
 
+#include "agents/fence/proof.hpp"
 #include "messages/types/time.hpp"
 
 #include <functional>
@@ -17,7 +18,7 @@ struct arguments {
   bool all = false;             // also what this version cannot carry out
   std::function<stamp()> clock; // time is handed in
   // Why a fence agent proves no death; empty: it does. None: known by its name alone.
-  std::function<std::string(const std::string&)> no_proof;
+  std::function<agents::fence::proof_ability(const std::string&)> no_proof;
 };
 
 // 0: written; 1: the input is unusable, or the output cannot be written (said on stderr).

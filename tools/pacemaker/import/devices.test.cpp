@@ -213,7 +213,7 @@ TEST_CASE("what proves no death is left out, and the levels that it was on") {
                                                         level("target=\"n1\"", 2, "ipmi,scsi") +
                                                         level("target=\"n2\"", 1, "ipmi")));
   CHECK(devices(d) == "ipmi: n1 n2 @1\n");
-  CHECK(notes(d).find("differs: no proof of death: kd: fence_kdump cannot tell whether a machine is off; left out\n") !=
+  CHECK(notes(d).find("differs: no proof of death: kd: fence_kdump cannot report whether a node is off; left out\n") !=
         std::string::npos);
   CHECK(notes(d).find("differs: no proof of death: scsi: fence.scsi.params: it does not say which disks; left out\n") !=
         std::string::npos);

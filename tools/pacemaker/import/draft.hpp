@@ -8,6 +8,7 @@
 // to where things run now.
 #pragma once
 
+#include "agents/fence/proof.hpp"
 #include "conf/cluster/cluster_writer.hpp"
 #include "conf/validate/validate.hpp"
 #include "messages/config/condition.hpp"
@@ -40,8 +41,8 @@ struct draft {
 };
 
 // Why a fence agent proves no death, one sentence; empty: it does.
-using proof_judge = std::function<std::string(const std::string& agent)>;
-std::string known_by_name(const std::string& agent); // without asking the agent itself
+using proof_judge = std::function<agents::fence::proof_ability(const std::string& agent)>;
+agents::fence::proof_ability known_by_name(const std::string& agent); // without asking the agent itself
 
 // `can`: what is written. What it excludes is left out and noted; a configuration that is whole in the end passes
 // validate() under it.

@@ -75,8 +75,8 @@ bool same_target(const cib::fencing_level& a, const cib::fencing_level& b) {
 
 using namespace devices_detail;
 
-std::string known_by_name(const std::string& agent) {
-  return agents::fence::no_proof(agent, nullptr);
+agents::fence::proof_ability known_by_name(const std::string& agent) {
+  return agents::fence::ability_of(agent, nullptr);
 }
 
 // --- each by itself ---
@@ -102,8 +102,9 @@ void drafter::device(const cib::resource& from) {
   if (in_.nodes.size() > 0 && nodes_that_ban(from).size() == in_.nodes.size())
     return unused("disabled device", "it is banned from all nodes: nobody uses that device");
   if (!in_.settings.fencing) return unused("fencing is off", "a device, and stonith-enabled=false");
-  auto why = no_proof_(agent);
-  bool shuts_out = agents::fence::shuts_nodes_out(agent, why);
+  auto ability = no_proof_(agent);
+  auto why = ability.no_proof;
+  bool shuts_out = ability.shuts_nodes_out;
   if (!why.empty() && !shuts_out) {
     proves_nothing_.emplace(from.id);
     return leave_out(from, "no proof of death", why);
