@@ -12,6 +12,11 @@ bool has_trouble_with(const state& s, const node_name& node, const config::fence
   return s.find(attribute_key{node, command::lifetime::reboot, name}) != nullptr;
 }
 
+bool has_failed_disk(const state& s, const node_name& node, const config::fence_device& device) {
+  auto name = std::string(failed_disk_attribute) + device.name.text;
+  return s.find(attribute_key{node, command::lifetime::reboot, name}) != nullptr;
+}
+
 bool death_can_be_proved_again(const state& s, const node_name& node) {
   const auto& c = s.config().value;
   const auto& m = *member_of(s, node);

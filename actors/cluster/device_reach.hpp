@@ -12,6 +12,10 @@ inline constexpr std::string_view fence_trouble_attribute = "trouble/fence/";
 
 bool has_trouble_with(const state& s, const node_name& node, const config::fence_device& device);
 
+// A node on which one of three SBD disks has failed has an attribute of this name, followed by the device's name.
+inline constexpr std::string_view failed_disk_attribute = "trouble/disk/";
+bool has_failed_disk(const state& s, const node_name& node, const config::fence_device& device);
+
 // Of a node that is lost or dead: a device would say again that it is off. Not where the last one failed, or where
 // only an operator could tell.
 bool death_can_be_proved_again(const state& s, const node_name& node);

@@ -29,6 +29,7 @@ cluster_status status(const inquire_status& asked) {
   add_postgresql_steps(out, *s);
   add_unreadable_secrets(out, *s);
   add_ordered_fencings(out, *s);
+  if (asked.survives && !asked.known.unled) out.survives = asked.survives->of(*s, asked.known, now);
   return out;
 }
 
@@ -61,7 +62,7 @@ caf::behavior inquiry(inquiry_actor* self, const watching::directory_ptr& direct
       },
       [=](const inquire_plan& asked) {
         self->quit();
-        return worked_out{answer_plan(asked.whole, asked.what, asked.known)};
+        return worked_out{answer_plan(asked.whole, asked.what, asked.known, asked.now)};
       },
   };
 }

@@ -5,6 +5,7 @@
 
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/console/inquiry/survival_check.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/threads/thinker.hpp"
 #include "actors/watching/observed.hpp"
@@ -18,6 +19,7 @@ struct inquire_status { // answered with cluster_status
   std::string halted;
   stamp now; // cluster time
   own_knowledge known;
+  std::shared_ptr<survival_check> survives{}; // null: no forecast
 };
 
 struct inquire_why { // answered with worked_out
@@ -30,6 +32,7 @@ struct inquire_plan { // answered with worked_out
   cluster::state_ptr whole;
   ask_plan what;
   own_knowledge known;
+  stamp now; // cluster time
 };
 struct inquire_faults { // answered with found_faults
   cluster::state_ptr whole; // none at formation

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/cluster/changes.hpp"
+#include "transport/endpoint.hpp"
 
 #include <string>
 #include <utility>
@@ -24,6 +25,10 @@ struct own_knowledge {
   // has waited boot-grace for them.
   std::vector<node_name> unheard;
   stopped_here stopped;
+  std::vector<node_name> stalled{};
+  std::vector<node_name> learners{};
+  std::vector<device_name> failing_devices{};                           // by this node's own checks
+  std::vector<std::pair<node_name, transport::endpoint>> unreachable{}; // addresses of online peers
 };
 
 // Those of `unheard` that the log takes for joined.

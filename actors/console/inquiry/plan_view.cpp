@@ -3,8 +3,11 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/console/inquiry/survival_check.hpp"
 #include "actors/supervisor/actions/ordering.hpp"
 #include "actors/supervisor/actions/plan.hpp"
+#include "actors/supervisor/survival/failover.hpp"
+#include "actors/supervisor/survival/sbd_disks.hpp"
 #include "conf/cluster/difference.hpp"
 
 #include <algorithm>
@@ -80,15 +83,20 @@ void add_changes(std::vector<change_line>& to, std::uint64_t& left_out, const co
   }
 }
 
-plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const node_name& self) {
+plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const node_name& self,
+                        supervisor::known_faults faults, stamp now) {
   using namespace plan_detail;
   plan_answer out;
   auto& before = s.config().value;
   out.version = s.version_of(cluster::configuration_key{});
   out.fencing = asked.configuration ? asked.configuration->fencing : before.fencing;
   if (asked.configuration) add_changes(out.changes, out.left_out, before, *asked.configuration);
+  for (auto& d : asked.configuration ? asked.configuration->devices : before.devices) {
+    if (std::ranges::count(before.devices, d) == 0) faults.untested_devices.insert(d.name);
+    if (supervisor::next_disk_failure_resets(s, d)) out.last_sbd_disks.push_back(d.name);
+  }
   auto made = supervisor::make_plan(
-      s, {asked.configuration, asked.failing, asked.standby, supervisor::max_plan_steps, asked.settled}, self);
+      s, {asked.configuration, asked.failing, asked.standby, supervisor::max_plan_steps, asked.settled, faults, now}, self);
   out.refused = cut(made.refused, max_shown);
   out.cut = made.cut;
   std::ranges::stable_sort(made.steps, {}, &supervisor::planned_step::wave);
@@ -101,16 +109,21 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
     append(out.waits, out.left_out, {w.at.resource, w.at.ordinal, w.at.node, w.why, text_of(w), w.other, w.resource});
   for (auto& o : made.others) append(out.others, out.left_out, cut(o, max_shown));
   out.leaderless = made.leaderless;
+  if (!asked.failing.empty() && made.refused.empty()) out.obstacle = supervisor::failover_obstacle_of(s, made);
+  out.watchdog_wait = made.watchdog_wait;
+  for (auto& [key, lease] : s.all<cluster::lease_key>())
+    if (supervisor::fences_itself_without_quorum(s, key.node)) out.self_fencing.push_back(key.node);
   runs_after(out, made.after, asked.failing);
   if (asked.configuration) add_deferred_stops(out, s, *asked.configuration);
   return out;
 }
 
-plan_answer answer_plan(const cluster::state_ptr& s, ask_plan asked, const own_knowledge& known) {
+plan_answer answer_plan(const cluster::state_ptr& s, ask_plan asked, const own_knowledge& known, stamp now) {
   auto away = awaited(*s, known);
   std::erase_if(away, [&](auto& node) { return std::ranges::count(asked.failing, node) > 0; });
   asked.failing.insert(asked.failing.begin(), away.begin(), away.end());
-  auto out = answer_plan(*without_stopped(s, known), asked, known.self);
+  auto out = answer_plan(*without_stopped(s, known), asked, known.self, faults_of(*s, known), now);
+  out.dead_addresses = dead_addresses_of(asked.configuration ? *asked.configuration : s->config().value, known);
   for (auto& node : away)
     append(out.others, out.left_out, node.text + " is supposed to stay away: " + awaited_text(*s));
   if (known.unled) out.unled = cluster::date_of(*s, s->now());

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/supervisor/survival/known_faults.hpp"
 #include "messages/console/console.hpp"
 
 namespace troupe::console {
@@ -11,9 +12,10 @@ void add_changes(std::vector<change_line>& to, std::uint64_t& left_out, const co
                  const config::cluster& after);
 
 // `self`: the node that is asked.
-plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const node_name& self);
+plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const node_name& self,
+                        supervisor::known_faults faults = {}, stamp now = {});
 
 // The same with what this node knows beside the log: who is awaited is supposed to stay away.
-plan_answer answer_plan(const cluster::state_ptr& s, ask_plan asked, const own_knowledge& known);
+plan_answer answer_plan(const cluster::state_ptr& s, ask_plan asked, const own_knowledge& known, stamp now = {});
 
 } // namespace troupe::console

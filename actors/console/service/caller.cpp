@@ -92,8 +92,9 @@ void carry_out(caller_actor* self, const ask_actors&) {
   reply(self, out);
 }
 
-void carry_out(caller_actor* self, const ask_status&) {
-  gather_status(self, {self->state.set.self, self->state.set.root, self->state.directory, path_of(self)},
+void carry_out(caller_actor* self, const ask_status& asked) {
+  auto survives = asked.with_survival ? self->state.set.survives : nullptr;
+  gather_status(self, {self->state.set.self, self->state.set.root, self->state.directory, path_of(self), survives},
                 [self](answer told) { reply(self, told); });
 }
 
@@ -105,7 +106,7 @@ void carry_out(caller_actor* self, ask_node& asked) {
 // From now on an actor of its own speaks, until this caller asks something else.
 void carry_out(caller_actor* self, watch& asked) {
   auto& state = self->state;
-  status_place where{state.set.self, state.set.root, state.directory, path_of(self) + "/live"};
+  status_place where{state.set.self, state.set.root, state.directory, path_of(self) + "/live", state.set.survives};
   state.live = self->spawn(live, std::move(where), state.set.peers, std::move(asked), caf::actor_cast<caf::actor>(self));
   state.busy = false;
   self->send(self, next_request{});
@@ -365,9 +366,11 @@ void carry_out(caller_actor* self, const ask_why& asked) {
 }
 
 void carry_out(caller_actor* self, const ask_plan& asked) {
-  with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts& parts) {
-    gather_knowledge(self, self->state.set.self, parts,
-                     [self, asked, s](auto known) { inquire(self, inquire_plan{s, asked, known}); });
+  with_state(self, [self, asked](const cluster::state_ptr&, const node::node_parts& parts) {
+    gather_knowledge(self, self->state.set.self, parts, [self, asked, ledger = parts.ledger](auto known) {
+      auto plan = [self, asked, known](const cluster::state_is& s) { inquire(self, inquire_plan{s.whole, asked, known, s.now}); };
+      self->request(ledger, part_patience, cluster::ask_state{}).then(plan, fail(self));
+    });
   });
 }
 

@@ -5,6 +5,7 @@
 // Everybody who can open the socket may look. Who may do more is found out when he wants to (permission.hpp).
 #pragma once
 
+#include "actors/console/inquiry/survival_check.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/env/disk_space.hpp"
 #include "actors/env/env.hpp"
@@ -29,6 +30,7 @@ struct console_settings {
   caf::actor console{};
   caf::actor doorkeeper{};
   caf::actor peers{}; // takes questions to other nodes
+  std::shared_ptr<survival_check> survives = std::make_shared<survival_check>();
 };
 
 struct console_state {

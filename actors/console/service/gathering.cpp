@@ -92,7 +92,7 @@ void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g, const 
   self->request(ledger, part_patience, cluster::ask_state{})
       .then(
           [self, g, silent, known](const cluster::state_is& s) {
-            inquire_status question{s.whole, s.halted, s.now, known};
+            inquire_status question{s.whole, s.halted, s.now, known, g->where.survives};
             auto thinks = self->spawn(inquiry, g->where.directory, g->where.path + "/inquiry");
             self->request(thinks, inquiry_patience, question)
                 .then(
@@ -129,6 +129,22 @@ void take_stopped(knowing& k, resource::executor_activity& a) {
 void take_unheard(knowing& k, consensus::contact_list& c) {
   for (auto& m : c.members)
     if (!m.heard) k.so_far.unheard.push_back(m.node);
+  for (auto& stalled : c.stalled) k.so_far.stalled.push_back(stalled.node);
+}
+
+void take_leader(knowing& k, consensus::replica_status& s) {
+  k.so_far.unled = s.leader.empty();
+  k.so_far.learners = s.learners;
+}
+
+void take_failing_devices(knowing& k, fencing::device_troubles& found) {
+  for (auto& [device, why] : found.why) k.so_far.failing_devices.push_back(device);
+}
+
+void take_unreachable(knowing& k, links::links_status& s) {
+  for (auto& p : s.problems)
+    if (p.fault == transport::path_fault::unreachable || p.fault == transport::path_fault::tcp_blocked)
+      k.so_far.unreachable.emplace_back(p.peer, p.address);
 }
 
 void gather(caf::event_based_actor* self, const gathering_ptr& g, const node::node_parts& parts) {
@@ -183,13 +199,14 @@ void gather_knowledge(caf::event_based_actor* self, const node_name& here, const
   using namespace status_parts;
   auto k = std::make_shared<knowing>(knowing{std::move(then), {here, true, {}, {}}, 1});
   if (parts.replica) {
-    ask_one<consensus::replica_status>(
-        self, k, parts.replica, consensus::ask_status{},
-        [](knowing& to, consensus::replica_status& s) { to.so_far.unled = s.leader.empty(); });
+    ask_one<consensus::replica_status>(self, k, parts.replica, consensus::ask_status{}, take_leader);
     ask_one<consensus::contact_list>(self, k, parts.replica, consensus::ask_contacts{}, take_unheard);
   }
   if (parts.executor)
     ask_one<resource::executor_activity>(self, k, parts.executor, resource::ask_executor{}, take_stopped);
+  if (parts.fencing)
+    ask_one<fencing::device_troubles>(self, k, parts.fencing, fencing::ask_troubles{}, take_failing_devices);
+  ask_one<links::links_status>(self, k, parts.links, links::ask_links{}, take_unreachable);
   gathered(self, k);
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/console/inquiry/survival_check.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/watching/directory.hpp"
 #include "messages/console/console.hpp"
@@ -25,7 +26,8 @@ struct status_place {
   node_name self;
   caf::actor root;
   watching::directory_ptr directory;
-  std::string path; // of who gathers
+  std::string path;                           // of who gathers
+  std::shared_ptr<survival_check> survives{}; // null: the status has no survival forecast
 };
 
 // Calls then() with a node_status, or `failed`.

@@ -4,7 +4,6 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
-#include "actors/consensus/configuration.hpp"
 #include "actors/scheduler/native/explain.hpp"
 #include "actors/supervisor/node_loss/election.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
@@ -40,8 +39,11 @@ public:
 
   plan make(const plan_question& asked) {
     enough_ = std::min(asked.steps, max_plan_steps);
+    clock_ = std::max(clock_, asked.now);
+    with_reasons_ = asked.with_reasons;
+    if (!asked.failing.empty()) faults_ = asked.faults;
     out_.refused = suppose(asked);
-    if (out_.refused.empty() && !asked.failing.empty() && !majority_left()) {
+    if (out_.refused.empty() && out_.quorum_obstacle) {
       out_.leaderless = true;
       say_all(without_majority(s_, [&](auto& n) { return is_gone(n); }));
     } else if (out_.refused.empty()) {
@@ -116,17 +118,32 @@ private:
     for (auto& n : asked.standby)
       if (auto bad = say(command::directive{.subject = n.text, .note = "what if"}, self_, by); bad != refusal::none)
         return fmt::format("{} cannot be on standby: {}", n.text, name_of(bad));
-    supposed_gone_.insert(asked.failing.begin(), asked.failing.end());
-    bool proved_first = half_may_go_on(); // the brake is not for a voter who was read as off [K8]
-    for (auto& n : asked.failing) {
+    auto refused = faults_ ? lose(asked.failing) : std::string{};
+    begun_ = true;
+    return refused;
+  }
+
+  std::string lose(std::vector<node_name> nodes) {
+    out_.lost = nodes;
+    supposed_gone_.insert(nodes.begin(), nodes.end());
+    for (auto& n : faults_->stalled) {
+      if (!cluster::acting_session(s_, n) || !supposed_gone_.insert(n).second) continue;
+      nodes.insert(nodes.begin(), n);
+      out_.others.push_back(n.text + " is stalled, so this plan treats it as lost");
+    }
+    auto quorum = quorum_without(s_, *faults_, supposed_gone_);
+    out_.quorum_obstacle = quorum.obstacle;
+    bool proved_first = quorum.by_fencing; // the brake is not for a voter who was read as off [K8]
+    for (auto& n : nodes) {
       auto* m = cluster::member_of(s_, n);
       bool read = proved_first && std::ranges::count(s_.constitution().voters, n, &voter::node) > 0;
       auto why = read ? reason::result : reason::none;
       auto bad = m ? say(command::node_lost{n, m->session, "what if"}, self_, {}, why) : refusal::unknown_node;
       if (bad != refusal::none) return fmt::format("{} cannot be lost: {}", n.text, name_of(bad));
     }
-    for (auto& n : asked.failing) lose_guests_of(n);
-    begun_ = true;
+    for (auto& n : nodes) lose_guests_of(n);
+    for (auto& v : s_.constitution().voters)
+      if (is_gone(self_) && cluster::acting_session(s_, v.node)) self_ = v.node; // the next leader
     return {};
   }
 
@@ -175,27 +192,6 @@ private:
   bool is_gone(const node_name& n) const {
     auto* m = cluster::member_of(s_, n);
     return supposed_gone_.contains(n) || !m || !cluster::is_present(*m);
-  }
-
-  [[nodiscard]] bool majority_left() const {
-    auto of = consensus::make_configuration(s_.constitution().voters);
-    consensus::voter_set left;
-    for (auto& v : of.voters)
-      if (!is_gone(v.node)) left.add(v.journal);
-    return consensus::is_quorum(of, left) || half_may_go_on();
-  }
-
-  // See consensus/tie.hpp. A plan supposes that devices do their work.
-  [[nodiscard]] bool half_may_go_on() const {
-    auto& voters = s_.constitution().voters;
-    std::size_t gone = 0;
-    for (auto& v : voters) {
-      if (!is_gone(v.node)) continue;
-      if (!config::can_be_proved_dead(s_.config().value, v.node)) return false;
-      ++gone;
-    }
-    return s_.has(feature::even_split) && 2 * gone == voters.size() &&
-           !cluster::fencing_rests(s_, s_.now());
   }
 
   // --- what is under way already ---
@@ -311,17 +307,32 @@ private:
       if (refused != refusal::none) continue;
       any = true;
       if (auto* a = std::get_if<command::fence_attempt>(&c.what)) prove(a->target, name_of(c.from.why));
-      if (auto* p = std::get_if<command::fence_proof>(&c.what))
-        note(step_kind::fence, {}, p->target, fmt::format("take {} for dead", p->target.text),
-             std::string(name_of(c.from.why)));
+      if (auto* p = std::get_if<command::fence_proof>(&c.what)) note_proof(*p, c.from.why);
     }
     return any;
   }
 
-  // The open attempt succeeds.
+  bool fails(const node_name& target, const cluster::attempt& a) {
+    auto device = faults_ ? failing_device(s_, *faults_, a.executor, target, a.level) : std::nullopt;
+    if (!device) return false;
+    out_.failed_fencing[target] = *device;
+    fence_failures_[target] += has_working_fence_level(s_, *faults_, target) ? 1 : max_planned_fence_failures;
+    say(command::fence_failed{target, a.id, fmt::format("{} is known to fail", device->text)}, a.executor);
+    return true;
+  }
+
+  void note_proof(const command::fence_proof& proof, reason why) {
+    auto& node = proof.target;
+    if (proof.kind != config::proof_kind::watchdog)
+      return note(step_kind::fence, {}, node, fmt::format("treat {} as fenced", node.text), std::string(name_of(why)));
+    note(step_kind::fence, {}, node, fmt::format("wait for the watchdog of {}", node.text), "self-fencing");
+  }
+
+  // The open attempt succeeds, unless its device is known to fail.
   void prove(const node_name& target, std::string_view why) {
     auto a = s_.find(cluster::attempt_key{target})->value;
     if (a.level == cluster::by_its_machine) return; // acts do that
+    if (fails(target, a)) return;
     std::string by;
     auto add = [&](const config::fence_device& d) { by += (by.empty() ? "" : " and ") + d.name.text; };
     for (auto& d : s_.config().value.devices)
@@ -347,7 +358,7 @@ private:
     if (items.empty() || !room()) return;
     for (auto& item : items) {
       auto* was = s_.find(cluster::assignment_key{item.resource});
-      auto why = scheduler::explain(placed, item.resource);
+      auto why = with_reasons_ ? scheduler::explain(placed, item.resource) : std::nullopt;
       note(step_kind::place, item.resource, {},
            fmt::format("{}: {} -> {}", item.resource.text, was ? places_text(was->value.places) : "new",
                        places_text(item.places)),
@@ -423,12 +434,19 @@ private:
     if (!room()) return false; // the state is that after the last step, not after what would be waited for
     std::optional<duration> pause, gate;
     auto& fenced = fences_.waiting();
-    bool again = std::any_of(fenced.begin(), fenced.end(), [](auto& f) { return f.why == fence_wait::pausing; });
+    bool again = std::any_of(fenced.begin(), fenced.end(), [&](auto& f) {
+      return f.why == fence_wait::pausing && fence_failures_[f.target] < max_planned_fence_failures;
+    });
     if (auto next = fences_.next_deadline(); again && next && *next > now_) pause = *next - now_;
     for (auto& [key, found] : s_.all<member_key>()) {
       auto opens = found.value.acts_from;
       if (cluster::acting_session(s_, key.node) && opens > s_.now())
         gate = std::min(gate.value_or(duration::max()), duration{opens - s_.now()});
+      if (auto expires = faults_ ? cluster::watchdog_proves_at(s_, key.node) : std::nullopt; expires > s_.now()) {
+        gate = std::min(gate.value_or(duration::max()), duration{*expires - s_.now()});
+        duration lease = s_.find(cluster::lease_key{key.node})->value.lasts;
+        out_.watchdog_wait = std::max(out_.watchdog_wait.value_or(lease), lease);
+      }
     }
     if (!pause && !gate) return false;
     auto wait = std::min(pause.value_or(duration::max()), gate.value_or(duration::max()));
@@ -444,6 +462,7 @@ private:
     say_all(overruled_targets(s_, targets_before_));
     (void)ready_.take(s_);
     for (auto& [name, waits] : ready_.waiting()) out_.waits.insert(out_.waits.end(), waits.begin(), waits.end());
+    if (!with_reasons_) return;
     (void)fences_.look(s_, self_, now_);
     for (auto& f : fences_.waiting()) out_.others.push_back(f.target.text + ": " + f.text);
     say_all(left_to_nodes(s_));
@@ -458,6 +477,9 @@ private:
   node_name self_;
   stamp clock_;
   std::set<node_name> supposed_gone_;
+  std::optional<known_faults> faults_; // set if nodes are lost
+  std::map<node_name, std::size_t> fence_failures_;
+  bool with_reasons_ = true;
   std::map<node_name, bool> machine_off_; // of guests, as last seen
   target_roles targets_before_; // empty: the configuration stays
   instant now_{}; // of the fencing's pauses
@@ -479,7 +501,7 @@ plan make_plan(cluster::state s, const plan_question& asked, const node_name& se
   if (!asked.settled) return rehearsal(std::move(s), self).make(asked);
   auto first = rehearsal(std::move(s), self).make({asked.configuration, {}, {}, max_plan_steps, true});
   if (!first.refused.empty()) return first;
-  auto then = rehearsal(std::move(first.after), self).make({{}, asked.failing, asked.standby, asked.steps});
+  auto then = rehearsal(std::move(first.after), self).make({{}, asked.failing, asked.standby, asked.steps, false, asked.faults, asked.now});
   then.cut = then.cut || first.cut;
   return then;
 }

@@ -4,6 +4,7 @@
 // It asks the same cores as the director, and the kernel judges each command, so a plan cannot show what the cluster
 // would not do. Assumed: every act, probe and fencing succeeds, what nobody has looked for yet is not there, no service
 // fails meanwhile, and gates pass with time. What then still waits, waits for somebody outside of the cluster.
+// A plan for a loss of nodes also heeds the known faults: a failing device fails again, and watchdog leases expire.
 // [I12] The plan of a state in which some of a plan has been carried out is the rest of it.
 //
 // A wave is what goes out at the same time: each of its steps waits for earlier waves only. The real cluster knows no
@@ -14,12 +15,14 @@
 #pragma once
 
 #include "actors/supervisor/actions/ready.hpp"
+#include "actors/supervisor/survival/known_faults.hpp"
 #include "messages/console/forecast.hpp"
 
 namespace troupe::supervisor {
 
 inline constexpr std::size_t max_plan_steps = 20'000;
 inline constexpr std::size_t max_waves = 2'000;
+inline constexpr std::size_t max_planned_fence_failures = 64; // for one target
 
 struct plan_question { // what if; empty: what is still to be done
   std::optional<config::cluster> configuration{};
@@ -29,6 +32,9 @@ struct plan_question { // what if; empty: what is still to be done
   // The losses and standbys come when the configuration has been applied, the nodes that it adds have joined, and all
   // that follows from it is done; the steps until then are not listed. Otherwise all comes at once.
   bool settled = false;
+  known_faults faults{};    // only used with `failing`
+  stamp now{};              // cluster time, if it is later than the newest command
+  bool with_reasons = true; // false: skips the explanations of placements and of what remains undone
 };
 
 using console::step_action;
@@ -52,6 +58,10 @@ struct plan {
   bool cut = false;                  // plan_question::steps: there would be more
   cluster::state after{};            // as it would be when these steps are done
   bool leaderless = false;           // no majority would be left: there are no steps
+  std::optional<console::failover_obstacle> quorum_obstacle{}; // why not
+  std::vector<node_name> lost{};                               // plan_question::failing
+  std::map<node_name, device_name> failed_fencing{};           // by target: the device that failed last
+  std::optional<duration> watchdog_wait{};                     // the longest lease that had to expire
 };
 
 // `self`: whose plan it is, who would fence.

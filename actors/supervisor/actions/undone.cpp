@@ -3,6 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/actions/ordering.hpp"
 #include "actors/supervisor/placement/placing.hpp"
+#include "actors/supervisor/survival/known_faults.hpp"
 
 #include <fmt/format.h>
 
@@ -44,6 +45,10 @@ std::vector<std::string> without_majority(const cluster::state& s, const std::fu
       held += (held.empty() ? "" : ", ") + at.resource.text;
     });
     if (held.empty() || gone(key.node)) continue;
+    if (!stops && fences_itself_without_quorum(s, key.node)) {
+      out.push_back(fmt::format("{} would stop {}, or be reset by its watchdog", key.node.text, held));
+      continue;
+    }
     out.push_back(stops ? fmt::format("{} would stop {} (no-quorum = stop)", key.node.text, held)
                         : fmt::format("{} would go on running {} (no-quorum = freeze)", key.node.text, held));
   }

@@ -1,4 +1,5 @@
 // troupe rehearse [FILE]: what the loss of each node, pair, fence device and network would mean. Nothing happens.
+#include "tools/client/views/forecast/obstacle_text.hpp"
 #include "tools/client/views/forecast/rehearsal_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
 #include "tools/troupe/cluster_text.hpp"
@@ -40,7 +41,7 @@ Wanted asked(const talk_options& o, const console::request& r) {
   auto& answer = std::get<console::answer>(heard);
   if (auto* refused = std::get_if<console::failed>(&answer)) give_up(refused->why, bad);
   if (!std::holds_alternative<Wanted>(answer))
-    give_up("the daemon answered another question; use programs of one version", bad);
+    give_up("unexpected answer from trouped. Use the same version of troupe and trouped", bad);
   return std::get<Wanted>(std::move(answer));
 }
 
@@ -51,7 +52,9 @@ public:
     , file_(std::move(file))
     , config_(file_ ? *file_ : asked<console::config_answer>(o, console::ask_config{}).configuration)
     , times_(config_, asked<console::event_list>(o, console::ask_history{console::max_history}).events)
-    , calm_(plan(file_, {})) {}
+    , calm_(plan(file_, {})) {
+    if (!file_) status_ = asked<console::node_status>(o, console::ask_status{.with_survival = true});
+  }
 
   std::vector<loss> all() {
     if (!calm_.refused.empty()) throw no_answer_to_it(calm_.refused);
@@ -59,16 +62,23 @@ public:
     for (const auto& n : config_.nodes) out.push_back(without(lost_thing::node, n.name.text, {n.name}));
     pairs(out);
     for (const auto& d : config_.devices) out.push_back(without_device(d, out));
-    for (const auto& n : networks_of(config_)) out.push_back(without_network(n));
+    for (const auto& n : networks_of(config_, calm_.dead_addresses)) out.push_back(without_network(n));
     return out;
   }
 
   [[nodiscard]] std::optional<stamp> unled() const { return calm_.unled; }
 
-  // A plan supposes that devices work. Of these nodes, which run something, the cluster in force knows better.
+  // Plans assume that a resource that is down can be started.
+  [[nodiscard]] std::string outage_warning() const {
+    if (!status_.cluster || !status_.cluster->survives) return {};
+    const auto& obstacle = status_.cluster->survives->obstacle;
+    if (!obstacle || obstacle->kind != console::obstacle_kind::resources_down) return {};
+    return "WARNING: " + obstacle_text(*obstacle, words_of(*obstacle)) + "\n\n";
+  }
+
+  // Nodes that run resources and cannot be fenced now.
   [[nodiscard]] std::vector<std::string> unprovable() const {
-    if (file_) return {};
-    auto s = asked<console::node_status>(options_, console::ask_status{});
+    const auto& s = status_;
     std::vector<std::string> out;
     if (!s.cluster) return out;
     for (const auto& m : s.cluster->members)
@@ -109,7 +119,17 @@ private:
     for (const auto& t : d.targets)
       targets.push_back({t, *std::ranges::find(known, t.text, &loss::name),
                          judge_loss(lost_thing::node, t.text, rest, calm_, {{t}, plan(rest, {t})}, times_)});
-    return judge_device(d.name, targets);
+    auto out = judge_device(d.name, targets);
+    if (std::ranges::count(calm_.last_sbd_disks, d.name) == 0) return out;
+    auto online = d.targets;
+    std::erase_if(online, [&](const node_name& t) {
+      return !std::ranges::find(known, t.text, &loss::name)->not_rehearsed.empty();
+    });
+    auto reset = judge_loss(lost_thing::device, d.name.text, rest, calm_, {online, plan(rest, online)}, times_);
+    reset.resets = true;
+    reset.waiting = out.waiting;
+    reset.why = "if one disk fails, sbd resets every node that uses it (use three working disks)";
+    return reset;
   }
 
   // Where either of two nodes can go on alone, one switches the other off. Which one follows from what runs then.
@@ -123,16 +143,19 @@ private:
     }
     auto worse =
         std::ranges::max(either, {}, [](const loss& l) { return std::pair(count_of(l, fate::down), l.harmed.size()); });
-    worse.why = "one node switches the other off, if its fence device is reached by another network; at the worst";
+    worse.why = "one node fences the other, if it still reaches the fence device (worse case shown)";
     return worse;
   }
 
   loss without_network(const network& n) {
-    if (n.only_here.empty())
-      return {lost_thing::network, n.name, {}, 0, "the nodes hear each other by their other addresses"};
+    if (n.only_here.empty() && !n.unreachable.empty())
+      return {lost_thing::network, n.name, {}, 0, "already down: this node cannot reach " + n.unreachable.front().text};
+    if (n.only_here.empty()) return {lost_thing::network, n.name, {}, 0, "the nodes use their other network"};
     if (auto out = between_two(n)) return *out;
     auto out = without(lost_thing::network, n.name, n.only_here);
-    if (count_of(out, fate::down) > 0) out.why += "; a second address for each node, in another network, helps";
+    if (count_of(out, fate::down) > 0)
+      out.why += std::string(out.why.empty() ? "" : "; ") +
+                 (calm_.dead_addresses.empty() ? "add a second network" : "repair the other network");
     return out;
   }
 
@@ -141,6 +164,7 @@ private:
   config::cluster config_;
   agent_times times_;
   console::plan_answer calm_;
+  console::node_status status_; // empty if a file is rehearsed
 };
 
 int run(const options& o) {
@@ -157,11 +181,10 @@ int run(const options& o) {
     auto all = rehearsed.all();
     auto unprovable = rehearsed.unprovable();
     std::string warnings = rehearsed.unled() ? unled_text(*rehearsed.unled()) + "\n" : "";
+    warnings += rehearsed.outage_warning();
     if (!unprovable.empty())
       warnings +=
-          fmt::format("NOTHING COULD PROVE THE DEATH OF {} NOW: what follows takes for granted that fence devices "
-                      "work; see `troupe status`\n\n",
-                      fmt::join(unprovable, ", "));
+          fmt::format("WARNING: {} cannot be fenced now. See `troupe status`.\n\n", fmt::join(unprovable, ", "));
     if (!o.json) std::fputs((warnings + rehearsal_text(all) + (o.simulate ? "\n" : "")).c_str(), stdout);
     std::fflush(stdout); // to be read while the storms blow
     auto storms = o.simulate ? rehearsed.storms(*simulator, o.storms) : storms_told{"", true};

@@ -33,7 +33,7 @@ std::string unknown_node(const options& o, const console::node_status& s) {
 }
 
 int once(const options& o) {
-  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
+  return ask_for<console::node_status>(o, console::ask_status{.with_survival = true}, [&](const console::node_status& s) -> int {
     if (auto why = unknown_node(o, s); !why.empty()) return fail(o, why);
     if (o.json)
       print(status_json(s, o.only));

@@ -1,5 +1,6 @@
 #include "tools/client/views/forecast/plan_text.hpp"
 
+#include "tools/client/views/forecast/obstacle_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/status_text.hpp"
 
@@ -30,7 +31,7 @@ std::string undone_text(const console::plan_answer& p) {
 }
 
 bool nothing_stays_undone(const console::plan_answer& p) {
-  return p.refused.empty() && p.waits.empty() && p.others.empty() && !p.cut;
+  return p.refused.empty() && p.waits.empty() && p.others.empty() && !p.cut && !p.obstacle;
 }
 
 } // namespace plan_detail
@@ -71,6 +72,7 @@ std::string plan_text(const console::plan_answer& p) {
   if (!p.refused.empty()) return out + p.refused + "\n";
   if (!p.steps.empty()) out += steps_text(p) + "\n";
   if (!p.waits.empty() || !p.others.empty()) out += undone_text(p) + "\n";
+  if (p.obstacle) out += obstacle_text(*p.obstacle, words_of(*p.obstacle)) + "\n";
   if (p.left_out > 0) out += fmt::format("{} lines are left out\n", p.left_out);
   if (p.cut) out += "the plan is longer than what is worked out of it\n";
   if (p.steps.empty() && nothing_stays_undone(p)) out += "nothing is to be done\n";
@@ -115,6 +117,7 @@ nlohmann::ordered_json plan_json(const console::plan_answer& p) {
           {"left_out", p.left_out},
           {"cut", p.cut},
           {"leaderless", p.leaderless},
+          {"obstacle", obstacle_json(p.obstacle)},
           {"after", after}};
 }
 

@@ -95,7 +95,7 @@ std::size_t count_of(const loss& l, fate f) {
 }
 
 bool is_single(const loss& l) {
-  return l.kind == lost_thing::node || l.kind == lost_thing::network;
+  return l.kind == lost_thing::node || l.kind == lost_thing::network || l.resets;
 }
 
 length_of_time longest_away(const loss& l) {
@@ -110,13 +110,24 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
   loss out{kind, std::move(name)};
   out.not_rehearsed = planned.refused;
   if (!planned.refused.empty()) return out;
+  out.obstacle = planned.obstacle;
   bool all_stop = planned.leaderless && c.no_quorum == config::no_quorum_policy::stop;
   if (planned.leaderless)
-    out.why = all_stop ? "no majority is left: every node stops what it runs"
-                       : "no majority is left: what runs goes on, and nothing starts";
+    out.why = all_stop ? "no quorum, so every node stops its resources" : "no quorum, so no resource is recovered";
   // Who is cut off and not dead goes on, if that is what no-quorum says.
   bool cut_off = planned.leaderless && kind == lost_thing::network;
   auto after = all_stop ? std::map<resource_name, service_places>{} : services_in(cut_off ? calm : planned);
+  if (planned.leaderless && !all_stop && !planned.self_fencing.empty()) {
+    out.why += "; nodes with an armed watchdog stop their resources or are reset";
+    for (auto& [service, places] : after)
+      for (const auto& node : planned.self_fencing) {
+        places.nodes.erase(node);
+        places.promoted.erase(node);
+      }
+  }
+  if (planned.obstacle)
+    for (const auto& service : planned.obstacle->resources) after.erase(service);
+  auto fenced = planned.watchdog_wait ? length_of_time{*planned.watchdog_wait} : times.noticed() + times.proved();
   time_away takes(c, planned, times);
   auto interrupted = interrupted_by(planned);
   for (const auto& each : services_in(calm)) {
@@ -129,7 +140,7 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
     } else if (!goes_on(before, now, interrupted[service])) {
       if (!now.promoted.empty()) there.assign(now.promoted.begin(), now.promoted.end());
       auto died = std::ranges::any_of(then.lost, [&](const node_name& n) { return before.nodes.contains(n); });
-      auto begins = died ? times.noticed() + times.proved() : length_of_time{}; // else it is only moved
+      auto begins = died ? fenced : length_of_time{}; // else it is only moved
       out.harmed.push_back(
           {service, goes_on(before, now, {}) ? fate::restarts : fate::moves, there, begins + takes.of(service)});
     } else if (now.nodes.size() < before.nodes.size()) {
@@ -161,13 +172,17 @@ loss judge_device(const device_name& device, const std::vector<target_loss>& tar
   return out;
 }
 
-std::vector<network> networks_of(const config::cluster& c) {
+std::vector<network> networks_of(const config::cluster& c, const std::vector<console::dead_address>& dead) {
   std::vector<network> out;
   if (c.nodes.size() < 2) return out; // nobody is to be heard
   for (const auto& n : c.nodes)
     for (std::size_t i = 0; i < n.addresses.size(); ++i) {
       if (out.size() == i) out.push_back({fmt::format("{} ({})", i + 1, n.addresses[i].host)});
-      if (n.addresses.size() == 1) out[i].only_here.push_back(n.name);
+      auto working = std::ssize(n.addresses) - std::ranges::count(dead, n.name, &console::dead_address::node);
+      if (std::ranges::count(dead, console::dead_address{n.name, static_cast<std::uint32_t>(i)}) > 0)
+        out[i].unreachable.push_back(n.name);
+      else if (working == 1)
+        out[i].only_here.push_back(n.name);
     }
   return out;
 }

@@ -34,10 +34,12 @@ struct loss {
   std::string why{};                // one sentence, where the services alone do not tell it
   std::vector<node_name> waiting{}; // of a device: nodes whose loss would wait for an operator without it
   std::string not_rehearsed{};      // why not; then there is nothing else
+  std::optional<console::failover_obstacle> obstacle{};
+  bool resets = false; // of an SBD device: the loss of one disk resets its targets
 };
 
 std::size_t count_of(const loss& l, fate f);
-bool is_single(const loss& l); // a device is missed only when a node is lost, too
+bool is_single(const loss& l); // a device matters only with a lost node, unless it resets nodes
 length_of_time longest_away(const loss& l);
 
 struct what_if {
@@ -57,10 +59,11 @@ loss judge_device(const device_name& device, const std::vector<target_loss>& tar
 
 // The n-th addresses of all nodes are one network (docs/CONFIGURATION.md).
 struct network {
-  std::string name;                   // "1 (10.0.0.1)"
-  std::vector<node_name> only_here{}; // nodes that have no other
+  std::string name;                     // "1 (10.0.0.1)"
+  std::vector<node_name> only_here{};   // nodes that have no other working network
+  std::vector<node_name> unreachable{}; // on this network now
 };
-std::vector<network> networks_of(const config::cluster& c);
+std::vector<network> networks_of(const config::cluster& c, const std::vector<console::dead_address>& dead = {});
 
 // None: there are several, or none.
 const loss* only_network(const std::vector<loss>& all);

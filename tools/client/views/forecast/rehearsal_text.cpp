@@ -1,5 +1,6 @@
 #include "tools/client/views/forecast/rehearsal_text.hpp"
 
+#include "tools/client/views/forecast/obstacle_text.hpp"
 #include "tools/client/views/show.hpp"
 
 #include <fmt/format.h>
@@ -46,15 +47,16 @@ std::string down_text(const loss& l) {
   auto down = those(l, fate::down);
   if (down.empty()) return {};
   auto services = named(down, [](const service_fate& s) { return s.service.text; });
-  if (l.kind == lost_thing::device)
-    return fmt::format("without it {} would wait for your word when {} is lost", services, names_of(l.waiting));
-  return (l.unharmed == 0 && down.size() == l.harmed.size() ? "all services are down: " : "down: ") + services;
+  if (l.kind == lost_thing::device && !l.resets)
+    return fmt::format("no automatic failover of {} from {}", services, names_of(l.waiting));
+  return (l.unharmed == 0 && down.size() == l.harmed.size() ? "all resources are down: " : "down: ") + services;
 }
 
 std::string meaning_of(const loss& l) {
   if (!l.not_rehearsed.empty()) return "not rehearsed: " + l.not_rehearsed;
   std::string out = l.why;
   add(out, down_text(l));
+  if (l.obstacle && l.kind != lost_thing::network && !l.resets) add(out, "cause: " + words_of(*l.obstacle).cause);
   if (auto moves = those(l, fate::moves); !moves.empty())
     add(out, "moves: " + named(moves, [](const service_fate& s) {
                return fmt::format("{} to {} ({})", s.service.text, names_of(s.to), time_text(s.away));
@@ -64,8 +66,8 @@ std::string meaning_of(const loss& l) {
                return fmt::format("{} ({})", s.service.text, time_text(s.away));
              }));
   if (auto reduced = those(l, fate::reduced); !reduced.empty())
-    add(out, "goes on with fewer instances: " + named(reduced, [](const service_fate& s) { return s.service.text; }));
-  return out.empty() ? "no service is interrupted" : out;
+    add(out, "fewer instances: " + named(reduced, [](const service_fate& s) { return s.service.text; }));
+  return out.empty() ? "no resource is interrupted" : out;
 }
 
 std::string_view name_of(lost_thing k) {
@@ -89,26 +91,29 @@ std::string_view name_of(fate f) {
 }
 
 std::string called(const loss& l) {
+  if (l.kind == lost_thing::device) return (l.resets ? "the SBD disk of fence device " : "fence device ") + l.name;
   return l.kind == lost_thing::pair ? l.name : fmt::format("{} {}", name_of(l.kind), l.name);
 }
 
-std::string weakest_text(const std::vector<loss>& all) {
+std::string summary_text(const std::vector<loss>& all) {
+  std::vector<std::string> critical;
+  bool any_node_can_fail = true;
+  for (const auto& l : all) {
+    bool outage = count_of(l, fate::down) > 0;
+    if (l.kind == lost_thing::node && (outage || l.obstacle || !l.not_rehearsed.empty())) any_node_can_fail = false;
+    if (outage && l.kind != lost_thing::pair) critical.push_back(&l == only_network(all) ? "the network" : called(l));
+  }
+  std::string out = any_node_can_fail ? "Any one node can fail." : "Failover is not assured.";
+  if (!critical.empty())
+    out += " Single points of failure: " + named(critical, [](const auto& name) { return name; }) + ".";
+  out += "\n";
   const auto* worst = weakest(all);
-  const auto* network = only_network(all);
-  bool apart = network != nullptr && !network->harmed.empty();
-  std::string but = apart ? "but for the only network, " : "";
-  if (worst == nullptr) return but + "no loss interrupts a service\n";
-  auto down = count_of(*worst, fate::down);
-  if (down == 0)
-    return fmt::format("{}no loss leaves a service down; the longest pause is that of {}: {}\n", but, called(*worst),
-                       time_text(longest_away(*worst)));
-  auto what = fmt::format("the loss of {} leaves {} {} down", called(*worst), down, down == 1 ? "service" : "services");
-  if (worst->kind == lost_thing::device)
-    return fmt::format("{}each single loss is borne; without {}, that of a node may leave services down\n", but,
-                       called(*worst));
-  if (worst->kind == lost_thing::pair)
-    return fmt::format("{}each single loss is borne; of two at once, {}\n", but, what);
-  return fmt::format("weakest spot{}: {}\n", apart ? ", but for the only network" : "", what);
+  if (worst == nullptr || (worst->kind == lost_thing::device && !worst->resets)) return out;
+  if (auto down = count_of(*worst, fate::down); down > 0)
+    return out + fmt::format("Weakest spot: the loss of {} leaves {} {} down.\n", called(*worst), down,
+                             down == 1 ? "resource" : "resources");
+  return out + fmt::format("Longest interruption: {}, after the loss of {}.\n", time_text(longest_away(*worst)),
+                           called(*worst));
 }
 
 bool any_assumed(const std::vector<loss>& all) {
@@ -126,19 +131,19 @@ bool bears_each_loss(const std::vector<loss>& all) {
 
 std::string rehearsal_text(const std::vector<loss>& all) {
   using namespace rehearsal_detail;
-  std::string out = weakest_text(all);
+  std::string out = summary_text(all);
   if (std::ranges::any_of(all, [](const loss& l) { return is_single(l) && !l.not_rehearsed.empty(); }))
-    out += "NOT EVERY LOSS COULD BE REHEARSED\n";
+    out += "WARNING: Not every failure could be rehearsed.\n";
   for (auto [kind, title] :
-       {std::pair{lost_thing::node, "nodes"}, std::pair{lost_thing::pair, "two nodes at once"},
-        std::pair{lost_thing::device, "fence devices"}, std::pair{lost_thing::network, "networks"}}) {
+       {std::pair{lost_thing::node, "Nodes"}, std::pair{lost_thing::pair, "Two nodes at once"},
+        std::pair{lost_thing::device, "Fence devices"}, std::pair{lost_thing::network, "Networks"}}) {
     std::vector<table_row> rows;
     for (const auto& l : all)
       if (l.kind == kind) rows.push_back({l.name, meaning_of(l)});
     if (!rows.empty()) out += fmt::format("\n{}\n", title) + table_of(rows, "  ");
   }
   if (any_assumed(all))
-    out += "\n\"at most\": a start or a fencing that this node's history has not seen; its time-out is counted\n";
+    out += "\n\"at most\": this node's history has no such start or fencing, so its timeout is used.\n";
   return out;
 }
 
@@ -167,6 +172,8 @@ nlohmann::ordered_json rehearsal_json(const std::vector<loss>& all) {
                       {"unharmed", l.unharmed},
                       {"why", l.why.empty() ? ordered_json() : ordered_json(l.why)},
                       {"waiting", texts(l.waiting)},
+                      {"obstacle", obstacle_json(l.obstacle)},
+                      {"resets", l.resets},
                       {"not_rehearsed", l.not_rehearsed.empty() ? ordered_json() : ordered_json(l.not_rehearsed)}});
   }
   const auto* worst = weakest(all);

@@ -1,8 +1,9 @@
-// What the cluster survives, as one sentence: how many nodes may be lost before nothing is started, moved or recovered
-// any more, and what would help. Pure.
+// The daemon's survival forecast as one line, and the votes that quorum needs. Pure.
 #pragma once
 
 #include "messages/console/console.hpp"
+
+#include <nlohmann/json.hpp>
 
 #include <string>
 
@@ -13,6 +14,7 @@ std::size_t voters_needed(const console::cluster_status& c);
 
 // Nobody leads, or there is no cluster: empty, for `status` begins with that.
 std::string survival_text(const console::node_status& s);
+nlohmann::ordered_json survival_json(const console::node_status& s);
 
 // What it costs if a node goes through which the last two voters talk; empty: it is none such.
 std::string cost_across_cut(const console::cluster_status& c, const node_name& going);

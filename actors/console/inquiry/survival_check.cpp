@@ -1,0 +1,59 @@
+#include "actors/console/inquiry/survival_check.hpp"
+
+#include "actors/cluster/device_reach.hpp"
+#include "actors/console/inquiry/weakness.hpp"
+#include "actors/supervisor/survival/survival.hpp"
+
+#include <algorithm>
+
+namespace troupe::console {
+
+supervisor::known_faults faults_of(const cluster::state& s, const own_knowledge& known) {
+  supervisor::known_faults faults;
+  faults.stalled.insert(known.stalled.begin(), known.stalled.end());
+  faults.learners.insert(known.learners.begin(), known.learners.end());
+  // While this node's failed check is not in the log, those of the other nodes may be missing too.
+  for (const auto& d : s.config().value.devices)
+    if (std::ranges::count(known.failing_devices, d.name) > 0 && !cluster::has_trouble_with(s, known.self, d))
+      faults.failing_devices.insert(d.name);
+  auto reports = [&](std::string_view link, const voter& from, const voter& to) {
+    return s.find(cluster::attribute_key{from.node, command::lifetime::reboot, std::string(link) + to.node.text}) !=
+           nullptr;
+  };
+  for (const auto& a : s.constitution().voters)
+    for (const auto& b : s.constitution().voters)
+      if (reports(leader_link_attribute, a, b) ||
+          (reports(fellow_link_attribute, a, b) && reports(fellow_link_attribute, b, a)))
+        faults.cut_links.emplace(a.node, b.node);
+  return faults;
+}
+
+std::vector<dead_address> dead_addresses_of(const config::cluster& c, const own_knowledge& known) {
+  std::vector<dead_address> dead;
+  for (const auto& [peer, endpoint] : known.unreachable) {
+    auto node = std::ranges::find(c.nodes, peer, &config::node::name);
+    if (node == c.nodes.end()) continue;
+    for (std::uint32_t i = 0; i < node->addresses.size() && dead.size() < max_rows; ++i)
+      if (transport::make_endpoint(node->addresses[i].host, node->addresses[i].port) == endpoint)
+        dead.push_back({peer, i});
+  }
+  return dead;
+}
+
+survival survival_check::of(const cluster::state& s, const own_knowledge& known, stamp now) {
+  auto faults = faults_of(s, known);
+  if (ignores_devices_)
+    for (const auto& d : s.config().value.devices) faults.untested_devices.insert(d.name);
+  auto state = s.content();
+  {
+    std::lock_guard lock(mutex_);
+    if (last_ && last_->state == state && last_->faults == faults && now < last_->made_at + max_survival_age)
+      return last_->result;
+  }
+  auto result = supervisor::survival_of(s, faults, known.self, now);
+  std::lock_guard lock(mutex_);
+  last_ = {state, std::move(faults), now, result};
+  return result;
+}
+
+} // namespace troupe::console

@@ -1,0 +1,38 @@
+// The survival forecast of `status`, and the faults that it shares with `plan --fail` and `rehearse`.
+#pragma once
+
+#include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/supervisor/survival/known_faults.hpp"
+
+#include <mutex>
+
+namespace troupe::console {
+
+// Time alone can remove an obstacle, such as the mass-loss brake.
+inline constexpr std::chrono::seconds max_survival_age{10};
+
+supervisor::known_faults faults_of(const cluster::state& s, const own_knowledge& known);
+std::vector<dead_address> dead_addresses_of(const config::cluster& c, const own_knowledge& known);
+
+// Keeps the last forecast while its inputs are unchanged. The inquiries of one daemon share it, on any thread.
+class survival_check {
+public:
+  // `ignores_devices` is a planted bug for the simulator.
+  explicit survival_check(bool ignores_devices = false)
+    : ignores_devices_(ignores_devices) {}
+
+  survival of(const cluster::state& s, const own_knowledge& known, stamp now);
+
+private:
+  struct forecast {
+    digest state;
+    supervisor::known_faults faults;
+    stamp made_at;
+    survival result;
+  };
+  bool ignores_devices_;
+  std::mutex mutex_; // never held while planning
+  std::optional<forecast> last_;
+};
+
+} // namespace troupe::console

@@ -1,0 +1,169 @@
+#include "actors/supervisor/survival/failover.hpp"
+
+#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/storage_access.hpp"
+#include "actors/scheduler/native/place_cluster.hpp"
+#include "agents/ocf/exit_codes.hpp"
+
+#include <algorithm>
+
+namespace troupe::supervisor {
+
+namespace failover_detail {
+
+using cluster::directive_key;
+using cluster::holder;
+using cluster::holder_key;
+using command::directive_kind;
+using console::failover_obstacle;
+using console::obstacle_kind;
+
+// The highest role among the healthy instances on reachable nodes for which `counts` is true.
+template <class Counts>
+config::role served_role(const cluster::state& s, const resource_name& r, Counts counts) {
+  auto best = config::role::stopped;
+  cluster::for_each_holder_of(s, r, [&](const holder_key& key, const holder& h) {
+    const auto* runs = std::get_if<cluster::running>(&h.now);
+    const auto* m = cluster::member_of(s, key.node);
+    bool serves = runs != nullptr && runs->healthy && m != nullptr && cluster::is_trusted(*m) && m->boot == key.boot;
+    if (serves && counts(key)) best = std::max(best, h.role);
+  });
+  return best;
+}
+
+config::role served_role(const cluster::state& s, const resource_name& r) {
+  return served_role(s, r, [](const holder_key&) { return true; });
+}
+
+void name_resource(failover_obstacle& to, const resource_name& r) {
+  if (to.resources.size() < console::max_obstacle_resources)
+    to.resources.push_back(r);
+  else
+    ++to.more;
+}
+
+class diagnosis {
+public:
+  diagnosis(const cluster::state& before, const plan& made)
+    : before_(before)
+    , made_(made)
+    , after_(made.after) {}
+
+  // Unset if the resource recovers.
+  std::optional<failover_obstacle> of(const config::resource& r) {
+    // A plan assumes that every action succeeds. That is no basis for a promise where one has failed before.
+    node_name doubtful;
+    auto role = served_role(after_, r.name, [&](const holder_key& key) {
+      if (failed_before(key)) doubtful = key.node;
+      return doubtful != key.node;
+    });
+    if (role >= served_role(before_, r.name)) return std::nullopt;
+    if (role >= cluster::wanted_role(after_, r, cluster::group_of(after_, r.name))) return std::nullopt;
+    if (auto found = not_managed(r.name, {})) return found;
+    for (const auto& node : made_.lost)
+      if (cluster::may_be_active_on(after_, r.name, node).active > 0) return not_released(r.name, node);
+    if (!doubtful.empty()) return failover_obstacle{obstacle_kind::start_failed, doubtful};
+    const auto* assigned = after_.find(cluster::assignment_key{r.name});
+    if (assigned == nullptr || assigned->value.places.empty()) return not_placed(r.name);
+    if (role != config::role::stopped &&
+        std::ranges::count(assigned->value.places, config::role::promoted, &command::placement::role) == 0)
+      return failover_obstacle{obstacle_kind::not_promotable};
+    for (const auto& w : made_.waits)
+      if (auto found = w.why == hold::unmanaged ? not_managed(w.at.resource, w.at.node) : std::nullopt) return found;
+    return failover_obstacle{obstacle_kind::blocked};
+  }
+
+private:
+  [[nodiscard]] bool failed_before(const holder_key& key) const {
+    const auto* past = before_.find(cluster::failure_key{key.resource, key.node});
+    if (past == nullptr) return false;
+    const auto& f = past->value;
+    if (const auto* held = before_.find(key))
+      return f.failed_promotes > 0 && after_.find(key)->value.role > held->value.role;
+    return f.failed_starts > 0 || agents::ocf::reach_of(f.exit_code) >= agents::ocf::reach::node;
+  }
+
+  [[nodiscard]] std::optional<failover_obstacle> not_managed(const resource_name& r, const node_name& node) const {
+    auto group = cluster::group_of(after_, r);
+    if (!cluster::left_alone(after_, r, node, group)) return std::nullopt;
+    for (const auto& subject : {std::string{}, node.text, group, r.text})
+      if (after_.find(directive_key{directive_kind::maintenance, subject}) != nullptr)
+        return failover_obstacle{.kind = obstacle_kind::maintenance, .directive_subject = subject};
+    return failover_obstacle{obstacle_kind::unmanaged};
+  }
+
+  [[nodiscard]] failover_obstacle not_released(const resource_name& r, const node_name& node) const {
+    const auto& c = after_.config().value;
+    if (std::holds_alternative<cluster::under_suspicion>(cluster::member_of(after_, node)->here))
+      return {obstacle_kind::mass_loss, node};
+    if (cluster::dead_but_held(after_, node)) return {obstacle_kind::proof_not_accepted, node};
+    if (auto failed = made_.failed_fencing.find(node); failed != made_.failed_fencing.end())
+      return {obstacle_kind::fence_device_failing, node, failed->second};
+    if (config::can_be_proved_dead(c, node) || config::machine_of(c, node) != nullptr)
+      return not_managed(r, node).value_or(failover_obstacle{obstacle_kind::blocked});
+    bool has_device = !config::storage_devices_of(c, node).empty();
+    return {has_device ? obstacle_kind::proof_not_accepted : obstacle_kind::no_fence_device, node};
+  }
+
+  // The scheduler decides whether standby or maintenance of a node is the cause: it places again without them.
+  failover_obstacle not_placed(const resource_name& r) {
+    if (!unrestricted_) {
+      auto copy = after_;
+      cluster::transaction lifted(copy, copy.index().next(), copy.now(), {});
+      for (const auto& n : after_.config().value.nodes)
+        for (auto kind : {directive_kind::standby, directive_kind::maintenance})
+          lifted.erase(directive_key{kind, n.name.text});
+      unrestricted_ = scheduler::place_cluster(copy, scheduler::outlook::all_goes_well).items;
+    }
+    auto item = std::ranges::lower_bound(*unrestricted_, r, {}, &command::assignment::resource);
+    TROUPE_ASSERT(item != unrestricted_->end() && item->resource == r, "the scheduler answers for every resource");
+    for (const auto& place : item->places) {
+      if (auto found = not_managed(r, place.node)) return *found;
+      if (after_.find(directive_key{directive_kind::standby, place.node.text}) != nullptr)
+        return {obstacle_kind::standby, place.node};
+    }
+    return {obstacle_kind::no_node};
+  }
+
+  const cluster::state& before_;
+  const plan& made_;
+  const cluster::state& after_;
+  std::optional<std::vector<command::assignment>> unrestricted_;
+};
+
+} // namespace failover_detail
+
+std::optional<console::failover_obstacle> present_outage(const cluster::state& s) {
+  console::failover_obstacle down{console::obstacle_kind::resources_down};
+  auto missed = cluster::missed_tickets(s);
+  for (const auto& r : s.config().value.resources) {
+    auto role = failover_detail::served_role(s, r.name);
+    if (role == (r.promotable ? config::role::promoted : config::role::started)) continue;
+    auto group = cluster::group_of(s, r.name);
+    auto lacks_ticket = [&](bool promoted) {
+      return missed.contains({r.name.text, promoted}) || missed.contains({group, promoted});
+    };
+    if (lacks_ticket(false) || (role != config::role::stopped && lacks_ticket(true))) continue;
+    if (role < cluster::wanted_role(s, r, group)) failover_detail::name_resource(down, r.name);
+  }
+  return down.resources.empty() ? std::nullopt : std::optional(down);
+}
+
+std::optional<console::failover_obstacle> failover_obstacle_of(const cluster::state& before, const plan& made) {
+  auto found = made.quorum_obstacle;
+  if (made.cut || !made.refused.empty()) found = {console::obstacle_kind::not_checked};
+  if (!found) {
+    failover_detail::diagnosis cause(before, made);
+    for (const auto& r : made.after.config().value.resources) {
+      auto own = cause.of(r);
+      if (!own) continue;
+      if (!found || own->kind < found->kind) found = own;
+      if (own->kind == found->kind) failover_detail::name_resource(*found, r.name);
+    }
+  }
+  if (found) found->lost = made.lost;
+  return found;
+}
+
+} // namespace troupe::supervisor

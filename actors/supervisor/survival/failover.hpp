@@ -1,0 +1,15 @@
+// Reads the plan for a loss of nodes: do the resources recover, and if not, why? Pure.
+#pragma once
+
+#include "actors/supervisor/actions/plan.hpp"
+
+namespace troupe::supervisor {
+
+// The resources that should run, or be promoted, and do not.
+std::optional<console::failover_obstacle> present_outage(const cluster::state& s);
+
+// Unset if every resource that runs in `before` has a healthy instance in the same role at the end of the plan.
+// Of several causes, the one that comes first in obstacle_kind is named.
+std::optional<console::failover_obstacle> failover_obstacle_of(const cluster::state& before, const plan& made);
+
+} // namespace troupe::supervisor

@@ -1,0 +1,51 @@
+#include "actors/supervisor/survival/survival.hpp"
+
+#include "actors/cluster/holdings.hpp"
+#include "actors/supervisor/survival/failover.hpp"
+
+#include <algorithm>
+
+namespace troupe::supervisor {
+
+namespace survival_detail {
+
+// Online nodes whose loss can matter. An idle light node neither votes nor fences, and only matters as a spare.
+std::vector<node_name> nodes_to_lose(const cluster::state& s, bool with_spares) {
+  std::set<node_name> busy;
+  for (const auto& [key, h] : s.all<cluster::holder_key>()) busy.insert(key.node);
+  std::vector<node_name> nodes;
+  for (const auto& n : s.config().value.nodes)
+    if (cluster::is_trusted(*cluster::member_of(s, n.name)) && (with_spares || !n.light || busy.contains(n.name)))
+      nodes.push_back(n.name);
+  return nodes;
+}
+
+std::size_t work_of_one_plan(const cluster::state& s) {
+  auto nodes = s.config().value.nodes.size();
+  auto resources = s.config().value.resources.size();
+  return resources + s.all<cluster::holder_key>().size() + nodes * (10 + resources / 100);
+}
+
+} // namespace survival_detail
+
+console::survival survival_of(const cluster::state& s, const known_faults& faults, const node_name& self, stamp now) {
+  if (auto down = present_outage(s)) return {0, down};
+  std::size_t work = 0;
+  for (std::uint32_t tolerated = 0;; ++tolerated) {
+    auto nodes = survival_detail::nodes_to_lose(s, tolerated > 0);
+    if (tolerated >= nodes.size()) return {tolerated, {{console::obstacle_kind::no_quorum}}};
+    std::vector<char> chosen(nodes.size());
+    std::fill_n(chosen.begin(), tolerated + 1, char{1});
+    do {
+      work += survival_detail::work_of_one_plan(s);
+      if (work > (tolerated == 0 ? max_single_loss_work : max_multiple_loss_work))
+        return {tolerated, {{console::obstacle_kind::not_checked}}};
+      plan_question asked{.faults = faults, .now = now, .with_reasons = false};
+      for (std::size_t i = 0; i < nodes.size(); ++i)
+        if (chosen[i] != 0) asked.failing.push_back(nodes[i]);
+      if (auto obstacle = failover_obstacle_of(s, make_plan(s, asked, self))) return {tolerated, obstacle};
+    } while (std::prev_permutation(chosen.begin(), chosen.end()));
+  }
+}
+
+} // namespace troupe::supervisor

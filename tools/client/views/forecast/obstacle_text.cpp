@@ -1,0 +1,88 @@
+#include "tools/client/views/forecast/obstacle_text.hpp"
+
+#include "messages/console/console.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::cli {
+
+namespace obstacle_detail {
+
+template <class Name>
+std::vector<std::string> texts_of(const std::vector<Name>& names) {
+  std::vector<std::string> out;
+  for (const auto& name : names) out.push_back(name.text);
+  return out;
+}
+
+// "db is", "db, web and 3 more are"
+std::string resources_with(const console::failover_obstacle& o, std::string_view singular, std::string_view plural) {
+  return fmt::format("{}{} {}", fmt::join(texts_of(o.resources), ", "),
+                     o.more > 0 ? fmt::format(" and {} more", o.more) : "",
+                     o.resources.size() == 1 ? singular : plural);
+}
+
+} // namespace obstacle_detail
+
+obstacle_words words_of(const console::failover_obstacle& o) {
+  using namespace obstacle_detail;
+  using kind = console::obstacle_kind;
+  const auto& node = o.node.text;
+  auto first = o.resources.empty() ? std::string{} : o.resources.front().text;
+  auto see_why = fmt::format("See `troupe why {}`.", first);
+  auto see_plan = fmt::format("See `troupe plan --fail {}`.", fmt::join(texts_of(o.lost), " --fail "));
+  switch (o.kind) {
+  case kind::resources_down: return {resources_with(o, "is", "are") + " not running as configured", see_why};
+  case kind::no_quorum:
+    if (node.empty()) return {"too few votes remain", "Add voting nodes."};
+    return {node + " is offline", "Bring " + node + " online."};
+  case kind::single_voter:
+    return {node + " has the only vote", "Use three voting nodes, or two with a fence device for each."};
+  case kind::stalled_voter: return {node + " cannot vote", "Check the disk and the network of " + node + "."};
+  case kind::cut_link: return {"a link between " + node + " and another voter is down", "Repair the link."};
+  case kind::mass_loss:
+    return {"the mass-loss brake blocks fencing of " + node, fmt::format("In that case run `troupe fence {}`.", node)};
+  case kind::no_fence_device: return {node + " has no fence device", "Add a fence device."};
+  case kind::fence_device_failing:
+    return {fmt::format("fence device {} cannot fence {}", o.device.text, node), "Fix the device."};
+  case kind::proof_not_accepted:
+    return {fmt::format("{} does not accept the available fencing of {}", first, node), "Check its `accepts` key."};
+  case kind::maintenance:
+    return {(o.directive_subject.empty() ? "the cluster" : o.directive_subject) + " is in maintenance",
+            fmt::format("Run `{}`.", console::lifting(command::directive_kind::maintenance, o.directive_subject))};
+  case kind::unmanaged: return {"a resource has managed = false", see_plan};
+  case kind::standby: return {node + " is in standby", fmt::format("Run `troupe unstandby {}`.", node)};
+  case kind::no_node: return {"no other node can run " + first, see_why};
+  case kind::start_failed:
+    return {fmt::format("{} has failed on {}", first, node),
+            fmt::format("Fix the cause, then run `troupe cleanup {}`.", first)};
+  case kind::not_promotable: return {"no other instance of " + first + " can be promoted", see_why};
+  case kind::not_checked: return {"not every node failure could be checked", "Run `troupe rehearse`."};
+  case kind::blocked:
+  case kind::unknown: break;
+  }
+  return {"the recovery is blocked", see_plan};
+}
+
+std::string obstacle_text(const console::failover_obstacle& o, const obstacle_words& words) {
+  using namespace obstacle_detail;
+  if (o.lost.empty() || o.kind == console::obstacle_kind::not_checked) return words.cause + ". " + words.remedy;
+  return fmt::format(
+      "If {} {}, {}: {}. {}", fmt::join(texts_of(o.lost), " and "), o.lost.size() == 1 ? "fails" : "fail",
+      o.resources.empty() ? "quorum is lost" : resources_with(o, "stays", "stay") + " down", words.cause, words.remedy);
+}
+
+nlohmann::ordered_json obstacle_json(const std::optional<console::failover_obstacle>& o) {
+  using nlohmann::ordered_json;
+  if (!o) return nullptr;
+  auto or_null = [](const std::string& text) { return text.empty() ? ordered_json() : ordered_json(text); };
+  return {{"kind", name_of(o->kind)},
+          {"lost", obstacle_detail::texts_of(o->lost)},
+          {"resources", obstacle_detail::texts_of(o->resources)},
+          {"more", o->more},
+          {"node", or_null(o->node.text)},
+          {"device", or_null(o->device.text)},
+          {"directive_subject", or_null(o->directive_subject)}};
+}
+
+} // namespace troupe::cli
