@@ -180,3 +180,14 @@ def test_shutdown_and_back(c):
         n.start()
     c.settled()
     c.wait("nobody is on standby", lambda: not c["n1"].status()["cluster"]["directives"])
+
+
+def test_a_request_does_not_read_as_finished(c):
+    c.form()
+    n1 = c["n1"]
+    assert n1.troupe("apply", with_note(c), "--no-agents").status == 0
+    assert n1.troupe("maintenance", "on", "note").status == 0
+    assert n1.troupe("standby", "n3").out.startswith("Standby requested for n3")
+    moved = n1.troupe("move", "note", "n2")
+    assert moved.status == 0 and "Cannot move note yet: note is in maintenance" in moved.out, moved
+    assert "move" in [d["kind"] for d in n1.status()["cluster"]["directives"]]
