@@ -8,13 +8,20 @@ conf_words_lib = static_library('conf_words', 'pacemaker_words.cpp', include_dir
 conf_words_dep = declare_dependency(link_with: conf_words_lib, include_directories: root_inc)
 conf_lib = static_library('conf',
     'check.cpp',
-    'cluster/cluster_access.cpp',
-    'cluster/cluster_alerts.cpp',
-    'cluster/cluster_constraints.cpp',
-    'cluster/cluster_fencing.cpp',
     'cluster/cluster_file.cpp',
-    'cluster/cluster_resources.cpp',
     'cluster/cluster_writer.cpp',
+    'cluster/required_level.cpp',
+    'cluster/set_key.cpp',
+    'table/alert_keys.cpp',
+    'table/cluster_keys.cpp',
+    'table/constraint_keys.cpp',
+    'table/fence_keys.cpp',
+    'table/formats.cpp',
+    'table/key_table.cpp',
+    'table/read_keys.cpp',
+    'table/resource_keys.cpp',
+    'table/row.cpp',
+    'table/write_keys.cpp',
     'toml/converters.cpp',
     'file_kind.cpp',
     'toml/diagnostics.cpp',
@@ -56,10 +63,19 @@ conf_secrets_dep = declare_dependency(link_with: conf_secrets_lib, include_direc
 conf_sealed_lib = static_library('conf_sealed', 'sealed.cpp', include_directories: root_inc, dependencies: conf_dep)
 conf_sealed_dep = declare_dependency(link_with: conf_sealed_lib, include_directories: root_inc, dependencies: conf_dep)
 # What a new configuration changes.
-conf_difference_lib = static_library('conf_difference', 'cluster/difference.cpp', include_directories: root_inc,
-  dependencies: [conf_dep, conf_secrets_dep, fmt_dep])
+conf_difference_lib = static_library('conf_difference', 'cluster/difference.cpp', 'cluster/difference_text.cpp',
+  include_directories: root_inc, dependencies: [conf_dep, conf_secrets_dep])
 conf_difference_dep = declare_dependency(link_with: conf_difference_lib, include_directories: root_inc,
   dependencies: [conf_dep, conf_secrets_dep])
+# The JSON Schema and the manual of cluster.toml.
+conf_reference_lib = static_library('conf_reference',
+    'reference/json_schema.cpp',
+    'reference/key_text.cpp',
+    'reference/man_page.cpp',
+    'reference/markdown.cpp',
+    'reference/value_json.cpp',
+  include_directories: root_inc, dependencies: [conf_dep, json_dep])
+conf_reference_dep = declare_dependency(link_with: conf_reference_lib, dependencies: [conf_dep, json_dep])
 
 unit_tests += [['conf',
   files(
@@ -68,6 +84,9 @@ unit_tests += [['conf',
     'cluster/cluster_writer.test.cpp',
     'toml/diagnostics.test.cpp',
     'cluster/difference.test.cpp',
+    'cluster/required_level.test.cpp',
+    'cluster/set_key.test.cpp',
+    'table/random_config.cpp',
     'examples.test.cpp',
     'keys.test.cpp',
     'node_file.test.cpp',
@@ -78,4 +97,4 @@ unit_tests += [['conf',
     'timers.test.cpp',
     'toml/tree.test.cpp',
     'toml/units.test.cpp'),
-  [conf_secrets_dep, conf_sealed_dep, conf_difference_dep, conf_timers_dep, conf_dep]]]
+  [conf_secrets_dep, conf_sealed_dep, conf_difference_dep, conf_timers_dep, conf_dep, config_codec_dep]]]

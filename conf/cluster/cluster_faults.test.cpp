@@ -251,8 +251,7 @@ TEST_CASE("what moves while it runs") {
       {"one of a cloned group", with_rest(dummy("a", "migrate = {}\n") + dummy("b") + g_of_a_b + "clone = {}\n"), others},
       {"a unit", with_rest("[resource.a]\nagent = \"systemd:vm\"\nmonitor = { interval = \"10s\" }\nmigrate = {}\n"),
        "f:4:1: error: resource.a.migrate: only OCF agents can move what runs; remove it\n"},
-      {"seconds", with_rest(dummy("a", "migrate = { timeout = \"90s\" }\n")),
-       "f:4:23: error: resource.a.migrate.timeout: 90s are no whole minutes; write \"5m\" or the like\n"},
+      {"seconds", with_rest(dummy("a", "migrate = { timeout = \"90s\" }\n")), ""},
   };
   check(table);
 }

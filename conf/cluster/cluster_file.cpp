@@ -1,77 +1,25 @@
 #include "conf/cluster/cluster_file.hpp"
 
-#include "conf/cluster/defaults.hpp"
 #include "conf/file_kind.hpp"
-#include "conf/timers.hpp"
-#include "messages/config/numbered.hpp"
+#include "conf/table/key_table.hpp"
 #include "messages/config/ticket.hpp"
 
 #include <algorithm>
 
 namespace troupe::conf {
 
-using namespace std::chrono_literals;
-
-// health = { red = "-infinity", yellow = -50 }
-static config::health_scores read_health(const slot& s) {
-  table_reader in(s);
-  config::health_scores h;
-  in.read("red", h.red, as_score());
-  in.read("yellow", h.yellow, as_score());
-  in.read("green", h.green, as_score());
-  in.read("base", h.base, as_score());
-  in.finish();
-  return h;
-}
-
-static void read_cluster_table(const slot& s, config::cluster& c) {
-  table_reader in(s);
-  in.require("name", c.name, as_name_text(), "name the cluster");
-  in.read("tolerate", c.tolerate, as_duration(min_tolerate, max_tolerate));
-  in.read("restart-grace", c.restart_grace, as_duration(100ms, 10min));
-  in.read("boot-grace", c.boot_grace, as_duration(1s, 1h));
-  in.read("late-margin", c.late_margin, as_duration(100ms, 1h));
-  in.read("no-quorum", c.no_quorum,
-          as_choice<config::no_quorum_policy>(
-              {{"stop", config::no_quorum_policy::stop}, {"freeze", config::no_quorum_policy::freeze}}));
-  in.read("mass-loss", c.mass_loss,
-          as_choice<config::mass_loss_policy>(
-              {{"wait", config::mass_loss_policy::wait}, {"fence", config::mass_loss_policy::fence}}));
-  in.read("stickiness", c.stickiness, as_score());
-  in.read("fencing", c.fencing, as_choice<config::fencing_policy>({{"off", config::fencing_policy::off}}));
-  using placement = config::placement_policy;
-  in.read("placement", c.placement,
-          as_choice<placement>(
-              {{"spread", placement::spread}, {"balanced", placement::balanced}, {"packed", placement::packed}}));
-  if (duration lock{}; in.read("shutdown-lock", lock, as_duration(1s, config::longest_shutdown_lock))) c.shutdown_lock = lock;
-  using removal = config::removal_policy;
-  in.read("on-removal", c.on_removal, as_choice<removal>({{"stop", removal::stop}, {"release", removal::release}}));
-  if (auto health = in.take("health")) c.health = read_health(*health);
-  in.finish();
-}
-
-static config::node read_node(const std::string& name, const slot& s) {
-  table_reader in(s);
-  config::node n;
-  n.name = node_name(name);
-  in.require("key", n.key, as_public_key(), "its public key, as `troupe keygen` printed it there");
-  in.require("addresses", n.addresses, as_list(as_address(), 1, config::max_addresses),
-             "where it listens: [\"10.0.0.1:5410\"]");
-  bool voter = false;
-  if (in.read("voter", voter, as_flag())) n.voter = voter;
-  in.read("witness", n.witness, as_flag());
-  in.read("attributes", n.attributes, as_parameters());
-  n.light = in.read("runs-in", n.runs_in, as_name<resource_name>());
-  in.read("light", n.light, as_flag());
-  in.read("capacity", n.capacity, as_amounts());
-  in.finish();
-  return n;
-}
-
-// What does not say which proofs it accepts takes those that its cluster's policy can give.
-static void default_accepts(config::cluster& c) {
-  for (auto& r : c.resources)
-    if (r.accepts.empty()) r.accepts = accepted_proofs(c.fencing);
+static void read_sections(table_reader& in, const section_spec& spec, config::cluster& c) {
+  auto read = [&](const std::string& name, const slot& s) {
+    spec.add(c, name, s, [&](void* object) { read_keys(spec.keys, object, s, c); });
+  };
+  if (spec.is == section_spec::form::named)
+    in.named(spec.name, spec.most, read);
+  else if (spec.is == section_spec::form::listed)
+    in.listed(spec.name, spec.most, [&](const slot& s) { read({}, s); });
+  else if (auto s = in.take(spec.name))
+    read({}, *s);
+  else if (spec.required)
+    in.missing(spec.name, "add a " + spec.heading() + " section");
 }
 
 template <class T>
@@ -94,30 +42,10 @@ config::cluster read_cluster_tree(const value& root, const abilities& can, diagn
     return c;
   }
   table_reader in(root, {}, out);
-  if (auto s = in.take("cluster"))
-    read_cluster_table(*s, c);
-  else
-    out.error(root.at, {"cluster"}, "missing", "begin with [cluster] and a name");
-  in.named("node", config::max_nodes, [&](const auto& name, const slot& s) { c.nodes.push_back(read_node(name, s)); });
-  in.named("resource", config::max_resources, [&](const auto& name, const slot& s) {
-    auto r = read_resource(name, s);
-    r.numbered ? config::add_numbered(c, r) : c.resources.push_back(std::move(r));
-  });
-  in.named("group", config::max_groups,
-           [&](const auto& name, const slot& s) { c.groups.push_back(read_group(name, s)); });
-  in.listed("location", config::max_constraints, [&](const slot& s) { c.locations.push_back(read_location(s)); });
-  in.listed("ticket", config::max_constraints, [&](const slot& s) { c.tickets.push_back(read_ticket(s)); });
-  in.listed("colocation", config::max_constraints, [&](const slot& s) { c.colocations.push_back(read_colocation(s)); });
-  in.listed("order", config::max_constraints, [&](const slot& s) { c.orders.push_back(read_order(s)); });
-  in.named("fence", config::max_devices,
-           [&](const auto& name, const slot& s) { c.devices.push_back(read_device(name, s)); });
-  in.named("alert", config::max_alerts,
-           [&](const auto& name, const slot& s) { c.alerts.push_back(read_alert(name, s)); });
-  if (auto s = in.take("access")) c.access = read_access(*s);
+  for (const auto& spec : key_table()) read_sections(in, spec, c);
   in.finish();
 
   if (c.fencing != config::fencing_policy::off && !c.devices.empty()) c.fencing = config::fencing_policy::devices;
-  default_accepts(c);
   sort_by_name(c.nodes);
   sort_by_name(c.resources);
   sort_by_name(c.groups);

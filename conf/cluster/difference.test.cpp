@@ -1,5 +1,8 @@
 #include "conf/cluster/difference.hpp"
 
+#include "conf/cluster/cluster_file.hpp"
+#include "conf/cluster/cluster_text.hpp"
+
 #include <doctest/doctest.h>
 
 namespace troupe::conf_difference_test {
@@ -74,7 +77,6 @@ TEST_CASE("each kind of change, in words") {
   c.devices[0].params["ip"] = "10.0.0.2";
   CHECK(told(c) == lines{"~ cluster",
                          "    tolerate: 2s -> 3s",
-                         "    fencing: none -> devices",
                          "~ node n2",
                          "    voter: unset -> false",
                          "~ resource db (restarts)",
@@ -82,11 +84,11 @@ TEST_CASE("each kind of change, in words") {
                          "    params.port: unset -> 1",
                          "- resource old",
                          "~ resource web",
-                         "    start-timeout: 20s -> 1m",
+                         "    start.timeout: 20s -> 1m",
                          "    stickiness: unset -> infinity",
                          "+ resource zed",
                          "~ group front",
-                         "    members: web -> web, zed",
+                         "    members: [\"web\"] -> [\"web\", \"zed\"]",
                          "- location: db on n1, 100",
                          "+ location: db on n1, -infinity",
                          "+ colocation: web with db (promoted), infinity",
@@ -95,7 +97,7 @@ TEST_CASE("each kind of change, in words") {
                          "    params.ip changed",
                          "    params.password changed",
                          "~ access",
-                         "    fence: nobody -> %ops, alice"});
+                         "    fence: unset -> [\"%ops\", \"alice\"]"});
 }
 
 TEST_CASE("another agent restarts, a new one and a removed one do not") {
@@ -106,6 +108,41 @@ TEST_CASE("another agent restarts, a new one and a removed one do not") {
   c.resources.pop_back();
   c.groups.clear();
   CHECK(told(c) == lines{"- resource web", "- group front"});
+}
+
+// The only change between two files that continue [resource.a].
+change only_change(const std::string& was, const std::string& is) {
+  auto read = [](const std::string& keys) {
+    diagnostics found;
+    return parse_cluster_file(cluster_text::with_rest("[resource.a]\nagent = 'ocf:a:b'\n" + keys + "\n"), found).value();
+  };
+  auto all = difference(read(was), read(is));
+  REQUIRE(all.size() == 1);
+  return all.front();
+}
+
+TEST_CASE("changes are named by their keys, also inside monitors") {
+  CHECK(only_change("", "target = 'stopped'").details == lines{"target: started -> stopped"});
+  CHECK(only_change("monitor.interval = '1s'", "monitor = { interval = '1s', on-fail = 'fence' }").details ==
+        lines{"monitor.on-fail: restart -> fence"});
+  CHECK(only_change("monitor = [{ interval = '1s' }, { interval = '2s' }]",
+                    "monitor = [{ interval = '1s' }, { interval = '2s', depth = 10 }]")
+            .details == lines{"monitor[1].depth: 0 -> 10"});
+  CHECK(only_change("", "clone.max = 2").details == lines{"clone: unset -> { max = 2 }"});
+  CHECK(only_change("", "[[location]]\nresource = 'a'\nnode = 'n1'\nscore = '-infinity'\nlook = false").subject ==
+        "location: a on n1, -infinity, look = false");
+}
+
+TEST_CASE("a numbered clone is compared as it is written") {
+  auto c = only_change("clone = { max = 2, numbered = true }", "clone = { max = 3, numbered = true }");
+  CHECK(c.name == "a");
+  CHECK(c.keys == std::vector<changed_key>{{"clone.max", "2", "3"}});
+  CHECK(c.restarts);
+}
+
+TEST_CASE("the address of a webhook and of its proxy is not shown") {
+  CHECK(only_change("[alert.a]\nurl = 'http://a/x'", "[alert.a]\nurl = 'http://a/y'\nproxy = 'http://u:p@b'").details ==
+        lines{"url changed", "proxy changed"});
 }
 
 } // namespace troupe::conf_difference_test

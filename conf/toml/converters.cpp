@@ -87,7 +87,7 @@ converter<public_key> as_public_key() {
 
 converter<std::string> as_path() {
   return [](const slot& s) -> std::optional<std::string> {
-    auto path = as_text(4095)(s);
+    auto path = as_text(max_path)(s);
     if (path && (path->empty() || path->front() != '/'))
       return s.wrong("not an absolute path", "begin it with '/': the daemon has no folder of its own to start from");
     return path;

@@ -23,6 +23,8 @@
 
 namespace troupe::conf {
 
+inline constexpr std::size_t max_path = 4095; // bytes
+
 // A value, its key, and the place where faults go.
 struct slot {
   const value& held;
@@ -67,13 +69,13 @@ public:
   // [[kind]] tables, in file order.
   void listed(std::string_view kind, std::size_t max, const std::function<void(const slot&)>& body);
 
+  void missing(std::string_view key, std::string_view fix);
   void finish(); // everything that was not taken is unknown
 
   [[nodiscard]] bool is_table() const { return table_ != nullptr; }
   [[nodiscard]] slot whole() const { return {value_, key_, out_}; }
 
 private:
-  void missing(std::string_view key, std::string_view fix);
   void unknown(const entry& e);
 
   const value& value_;
@@ -108,16 +110,6 @@ converter<Label> as_name() {
 }
 
 std::optional<std::size_t> choose(const slot& s, const std::vector<std::string>& words);
-
-template <class E>
-converter<E> as_choice(std::vector<std::pair<std::string, E>> choices) {
-  return [choices = std::move(choices)](const slot& s) -> std::optional<E> {
-    std::vector<std::string> words;
-    for (const auto& c : choices) words.push_back(c.first);
-    auto index = choose(s, words);
-    return index ? std::optional(choices[*index].second) : std::nullopt;
-  };
-}
 
 // The items of a list, or nothing if it is no list or has too few or too many. One bad item spoils the list, so that
 // the index of an item that came through is its index in the file.

@@ -4,6 +4,18 @@
 
 namespace troupe::conf {
 
+static bool operator==(calendar_value, calendar_value) {
+  return true;
+}
+
+static bool operator==(const entry& a, const entry& b) {
+  return a.key == b.key && a.held == b.held;
+}
+
+bool operator==(const value& a, const value& b) {
+  return a.content == b.content;
+}
+
 const entry* find(const table& t, std::string_view key) {
   auto at = std::find_if(t.begin(), t.end(), [&](const entry& e) { return e.key == key; });
   return at == t.end() ? nullptr : &*at;

@@ -39,6 +39,8 @@ struct entry {
 // The root table, or nothing and the fault in `out`.
 std::optional<value> parse(std::string_view text, diagnostics& out);
 
+bool operator==(const value& a, const value& b); // ignores positions
+
 const entry* find(const table& t, std::string_view key);
 
 // "a string", "a table"

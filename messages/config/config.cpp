@@ -1,6 +1,5 @@
 #include "messages/config/config.hpp"
 
-#include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
 
 #include <algorithm>
@@ -22,39 +21,6 @@ bool can_be_proved_dead(const cluster& c, const node_name& n) {
 
 bool is_witness(const cluster& c, const node_name& n) {
   return std::ranges::any_of(c.nodes, [&](const node& each) { return each.witness && each.name == n; });
-}
-
-bool needs_kinds(const cluster& c) {
-  auto monitor = [](const config::monitor& m) {
-    return m.depth > 0 || m.tolerate_timeouts || m.on_fail != consequence::usual;
-  };
-  auto secret = [](const parameters& params) {
-    return std::ranges::any_of(params, [](const auto& p) { return !secret_in(p.second).empty(); });
-  };
-  auto resource = [&](const config::resource& r) {
-    return secret(r.params) || !r.on_fail.empty() || r.migrate.count() > 0 || !r.uses.empty() || r.on_twice ||
-           r.any_health || !r.critical || r.numbered || (r.promotable && r.promotable->failure_threshold > 0) ||
-           r.accepts.contains(proof_kind::storage) || std::ranges::any_of(r.monitors, monitor);
-  };
-  auto in_a_group = [&](const config::resource& r) {
-    return r.promotable && std::ranges::any_of(c.groups, [&](const group& g) {
-             return std::ranges::find(g.members, r.name) != g.members.end();
-           });
-  };
-  auto colocation = [](const config::colocation& k) {
-    return k.what_role == role::unpromoted || k.with_role == role::unpromoted || !k.by.empty() || k.influence;
-  };
-  auto order = [](const config::order& o) {
-    return o.kind == order_kind::serial || !o.or_first.empty() || o.at_least > 0;
-  };
-  auto node = [](const config::node& n) { return n.witness || n.light || !n.capacity.empty(); };
-  return !c.alerts.empty() || !c.access.empty() || !c.tickets.empty() || std::ranges::any_of(c.nodes, node) ||
-         c.shutdown_lock || c.on_removal != removal_policy::stop ||
-         c.health || c.placement != placement_policy::spread || std::ranges::any_of(c.orders, order) ||
-         std::ranges::any_of(c.resources, resource) || std::ranges::any_of(c.resources, in_a_group) ||
-         std::ranges::any_of(c.devices, [&](const fence_device& d) { return secret(d.params) || shuts_out(d); }) ||
-         std::ranges::any_of(c.locations, [](const location& l) { return l.node.empty() || l.promoted || !l.look; }) ||
-         std::ranges::any_of(c.colocations, colocation);
 }
 
 // The first one by name, where it makes their number odd.

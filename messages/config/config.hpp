@@ -364,8 +364,6 @@ std::vector<node_name> electors(const cluster& c);
 // A device of the cluster can read that its power is off.
 bool can_be_proved_dead(const cluster& c, const node_name& n);
 bool is_witness(const cluster& c, const node_name& n);
-// It says something that members below level 8 do not know, or would read as if it were not there.
-bool needs_kinds(const cluster& c);
 
 std::string_view name_of(action a); // "start" ...
 std::string_view name_of(role r);

@@ -25,17 +25,16 @@ cli_text_lib = static_library('cli_text',
     'views/status/silence.cpp',
     'views/status/status_findings.cpp',
     'views/status/status_text.cpp',
-    'set_key.cpp',
     'views/status/survival.cpp',
     'views/versions_text.cpp',
     'views/view.cpp',
     'views/vouch_text.cpp',
     'views/why_text.cpp',
-  include_directories: root_inc, dependencies: [exit_codes_dep, conf_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
+  include_directories: root_inc, dependencies: [exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 cli_text_dep = declare_dependency(link_with: cli_text_lib, include_directories: root_inc,
-  dependencies: [exit_codes_dep, conf_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
+  dependencies: [exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 
-child_process_dep = declare_dependency(dependencies: conf_dep,
+child_process_dep = declare_dependency(dependencies: conf_dep, conf_reference_dep,
   link_with: static_library('child_process', 'child_process.cpp', include_directories: root_inc, dependencies: conf_dep))
 unit_tests += [['tools', files('child_process.test.cpp'), [child_process_dep]]]
 
@@ -50,7 +49,6 @@ unit_tests += [['tools', files(
     'views/progress_text.test.cpp',
     'views/refusal_text.test.cpp',
     'views/forecast/rehearsal.test.cpp',
-    'set_key.test.cpp',
     'views/status/silence.test.cpp',
     'views/status/status_json.test.cpp',
     'views/status/status_text.test.cpp',

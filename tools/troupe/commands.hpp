@@ -40,6 +40,7 @@ void add_leave(CLI::App& troupe, work& chosen);
 void add_shutdown(CLI::App& troupe, work& chosen);
 void add_recover(CLI::App& troupe, work& chosen);
 void add_report(CLI::App& troupe, work& chosen);
+void add_schema(CLI::App& troupe, work& chosen);
 void add_secret(CLI::App& troupe, work& chosen);
 void add_timers(CLI::App& troupe, work& chosen);
 void add_simulate(CLI::App& troupe, work& chosen);
@@ -63,7 +64,7 @@ inline std::vector<command_group> command_groups() {
       {"Set up, upgrade and restore", {add_keygen, add_init, add_raise_level, add_recover}},
       {"Migrate from Pacemaker", {add_import_cib, add_simulate}},
       {"Troubleshoot", {add_report, add_trace, add_actors, add_timers}},
-      {"Shell support", {add_completion, add_manual}},
+      {"Shell and editor support", {add_completion, add_manual, add_schema}},
   };
 }
 

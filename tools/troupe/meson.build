@@ -35,6 +35,7 @@ programs += {'troupe': [
     'commands/report.cpp',
     'commands/rollback.cpp',
     'run_briefly.cpp',
+    'commands/schema.cpp',
     'commands/secret.cpp',
     'commands/set.cpp',
     'commands/shutdown.cpp',

@@ -2,6 +2,7 @@
 // (wishes.hpp).
 #include "actors/cluster/ledger/ledger_parts.hpp"
 #include "actors/history/describe.hpp"
+#include "conf/cluster/required_level.hpp"
 
 #include <fmt/format.h>
 
@@ -9,23 +10,28 @@
 
 namespace troupe::cluster::ledger_parts {
 
-static std::uint32_t level_needed(const command::body& what) {
+// The feature that a request needs, and the part of the request that needs it.
+static std::pair<feature, std::string> feature_needed(const command::body& what) {
   auto* d = std::get_if<command::directive>(&what);
   if (d && (d->kind == command::directive_kind::fence || d->kind == command::directive_kind::shutdown))
-    return level_for(feature::fence_and_shutdown_requests);
+    return {feature::fence_and_shutdown_requests, "this request"};
   auto* c = std::get_if<command::config_set>(&what);
-  if (!c) return 1;
-  bool recent = !c->note.empty() || config::needs_kinds(c->configuration);
-  return level_for(recent ? feature::configuration_versions : feature::base);
+  if (!c) return {feature::base, {}};
+  auto keys = conf::required_level(c->configuration);
+  if (!c->note.empty() && keys.needs < feature::configuration_versions)
+    return {feature::configuration_versions, "a change message (-m)"};
+  return {keys.needs, keys.key};
 }
 
 // Members of a lower level could not read it in the log, and would halt.
 std::string why_not_yet(const state& s, const command::body& what) {
-  auto level = s.constitution().level, needed = level_needed(what);
-  if (level >= needed) return {};
+  auto level = s.constitution().level;
+  if (level >= known_level) return {};
+  auto [needs, part] = feature_needed(what);
+  if (s.has(needs)) return {};
   return fmt::format(
-      "the cluster is at level {}, and this needs {}: when all nodes run this version, `troupe raise-level`", level,
-      needed);
+      "{} needs level {}, but the cluster is at level {}. Upgrade all nodes, then run `troupe raise-level`", part,
+      level_for(needs), level);
 }
 
 bool may_propose(ledger_actor* self, const command::command& c) {

@@ -1,6 +1,7 @@
 #include "tools/client/views/config_text.hpp"
 
 #include "conf/cluster/cluster_writer.hpp"
+#include "conf/reference/value_json.hpp"
 #include "conf/toml/toml_text.hpp"
 #include "tools/client/views/show.hpp"
 
@@ -11,30 +12,6 @@ namespace troupe::cli {
 namespace config_detail {
 
 using nlohmann::ordered_json;
-
-ordered_json json_of(const conf::value& v);
-
-struct json_writer {
-  ordered_json operator()(const conf::list& items) const {
-    auto out = ordered_json::array();
-    for (auto& i : items) out.push_back(json_of(i));
-    return out;
-  }
-  ordered_json operator()(const conf::table& entries) const {
-    auto out = ordered_json::object();
-    for (auto& e : entries) out[e.key] = json_of(e.held);
-    return out;
-  }
-  ordered_json operator()(const conf::calendar_value&) const { return {}; } // nothing of ours is one
-  template <class Plain>
-  ordered_json operator()(const Plain& plain) const {
-    return plain;
-  }
-};
-
-ordered_json json_of(const conf::value& v) {
-  return std::visit(json_writer{}, v.content);
-}
 
 std::string origin_of(const console::config_answer& a) {
   if (a.version == log_index{}) return "The cluster was formed with it.";
@@ -59,7 +36,7 @@ nlohmann::ordered_json config_json(const console::config_answer& a) {
   using config_detail::ordered_json;
   auto file = ordered_json::object();
   for (auto& s : conf::sections_of(a.configuration)) {
-    auto content = config_detail::json_of({{}, s.content});
+    auto content = conf::json_of({{}, s.content});
     if (s.listed)
       file[s.kind].push_back(std::move(content));
     else if (s.name.empty())

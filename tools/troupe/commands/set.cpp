@@ -1,5 +1,5 @@
 // troupe set KEY VALUE: one value of the configuration.
-#include "tools/client/set_key.hpp"
+#include "conf/cluster/set_key.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -9,14 +9,14 @@ namespace troupe::cli {
 namespace set_command {
 
 struct options : change_options {
-  key_change what;
+  conf::key_change what;
   bool unset = false;
 };
 
 int run(const options& o) {
   if (o.unset == o.what.value.has_value()) return fail(o, "name a value, or --unset", usage);
   return with_configuration(o, {}, [&](const console::config_answer& now) {
-    auto text = with_key(now.configuration, o.what);
+    auto text = conf::with_key(now.configuration, o.what);
     if (!text) return fail(o, text.error().text);
     auto file = read_text_to_run(o, "the new configuration", *text);
     if (!file.cluster) return refuse(o, file);

@@ -10,14 +10,14 @@
 #include <optional>
 #include <string>
 
-namespace troupe::cli {
+namespace troupe::conf {
 
 struct key_change {
-  std::string key;                    // resource.site.params.port
+  std::string key;                    // resource.site.params.port, resource.db.monitor[1].timeout
   std::optional<std::string> value{}; // unset: the key goes
 };
 
 // The whole cluster.toml; an error says why this key cannot be set so.
 result<std::string> with_key(const config::cluster& c, const key_change& change);
 
-} // namespace troupe::cli
+} // namespace troupe::conf

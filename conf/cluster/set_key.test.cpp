@@ -1,4 +1,4 @@
-#include "tools/client/set_key.hpp"
+#include "conf/cluster/set_key.hpp"
 
 #include "conf/check.hpp"
 
@@ -7,7 +7,7 @@
 namespace troupe::set_key_test {
 
 using namespace std::chrono_literals;
-using cli::with_key;
+using conf::with_key;
 
 config::cluster shop() {
   config::cluster c;
@@ -57,21 +57,42 @@ TEST_CASE("a parameter is kept as it was written") {
     CHECK(after("resource.site.params.port", text).resources[0].params["port"] == text);
   CHECK(after("resource.site.priority", "1_000").resources[0].priority == 1000); // that takes nothing but a number
   CHECK(with_key(shop(), {"resource.site.params", "{ version = 1.10 }"}).error().text ==
-        "'{ version = 1.10 }' has a fraction or a date in it; put that in quotes");
+        "'{ version = 1.10 }' contains a fraction or a date; put that value in quotes");
 }
 
 TEST_CASE("what cannot be set, and what to do") {
   auto why = [](const char* key, std::optional<std::string> value = "1") {
     return with_key(shop(), {key, value}).error().text;
   };
-  CHECK(why("resource site") == "'resource site' is no key; write it as in resource.site.params.port");
-  CHECK(why("a = 1\nb") == "'a = 1\nb' is no key; write it as in resource.site.params.port");
+  CHECK(why("resource site") == "invalid key 'resource site'; write it like resource.site.params.port");
+  CHECK(why("a = 1\nb") == "invalid key 'a = 1\nb'; write it like resource.site.params.port");
   CHECK(why("resource.site") ==
         "'resource.site' is a whole section; name a key in it, as in resource.site.params.port");
   CHECK(why("resource.sit.params.port") == "there is no resource 'sit'; did you mean 'site'?");
-  CHECK(why("fence.power.params.port") == "there is no fence");
+  CHECK(why("fence.power.params.port") == "there is no fence 'power'; add it with `troupe edit`");
   CHECK(why("resource.site.params.prt", std::nullopt) ==
-        "'resource.site.params.prt' is not set; `troupe config` shows what is");
+        "'resource.site.params.prt' is not set; run `troupe config` to see the keys that are");
+}
+
+TEST_CASE("one of several monitors is selected by its index") {
+  auto two = after("resource.site.monitor", "[{ interval = '1s' }, { interval = '2s' }]");
+  auto monitors = [&](const std::string& key, std::optional<std::string> value) {
+    auto text = with_key(two, {"resource.site." + key, std::move(value)}).value();
+    return conf::check_text(text, conf::file_kind::cluster).cluster.value().resources[0].monitors;
+  };
+  auto expected = two.resources[0].monitors;
+  CHECK(monitors("monitor[0]", std::nullopt) == std::vector{expected[1]});
+  CHECK(monitors("monitor[2].interval", "3s").size() == 3);
+  expected[1].on_fail = config::consequence::fence;
+  CHECK(monitors("monitor[1].on-fail", "fence") == expected);
+  CHECK(after("resource.site.monitor[0].interval", "1s") == after("resource.site.monitor.interval", "1s"));
+  CHECK(with_key(two, {"resource.site.monitor.interval", "5s"}).error().text ==
+        "'monitor' has 2 entries; select one, as in monitor[0].interval");
+  for (const std::string key :
+       {"resource.site.monitor[3].interval", "resource.site.monitor[", "resource.site.monitor[-1]",
+        "resource.site.monitor[0]x", "resource.site.monitor[0][0]", "resource.site.params[0]", "resource.site[0]",
+        "resource[0].a", "cluster[0]", "[0]", "order[0].kind", "a = {} #", ""})
+    CHECK_MESSAGE(!with_key(two, {key, "1"}), key);
 }
 
 } // namespace troupe::set_key_test

@@ -1,0 +1,61 @@
+#include "conf/cluster/required_level.hpp"
+
+#include "conf/table/key_table.hpp"
+
+namespace troupe::conf {
+
+namespace level_detail {
+
+struct search {
+  const config::cluster& c;
+  level_requirement highest{};
+
+  [[nodiscard]] bool raises(feature f) const { return level_for(f) > level_for(highest.needs); }
+
+  void in_keys(const key_specs& keys, const void* object, const key_path& at) {
+    for (const auto& k : keys) {
+      for (const auto& gate : k.gates) {
+        auto v = raises(gate.needs) ? write_key(k, object, c, with_defaults::no) : std::nullopt;
+        if (v && (!gate.applies || gate.applies(*v))) highest = {gate.needs, (at / k.name).text()};
+      }
+      if (!k.is_table()) continue;
+      auto tables = k.tables(object);
+      for (std::size_t i = 0; i < tables.size(); ++i)
+        in_keys(k.keys, tables[i], tables.size() == 1 ? at / k.name : (at / k.name)[i]);
+    }
+  }
+
+  void in_section(const section_spec& section) {
+    std::size_t index = 0;
+    section.each(c, [&](const std::string& name, const section_object& object) {
+      key_path at{section.name};
+      if (section.is == section_spec::form::named) at = at / name;
+      if (section.is == section_spec::form::listed) at = at[index++];
+      if (raises(section.needs)) highest = {section.needs, at.text()};
+      in_keys(section.keys, object.get(), at);
+    });
+  }
+
+  // This feature is a combination of keys in two sections, so no row can name it.
+  void in_group_members() {
+    if (!raises(feature::promotion_options)) return;
+    std::set<resource_name> members;
+    for (const auto& g : c.groups) members.insert(g.members.begin(), g.members.end());
+    for (const auto& r : c.resources)
+      if (r.promotable && members.contains(r.name)) {
+        highest = {feature::promotion_options, key_path{"resource", r.name.text, "promotable"}.text()};
+        return;
+      }
+  }
+};
+
+} // namespace level_detail
+
+level_requirement required_level(const config::cluster& c) {
+  level_detail::search found{c};
+  for (const auto& section : key_table()) found.in_section(section);
+  found.in_group_members();
+  return found.highest;
+}
+
+} // namespace troupe::conf

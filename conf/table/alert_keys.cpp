@@ -1,0 +1,63 @@
+// The keys of [alert.NAME].
+#include "conf/cluster/defaults.hpp"
+#include "conf/table/sections.hpp"
+
+namespace troupe::conf::rows {
+
+section_spec alert_section() {
+  using config::alert;
+  using event = config::alert_event;
+  using rank = config::alert_severity;
+  using body = config::alert_format;
+  auto events = set_of(one_of<event>({{"node", event::node},
+                                      {"fencing", event::fencing},
+                                      {"resource", event::resource},
+                                      {"attribute", event::attribute}}));
+  row_list<alert> keys{
+      key("program", &alert::program, path("/usr/local/bin/alert"),
+          "Program to run for each event, with Pacemaker's `CRM_alert_*` variables. It runs as the daemon's user and "
+          "must exist on every voter. Set either `program` or `url`."),
+      key("url", &alert::url, text(config::max_url, {"https://chat.example.com/hook"}),
+          "Webhook that receives a POST with one JSON object. A redirect counts as a failure. Needs `curl` on every "
+          "voter.")
+          .sensitive(),
+      key("recipients", &alert::recipients,
+          list_of(text(config::max_url, {"admin@example.com"}), 1, config::max_recipients),
+          "Each recipient is notified separately, and is passed as `CRM_alert_recipient` or as `recipient` in the JSON "
+          "object.")
+          .sensitive(),
+      key("events", &alert::events, events, "Kinds of events to send.")
+          .by_default(events.write({usual_events.begin(), usual_events.end()})),
+      key("params", &alert::params, parameters(),
+          "Environment variables for `program`, or HTTP headers for `url`. Secrets are not supported.")
+          .sensitive(),
+      key("timestamp-format", &alert::timestamp_format, text(config::max_time_format, {"%H:%M"}),
+          "Format of `CRM_alert_timestamp`, as for `date`.")
+          .if_unset(R"(`"%H:%M:%S.%6N"`)"),
+      key("timeout", &alert::timeout, time_span(1s, 10min), "Time limit of one call.").by_default(alert_timeout),
+      key("min-severity", &alert::min_severity,
+          one_of<rank>({{"info", rank::info}, {"warning", rank::warning}, {"critical", rank::critical}}),
+          "Send only events of this severity or higher.")
+          .since(feature::alert_options),
+      key("fold-repeats", &alert::fold_repeats, time_span(0s, 24h),
+          "Send an event once, count its repeats for this long, then send one summary. `0s` sends every repeat.")
+          .since(feature::alert_options),
+      key("ca-file", &alert::ca_file, path("/etc/troupe/ca.pem"),
+          "PEM file with the certificate authorities to trust for `url`.")
+          .if_unset("the system's")
+          .since(feature::alert_options),
+      key("proxy", &alert::proxy, text(config::max_url, {"http://proxy.example.com:3128"}),
+          "Proxy for `url`, such as `http://proxy:3128`.")
+          .sensitive()
+          .since(feature::alert_options),
+      key("format", &alert::format, one_of<body>({{"json", body::json}, {"slack", body::slack}}),
+          "Body of the webhook. `json` has all fields. `slack` has only `text`.")
+          .since(feature::alert_options),
+  };
+  auto out = section_by_name("alert", &config::cluster::alerts, config::max_alerts, name({"mail", "chat"}),
+                             "Runs a program or calls a webhook when a node, a resource or fencing changes.", keys);
+  out.needs = feature::alerts;
+  return out;
+}
+
+} // namespace troupe::conf::rows

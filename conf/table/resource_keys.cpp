@@ -1,0 +1,286 @@
+// The keys of [resource.NAME] and [group.NAME].
+#include "conf/cluster/defaults.hpp"
+#include "conf/table/sections.hpp"
+#include "conf/toml/units.hpp"
+#include "messages/config/numbered.hpp"
+
+namespace troupe::conf::rows {
+
+using config::resource;
+
+static format<duration> operation_time() {
+  return time_span(100ms, 24h);
+}
+
+static format<config::agent_ref> resource_agent() {
+  return {string_type("string", config::max_text, "^(ocf:[^:]+|systemd|lsb):[^:]+$",
+                      {"ocf:heartbeat:IPaddr2", "ocf:heartbeat:pgsql", "systemd:nginx"}),
+          as_parsed(parse_agent, "invalid agent name"), [](const config::agent_ref& a) {
+            return value{{}, text_of(a)};
+          }};
+}
+
+// A resource that failed to stop may still be running, so only fencing and blocking are safe.
+static format<config::consequence> responses_to(config::action failed) {
+  using enum config::consequence;
+  if (failed == config::action::stop) return one_of<config::consequence>({{"fence", usual}, {"block", block}});
+  if (failed == config::action::promote)
+    return one_of<config::consequence>({{"restart", usual},
+                                        {"block", block},
+                                        {"stop", stop},
+                                        {"standby", standby},
+                                        {"fence", fence},
+                                        {"demote", demote}});
+  return one_of<config::consequence>(
+      {{"restart", usual}, {"block", block}, {"stop", stop}, {"standby", standby}, {"fence", fence}});
+}
+
+static row<resource> operation_key(config::action a, duration resource::*timeout, const char* description) {
+  auto by_agent = [](const resource& r, const config::cluster&) {
+    return value{{}, text_of(operation_timeout(r.agent))};
+  };
+  auto get = [a](const resource& r) { return config::on_fail(r, a); };
+  auto set = [a](resource& r, config::consequence response) {
+    if (response != config::consequence::usual) r.on_fail[a] = response;
+  };
+  row_list<resource> keys{
+      key("timeout", timeout, operation_time(), "Time limit of the operation.")
+          .by_default(R"(`"60s"`; for a systemd unit, `"100s"`)", by_agent),
+      computed_key<resource>("on-fail", get, set, responses_to(a), "What to do when the operation fails.")
+          .since(feature::on_fail),
+  };
+  return key_group<resource>(name_of(a), description, keys);
+}
+
+static row<resource> monitor_key() {
+  using config::monitor;
+  using config::role;
+  using enum config::consequence;
+  auto responses = one_of<config::consequence>({{"restart", usual},
+                                                {"ignore", ignore},
+                                                {"block", block},
+                                                {"stop", stop},
+                                                {"standby", standby},
+                                                {"fence", fence},
+                                                {"demote", demote}});
+  row_list<monitor> keys{
+      key("interval", &monitor::interval, operation_time(), "Time from the end of one call to the start of the next.")
+          .required(R"("10s")"),
+      key("timeout", &monitor::timeout, operation_time(), "Time limit of one call.")
+          .by_default(monitor_timeout)
+          .always_written(),
+      key("tolerate-failures", &monitor::tolerate_failures, count(0, config::max_failures),
+          "Number of consecutive failures to ignore."),
+      key("tolerate-timeouts", &monitor::tolerate_timeouts, count(0, config::max_timeouts),
+          "Number of consecutive timeouts to ignore. If this key is set, one more timeout means that the resource "
+          "hangs, and its processes are killed.")
+          .if_unset("`1`, or `tolerate-failures` if that is higher")
+          .since(feature::monitor_options),
+      key("depth", &monitor::depth, count(0, config::max_depth),
+          "Thoroughness of the check, passed to the agent as `OCF_CHECK_LEVEL`.")
+          .since(feature::monitor_options),
+      key("on-fail", &monitor::on_fail, responses, "What to do when the monitor reports a failure.")
+          .since(feature::on_fail),
+      key("role", &monitor::only_in, one_of<role>({{"started", role::started}, {"promoted", role::promoted}}),
+          "Run the monitor only in this role. Two monitors need different intervals or different roles.")
+          .if_unset("any role"),
+  };
+  return key_group("monitor", &resource::monitors, config::max_monitors,
+                   "Recurring health check. Without a monitor, failures are not detected.", keys);
+}
+
+static row<resource> migrate_key() {
+  auto has_seconds = [](const value& v) {
+    return parse_duration(std::get<std::string>(v.content)).value_or(1s) % 1min != 0s;
+  };
+  row_list<resource> keys{
+      key("timeout", &resource::migrate, time_span(1s, config::longest_migration),
+          "Time limit of `migrate_to`, and of `migrate_from`.")
+          .by_default(migration_timeout)
+          .always_written()
+          .since(feature::migrate_seconds, has_seconds),
+  };
+  auto is_set = [](const resource& r) { return r.migrate > 0s; };
+  return key_group<resource>("migrate", "Move the resource by live migration instead of a stop and a start.", keys,
+                             is_set)
+      .since(feature::live_migration);
+}
+
+template <class Owner>
+static row<Owner> clone_key(row_list<Owner> own_keys) {
+  using options = config::clone_options;
+  row_list<options> keys{
+      key("max", &options::max, count(1, config::max_instances), "Number of instances.").if_unset("one for each node"),
+      key("node-max", &options::node_max, count(1, config::max_instances),
+          "Instances on one node. Only a `numbered` clone of a resource can have more than one."),
+      key("interleave", &options::interleave, boolean(),
+          "When ordered after another clone, wait only for the instance on the same node instead of all instances."),
+      key("ordered", &options::ordered, boolean(),
+          "Start and promote instances one at a time, and stop them in reverse order. Among instances that can start, "
+          "the first by node name is next."),
+      key("notify", &options::notify, boolean(),
+          "Call the agent's `notify` action on all instances before and after each start, stop, promotion and "
+          "demotion."),
+  };
+  return key_group("clone", &Owner::clone, "Run instances on several nodes.", keys, own_keys);
+}
+
+static row<resource> numbered_key() {
+  auto get = [](const resource& r) { return r.numbered.has_value(); };
+  auto set = [](resource& r, bool numbered) {
+    if (numbered) r.numbered.emplace();
+  };
+  return computed_key<resource>("numbered", get, set, boolean(),
+                                "Give each instance its own number, like Pacemaker's `globally-unique`. Needs `max`.")
+      .since(feature::numbered_clones);
+}
+
+static row<resource> promotable_key() {
+  using options = config::promotable_options;
+  row_list<options> keys{
+      key("max", &options::max, count(1, config::max_instances), "Number of promoted instances.").always_written(),
+      key("node-max", &options::node_max, count(1, config::max_instances),
+          "Promoted instances on one node. Only `troupe simulate` supports more than one."),
+      key("failure-threshold", &options::failure_threshold, count(0, config::max_failures),
+          "Fail count, in any role, at which the resource is no longer promoted on a node. It may still run there. 0 "
+          "means no limit.")
+          .since(feature::promotion_options),
+      key("score", &options::score, integer(-score::limit, score::limit),
+          "Promotion score of an instance whose agent has set none. Without this key such an instance is never "
+          "promoted, because it may lack the data."),
+  };
+  return key_group("promotable", &resource::promotable,
+                   "Run as a clone with promoted (primary) and unpromoted instances.", keys);
+}
+
+static const format<std::set<config::proof_kind>>& proofs() {
+  using enum config::proof_kind;
+  static const auto all = set_of(one_of<config::proof_kind>({{"power", power},
+                                                             {"reboot", reboot},
+                                                             {"storage", storage},
+                                                             {"watchdog", watchdog},
+                                                             {"operator", operator_word},
+                                                             {"assumed", assumed}}));
+  return all;
+}
+
+static bool can_be_numbered(const resource& r, const slot& s) {
+  constexpr std::size_t longest_number = 4; // ":127"
+  auto at = slot_below(slot_below(s, "clone").value(), "numbered").value();
+  if (!r.clone->max)
+    at.wrong("a numbered clone needs a fixed number of instances", "add max, for example max = 2");
+  else if (r.clone->interleave || r.clone->ordered || r.clone->notify)
+    at.wrong("cannot be combined with interleave, ordered or notify", "remove those keys");
+  else if (r.name.text.size() + longest_number > config::max_name)
+    at.wrong("the resource name is too long for a numbered clone",
+             "use at most " + std::to_string(config::max_name - longest_number) + " bytes");
+  else
+    return true;
+  return false;
+}
+
+// A numbered clone is written as one resource, and stored as a group with one resource for each instance.
+static section_spec with_numbered_clones(section_spec plain) {
+  plain.add = [add = plain.add](config::cluster& c, const std::string& called, const slot& s,
+                                const section_spec::filler& fill) {
+    add(c, called, s, fill);
+    if (!c.resources.back().numbered) return;
+    if (!can_be_numbered(c.resources.back(), s)) return c.resources.back().numbered.reset();
+    auto written = std::move(c.resources.back());
+    c.resources.pop_back();
+    config::add_numbered(c, written);
+  };
+  plain.each = [](const config::cluster& c, const section_spec::visitor& visit) {
+    for (const auto& r : c.resources) {
+      if (!r.numbered)
+        visit(r.name.text, borrowed(&r));
+      else if (r.numbered->number == 0)
+        visit(config::written_name(r), std::make_shared<resource>(config::as_written(r)));
+    }
+  };
+  return plain;
+}
+
+section_spec resource_section() {
+  using config::action;
+  using config::role;
+  using twice = config::twice_policy;
+  auto highest_role = [](const resource& r, const config::cluster&) {
+    return value{{}, std::string(name_of(r.promotable ? role::promoted : role::started))};
+  };
+  auto usual_proofs = [](const resource&, const config::cluster& c) {
+    return proofs().write(accepted_proofs(c.fencing));
+  };
+  row_list<resource> keys{
+      key("agent", &resource::agent, resource_agent(),
+          "`ocf:PROVIDER:TYPE`, `systemd:UNIT`, `lsb:SCRIPT` for an init script in `/etc/init.d`, or `lsb:/PATH` (at "
+          "most 63 bytes). An init script must support `start`, `stop` and `status`.")
+          .required(R"("ocf:heartbeat:IPaddr2")"),
+      key("params", &resource::params, parameters(),
+          "Passed to the agent as `OCF_RESKEY_*`. A change restarts the resource.")
+          .since(feature::secrets, has_secret),
+      monitor_key(),
+      operation_key(action::start, &resource::start_timeout, "Options of the start operation."),
+      operation_key(action::stop, &resource::stop_timeout, "Options of the stop operation."),
+      operation_key(action::promote, &resource::promote_timeout, "Options of the promote operation."),
+      operation_key(action::demote, &resource::demote_timeout, "Options of the demote operation."),
+      migrate_key(),
+      clone_key<resource>({numbered_key()}),
+      promotable_key(),
+      key("target", &resource::target,
+          one_of<role>({{"stopped", role::stopped}, {"started", role::started}, {"promoted", role::promoted}}),
+          "The role that the resource should have.")
+          .by_default(R"(`"started"`; if promotable, `"promoted"`)", highest_role),
+      key("managed", &resource::managed, boolean(),
+          "If false, the resource is monitored but never started, stopped or recovered."),
+      key("priority", &resource::priority, integer(-score::limit, score::limit),
+          "Resources with a higher priority are placed first, and win if not all can run."),
+      key("stickiness", &resource::stickiness, any_score(), "How strongly the resource prefers its current node.")
+          .if_unset("`stickiness` of `[cluster]`"),
+      key("failure-threshold", &resource::failure_threshold, count(0, config::max_failures),
+          "Fail count at which the resource leaves a node. 0 means no limit."),
+      key("failure-timeout", &resource::failure_timeout, time_span(1s, longest), "Time after which failures expire.")
+          .if_unset("never"),
+      key("accepts", &resource::accepts, proofs(), "Which proofs of fencing allow a failover from a lost node.")
+          .by_default(R"(`["power", "reboot", "operator"]`; with fencing off, also `"assumed"`)", usual_proofs)
+          .since(feature::storage_fencing, has_word("storage")),
+      key("uses", &resource::uses, amounts(), "How much of its node's `capacity` the resource needs.")
+          .since(feature::capacity),
+      key("on-twice", &resource::on_twice,
+          one_of<twice>(
+              {{"keep", twice::keep}, {"restart", twice::restart}, {"stop", twice::stop}, {"block", twice::block}}),
+          "What to do when the resource is found running on two nodes.")
+          .if_unset(R"(`"keep"`)")
+          .since(feature::on_twice),
+      key("any-health", &resource::any_health, boolean(), "Ignore node health when placing this resource.")
+          .since(feature::node_health),
+      key("critical", &resource::critical, boolean(),
+          "If false, the resources that this one is colocated with, or follows in its group, do not move to keep it "
+          "running.")
+          .since(feature::colocation_options),
+  };
+  return with_numbered_clones(section_by_name("resource", &config::cluster::resources, config::max_resources,
+                                              name_of_resource(),
+                                              "A resource that the cluster starts, monitors and recovers.", keys));
+}
+
+section_spec group_section() {
+  using config::group;
+  row_list<group> keys{
+      key("members", &group::members, list_of(typed<resource_name>(name_of_resource()), 1, config::max_resources),
+          "Resources in start order. A resource can be in one group only. A clone cannot be a member, and a promotable "
+          "resource only in a cloned group.")
+          .required(R"(["vip", "web"])"),
+      clone_key<group>({}),
+  };
+  auto out = section_by_name(
+      "group", &config::cluster::groups, config::max_groups, name({"site", "backend"}),
+      "Resources that run on the same node, start in the listed order and stop in reverse order.", keys);
+  out.each = [](const config::cluster& c, const section_spec::visitor& visit) {
+    for (const auto& g : c.groups)
+      if (!g.numbered) visit(g.name.text, borrowed(&g));
+  };
+  return out;
+}
+
+} // namespace troupe::conf::rows

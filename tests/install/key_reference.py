@@ -1,0 +1,63 @@
+"""The JSON Schema, cluster.toml(5) and the tables of CONFIGURATION.md, which are generated from the key table."""
+import json
+import subprocess
+import tomllib
+
+import jsonschema
+import pytest
+
+from project import SOURCE, TROUPE
+
+EXAMPLES = sorted(path for path in (SOURCE / "conf/examples").glob("*.toml") if path.name != "node.toml")
+RESOURCE = '\n[resource.extra]\nagent = "ocf:heartbeat:Dummy"\n'
+
+
+@pytest.fixture(scope="module")
+def schema():
+    printed = json.loads(subprocess.check_output([TROUPE, "schema"]))
+    jsonschema.Draft7Validator.check_schema(printed)
+    return printed
+
+
+def test_the_schema_accepts_all_examples(schema):
+    assert len(EXAMPLES) >= 10
+    for path in EXAMPLES:
+        jsonschema.validate(tomllib.loads(path.read_text()), schema)
+
+
+@pytest.mark.parametrize("valid, text", [
+    (True, 'monitor = [{ interval = "1s" }, { interval = "2s", on-fail = "fence" }]'),
+    (True, 'params = { a = 1, b = true, "c.d" = "", e = { secret = "s" } }'),
+    (True, 'migrate.timeout = "90s"\nstickiness = "-infinity"'),
+    (True, '[[location]]\nresource = "extra"\nwhere = "anywhere"\nscore = { attribute = "#health-disk" }'),
+    (False, 'target-role = "stopped"'),
+    (False, 'monitor = { timeout = "1s" }'),
+    (False, 'monitor = []'),
+    (False, 'start.timeout = "10"'),
+    (False, 'stop.on-fail = "restart"'),
+    (False, 'clone.max = 129'),
+    (False, 'params.a = 1.5'),
+    (False, '[group."a b"]\nmembers = ["extra"]'),
+    (False, '[group.g]\nmembers = ["extra"]\nclone.numbered = true'),
+    (False, '[[order]]\nfirst = { start = "vip", stop = "vip" }\nthen = "extra"'),
+    (False, '[resorce.a]')])
+def test_the_schema_agrees_with_check(schema, tmp_path, valid, text):
+    path = tmp_path / "cluster.toml"
+    path.write_text((SOURCE / "conf/examples/cluster.toml").read_text() + RESOURCE + text)
+    assert jsonschema.Draft7Validator(schema).is_valid(tomllib.loads(path.read_text())) == valid
+    assert subprocess.run([TROUPE, "check", "--no-agents", path]).returncode == (0 if valid else 1)
+
+
+def test_the_man_page_has_every_key_and_renders_without_warnings(schema):
+    source = subprocess.check_output([TROUPE, "schema", "--format", "man"], text=True)
+    page = subprocess.run(["groff", "-man", "-ww", "-Tascii", "-P-cbou"], input=source, capture_output=True, text=True)
+    assert (page.returncode, page.stderr) == (0, "")
+    for name, section in schema["properties"].items():
+        text = page.stdout.replace("[[", "[").split(f"\n[{name}")[1].split("\n[")[0]
+        entries = {paragraph.split()[0].split(".")[0] for paragraph in text.strip().split("\n\n")}
+        keys = (section.get("items") or section["additionalProperties"] or section)["properties"]
+        assert set(keys) <= entries
+
+
+def test_the_key_tables_of_the_manual_are_current():
+    subprocess.run([SOURCE / "tools/dev/update-key-tables", "--check", "--troupe", TROUPE], check=True)
