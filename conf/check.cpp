@@ -14,7 +14,7 @@ checked check_text(std::string_view text, std::optional<file_kind> told, const a
   if (!out.kind)
     out.found.error(root->at, {},
                     "neither a node.toml (name, listen, ...) nor a cluster.toml ([cluster], [node.NAME], ...)",
-                    "say which one is meant: --as node or --as cluster");
+                    "select the file type with --as node or --as cluster");
   else if (*out.kind == file_kind::node)
     read_node_tree(*root, out.found);
   else {

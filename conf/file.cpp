@@ -46,7 +46,7 @@ result<file_content> read_file(const std::string& path, std::size_t max) {
   file_content out{};
   descriptor fd{::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOCTTY)};
   if (fd.number() < 0 || ::fstat(fd.number(), &out.status) != 0) return failed(path, "cannot be opened");
-  if (S_ISDIR(out.status.st_mode)) return failure(path + ": is a folder; name a file in it");
+  if (S_ISDIR(out.status.st_mode)) return failure(path + ": is a directory; name a file");
   if (!S_ISREG(out.status.st_mode) && !S_ISFIFO(out.status.st_mode)) return failure(path + ": is not a regular file");
   std::array<char, 16384> block;
   while (true) {
@@ -62,9 +62,8 @@ result<file_content> read_file(const std::string& path, std::size_t max) {
 result<std::string> make_private_file(const std::string& path, std::string_view content) {
   using namespace file_detail;
   descriptor fd{::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600)};
-  if (fd.number() < 0 && errno == EEXIST)
-    return failure(path + ": exists already and is not overwritten; remove it first, or choose another name");
-  if (fd.number() < 0) return failed(path, "cannot be made");
+  if (fd.number() < 0 && errno == EEXIST) return failure(path + ": already exists and was not changed");
+  if (fd.number() < 0) return failed(path, "cannot be created");
   // Set again: a default ACL of the folder may have widened it.
   bool good = ::fchmod(fd.number(), 0600) == 0 && write_all(fd.number(), content) && ::fsync(fd.number()) == 0;
   if (good) return path;

@@ -59,7 +59,7 @@ std::string permission_fault(const struct stat& status) {
   if (!S_ISREG(status.st_mode)) return "is not a regular file";
   if (status.st_uid != ::geteuid() && status.st_uid != 0) return "belongs to another user; chown it";
   if ((status.st_mode & 077) != 0)
-    return "may be read by others; chmod 600 it, and make a new key if others could have read it";
+    return "is readable by other users; run chmod 600 on it, and replace the key if it may have leaked";
   return {};
 }
 
@@ -82,9 +82,9 @@ std::string text_of(const public_key& key) {
 }
 
 result<public_key> parse_public_key(std::string_view text) {
-  static constexpr auto how = "`troupe keygen` prints it: troupe-ed25519: and 44 characters";
+  static constexpr auto how = "copy the output of `troupe keygen`: troupe-ed25519: followed by 44 characters";
   if (text.substr(0, keys_detail::secret_prefix.size()) == keys_detail::secret_prefix)
-    return failure("this is a secret key: make a new one, and write the public one that `troupe keygen` prints");
+    return failure("this is a secret key: generate a new one with `troupe keygen`, and write only its public key here");
   if (text.substr(0, keys_detail::public_prefix.size()) != keys_detail::public_prefix) return failure(how);
   auto bytes = from_base64(text.substr(keys_detail::public_prefix.size()));
   if (!bytes) return failure(how);
@@ -92,7 +92,7 @@ result<public_key> parse_public_key(std::string_view text) {
 }
 
 std::string identity_file_text(const identity& who) {
-  return "# Identity of a Troupe node. Who has this file is that node: keep it secret, mode 0600.\n" +
+  return "# Private key of a Troupe node. Anyone with this file can act as the node. Keep it secret, mode 0600.\n" +
          std::string(keys_detail::secret_prefix) + keys_detail::base64(who.seed()) + "\n" + text_of(who.public_key()) +
          "\n";
 }
@@ -100,17 +100,16 @@ std::string identity_file_text(const identity& who) {
 result<identity> parse_identity(std::string_view text) {
   auto lines = keys_detail::lines_of(text, 2);
   if (lines.size() != 2 || lines[0].substr(0, keys_detail::secret_prefix.size()) != keys_detail::secret_prefix)
-    return failure("is no identity file; `troupe keygen FILE` makes one");
+    return failure("is not an identity file; create one with `troupe keygen FILE`");
   auto seed = from_base64(lines[0].substr(keys_detail::secret_prefix.size()));
   if (!seed)
-    return failure(
-        "the secret key is damaged; restore the file, or make a new key and give its public key to the cluster");
+    return failure("the secret key is damaged; restore the file, or generate a new key and update cluster.toml");
   identity who{*seed};
   sodium_memzero(seed->data(), seed->size());
   auto told = parse_public_key(lines[1]);
   if (!told || *told != who.public_key())
-    return failure("secret and public key do not belong together; restore the file, or make a new key and give its "
-                   "public key to the cluster");
+    return failure("the secret key does not match the public key; restore the file, or generate a new key and "
+                   "update cluster.toml");
   return who;
 }
 
@@ -132,8 +131,8 @@ result<machine_id> parse_machine_id(std::string_view text) {
       text.size() == keys_detail::machine_text &&
       sodium_hex2bin(raw(out.bytes.data()), out.bytes.size(), text.data(), text.size(), nullptr, &size, &end) == 0 &&
       size == out.bytes.size() && end == text.data() + text.size();
-  if (!good) return failure("is no machine id: 32 hexadecimal digits on one line, as in /etc/machine-id");
-  if (out.none()) return failure("is all zeros, which names no machine");
+  if (!good) return failure("is not a machine ID; expected 32 hexadecimal digits on one line, as in /etc/machine-id");
+  if (out.none()) return failure("is all zeros, which is not a valid machine ID; run systemd-machine-id-setup");
   return out;
 }
 

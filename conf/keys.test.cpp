@@ -60,7 +60,7 @@ TEST_CASE("an identity file: written, read, and refused when damaged") {
   auto text = identity_file_text(example());
   CHECK(parse_identity(text)->public_key() == example().public_key());
   CHECK(parse_identity("\n# more\n" + text)->public_key() == example().public_key());
-  CHECK(why(parse_identity("")) == "is no identity file; `troupe keygen FILE` makes one");
+  CHECK(why(parse_identity("")) == "is not an identity file; create one with `troupe keygen FILE`");
   CHECK(why(parse_identity(text + "more\n")).starts_with("is no identity file"));
   CHECK(why(parse_identity(text_of(example().public_key()))).starts_with("is no identity file"));
   auto at = text.find("secret:") + 10;
@@ -80,8 +80,7 @@ TEST_CASE("key files: mode 0600, never overwritten, refused when others may read
   REQUIRE(::stat(path.c_str(), &status) == 0);
   CHECK((status.st_mode & 07777) == 0600);
   CHECK(read_identity(path)->public_key() == example().public_key());
-  CHECK(why(make_private_file(path, "other")) ==
-        path + ": exists already and is not overwritten; remove it first, or choose another name");
+  CHECK(why(make_private_file(path, "other")) == path + ": already exists and was not changed");
   CHECK(read_identity(path)->public_key() == example().public_key());
   for (mode_t open : {0640u, 0604u, 0620u, 0601u}) {
     REQUIRE(::chmod(path.c_str(), open) == 0);
@@ -93,7 +92,7 @@ TEST_CASE("key files: mode 0600, never overwritten, refused when others may read
 
 TEST_CASE("key files: a folder, an absent file, a long one, a pipe, a dangling link") {
   scratch s;
-  CHECK(why(read_identity(s.folder)) == s.folder.string() + ": is a folder; name a file in it");
+  CHECK(why(read_identity(s.folder)) == s.folder.string() + ": is a directory; name a file");
   CHECK(why(read_identity(s.path("none"))) == s.path("none") + ": cannot be opened: No such file or directory");
   REQUIRE(make_private_file(s.path("long"), std::string(max_key_file + 1, '#')));
   CHECK(why(read_identity(s.path("long"))) == s.path("long") + ": is longer than 4096 bytes");
@@ -101,7 +100,7 @@ TEST_CASE("key files: a folder, an absent file, a long one, a pipe, a dangling l
   std::filesystem::create_symlink(s.path("nowhere"), s.path("link"));
   CHECK_FALSE(make_private_file(s.path("link"), "x"));
   CHECK_FALSE(std::filesystem::exists(s.path("nowhere")));
-  CHECK(why(make_private_file(s.path("no/key"), "x")).ends_with("cannot be made: No such file or directory"));
+  CHECK(why(make_private_file(s.path("no/key"), "x")).ends_with("cannot be created: No such file or directory"));
 }
 
 TEST_CASE("machine ids: 32 hexadecimal digits and at most one newline") {
@@ -112,7 +111,8 @@ TEST_CASE("machine ids: 32 hexadecimal digits and at most one newline") {
        {"", "\n", "uninitialized\n", "000102030405060708090a0b0c0d0e0", "000102030405060708090a0b0c0d0e0f0",
         "00010203-0405-0607-0809-0a0b0c0d", "000102030405060708090a0b0c0d0e0g", "000102030405060708090a0b0c0d0e0f\n\n"})
     CHECK_MESSAGE(!parse_machine_id(bad), bad);
-  CHECK(why(parse_machine_id(std::string(32, '0'))) == "is all zeros, which names no machine");
+  CHECK(why(parse_machine_id(std::string(32, '0'))) == "is all zeros, which is not a valid machine ID; run "
+                                                       "systemd-machine-id-setup");
   CHECK(why(read_machine_id("/nowhere")) == "/nowhere: cannot be opened: No such file or directory");
 }
 

@@ -13,13 +13,13 @@ static seed read_seed(const std::string& name, const slot& s) {
   seed out;
   out.name = node_name(name);
   in.require("addresses", out.addresses, as_list(as_address(), 1, config::max_addresses),
-             "where it listens: [\"10.0.0.2:5410\"]");
-  in.require("key", out.key, as_public_key(), "its public key, as `troupe keygen` printed it there");
+             "add it, for example addresses = [\"10.0.0.2:5410\"]");
+  in.require("key", out.key, as_public_key(), "add the public key that `troupe keygen` printed on that node");
   in.finish();
   for (std::size_t i = 0; i < out.addresses.size(); ++i)
     if (is_wildcard(out.addresses[i]))
       s.out.error(place_of(s.held, key_path{"addresses"}[i]), (s.key / "addresses")[i],
-                  "nobody can be reached at a wildcard address", "write the address that the others see");
+                  "other nodes cannot connect to a wildcard address", "write the node's real address");
   return out;
 }
 
@@ -31,26 +31,26 @@ static void check_seeds(const node_file& n, const value& root, diagnostics& out)
     key_path at{"seed", s.name.text};
     bool has_key = s.key != public_key{};
     if (auto [other, fresh] = keys.emplace(s.key, s.name.text); !fresh && has_key)
-      out.error(place_of(root, at / "key"), at / "key", "the key of seed '" + other->second + "' again",
-                "each node has a key of its own");
+      out.error(place_of(root, at / "key"), at / "key", "duplicate of the key of seed '" + other->second + "'",
+                "give each node its own key");
     for (const auto& a : s.addresses)
       if (auto [other, fresh] = addresses.emplace(a, s.name.text); !fresh)
         out.error(place_of(root, at / "addresses"), at / "addresses",
-                  text_of(a) + " is an address of seed '" + other->second + "' too", "each address is named once");
+                  text_of(a) + " is also an address of seed '" + other->second + "'", "use each address only once");
   }
   if (n.seeds.empty())
     out.add({1, 1}, {severity::warning,
                      {"seed"},
-                     "no seed: this node can be reached, but finds no cluster by itself",
-                     "name one other node at least as [seed.NAME]"});
+                     "no seed is configured, so this node cannot find the cluster by itself",
+                     "add at least one other node as [seed.NAME]"});
 }
 
 node_file read_node_tree(const value& root, diagnostics& out) {
   table_reader in(root, {}, out);
   node_file n;
-  in.require("name", n.name, as_name<node_name>(), "name this node as cluster.toml does");
+  in.require("name", n.name, as_name<node_name>(), "add this node's name from cluster.toml");
   in.require("listen", n.listen, as_list(as_address(), 1, config::max_addresses),
-             "where to listen: [\"10.0.0.1:5410\"]");
+             "add it, for example listen = [\"10.0.0.1:5410\"]");
   in.read("identity", n.identity, as_path());
   in.read("machine-id", n.machine_id, as_path());
   in.read("data", n.data, as_path());
@@ -72,11 +72,11 @@ node_file read_node_tree(const value& root, diagnostics& out) {
 
   if (n.control.size() > max_control_path)
     out.error(place_of(root, {"control"}), {"control"}, std::to_string(n.control.size()) + " bytes",
-              "at most " + std::to_string(max_control_path) + " fit a socket's address");
+              "at most " + std::to_string(max_control_path) + " are allowed in a socket path");
   auto sorted = n.listen;
   std::sort(sorted.begin(), sorted.end());
   if (auto twice = std::adjacent_find(sorted.begin(), sorted.end()); twice != sorted.end())
-    out.error(place_of(root, {"listen"}), {"listen"}, text_of(*twice) + " twice", "name each address once");
+    out.error(place_of(root, {"listen"}), {"listen"}, text_of(*twice) + " is listed twice", "name each address once");
   check_seeds(n, root, out);
   return n;
 }

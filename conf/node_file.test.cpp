@@ -70,37 +70,34 @@ struct bad_file {
 TEST_CASE("node.toml: what is wrong, where, and the way out") {
   const bad_file table[] = {
       {"no seed is a warning", least,
-       "f:1:1: warning: seed: no seed: this node can be reached, but finds no cluster by itself; name one other node "
-       "at least as "
-       "[seed.NAME]\n"},
+       "f:1:1: warning: seed: no seed is configured, so this node cannot find the cluster by itself; add at least "
+       "one other node as [seed.NAME]\n"},
       {"what is required", seed2,
-       "f:1:1: error: name: missing; name this node as cluster.toml does\n"
-       "f:1:1: error: listen: missing; where to listen: [\"10.0.0.1:5410\"]\n"},
+       "f:1:1: error: name: missing; add this node's name from cluster.toml\n"
+       "f:1:1: error: listen: missing; add it, for example listen = [\"10.0.0.1:5410\"]\n"},
       {"unknown keys, all at once", least + "idenity = \"/x\"\ncolour = 1\n" + seed2 + "adresses = 1\n",
        "f:3:1: error: idenity: unknown key; did you mean 'identity'?\n"
        "f:4:1: error: colour: unknown key; known here: name, listen, identity, machine-id, data, control, "
        "resource-agents, agent-commands, fence-agents, cgroup, watchdog, seed and 1 more\n"
        "f:8:1: error: seed.n2.adresses: unknown key; did you mean 'addresses'?\n"},
       {"wrong kinds", "name = 1\nlisten = \"10.0.0.1:5410\"\ndata = true\nseed = []\n",
-       "f:1:1: warning: seed: no seed: this node can be reached, but finds no cluster by itself; name one other node "
-       "at least as "
-       "[seed.NAME]\n"
+       "f:1:1: warning: seed: no seed is configured, so this node cannot find the cluster by itself; add at least "
+       "one other node as [seed.NAME]\n"
        "f:1:8: error: name: must be a string, is an integer; put it in quotes\n"
        "f:2:10: error: listen: must be a list, is a string; write [ ... ]\n"
        "f:3:8: error: data: must be a string, is true or false; put it in quotes\n"
-       "f:4:8: error: seed: must be tables by name, is a list; write [seed.NAME]\n"},
+       "f:4:8: error: seed: must be named tables, is a list; write [seed.NAME]\n"},
       {"values out of their range",
        "name = \"a b\"\nlisten = [\"10.0.0.1\", \"10.0.0.1:99999\"]\nidentity = \"key\"\ndata = \"\"\ncontrol = \"/" +
            std::string(107, 'c') + "\"\n" + seed2,
-       "f:1:8: error: name: not a name: letters, digits, '.', '_' and '-', the first a letter or digit; rename it\n"
-       "f:2:11: error: listen[0]: not an address; write a literal address and a port: \"10.0.0.1:5410\" or "
+       "f:1:8: error: name: a name must start with a letter or digit and contain only letters, digits, '.', '_' and "
+       "'-'; rename it\n"
+       "f:2:11: error: listen[0]: invalid address; write a literal address and a port: \"10.0.0.1:5410\" or "
        "\"[fd00::1]:5410\"\n"
-       "f:2:23: error: listen[1]: not an address; the port is a number from 1 to 65535\n"
-       "f:3:12: error: identity: not an absolute path; begin it with '/': the daemon has no folder of its own to start "
-       "from\n"
-       "f:4:8: error: data: not an absolute path; begin it with '/': the daemon has no folder of its own to start "
-       "from\n"
-       "f:5:1: error: control: 108 bytes; at most 107 fit a socket's address\n"},
+       "f:2:23: error: listen[1]: invalid address; use a port from 1 to 65535\n"
+       "f:3:12: error: identity: not an absolute path; start the path with '/'\n"
+       "f:4:8: error: data: not an absolute path; start the path with '/'\n"
+       "f:5:1: error: control: 108 bytes; at most 107 are allowed in a socket path\n"},
       {"lists too short and too long, an address twice",
        "name = \"n1\"\nlisten = [\"10.0.0.1:1\", \"10.0.0.1:1\"]\n[seed.a]\naddresses = []\n" + key2 +
            "[seed.b]\naddresses = "
@@ -109,16 +106,18 @@ TEST_CASE("node.toml: what is wrong, where, and the way out") {
            "\"1.1.1.1:9\"]\n" +
            key3,
        "f:2:1: error: listen: 10.0.0.1:1 twice; name each address once\n"
-       "f:4:13: error: seed.a.addresses: is empty; from 1 to 8 are possible\n"
-       "f:7:13: error: seed.b.addresses: 9 of them; from 1 to 8 are possible\n"},
+       "f:4:13: error: seed.a.addresses: is empty; from 1 to 8 are allowed\n"
+       "f:7:13: error: seed.b.addresses: 9 of them; from 1 to 8 are allowed\n"},
       {"seeds: a copy that was not finished, an address that nobody reaches, a wrong key",
        least + seed2 + "[seed.n3]\naddresses = [\"10.0.0.2:5410\", \"0.0.0.0:5410\"]\n" + key2 +
            "[seed.n4]\naddresses = [\"10.0.0.4:5410\"]\nkey = \"ssh-ed25519:AAAA\"\n",
-       "f:7:1: error: seed.n3.addresses: 10.0.0.2:5410 is an address of seed 'n2' too; each address is named once\n"
-       "f:7:31: error: seed.n3.addresses[1]: nobody can be reached at a wildcard address; write the address that the "
-       "others see\n"
-       "f:8:1: error: seed.n3.key: the key of seed 'n2' again; each node has a key of its own\n"
-       "f:11:7: error: seed.n4.key: not a public key; `troupe keygen` prints it: troupe-ed25519: and 44 characters\n"},
+       "f:7:1: error: seed.n3.addresses: 10.0.0.2:5410 is also an address of seed 'n2' too; use each address only "
+       "once\n"
+       "f:7:31: error: seed.n3.addresses[1]: other nodes cannot connect to a wildcard address; write the node's "
+       "real address\n"
+       "f:8:1: error: seed.n3.key: duplicate of the key of seed 'n2' again; give each node its own key\n"
+       "f:11:7: error: seed.n4.key: invalid public key; copy the output of `troupe keygen`: troupe-ed25519: "
+       "followed by 44 characters\n"},
   };
   for (const auto& row : table) CHECK_MESSAGE(faults(row.text) == row.told, row.what);
 }
@@ -133,9 +132,10 @@ TEST_CASE("which file it is, is seen by its keys, also by misspelt ones") {
   CHECK(kind("") == std::nullopt);
   CHECK(kind("not toml") == std::nullopt);
   CHECK(check_text("", file_kind::node).found.errors() == 2);
-  CHECK(check_text("", std::nullopt).found.text("f") == "f:1:1: error: neither a node.toml (name, listen, ...) nor a "
-                                                        "cluster.toml ([cluster], [node.NAME], ...); say which one is "
-                                                        "meant: --as node or --as cluster\n");
+  CHECK(check_text("", std::nullopt).found.text("f") ==
+        "f:1:1: error: neither a node.toml (name, listen, ...) nor "
+        "a cluster.toml ([cluster], [node.NAME], ...); select the file type with --as node or --as "
+        "cluster\n");
 }
 
 } // namespace troupe::conf::node_file_test

@@ -12,22 +12,22 @@ constexpr auto node_attribute = pacemaker_word::kind::node_attribute;
 constexpr auto key = pacemaker_word::kind::key;
 constexpr bool carried_out = true, not_carried_out = false;
 
-constexpr auto guarded =
-    "a resource that takes a watchdog's word has \"watchdog\" in accepts, and its nodes [watchdog] in node.toml";
-constexpr auto majority = "a majority fences, or of two equal halves the one where more runs; there is no delay to set";
+constexpr auto guarded = "add \"watchdog\" to accepts in [resource.NAME], and [watchdog] to each node.toml";
+constexpr auto majority = "no delay is needed: the side with quorum fences, and in an even split the side with more "
+                          "resources";
 constexpr auto health = "health = { red = \"-infinity\", yellow = 0, green = 0, base = 0 } in [cluster]";
-constexpr auto bounded = "each node bounds by itself how much it does at once";
-constexpr auto kept = "`troupe history` tells what happened, and `troupe why` how it came about";
+constexpr auto bounded = "each node limits its concurrent operations automatically";
+constexpr auto kept = "`troupe history` shows events, and `troupe why` explains decisions";
 constexpr auto derived = "tolerate in [cluster], from which all timers derive; see `troupe timers`";
 constexpr auto remote = "a [node.NAME] with its addresses, and light = true or runs-in = \"MACHINE\"";
 constexpr auto utilization = "capacity = { cpu = 16 } in [node.NAME], uses = { cpu = 4 } in [resource.NAME]";
 constexpr auto alerts = "[alert.NAME]";
 constexpr auto agent = "agent = \"ocf:PROVIDER:TYPE\" in [resource.NAME]";
-constexpr auto operations = "monitor = { interval = \"10s\", timeout = \"20s\" } and start = { timeout = \"60s\" } in "
-                            "[resource.NAME], and so stop, promote, demote";
-constexpr auto meta = "target, managed, priority, stickiness and the like stand in [resource.NAME] itself";
-constexpr auto promotable = "promotable = { max = 1 } in [resource.NAME], beside clone";
-constexpr auto device_timeout = "timeout, of a call, and budget, of an attempt, in [fence.NAME]";
+constexpr auto operations = "monitor = { interval = \"10s\", timeout = \"20s\" } and start = { timeout = \"60s\" } "
+                            "in [resource.NAME]; likewise stop, promote and demote";
+constexpr auto meta = "target, managed, priority, stickiness and similar keys directly in [resource.NAME]";
+constexpr auto promotable = "promotable = { max = 1 } in [resource.NAME], outside clone";
+constexpr auto device_timeout = "timeout (one call) and budget (one attempt) in [fence.NAME]";
 
 constexpr pacemaker_word words[] = {
     // --- the cluster's options ---
@@ -44,7 +44,7 @@ constexpr pacemaker_word words[] = {
     {property, "stonith-timeout", carried_out, device_timeout},
     {property, "stonith-max-attempts", carried_out, "retries in [fence.NAME]"},
     {property, "maintenance-mode", carried_out, "`troupe maintenance on`, `troupe maintenance off`"},
-    {property, "stop-all-resources", carried_out, "`troupe stop NAME`, of each"},
+    {property, "stop-all-resources", carried_out, "`troupe stop NAME` for each resource"},
     {property, "default-resource-stickiness", carried_out, "stickiness in [cluster]"},
     {property, "is-managed-default", carried_out,
      "managed = false in each [resource.NAME], or `troupe maintenance on`"},
@@ -54,7 +54,7 @@ constexpr pacemaker_word words[] = {
     {property, "symmetric-cluster", not_carried_out,
      "a node is allowed unless a [[location]] with score = \"-infinity\" forbids it"},
     {property, "start-failure-is-fatal", not_carried_out,
-     "after a failed start the next one is tried where fewer have failed"},
+     "a failed start is retried on the node with the fewest failed starts"},
     {property, "placement-strategy", carried_out, "placement = \"spread\", \"balanced\" or \"packed\" in [cluster]"},
     {property, "node-health-strategy", carried_out, health},
     {property, "node-health-base", carried_out, health},
@@ -63,22 +63,21 @@ constexpr pacemaker_word words[] = {
     {property, "node-health-red", carried_out, health},
     {property, "shutdown-lock", carried_out, "shutdown-lock = \"30m\" in [cluster]"},
     {property, "shutdown-lock-limit", carried_out, "shutdown-lock = \"30m\" in [cluster]"},
-    {property, "startup-fencing", not_carried_out, "a node that was never seen is not taken for dead"},
-    {property, "enable-startup-probes", not_carried_out,
-     "a node looks for all that no [[location]] with look = false forbids there"},
-    {property, "concurrent-fencing", not_carried_out, "nodes are fenced side by side"},
+    {property, "startup-fencing", not_carried_out, "a node that was never seen is not assumed to be off"},
+    {property, "enable-startup-probes", not_carried_out, "resources are probed unless a [[location]] has look = false"},
+    {property, "concurrent-fencing", not_carried_out, "nodes are always fenced in parallel"},
     {property, "priority-fencing-delay", not_carried_out, majority},
     {property, "fence-reaction", not_carried_out,
-     "a node that was declared dead and lives stops what it holds, and joins anew"},
+     "a node that learns that it was fenced stops its resources and rejoins"},
     {property, "fencing-reaction", not_carried_out,
-     "a node that was declared dead and lives stops what it holds, and joins anew"},
+     "a node that learns that it was fenced stops its resources and rejoins"},
     {property, "fencing-watchdog-timeout", not_carried_out, guarded},
     {property, "stonith-watchdog-timeout", not_carried_out, guarded},
     {property, "have-watchdog", not_carried_out, guarded},
     {property, "stop-orphan-resources", carried_out, "on-removal = \"release\" in [cluster]"},
     {property, "stop-removed-resources", carried_out, "on-removal = \"release\" in [cluster]"},
     {property, "stop-orphan-actions", not_carried_out, "a monitor that is no longer configured ends"},
-    {property, "cluster-recheck-interval", not_carried_out, "what hangs on time is looked at when its time comes"},
+    {property, "cluster-recheck-interval", not_carried_out, "time-based rules are evaluated exactly when they are due"},
     {property, "batch-limit", not_carried_out, bounded},
     {property, "migration-limit", not_carried_out, bounded},
     {property, "node-action-limit", not_carried_out, bounded},
@@ -105,19 +104,21 @@ constexpr pacemaker_word words[] = {
     {key, "meta", carried_out, meta},
     {key, "meta-attributes", carried_out, meta},
     {key, "on-fail", carried_out,
-     "monitor = { on-fail = \"fence\" } in [resource.NAME], and so start, stop, promote, demote"},
+     "monitor = { on-fail = \"fence\" } in [resource.NAME]; likewise start, stop, promote and demote"},
     {key, "start-delay", not_carried_out, "a monitor begins when the start has ended"},
     {key, "interval-origin", not_carried_out, "a monitor begins when the start has ended"},
-    {key, "record-pending", not_carried_out, "`troupe status` shows what is under way"},
+    {key, "record-pending", not_carried_out, "`troupe status` always shows operations in progress"},
     {key, "OCF-CHECK-LEVEL", carried_out, "monitor = { depth = N } in [resource.NAME]"},
-    {key, "requires", not_carried_out, "accepts in [resource.NAME] says which proofs of a node's death it waits for"},
+    {key, "requires", not_carried_out,
+     "accepts in [resource.NAME] selects the proofs of fencing that a failover "
+     "needs"},
     {key, "multiple-active", carried_out, "on-twice in [resource.NAME]"},
     {key, "allow-migrate", carried_out, "migrate = {} in [resource.NAME]"},
     {key, "allow-unhealthy-nodes", carried_out, "any-health = true in [resource.NAME]"},
-    {key, "restart-type", not_carried_out, "what is ordered behind a restart is restarted too"},
+    {key, "restart-type", not_carried_out, "resources that are ordered after a restarted resource restart too"},
     {key, "critical", carried_out, "critical = false in [resource.NAME]"},
     {key, "utilization", carried_out, utilization},
-    {key, "template", not_carried_out, "write each resource out"},
+    {key, "template", not_carried_out, "define each resource in full"},
     {key, "remote-node", carried_out, remote},
     {key, "remote-addr", carried_out, remote},
     {key, "remote-port", carried_out, remote},
@@ -144,8 +145,8 @@ constexpr pacemaker_word words[] = {
     {key, "with-rsc-role", carried_out, "with = { promoted = \"NAME\" } in [[colocation]]"},
     {key, "first-action", carried_out, "first = { promote = \"NAME\" } in [[order]]"},
     {key, "then-action", carried_out, "then = { promote = \"NAME\" } in [[order]]"},
-    {key, "id", carried_out, "the name in brackets, as in [resource.NAME]; rules have none"},
-    {key, "description", carried_out, "a comment behind '#'"},
+    {key, "id", carried_out, "the section name, as in [resource.NAME]; constraints have no names"},
+    {key, "description", carried_out, "a comment that starts with '#'"},
     {key, "rule", carried_out, "where = \"pingd > 0\" in [[location]]"},
     {key, "expression", carried_out, "where = \"pingd > 0\" in [[location]]"},
     {key, "score-attribute", carried_out, "score = { attribute = \"pingd\" } in [[location]]"},
@@ -153,10 +154,10 @@ constexpr pacemaker_word words[] = {
     {key, "node-attribute", carried_out, "by = \"NAME\" in [[colocation]]"},
     {key, "influence", carried_out, "influence = false in [[colocation]]"},
     {key, "require-all", carried_out, "or = [\"NAME\"] or at-least = N in [[order]]"},
-    {key, "sequential", not_carried_out, "without a group: an [[order]] or a [[colocation]] of each two"},
-    {key, "resource-set", not_carried_out, "an [[order]] or a [[colocation]] of each two"},
-    {key, "tag", not_carried_out, "name each resource where it is meant"},
-    {key, "tags", not_carried_out, "name each resource where it is meant"},
+    {key, "sequential", not_carried_out, "use a group, or an [[order]] or [[colocation]] for each pair"},
+    {key, "resource-set", not_carried_out, "use an [[order]] or [[colocation]] for each pair"},
+    {key, "tag", not_carried_out, "list the resources individually"},
+    {key, "tags", not_carried_out, "list the resources individually"},
     {key, "rsc-ticket", carried_out, "[[ticket]]"},
     {key, "loss-policy", carried_out, "on-loss in [[ticket]]"},
     // --- tables ---
@@ -169,8 +170,10 @@ constexpr pacemaker_word words[] = {
     {key, "stonith", carried_out, "[fence.NAME]"},
     {key, "fencing-topology", carried_out, "level = N in [fence.NAME]"},
     {key, "fencing-level", carried_out, "level = N in [fence.NAME]"},
-    {key, "rsc-defaults", not_carried_out, "say it in each [resource.NAME]; stickiness, for all, in [cluster]"},
-    {key, "op-defaults", not_carried_out, "say it in each [resource.NAME]"},
+    {key, "rsc-defaults", not_carried_out,
+     "set the keys in each [resource.NAME]; the default stickiness is in "
+     "[cluster]"},
+    {key, "op-defaults", not_carried_out, "set the keys in each [resource.NAME]"},
     {key, "acls", carried_out, "[access]"},
     {key, "alerts", carried_out, alerts},
     {key, "alert", carried_out, alerts},

@@ -114,18 +114,17 @@ TEST_CASE("all checks hold for every tolerate, and each fails when what it guard
         "three nodes detect within tolerate;seven nodes detect within tolerate;");
   CHECK(broken([](timers& t) { t.suspicion_min = 650ms, t.probe_interval = 200ms; }).find("three nodes detect") !=
         std::string::npos);
-  CHECK(broken([](timers& t) { t.suspicion_max = 1300ms; }) == "a lone accuser of three is heard within tolerate;");
-  CHECK(broken([](timers& t) { t.lost_if_suspected = 2s; }) == "a tolerated silence costs no membership;");
-  CHECK(broken([](timers& t) { t.leader_settle = 1s; }) == "a lost leader costs no more than a lost member;");
+  CHECK(broken([](timers& t) { t.suspicion_max = 1300ms; }) == "one of three nodes alone detects within tolerate;");
+  CHECK(broken([](timers& t) { t.lost_if_suspected = 2s; }) == "a tolerated pause causes no node loss;");
+  CHECK(broken([](timers& t) { t.leader_settle = 1s; }) == "failover from the leader is as fast as from other nodes;");
   CHECK(broken([](timers& t) { t.lost_alone = 4s; }) == "acknowledgements alone decide later;");
-  CHECK(broken([](timers& t) { t.nack_after = 50ms; }) == "others can answer for a member;");
+  CHECK(broken([](timers& t) { t.nack_after = 50ms; }) == "an indirect ping finishes in time;");
   CHECK(broken([](timers& t) { t.suspicion_min = 250ms; }) == "a suspicion can be refuted;");
-  CHECK(broken([](timers& t) { t.contact_lost = 1300ms; }) ==
-        "a stalled leader does not lose its followers' membership;");
-  CHECK(broken([](timers& t) { t.own_index_stalled = 790ms; }) == "a lost accept is no stall;");
-  CHECK(broken([](timers& t) { t.no_contact_stop = 2s; }) == "a change of leader stops no service;");
+  CHECK(broken([](timers& t) { t.contact_lost = 1300ms; }) == "a stalled leader causes no loss of other nodes;");
+  CHECK(broken([](timers& t) { t.own_index_stalled = 790ms; }) == "a lost message is not treated as a stall;");
+  CHECK(broken([](timers& t) { t.no_contact_stop = 2s; }) == "a change of leader stops no resource;");
   CHECK(broken([](timers& t) { t.election_spread = 600ms; }) == "a lost leader is replaced within tolerate;");
-  CHECK(broken([](timers& t) { t.step_down = 1100ms; }) == "a leader alone has stepped down when another is there;");
+  CHECK(broken([](timers& t) { t.step_down = 1100ms; }) == "an isolated leader steps down before the next election;");
   CHECK(broken([](timers& t) { t.link_silent = 1300ms; }) == "a second address is found within tolerate;");
 }
 

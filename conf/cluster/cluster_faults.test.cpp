@@ -36,7 +36,8 @@ const std::string g_of_a_b = "[group.g]\nmembers = [\"a\", \"b\"]\n";
 TEST_CASE("alerts") {
   const bad_file table[] = {
       {"a program, and a web hook",
-       "[alert.a]\nprogram = \"/a\"\nrecipients = [\"x\"]\n[alert.b]\nurl = \"https://example.com\"\n" + with_rest(""), ""},
+       "[alert.a]\nprogram = \"/a\"\nrecipients = [\"x\"]\n[alert.b]\nurl = \"https://example.com\"\n" + with_rest(""),
+       ""},
       {"neither, and both",
        "[alert.a]\nrecipients = [\"x\", \"x\"]\n[alert.b]\nprogram = \"/b\"\nurl = \"example.com\"\n" + with_rest(""),
        "f:1:8: error: alert.a: says not how to tell it; name one of them: program = \"/usr/local/bin/alert\", or url = "
@@ -45,11 +46,10 @@ TEST_CASE("alerts") {
        "f:3:8: error: alert.b: names a program and a web address; name one of them: program = "
        "\"/usr/local/bin/alert\", or url = \"https://...\"\n"
        "f:5:1: error: alert.b.url: no address of a web server; it begins with https:// or http://\n"},
-      {"a header of two lines",
-       "[alert.a]\nurl = \"https://a\"\nparams = { a = \"b\\nc\" }\n" + with_rest(""),
+      {"a header of two lines", "[alert.a]\nurl = \"https://a\"\nparams = { a = \"b\\nc\" }\n" + with_rest(""),
        "f:3:12: error: alert.a.params.a: more than one line, which no header has; write one line\n"},
       {"an event that is none", "[alert.a]\nprogram = \"/a\"\nevents = [\"nodes\"]\n" + with_rest(""),
-       "f:3:11: error: alert.a.events[0]: 'nodes' is none of its values; did you mean 'node'?\n"},
+       "f:3:11: error: alert.a.events[0]: 'nodes' is not a valid value; did you mean 'node'?\n"},
   };
   check(table);
 }
@@ -78,14 +78,12 @@ TEST_CASE("keys: unknown, missing, of a wrong kind; tables that are none") {
       {"an empty file", "",
        "f:1:1: error: cluster: missing; begin with [cluster] and a name\n"
        "f:1:1: error: node: no node; add [node.NAME] with its key and addresses\n"
-       "f:1:1: warning: fence: NO FENCING: after the loss of a node, what ran there stays down until an operator says "
-       "that the node "
-       "is dead; add [fence.NAME], or accept the price of [cluster] fencing = \"off\"\n"},
+       "f:1:1: warning: fence: NO FENCING: if a node fails, there is no failover until you confirm that it is off; "
+       "add [fence.NAME], or accept the risk of split brain with fencing = \"off\" in [cluster]\n"},
       {"a node.toml: told once, not key by key",
        "name = \"n1\"\nlisten = [\"10.0.0.1:5410\"]\ncgroup = \"/g\"\n[seed.n2]\naddresses = [\"10.0.0.2:5410\"]\n",
-       "f:1:1: error: this looks like a node.toml (it has 'name', 'listen', 'seed'), where a cluster.toml is expected; "
-       "name "
-       "the file with [cluster], [node.NAME], [resource.NAME]; conf/examples has one\n"},
+       "f:1:1: error: this looks like a node.toml (it has 'name', 'listen', 'seed'), but a cluster.toml is "
+       "expected; use the file that has the [cluster] section; see cluster.toml(5)\n"},
       {"a few keys of a node.toml: they were misplaced", with_rest("[seed.n2]\n[data]\n"),
        "f:1:2: error: seed: unknown key; known here: cluster, node, resource, group, location, ticket, colocation, "
        "order, fence, alert, access\n"
@@ -102,23 +100,23 @@ TEST_CASE("keys: unknown, missing, of a wrong kind; tables that are none") {
        with_rest(dummy("a", "managed = \"yes\"\nstart = \"60s\"\npriority = 1.5\nclone = true\nparams = "
                             "[1]\nstickiness = 1979-05-27\n")),
        "f:4:11: error: resource.a.managed: must be true or false, is a string; write true or false, without quotes\n"
-       "f:5:9: error: resource.a.start: must be a table, is a string; write { key = value } or a [table] of its own\n"
-       "f:6:12: error: resource.a.priority: must be an integer, is a number; a whole number from -1000000 to 1000000\n"
-       "f:7:9: error: resource.a.clone: must be a table, is true or false; write { key = value } or a [table] of its "
-       "own\n"
+       "f:5:9: error: resource.a.start: must be a table, is a string; write { key = value } or a [section]\n"
+       "f:6:12: error: resource.a.priority: must be an integer, is a number; use an integer from -1000000 to "
+       "1000000\n"
+       "f:7:9: error: resource.a.clone: must be a table, is true or false; write { key = value } or a [section]\n"
        "f:8:10: error: resource.a.params: must be a table, is a list; write { name = value, ... }\n"
-       "f:9:14: error: resource.a.stickiness: must be an integer, is a date or time; a whole number from -1000000 to "
-       "1000000\n"},
+       "f:9:14: error: resource.a.stickiness: must be an integer, is a date or time; use an integer from -1000000 "
+       "to 1000000\n"},
       {"tables in the wrong brackets",
        "group = 5\norder = { first = \"a\" }\n[[resource]]\nagent = \"x\"\n" + head + nodes + device,
-       "f:1:9: error: group: must be tables by name, is an integer; write [group.NAME]\n"
+       "f:1:9: error: group: must be named tables, is an integer; write [group.NAME]\n"
        "f:2:9: error: order: must be a list of tables, is a table; write [[order]]\n"
-       "f:3:1: error: resource: must be tables by name, is a list; write [resource.NAME]\n"},
+       "f:3:1: error: resource: must be named tables, is a list; write [resource.NAME]\n"},
       {"names", with_rest(dummy("\"a b\"") + dummy(std::string(64, 'x'))),
-       "f:1:11: error: resource.\"a b\": not a name: letters, digits, '.', '_' and '-', the first a letter or digit; "
-       "rename it\n"
+       "f:1:11: error: resource.\"a b\": a name must start with a letter or digit and contain only letters, digits, "
+       "'.', '_' and '-'; rename it\n"
        "f:4:11: error: resource." +
-           std::string(64, 'x') + ": a name of 64 bytes, at most 63; rename it\n"},
+           std::string(64, 'x') + ": a name of 64 bytes, and the limit is 63; rename it\n"},
   };
   check(table);
 }
@@ -128,37 +126,35 @@ TEST_CASE("words of Pacemaker's: ours instead, or that it is not carried out") {
       {"of the cluster",
        "[cluster]\nname = \"c\"\nno-quorum-policy = \"freeze\"\nstonith_enabled = false\nsymmetric-cluster = false\n" +
            nodes + device,
-       "f:3:1: error: cluster.no-quorum-policy: a word of Pacemaker's; here: no-quorum = \"stop\" or \"freeze\" in "
-       "[cluster]\n"
-       "f:4:1: error: cluster.stonith_enabled: a word of Pacemaker's; here: a [fence.NAME] for each fence device, or "
-       "fencing = \"off\" in [cluster]\n"
-       "f:5:1: error: cluster.symmetric-cluster: not carried out by this version; remove it: a node is allowed unless "
-       "a "
-       "[[location]] with score = \"-infinity\" forbids it\n"},
+       "f:3:1: error: cluster.no-quorum-policy: this is a Pacemaker option; here: no-quorum = \"stop\" or "
+       "\"freeze\" in [cluster]\n"
+       "f:4:1: error: cluster.stonith_enabled: this is a Pacemaker option; here: a [fence.NAME] for each fence "
+       "device, or fencing = \"off\" in [cluster]\n"
+       "f:5:1: error: cluster.symmetric-cluster: unsupported Pacemaker option; remove it: a node is allowed unless "
+       "a [[location]] with score = \"-infinity\" forbids it\n"},
       {"of a resource",
        with_rest(dummy("a", "target-role = \"Stopped\"\nresource-stickiness = 1\nstart = { on-fail = \"block\" "
                             "}\nclone = { promoted-max = 1, interleave = true }\n"
                             "interleave = true\n")),
-       "f:4:1: error: resource.a.target-role: a word of Pacemaker's; here: target = \"started\", \"stopped\" or "
-       "\"promoted\" in [resource.NAME]\n"
-       "f:5:1: error: resource.a.resource-stickiness: a word of Pacemaker's; here: stickiness in [resource.NAME], or "
-       "for "
-       "all in [cluster]\n"
-       "f:7:11: error: resource.a.clone.promoted-max: a word of Pacemaker's; here: promotable = { max = N }\n"
-       "f:8:1: error: resource.a.interleave: a word of Pacemaker's; here: clone = { interleave = true }\n"},
+       "f:4:1: error: resource.a.target-role: this is a Pacemaker option; here: target = \"started\", \"stopped\" "
+       "or \"promoted\" in [resource.NAME]\n"
+       "f:5:1: error: resource.a.resource-stickiness: this is a Pacemaker option; here: stickiness in "
+       "[resource.NAME], or for all in [cluster]\n"
+       "f:7:11: error: resource.a.clone.promoted-max: this is a Pacemaker option; here: promotable = { max = N }\n"
+       "f:8:1: error: resource.a.interleave: this is a Pacemaker option; here: clone = { interleave = true }\n"},
       {"of rules, and whole tables",
        with_rest("[[colocation]]\nresource = \"a\"\nwith-rsc = \"b\"\n[[ticket]]\nrsc-ticket = 1\n[template.t]\n"
                  "[tag]\n") +
            dummy("a") + dummy("b") + "[resource.b.meta]\n",
        "f:1:1: error: colocation[0].with: missing; with which one: with = \"db\" or { promoted = \"db\" }\n"
-       "f:3:1: error: colocation[0].with-rsc: a word of Pacemaker's; here: with = \"NAME\" in [[colocation]]\n"
+       "f:3:1: error: colocation[0].with-rsc: this is a Pacemaker option; here: with = \"NAME\" in [[colocation]]\n"
        "f:4:1: error: ticket[0].name: missing; which one, as `troupe ticket grant` will call it\n"
        "f:4:1: error: ticket[0].resource: missing; which resource or group needs it\n"
-       "f:5:1: error: ticket[0].rsc-ticket: a word of Pacemaker's; here: [[ticket]]\n"
-       "f:6:2: error: template: not carried out by this version; remove it: write each resource out\n"
-       "f:7:2: error: tag: not carried out by this version; remove it: name each resource where it is meant\n"
-       "f:28:13: error: resource.b.meta: a word of Pacemaker's; here: target, managed, priority, stickiness and the "
-       "like stand in [resource.NAME] itself\n"},
+       "f:5:1: error: ticket[0].rsc-ticket: this is a Pacemaker option; here: [[ticket]]\n"
+       "f:6:2: error: template: unsupported Pacemaker option; remove it: define each resource in full\n"
+       "f:7:2: error: tag: unsupported Pacemaker option; remove it: list the resources individually\n"
+       "f:28:13: error: resource.b.meta: this is a Pacemaker option; here: target, managed, priority, stickiness "
+       "and similar keys directly in [resource.NAME]\n"},
   };
   check(table);
 }
@@ -169,50 +165,51 @@ TEST_CASE("values: ranges, units, choices") {
        "[cluster]\nname = \"\"\ntolerate = \"10ms\"\nrestart-grace = 5\nno-quorum = \"stpo\"\nfencing = "
        "\"on\"\nstickiness = \"inf\"\n" +
            nodes + device,
-       "f:2:8: error: cluster.name: a name is empty; rename it\n"
+       "f:2:8: error: cluster.name: the name is empty; rename it\n"
        "f:3:12: error: cluster.tolerate: 10ms is out of range; from 200ms to 1m\n"
-       "f:4:17: error: cluster.restart-grace: must be a string, is an integer; write a time with its unit, such as "
-       "\"10s\"\n"
-       "f:5:13: error: cluster.no-quorum: 'stpo' is none of its values; did you mean 'stop'?\n"
-       "f:6:11: error: cluster.fencing: 'on' is none of its values; one of: off\n"
-       "f:7:14: error: cluster.stickiness: 'inf' is no score; write a number from -1000000 to 1000000, \"infinity\" or "
-       "\"-infinity\"\n"},
+       "f:4:17: error: cluster.restart-grace: must be a string, is an integer; write a duration with a unit, such "
+       "as \"10s\"\n"
+       "f:5:13: error: cluster.no-quorum: 'stpo' is not a valid value; did you mean 'stop'?\n"
+       "f:6:11: error: cluster.fencing: 'on' is not a valid value; one of: off\n"
+       "f:7:14: error: cluster.stickiness: 'inf' is not a valid score; write a number from -1000000 to 1000000, "
+       "\"infinity\" or \"-infinity\"\n"},
       {"times and numbers",
        with_rest("[resource.a]\nagent = \"ocf:heartbeat:Dummy\"\nmonitor = { interval = \"20x\", timeout = \"0s\", "
                  "tolerate-failures = -1 }\npriority = 99999999999\nfailure-timeout = \"0s\"\n"),
        "f:3:24: error: resource.a.monitor.interval: not a time; write a whole number and ms, s, m or h, such as "
        "\"500ms\", \"10s\" or \"2m\"\n"
        "f:3:41: error: resource.a.monitor.timeout: 0s is out of range; from 100ms to 24h\n"
-       "f:3:67: error: resource.a.monitor.tolerate-failures: -1 is out of range; a whole number from 0 to 1000\n"
-       "f:4:12: error: resource.a.priority: 99999999999 is out of range; a whole number from -1000000 to 1000000\n"
+       "f:3:67: error: resource.a.monitor.tolerate-failures: -1 is out of range; use an integer from 0 to 1000\n"
+       "f:4:12: error: resource.a.priority: 99999999999 is out of range; use an integer from -1000000 to 1000000\n"
        "f:5:19: error: resource.a.failure-timeout: 0s is out of range; from 1s to 168h\n"},
       {"parameters",
        with_rest(
            dummy("a", "params = { a = 1.5, b = [1], c = { sceret = \"x\" }, \"d e\" = \"f\", g = \"\\u0000\" }\n")),
-       "f:4:16: error: resource.a.params.a: must be a string, an integer, true or false, is a number; write the text "
-       "that the agent expects, in quotes\n"
+       "f:4:16: error: resource.a.params.a: must be a string, an integer, true or false, is a number; write the "
+       "text that the agent expects, in quotes\n"
        "f:4:25: error: resource.a.params.b: must be a string, an integer, true or false, is a list; write the text "
        "that the agent expects, in quotes\n"
-       "f:4:34: error: resource.a.params.c.secret: missing; name one: { secret = \"ipmi\" }; `troupe secret set ipmi` "
-       "has its value\n"
+       "f:4:34: error: resource.a.params.c.secret: missing; write { secret = \"ipmi\" } and set the value with "
+       "`troupe secret set ipmi`\n"
        "f:4:36: error: resource.a.params.c.sceret: unknown key; did you mean 'secret'?\n"
-       "f:4:52: error: resource.a.params.\"d e\": not a name: letters, digits, '.', '_' and '-', the first a letter or "
-       "digit; rename it\n"
+       "f:4:52: error: resource.a.params.\"d e\": a name must start with a letter or digit and contain only "
+       "letters, digits, '.', '_' and '-'; rename it\n"
        "f:4:69: error: resource.a.params.g: contains a NUL character; remove \\u0000\n"},
       {"a secret, and what looks like one inside of us",
        with_rest(dummy("a", "params = { a = { secret = \"x\" }, b = \"\\u0001secret:x\" }\n")),
        "f:4:38: error: resource.a.params.b: begins with a control character; remove \\u0001\n"},
-      {"a secret for an alert",
-       "[alert.a]\nprogram = \"/a\"\nparams = { a = { secret = \"x\" } }\n" + with_rest(""),
-       "f:3:12: error: alert.a.params.a: secrets are for resources and fence devices; have the program read a file that "
+      {"a secret for an alert", "[alert.a]\nprogram = \"/a\"\nparams = { a = { secret = \"x\" } }\n" + with_rest(""),
+       "f:3:12: error: alert.a.params.a: secrets are for resources and fence devices; have the program read a file "
+       "that "
        "is root's alone\n"},
       {"a huge parameter", with_rest(dummy("a", "params = { a = \"" + std::string(65537, 'x') + "\" }\n")),
-       "f:4:16: error: resource.a.params.a: 65537 bytes; at most 65536 are possible\n"},
+       "f:4:16: error: resource.a.params.a: 65537 bytes; at most 65536 are allowed\n"},
       {"agents", with_rest("[resource.a]\nagent = \"ocf:../../bin/sh\"\nmonitor = []\naccepts = [\"silence\"]\n"),
-       "f:2:9: error: resource.a.agent: not an agent; write STANDARD:PROVIDER:TYPE, such as \"ocf:heartbeat:IPaddr2\"\n"
-       "f:3:11: error: resource.a.monitor: is empty; from 1 to 16 are possible\n"
-       "f:4:12: error: resource.a.accepts[0]: 'silence' is none of its values; one of: power, reboot, storage, watchdog, "
-       "operator, assumed\n"},
+       "f:2:9: error: resource.a.agent: not an agent; write STANDARD:PROVIDER:TYPE, such as "
+       "\"ocf:heartbeat:IPaddr2\"\n"
+       "f:3:11: error: resource.a.monitor: is empty; from 1 to 16 are allowed\n"
+       "f:4:12: error: resource.a.accepts[0]: 'silence' is not a valid value; one of: power, reboot, storage, "
+       "watchdog, operator, assumed\n"},
   };
   check(table);
 }
@@ -222,35 +219,34 @@ TEST_CASE("what this version does not carry out is refused by name") {
       {"many on a node, promoted or not; another standard",
        with_rest("[resource.a]\nagent = \"upstart:keystone\"\nmonitor = { interval = \"10s\" }\nclone = { "
                  "node-max = 2 }\npromotable = { node-max = 2 }\n"),
-       "f:2:1: error: resource.a.agent: agents of the standard 'upstart' are not run by this version; it runs: ocf, "
-       "systemd, lsb\n"
-       "f:4:11: error: resource.a.clone.node-max: more than one instance on a node, and nothing to tell them by; "
-       "remove it; those of a single resource can have numbers: numbered = true\n"
-       "f:5:16: error: resource.a.promotable.node-max: more than one promoted instance on a node; this version does "
-       "not "
-       "carry it out; remove it\n"},
-      {"a unit of systemd that asks for more than to run",
+       "f:2:1: error: resource.a.agent: agent class 'upstart' is not supported; it runs: ocf, systemd, lsb\n"
+       "f:4:11: error: resource.a.clone.node-max: only a numbered clone can have several instances on one node; "
+       "remove it, or set numbered = true in the clone of a resource\n"
+       "f:5:16: error: resource.a.promotable.node-max: more than one promoted instance on a node; remove this key, "
+       "which is not supported\n"},
+      {"a systemd unit that asks for more than to run",
        with_rest("[resource.a]\nagent = \"systemd:keystone\"\nparams = { port = 1 }\nmonitor = { interval = \"10s\" "
                  "}\nclone = { notify = true }\npromotable = {}\n"),
-       "f:3:1: error: resource.a.params: a unit of systemd takes no parameters; remove them; settings go into the "
+       "f:3:1: error: resource.a.params: a systemd unit takes no parameters; remove them; settings go into the "
        "unit's own files\n"
-       "f:5:11: error: resource.a.clone.notify: a unit of systemd cannot be told of others; remove it\n"
-       "f:6:1: error: resource.a.promotable: a unit of systemd cannot be promoted; remove it\n"},
+       "f:5:11: error: resource.a.clone.notify: a systemd unit does not support notifications; remove it\n"
+       "f:6:1: error: resource.a.promotable: a systemd unit cannot be promoted; remove it\n"},
       {"a template", with_rest("[resource.a]\nagent = \"systemd:vm@\"\nmonitor = { interval = \"10s\" }\n"),
-       "f:2:1: error: resource.a.agent: a template of units, not a unit; name an instance: \"systemd:vm@one\"\n"},
+       "f:2:1: error: resource.a.agent: a unit template cannot be started; name an instance: \"systemd:vm@one\"\n"},
   };
   check(table);
 }
 
 TEST_CASE("what moves while it runs") {
-  const std::string others = "f:4:1: error: resource.a.migrate: a clone does not move while it runs; remove it\n";
+  const std::string others = "f:4:1: error: resource.a.migrate: clones do not support live migration; remove it\n";
   const bad_file table[] = {
       {"it may", with_rest(dummy("a", "migrate = {}\n")), ""},
       {"a clone", with_rest(dummy("a", "migrate = {}\nclone = {}\n")), others},
       {"a member", with_rest(dummy("a", "migrate = {}\n") + dummy("b") + g_of_a_b), ""},
-      {"one of a cloned group", with_rest(dummy("a", "migrate = {}\n") + dummy("b") + g_of_a_b + "clone = {}\n"), others},
+      {"one of a cloned group", with_rest(dummy("a", "migrate = {}\n") + dummy("b") + g_of_a_b + "clone = {}\n"),
+       others},
       {"a unit", with_rest("[resource.a]\nagent = \"systemd:vm\"\nmonitor = { interval = \"10s\" }\nmigrate = {}\n"),
-       "f:4:1: error: resource.a.migrate: only OCF agents can move what runs; remove it\n"},
+       "f:4:1: error: resource.a.migrate: live migration needs an OCF agent; remove it\n"},
       {"seconds", with_rest(dummy("a", "migrate = { timeout = \"90s\" }\n")), ""},
   };
   check(table);
@@ -267,8 +263,8 @@ TEST_CASE("nodes and voters") {
   };
   auto unfenced = [](int line, const std::string& name) {
     return "f:" + std::to_string(line) + ":7: warning: node." + name +
-           ": no device fences it: after its loss, what ran there stays down until an operator says that it is dead; "
-           "add it to the targets of a [fence.NAME]\n";
+           ": no fence device: if this node fails, there is no failover until you confirm that it is off; add it to "
+           "the targets of a [fence.NAME]\n";
   };
   std::string eight;
   for (int i = 0; i < 8; ++i) eight += node("v" + std::to_string(i), i, "voter = true\n");
@@ -276,41 +272,44 @@ TEST_CASE("nodes and voters") {
       {"one key, one address, for two; a wildcard",
        "[node.n4]\nkey = \"" + key1 + "\"\naddresses = [\"10.0.0.1:5410\", \"[::]:5410\"]\nvoter = false\n" + head +
            nodes + "[fence.f]\nagent = \"fence_x\"\ntargets = [\"n1\", \"n2\", \"n3\", \"n4\"]\n",
-       "f:2:1: error: node.n4.key: the key of node 'n1' again; each node has a key of its own: `troupe keygen`\n"
-       "f:3:14: error: node.n4.addresses[0]: 10.0.0.1:5410 is an address of node 'n1' already; each address is named "
-       "once\n"
-       "f:3:31: error: node.n4.addresses[1]: nobody can be reached at a wildcard address; write the address that the "
-       "others see\n"},
+       "f:2:1: error: node.n4.key: duplicate of the key of node 'n1' again; run `troupe keygen` on each node\n"
+       "f:3:14: error: node.n4.addresses[0]: 10.0.0.1:5410 is already an address of node 'n1' already; use each "
+       "address only once\n"
+       "f:3:31: error: node.n4.addresses[1]: other nodes cannot connect to a wildcard address; write the node's "
+       "real address\n"},
       {"two nodes that can be proved dead: both vote", node("a", 1) + node("b", 2) + fenced("\"a\", \"b\""), ""},
       {"one cannot", node("a", 1) + node("b", 2) + fenced("\"a\""),
-       "f:1:2: warning: node: one voter (a): its loss stops the cluster; let three nodes vote; a small machine is "
-       "enough for the third, as a witness\n" + unfenced(4, "b")},
+       "f:1:2: warning: node: one voter (a): the cluster loses quorum if it fails; use three voters, one of which "
+       "can be a small witness\n" +
+           unfenced(4, "b")},
       {"two votes", node("a", 1, "voter = true\n") + node("b", 2, "voter = true\n") + fenced("\"a\""),
-       "f:1:2: warning: node: two voters (a, b): the loss of either stops the cluster, as one voter's would; give "
-       "each a fence device, then the other one goes on alone; or a third machine as their witness\n" + unfenced(5, "b")},
+       "f:1:2: warning: node: two voters (a, b): the cluster loses quorum if either fails; add a fence device for "
+       "each node, or add a witness\n" +
+           unfenced(5, "b")},
       {"an even number",
        node("a", 1, "voter = true\n") + node("b", 2, "voter = true\n") + node("c", 3, "voter = true\n") +
            node("d", 4, "voter = true\n") + fenced("\"a\", \"b\", \"c\""),
-       "f:1:2: warning: node: 4 voters (a, b, c, d) bear the loss of 1, as 3 would; make their number odd\n" +
+       "f:1:2: warning: node: 4 voters (a, b, c, d) tolerate the loss of 1, as 3 would; use an odd number of voters\n" +
            unfenced(13, "d")},
       {"too many", eight + fenced("\"v0\", \"v1\", \"v2\", \"v3\", \"v4\", \"v5\", \"v6\", \"v7\""),
-       "f:1:2: error: node: 8 voters: v0, v1, v2, v3, v4, v5, v6, v7; at most 7; the others follow the log without a "
-       "vote\n"},
+       "f:1:2: error: node: 8 voters: v0, v1, v2, v3, v4, v5, v6, v7; at most 7 are allowed, so remove voter = true "
+       "from the others\n"},
       {"two nodes and a witness, which nobody has to fence",
        node("a", 1) + node("b", 2) + node("w", 3, "witness = true\n") + fenced("\"a\", \"b\""), ""},
       {"a witness too many; one that is fenced; one that says twice how it votes",
        node("a", 1) + node("b", 2) + node("c", 3) + node("w", 4, "witness = true\n") +
            node("x", 5, "witness = true\nvoter = true\n") + fenced("\"a\", \"b\", \"c\", \"w\""),
-       "f:13:1: warning: node.w.witness: it has no vote, for a, b, c are an odd number without it; remove this node, or "
-       "keep it for the day when their number is even\n"
-       "f:17:1: error: node.x.witness: it says `voter` as well; remove that: a witness votes where it makes the number "
-       "of voters odd\n"
-       "f:23:1: warning: fence.f.targets: 'w' is a witness: no loss of it has to be proved; remove it here; other "
-       "clusters may need that machine\n"},
+       "f:13:1: warning: node.w.witness: the witness has no vote, because the number of voters (a, b, c) is already "
+       "odd; remove this node, or keep it until the number is even\n"
+       "f:17:1: error: node.x.witness: cannot be combined with `voter`; remove `voter`: a witness votes whenever "
+       "that makes the number of voters odd\n"
+       "f:23:1: warning: fence.f.targets: 'w' is a witness and needs no fencing; remove it from targets, because "
+       "other clusters may depend on that machine\n"},
       {"nothing but witnesses", node("w", 1, "witness = true\n") + fenced("\"w\""),
-       "f:1:2: error: node: all nodes are witnesses, which run nothing; remove witness = true from those that shall\n"
-       "f:9:1: warning: fence.f.targets: 'w' is a witness: no loss of it has to be proved; remove it here; other "
-       "clusters may need that machine\n"},
+       "f:1:2: error: node: all nodes are witnesses, so no resource can run; remove witness = true from at least "
+       "one node\n"
+       "f:9:1: warning: fence.f.targets: 'w' is a witness and needs no fencing; remove it from targets, because "
+       "other clusters may depend on that machine\n"},
       {"none", node("a", 1, "voter = false\n") + fenced("\"a\""),
        "f:1:2: error: node: no node may vote; remove voter = false from an odd number of nodes, three for example\n"},
   };
@@ -323,37 +322,40 @@ TEST_CASE("resources and groups") {
        with_rest(
            "[resource.a]\nagent = \"ocf:heartbeat:Dummy\"\n[resource.b]\nagent = \"ocf:heartbeat:Dummy\"\nmonitor = [{ "
            "interval = \"1s\" }, { interval = \"1000ms\" }]\ntarget = \"promoted\"\n"),
-       "f:1:11: warning: resource.a.monitor: no monitor: nobody would notice that it fails; add monitor = { interval = "
-       "\"10s\" }\n"
-       "f:5:33: error: resource.b.monitor[1]: another monitor has the interval 1s too; agents tell monitors by their "
-       "interval: choose another one\n"
+       "f:1:11: warning: resource.a.monitor: no monitor is configured, so failures are not detected; add monitor = "
+       "{ interval = \"10s\" }\n"
+       "f:5:33: error: resource.b.monitor[1]: another monitor has the interval 1s too; give each monitor a "
+       "different interval or role\n"
        "f:6:1: error: resource.b.target: only a promotable resource can be promoted; write \"started\", or add "
        "promotable = {}\n"},
       {"members",
        with_rest(dummy("a") + dummy("c", "clone = {}\n") +
                  "[group.g]\nmembers = [\"a\", \"c\", \"aa\", \"a\"]\n[group.h]\nmembers = [\"a\", "
                  "\"g\"]\n[group.i]\nmembers = []\n"),
-       "f:9:17: error: group.g.members[1]: 'c' is a clone; members run once; remove its clone, or clone the group: "
-       "[group.g] clone = {}\n"
-       "f:9:22: error: group.g.members[2]: no resource or group 'aa'; did you mean 'a'?\n"
-       "f:9:28: error: group.g.members[3]: 'a' is a member of group 'g' already; a resource is in one group, once\n"
-       "f:11:12: error: group.h.members[0]: 'a' is a member of group 'g' already; a resource is in one group, once\n"
+       "f:9:17: error: group.g.members[1]: 'c' is a clone and cannot be a group member; remove its clone, or clone "
+       "the group: [group.g] clone = {}\n"
+       "f:9:22: error: group.g.members[2]: unknown resource or group 'aa'; did you mean 'a'?\n"
+       "f:9:28: error: group.g.members[3]: 'a' is already a member of group 'g' already; list each resource once, "
+       "in one group\n"
+       "f:11:12: error: group.h.members[0]: 'a' is already a member of group 'g' already; list each resource once, "
+       "in one group\n"
        "f:11:17: error: group.h.members[1]: 'g' is a group; list its members instead: groups do not nest\n"
-       "f:13:11: error: group.i.members: is empty; from 1 to 20000 are possible\n"},
+       "f:13:11: error: group.i.members: is empty; from 1 to 20000 are allowed\n"},
       {"members that cannot be promoted as often as others, or as there are instances",
        with_rest(dummy("a", "promotable = {}\n") + dummy("b", "promotable = { max = 2 }\n") + g_of_a_b +
-                 "clone = {}\n" + dummy("c", "promotable = { max = 2 }\n") + "[group.h]\nmembers = [\"c\"]\nclone = { max = 1 }\n"),
-       "f:8:16: error: resource.b.promotable.max: 'a' of the same group has 1; members are promoted together: write "
-       "the same number\n"
+                 "clone = {}\n" + dummy("c", "promotable = { max = 2 }\n") +
+                 "[group.h]\nmembers = [\"c\"]\nclone = { max = 1 }\n"),
+       "f:8:16: error: resource.b.promotable.max: 'a' in the same group has max = 1; members are promoted together: "
+       "write the same number\n"
        "f:15:16: error: resource.c.promotable.max: more promoted instances than instances (1); lower it, or raise "
        "clone.max of [group.h]\n"},
       {"one name for two", with_rest(dummy("a") + dummy("b") + "[group.a]\nmembers = [\"b\"]\n"),
-       "f:7:8: error: group.a: a resource has this name too; rename one: constraints name both kinds\n"},
+       "f:7:8: error: group.a: a resource has the same name; rename the resource or the group\n"},
       {"a node's name", with_rest(dummy("n1") + "[group.n2]\nmembers = [\"n1\"]\n"),
-       "f:1:11: warning: resource.n1: a node has this name too: `troupe maintenance` and `troupe why` will mean this "
-       "one; rename it\n"
-       "f:4:8: warning: group.n2: a node has this name too: `troupe maintenance` and `troupe why` will mean this one; "
-       "rename it\n"},
+       "f:1:11: warning: resource.n1: a node has the same name, and `troupe maintenance` and `troupe why` will not "
+       "select the node; rename it\n"
+       "f:4:8: warning: group.n2: a node has the same name, and `troupe maintenance` and `troupe why` will not "
+       "select the node; rename it\n"},
   };
   check(table);
 }
@@ -364,18 +366,19 @@ TEST_CASE("references and doubles in constraints") {
        "[cluster]\nname = \"c\"\n[[ticket]]\nname = \"t\"\nresource = \"b\"\n[[ticket]]\nname = \"t\"\nresource = { "
        "promoted = \"a\" }\non-loss = \"freeze\"\n[[ticket]]\nname = \"t\"\nresource = \"a\"\non-loss = \"fence\"\n" +
            dummy("a") + cluster_text::nodes,
-       "f:1:1: warning: fence: NO FENCING: after the loss of a node, what ran there stays down until an operator says "
-       "that the node is dead; add [fence.NAME], or accept the price of [cluster] fencing = \"off\"\n"
-       "f:5:1: error: ticket[0].resource: no resource or group 'b'; there are: a\n"
-       "f:8:1: error: ticket[1].resource: 'a' is not promotable; name it alone, or add promotable = {} to it\n"
+       "f:1:1: warning: fence: NO FENCING: if a node fails, there is no failover until you confirm that it is off; "
+       "add [fence.NAME], or accept the risk of split brain with fencing = \"off\" in [cluster]\n"
+       "f:5:1: error: ticket[0].resource: unknown resource or group 'b'; there are: a\n"
+       "f:8:1: error: ticket[1].resource: 'a' is not promotable; write only the name, or add promotable = {} to the "
+       "resource\n"
        "f:13:1: warning: ticket[2].on-loss: there is no fence device; add [fence.NAME], or write \"stop\"\n"},
       {"what is not there",
        with_rest(dummy("vip") +
                  "[[location]]\nresource = \"vpi\"\nnode = \"m1\"\nscore = 5\n[[order]]\nfirst = \"vip\"\nthen = { "
                  "start = \"web\" }\n[[colocation]]\nresource = \"vip\"\nwith = { promted = \"x\" }\n"),
-       "f:5:1: error: location[0].resource: no resource or group 'vpi'; did you mean 'vip'?\n"
+       "f:5:1: error: location[0].resource: unknown resource or group 'vpi'; did you mean 'vip'?\n"
        "f:6:1: error: location[0].node: no node 'm1'; did you mean 'n1'?\n"
-       "f:10:1: error: order[0].then: no resource or group 'web'; there are: vip\n"
+       "f:10:1: error: order[0].then: unknown resource or group 'web'; there are: vip\n"
        "f:13:8: error: colocation[0].with: names nothing; write \"NAME\" or { started = \"NAME\" }\n"
        "f:13:10: error: colocation[0].with.promted: unknown key; did you mean 'promoted'?\n"},
       {"conditions",
@@ -383,15 +386,16 @@ TEST_CASE("references and doubles in constraints") {
                  "[[location]]\nresource = { promoted = \"vip\" }\nwhere = \"node == n9\"\nnode = \"n1\"\nscore = 5\n"
                  "[[location]]\nresource = \"vip\"\nnode = \"n1\"\nscore = { attribute = \"pingd\" }\n" +
                  dummy("vip", "start = { on-fail = \"ignore\" }\nstop = { on-fail = \"standby\" }\n")),
-       "f:3:9: error: location[0].where: not a condition; nothing to compare 'pingd' with; write a value\n"
-       "f:6:1: error: location[1].resource: 'vip' is not promotable; name it alone, or add promotable = {} to it\n"
-       "f:7:1: warning: location[1].where: no node 'n9'; name one of [node.NAME], or remove that part\n"
+       "f:3:9: error: location[0].where: invalid condition; nothing to compare 'pingd' with; write a value\n"
+       "f:6:1: error: location[1].resource: 'vip' is not promotable; write only the name, or add promotable = {} to "
+       "the resource\n"
+       "f:7:1: warning: location[1].where: no node 'n9'; name a configured node, or remove that comparison\n"
        "f:8:8: error: location[1].node: stands beside `where`; say it there: where = \"node == n1\"\n"
-       "f:13:1: error: location[2].score: an attribute says how much, and nothing says where; add where = "
-       "\"anywhere\"\n"
-       "f:17:21: error: resource.vip.start.on-fail: 'ignore' is none of its values; one of: restart, block, stop, "
+       "f:13:1: error: location[2].score: a score from an attribute needs `where`; replace `node` with where = "
+       "\"anywhere\" or another condition\n"
+       "f:17:21: error: resource.vip.start.on-fail: 'ignore' is not a valid value; one of: restart, block, stop, "
        "standby, fence\n"
-       "f:18:20: error: resource.vip.stop.on-fail: 'standby' is none of its values; one of: fence, block\n"},
+       "f:18:20: error: resource.vip.stop.on-fail: 'standby' is not a valid value; one of: fence, block\n"},
       {"what is missing", with_rest("[[order]]\n[[location]]\n[[colocation]]\n"),
        "f:1:1: error: order[0].first: missing; what comes first: first = \"db\" or { promote = \"db\" }\n"
        "f:1:1: error: order[0].then: missing; what comes then: then = \"web\"\n"
@@ -407,17 +411,19 @@ TEST_CASE("references and doubles in constraints") {
                  "\"a\"\nthen = \"b\"\nkind = \"optional\"\n[[colocation]]\nresource = \"a\"\nwith = \"a\"\n"
                  "[[location]]\nresource = \"a\"\nnode = \"n1\"\nscore = 1\n[[location]]\nresource = \"a\"\nnode = "
                  "\"n1\"\nscore = 2\n"),
-       "f:9:1: error: order[0].then: 'a' after itself; name another one\n"
-       "f:13:1: error: order[2]: another order puts 'a' before 'b' already; keep one of them\n"
-       "f:19:1: error: colocation[0].with: 'a' with itself; name another one\n"
-       "f:24:1: error: location[1]: another location has a score for 'a' on 'n1' already; keep one of them\n"},
+       "f:9:1: error: order[0].then: 'a' cannot be ordered after itself; name a different resource\n"
+       "f:13:1: error: order[2]: duplicate order of 'a' before 'b' already; keep one of them\n"
+       "f:19:1: error: colocation[0].with: 'a' cannot be colocated with itself; name a different resource\n"
+       "f:24:1: error: location[1]: duplicate location for 'a' on 'n1' already; keep one of them\n"},
       {"promotions of what is not promotable",
        with_rest(dummy("a") + dummy("b") +
                  "[[order]]\nfirst = { promote = \"a\" }\nthen = { start = \"b\", stop = \"b\" "
                  "}\n[[colocation]]\nresource = \"a\"\nwith = { promoted = \"b\" }\n"),
-       "f:8:1: error: order[0].first: 'a' is not promotable; name it alone, or add promotable = {} to it\n"
+       "f:8:1: error: order[0].first: 'a' is not promotable; write only the name, or add promotable = {} to the "
+       "resource\n"
        "f:9:8: error: order[0].then: names more than one; write \"NAME\" or { start = \"NAME\" }\n"
-       "f:12:1: error: colocation[0].with: 'b' is not promotable; name it alone, or add promotable = {} to it\n"},
+       "f:12:1: error: colocation[0].with: 'b' is not promotable; write only the name, or add promotable = {} to "
+       "the resource\n"},
   };
   check(table);
 }
@@ -434,21 +440,21 @@ TEST_CASE("orders in a circle, through groups, promotions and stops, also option
   const bad_file table[] = {
       {"none", orders({{"\"a\"", "\"b\""}, {"\"b\"", "\"c\""}, {"\"a\"", "\"c\""}}) + with_rest(abc), ""},
       {"three", orders({{"\"a\"", "\"b\""}, {"\"b\"", "\"c\""}, {"\"c\"", "\"a\""}}) + with_rest(abc),
-       "f:7:1: error: order[2]: orders run in a circle: a -> b -> c -> a; remove one of them\n"},
+       "f:7:1: error: order[2]: order constraints form a cycle: a -> b -> c -> a; remove one of them\n"},
       {"optional ones", orders({{"\"a\"", "\"b\""}, {"\"b\"", "\"a\""}}, "kind = \"optional\"\n") + with_rest(abc),
-       "f:5:1: error: order[1]: orders run in a circle: a -> b -> a; remove one of them\n"},
+       "f:5:1: error: order[1]: order constraints form a cycle: a -> b -> a; remove one of them\n"},
       {"against a group's own order", orders({{"\"b\"", "\"a\""}}) + with_rest(abc + g_of_a_b),
-       "f:1:1: error: order[0]: orders run in a circle: a -> b -> a; remove one of them\n"},
+       "f:1:1: error: order[0]: order constraints form a cycle: a -> b -> a; remove one of them\n"},
       {"after a group, before its member", orders({{"\"g\"", "\"c\""}, {"\"c\"", "\"a\""}}) + with_rest(abc + g_of_a_b),
-       "f:4:1: error: order[1]: orders run in a circle: a -> b -> g -> c -> a; remove one of them\n"},
+       "f:4:1: error: order[1]: order constraints form a cycle: a -> b -> g -> c -> a; remove one of them\n"},
       {"a start before a promotion is no circle",
        orders({{"\"p\"", "\"a\""}, {"\"a\"", "{ promote = \"p\" }"}}) + with_rest(abc + p), ""},
       {"a start after a promotion, the start before it",
        orders({{"{ promote = \"p\" }", "\"a\""}, {"\"a\"", "\"p\""}}) + with_rest(abc + p),
-       "f:4:1: error: order[1]: orders run in a circle: a -> p -> a; remove one of them\n"},
+       "f:4:1: error: order[1]: order constraints form a cycle: a -> p -> a; remove one of them\n"},
       {"a stop and a start",
        orders({{"{ start = \"a\" }", "{ stop = \"b\" }"}, {"{ stop = \"b\" }", "{ start = \"a\" }"}}) + with_rest(abc),
-       "f:4:1: error: order[1]: orders run in a circle: a -> b -> a; remove one of them\n"},
+       "f:4:1: error: order[1]: order constraints form a cycle: a -> b -> a; remove one of them\n"},
   };
   check(table, promoting);
 }
@@ -459,9 +465,10 @@ TEST_CASE("a circle of all resources is found without deep recursion, and told i
   for (int i = 0; i < n; ++i)
     text += "[[order]]\nfirst = \"r" + std::to_string(i) + "\"\nthen = \"r" + std::to_string((i + 1) % n) + "\"\n" +
             dummy("r" + std::to_string(i));
-  CHECK(faults(with_rest(text)) == "f:119995:1: error: order[19999]: orders run in a circle: r0 -> r1 -> r2 -> r3 -> "
-                                   "r4 -> r5 -> r6 -> r7 -> r8 -> r9 -> r10 -> "
-                                   "r11 -> 19988 more -> r0; remove one of them\n");
+  CHECK(faults(with_rest(text)) ==
+        "f:119995:1: error: order[19999]: order constraints form a cycle: r0 -> r1 -> r2 "
+        "-> r3 -> r4 -> r5 -> r6 -> r7 -> r8 -> r9 -> r10 -> r11 -> 19988 more -> r0; remove one of "
+        "them\n");
 }
 
 std::string together(const char* what, const char* with, const char* score = "\"infinity\"") {
@@ -474,8 +481,10 @@ std::string never_on(const char* what, const char* node) {
 TEST_CASE("colocations that contradict each other or leave no node") {
   auto abc = dummy("a") + dummy("b") + dummy("c") + dummy("k", "clone = {}\n");
   auto apart = [](const char* line, const char* index, const char* what, const char* with) {
-    return std::string("f:") + line + ":1: error: colocation[" + index + "]: '" + what + "' must not be with '" + with +
-           "', but other rules put them together; remove this one, or the colocation or group that joins them\n";
+    return std::string("f:") + line + ":1: error: colocation[" + index + "]: '" + what + "' must not run with '" +
+           with +
+           "', but other constraints keep them together; remove this colocation, or the colocation or group that "
+           "joins them\n";
   };
   const bad_file table[] = {
       {"through a third",
@@ -489,10 +498,12 @@ TEST_CASE("colocations that contradict each other or leave no node") {
       {"with one instance of a clone each",
        together("a", "k") + together("b", "k") + together("a", "b", "\"-infinity\"") + with_rest(abc), ""},
       {"no node is left for one", never_on("a", "n1") + never_on("a", "n2") + never_on("a", "n3") + with_rest(abc),
-       "f:9:1: error: location[2]: no node is left for 'a' and what must be with it; allow one node at least\n"},
+       "f:9:1: error: location[2]: every node is banned for 'a' or for resources colocated with it; allow at least "
+       "one node\n"},
       {"no node is left for two together",
        never_on("a", "n1") + never_on("b", "n2") + never_on("g", "n3") + with_rest(abc + g_of_a_b),
-       "f:9:1: error: location[2]: no node is left for 'g' and what must be with it; allow one node at least\n"},
+       "f:9:1: error: location[2]: every node is banned for 'g' or for resources colocated with it; allow at least "
+       "one node\n"},
       {"two of three", never_on("a", "n1") + never_on("a", "n2") + never_on("b", "n3") + with_rest(abc), ""},
   };
   check(table);
@@ -504,32 +515,32 @@ TEST_CASE("fencing: devices, none, off") {
        "[fence.f]\nagent = \"ipmilan\"\ntargets = [\"n1\", \"n1\", \"n9\"]\nplugs = { n2 = \"2\" }\ntimeout = "
        "\"2m\"\nlevel = 0\n" +
            head + nodes,
-       "f:1:8: error: fence.f.budget: 1m for a whole attempt, 2m for one call of it; give the attempt as long as one "
-       "call at least\n"
+       "f:1:8: error: fence.f.budget: 1m is shorter than the timeout of 2m for one call; raise budget or lower "
+       "timeout\n"
        "f:2:9: error: fence.f.agent: not a fence agent; name a program of /usr/sbin, such as \"fence_ipmilan\"\n"
        "f:3:1: error: fence.f.targets: node 'n1' twice; name each node once\n"
        "f:3:1: error: fence.f.targets: no node 'n9'; did you mean 'n1'?\n"
-       "f:4:11: error: fence.f.plugs.n2: node 'n2' is no target of this device; add it to targets, or remove it here\n"
-
-       "f:6:9: error: fence.f.level: 0 is out of range; a whole number from 1 to 9\n"
-       "f:12:7: warning: node.n2: no device fences it: after its loss, what ran there stays down until an operator "
-       "says that it is dead; add it to the targets of a [fence.NAME]\n"
-       "f:15:7: warning: node.n3: no device fences it: after its loss, what ran there stays down until an operator "
-       "says that it is dead; add it to the targets of a [fence.NAME]\n"},
+       "f:4:11: error: fence.f.plugs.n2: node 'n2' is not a target of this device; add it to targets, or remove it "
+       "here\n"
+       "f:6:9: error: fence.f.level: 0 is out of range; use an integer from 1 to 9\n"
+       "f:12:7: warning: node.n2: no fence device: if this node fails, there is no failover until you confirm that "
+       "it is off; add it to the targets of a [fence.NAME]\n"
+       "f:15:7: warning: node.n3: no fence device: if this node fails, there is no failover until you confirm that "
+       "it is off; add it to the targets of a [fence.NAME]\n"},
       {"what no agent can be told, and one name for two",
        "[fence.f]\nagent = \"fence_x\"\ntargets = [\"n1\", \"n2\", \"n3\"]\nplugs = { n1 = \"7\", n2 = \"7\", n3 = "
        "\"a\\nb\" }\nparams = { password = \"a\\nb\" }\n" +
            head + nodes,
-       "f:4:21: warning: fence.f.plugs.n2: the same as of 'n1': whoever of them is lost, both are switched off; say "
-       "what "
-       "the device calls each of them\n"
-       "f:4:31: error: fence.f.plugs.n3: more than one line, which no fence agent can be told; write one line; several "
-       "plugs are separated by commas\n"
-       "f:5:12: error: fence.f.params.password: more than one line, which no fence agent can be told; write one line; "
-       "for a key or a password name a file or script, as the agent takes it\n"},
+       "f:4:21: warning: fence.f.plugs.n2: same plug as node 'n1', so fencing either node powers off both; give "
+       "each node its own plug\n"
+       "f:4:31: error: fence.f.plugs.n3: fence agents do not accept line breaks; write one line; several plugs are "
+       "separated by commas\n"
+       "f:5:12: error: fence.f.params.password: fence agents do not accept line breaks; write one line, or pass a "
+       "key or password in a file if the agent supports that\n"},
       {"sbd to keep a machine off",
        "[fence.f]\nagent = \"sbd\"\ntargets = [\"n1\", \"n2\", \"n3\"]\naction = \"off\"\n" + head + nodes,
-       "f:4:1: error: fence.f.action: a machine that sbd has reset starts again; remove it, or name a power switch\n"},
+       "f:4:1: error: fence.f.action: SBD resets a node and cannot keep it off; remove it, or use a power fence "
+       "device\n"},
       {"sbd",
        "[fence.f]\nagent = \"sbd\"\ntargets = [\"n1\", \"n2\", \"n3\"]\nparams = { devices = \"/dev/sdb\" }\n" + head +
            nodes,
@@ -537,36 +548,39 @@ TEST_CASE("fencing: devices, none, off") {
       {"sbd with the disks of each node's own daemon",
        "[fence.f]\nagent = \"sbd\"\ntargets = [\"n1\", \"n2\", \"n3\"]\n" + head + nodes, ""},
       {"a node without a device", "[fence.f]\nagent = \"fence_x\"\ntargets = [\"n1\", \"n2\"]\n" + head + nodes,
-       "f:12:7: warning: node.n3: no device fences it: after its loss, what ran there stays down until an operator "
-       "says that it is dead; add it to the targets of a [fence.NAME]\n"},
+       "f:12:7: warning: node.n3: no fence device: if this node fails, there is no failover until you confirm that "
+       "it is off; add it to the targets of a [fence.NAME]\n"},
       {"none at all", head + nodes,
-       "f:1:1: warning: fence: NO FENCING: after the loss of a node, what ran there stays down until an operator says "
-       "that the node is dead; add [fence.NAME], or accept the price of [cluster] fencing = \"off\"\n"},
+       "f:1:1: warning: fence: NO FENCING: if a node fails, there is no failover until you confirm that it is off; "
+       "add [fence.NAME], or accept the risk of split brain with fencing = \"off\" in [cluster]\n"},
       {"watchdogs only", head + dummy("a") + "accepts = [\"reboot\", \"operator\", \"watchdog\"]\n" + nodes,
-       "f:1:1: warning: fence: NO FENCING: after the loss of a node, what ran there stays down until an operator says "
-       "that the node is dead, unless it accepts 'watchdog'; add [fence.NAME], or accept the price of [cluster] "
-       "fencing = \"off\"\n"},
+       "f:1:1: warning: fence: NO FENCING: if a node fails, there is no failover until you confirm that it is off, "
+       "except for resources that accept 'watchdog'; add [fence.NAME], or accept the risk of split brain with "
+       "fencing = \"off\" in [cluster]\n"},
       {"off", "[cluster]\nname = \"c\"\nfencing = \"off\"\n" + nodes,
-       "f:3:1: warning: cluster.fencing: FENCING IS OFF: a lost node is assumed dead; if it is only cut off, what runs "
-       "there runs twice, and its data may be lost; configure a device: [fence.NAME]\n"},
+       "f:3:1: warning: cluster.fencing: FENCING IS OFF: a lost node is assumed to be off. If it is only "
+       "disconnected, its resources run twice (split brain) and data may be lost; remove this key and add a "
+       "[fence.NAME]\n"},
       {"off, with a device", "[cluster]\nname = \"c\"\nfencing = \"off\"\n" + nodes + device,
        "f:3:1: error: cluster.fencing: fencing is off, but devices are configured; remove it, or the devices\n"
-       "f:3:1: warning: cluster.fencing: FENCING IS OFF: a lost node is assumed dead; if it is only cut off, what runs "
-       "there runs twice, and its data may be lost; configure a device: [fence.NAME]\n"},
+       "f:3:1: warning: cluster.fencing: FENCING IS OFF: a lost node is assumed to be off. If it is only "
+       "disconnected, its resources run twice (split brain) and data may be lost; remove this key and add a "
+       "[fence.NAME]\n"},
       {"proofs that the policy does not give", dummy("a", "accepts = [\"assumed\"]\n") + with_rest(""),
-       "f:4:1: error: resource.a.accepts: 'assumed' is a proof only where fencing is off; remove it; nobody assumes a "
-       "death while devices or operators prove it\n"},
+       "f:4:1: error: resource.a.accepts: 'assumed' is only allowed when fencing is off; remove \"assumed\" from "
+       "the list\n"},
       {"a watchdog where nothing is stopped",
        dummy("a", "accepts = [\"power\", \"watchdog\"]\n") + "[cluster]\nname = \"c\"\nno-quorum = \"freeze\"\n" +
            nodes + device,
-       "f:4:1: error: resource.a.accepts: with no-quorum = \"freeze\" a node that is cut off stops nothing, and its "
-       "watchdog would reset it; remove \"watchdog\", or write no-quorum = \"stop\"\n"},
+       "f:4:1: error: resource.a.accepts: with no-quorum = \"freeze\", a node without quorum keeps its resources, "
+       "so its watchdog would reset it; remove \"watchdog\", or write no-quorum = \"stop\"\n"},
       {"proofs that off does not give",
        dummy("a", "accepts = [\"power\"]\n") + "[cluster]\nname = \"c\"\nfencing = \"off\"\n" + nodes,
-       "f:4:1: warning: resource.a.accepts: does not accept 'assumed', and fencing is off: after the loss of its node "
-       "it waits for an operator; add \"assumed\", or configure a device\n"
-       "f:7:1: warning: cluster.fencing: FENCING IS OFF: a lost node is assumed dead; if it is only cut off, what runs "
-       "there runs twice, and its data may be lost; configure a device: [fence.NAME]\n"},
+       "f:4:1: warning: resource.a.accepts: fencing is off and 'assumed' is not accepted, so a failover needs your "
+       "confirmation; add \"assumed\", or configure a device\n"
+       "f:7:1: warning: cluster.fencing: FENCING IS OFF: a lost node is assumed to be off. If it is only "
+       "disconnected, its resources run twice (split brain) and data may be lost; remove this key and add a "
+       "[fence.NAME]\n"},
   };
   check(table);
 }

@@ -37,8 +37,8 @@ static void place(const std::vector<finding>& found, const value& root, diagnost
 config::cluster read_cluster_tree(const value& root, const abilities& can, diagnostics& out) {
   config::cluster c;
   if (auto keys = taken_for_cluster(root)) {
-    out.error(root.at, {}, "this looks like a node.toml (it has " + *keys + "), where a cluster.toml is expected",
-              "name the file with [cluster], [node.NAME], [resource.NAME]; conf/examples has one");
+    out.error(root.at, {}, "this looks like a node.toml (it has " + *keys + "), but a cluster.toml is expected",
+              "use the file that has the [cluster] section; see cluster.toml(5)");
     return c;
   }
   table_reader in(root, {}, out);

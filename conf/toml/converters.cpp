@@ -15,7 +15,8 @@ converter<std::string> as_text(std::size_t max) {
     if (!text) return s.wrong_kind("a string", "put it in quotes");
     if (text->find('\0') != std::string::npos) return s.wrong("contains a NUL character", "remove \\u0000");
     if (text->size() > max)
-      return s.wrong(std::to_string(text->size()) + " bytes", "at most " + std::to_string(max) + " are possible");
+      return s.wrong(std::to_string(text->size()) + " bytes are too many",
+                     "at most " + std::to_string(max) + " are allowed");
     return *text;
   };
 }
@@ -32,7 +33,7 @@ converter<std::string> as_name_text() {
 converter<std::int64_t> as_integer(std::int64_t least, std::int64_t most) {
   return [=](const slot& s) -> std::optional<std::int64_t> {
     const auto* number = std::get_if<std::int64_t>(&s.held.content);
-    auto range = "a whole number from " + std::to_string(least) + " to " + std::to_string(most);
+    auto range = "use an integer from " + std::to_string(least) + " to " + std::to_string(most);
     if (!number) return s.wrong_kind("an integer", range);
     if (*number < least || *number > most) return s.wrong(std::to_string(*number) + " is out of range", range);
     return *number;
@@ -56,11 +57,12 @@ converter<bool> as_flag() {
 converter<duration> as_duration(duration least, duration most) {
   return [=](const slot& s) -> std::optional<duration> {
     if (!std::holds_alternative<std::string>(s.held.content))
-      return s.wrong_kind("a string", "write a time with its unit, such as \"10s\"");
-    auto time = as_parsed(parse_duration, "not a time")(s);
+      return s.wrong_kind("a string", "write a duration with a unit, such as \"10s\"");
+    auto time = as_parsed(parse_duration, "invalid duration")(s);
     if (!time) return std::nullopt;
     if (*time >= least && *time <= most) return time;
-    return s.wrong(text_of(*time) + " is out of range", "from " + text_of(least) + " to " + text_of(most));
+    return s.wrong(text_of(*time) + " is out of range",
+                   "use a duration from " + text_of(least) + " to " + text_of(most));
   };
 }
 
@@ -69,7 +71,7 @@ converter<score> as_score() {
     if (auto* word = std::get_if<std::string>(&s.held.content)) {
       if (*word == "infinity") return score::infinity();
       if (*word == "-infinity") return score::minus_infinity();
-      return s.wrong("'" + word->substr(0, config::max_name) + "' is no score",
+      return s.wrong("'" + word->substr(0, config::max_name) + "' is not a valid score",
                      "write a number from -1000000 to 1000000, \"infinity\" or \"-infinity\"");
     }
     auto number = as_integer(-score::limit, score::limit)(s);
@@ -78,18 +80,18 @@ converter<score> as_score() {
 }
 
 converter<config::address> as_address() {
-  return as_parsed(parse_address, "not an address");
+  return as_parsed(parse_address, "invalid address");
 }
 
 converter<public_key> as_public_key() {
-  return as_parsed(parse_public_key, "not a public key");
+  return as_parsed(parse_public_key, "invalid public key");
 }
 
 converter<std::string> as_path() {
   return [](const slot& s) -> std::optional<std::string> {
     auto path = as_text(max_path)(s);
     if (path && (path->empty() || path->front() != '/'))
-      return s.wrong("not an absolute path", "begin it with '/': the daemon has no folder of its own to start from");
+      return s.wrong("not an absolute path", "start the path with '/'");
     return path;
   };
 }
@@ -101,7 +103,9 @@ static std::optional<std::string> parameter_text(const slot& s) {
   if (std::holds_alternative<table>(s.held.content)) {
     table_reader in(s);
     std::string name;
-    in.require("secret", name, as_name_text(), "name one: { secret = \"ipmi\" }; `troupe secret set ipmi` has its value");
+    in.require("secret", name, as_name_text(),
+               "write { secret = \"ipmi\" } and set the value with `troupe secret "
+               "set ipmi`");
     in.finish();
     return name.empty() ? std::nullopt : std::optional(config::secret_reference(name));
   }
@@ -110,7 +114,8 @@ static std::optional<std::string> parameter_text(const slot& s) {
   auto text = as_text(config::max_text)(s);
   if (text && !config::secret_in(*text).empty()) return s.wrong("begins with a control character", "remove \\u0001");
   if (text && *text == mask)
-    return s.wrong("stands for a password that was left out", "write it, or get the configuration again as root");
+    return s.wrong("this is the placeholder for a masked password",
+                   "write the password, or run `troupe config` as root");
   return text;
 }
 
@@ -119,8 +124,8 @@ converter<config::parameters> as_parameters() {
     const auto* all = std::get_if<table>(&s.held.content);
     if (!all) return s.wrong_kind("a table", "write { name = value, ... }");
     if (all->size() > config::max_parameters)
-      return s.wrong(std::to_string(all->size()) + " of them",
-                     "at most " + std::to_string(config::max_parameters) + " are possible");
+      return s.wrong(std::to_string(all->size()) + " entries are too many",
+                     "at most " + std::to_string(config::max_parameters) + " are allowed");
     config::parameters out;
     for (const auto& e : *all) {
       if (auto fault = name_fault(e.key); !fault.empty()) s.out.error(e.at, s.key / e.key, fault, "rename it");
@@ -135,8 +140,8 @@ converter<config::amounts> as_amounts() {
     const auto* all = std::get_if<table>(&s.held.content);
     if (!all) return s.wrong_kind("a table", "write { cpu = 2, memory = 4096 }");
     if (all->size() > config::max_amounts)
-      return s.wrong(std::to_string(all->size()) + " kinds",
-                     "at most " + std::to_string(config::max_amounts) + " are possible");
+      return s.wrong(std::to_string(all->size()) + " entries are too many",
+                     "at most " + std::to_string(config::max_amounts) + " are allowed");
     config::amounts out;
     for (const auto& e : *all) {
       if (auto fault = name_fault(e.key); !fault.empty()) s.out.error(e.at, s.key / e.key, fault, "rename it");

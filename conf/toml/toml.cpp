@@ -46,11 +46,13 @@ value from(const toml::node& n) {
 std::optional<value> parse(std::string_view text, diagnostics& out) {
   if (text.size() > max_file) {
     out.error({}, {}, "the file has " + std::to_string(text.size()) + " bytes",
-              "at most " + std::to_string(max_file) + " are read");
+              "at most " + std::to_string(max_file) + " are allowed");
     return std::nullopt;
   }
   if (auto deep = too_deep(text)) {
-    out.error(*deep, {}, "nested deeper than " + std::to_string(max_depth) + " levels", "no key of Troupe is so deep");
+    out.error(*deep, {}, "nested deeper than " + std::to_string(max_depth) + " levels",
+              "check the brackets and dotted "
+              "keys");
     return std::nullopt;
   }
   try {
@@ -58,8 +60,8 @@ std::optional<value> parse(std::string_view text, diagnostics& out) {
     root.at = {1, 1};
     return root;
   } catch (const toml::parse_error& e) {
-    out.error(toml_detail::at(e.source()), {}, "not TOML: " + std::string(e.description()),
-              "nothing after this place was read; see https://toml.io/en/v1.0.0");
+    out.error(toml_detail::at(e.source()), {}, "invalid TOML: " + std::string(e.description()),
+              "the rest of the file was not checked; see https://toml.io/en/v1.0.0");
     return std::nullopt;
   }
 }

@@ -62,7 +62,7 @@ std::string repeated(std::string_view piece, std::size_t times) {
 TEST_CASE("depth is limited, by brackets and by dots, before a parser could recurse") {
   CHECK(fault_of("a = " + repeated("[", 16) + repeated("]", 16)).empty());
   CHECK(fault_of("a = " + repeated("[", 17) + repeated("]", 17)) ==
-        "f:1:21: error: nested deeper than 16 levels; no key of Troupe is so deep\n");
+        "f:1:21: error: nested deeper than 16 levels; check the brackets and dotted keys\n");
   CHECK(fault_of(repeated("a.", 15) + "a = 1").empty());
   CHECK(fault_of("\n" + repeated("a.", 16) + "a = 1").starts_with("f:2:32: error: nested deeper"));
   CHECK(fault_of("[" + repeated("a.", 200'000) + "a]").starts_with("f:1:33: error: nested deeper"));

@@ -35,7 +35,7 @@ bool is_agent_part(std::string_view part) {
 // An init script outside of /etc/init.d.
 result<config::agent_ref> script_at(std::string_view path) {
   if (path.size() > config::max_name)
-    return failure("a path of at most " + std::to_string(config::max_name) + " bytes; link it into /etc/init.d");
+    return failure("the path is longer than " + std::to_string(config::max_name) + " bytes; link it into /etc/init.d");
   for (auto rest = path; !rest.empty();) {
     auto part = rest.substr(1, rest.find('/', 1) - 1);
     if (!is_agent_part(part)) return failure("write a plain path, such as \"lsb:/opt/shop/init\"");
@@ -55,7 +55,7 @@ result<duration> parse_duration(std::string_view text) {
   if (fault == std::errc::invalid_argument || found == all.begin() + writable)
     return failure("write a whole number and ms, s, m or h, such as \"500ms\", \"10s\" or \"2m\"");
   if (fault != std::errc{} || count > static_cast<std::uint64_t>(longest / found->size))
-    return failure("at most " + text_of(longest));
+    return failure("use at most " + text_of(longest));
   return found->size * static_cast<duration::rep>(count);
 }
 
@@ -76,7 +76,7 @@ result<config::address> parse_address(std::string_view text) {
   config::address a;
   auto [end, fault] = std::from_chars(port.data(), port.data() + port.size(), a.port);
   if (fault != std::errc{} || end != port.data() + port.size() || a.port == 0)
-    return failure("the port is a number from 1 to 65535");
+    return failure("use a port from 1 to 65535");
   std::array<unsigned char, 16> raw{};
   std::array<char, INET6_ADDRSTRLEN> canonical{};
   int family = six ? AF_INET6 : AF_INET;
@@ -117,13 +117,14 @@ std::string text_of(const config::agent_ref& a) {
 }
 
 std::string name_fault(std::string_view name) {
-  if (name.empty()) return "a name is empty";
+  if (name.empty()) return "the name is empty";
   if (name.size() > config::max_name)
-    return "a name of " + std::to_string(name.size()) + " bytes, at most " + std::to_string(config::max_name);
+    return "the name has " + std::to_string(name.size()) + " bytes, and the limit is " +
+           std::to_string(config::max_name);
   bool good = units_detail::is_word(name.front()) && std::all_of(name.begin(), name.end(), [](char c) {
                 return units_detail::is_word(c) || c == '.' || c == '_' || c == '-';
               });
-  return good ? "" : "not a name: letters, digits, '.', '_' and '-', the first a letter or digit";
+  return good ? "" : "a name must start with a letter or digit and contain only letters, digits, '.', '_' and '-'";
 }
 
 } // namespace troupe::conf

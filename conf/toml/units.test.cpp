@@ -54,8 +54,8 @@ TEST_CASE("agents") {
 TEST_CASE("names") {
   for (const char* name : {"n1", "a", "0", "web-front_2.x", "N"}) CHECK(name_fault(name).empty());
   CHECK(name_fault(std::string(63, 'a')).empty());
-  CHECK(name_fault(std::string(64, 'a')) == "a name of 64 bytes, at most 63");
-  CHECK(name_fault("") == "a name is empty");
+  CHECK(name_fault(std::string(64, 'a')) == "a name of 64 bytes, and the limit is 63");
+  CHECK(name_fault("") == "the name is empty");
   for (const char* name : {"-a", ".a", "a b", "a:0", "a/b", "\xc3\xa4", "a\n"}) CHECK_FALSE(name_fault(name).empty());
 }
 

@@ -50,11 +50,11 @@ std::string subject::suggest(std::string_view written, const std::map<std::strin
 }
 
 void subject::unknown_node(const key_path& key, const node_name& n) {
-  error(key, "no node '" + n.text + "'", suggest(n.text, nodes_, "the nodes"));
+  error(key, "unknown node '" + n.text + "'", suggest(n.text, nodes_, "configured nodes"));
 }
 
 void subject::unknown_resource(const key_path& key, const std::string& name) {
-  error(key, "no resource or group '" + name + "'", suggest(name, entities_, "there are"));
+  error(key, "unknown resource or group '" + name + "'", suggest(name, entities_, "configured"));
 }
 
 } // namespace validation

@@ -16,8 +16,10 @@ void check_capacity(subject& s) {
       });
     };
     if (std::ranges::none_of(s.c.nodes, holds_it))
-      s.warning(key_path{"resource", config::written_name(r), "uses"}, "no node has as much: it will run nowhere",
-                "say what the nodes have, by the same names: [node.NAME] capacity = { ... }");
+      s.warning(key_path{"resource", config::written_name(r), "uses"},
+                "no node has enough capacity, so the "
+                "resource cannot run",
+                "add capacity = { ... } with the same names to [node.NAME]");
   }
 }
 

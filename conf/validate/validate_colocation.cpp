@@ -48,8 +48,8 @@ static void check_apart(subject& s, sets& all) {
     if (!c.weight.must_not() || !what || !with || *what == *with) continue;
     if (all.of(*what) == all.of(*with))
       s.error(key_path{"colocation"}[i],
-              "'" + c.what + "' must not be with '" + c.with + "', but other rules put them together",
-              "remove this one, or the colocation or group that joins them");
+              "'" + c.what + "' must not run with '" + c.with + "', but other constraints keep them together",
+              "remove this colocation, or the colocation or group that joins them");
   }
 }
 
@@ -61,8 +61,8 @@ static void check_some_node_left(subject& s, sets& all) {
     if (!l.weight.must_not() || l.promoted || !what || !s.has_node(l.node)) continue;
     auto& nodes = forbidden[all.of(*what)];
     if (nodes.insert(l.node).second && nodes.size() == s.c.nodes.size())
-      s.error(key_path{"location"}[i], "no node is left for '" + l.what + "' and what must be with it",
-              "allow one node at least");
+      s.error(key_path{"location"}[i], "every node is banned for '" + l.what + "' or for resources colocated with it",
+              "allow at least one node");
   }
 }
 

@@ -24,21 +24,21 @@ static void check_can_promote(subject& s, const key_path& key, const std::string
   };
   const auto* group = s.group_of(*e);
   if (group != nullptr ? std::ranges::none_of(group->members, can) : !can(resource_name{name}))
-    s.error(key, "'" + name + "' is not promotable", "name it alone, or add promotable = {} to it");
+    s.error(key, "'" + name + "' is not promotable", "write only the name, or add promotable = {} to the resource");
 }
 
 static void check_named_nodes(subject& s, const key_path& at, const config::condition& c) {
   for (const auto& part : c.parts) check_named_nodes(s, at, part);
   bool named = c.kind == config::condition::what::compared && c.name == config::node_itself;
   if (named && !s.has_node(node_name{c.value}))
-    s.warning(at, "no node '" + c.value + "'", "name one of [node.NAME], or remove that part");
+    s.warning(at, "unknown node '" + c.value + "'", "name a configured node, or remove that comparison");
 }
 
 static void check_where(subject& s, const key_path& at, const config::location& l) {
-  if (l.where.empty()) return s.error(at / "node", "missing", "which node");
+  if (l.where.empty()) return s.error(at / "node", "missing", "add node = \"NAME\" or where = \"CONDITION\"");
   auto where = config::read_condition(l.where);
   if (!where)
-    s.error(at / "where", "not a condition", where.error().text);
+    s.error(at / "where", "invalid condition", where.error().text);
   else
     check_named_nodes(s, at / "where", *where);
 }
@@ -51,19 +51,22 @@ static void check_locations(subject& s) {
     check_reference(s, at / "resource", l.what);
     check_can_promote(s, at / "resource", l.what, l.promoted);
     if (!l.look && (!l.weight.must_not() || l.promoted))
-      s.error(at / "look", "where it may run it must be looked for", "remove it, or write score = \"-infinity\"");
+      s.error(at / "look", "probes can be disabled only where the resource is banned",
+              "remove it, or write score = \"-infinity\"");
     else if (!l.look && !config::goes_by_names(l))
-      s.error(at / "look", "its condition may hold today and not tomorrow", "remove it, or name nodes only: node == n1");
+      s.error(at / "look", "probes cannot be disabled by a condition that may change",
+              "remove it, or name nodes only: node == n1");
     if (!l.score_of.empty() && l.where.empty())
-      s.error(at / "score", "an attribute says how much, and nothing says where", "add where = \"anywhere\"");
+      s.error(at / "score", "a score from an attribute needs `where`",
+              "replace `node` with where = "
+              "\"anywhere\" or another condition");
     if (l.node.empty()) {
       check_where(s, at, l);
       continue;
     }
     if (!s.has_node(l.node)) s.unknown_node(at / "node", l.node);
     if (!l.promoted && !seen.emplace(l.what, l.node).second)
-      s.error(at, "another location has a score for '" + l.what + "' on '" + l.node.text + "' already",
-              "keep one of them");
+      s.error(at, "duplicate location for '" + l.what + "' on '" + l.node.text + "'", "keep one of them");
   }
 }
 
@@ -92,10 +95,9 @@ static void check_colocations(subject& s) {
     check_can_promote(s, at / "resource", c.what, of_promotables(c.what_role));
     check_can_promote(s, at / "with", c.with, of_promotables(c.with_role));
     if (c.what == c.with)
-      s.error(at / "with", "'" + c.what + "' with itself", "name another one");
+      s.error(at / "with", "'" + c.what + "' cannot be colocated with itself", "name a different resource");
     else if (!seen.emplace(c.what, c.what_role, c.with, c.with_role).second)
-      s.error(at, "another colocation has a score for '" + c.what + "' with '" + c.with + "' already",
-              "keep one of them");
+      s.error(at, "duplicate colocation of '" + c.what + "' with '" + c.with + "'", "keep one of them");
   }
 }
 
@@ -114,11 +116,11 @@ static void check_choice(subject& s, const key_path& at, const config::order& o)
   if (o.or_first.empty() && o.at_least == 0) return;
   auto key = at / (o.or_first.empty() ? "at-least" : "or");
   if (!brings_up(o.first_action) || o.kind != config::order_kind::mandatory)
-    s.error(key, "only a mandatory order after a start or a promotion counts what is up", "remove it");
+    s.error(key, "only allowed in a mandatory order after a start or a promotion", "remove it");
   named.erase(o.then);
   bool clones = std::ranges::any_of(named, [&](auto& name) { return !s.find(name) || s.many(*s.find(name)); });
   if (!clones && o.at_least > named.size())
-    s.error(at / "at-least", "there are never so many", "at most " + std::to_string(named.size()));
+    s.error(at / "at-least", "exceeds the number of listed resources", "use at most " + std::to_string(named.size()));
 }
 
 static void check_orders(subject& s) {
@@ -132,9 +134,9 @@ static void check_orders(subject& s) {
     check_can_promote(s, at / "then", o.then, for_promotables(o.then_action));
     check_choice(s, at, o);
     if (o.first == o.then)
-      s.error(at / "then", "'" + o.first + "' after itself", "name another one");
+      s.error(at / "then", "'" + o.first + "' cannot be ordered after itself", "name a different resource");
     else if (o.or_first.empty() && !seen.emplace(o.first, o.first_action, o.then, o.then_action).second)
-      s.error(at, "another order puts '" + o.first + "' before '" + o.then + "' already", "keep one of them");
+      s.error(at, "duplicate order of '" + o.first + "' before '" + o.then + "'", "keep one of them");
   }
 }
 

@@ -11,7 +11,7 @@ static void check_guest(subject& s, const config::node& n) {
   if (!n.light) s.error(at, "a guest is a light node", "remove light = false");
   if (!s.find(n.runs_in.text)) return s.unknown_resource(at, n.runs_in.text);
   if (auto why = config::unfit_machine(s.c, n); !why.empty())
-    s.error(at, why, "name a virtual machine of its own, which runs once and is off when it counts as stopped");
+    s.error(at, why, "give each guest its own virtual machine resource, which runs once and is off after fencing");
   for (const auto& d : s.c.devices)
     if (std::ranges::find(d.targets, n.name) != d.targets.end())
       s.error(key_path{"fence", d.name.text, "targets"},
@@ -22,13 +22,12 @@ void check_light_nodes(subject& s) {
   auto full = static_cast<std::size_t>(std::ranges::count(s.c.nodes, false, &config::node::light));
   if (full > config::max_full_nodes)
     s.error({"node"},
-            std::to_string(full) + " nodes that keep the log, at most " + std::to_string(config::max_full_nodes),
-            "write light = true for those that need not");
+            std::to_string(full) + " nodes are not light, and the limit is " + std::to_string(config::max_full_nodes),
+            "set light = true on nodes that only run resources");
   for (const auto& n : s.c.nodes) {
     if (!n.runs_in.empty()) check_guest(s, n);
     if (n.light && (n.voter || n.witness))
-      s.error(key_path{"node", n.name.text, n.witness ? "witness" : "voter"}, "a light node has no part in votes",
-              "remove it");
+      s.error(key_path{"node", n.name.text, n.witness ? "witness" : "voter"}, "a light node cannot vote", "remove it");
   }
 }
 

@@ -11,16 +11,15 @@ static void check_identities(subject& s) {
   for (const auto& n : s.c.nodes) {
     key_path at{"node", n.name.text};
     if (auto [other, fresh] = keys.emplace(n.key, n.name.text); !fresh)
-      s.error(at / "key", "the key of node '" + other->second + "' again",
-              "each node has a key of its own: `troupe keygen`");
+      s.error(at / "key", "duplicate of the key of node '" + other->second + "'", "run `troupe keygen` on each node");
     for (std::size_t i = 0; i < n.addresses.size(); ++i) {
       const auto& a = n.addresses[i];
       if (is_wildcard(a))
-        s.error((at / "addresses")[i], "nobody can be reached at a wildcard address",
-                "write the address that the others see");
+        s.error((at / "addresses")[i], "other nodes cannot connect to a wildcard address",
+                "write the node's real address");
       else if (auto [other, fresh] = addresses.emplace(a, n.name.text); !fresh)
-        s.error((at / "addresses")[i], text_of(a) + " is an address of node '" + other->second + "' already",
-                "each address is named once");
+        s.error((at / "addresses")[i], text_of(a) + " is already an address of node '" + other->second + "'",
+                "use each address only once");
     }
   }
 }
@@ -41,14 +40,16 @@ static void check_witnesses(subject& s, const std::vector<node_name>& voters) {
     if (!n.witness) continue;
     key_path at{"node", n.name.text, "witness"};
     if (n.voter)
-      s.error(at, "it says `voter` as well", "remove that: a witness votes where it makes the number of voters odd");
+      s.error(at, "cannot be combined with `voter`",
+              "remove `voter`: a witness votes whenever that makes the number of "
+              "voters odd");
     else if (std::ranges::find(voters, n.name) == voters.end() && !voters.empty())
-      s.warning(at, "it has no vote, for " + joined(voters) + " are an odd number without it",
-                "remove this node, or keep it for the day when their number is even");
+      s.warning(at, "the witness has no vote, because the number of voters (" + joined(voters) + ") is already odd",
+                "remove this node, or keep it until the number is even");
   }
   for (std::size_t i = 0; i < s.c.locations.size(); ++i)
     if (const auto& l = s.c.locations[i]; l.weight.value() > 0 && config::is_witness(s.c, l.node))
-      s.warning(key_path{"location"}[i] / "node", "'" + l.node.text + "' is a witness: nothing runs there",
+      s.warning(key_path{"location"}[i] / "node", "'" + l.node.text + "' is a witness and cannot run resources",
                 "name another node");
 }
 
@@ -58,32 +59,36 @@ static void check_voters(subject& s) {
   auto majority = count / 2 + 1;
   check_witnesses(s, voters);
   if (std::ranges::all_of(s.c.nodes, &config::node::witness)) {
-    s.error({"node"}, "all nodes are witnesses, which run nothing", "remove witness = true from those that shall");
+    s.error({"node"}, "all nodes are witnesses, so no resource can run",
+            "remove witness = true from at least one node");
   } else if (count == 0) {
     s.error({"node"}, "no node may vote", "remove voter = false from an odd number of nodes, three for example");
   } else if (count > config::max_voters) {
     s.error({"node"}, std::to_string(count) + " voters: " + joined(voters),
-            "at most " + std::to_string(config::max_voters) + "; the others follow the log without a vote");
+            "at most " + std::to_string(config::max_voters) + " are allowed, so remove voter = true from the others");
   } else if (count == 2 && !can_be_proved_dead(s.c, voters)) {
-    s.warning({"node"},
-              "two voters (" + joined(voters) + "): the loss of either stops the cluster, as one voter's would",
-              "give each a fence device, then the other one goes on alone; or a third machine as their witness");
+    s.warning({"node"}, "two voters (" + joined(voters) + "): the cluster loses quorum if either fails",
+              "add a fence device for each node, or add a witness");
   } else if (count % 2 == 0 && !can_be_proved_dead(s.c, voters)) {
     s.warning({"node"},
-              std::to_string(count) + " voters (" + joined(voters) + ") bear the loss of " +
-                  std::to_string(count - majority) + ", as " + std::to_string(count - 1) + " would",
-              "make their number odd");
+              std::to_string(count) + " voters (" + joined(voters) + ") tolerate the loss of " +
+                  std::to_string(count - majority) + ", no more than " + std::to_string(count - 1) + " would",
+              "use an odd number of voters");
   } else if (count == 1 && std::ranges::count(s.c.nodes, false, &config::node::light) > 1) {
-    s.warning({"node"}, "one voter (" + voters.front().text + "): its loss stops the cluster",
-              "let three nodes vote; a small machine is enough for the third, as a witness");
+    s.warning({"node"}, "one voter (" + voters.front().text + "): the cluster loses quorum if it fails",
+              "use three voters, one of which can be a small witness");
   }
 }
 
 void check_nodes(subject& s) {
   if (s.c.nodes.empty()) {
-    s.error({"node"}, "no node", "add [node.NAME] with its key and addresses");
+    s.error({"node"}, "no nodes are configured", "add [node.NAME] with its key and addresses");
     return;
   }
+  for (const auto& n : s.c.nodes)
+    if (n.attributes.size() > config::max_attributes)
+      s.error({"node", n.name.text, "attributes"}, std::to_string(n.attributes.size()) + " entries are too many",
+              "at most " + std::to_string(config::max_attributes) + " are allowed");
   check_identities(s);
   check_voters(s);
 }

@@ -96,7 +96,8 @@ static void report(subject& s, const std::vector<frame>& path, std::size_t start
   auto last = closing;
   for (std::size_t i = start + 1; i < path.size(); ++i) last = std::max(last, path[i].because);
   if (!last) return; // a member twice in a group: said there
-  s.error(key_path{"order"}[*last], "orders run in a circle: " + names_along(s, path, start), "remove one of them");
+  s.error(key_path{"order"}[*last], "order constraints form a cycle: " + names_along(s, path, start),
+          "remove one of them");
 }
 
 static void search(subject& s, const graph& g, std::size_t root, std::vector<char>& colour) {

@@ -8,35 +8,35 @@
 
 namespace troupe::conf::validation {
 
-static constexpr auto not_yet = "this version does not carry it out; remove it";
+static constexpr auto not_yet = "remove this key, which is not supported";
 
 static void check_agent(subject& s, const key_path& at, const config::resource& r) {
   const auto& standards = s.can.standards;
   if (r.agent.standard.empty() || std::find(standards.begin(), standards.end(), r.agent.standard) != standards.end())
     return;
-  s.error(at / "agent", "agents of the standard '" + r.agent.standard + "' are not run by this version",
-          suggestion(r.agent.standard, standards, "it runs"));
+  s.error(at / "agent", "agent class '" + r.agent.standard + "' is not supported",
+          suggestion(r.agent.standard, standards, "use one of"));
 }
 
 // A unit, like an init script, takes nothing but its name.
 static void check_unit(subject& s, const key_path& at, const config::resource& r) {
   bool unit = r.agent.standard == "systemd";
   if (!unit && r.agent.standard != "lsb") return;
-  std::string it = unit ? "a unit of systemd" : "an init script";
+  std::string it = unit ? "a systemd unit" : "an init script";
   if (unit && (r.agent.type.ends_with('@') || r.agent.type.find("@.") != std::string::npos))
-    s.error(at / "agent", "a template of units, not a unit", "name an instance: \"systemd:vm@one\"");
+    s.error(at / "agent", "a unit template cannot be started", "name an instance: \"systemd:vm@one\"");
   if (!r.params.empty())
     s.error(at / "params", it + " takes no parameters",
             unit ? "remove them; settings go into the unit's own files" : "remove them; settings go into /etc/default");
   if (r.promotable) s.error(at / "promotable", it + " cannot be promoted", "remove it");
-  if (r.clone && r.clone->notify) s.error(at / "clone" / "notify", it + " cannot be told of others", "remove it");
+  if (r.clone && r.clone->notify) s.error(at / "clone" / "notify", it + " does not support notifications", "remove it");
 }
 
 static void check_clone(subject& s, const key_path& at, const config::clone_options& clone) {
   if (clone.notify && !s.can.notify) s.error(at / "clone" / "notify", "notifications", not_yet);
   if (clone.node_max > 1 && !s.can.many_on_a_node)
-    s.error(at / "clone" / "node-max", "more than one instance on a node, and nothing to tell them by",
-            "remove it; those of a single resource can have numbers: numbered = true");
+    s.error(at / "clone" / "node-max", "only a numbered clone can have several instances on one node",
+            "remove it, or set numbered = true in the clone of a resource");
 }
 
 static void check_promotable(subject& s, const key_path& at, const config::resource& r) {
@@ -54,39 +54,40 @@ static void check_promotable(subject& s, const key_path& at, const config::resou
 static void check_migration(subject& s, const key_path& at, const config::resource& r) {
   if (r.migrate.count() == 0) return;
   auto clones_it = [&](auto& g) { return g.clone && std::ranges::find(g.members, r.name) != g.members.end(); };
-  if (r.agent.standard != "ocf") s.error(at / "migrate", "only OCF agents can move what runs", "remove it");
+  if (r.agent.standard != "ocf") s.error(at / "migrate", "live migration needs an OCF agent", "remove it");
   if (r.clone || r.promotable || r.numbered || std::ranges::any_of(s.c.groups, clones_it))
-    s.error(at / "migrate", "a clone does not move while it runs", "remove it");
+    s.error(at / "migrate", "clones do not support live migration", "remove it");
 }
 
 static void check_monitors(subject& s, const key_path& at, const config::resource& r) {
   if (r.monitors.empty())
-    s.warning(at / "monitor", "no monitor: nobody would notice that it fails", "add monitor = { interval = \"10s\" }");
+    s.warning(at / "monitor", "no monitor is configured, so failures are not detected",
+              "add monitor = { interval = \"10s\" }");
   std::set<std::pair<duration, std::optional<config::role>>> seen;
   for (std::size_t i = 0; i < r.monitors.size(); ++i) {
     const auto& m = r.monitors[i];
     auto key = r.monitors.size() == 1 ? at / "monitor" : (at / "monitor")[i];
     if (m.interval > duration::zero() && !seen.emplace(m.interval, m.only_in).second)
       s.error(key, "another monitor has the interval " + text_of(m.interval) + " too",
-              "agents tell monitors by their interval: choose another one");
+              "give each monitor a different interval or role");
     if (m.only_in == config::role::promoted && !r.promotable)
       s.error(key / "role", "only a promotable resource can be promoted", "remove it");
     if (m.on_fail == config::consequence::demote && m.only_in != config::role::promoted)
-      s.error(key / "on-fail", "only what is promoted can be demoted", "add role = \"promoted\", or remove it");
+      s.error(key / "on-fail", "only a promoted instance can be demoted", "add role = \"promoted\", or remove it");
   }
 }
 
 static void check_proofs(subject& s, const key_path& at, const config::resource& r) {
   bool off = s.c.fencing == config::fencing_policy::off;
   if (r.accepts.contains(config::proof_kind::assumed) && !off)
-    s.error(at / "accepts", "'assumed' is a proof only where fencing is off",
-            "remove it; nobody assumes a death while devices or operators prove it");
+    s.error(at / "accepts", "'assumed' is only allowed when fencing is off", "remove \"assumed\" from the list");
   if (r.accepts.contains(config::proof_kind::watchdog) && s.c.no_quorum == config::no_quorum_policy::freeze)
-    s.error(at / "accepts", "with no-quorum = \"freeze\" a node that is cut off stops nothing, and its watchdog would reset it",
+    s.error(at / "accepts",
+            "with no-quorum = \"freeze\", a node without quorum keeps its resources, so its "
+            "watchdog would reset it",
             "remove \"watchdog\", or write no-quorum = \"stop\"");
   if (off && !r.accepts.contains(config::proof_kind::assumed))
-    s.warning(at / "accepts",
-              "does not accept 'assumed', and fencing is off: after the loss of its node it waits for an operator",
+    s.warning(at / "accepts", "fencing is off and 'assumed' is not accepted, so a failover needs your confirmation",
               "add \"assumed\", or configure a device");
 }
 
@@ -94,22 +95,24 @@ static void check_proofs(subject& s, const key_path& at, const config::resource&
 static void check_name(subject& s, const key_path& at, const std::string& name) {
   auto& nodes = s.c.nodes;
   if (std::any_of(nodes.begin(), nodes.end(), [&](auto& n) { return n.name.text == name; }))
-    s.warning(at, "a node has this name too: `troupe maintenance` and `troupe why` will mean this one", "rename it");
+    s.warning(at, "a node has the same name, and `troupe maintenance` and `troupe why` will not select the node",
+              "rename it");
 }
 
 void check_resources(subject& s) {
   if (s.c.resources.size() > config::max_resources)
     s.error({"resource"}, std::to_string(s.c.resources.size()) + " resources, counting each numbered instance",
-            "at most " + std::to_string(config::max_resources) + " are possible");
+            "at most " + std::to_string(config::max_resources) + " are allowed");
   for (const auto& r : s.c.resources) {
     if (r.numbered && r.numbered->number > 0) continue; // the first one speaks for all
     key_path at{"resource", config::written_name(r)};
     check_name(s, at, r.name.text);
     if (r.numbered && r.agent.standard != "ocf")
-      s.error(at / "clone" / "numbered", "only OCF agents can be told their number", "remove it");
-    if (r.numbered && r.promotable) s.error(at / "promotable", "numbered instances are not promoted", "remove one of them");
+      s.error(at / "clone" / "numbered", "a numbered clone needs an OCF agent", "remove it");
+    if (r.numbered && r.promotable)
+      s.error(at / "promotable", "a numbered clone cannot be promotable", "remove one of them");
     if (r.on_twice && !r.numbered && s.many(*s.find(r.name.text)))
-      s.error(at / "on-twice", "a clone is meant to run more than once", "remove it");
+      s.error(at / "on-twice", "does not apply to clones", "remove it");
     check_agent(s, at, r);
     check_unit(s, at, r);
     if (r.clone) check_clone(s, at, *r.clone);
@@ -125,14 +128,17 @@ static void check_member(subject& s, const key_path& at, const config::group& g,
   auto e = s.find(name);
   if (!e) return s.unknown_resource(at, name);
   const auto* r = s.resource_of(*e);
-  if (!r && s.group_of(*e)->numbered) return s.error(at, "'" + name + "' is a numbered clone", "order it after the others");
+  if (!r && s.group_of(*e)->numbered)
+    return s.error(at, "'" + name + "' is a numbered clone",
+                   "remove it from the group and "
+                   "use an [[order]]");
   if (!r) return s.error(at, "'" + name + "' is a group", "list its members instead: groups do not nest");
   if (r->clone || (r->promotable && !g.clone))
-    s.error(at, "'" + name + "' is a clone; members run once",
+    s.error(at, "'" + name + "' is a clone and cannot be a group member",
             "remove its clone, or clone the group: [group." + g.name.text + "] clone = {}");
   if (auto [other, fresh] = home.emplace(name, g.name.text); !fresh)
-    s.error(at, "'" + name + "' is a member of group '" + other->second + "' already",
-            "a resource is in one group, once");
+    s.error(at, "'" + name + "' is already a member of group '" + other->second + "'",
+            "list each resource once, in one group");
 }
 
 // Where one of them is promoted, all are that can be: so as many of each.
@@ -147,7 +153,7 @@ static void check_promoted_together(subject& s, const config::group& g) {
       s.error(at, "more promoted instances than instances (" + std::to_string(*g.clone->max) + ")",
               "lower it, or raise clone.max of [group." + g.name.text + "]");
     if (first != nullptr && first->promotable->max != r->promotable->max)
-      s.error(at, "'" + first->name.text + "' of the same group has " + std::to_string(first->promotable->max),
+      s.error(at, "'" + first->name.text + "' in the same group has max = " + std::to_string(first->promotable->max),
               "members are promoted together: write the same number");
     if (first == nullptr) first = r;
   }
@@ -158,9 +164,9 @@ void check_groups(subject& s) {
   for (const auto& g : s.c.groups) {
     key_path at{"group", g.name.text};
     if (s.group_of(*s.find(g.name.text)) != &g && s.group_of(*s.find(g.name.text)) != nullptr)
-      s.error(at, "a resource has this name too", "rename one: constraints name both kinds"); // a numbered one
+      s.error(at, "a resource has the same name", "rename the resource or the group"); // a numbered one
     if (auto e = s.find(g.name.text); e && s.resource_of(*e))
-      s.error(at, "a resource has this name too", "rename one: constraints name both kinds");
+      s.error(at, "a resource has the same name", "rename the resource or the group");
     check_name(s, at, g.name.text);
     if (g.clone) check_clone(s, at, *g.clone);
     check_promoted_together(s, g);

@@ -20,32 +20,38 @@ bool is_key(const std::string& key) {
 
 void check_keys(subject& s, const config::fence_device& d, const key_path& at) {
   if (!d.params.contains("devices"))
-    s.error(at / "params", "it does not say which disks", "name them: params = { devices = \"/dev/disk/by-id/...\" }");
+    s.error(at / "params", "the `devices` parameter is missing",
+            "list the disks: params = { devices = "
+            "\"/dev/disk/by-id/...\" }");
   for (const char* name : {"key", "plug", "port", "nodename"})
     if (d.params.contains(name))
-      s.error(at / "params" / name, "each node needs a key of its own",
+      s.error(at / "params" / name, "each node needs its own reservation key",
               R"(remove it; keys go into plugs = { n1 = "a1", n2 = "a2" })");
   if (d.targets.size() < 2)
-    s.error(at / "targets", "only a node that has a key on these disks can take another one's away",
-            "name all nodes that use them");
+    s.error(at / "targets",
+            "at least two targets are needed, because only a registered node can remove another "
+            "node's key",
+            "list all nodes that use these disks");
   std::map<std::string, node_name> whose;
   for (const auto& n : d.targets) {
     auto key = config::reservation_key(d, n);
     if (d.agent == config::multipath_agent && !d.plugs.contains(n))
-      s.error(at / "plugs", "no key of '" + n.text + "'",
+      s.error(at / "plugs", "no reservation key for '" + n.text + "'",
               "write the reservation_key of its multipath.conf, without 0x: plugs = { " + n.text + " = \"a1\" }");
     else if (!is_key(key))
-      s.error(at / "plugs" / n.text, "no key of a reservation",
-              "write up to 16 of 0-9 and a-f, without 0x or a leading 0");
+      s.error(at / "plugs" / n.text, "invalid reservation key",
+              "write up to 16 lowercase hexadecimal digits, without 0x or a leading 0");
     else if (auto [other, fresh] = whose.emplace(key, n); !fresh && other->second != n)
-      s.error(at / "plugs" / n.text, "the key of '" + other->second.text + "'", "give each node a key of its own");
+      s.error(at / "plugs" / n.text, "same reservation key as '" + other->second.text + "'",
+              "give each node its own key");
   }
 }
 
 void check_shutter(subject& s, const config::fence_device& d) {
   key_path at{"fence", d.name.text};
-  if (d.agent == own_fence_agent) s.error(at / "proves", "sbd resets a machine", "remove it");
-  if (!d.reboot) s.error(at / "action", "a node that is shut out stays so until its machine starts again", "remove it");
+  if (d.agent == own_fence_agent) s.error(at / "proves", "SBD resets the node and is not storage fencing", "remove it");
+  if (!d.reboot)
+    s.error(at / "action", "does not apply to storage fencing, which lasts until the node reboots", "remove it");
   if (config::goes_by_keys(d)) check_keys(s, d, at);
 }
 
@@ -55,13 +61,15 @@ void check_node(subject& s, const node_name& n) {
     key_path at{"fence", d->name.text};
     if (first == nullptr) first = d;
     if (d->level != first->level)
-      s.error(at / "level", "'" + n.text + "' is shut out only when '" + first->name.text + "' has done so, too",
-              "give both the same level");
+      s.error(at / "level",
+              "'" + n.text + "' is also fenced by storage device '" + first->name.text +
+                  "', which has a different level",
+              "give both devices the same level");
     if (d->agent != config::scsi_agent) continue;
     if (scsi == nullptr) scsi = d;
     if (config::reservation_key(*d, n) != config::reservation_key(*scsi, n))
-      s.error(at / "plugs", "'" + n.text + "' has another key in '" + scsi->name.text + "'",
-              "give it the same in both: fence_scsi remembers one key on a machine");
+      s.error(at / "plugs", "'" + n.text + "' has a different key in '" + scsi->name.text + "'",
+              "use the same key in both devices, because fence_scsi stores one key for each node");
   }
 }
 
@@ -75,9 +83,9 @@ void check_others(subject& s) {
   });
   if (only_so == s.c.nodes.end() || waits == s.c.resources.end()) return;
   s.warning({"node", only_so->name.text},
-            "no device switches its power: after its loss, '" + waits->name.text +
-                "' and all else that does not accept 'storage' stays down until an operator says that it is dead",
-            "add it to the targets of a power switch");
+            "no power fencing: if this node fails, '" + waits->name.text +
+                "' and other resources that do not accept 'storage' are blocked until you confirm that it is off",
+            "add it to the targets of a power fence device");
 }
 
 } // namespace storage_checks
@@ -89,8 +97,8 @@ void check_storage(subject& s) {
   if (first == s.c.devices.end()) {
     for (const auto& r : s.c.resources)
       if (accepts(r))
-        s.warning({"resource", r.name.text, "accepts"}, "no device gives the proof 'storage'",
-                  "add a [fence.NAME] with proves = \"storage\", or remove the word");
+        s.warning({"resource", r.name.text, "accepts"}, "no fence device provides the proof 'storage'",
+                  "add a [fence.NAME] with proves = \"storage\", or remove \"storage\" here");
     return;
   }
   for (const auto& d : s.c.devices)
@@ -99,11 +107,11 @@ void check_storage(subject& s) {
   check_others(s);
   key_path at{"fence", first->name.text, "proves"};
   if (std::ranges::none_of(s.c.resources, accepts))
-    s.warning(at, "no resource accepts the proof 'storage': nobody is ever shut out",
-              "add \"storage\" to `accepts` of those that change nothing but what lies behind this device");
+    s.warning(at, "no resource accepts the proof 'storage', so this device is never used",
+              "add \"storage\" to `accepts` of resources that only write through this device");
   if (s.c.nodes.size() == 2 && config::electors(s.c).size() < 2)
-    s.warning(at, "it changes no votes: of two nodes, the one without a vote cannot go on alone",
-              "add a witness, or a device that switches the power of both");
+    s.warning(at, "storage fencing does not restore quorum, so the node without a vote cannot continue alone",
+              "add a witness, or power fencing for both nodes");
 }
 
 } // namespace troupe::conf::validation

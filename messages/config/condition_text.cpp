@@ -60,7 +60,10 @@ public:
 
   condition read() {
     auto c = any(0);
-    if (now_.kind != token::what::end) throw wrong{"'" + now_.text + "' is one too many; join conditions with and, or"};
+    if (now_.kind != token::what::end)
+      throw wrong{"'" + now_.text +
+                  "' is unexpected here; join conditions with "
+                  "`and` or `or`"};
     return c;
   }
 
@@ -74,7 +77,7 @@ private:
     if (is_word(c)) return take(token::what::word, std::ranges::find_if_not(rest_, is_word) - rest_.begin());
     for (const auto& [sign, is] : relations)
       if (rest_.starts_with(sign)) return take(token::what::symbol, static_cast<std::ptrdiff_t>(sign.size()));
-    if (c != '(' && c != ')') throw wrong{fmt::format("'{}' means nothing here; put text in quotes", c)};
+    if (c != '(' && c != ')') throw wrong{fmt::format("'{}' is not allowed here; put text in quotes", c)};
     take(token::what::symbol, 1);
   }
 
@@ -96,7 +99,7 @@ private:
       }
       text += rest_[i];
     }
-    throw wrong{fmt::format("a quote ({}) is open at the end; close it", quote)};
+    throw wrong{fmt::format("a quote ({}) is not closed; add the closing quote", quote)};
   }
 
   [[nodiscard]] bool is(std::string_view word) const {
@@ -122,9 +125,9 @@ private:
 
   condition one(unsigned depth) {
     if (take_if("(")) {
-      if (depth + 1 >= max_condition_depth) throw wrong{"parentheses in parentheses, too deep; say it more simply"};
+      if (depth + 1 >= max_condition_depth) throw wrong{"parentheses are nested too deeply; simplify the condition"};
       auto inner = any(depth + 1);
-      if (!take_if(")")) throw wrong{"a '(' is open at the end; close it"};
+      if (!take_if(")")) throw wrong{"a '(' is not closed; add ')'"};
       return inner;
     }
     if (take_if("anywhere")) return {};
@@ -145,8 +148,8 @@ private:
   std::string name() {
     bool good = now_.kind == token::what::name || (now_.kind == token::what::word && !is_among(keywords, now_.text));
     if (!good || now_.text.empty())
-      throw wrong{(now_.kind == token::what::end ? std::string("it ends") : "'" + now_.text + "' stands") +
-                  " where the name of an attribute is expected, as in `pingd > 0`"};
+      throw wrong{(now_.kind == token::what::end ? std::string("the condition ends") : "'" + now_.text + "' appears") +
+                  " where an attribute name is expected, as in `pingd > 0`"};
     auto out = now_.text;
     next();
     return out;
@@ -168,18 +171,18 @@ private:
   }
 
   condition range(condition c) {
-    if (c.kind == condition::what::unset) throw wrong{"`not` stands before attributes only; write the other range"};
+    if (c.kind == condition::what::unset) throw wrong{"`not` applies only to attributes; write the opposite range"};
     c.kind = condition::what::calendar;
     c.name = now_.text;
     next();
     if (!take_if("in"))
-      throw wrong{fmt::format("write `{} in 1-5`; an attribute of that name: `` `{}` ``", c.name, c.name)};
+      throw wrong{fmt::format("write `{} in 1-5`, or for an attribute with that name `` `{}` ``", c.name, c.name)};
     auto text = now_.text;
     auto dash = text.find('-');
     c.from = number(text.substr(0, dash));
     c.to = dash == std::string::npos ? c.from : number(text.substr(dash + 1));
     if ((!c.from && !c.to) || now_.kind != token::what::word)
-      throw wrong{"'" + text + "' is no range, such as 9-17, 5 or 3-"};
+      throw wrong{"'" + text + "' is not a valid range; write 9-17, 5 or 3-"};
     next();
     return c;
   }
@@ -188,7 +191,7 @@ private:
     if (text.empty()) return std::nullopt;
     int value = 0;
     auto [end, bad] = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (bad != std::errc{} || end != text.data() + text.size()) throw wrong{"'" + text + "' is no whole number"};
+    if (bad != std::errc{} || end != text.data() + text.size()) throw wrong{"'" + text + "' is not an integer"};
     return value;
   }
 
@@ -196,7 +199,7 @@ private:
     condition c;
     c.kind = condition::what::date;
     auto how = relation_here();
-    if (!how) throw wrong{"`date` is compared: date < '2030-12-24 18:00'"};
+    if (!how) throw wrong{"`date` needs a comparison, such as date < '2030-12-24 18:00'"};
     c.is = *how;
     c.date = date_in(now_.text);
     next();
@@ -222,7 +225,7 @@ private:
                        std::chrono::day{static_cast<unsigned>(part[2])}};
     bool good = part[0] < 10'000 && (rest.empty() || rest == "Z") && (read == 3 || read >= 5) && day.ok() &&
                 part[3] < 24 && part[4] < 60 && part[5] < 60;
-    if (!good) throw wrong{"'" + text + "' is no date, such as '2030-12-24 18:00' (UTC)"};
+    if (!good) throw wrong{"'" + text + "' is not a valid date; write '2030-12-24 18:00' (UTC)"};
     return stamp{sys_days{day} + hours{part[3]} + minutes{part[4]} + seconds{part[5]}};
   }
 
@@ -274,7 +277,8 @@ std::string range_text(const condition& c) {
 using namespace condition_text_detail;
 
 result<condition> read_condition(std::string_view text) {
-  if (text.size() > max_condition) return failure(fmt::format("more than {} bytes; say it more simply", max_condition));
+  if (text.size() > max_condition)
+    return failure(fmt::format("longer than {} bytes; simplify the condition", max_condition));
   try {
     return reader{text}.read();
   } catch (const wrong& w) {

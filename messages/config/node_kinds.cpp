@@ -36,10 +36,10 @@ std::string unfit_machine(const cluster& c, const node& guest) {
   if (machine->clone || machine->promotable || in_clone) return name + " may run more than once";
   if (*guest_in(c, guest.runs_in) != guest.name) return "another node runs in " + name + " already";
   if (machine->accepts.contains(proof_kind::storage))
-    return name + " accepts the proof 'storage', after which it runs on with all that is in it";
+    return name + " accepts the proof 'storage', which leaves the guest running";
   auto by_time = [](const resource& r) { return r.accepts.contains(proof_kind::watchdog); };
   if (by_time(*machine) && !std::ranges::all_of(c.resources, by_time))
-    return name + " accepts the proof 'watchdog', and not all do that could run in it";
+    return name + " accepts the proof 'watchdog', but some resources that could run in the guest do not";
   return {};
 }
 

@@ -90,7 +90,7 @@ def test_config_is_what_is_in_force(c):
     head = printed.out.splitlines()[:4]
     assert head[0].endswith(f": version {version}."), head
     assert head[1].startswith("# Applied 2") and head[1].endswith(" at n1."), head
-    assert head[3] == f"# To change it: edit, then `troupe apply FILE --version {version}`."
+    assert head[3] == f"# To change it, edit this file and run `troupe apply FILE --version {version}`."
     copy = c.folder / "printed.toml"
     copy.write_text(printed.out)
     assert subprocess.run([TROUPE, "check", "--no-agents", copy], stdout=subprocess.DEVNULL, timeout=60).returncode == 0

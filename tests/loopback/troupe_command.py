@@ -140,7 +140,7 @@ def test_check_bad(folder):
     assert (status, err) == (1, "")
     lines = out.splitlines()
     assert len(lines) == 4
-    assert lines[1].startswith(f"{bad}:2:11: error: listen[0]: not an address; "), lines[1]
+    assert lines[1].startswith(f"{bad}:2:11: error: listen[0]: invalid address; "), lines[1]
     assert lines[2] == f"{bad}:3:1: error: dta: unknown key; did you mean 'data'?"
     assert lines[3] == f"{bad}: node file, 2 errors, 1 warning"
 
@@ -315,7 +315,7 @@ def test_a_plug_that_two_nodes_share(folder):
     device = 'agent = "fence_strip"\ntargets = ["n1", "n2", "n3"]\nplugs = { n1 = "1,2", n2 = "3, 4", n3 = "4 ,5" }\n'
     assert device_faults(folder, device) == [
         ("warning", "fence.f.plugs.n3",
-         "one of them is also that of 'n2': whoever of them is lost, both are switched off")]
+         "shares a plug with node 'n2', so fencing either node powers off both")]
     fence_agent(folder, "fence_strip", '<parameter name="plug"/><parameter name="plug_separator"/>', SWITCHES)
     assert device_faults(folder, device + 'params = { plug_separator = ";" }\n') == []
 
@@ -324,7 +324,7 @@ def test_check_unreadable(folder):
     closed = folder / "closed.toml"
     closed.write_text("")
     closed.chmod(0)
-    cases = {folder: "is a folder; name a file in it", folder / "none": "cannot be opened: No such file or directory",
+    cases = {folder: "is a directory; name a file", folder / "none": "cannot be opened: No such file or directory",
              "/dev/zero": "is not a regular file", f"{closed}/x": "cannot be opened: Not a directory"}
     if os.geteuid() != 0:  # root reads everything
         cases[closed] = "cannot be opened: Permission denied"
@@ -388,7 +388,7 @@ def test_keygen(folder):
 def test_keygen_nowhere(folder):
     status, out, err = run("keygen", folder / "no" / "key")
     assert (status, out) == (1, "")
-    assert err.endswith("cannot be made: No such file or directory\n"), err
+    assert err.endswith("cannot be created: No such file or directory\n"), err
     status, out, again = run("keygen", "--json", folder / "no" / "key")
     assert (status, again) == (1, err)
     assert json.loads(out) == {"error": err.removeprefix("troupe: ").strip()}

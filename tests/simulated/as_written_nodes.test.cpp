@@ -26,7 +26,7 @@ TEST_CASE("light nodes: they never vote, and watch only those who may") {
   CHECK(config::electors(c) == voting);
   CHECK(config::neighbours(c, node_name{"a1"}) == std::set(voting.begin(), voting.end()));
   CHECK(config::neighbours(c, node_name{"n1"}).size() == 4);
-  CHECK(has(said_of(three() + node("a1", "light = true\nvoter = true\n")), "a light node has no part in votes"));
+  CHECK(has(said_of(three() + node("a1", "light = true\nvoter = true\n")), "a light node cannot vote"));
 }
 
 TEST_CASE("many nodes: those without a vote watch only the voters") {
@@ -117,11 +117,10 @@ TEST_CASE("guests: neither a machine nor what it needs goes there") {
 
 TEST_CASE("guests: machines whose end proves nothing are refused") {
   auto guest = three() + node("z1", "runs-in = \"vm\"\n");
-  CHECK(has(said_of(guest), "no resource or group 'vm'"));
+  CHECK(has(said_of(guest), "unknown resource or group 'vm'"));
   CHECK(has(said_of(guest + dummy("vm", "clone = {}\n")), "'vm' may run more than once"));
   CHECK(has(said_of(guest + dummy("vm", "accepts = [\"power\", \"storage\"]\n")), "accepts the proof 'storage'"));
-  CHECK(
-      has(said_of(guest + dummy("vm", "accepts = [\"watchdog\"]\n") + dummy("db")), "not all do that could run in it"));
+  CHECK(has(said_of(guest + dummy("vm", "accepts = [\"watchdog\"]\n") + dummy("db")), "could run in the guest do not"));
   CHECK(has(said_of(guest + node("z2", "runs-in = \"vm\"\n") + dummy("vm")), "another node runs in 'vm' already"));
 }
 

@@ -53,9 +53,10 @@ TEST_CASE("or: any one of them will do, and the last one stops after it") {
   CHECK(c.go() == lines{"stop web on n3", "stop c on n2"});
 
   auto two = three() + dummy("a") + dummy("b") + dummy("web");
-  CHECK(has(said_of(two + order("a", "web", "or = [\"b\"]\nat-least = 3\n")), "there are never so many"));
-  CHECK(has(said_of(two + order("a", "web", "or = [\"x\"]\n")), "no resource or group 'x'"));
-  CHECK(has(said_of(two + order("a", "web", "or = [\"b\"]\n") + order("web", "b", "")), "orders run in a circle"));
+  CHECK(
+      has(said_of(two + order("a", "web", "or = [\"b\"]\nat-least = 3\n")), "exceeds the number of listed resources"));
+  CHECK(has(said_of(two + order("a", "web", "or = [\"x\"]\n")), "unknown resource or group 'x'"));
+  CHECK(has(said_of(two + order("a", "web", "or = [\"b\"]\n") + order("web", "b", "")), "form a cycle"));
 }
 
 static const std::string primary = "[resource.db]\nagent = \"ocf:heartbeat:Stateful\"\npromotable = { score = 1 }\n"
@@ -73,7 +74,7 @@ TEST_CASE("on-fail = demote: it runs on, and so does what needs only that; what 
   CHECK(c.go().at(2) == "stop db on n1");
   CHECK(has(
       said_of(three() + "[resource.a]\nagent = \"ocf:x:y\"\nmonitor = { interval = \"5s\", on-fail = \"demote\" }\n"),
-      "only what is promoted can be demoted"));
+      "only a promoted instance can be demoted"));
 }
 
 TEST_CASE("on-fail = demote: a promotion that fails is taken back, and another instance has its turn") {

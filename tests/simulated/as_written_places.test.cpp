@@ -82,7 +82,7 @@ TEST_CASE("numbered clones: with another number of them each has another share, 
   CHECK(c.go({.configuration = read_text(whole(of(1), {}))}) ==
         lines{"stop ip:0 on n1 + stop ip:1 on n2", "start ip:0 on n1"});
   CHECK(has(said_of(three() + dummy("ip", "clone = { numbered = true }\n")), "add max = 2"));
-  CHECK(has(said_of(of(2) + "promotable = {}\n"), "resource.ip.promotable: numbered instances are not promoted"));
+  CHECK(has(said_of(of(2) + "promotable = {}\n"), "resource.ip.promotable: a numbered clone cannot be promotable"));
 }
 
 TEST_CASE("colocation by an attribute: any node with the same value will do, and it follows the value") {
@@ -121,9 +121,10 @@ TEST_CASE("look = false: nothing waits for that node, the kernel starts nothing 
   REQUIRE(c.operator_says(command::config_set{version, read_text(whole(text + never, {}))}) == refusal::none);
   CHECK(cluster::not_inventoried(c.s, resource_name{"db"}, node_name{"n3"}));
 
-  CHECK(has(said_of(text + prefers("db", "n3") + "look = false\n"), "where it may run it must be looked for"));
+  CHECK(has(said_of(text + prefers("db", "n3") + "look = false\n"),
+            "probes can be disabled only where the resource is banned"));
   CHECK(has(said_of(text + "[[location]]\nresource = \"db\"\nwhere = \"x\"\nscore = \"-infinity\"\nlook = false\n"),
-            "may hold today and not tomorrow"));
+            "a condition that may change"));
 }
 
 } // namespace troupe::as_written

@@ -143,7 +143,7 @@ TEST_CASE("what means something to Pacemaker is not set as an attribute that doe
         "wrong: symmetric-cluster is not supported: a node is allowed unless a [[location]] with score = "
         "\"-infinity\" forbids it");
   CHECK(attribute("-n stop-all-resources -v true") ==
-        "wrong: stop-all-resources has no effect as an attribute in Troupe: `troupe stop NAME`, of each");
+        "wrong: stop-all-resources has no effect as an attribute in Troupe: `troupe stop NAME` for each resource");
 }
 
 TEST_CASE("what an operator orders of a node, an agent may order so") {

@@ -21,7 +21,7 @@ TEST_CASE("what no file could say is refused by the daemon as well, unless it is
   auto good = cluster::test::three_nodes();
   CHECK(new_faults(&good, with_orders({"db"})).empty());
   auto told = new_faults(&good, with_orders({"nothing"}));
-  CHECK(told.find("no resource or group 'nothing'") != std::string::npos);
+  CHECK(told.find("unknown resource or group 'nothing'") != std::string::npos);
   CHECK(told.find('\n') == std::string::npos);
   auto in_force = with_orders({"nothing"});
   CHECK(new_faults(&in_force, with_orders({"db", "nothing"})).empty());

@@ -14,8 +14,8 @@ namespace config_detail {
 using nlohmann::ordered_json;
 
 std::string origin_of(const console::config_answer& a) {
-  if (a.version == log_index{}) return "The cluster was formed with it.";
-  if (!a.applied) return "When and by whom it was applied, this node's history does not tell any more.";
+  if (a.version == log_index{}) return "Applied by `troupe init`.";
+  if (!a.applied) return "The time and author of this version are no longer in this node's history.";
   auto& e = *a.applied;
   return fmt::format("Applied {} by {}.", text_of(e.at), e.user.empty() ? e.node : e.user + " at " + e.node);
 }
@@ -26,9 +26,12 @@ std::string config_text(const console::config_answer& a) {
   auto& name = a.configuration.name;
   auto out = conf::toml_comment(fmt::format("The configuration of cluster {}: version {}.", name, a.version.value));
   out += conf::toml_comment(config_detail::origin_of(a));
-  out += conf::toml_comment("Comments of the file that was applied are not kept.");
-  out += conf::toml_comment(a.past ? fmt::format("It is in force no more; `troupe rollback {}` returns to it.", a.version.value)
-                                   : fmt::format("To change it: edit, then `troupe apply FILE --version {}`.", a.version.value));
+  out += conf::toml_comment("Comments from the applied file are not stored.");
+  out += conf::toml_comment(
+      a.past ? fmt::format("This version is not active. Run `troupe rollback {}` to restore it.", a.version.value)
+             : fmt::format("To change it, edit this file and run `troupe apply FILE --version "
+                           "{}`.",
+                           a.version.value));
   return out + "\n" + conf::toml_text(conf::sections_of(a.configuration));
 }
 

@@ -66,10 +66,12 @@ score = 5
 TEST_CASE("config: what the history has forgotten is not made up") {
   auto a = answered();
   a.applied.reset();
-  CHECK(config_text(a).find("\n# When and by whom it was applied, this node's history does not tell any more.\n") !=
+  CHECK(config_text(a).find("\n"
+                            "# The time and author of this version are no longer in this node's history.\n") !=
         std::string::npos);
   a.version = log_index{0};
-  CHECK(config_text(a).find("version 0.\n# The cluster was formed with it.\n") != std::string::npos);
+  CHECK(config_text(a).find("version 0.\n"
+                            "# Applied by `troupe init`.\n") != std::string::npos);
   CHECK(config_json(a)["at"].is_null());
   CHECK(config_json(a)["user"].is_null());
 }

@@ -215,7 +215,8 @@ TEST_CASE("what proves no death is left out, and the levels that it was on") {
   CHECK(devices(d) == "ipmi: n1 n2 @1\n");
   CHECK(notes(d).find("differs: no proof of death: kd: fence_kdump cannot report whether a node is off; left out\n") !=
         std::string::npos);
-  CHECK(notes(d).find("differs: no proof of death: scsi: fence.scsi.params: it does not say which disks; left out\n") !=
+  CHECK(notes(d).find(
+            "differs: no proof of death: scsi: fence.scsi.params: the `devices` parameter is missing; left out\n") !=
         std::string::npos);
   CHECK(d.cluster.nodes.at(0).attributes == config::parameters{{"rack", "2"}});
 }

@@ -369,10 +369,10 @@ TEST_CASE("what it wrote is a good cluster.toml and means what was drafted") {
   CHECK(read->resources[3].name.text == "x-y");
   CHECK(read->orders.size() == 1);  // a circle was opened
   CHECK(read->colocations.empty()); // it contradicts the group
-  CHECK(notes(d) ==
-        "differs: name: x@y: no name here; it is x-y\n"
-        "differs: refused: order[1]: orders run in a circle: a -> b -> g -> c -> g -> a; left out\n"
-        "differs: refused: colocation[0]: 'a' must not be with 'b', but other rules put them together; left out\n");
+  CHECK(notes(d) == "differs: name: x@y: no name here; it is x-y\n"
+                    "differs: refused: order[1]: order constraints form a cycle: a -> b -> g -> c -> g -> a; left out\n"
+                    "differs: refused: colocation[0]: 'a' must not run with 'b', but other constraints keep them "
+                    "together; left out\n");
 }
 
 TEST_CASE("a comment of what it wrote holds no control character, which TOML would refuse") {

@@ -12,14 +12,14 @@ struct config_options : talk_options {
 
 void add_config(CLI::App& troupe, work& chosen) {
   auto& sub = declare(
-      troupe, "config", "The configuration that is in force, as a cluster.toml",
+      troupe, "config", "Print the active configuration as a cluster.toml (backup)",
       "  troupe config > cluster.toml\n"
       "  troupe config --json\n"
       "  troupe config --version 44\n"
-      "It works on any node. The file says at its head which version it is, and `troupe apply` of it changes\n"
-      "nothing. Comments of the file that was applied are not kept. Passwords are part of it, if root asks.");
+      "Works on any node. The output starts with its version, and applying it changes nothing. Comments from the\n"
+      "applied file are not stored. The output includes passwords if you are root.");
   auto o = std::make_shared<config_options>();
-  sub.add_option("--version", o->version, "One that was in force; `troupe history --versions` shows which are kept")
+  sub.add_option("--version", o->version, "Print an earlier version; `troupe history --versions` lists them")
       ->type_name("VERSION");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {

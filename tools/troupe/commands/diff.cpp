@@ -68,7 +68,7 @@ int with_previous(const options& o, const std::function<int(const std::string&)>
   return ask_for<console::version_list>(o, console::ask_versions{}, [&](const console::version_list& all) {
     auto old = std::ranges::find(all.versions, false, &console::version_line::in_force);
     if (old == all.versions.end())
-      return fail(o, "no other configuration is kept; name a file: `troupe diff cluster.toml`");
+      return fail(o, "no earlier configuration is stored; to compare with a file, run `troupe diff FILE`");
     return use(std::to_string(old->version.value));
   });
 }
@@ -95,16 +95,18 @@ int run(const options& o) {
 
 void add_diff(CLI::App& troupe, work& chosen) {
   auto& sub =
-      declare(troupe, "diff", "What is different between two configurations",
+      declare(troupe, "diff", "Compare two configurations",
               "  troupe diff\n"
               "  troupe diff cluster.toml\n"
               "  troupe diff 44\n"
               "  troupe diff 44 95\n"
-              "What the last change did; what a file would change; what has changed since a version; and between two.\n"
-              "The exit status is 0 if they are the same, and 1 if not. `troupe history --versions` shows which are\n"
-              "kept.");
+              "These show the last change, what a file would change, the changes since a version, and those between "
+              "two\n"
+              "versions. `troupe history --versions` lists the versions. Keys are printed as `troupe set` accepts "
+              "them,\n"
+              "below their section. The exit status is 0 if the configurations are the same, and 1 if they differ.");
   auto o = std::make_shared<diff_command::options>();
-  sub.add_option("WHAT", o->what, "Versions, or files")->type_name("FILE")->expected(0, 2);
+  sub.add_option("WHAT", o->what, "Version numbers or files")->type_name("FILE")->expected(0, 2);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return diff_command::run(*o); }; });
 }

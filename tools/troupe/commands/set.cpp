@@ -14,7 +14,7 @@ struct options : change_options {
 };
 
 int run(const options& o) {
-  if (o.unset == o.what.value.has_value()) return fail(o, "name a value, or --unset", usage);
+  if (o.unset == o.what.value.has_value()) return fail(o, "give either a value or --unset", usage);
   return with_configuration(o, {}, [&](const console::config_answer& now) {
     auto text = conf::with_key(now.configuration, o.what);
     if (!text) return fail(o, text.error().text);
@@ -28,16 +28,17 @@ int run(const options& o) {
 
 void add_set(CLI::App& troupe, work& chosen) {
   auto& sub = declare(
-      troupe, "set", "Change one value of the configuration",
+      troupe, "set", "Change one key of the configuration",
       "  troupe set resource.site.params.port 8080\n"
       "  troupe set cluster.tolerate 3s -m 'a slow switch'\n"
       "  troupe set resource.site.params.port --unset\n"
-      "The key is as in cluster.toml, with its section. What would be done is shown, and on a terminal you are\n"
-      "asked. `troupe rollback` undoes it.");
+      "  troupe set 'resource.db.monitor[1].on-fail' fence\n"
+      "KEY is a key of cluster.toml(5) with its section. Monitors are counted from 0. The command shows the plan\n"
+      "and, on a terminal, asks for confirmation. `troupe rollback` undoes the change.");
   auto o = std::make_shared<set_command::options>();
   sub.add_option("KEY", o->what.key, "Section and key")->required();
-  sub.add_option("VALUE", o->what.value, "As in cluster.toml; a text needs no quotes");
-  sub.add_flag("--unset", o->unset, "Take the key out: its default counts");
+  sub.add_option("VALUE", o->what.value, "Value as in cluster.toml; a string needs no quotes");
+  sub.add_flag("--unset", o->unset, "Remove the key, so that its default applies");
   add_change_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return set_command::run(*o); }; });
 }

@@ -53,7 +53,7 @@ TEST_CASE("what a configuration takes away") {
 
 TEST_CASE("what a configuration stops only when maintenance ends is a loss as well") {
   console::plan_answer p;
-  p.changes = {{console::change_kind::changed, "resource db", {"target-role: started -> stopped"}}};
+  p.changes = {{console::change_kind::changed, "resource db", {"target: started -> stopped"}}};
   CHECK(losses_text(p).empty());
   p.deferred_stops = {resource_name{"db"}};
   CHECK(losses_text(p) == "  stops db when it is managed again\n");
