@@ -60,7 +60,7 @@ private:
   void read_alerts(pugi::xml_node alerts);
   void read_fencing(pugi::xml_node topology);
 
-  const record_attribute* attribute_of_record(std::size_t place, text name); // nullptr: of no use
+  const record_attribute* attribute_of_record(std::size_t place, const char* name); // nullptr: of no use
   operation_record read_record(pugi::xml_node element);
 
   contents& out_;

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstring>
 
 namespace troupe::pacemaker::cib {
 
@@ -70,14 +71,20 @@ static constexpr record_attribute record_attributes[] = {
     {"rc_code", nullptr, nullptr, &outcome_texts::rc},
     {"op-status", nullptr, nullptr, &outcome_texts::status},
     {"op_status", nullptr, nullptr, &outcome_texts::status},
+    // Unused, but in nearly every record. Listing them avoids a search of the whole table.
+    {"exit-reason"},
+    {"on_node"},
+    {"exec-time"},
+    {"queue-time"},
+    {"crm-debug-origin"},
 };
 
 // A large CIB has millions of them, and records of one writer have the same ones in the same order: what the record
 // before had at this place is tried first.
-const record_attribute* reader::attribute_of_record(std::size_t place, text name) {
+const record_attribute* reader::attribute_of_record(std::size_t place, const char* name) {
   if (place >= max_in_order) place = max_in_order - 1;
   auto& before = in_order_[place];
-  if (before && before->name == name) return before;
+  if (before && std::strcmp(before->name.data(), name) == 0) return before;
   for (auto& known : record_attributes)
     if (known.name == name) return before = &known;
   return nullptr;
@@ -96,7 +103,7 @@ operation_record reader::read_record(pugi::xml_node e) {
                      fault({name, kind, "taken as 0"}, value)));
   };
   std::size_t place = 0;
-  for (auto a : e.attributes()) {
+  for (auto a = e.first_attribute(); a; a = a.next_attribute()) {
     auto* known = attribute_of_record(place++, a.name());
     if (!known) continue;
     if (known->said) r.*known->said = a.value();
@@ -123,13 +130,16 @@ node_state reader::read_node_state(pugi::xml_node e) {
   s.transient = read_sets(e.child("transient_attributes"), "instance_attributes");
   s.resources.reserve(listed_); // as many as the node before
   for (auto r : e.child("lrm").child("lrm_resources").children("lrm_resource")) {
-    resource_history h{.id = attribute(r, "id"),
-                       .standard = attribute(r, "class"),
-                       .provider = attribute(r, "provider"),
-                       .agent = attribute(r, "type"),
-                       .container = attribute(r, "container"),
-                       .shutdown_lock = attribute(r, "shutdown-lock"),
-                       .operations = {}};
+    resource_history h{};
+    for (auto a = r.last_attribute(); a; a = a.previous_attribute()) { // backwards: the first of duplicates wins
+      const text name = a.name();
+      if (name == "id") h.id = a.value();
+      if (name == "class") h.standard = a.value();
+      if (name == "provider") h.provider = a.value();
+      if (name == "type") h.agent = a.value();
+      if (name == "container") h.container = a.value();
+      if (name == "shutdown-lock") h.shutdown_lock = a.value();
+    }
     if (h.id.empty()) {
       warn(fmt::format("a history entry of node {} names no resource: ignored", s.uname));
       continue;

@@ -156,6 +156,13 @@ bool is_true(std::string_view t, bool otherwise) {
 }
 
 std::optional<std::int64_t> to_number(std::string_view t) {
+  // Fast path: plain digits that cannot overflow.
+  constexpr std::size_t max_digits = 18;
+  std::int64_t plain = 0;
+  std::size_t digits = 0;
+  for (; digits < std::min(t.size(), max_digits) && t[digits] >= '0' && t[digits] <= '9'; ++digits)
+    plain = plain * 10 + (t[digits] - '0');
+  if (digits > 0 && digits < max_digits) return plain;
   t = trimmed(t);
   if (!t.empty() && t.front() == '+') t.remove_prefix(1);
   std::int64_t value = 0;
