@@ -42,7 +42,7 @@ result<endpoint> parse_endpoint(std::string_view text) {
   if (bracketed) host = host.substr(1, host.size() - 2);
   bool v6 = host.find(':') != std::string_view::npos;
   if (v6 != bracketed)
-    return failure("'" + std::string(text) + "': an IPv6 address, and only that, stands in brackets: [fd00::1]:5410");
+    return failure("'" + std::string(text) + "': use brackets for IPv6 addresses only: [fd00::1]:5410");
   return make_endpoint(std::string(host), *port);
 }
 

@@ -161,7 +161,7 @@ result<recovered> recover(std::span<const journal_record> records) {
   for (const auto& r : records)
     if (const char* what = take(state, r)) return damaged(r, what);
   if (!records.empty() && state.journal.value == 0)
-    return failure("journal: it holds records, but not whose journal it is");
+    return failure("journal: the identity record is missing");
   return state;
 }
 

@@ -52,7 +52,7 @@ bool failed(replica_actor* self, const env::disk_result& result) {
   if (!failure) return false;
   auto& state = self->state;
   if (state.set.ignores_failed_sync) return false;
-  state.env->log.write(env::log_level::error, "replica", failure->what);
+  state.env->log.write(env::log_level::error, "replica", "data disk error: " + failure->what);
   if (!failure->no_room) state.env->disk.submit(mark_doubtful(failure->what), [](const env::disk_result&) {});
   state.disk_lost = true;
   self->send(state.set.root, disk_failed{failure->what, failure->no_room});
@@ -249,7 +249,7 @@ void receive(replica_actor* self, const links::delivered& d) {
   auto incoming = decode_from_peer(d.payload);
   if (!incoming) {
     state.env->log.write(env::log_level::warning, "replica",
-                         fmt::format("refused a message of {}: {}", d.from.text, incoming.error().text));
+                         fmt::format("rejected a message from {}: {}", d.from.text, incoming.error().text));
     return;
   }
   const auto* read = state.guard->admit(d.from, *incoming);
@@ -410,7 +410,9 @@ void on_read(replica_actor* self, env::disk_answer& answer) {
   auto opened = store::open(state.set.owner, state.names, state.files, state.set.fresh, state.set.segment_size);
   state.names.clear();
   state.files.clear();
-  if (!opened.told.empty()) state.env->log.write(env::log_level::warning, "replica", opened.told);
+  if (!opened.told.empty())
+    state.env->log.signal({opened.discarded ? env::log_kind::journal_discarded : env::log_kind::none},
+                          env::log_level::warning, "replica", opened.told);
   state.writing = std::make_unique<store>(std::move(opened.writing));
   auto journal = opened.start.journal;
   state.core = std::make_unique<replica>(

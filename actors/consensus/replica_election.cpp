@@ -22,7 +22,7 @@ void replica::ask_for_votes(instant now, effects& out) {
   for (const auto& v : voters_.voters())
     if (v.node != self_) say(v.node, pre_vote{attempt_, log_.chosen(), round, !unfit_ && !gate_.closed()}, out);
   if (mine == nullptr || (sole_voter_held_ && voters_.voters().size() == 1)) return;
-  trace_(now, [] { return "hears no leader: asks the others whether they do"; });
+  trace_(now, [] { return "no contact with a leader: requesting pre-votes"; });
   if (std::holds_alternative<asking>(state_)) return; // what was granted still counts
   asking a{{}, attempt_, now + limits_.leader_silence};
   a.grants.add(mine->journal);
@@ -48,8 +48,8 @@ void replica::on(const node_name& from, journal_id sender, const pre_vote& m, in
   }
   if (!lost) answer.leader = watch_.leader();
   trace_(now, [&] {
-    if (answer.granted) return fmt::format("hears no leader either: {} may campaign", from.text);
-    return fmt::format("{} is not to campaign{}", from.text, lost ? "" : ": " + answer.leader.text + " leads");
+    if (answer.granted) return fmt::format("pre-vote granted to {}", from.text);
+    return fmt::format("pre-vote denied to {}{}", from.text, lost ? "" : ": the leader is " + answer.leader.text);
   });
   bool can_relay = watch_.hears_directly(now) && !needs_relay(now) && !withdrawn_at_;
   if (!leads && !lost && can_relay && from != watch_.leader() && wards_.size() < max_contacts)
@@ -98,7 +98,7 @@ void replica::begin_campaign(instant now, effects& out, std::uint64_t round, std
   ballot number{top.era == era_ ? top.round + 1 : 1, me()->journal, era_};
   TROUPE_ASSERT(number.round <= max_round, "an era ends before its rounds do");
   highest_ = number;
-  trace_(now, [&] { return fmt::format("campaigns, round {} of era {}", number.round, number.era); });
+  trace_(now, [&] { return fmt::format("starting an election, round {} of era {}", number.round, number.era); });
   watch_.forget(now, limits_.leader_silence);
   state_ = campaigning{campaign{number, log_.chosen(), planted_}, false, now + limits_.leader_silence,
                        now + limits_.retransmit, limits_.retransmit, round, std::move(half)};
@@ -165,7 +165,7 @@ void replica::stand_down(instant now, duration wait, effects& out) {
   auto* c = std::get_if<campaigning>(&state_);
   if ((l != nullptr && !l->half.empty()) || (c != nullptr && c->round != 0)) tie_.begin_anew(); // its proofs are used up
   bool led = l != nullptr && l->announced;
-  if (l != nullptr || c != nullptr) trace_(now, [&] { return led ? "leads no more" : "gives its campaign up"; });
+  if (l != nullptr || c != nullptr) trace_(now, [&] { return led ? "stepped down as leader" : "election abandoned"; });
   watch_.was_led_until(leader_heard(now));
   state_ = following{};
   watch_.forget(now, wait);

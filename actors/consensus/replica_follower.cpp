@@ -54,7 +54,7 @@ bool replica::follow(const node_name& leader, ballot number, const node_name& vi
   note(number);
   if (!std::holds_alternative<following>(state_)) stand_down(now, limits_.leader_silence, out);
   if (watch_.leader() != leader)
-    trace_(now, [&] { return fmt::format("follows {}, round {} of era {}", leader.text, number.round, number.era); });
+    trace_(now, [&] { return fmt::format("following {}, round {} of era {}", leader.text, number.round, number.era); });
   watch_.heard(leader, number, via, now);
   if (!planted_.has(plant::keep_old_proof)) tie_.begin_anew(); // also if it is one of our half, and we hear nobody else
   return true;

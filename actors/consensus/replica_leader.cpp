@@ -21,7 +21,7 @@ void replica::begin_leading(const campaign& won, std::vector<journal_id> half, i
   l.half = std::move(half);
   led_ = won.number();
   for (const auto& v : voters_.voters()) l.acked[v.journal] = now;
-  trace_(now, [&] { return fmt::format("leads, round {} of era {}", won.number().round, won.number().era); });
+  trace_(now, [&] { return fmt::format("elected leader, round {} of era {}", won.number().round, won.number().era); });
   wards_.clear();
   tie_.begin_anew();
   watch_.heard(self_, won.number(), self_, now);
@@ -56,7 +56,7 @@ proposal_result replica::propose(shared_batch value, instant now, effects& out) 
   l.proposed_at = now;
   auto commands = value->commands.size();
   auto slot = l.open.add(std::move(value));
-  trace_(now, [&] { return fmt::format("proposes slot {} with {} commands", slot.value, commands); });
+  trace_(now, [&] { return fmt::format("proposing slot {} with {} entries", slot.value, commands); });
   finish(now, out);
   return slot;
 }
@@ -190,7 +190,7 @@ void replica::advance(leading_state& l, instant now, effects& out) {
       gate_.record(accepted_record(slot, l.number, *value));
     }
     if (!value->commands.empty()) l.news = slot;
-    if (*value != batch{}) trace_(now, [&] { return fmt::format("slot {} is chosen", slot.value); });
+    if (*value != batch{}) trace_(now, [&] { return fmt::format("slot {} committed", slot.value); });
     choose_next(out);
     l.open.drop_until(slot);
     l.progress_at = now;

@@ -29,7 +29,7 @@ result<recovered> start_from(const recovered_journal& j, const std::map<std::str
     state = std::move(*read);
   }
   if (j.state.snapshot > (state ? state->slot : slot_number{}))
-    return failure("the snapshot that the journal was cut for is missing");
+    return failure("the snapshot that the journal depends on is missing");
   return recover(records_of(j, state));
 }
 
@@ -58,14 +58,14 @@ env::disk_request store::read(const std::vector<std::string>& names) {
 
 result<store::seen> store::look(const std::vector<std::string>& names, const std::map<std::string, byte_buffer>& files) {
   auto whose = journal_identity_of(files);
-  if (!whose) return failure("no journal that can be read lies there");
+  if (!whose) return failure("no readable journal found");
   auto found = recover_journal(files, {whose->node, whose->machine});
   if (auto* doubtful = std::get_if<doubtful_journal>(&found))
     return failure("its journal cannot be trusted: " + doubtful->why);
   auto& journal = std::get<recovered_journal>(found);
   auto start = start_from(journal, files, names);
   if (!start) return tl::unexpected(start.error());
-  return seen{*whose, std::move(*start), journal.torn ? "the journal's tail was cut: " + *journal.torn : ""};
+  return seen{*whose, std::move(*start), journal.torn ? "journal repaired: " + *journal.torn : ""};
 }
 
 store::opened store::open(const owner& whose, const std::vector<std::string>& names,
@@ -75,9 +75,9 @@ store::opened store::open(const owner& whose, const std::vector<std::string>& na
   auto found = recover_journal(files, {whose.node, whose.machine});
   if (auto* journal = std::get_if<recovered_journal>(&found)) {
     if (journal->state.identity.lineage != whose.lineage) {
-      told = "the journal is of another lineage";
+      told = "it belongs to another cluster lineage";
     } else if (auto start = start_from(*journal, files, names)) {
-      if (journal->torn) told = "the journal's tail was cut: " + *journal->torn;
+      if (journal->torn) told = "journal repaired: " + *journal->torn;
       store writing(whose.lineage, journal->state, snapshots_among(names));
       auto request = writing.writer_.open();
       return {std::move(writing), std::move(*start), std::move(request), told};
@@ -93,10 +93,12 @@ store::opened store::open(const owner& whose, const std::vector<std::string>& na
   for (auto& name : snapshots_among(names)) request.push_back(env::remove_file{name});
   store writing(whose.lineage, new_journal(identity, segment_size), {});
   append_steps(request, writing.writer_.open());
-  if (!told.empty()) told = "the journal cannot be trusted (" + told + "): this node begins a new one, as a learner";
+  if (!told.empty())
+    told = "the local journal cannot be trusted (" + told + "). This node copies the state from the other nodes, and " +
+           "has no vote until then.";
   recovered start;
   start.journal = fresh;
-  return {std::move(writing), std::move(start), std::move(request), told};
+  return {std::move(writing), std::move(start), std::move(request), told, !told.empty()};
 }
 
 store::store(lineage_id lineage, journal_state state, std::vector<std::string> snapshots)

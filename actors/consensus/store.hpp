@@ -55,6 +55,7 @@ struct store::opened {
   recovered start;           // for the replica; start.journal is its id
   env::disk_request request; // to be submitted first
   std::string told;          // for the log; empty: nothing but good
+  bool discarded = false;    // a journal was found, and cannot be trusted
 };
 
 struct store::seen {

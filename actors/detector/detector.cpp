@@ -34,10 +34,10 @@ void tell_replica(detector_actor* self, const opinion& now) {
   bool changed = reachable ? state.unreachable.erase(now.node) > 0 : state.unreachable.insert(now.node).second;
   if (!changed) return;
   self->send(state.set.replica, consensus::detector_says{now.node, !reachable});
-  if (reachable) return say(self, env::log_level::info, now.node.text + " answers again");
+  if (reachable) return say(self, env::log_level::info, now.node.text + " is responding again");
   say(self, env::log_level::info,
-      now.is == gossip::standing::left ? now.node.text + " has said goodbye"
-                                       : fmt::format("{} does not answer: {}", now.node.text, listed(now.accusers)));
+      now.is == gossip::standing::left ? now.node.text + " announced its shutdown"
+                                       : fmt::format("{} is not responding (reported by {})", now.node.text, listed(now.accusers)));
 }
 
 struct carrier {
@@ -51,7 +51,7 @@ struct carrier {
   }
   void operator()(const blob_heard&) {} // nobody of this version sends any
   void operator()(const refuted& r) {
-    say(self, env::log_level::info, fmt::format("{} took this node for unreachable", r.by.text));
+    say(self, env::log_level::info, fmt::format("{} reported this node as unreachable", r.by.text));
   }
   // Before it has joined, a life hears of the one before it.
   void operator()(const superseded& s) {
@@ -147,7 +147,7 @@ void receive(detector_actor* self, const links::delivered& d) {
   auto read = gossip::from_wire(d.payload);
   if (!read)
     return say(self, env::log_level::warning,
-               fmt::format("refused a message of {}: {}", d.from.text, read.error().text));
+               fmt::format("rejected a message from {}: {}", d.from.text, read.error().text));
   auto now = env::now_of(self);
   if (auto* probe = std::get_if<gossip::datagram>(&*read))
     return carry_out(self, state.core->on_datagram(d.from, *probe, now, state.random));

@@ -147,7 +147,7 @@ outputs swim::finish(const context& c) {
 
 void swim::stood_still(const context& c) {
   ++counts_.pauses;
-  trace_(c.now, [] { return "this node stood still: it accuses nobody until it has been answered"; });
+  trace_(c.now, [] { return "this node was paused: suspecting no other node until a ping is answered"; });
   health_.bad();
   probe_.reset(); // its answer may be lost or lie unread: no verdict
   relays_.clear();

@@ -43,7 +43,7 @@ void swim::hear(const gossip::news& n, const context& c) {
   case effect::confirms:
     if (!std::get<suspicion>(m.state).confirm(n.by, plants_.count_accuser_twice)) return;
     ++counts_.confirmations;
-    trace_(c.now, [&] { return fmt::format("{} suspects {} as well", n.by.text, n.about.text); });
+    trace_(c.now, [&] { return fmt::format("{} also suspects {}", n.by.text, n.about.text); });
     news_.put(n);
     publish(n.about);
   }
@@ -77,8 +77,8 @@ void swim::become(const node_name& name, member& m, const gossip::news& n, const
   if (was != n.is || !same_session) {
     m.since = c.now;
     trace_(c.now, [&] {
-      auto by = n.by.empty() ? std::string{} : n.by == opts_.self ? ", by itself" : ", on the word of " + n.by.text;
-      return fmt::format("takes {} for {}{}", name.text, name_of(n.is), by);
+      auto by = n.by.empty() ? std::string{} : n.by == opts_.self ? ", detected locally" : ", reported by " + n.by.text;
+      return fmt::format("{} marked as {}{}", name.text, name_of(n.is), by);
     });
   }
   file(name, n.is, c);
@@ -117,7 +117,7 @@ void swim::hear_of_self(const gossip::news& n, const context& c) {
   self_.incarnation = n.of.incarnation.next();
   health_.bad();
   ++counts_.refuted;
-  trace_(c.now, [&] { return fmt::format("contradicts {}, who takes this node for {}", n.by.text, name_of(n.is)); });
+  trace_(c.now, [&] { return fmt::format("refuting {}, which marked this node as {}", n.by.text, name_of(n.is)); });
   news_.put({opts_.self, self_, standing::alive, {}});
   out_.push_back(refuted{n.by, n.is});
 }

@@ -31,7 +31,7 @@ void swim::begin_probe(const context& c) {
                  ends,         reconnect,
                  reconnect, // nobody else is asked then
                  {},           {}};
-  trace_(c.now, [&] { return fmt::format("probes {}{}", target->text, reconnect ? ", which is faulty" : ""); });
+  trace_(c.now, [&] { return fmt::format("pinging {}{}", target->text, reconnect ? ", which is faulty" : ""); });
   send(*target, gossip::ping{last_number_});
 }
 
@@ -81,8 +81,8 @@ void swim::ask_others(const context& c) {
   c.random.shuffle(able);
   if (able.size() > relays_asked) able.resize(relays_asked);
   trace_(c.now, [&] {
-    auto text = probe_->target.text + " has not answered: probes it once more";
-    for (const auto& name : able) text += (name == able.front() ? ", and through " : ", ") + name.text;
+    auto text = probe_->target.text + " did not answer: pinging again";
+    for (const auto& name : able) text += (name == able.front() ? ", also through " : ", ") + name.text;
     return text;
   });
   probe_->relays = able;
@@ -95,7 +95,7 @@ void swim::ask_others(const context& c) {
 void swim::probe_failed(const context& c) {
   auto failed = std::move(*probe_);
   probe_.reset();
-  trace_(c.now, [&] { return failed.target.text + " has not answered at all"; });
+  trace_(c.now, [&] { return failed.target.text + " did not answer any ping"; });
   if (failed.reconnect) return;
   ++counts_.probes_failed;
   auto silent = failed.relays.size() - failed.nacked.size();

@@ -13,12 +13,12 @@ namespace {
 struct name_of_step {
   std::string operator()(const write_at& s) const { return "write to " + s.file; }
   std::string operator()(const read_all& s) const { return "read of " + s.file; }
-  std::string operator()(const set_size& s) const { return fmt::format("size {} for {}", s.size, s.file); }
+  std::string operator()(const set_size& s) const { return fmt::format("resize of {} to {} bytes", s.file, s.size); }
   std::string operator()(const sync_file& s) const { return "sync of " + s.file; }
-  std::string operator()(const sync_folder&) const { return "sync of the folder"; }
+  std::string operator()(const sync_folder&) const { return "sync of the directory"; }
   std::string operator()(const rename_to& s) const { return fmt::format("rename of {} to {}", s.file, s.to); }
   std::string operator()(const remove_file& s) const { return "removal of " + s.file; }
-  std::string operator()(const list_files&) const { return "list of the folder"; }
+  std::string operator()(const list_files&) const { return "listing of the directory"; }
 };
 
 bool is_sync(const disk_step& s) {

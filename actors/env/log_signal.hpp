@@ -19,7 +19,7 @@ enum class log_kind : std::uint8_t {
   disk_failed,
   journal_discarded,
   partial_command_skipped,
-  split_fencing_started,
+  even_split, // exactly half of the voters is reachable
   split_fencing_failed,
   stopping_without_quorum,
   stopping_as_fenced,

@@ -26,13 +26,13 @@ static int sync_parent(int fd) {
 result<std::unique_ptr<posix_folder>> posix_folder::open(const std::string& path) {
   bool made = ::mkdir(path.c_str(), 0700) == 0;
   if (!made && errno != EEXIST)
-    return failure(fmt::format("cannot make the folder {}: {}", path, std::strerror(errno)));
+    return failure(fmt::format("cannot create directory {}: {}", path, std::strerror(errno)));
   int fd = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (fd < 0) return failure(fmt::format("cannot open the folder {}: {}", path, std::strerror(errno)));
+  if (fd < 0) return failure(fmt::format("cannot open directory {}: {}", path, std::strerror(errno)));
   if (int e = made ? sync_parent(fd) : 0; e != 0) {
     ::close(fd);
     ::rmdir(path.c_str()); // the next one that opens it makes it, and syncs
-    return failure(fmt::format("cannot sync the folder that holds {}: {}", path, std::strerror(e)));
+    return failure(fmt::format("cannot sync the parent directory of {}: {}", path, std::strerror(e)));
   }
   int lock = ::openat(fd, ".lock", O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
   std::unique_ptr<posix_folder> folder(new posix_folder(fd, lock));
@@ -40,8 +40,8 @@ result<std::unique_ptr<posix_folder>> posix_folder::open(const std::string& path
   whole.l_type = F_WRLCK;
   if (lock >= 0 && ::fcntl(lock, F_SETLK, &whole) == 0) return folder;
   return failure(errno == EAGAIN || errno == EACCES
-                     ? fmt::format("the folder {} is in use by another process", path)
-                     : fmt::format("cannot lock the folder {}: {}", path, std::strerror(errno)));
+                     ? fmt::format("directory {} is in use by another process", path)
+                     : fmt::format("cannot lock directory {}: {}", path, std::strerror(errno)));
 }
 
 posix_folder::~posix_folder() {

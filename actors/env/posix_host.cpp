@@ -59,13 +59,13 @@ result<machine_id> machine_of(std::string_view content) {
     if (c == '-' || c == '\n' || c == ' ' || c == '\r' || c == '\t') continue;
     auto lower = c >= 'A' && c <= 'F' ? static_cast<char>(c - 'A' + 'a') : c;
     auto value = digits.find(lower);
-    if (value == std::string_view::npos || count == 32) return failure("a machine id is 32 hexadecimal digits");
+    if (value == std::string_view::npos || count == 32) return failure("a machine id must have 32 hexadecimal digits");
     auto& b = out.bytes[count / 2];
     b = (b << 4) | static_cast<std::byte>(value);
     ++count;
   }
-  if (count != 32) return failure("a machine id is 32 hexadecimal digits");
-  if (out.none()) return failure("a machine id of zeros names no machine");
+  if (count != 32) return failure("a machine id must have 32 hexadecimal digits");
+  if (out.none()) return failure("a machine id must not be all zeros");
   return out;
 }
 

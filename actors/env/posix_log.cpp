@@ -47,7 +47,7 @@ void posix_log::write(log_level level, std::string_view where, std::string_view 
   std::lock_guard lock(guard_);
   auto kept_back = limiter_.admit(where, now);
   if (!kept_back) return;
-  if (*kept_back != 0) put(when, log_level::warning, where, fmt::format("{} records were kept back", *kept_back));
+  if (*kept_back != 0) put(when, log_level::warning, where, fmt::format("{} lines were suppressed by the rate limit", *kept_back));
   put(when, level, where, text);
 }
 

@@ -89,7 +89,7 @@ duties::outputs duties::over(const device_name& device, const job_over& said) {
     p.off = how.reached;
   }
   if (!how.reached && d.at == phase::restoring)
-    out.push_back(remark{true, fmt::format("{} did not come on again: {}: {}", d.target.text, device.text, how.note)});
+    out.push_back(remark{true, fmt::format("failed to power {} on again: {}: {}", d.target.text, device.text, how.note)});
   // One that fails fails the attempt; the others need not go on.
   bool failed = !how.reached && how.proves && (d.at == phase::off || d.at == phase::confirming);
   if (failed && !d.closed && !d.given_up) give_up(id, d, out);
@@ -115,7 +115,7 @@ void duties::tell_losses(outputs& out) {
     command::command c;
     c.from.why = read ? reason::result : reason::operator_request;
     c.from.by = {self_, read ? std::nullopt : std::optional(words_.at(target).user)};
-    c.what = command::node_lost{target, m->second.session, read ? "its power is off" : "an operator says that it is off"};
+    c.what = command::node_lost{target, m->second.session, read ? "its power is off" : "an operator confirmed it is off"};
     out.push_back(say{std::move(c)});
     return true;
   });
@@ -142,7 +142,7 @@ void duties::reconsider(outputs& out) {
   for (auto& [id, d] : duties_) {
     if (!d.closed && !still_open(id, d)) close(id, d, out);
     if (needless(d) && !d.closed && !d.given_up && d.at == phase::off) give_up(id, d, out);
-    if (needless(d)) shut_outs_.give_up(id, "it has joined again", out);
+    if (needless(d)) shut_outs_.give_up(id, "the node has rejoined", out);
   }
   std::erase_if(duties_, [](const auto& each) { return each.second.closed && !busy(each.second); });
   if (more_) return;
@@ -184,16 +184,16 @@ void duties::begin(const node_name& target, const cluster::entry<cluster::attemp
   }
   auto& kept = duties_[a.id] = std::move(d);
   if (kept.parts.empty() && !kept.shutters.empty())
-    return fail(a.id, kept, needless(kept) ? "it has joined again" : "", out);
+    return fail(a.id, kept, needless(kept) ? "the node has rejoined" : "", out);
   if (kept.parts.empty())
-    return fail(a.id, kept, fmt::format("no device of level {} has {} among its targets", a.level, target.text), out);
-  if (needless(kept)) return fail(a.id, kept, "it has joined again", out);
+    return fail(a.id, kept, fmt::format("no fence device of level {} targets {}", a.level, target.text), out);
+  if (needless(kept)) return fail(a.id, kept, "the node has rejoined", out);
   if (auto known = off_.find(target); known != off_.end() && known->second == a.boot) {
     for (auto& [name, p] : kept.parts) p.tried = true; // and may have to come on again
     return prove(a.id, kept, out);
   }
   out.push_back(remark{
-      false, fmt::format("fences {} (attempt {}, level {}) by {}", target.text, a.id.value, a.level, names_of(kept))});
+      false, fmt::format("powering off {} (attempt {}, level {}) using {}", target.text, a.id.value, a.level, names_of(kept))});
   order_all(a.id, kept, aim::off, out);
 }
 

@@ -58,7 +58,7 @@ void duties::all_over(log_index id, duty& d, outputs& out) {
       std::string why;
       for (const auto& [name, p] : d.parts)
         if (!p.reached && (p.proves || proving(d) == 0)) why += (why.empty() ? "" : "; ") + name.text + ": " + p.note;
-      if (needless(d)) why = "it has joined again; " + why;
+      if (needless(d)) why = "the node has rejoined; " + why;
       fail(id, d, why, out);
     }
   }
@@ -69,7 +69,7 @@ void duties::prove(log_index id, duty& d, outputs& out) {
   auto by = names_of(d);
   out.push_back(
       say{spoken(id, command::fence_proof{d.target, d.of.boot, config::proof_kind::power, id,
-                                          console::cut("off, read back as off by " + by, command::max_note)})});
+                                          console::cut(by + " confirmed power off", command::max_note)})});
   restore(id, d, out);
 }
 

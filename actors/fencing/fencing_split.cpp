@@ -62,7 +62,8 @@ void rest(fencing_actor* self, const cluster::state_is& told) {
   auto& state = self->state;
   auto now = env::now_of(self);
   remark_on(self, false,
-            "half of the voters is left, and nobody is fenced for it: the whole cluster is in maintenance");
+            "only half of the voters are reachable. Not fencing: the cluster is in maintenance.",
+            env::log_kind::even_split);
   state.rested_in = state.sought.round;
   carry_out(self, state.split.begin(now, {}));
   self->send(state.set.replica, consensus::no_proof{state.sought.round});
@@ -110,8 +111,9 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   r.first_by_name = std::ranges::min(ours) < std::ranges::min(sought.others);
   r.retries_out_of_turn = state.set.retries_out_of_turn;
   remark_on(self, false,
-            fmt::format("half of the voters is left; reads whether {} {} power", r.targets.front().target.text,
-                        r.targets.size() > 1 ? "and the others have" : "has"));
+            fmt::format("only half of the voters are reachable: checking the power state of {}{}", r.targets.front().target.text,
+                        r.targets.size() > 1 ? " and the others" : ""),
+            env::log_kind::even_split);
   carry_out(self, state.split.begin(now, std::move(r)));
   spare_hosts(self);
 }
@@ -156,7 +158,7 @@ void tell_of_split(fencing_actor* self, device_troubles& to) {
   to.waits = state.split.waits(env::now_of(self));
   to.unproved = state.split.unproved();
   if (state.sought.round == 0 || state.rested_in != state.sought.round) return;
-  to.waits = {"no device is asked while the whole cluster is in maintenance"};
+  to.waits = {"fencing is suspended while the cluster is in maintenance"};
   to.unproved = state.sought.others;
 }
 

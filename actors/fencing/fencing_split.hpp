@@ -15,6 +15,6 @@ void carry_out(fencing_actor* self, split_duties::outputs all);
 
 // What it needs of the rest of the actor.
 void carry_out(fencing_actor* self, duties::outputs all);
-void remark_on(fencing_actor* self, bool trouble, const std::string& text);
+void remark_on(fencing_actor* self, bool trouble, const std::string& text, env::log_kind kind = {});
 
 } // namespace troupe::fencing

@@ -1,6 +1,7 @@
 // What the pure cores of fencing want done.
 #pragma once
 
+#include "actors/env/log_signal.hpp"
 #include "actors/fencing/device_work.hpp"
 #include "messages/command/command.hpp"
 
@@ -22,6 +23,7 @@ struct say { // into the log; causes and principal are set
 struct remark { // for people
   bool trouble = false;
   std::string text;
+  env::log_kind kind{};
 };
 using output = std::variant<order, withdraw, say, remark>;
 using outputs = std::vector<output>;

@@ -17,7 +17,7 @@ void shut_outs::begin(task t, orders::outputs& out) {
       w.why_not = fmt::format("{}: {} has no key on its disks", d.name.text, self_.text);
   if (!w.why_not.empty()) return go_on(w, out);
   out.emplace_back(
-      orders::remark{false, fmt::format("shuts {} out of the storage (attempt {})", w.what.target.text, id.value)});
+      orders::remark{false, fmt::format("revoking storage access of {} (attempt {})", w.what.target.text, id.value)});
   take(w, step::off, out);
 }
 
@@ -37,7 +37,7 @@ void shut_outs::over(const device_name& device, const job_over& how, orders::out
   if (found == works_.end() || found->second.outstanding.erase(device) == 0) return;
   auto& w = found->second;
   if (!how.reached) {
-    auto of_own = w.at == step::own_key ? fmt::format("the key of {} itself: ", self_.text) : std::string();
+    auto of_own = w.at == step::own_key ? fmt::format("reservation key of {}: ", self_.text) : std::string();
     give_up(how.what.attempt, fmt::format("{}: {}{}", device.text, of_own, how.note), out);
   }
   go_on(w, out);
@@ -68,7 +68,7 @@ void shut_outs::conclude(const work& w, orders::outputs& out) const {
   const auto& t = w.what;
   std::string by;
   for (const auto& d : t.devices) by += (by.empty() ? "" : ", ") + d.name.text;
-  auto note = w.why_not.empty() ? "read back by " + by : w.why_not;
+  auto note = w.why_not.empty() ? by + " confirmed that access is revoked" : w.why_not;
   note = console::cut(t.before.empty() ? note : note + "; " + t.before, command::max_note);
   command::command c;
   c.from.why = reason::result;

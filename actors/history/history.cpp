@@ -1,6 +1,7 @@
 #include "actors/history/history.hpp"
 
 #include "actors/history/describe.hpp"
+#include "actors/history/log_entry.hpp"
 
 #include <fmt/format.h>
 
@@ -57,7 +58,10 @@ caf::behavior keeping(history_actor* self) {
         if (!is_for_people(n.what)) return;
         auto& s = self->state;
         auto lost = s.book.lost();
-        if (s.book.note(event_of(n.at, n.what, n.refused, n.context))) write_history(self);
+        if (!s.book.note(event_of(n.at, n.what, n.refused, n.context))) return;
+        write_history(self);
+        if (const auto& added = s.book.kept().back(); auto level = log_level_of(added))
+          s.env->log.write(*level, "history", log_text_of(added, s.env->calendar.now()));
         if (s.book.lost() > lost && lost == 0 && s.failed.empty())
           s.env->log.write(env::log_level::warning, "history", "history entries were not saved: the disk is too slow");
       },

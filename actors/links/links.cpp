@@ -26,13 +26,13 @@ void tell(links_actor* self, transport::effect&& e) {
     if (b->stuck)
       state.env->log.write(
           env::log_level::info, "links",
-          fmt::format("{} answers, but the stream with it is stuck: dials it anew", b->peer.text));
+          fmt::format("TCP connection to {} is stalled although UDP works: reconnecting", b->peer.text));
     for (auto& w : state.stream_watchers) self->send(w, stream_lost{b->peer});
   } else if (auto* h = std::get_if<transport::host_answered>(&e)) {
     for (auto& w : state.watchers) self->send(w, host_is_up{h->peer});
   } else if (auto* t = std::get_if<transport::turned_away>(&e)) {
     state.env->log.write(env::log_level::warning, "links",
-                         fmt::format("turned away {}{}: {}", transport::to_text(t->from),
+                         fmt::format("rejected a connection from {}{}: {}", transport::to_text(t->from),
                                      t->who ? " (" + t->who->text + ")" : "", transport::to_text(t->why)));
     auto reader = state.readers.find(transport::message_kind::joining);
     if (t->why == transport::refusal::wrong_lineage && t->who && reader != state.readers.end())

@@ -21,8 +21,12 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::root_disk_said)
 
 namespace troupe::node {
 
-void say(root_actor* self, env::log_level level, const std::string& text) {
-  self->state.env->log.write(level, "node", text);
+void say(root_actor* self, env::log_level level, const std::string& text, env::log_kind kind) {
+  self->state.env->log.signal({kind}, level, "node", text);
+}
+
+env::log_kind kind_of_exit(const caf::down_msg& down) {
+  return down.reason == caf::exit_reason::user_shutdown ? env::log_kind::none : env::log_kind::internal_error;
 }
 
 // Nobody of the tree outlives its root.
@@ -34,8 +38,8 @@ void end(root_actor* self, const caf::error& reason) {
   self->quit(self->state.for_good ? caf::error{} : reason);
 }
 
-void give_up(root_actor* self, const std::string& why) {
-  say(self, env::log_level::error, why);
+void give_up(root_actor* self, const std::string& why, env::log_kind kind) {
+  say(self, env::log_level::error, why, kind);
   end(self, caf::exit_reason::user_shutdown);
 }
 
@@ -57,11 +61,11 @@ void on_charter(root_actor* self, const env::disk_answer& answer) {
   state.reserved = read.reserved;
   state.reservation_durable = read.reserved.has_value();
   if (!read.formed) {
-    say(self, env::log_level::info, "this node belongs to no cluster yet");
+    say(self, env::log_level::info, "this node is not in a cluster yet. To create one, run `troupe init`.");
     state.seek_at = env::now_of(self);
     return;
   }
-  if (auto wrong = cluster::why_not(*read.formed); !wrong.empty()) return give_up(self, "this node's cluster: " + wrong);
+  if (auto wrong = cluster::why_not(*read.formed); !wrong.empty()) return give_up(self, "cannot load the stored cluster: " + wrong);
   state.formed = std::move(read.formed);
   on_genesis_durable(self);
 }
@@ -80,7 +84,7 @@ void on_delivered(root_actor* self, const links::delivered& d) {
   if (whole && !*whole) return;
   auto read = whole ? formation::decode(**whole) : tl::unexpected(whole.error());
   if (read) return on_formation(self, d.from, *read);
-  say(self, env::log_level::warning, fmt::format("refused a message of {}: {}", d.from.text, read.error().text));
+  say(self, env::log_level::warning, fmt::format("rejected a message from {}: {}", d.from.text, read.error().text));
 }
 
 caf::result<cluster::told_outcome> delegate_command(root_actor* self, operator_command& asked) {
@@ -134,7 +138,8 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
     if (on_service_end(self, down))
       on_stale_actor_ended(self);
     else
-      give_up(self, fmt::format("an actor of this node has ended: {}", self->system().render(down.reason)));
+      give_up(self, fmt::format("a required component stopped: {}", self->system().render(down.reason)),
+              kind_of_exit(down));
   });
   self->set_exit_handler([self](const caf::exit_msg& e) { end(self, e.reason); });
   spawn_links(self);
@@ -192,7 +197,7 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
       [=](const fork_disk_result& d) { on_fork_disk(self, d), rearm(self); },
       [=](const cluster::ledger_halted& h) {
         if (h.outgrown) return give_up(self, h.why); // found lost, it is fenced, and what it cannot care for moves
-        say(self, env::log_level::error, fmt::format("the ledger stands before command {}: {}", h.index.value, h.why));
+        say(self, env::log_level::error, fmt::format("cluster state is frozen before entry {}: {}", h.index.value, h.why));
       },
       [=](const consensus::disk_failed& d) { leave_without_disk(self, d), rearm(self); },
       [=](const cluster::leader_is& l) {
@@ -205,10 +210,10 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
       },
       [=](const resource::rejoin_wanted& r) { rejoin(self, r.why), rearm(self); },
       [=](const detector::life_is_over& l) { on_other_life(self, l.by); },
-      [=](leave) { begin_leaving(self, "this daemon was asked to end"), rearm(self); },
+      [=](leave) { begin_leaving(self, "trouped is shutting down"), rearm(self); },
       [=](const leave_for_good& l) {
         self->state.for_good = true;
-        begin_leaving(self, l.user + " has this node leave"), rearm(self);
+        begin_leaving(self, l.user + " ran `troupe leave`"), rearm(self);
       },
       [=](const cluster::state_is& s) { on_state(self, s), rearm(self); },
       [=](const cluster::state_changed& s) { on_state(self, s), rearm(self); },

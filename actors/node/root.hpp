@@ -123,9 +123,10 @@ using root_actor = caf::stateful_actor<root_state, watching::observed<caf::event
 
 caf::behavior root(root_actor* self, env::environment* env, node_options options);
 
-void say(root_actor* self, env::log_level level, const std::string& text);
+void say(root_actor* self, env::log_level level, const std::string& text, env::log_kind kind = {});
+env::log_kind kind_of_exit(const caf::down_msg& down); // an actor that stops on purpose has logged its own reason
 // The node ends: `why` is for the log.
-void give_up(root_actor* self, const std::string& why);
+void give_up(root_actor* self, const std::string& why, env::log_kind kind = {});
 void rearm(root_actor* self);
 
 enum class disk_step : std::uint8_t { charter, reservation, genesis };

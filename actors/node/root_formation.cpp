@@ -90,12 +90,12 @@ void take(root_actor* self, const node_name& from, const formation::form& f) {
   }
   if (state.old && !takes_place_of(f.of, *state.old)) return;
   if (auto wrong = why_not(self, f); !wrong.empty()) {
-    say(self, env::log_level::error, fmt::format("refused to take part in the cluster of {}: {}", from.text, wrong));
+    say(self, env::log_level::error, fmt::format("cannot join the cluster of {}: {}", from.text, wrong));
     return send_formation(self, from, formation::refused{f.of.lineage, wrong});
   }
   if (std::exchange(state.old, std::nullopt)) {
     say(self, env::log_level::warning,
-        fmt::format("the cluster goes on without what this node had of it: {} was recovered, and this node follows", from.text));
+        fmt::format("discarding the local cluster state: joining the recovered cluster of {}", from.text));
     state.reserved.reset(); // of the old journal nothing counts
   }
   state.formed = f.of;

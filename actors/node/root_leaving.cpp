@@ -168,11 +168,11 @@ void go(root_actor* self, command::body last_word) {
               return wave(self);
             }
             say(self, env::log_level::warning,
-                fmt::format("leaves not yet: the cluster refuses it ({})", name_of(told.answer.refused)));
+                fmt::format("cannot leave the cluster yet: {}", plain_text(told.answer.refused)));
             self->state.leaving = leaving_step::draining; // something came here after all, or the session is another
             self->state.may_go = env::now_of(self) + leave_again;
             auto why = std::exchange(self->state.rejoin_if_kept, {});
-            if (!session_stands(self)) why = "it leaves, and takes a session to do that";
+            if (!session_stands(self)) why = "a graceful shutdown needs an active session";
             if (!why.empty()) rejoin(self, why);
           },
           [self](const caf::error&) { wave(self); });
@@ -197,7 +197,7 @@ void look_whether_gone(root_actor* self) {
   if (vote_is_needed(self)) return; // the state will show that it is not
   if (!cluster::holds_anything(now, name)) return go(self, command::node_left{name, *state.session});
   if (!cluster::holds_only_what_is_left_alone(now, name)) return;
-  say(self, env::log_level::info, "ends for a while: what runs here is left alone, in maintenance or not managed");
+  say(self, env::log_level::info, "exiting without stopping resources: they are in maintenance or unmanaged");
   auto until = std::chrono::floor<stamp::duration>(state.env->calendar.now() + planned_absence);
   go(self, command::detach{name, *state.session, until});
 }
@@ -207,7 +207,7 @@ void begin_leaving(root_actor* self, std::string why) {
   if (state.leaving) return;
   state.leaving_why = std::move(why);
   if (!state.ledger) return end(self, caf::exit_reason::user_shutdown);
-  say(self, env::log_level::info, "leaves the cluster: what runs here is moved or stopped first");
+  say(self, env::log_level::info, "leaving the cluster: moving or stopping resources first");
   state.leaving = leaving_step::draining;
   state.leaving_ends = env::now_of(self) + drain_limit;
   state.leaving_look = env::now_of(self);
@@ -217,9 +217,9 @@ void begin_leaving(root_actor* self, std::string why) {
 // Its journal takes no more, but it still hears, and can stop what it holds: nobody need be fenced for a full disk.
 void leave_without_disk(root_actor* self, const consensus::disk_failed& how) {
   auto& state = self->state;
-  auto why = fmt::format("its data disk {}: {}", how.full ? "is full" : "failed", how.why);
-  if (!state.leaving && (!state.ledger || !state.session)) return give_up(self, why);
-  say(self, env::log_level::error, why);
+  auto why = fmt::format("data disk {}: {}", how.full ? "is full" : "failed", how.why);
+  if (!state.leaving && (!state.ledger || !state.session)) return give_up(self, why, env::log_kind::disk_failed);
+  say(self, env::log_level::error, why, env::log_kind::disk_failed);
   state.leaves_broken = true;
   begin_leaving(self, std::move(why));
 }
@@ -254,7 +254,9 @@ static void go_as_it_is(root_actor* self, const std::string& why) {
   if (state.leaving == leaving_step::waving) return; // it ends in a moment
   bool nothing = state.seen && !cluster::holds_anything(state.seen->now(), state.options.name);
   say(self, nothing ? env::log_level::info : env::log_level::warning,
-      fmt::format("could not leave in order: {}; {}", why, nothing ? "nothing runs here" : "what runs here goes on"));
+      fmt::format("could not leave the cluster gracefully: {}. {}", why,
+                  nothing ? "No resources run on this node." : "Resources on this node keep running."),
+      env::log_kind::leave_failed);
   tell_watchdog(self, watchdog::let_go_if_unleased{});
   write_down(self, [](root_actor* it) { end(it, caf::exit_reason::user_shutdown); });
 }
@@ -268,7 +270,7 @@ void on_leaving_time(root_actor* self) {
     state.leaving_ends = state.leaving_look = now + last_write_limit;
     return;
   }
-  if (now >= state.leaving_ends) return go_as_it_is(self, "it takes too long");
+  if (now >= state.leaving_ends) return go_as_it_is(self, "timed out");
   if (now < state.leaving_look) return;
   state.leaving_look = now + look_for_leader;
   if (!is_reckoned_with(self)) return end(self, caf::exit_reason::user_shutdown);
@@ -278,9 +280,9 @@ void on_leaving_time(root_actor* self) {
   self->request(state.replica, alone_limit, consensus::ask_contacts{})
       .then(
           [self](const consensus::contact_list& c) {
-            if (env::now_of(self) >= c.leader_heard + alone_limit) go_as_it_is(self, "nobody leads");
+            if (env::now_of(self) >= c.leader_heard + alone_limit) go_as_it_is(self, "no quorum");
           },
-          [self](const caf::error&) { go_as_it_is(self, "the replica does not answer"); });
+          [self](const caf::error&) { go_as_it_is(self, "the consensus component is not responding"); });
 }
 
 void lift_own_standby(root_actor* self) {

@@ -82,7 +82,7 @@ void join(root_actor* self) {
                                 known_level};
   auto named = state.self->session;
   state.join_sent = true;
-  say(self, env::log_level::debug, fmt::format("asks to join in the place of session {}", state.self->session.value));
+  say(self, env::log_level::debug, fmt::format("requesting to join, replacing session {}", state.self->session.value));
   // No time-out: the desk follows the command to its outcome, through whatever happens to leaders.
   self->request(state.ledger, caf::infinite, cluster::submit{"node", std::move(c)})
       .then(
@@ -95,7 +95,8 @@ void join(root_actor* self) {
               s.kept_out.clear();
               s.fork_check_at = env::now_of(self);
               rearm(self);
-              say(self, env::log_level::info, fmt::format("joined in session {}", s.session->value));
+              say(self, env::log_level::info, fmt::format("joined the cluster (session {})", s.session->value),
+                  env::log_kind::joined);
               tell_session(self);
               if (s.configuration) live_by(self, *s.configuration);
               if (!s.leaving) lift_own_standby(self);
@@ -107,7 +108,7 @@ void join(root_actor* self) {
             bool wiser = s.self && s.self->session != named; // by now it has: the refusal stands behind what it missed
             s.join_at = env::now_of(self) + (stale && wiser ? duration{} : s.join_pause);
             if (!stale) {
-              keep_out(self, fmt::format("the cluster refuses this node: {}", name_of(told.answer.refused)));
+              keep_out(self, fmt::format("the cluster rejected this node: {}", plain_text(told.answer.refused)));
               s.join_pause = std::min(2 * s.join_pause, join_seldom);
             }
             on_membership_time(self);
@@ -125,7 +126,7 @@ void join(root_actor* self) {
 void start_cluster(root_actor* self) {
   auto& state = self->state;
   auto& g = *state.formed;
-  say(self, env::log_level::info, fmt::format("member of cluster {}, lineage {}", g.configuration.name,
+  say(self, env::log_level::info, fmt::format("member of cluster {} (lineage {})", g.configuration.name,
                                               to_hex(byte_view(g.lineage.bytes).first(4))));
   auto here = caf::actor_cast<caf::actor>(self);
   auto limits = consensus::options_from(conf::timers_of(g.configuration)); // until on_standing
@@ -187,7 +188,7 @@ void on_standing(root_actor* self, cluster::standing_of_node& told) {
   bool this_life = state.session && state.self && state.self->session == *state.session; // not one in an old log
   if (told.is_to_go && this_life && !state.leaving) {
     state.for_good = true;
-    begin_leaving(self, "the whole cluster is shut down");
+    begin_leaving(self, "cluster shutdown");
   }
   if (state.superseded_by) on_other_life(self, *state.superseded_by);
 }
@@ -217,7 +218,7 @@ void rejoin(root_actor* self, const std::string& why) {
   auto& state = self->state;
   if (state.leaving == leaving_step::going) state.rejoin_if_kept = why;
   if (!state.session || (state.leaving && state.leaving != leaving_step::draining)) return;
-  say(self, env::log_level::warning, "joins anew: " + why);
+  say(self, env::log_level::warning, "rejoining the cluster: " + why);
   state.session.reset();
   state.join_at = env::now_of(self);
   on_membership_time(self);

@@ -17,11 +17,11 @@ namespace {
 const char* name_of(service which) {
   switch (which) {
   case service::detector: return "detector";
-  case service::attributes: return "attributes' keeper";
+  case service::attributes: return "attribute manager";
   case service::executor: return "executor";
   case service::fencing: return "fencing";
-  case service::alerts: return "alerts' teller";
-  case service::watchdog: return "watchdog's guard";
+  case service::alerts: return "alert sender";
+  case service::watchdog: return "watchdog";
   case service::director: return "director";
   }
   return "";
@@ -146,8 +146,8 @@ void stop(root_actor* self, service which) {
 // watches the detector: it is started again with it.
 void restart(root_actor* self, service which) {
   start(self, which);
-  if (which == service::executor) rejoin(self, "its executor has crashed");
-  if (which == service::watchdog) rejoin(self, "its watchdog's guard has crashed");
+  if (which == service::executor) rejoin(self, "the executor crashed");
+  if (which == service::watchdog) rejoin(self, "the watchdog component crashed");
   tell_session(self);
   if (which != service::detector || !self->state.leads) return;
   stop(self, service::director);
@@ -216,12 +216,13 @@ bool on_service_end(root_actor* self, const caf::down_msg& down) {
   auto& state = self->state;
   for (auto& [which, child] : state.services) {
     if (child.address() != down.source) continue;
-    auto why = fmt::format("the {} has ended: {}", name_of(which), self->system().render(down.reason));
+    auto why = fmt::format("the {} component stopped: {}", name_of(which), self->system().render(down.reason));
     auto now = env::now_of(self);
     std::erase_if(state.restarts, [&](instant at) { return at + restart_window < now; });
-    if (state.restarts.size() >= max_restarts) return give_up(self, why + "; again and again"), true;
+    if (state.restarts.size() >= max_restarts)
+      return give_up(self, why + ". Exiting after too many restarts.", kind_of_exit(down)), true;
     state.restarts.push_back(now);
-    say(self, env::log_level::error, why + "; it is started again");
+    say(self, env::log_level::error, why + ". Restarting it.", kind_of_exit(down));
     restart(self, which);
     return true;
   }

@@ -32,7 +32,7 @@ bool may_step_aside(const root_actor* self) {
 void step_aside(root_actor* self, const node_name& because_of) {
   auto& state = self->state;
   say(self, env::log_level::warning,
-      fmt::format("{} belongs to another lineage of this cluster: asks whether that has taken the place of ours",
+      fmt::format("{} has a different cluster lineage: checking whether `troupe recover` was run",
                   because_of.text));
   state.heirs.clear();
   for (auto& n : state.configuration->nodes)
@@ -94,7 +94,7 @@ void on_succession_time(root_actor* self) {
   auto& state = self->state;
   auto now = env::now_of(self);
   if (!state.old || now < state.asks_until) return;
-  say(self, env::log_level::info, "nobody says that another lineage has taken the place of ours: goes on as before");
+  say(self, env::log_level::info, "no node reports a recovery of this cluster: keeping the local state");
   state.formed = std::exchange(state.old, std::nullopt);
   state.heir_pause = std::min(2 * state.heir_pause, asks_seldom);
   state.heir_at = now + state.heir_pause;

@@ -1,4 +1,4 @@
-// What became of an act, for the log of its node: "start on n1 done in 0.35s". Pure.
+// What became of an act, for the log of its node: "db started on n1 (took 0.35s)". Pure.
 #pragma once
 
 #include "actors/env/env.hpp"

@@ -7,35 +7,34 @@ namespace troupe::resource {
 namespace {
 
 std::string with(std::string text, std::int32_t exit_code, const std::string& note) {
-  if (exit_code != 0) text += fmt::format(" ({})", exit_code);
+  if (exit_code != 0) text += fmt::format(" (exit code {})", exit_code);
   return note.empty() ? text : text + ": " + note;
 }
 
 struct item_text {
   std::string operator()(const command::act_done& d) const {
-    constexpr const char* ends[] = {"is done", "has failed", "was not begun", "is stuck"};
-    return with(fmt::format("act {} {}", d.act.value, ends[static_cast<std::size_t>(d.end)]), d.exit_code, d.note);
+    constexpr const char* ends[] = {"succeeded", "failed", "was not run", "cannot be killed"};
+    return with(fmt::format("action {} {}", d.act.value, ends[static_cast<std::size_t>(d.end)]), d.exit_code, d.note);
   }
   std::string operator()(const command::probed& p) const {
-    constexpr const char* finds[] = {"it does not run here", "it runs here", "it is promoted here",
-                                     "it is here, and not well"};
+    constexpr const char* finds[] = {"stopped", "running", "promoted", "failed"};
     return with(finds[static_cast<std::size_t>(p.found)], p.exit_code, {});
   }
   std::string operator()(const command::monitored& m) const {
-    return with(m.healthy ? "it is well" : "it is not well", m.exit_code, m.note);
+    return with(m.healthy ? "healthy" : "monitor failed", m.exit_code, m.note);
   }
   std::string operator()(const command::notified& n) const {
-    return fmt::format("it was told of round {}", n.round.value);
+    return fmt::format("notification {} delivered", n.round.value);
   }
 };
 
 struct effect_text {
   const lifecycle::activity& doing;
-  std::string operator()(const ask_turn&) const { return "waits for its turn: " + doing.next; }
-  std::string operator()(const tell& t) const { return "reports that " + std::visit(item_text{}, t.item); }
+  std::string operator()(const ask_turn&) const { return "queued: " + doing.next; }
+  std::string operator()(const tell& t) const { return "result: " + std::visit(item_text{}, t.item); }
   std::string operator()(const lone_stop_ended& l) const {
-    if (!l.found) return "is not here";
-    return with(l.stopped ? "was stopped, because this node is alone" : "could not be stopped", 0, l.note);
+    if (!l.found) return "not running";
+    return with(l.stopped ? "stopped because this node is isolated" : "failed to stop", 0, l.note);
   }
   std::string operator()(const give_turn_back&) const { return {}; }
   std::string operator()(const hear_of_ends&) const { return {}; }

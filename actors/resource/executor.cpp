@@ -1,5 +1,6 @@
 #include "actors/resource/executor.hpp"
 
+#include "actors/history/describe.hpp"
 #include "actors/resource/act_text.hpp"
 
 #include <fmt/format.h>
@@ -8,8 +9,8 @@
 
 namespace troupe::resource {
 
-void say(executor_actor* self, env::log_level level, const std::string& text) {
-  self->state.env->log.write(level, "executor", text);
+void say(executor_actor* self, env::log_level level, const std::string& text, const env::log_signal& signal) {
+  self->state.env->log.signal(signal, level, "executor", text);
 }
 
 instance_entry& entry_of(executor_actor* self, const instance& what) {
@@ -75,10 +76,10 @@ void note(executor_actor* self, const happened& h) {
     auto told = text_of(*d, state.view->action_of(what, d->act), state.set.self, h.took);
     // Under a name of its own: a node that starts hundreds does not exhaust what one place may write.
     state.env->log.write(told.level, "resource/" + slice_of(what), told.text);
-  } else if (auto* m = std::get_if<command::monitored>(&h.item)) {
-    say(self, m->healthy ? env::log_level::info : env::log_level::warning,
-        fmt::format("{} is {}{}", slice_of({m->resource, m->ordinal}),
-                    m->healthy ? "healthy again" : "not healthy: ", m->note));
+  } else if (auto check = history::data_of(h.item, state.set.self); check.result == console::event_result::failed) {
+    say(self, env::log_level::warning, console::text_of(check));
+  } else if (check.kind == console::event_kind::monitor_result) {
+    say(self, env::log_level::info, console::text_of(check));
   }
 }
 
@@ -104,7 +105,7 @@ void send_report(executor_actor* self) {
             self->state.reports->answered(session, told.answer);
             if (told.answer.refused == refusal::none) self->state.view->reported(probed, told.answer.index);
             if (told.answer.refused != refusal::none)
-              say(self, env::log_level::warning, fmt::format("a report was refused: {}", name_of(told.answer.refused)));
+              say(self, env::log_level::warning, fmt::format("status report rejected: {}", plain_text(told.answer.refused)));
             change_mode(self);
           },
           [self, session](const caf::error&) {

@@ -79,7 +79,7 @@ struct stray_sweep {
   lone_stop plan;
   std::set<instance> stopped;
 };
-inline constexpr const char* swept_because = "the cluster had not started it, and it may run elsewhere";
+inline constexpr const char* swept_because = "it was started outside the cluster and may also run on another node";
 
 struct starting {
   std::size_t left = 0; // operations of an earlier life that are being ended
@@ -95,6 +95,7 @@ struct alone {
   lone_stop plan;
   std::size_t failed = 0; // stops
   std::vector<instance> stopped{};
+  env::log_kind trigger{};
 };
 using executor_mode = std::variant<starting, open, closing, alone>;
 
@@ -123,7 +124,7 @@ using executor_actor = caf::stateful_actor<executor_state, watching::observed<ca
 caf::behavior executor(executor_actor* self, env::environment* env, const watching::directory_ptr& directory,
                        executor_settings set);
 
-void say(executor_actor* self, env::log_level level, const std::string& text);
+void say(executor_actor* self, env::log_level level, const std::string& text, const env::log_signal& signal = {});
 instance_entry& entry_of(executor_actor* self, const instance& what); // made where there is none
 void settle(executor_actor* self); // after whatever came: pictures, turns, reports, the question for contact
 

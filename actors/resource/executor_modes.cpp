@@ -21,14 +21,14 @@ void end_leftovers(executor_actor* self, const result<agents::living>& found) {
   if (!found) {
     s.trouble = found.error().text;
     if (s.trouble != std::get<starting>(state.mode).trouble)
-      say(self, env::log_level::warning, fmt::format("does not know what an earlier life left: {}", s.trouble));
+      say(self, env::log_level::warning, fmt::format("cannot list leftover agent processes: {}", s.trouble));
     state.mode = std::move(s);
     return state.alarm.set(self, env::now_of(self) + list_again);
   }
   for (auto& scope : found->operations) {
     if (scope.slice.starts_with(agents::device_slices)) continue;
     ++s.left;
-    say(self, env::log_level::info, fmt::format("ends {}/{}, left by an earlier life", scope.slice, scope.scope));
+    say(self, env::log_level::info, fmt::format("killing leftover agent call {}/{}", scope.slice, scope.scope));
     state.env->processes.end_scope(scope, kill_grace,
                                    [here = caf::actor_cast<caf::actor_addr>(self), scope](agents::outcome how) {
                                      if (auto alive = caf::actor_cast<caf::actor>(here))
@@ -46,7 +46,7 @@ void on_leftover(executor_actor* self, const leftover_ended& l) {
   auto& s = std::get<starting>(state.mode);
   // It can act no more than what cannot be killed does; its resource's probe and stop will show what it holds.
   if (std::holds_alternative<agents::stuck>(l.how))
-    say(self, env::log_level::warning, fmt::format("{}/{} cannot be ended", l.scope.slice, l.scope.scope));
+    say(self, env::log_level::warning, fmt::format("cannot kill agent call {}/{}", l.scope.slice, l.scope.scope));
   if (--s.left > 0) return;
   state.mode = open{};
   self->send(state.set.root, executor_ready{});
@@ -63,7 +63,7 @@ bool everything_rests(executor_actor* self) {
 }
 
 void close(executor_actor* self, std::string why) {
-  say(self, env::log_level::warning, fmt::format("a new session is needed: {}", why));
+  say(self, env::log_level::warning, fmt::format("this node must rejoin: {}", why));
   self->state.mode = closing{std::move(why)};
   self->state.view->session_is({});
 }
@@ -85,11 +85,12 @@ void stop_what_may_go(executor_actor* self, lone_stop& plan, bool if_found = fal
   }
 }
 
-void be_alone(executor_actor* self, std::string why, bool for_ever) {
+void be_alone(executor_actor* self, env::log_kind trigger, std::string why, bool for_ever) {
   auto& state = self->state;
   auto held = for_ever ? state.view->holdings() : state.view->to_stop_alone();
-  say(self, env::log_level::warning, fmt::format("stops {} instances by itself: {}", held.size(), why));
-  state.mode = alone{std::move(why), for_ever, lone_stop(held, state.view->configuration()), 0, {}};
+  say(self, env::log_level::warning, fmt::format("stopping resources on this node ({} active): {}", held.size(), why),
+      {trigger});
+  state.mode = alone{std::move(why), for_ever, lone_stop(held, state.view->configuration()), 0, {}, trigger};
   state.view->session_is({});
   if (for_ever) state.view->forget_taken();
 }
@@ -97,7 +98,7 @@ void be_alone(executor_actor* self, std::string why, bool for_ever) {
 void continue_final_stop(executor_actor* self) {
   auto& state = self->state;
   if (auto& earlier = std::get<alone>(state.mode); earlier.plan.has_spared() && earlier.plan.finished())
-    be_alone(self, std::string(earlier.why), earlier.for_ever);
+    be_alone(self, earlier.trigger, std::string(earlier.why), earlier.for_ever);
   auto& a = std::get<alone>(state.mode);
   stop_what_may_go(self, a.plan);
   if (state.stops_all == executor_state::final_stop::reported || !a.plan.finished() || !everything_rests(self)) return;
@@ -112,13 +113,13 @@ void go_on_alone(executor_actor* self, alone& a) {
   bool heard = !a.for_ever && state.contact->fresh(env::now_of(self));
   if (heard) a.plan.no_more();
   if (!heard && a.plan.has_spared() && a.plan.finished() && state.contact->alone()) { // it is gone again
-    be_alone(self, std::string(a.why), a.for_ever);
+    be_alone(self, a.trigger, std::string(a.why), a.for_ever);
     return stop_what_may_go(self, std::get<alone>(state.mode).plan);
   }
   stop_what_may_go(self, a.plan);
   if (!(a.for_ever ? a.plan.finished() : heard) || !everything_rests(self)) return;
   state.stopped_as_dead = a.for_ever;
-  auto why = fmt::format("stopped what it held by itself ({} stops failed): {}", a.failed, a.why);
+  auto why = fmt::format("this node stopped its resources ({} stops failed): {}", a.failed, a.why);
   ask_for_session(self, why);
 }
 
@@ -147,12 +148,13 @@ void look_at_open(executor_actor* self) {
   auto& view = *state.view;
   sweep_strays(self);
   if (view.here() == standing::dead && !state.stopped_as_dead && !view.holdings().empty())
-    return be_alone(self, "the cluster has declared this boot dead", true);
+    return be_alone(self, env::log_kind::stopping_as_fenced, "the cluster considers this node fenced", true);
   if (has_to_decide_alone(self) && !view.to_stop_alone().empty())
-    return be_alone(self, "no leader was heard for " + conf::to_text(state.set.timers.no_contact_stop), false);
-  if (view.here() == standing::cast_out) return close(self, "the cluster has lost this node");
+    return be_alone(self, env::log_kind::stopping_without_quorum,
+                    "no quorum for " + conf::to_text(state.set.timers.no_contact_stop), false);
+  if (view.here() == standing::cast_out) return close(self, "the cluster declared this node lost");
   if (state.reports->lost_its_way())
-    close(self, fmt::format("reports are refused: {}", name_of(state.reports->last_refusal())));
+    close(self, fmt::format("status reports are rejected: {}", plain_text(state.reports->last_refusal())));
 }
 
 } // namespace
@@ -161,7 +163,7 @@ void on_stop_all(executor_actor* self, const stop_all& request) {
   auto& state = self->state;
   state.stops_all = executor_state::final_stop::running;
   if (!state.view->follows()) return self->delayed_send(self, list_again, request); // no state yet
-  if (!std::holds_alternative<alone>(state.mode)) be_alone(self, request.why, false);
+  if (!std::holds_alternative<alone>(state.mode)) be_alone(self, env::log_kind::stopping_on_fork, request.why, false);
 }
 
 void on_stopped_alone(executor_actor* self, const stopped_alone& s) {
@@ -175,10 +177,12 @@ void on_stopped_alone(executor_actor* self, const stopped_alone& s) {
   if (s.stopped && was_held) return; // it has joined meanwhile: the probe tells
   if (s.stopped) {
     sweep.stopped.insert(s.from.who);
-    return say(self, env::log_level::warning, fmt::format("has stopped {}: {}", slice_of(s.from.who), swept_because));
+    return say(self, env::log_level::warning, fmt::format("stopped {}: {}", slice_of(s.from.who), swept_because));
   }
   if (a) ++a->failed;
-  say(self, env::log_level::error, fmt::format("{} could not be stopped: {}", slice_of(s.from.who), s.note));
+  auto name = slice_of(s.from.who);
+  say(self, env::log_level::error, fmt::format("{} failed to stop and may still be running: {}", name, s.note),
+      {env::log_kind::self_stop_failed, name});
 }
 
 namespace {

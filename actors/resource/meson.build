@@ -12,9 +12,9 @@ resource_core_lib = static_library('resource_core',
     'reporter.cpp',
     'turnstile.cpp',
     'verdict.cpp',
-  include_directories: root_inc, dependencies: [cluster_core_dep, agents_dep, env_dep, fmt_dep])
+  include_directories: root_inc, dependencies: [cluster_core_dep, agents_dep, env_dep, history_core_dep, fmt_dep])
 resource_core_dep = declare_dependency(link_with: resource_core_lib, include_directories: root_inc,
-  dependencies: [cluster_core_dep, agents_dep, env_dep, fmt_dep])
+  dependencies: [cluster_core_dep, agents_dep, env_dep, history_core_dep, fmt_dep])
 
 actor_sources += files('executor.cpp', 'executor_modes.cpp', 'executor_units.cpp', 'resource_actor.cpp')
 

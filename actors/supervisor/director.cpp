@@ -108,7 +108,7 @@ void on_placed(director_actor* self, placed& p) {
 
 void on_placing_failed(director_actor* self, const placing_failed& f) {
   auto& state = self->state;
-  say(self, env::log_level::error, "place() failed, the last assignments stand: " + f.why);
+  say(self, env::log_level::error, "the scheduler failed, keeping the previous placement: " + f.why);
   state.places.ended();
   planner_forgets(self);
   state.places.begin(seen(self));
@@ -230,7 +230,7 @@ void elect(director_actor* self, const consensus::contact_list& c) {
   following f{state.set.self, c.chosen, env::now_of(self), c.members};
   auto quiet = conf::timers_of(seen(self).config().value).silence_noted;
   if (next == present || !may_be_elected(next, present, f, quiet)) return;
-  say(self, env::log_level::info, "other voters are elected");
+  say(self, env::log_level::info, "changing the set of voters");
   bool others = !std::ranges::equal(next, present, {}, &voter::node, &voter::node);
   command::command election; // without a client: it cannot be refused, and its outcome is another leadership
   election.what = command::voters_elected{std::move(next)};
@@ -301,7 +301,7 @@ void on_told(director_actor* self, const cluster::told_client& told) {
     self->send(supervisor_of(self, cell.resource), step_told{cell, told.answer.refused});
   } else if (told.answer.refused != refusal::none) {
     say(self, env::log_level::warning,
-        fmt::format("command {} was refused: {}", told.answer.index.value, name_of(told.answer.refused)));
+        fmt::format("entry {} was rejected: {}", told.answer.index.value, plain_text(told.answer.refused)));
   }
 }
 

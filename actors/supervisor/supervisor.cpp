@@ -22,10 +22,11 @@ void on_told(supervisor_actor* self, const step_told& told) {
   auto& state = self->state;
   state.pace.told(told.at, told.how, env::now_of(self));
   if (!told.how || *told.how == refusal::none || is_ordinary(*told.how)) return;
-  auto level = state.pace.strange() < strange_in_a_row ? env::log_level::warning : env::log_level::error;
-  state.env->log.write(level, "supervisor",
-                       fmt::format("the kernel refused an act on {} at {}: {}", told.at.resource.text, told.at.node.text,
-                                   name_of(*told.how)));
+  bool persists = state.pace.strange() >= strange_in_a_row;
+  state.env->log.signal({persists ? env::log_kind::internal_error : env::log_kind::none},
+                        persists ? env::log_level::error : env::log_level::warning, "supervisor",
+                        fmt::format("a safety check rejected an action for {} on {}: {}", told.at.resource.text,
+                                    told.at.node.text, plain_text(*told.how)));
 }
 
 } // namespace

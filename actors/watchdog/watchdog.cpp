@@ -20,9 +20,9 @@ void carry_out_one(keeper_actor* self, const guard::arm& a) {
   if (took && *took > max_timeout)
     took = failure(fmt::format("the device's timeout of {} s is too long. Use another device.", took->count()));
   if (took)
-    say(self, env::log_level::info, fmt::format("armed: resets this machine if it is not fed for {} s", took->count()));
+    say(self, env::log_level::info, fmt::format("armed with a timeout of {} s", took->count()));
   else if (took.error().text != state.trouble)
-    say(self, env::log_level::error, "cannot be armed, so that it proves nothing: " + took.error().text);
+    say(self, env::log_level::error, "cannot be armed, so watchdog fencing is unavailable: " + took.error().text);
   state.trouble = took ? std::string() : took.error().text;
   carry_out(self, state.core->armed(env::now_of(self), took ? std::optional(*took) : std::nullopt));
 }

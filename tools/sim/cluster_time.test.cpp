@@ -22,7 +22,7 @@ public:
     dates.push_back(cluster::date_of(*last, last->now()));
   }
   void logged(const log_line& line) override {
-    if (line.text == "this node leads") leader = line.machine;
+    if (line.signal.kind == env::log_kind::became_leader) leader = line.machine;
   }
   std::optional<cluster::state> last;
   std::vector<stamp> dates; // of each command, as the history has it

@@ -19,7 +19,9 @@ public:
   void applied(instant, machine_index who, const node::applied_command& what) override {
     newest[who] = std::max(newest[who], what.index); // a snapshot may pass over some
   }
+  void logged(const log_line& line) override { skipped += line.signal.kind == env::log_kind::partial_command_skipped; }
   std::map<machine_index, log_index> newest;
+  int skipped = 0;
 };
 
 struct story {
@@ -84,9 +86,6 @@ story play(const plot& p) {
   o.plan.quiet_for = 60s;
   o.with_operators = false;
   o.sizes = p.sizes;
-  o.trace_sink = [&](std::string_view line) {
-    if (line.find("bytes of an unfinished command") != std::string_view::npos) ++told.passed_over;
-  };
   world w{std::move(o)};
   auto same = agreement();
   listener heard;
@@ -115,6 +114,7 @@ story play(const plot& p) {
   CHECK(same->found().empty());
   for (auto& v : same->found()) MESSAGE(v.text);
   CHECK(everywhere()); // at one index
+  told.passed_over = heard.skipped;
   return told;
 }
 

@@ -34,7 +34,9 @@ struct told_outcome {
 struct void_order {
   instant asked_at;
   std::string order;
+  bool unique = true; // no other request has the same label
 };
+std::string request_label(const command::body& what); // only compared for equality, and shown in reports
 // What an agent was told that its node has noted.
 struct noted_attribute {
   instant asked_at;

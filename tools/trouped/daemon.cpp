@@ -56,11 +56,11 @@ std::optional<loop::admitted_group> viewers(const std::string& named, env::log_s
   if (is_usual && ::geteuid() != 0) return std::nullopt; // a daemon of somebody's own is nobody else's business
   auto name = is_usual ? usual_viewers : named;
   auto tell = [&log, name](env::log_level how, const std::string& why) {
-    log.write(how, "trouped", fmt::format("members of group {} cannot look: {}", name, why));
+    log.write(how, "trouped", fmt::format("read-only access for group {} is disabled: {}", name, why));
   };
   if (auto number = number_of_group(name))
     return loop::admitted_group{*number, [tell](const std::string& why) { tell(env::log_level::warning, why); }};
-  tell(is_usual ? env::log_level::info : env::log_level::warning, "there is no such group (groupadd --system " + name + ")");
+  tell(is_usual ? env::log_level::info : env::log_level::warning, "no such group. Run `groupadd --system " + name + "`.");
   return std::nullopt;
 }
 
@@ -151,7 +151,7 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
   int asked = 0; // the loop's thread's alone
   auto on_signal = [&, leaver = root] {
     if (++asked > 1) std::_Exit(1);
-    log.write(env::log_level::info, "trouped", "asked to end: leaves the cluster; again to end at once");
+    log.write(env::log_level::info, "trouped", "shutting down gracefully. Send the signal again to exit at once.");
     end.expect();
     caf::anon_send(leaver, node::leave{});
   };
@@ -173,16 +173,16 @@ static void make_scratch_folder(env::log_sink& log) {
   if (wrong && ::geteuid() == 0)
     log.write(
         env::log_level::warning, "trouped",
-        fmt::format("{}, where agents keep files, cannot be made: {}", agents::ocf::scratch_folder, wrong.message()));
+        fmt::format("cannot create {} for resource agents: {}", agents::ocf::scratch_folder, wrong.message()));
 }
 
 // What works all the same, but less well.
 static void tell_of_shortcomings(const settings& what, const precedence& ours, env::log_sink& log) {
   if (auto missing = ours.missing(); !missing.empty())
     log.write(::geteuid() == 0 ? env::log_level::warning : env::log_level::info, "trouped",
-              "the daemon may be late or killed while the machine is overloaded: " + missing);
+              "trouped may be delayed or killed under high load: " + missing);
   if (auto& why = what.node.resource_agents.no_commands; !why.empty())
-    log.write(env::log_level::warning, "trouped", why + "; services whose agents call them are not started here");
+    log.write(env::log_level::warning, "trouped", why + ". Resources whose agents need them cannot start on this node.");
 }
 
 result<ending> run(settings what, env::posix_log& log) {
@@ -214,15 +214,15 @@ result<ending> run(settings what, env::posix_log& log) {
   places.open_files = ours.usual_files();
   world real(on, std::move(*disk), places, what, viewers(what.viewers, log)); // gone before the system
   log.write(env::log_level::info, "trouped",
-            fmt::format("{} starts, data in {}, {}", what.node.name.text, what.data, real.processes.confinement()));
+            fmt::format("starting node {}, data directory {}, {}", what.node.name.text, what.data, real.processes.confinement()));
   if (what.cgroup_was_named && !real.processes.exact())
     log.write(env::log_level::warning, "trouped",
-              "the cgroup that node.toml names cannot be used, so that a process can leave its service: " +
+              "cannot use the cgroup in node.toml, so processes of resources may escape tracking: " +
                   real.processes.confinement());
   tell_of_shortcomings(what, ours, log);
   late_addresses late(on, what.node.listen, log);
   auto how = live(system, on, real, what, log, data_space);
-  log.write(env::log_level::info, "trouped", how == ending::asked ? "ended in order" : "the node gave up");
+  log.write(env::log_level::info, "trouped", how == ending::asked ? "shutdown complete" : "exiting after a fatal error");
   return how;
 }
 

@@ -29,8 +29,7 @@ late_addresses::late_addresses(loop::event_loop& on, const std::vector<transport
     if (!is_here(at)) missing_.push_back(at);
   for (const auto& at : missing_)
     log_.write(env::log_level::warning, "trouped",
-               "this machine does not have " + to_text(at) + " yet, where node.toml has it listen: nobody reaches it " +
-                   "there before it has");
+               "listen address " + to_text(at) + " from node.toml is not configured on any interface yet");
   if (!missing_.empty()) loop_.call([this] { look(); });
 }
 
@@ -41,7 +40,7 @@ late_addresses::~late_addresses() {
 void late_addresses::look() {
   std::erase_if(missing_, [this](const auto& at) {
     if (!is_here(at)) return false;
-    log_.write(env::log_level::info, "trouped", "this machine has " + to_text(at) + " now");
+    log_.write(env::log_level::info, "trouped", "listen address " + to_text(at) + " is now available");
     return true;
   });
   timer_.reset();

@@ -46,8 +46,8 @@ precedence::precedence() {
 void precedence::lock_memory() {
   bool all = may_lock_without_limit();
   if (::mlockall(MCL_CURRENT | MCL_ONFAULT | (all ? MCL_FUTURE : 0)) != 0)
-    return lacks(all ? "its memory is not locked" : "its memory is not locked, because of RLIMIT_MEMLOCK", errno);
-  if (!all) lacks("memory that it takes from now on is not locked, because of RLIMIT_MEMLOCK", 0);
+    return lacks(all ? "memory is not locked" : "memory is not locked because of RLIMIT_MEMLOCK", errno);
+  if (!all) lacks("new memory is not locked because of RLIMIT_MEMLOCK", 0);
 }
 
 void precedence::live_longest() {
@@ -57,7 +57,7 @@ void precedence::live_longest() {
   std::ofstream score(own_score);
   errno = 0;
   score << never << std::flush;
-  if (!score) lacks("it may be killed before its services when memory is short", errno);
+  if (!score) lacks("no OOM protection", errno);
 }
 
 void precedence::open_many() {
@@ -65,7 +65,7 @@ void precedence::open_many() {
   if (::getrlimit(RLIMIT_NOFILE, &files) != 0 || files.rlim_cur >= enough_files) return;
   usual_files_ = files.rlim_cur; // who uses select() cannot have more
   files.rlim_cur = std::min(files.rlim_max, enough_files);
-  if (::setrlimit(RLIMIT_NOFILE, &files) != 0) lacks("it may run out of open files", errno);
+  if (::setrlimit(RLIMIT_NOFILE, &files) != 0) lacks("cannot raise the open file limit", errno);
 }
 
 void precedence::over_others(const std::function<void()>& make) {
@@ -80,7 +80,7 @@ void precedence::raise_this_thread() {
   sched_param first{};
   first.sched_priority = ::sched_get_priority_min(SCHED_RR);
   if (::sched_setscheduler(0, SCHED_RR | SCHED_RESET_ON_FORK, &first) != 0)
-    lacks("it has no priority over its services", errno);
+    lacks("no real-time CPU priority", errno);
 }
 
 void precedence::lacks(const std::string& what, int error_number) {

@@ -53,9 +53,9 @@ ordered_json one_event(const console::event& e) {
           {"at", cli::text_of(e.at)},
           {"node", e.node},
           {"user", e.user.substr(0, e.user.find(' '))},
-          {"why", e.why == reason::none ? std::string() : std::string(name_of(e.why))},
+          {"why", e.why == reason::none ? std::string() : std::string(plain_text(e.why))},
           {"what", e.what},
-          {"refused", e.refused == refusal::none ? std::string() : std::string(name_of(e.refused))},
+          {"refused", e.refused == refusal::none ? std::string() : std::string(plain_text(e.refused))},
           {"causes", list_of(e.causes, [](log_index i) { return i.value; })},
           {"fencing", screens::is_about_fencing(e)}};
 }

@@ -40,11 +40,11 @@ std::string clear_path(const sockaddr_un& address) {
   struct stat there {};
   std::string path = address.sun_path;
   if (::lstat(address.sun_path, &there) != 0) return errno == ENOENT ? std::string{} : with_errno(path);
-  if (!S_ISSOCK(there.st_mode)) return path + " is there and is not a socket; remove it or choose another path";
+  if (!S_ISSOCK(there.st_mode)) return path + " exists and is not a socket. Remove it or choose another path";
   int probe = unix_socket();
   bool answered = ::connect(probe, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 || errno == EAGAIN;
   ::close(probe);
-  if (answered) return path + " is in use: another daemon runs here";
+  if (answered) return path + " is in use: another trouped is running";
   return ::unlink(address.sun_path) == 0 ? std::string{} : with_errno(path);
 }
 
@@ -62,7 +62,7 @@ int bind_private(const sockaddr_un& address, std::string& wrong) {
 void admit(const std::string& path, const admitted_group& others) {
   bool done = ::chown(path.c_str(), static_cast<uid_t>(-1), others.number) == 0 &&
               ::chmod(path.c_str(), S_IRUSR | S_IWUSR | S_IRGRP | S_IWGRP) == 0;
-  if (!done) others.trouble(with_errno(path + " cannot be given to group " + std::to_string(others.number)));
+  if (!done) others.trouble(with_errno("cannot change the group of " + path + " to " + std::to_string(others.number)));
 }
 
 std::optional<caller_credentials> credentials_of(const uv_pipe_t* caller) {
@@ -101,7 +101,7 @@ bool nobody_listens(const std::string& path, std::chrono::milliseconds limit) {
 std::string loop_control::open(const std::string& path, handler on_event) {
   auto address = address_of(path);
   if (path.empty() || path.size() >= sizeof address.sun_path)
-    return "'" + path + "': the path of a socket has 1 to 107 bytes";
+    return "'" + path + "': a socket path must have 1 to 107 bytes";
   if (auto wrong = clear_path(address); !wrong.empty()) return wrong;
   std::string wrong;
   int made = bind_private(address, wrong);

@@ -78,7 +78,7 @@ static void take_in(ledger_actor* self, submit& s, caf::response_promise promise
   if (s.patience) until = env::now_of(self) + *s.patience;
   auto number = state.desk->submit(s.lane, std::move(s.what), client_id{state.env->entropy.number() | 1}, until);
   if (number) state.waiting.emplace(*number, std::move(promise));
-  else promise.deliver(caf::make_error(caf::sec::runtime_error, "too many commands wait for an outcome"));
+  else promise.deliver(caf::make_error(caf::sec::runtime_error, "too many requests are queued. Try again later."));
 }
 
 } // namespace ledger_parts

@@ -20,7 +20,8 @@ namespace troupe::cluster::ledger_parts {
 static void halt(ledger_actor* self, log_index at, std::string why, bool outgrown = false) {
   auto& state = self->state;
   state.halted = std::move(why);
-  say(self, env::log_level::error, fmt::format("halted before command {}: {}", at.value, state.halted));
+  say(self, env::log_level::error, fmt::format("halted: cannot apply entry {}: {}", at.value, state.halted),
+      env::log_kind::internal_error);
   self->send(state.set.replica, consensus::replay_halted{});
   self->send(state.set.root, ledger_halted{at, state.halted, outgrown});
 }
@@ -105,7 +106,8 @@ static void tell_watchers(ledger_actor* self, slot_effects& of, bool commands) {
 }
 
 static void tell_bug(ledger_actor* self, log_index at, const std::string& what) {
-  say(self, env::log_level::error, fmt::format("refused command {}, as every node does: {}", at.value, what));
+  say(self, env::log_level::error, fmt::format("internal error: all nodes skip entry {}: {}", at.value, what),
+      env::log_kind::internal_error);
 }
 
 static void pass_unreadable(ledger_actor* self, log_index at, const byte_buffer& bytes, const std::string& why) {
@@ -170,7 +172,9 @@ static bool apply_one(ledger_actor* self, const byte_buffer& bytes, slot_effects
 
 // A large command that a lost leader did not bring to its end: every node passes over what there is of it.
 static void pass_over(ledger_actor* self, std::size_t bytes) {
-  if (bytes > 0) say(self, env::log_level::info, fmt::format("passed over {} bytes of an unfinished command", bytes));
+  if (bytes > 0)
+    say(self, env::log_level::info, fmt::format("skipped {} bytes of an incomplete entry", bytes),
+        env::log_kind::partial_command_skipped);
 }
 
 // The next piece of a large command; with the last one it is applied.

@@ -122,7 +122,7 @@ void forwarded(ledger_actor* self, const links::delivered& d) {
     return;
   }
   auto refuse = [&](const std::string& why) {
-    say(self, env::log_level::warning, fmt::format("refused a command from {}: {}", d.from.text, why));
+    say(self, env::log_level::warning, fmt::format("rejected a request from {}: {}", d.from.text, why));
   };
   auto whole = state.brought.add(d.from, d.payload);
   if (!whole) return refuse(whole.error().text);
@@ -131,8 +131,8 @@ void forwarded(ledger_actor* self, const links::delivered& d) {
   if (!read) return refuse(read.error().text);
   // A node speaks for itself and for the operators at its console, for nobody else.
   if (read->from.by.node != d.from && !may_speak_for_others(state.content, d.from))
-    return refuse("it speaks for another node");
-  if (std::holds_alternative<command::voters_elected>(read->what)) return refuse("it elects voters, which only we do");
+    return refuse("it names another node as its sender");
+  if (std::holds_alternative<command::voters_elected>(read->what)) return refuse("only the leader may change the voters");
   add_to_batch(self, std::move(*read));
 }
 
@@ -148,7 +148,7 @@ static void take_early(ledger_actor* self) {
 void elect_half(ledger_actor* self, consensus::half_elects h) {
   auto& state = self->state;
   if (!state.halted.empty()) return;
-  say(self, env::log_level::warning, "half of the voters goes on alone: the others are proved dead");
+  say(self, env::log_level::warning, "continuing with half of the voters: the other half is fenced");
   command::command c;
   c.from.why = reason::node_silent;
   c.from.by.node = state.set.self;
@@ -159,11 +159,16 @@ void elect_half(ledger_actor* self, consensus::half_elects h) {
   self->send(state.set.replica, consensus::elect_half{std::make_shared<const consensus::batch>(std::move(value))});
 }
 
+static void log_leader(ledger_actor* self, const consensus::leadership& l) {
+  auto level = env::log_level::info;
+  if (l.ours) return say(self, level, "this node is the leader", env::log_kind::became_leader);
+  if (l.leader.empty()) return say(self, level, "no leader: waiting for an election", env::log_kind::leader_unknown);
+  say(self, level, l.leader.text + " was elected leader", env::log_kind::leader_known);
+}
+
 void change_leader(ledger_actor* self, const consensus::leadership& l) {
   auto& state = self->state;
-  if (l.ours != state.leads || l.leader != state.leader)
-    say(self, env::log_level::info,
-        l.ours ? "this node leads" : l.leader.empty() ? "no leader is known" : l.leader.text + " leads");
+  if (l.ours != state.leads || l.leader != state.leader) log_leader(self, l);
   state.leader = l.leader;
   if (!l.ours || !state.leads) {
     state.to_log->forget();

@@ -86,18 +86,15 @@ void void_orders(ledger_actor* self, std::vector<front_desk::given_up> orders) {
   for (auto& o : orders) {
     auto& by = o.what.from.by;
     say(self, env::log_level::info,
-        fmt::format("an order of {} is void, nobody waits for it any more: {}", by.user.value_or(by.node.text),
+        fmt::format("a request from {} expired: {}", by.user.value_or(by.node.text),
                     history::describe(o.what.what)));
     auto promise = state.waiting.extract(o.number);
     if (promise.empty()) continue;
-    auto order = history::describe(o.what.what);
     promise.mapped().deliver(caf::make_error(
-        caf::sec::runtime_error,
-        o.was_sent ? fmt::format("the order \"{}\" was not decided. It is void, unless that happened at the last "
-                                 "moment: then `troupe history` has it",
-                                 order)
-                   : fmt::format("no leader was known. The order \"{}\" is void: nothing was done, and nothing will be",
-                                 order)));
+        request_expired,
+        o.was_sent ? "the request expired before the cluster confirmed it. Run `troupe history` to check whether it "
+                     "was applied at the last moment."
+                   : "no quorum. The request expired and will not be applied later."));
   }
 }
 

@@ -7,8 +7,8 @@
 
 namespace troupe::cluster::ledger_parts {
 
-inline void say(ledger_actor* self, env::log_level level, const std::string& text) {
-  self->state.env->log.write(level, "ledger", text);
+inline void say(ledger_actor* self, env::log_level level, const std::string& text, env::log_kind kind = {}) {
+  self->state.env->log.signal({kind}, level, "ledger", text);
 }
 
 // --- ledger_leader.cpp ---

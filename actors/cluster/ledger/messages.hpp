@@ -17,6 +17,7 @@ struct submit { // answered with told_outcome; an error when the desk is full
   command::command what; // level, stamp, client and sequence are the ledger's and the leader's to set
   std::optional<duration> patience{}; // somebody waits so long for the outcome; then it is an error, and the order void
 };
+inline constexpr caf::sec request_expired = caf::sec::request_timeout; // the error when a submit's patience ends
 struct told_outcome {
   outcome answer;
 };

@@ -43,7 +43,7 @@ public:
     auto& end = out_.state.end;
     auto f = decode_frame(s.bytes, end.offset);
     if (!f || f->header.journal != s.head.identity.journal || f->header.segment != s.number) return false;
-    if (f->header.chain != end.chain) doubt_it("{}: the chain breaks at byte {}", segment_name(s.number), end.offset);
+    if (f->header.chain != end.chain) doubt_it("{}: checksum chain broken at byte {}", segment_name(s.number), end.offset);
     bool copy = f->header.kind == frame_kind::copy;
     if (copy != awaited_copy_.has_value() || f->header.batch != end.batch + (copy ? 0 : 1) ||
         (!copy && f->header.kind != frame_kind::batch))
@@ -98,15 +98,15 @@ void reader::take(const journal_record& r) {
 segment_image read_head(std::uint32_t number, byte_view bytes) {
   auto name = segment_name(number);
   auto first = decode_frame(bytes, 0);
-  if (!first) doubt_it("{}: its head is damaged", name);
+  if (!first) doubt_it("{}: damaged header", name);
   if (first->header.kind != frame_kind::head || first->header.segment != number || first->records.empty())
-    doubt_it("{}: begins with what is not its head", name);
+    doubt_it("{}: missing header", name);
   auto head = decode_head(first->records[0]);
   if (!head) doubt_it("{}: {}", name, head.error().text);
   if (head->segment_size != bytes.size() || head->segment_size < min_segment_size ||
       head->segment_size % sector_size != 0)
-    doubt_it("{}: has {} bytes, its head says {}", name, bytes.size(), head->segment_size);
-  if (first->header.journal != head->identity.journal) doubt_it("{}: its head names two journals", name);
+    doubt_it("{}: has {} bytes, but its header says {}", name, bytes.size(), head->segment_size);
+  if (first->header.journal != head->identity.journal) doubt_it("{}: its header names two journals", name);
   return {number, bytes, std::move(*first), std::move(*head)};
 }
 
@@ -171,7 +171,7 @@ void read_tail(reader& in, const segment_image& s, recovered_journal& out) {
     for (const auto& r : copy->records) in.take(r);
   if (in.awaits_copy() || !all_zero(s.bytes.subspan(end.offset, limit - end.offset))) {
     out.state.unusable_tail = true;
-    out.torn = fmt::format("{}: a torn write was cut at byte {}", name, end.offset);
+    out.torn = fmt::format("{}: incomplete write removed at byte {}", name, end.offset);
   }
 }
 
@@ -222,7 +222,7 @@ recovery recover_journal(const std::map<std::string, byte_buffer>& files, const 
     std::string text;
     for (auto b : byte_view(mark->second).first(std::min<std::size_t>(mark->second.size(), 200)))
       text += b >= std::byte{32} && b < std::byte{127} ? static_cast<char>(b) : '?';
-    return doubtful_journal{"it is marked: " + text};
+    return doubtful_journal{"marked as unreliable: " + text};
   }
   try {
     return recover(files, owner);

@@ -46,11 +46,11 @@ journal_record encode_head(const segment_head& head) {
 
 result<segment_head> decode_head(const journal_record& record) {
   const auto& in = record.payload;
-  if (record.kind != record_kind::identity || in.size() < 4) return failure("its head does not say whose it is");
+  if (record.kind != record_kind::identity || in.size() < 4) return failure("its header has no owner");
   if (auto version = get_le<std::uint32_t>(in, 0); version != format_version)
     return failure(fmt::format("it has format {}, this program reads {}", version, format_version));
   if (in.size() < head_fixed_size || in.size() > head_fixed_size + max_node_name)
-    return failure("its head has a wrong length");
+    return failure("its header has the wrong length");
   segment_head head;
   head.segment_size = get_le<std::uint32_t>(in, 4);
   head.previous_end = get_le<std::uint32_t>(in, 8);

@@ -56,10 +56,10 @@ byte_buffer encode_snapshot(const snapshot& value) {
 }
 
 result<snapshot> decode_snapshot(byte_view file) {
-  if (file.size() < snapshot_header_size) return failure(fmt::format("a snapshot of {} bytes is cut off", file.size()));
+  if (file.size() < snapshot_header_size) return failure(fmt::format("a snapshot of {} bytes is truncated", file.size()));
   auto magic = get_le<std::uint32_t>(file, 32);
   if (magic != snapshot_magic && magic != snapshot_magic_before)
-    return failure("this is no snapshot of a format we read");
+    return failure("unknown snapshot format");
   if (auto length = get_le<std::uint64_t>(file, 60); length != file.size() - snapshot_header_size)
     return failure(
         fmt::format("the snapshot says {} bytes of state and has {}", length, file.size() - snapshot_header_size));

@@ -54,14 +54,14 @@ void on_caller_end(console_actor* self, const caf::down_msg& down) {
   }
   if (down.reason == caf::exit_reason::user_shutdown || down.reason == caf::exit_reason::normal) return;
   state.env->log.write(env::log_level::error, "console",
-                       "a caller's actor has crashed: " + self->system().render(down.reason));
+                       "internal error while serving a client: " + self->system().render(down.reason));
 }
 
 // To the history, of all refusals as of all orders. It waits for a leader as long as anybody would.
 void on_refusal(console_actor* self, const refused_order& r) {
   auto& state = self->state;
   if (!state.refusals.may_tell(env::now_of(self))) return;
-  state.env->log.write(env::log_level::warning, "console", fmt::format("refused {}: {}", r.user, r.what));
+  state.env->log.write(env::log_level::warning, "console", fmt::format("permission denied for {}: {}", r.user, r.what));
   if (!r.kept) return;
   node::operator_command said{"console/refusals", r.user, command::denied{r.what}};
   said.patience = longest_wait;

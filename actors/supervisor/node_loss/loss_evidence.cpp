@@ -28,14 +28,13 @@ std::string named(const std::vector<node_name>& names) {
 
 std::string to_text(const loss_evidence& e) {
   auto silence = e.ever_heard ? "no answer for " + span(e.silence)
-                              : fmt::format("nobody has heard it in the {} since this leader began", span(e.silence));
-  if (e.host_answers) return silence + "; its host answers, its daemon is away";
+                              : fmt::format("not seen in the {} since the leader was elected", span(e.silence));
+  if (e.host_answers) return silence + "; the host is up, but trouped is not running";
   auto* o = e.accusation;
-  if (o == nullptr) return silence + "; the detector does not find it faulty";
-  if (o->is == gossip::standing::left) return silence + "; it has said goodbye";
-  if (o->accusers.empty()) return silence + "; the detector finds it faulty";
-  auto one = std::all_of(o->accusers.begin(), o->accusers.end(), [&](auto& n) { return n == o->accusers.front(); });
-  return fmt::format("{}; {} {} it faulty", silence, named(o->accusers), one ? "finds" : "find");
+  if (o == nullptr) return silence + "; not confirmed by the failure detector";
+  if (o->is == gossip::standing::left) return silence + "; the node announced its shutdown";
+  if (o->accusers.empty()) return silence + "; confirmed by the failure detector";
+  return silence + "; unreachable from " + named(o->accusers);
 }
 
 } // namespace troupe::supervisor

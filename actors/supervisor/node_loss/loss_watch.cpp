@@ -64,9 +64,9 @@ std::vector<verdict> loss_watch::judge(const cluster::state& s, const look& l) {
   auto by = advance(l);
   if (!by.sound)
     trace_(l.now, [&]() -> std::string {
-      if (by.first || observed_ < timers_.leader_settle) return "judges nobody: it has led too short a time";
-      return by.on_time ? "judges nobody: no majority has answered since the last look"
-                        : "judges nobody: this look comes late";
+      if (by.first || observed_ < timers_.leader_settle) return "check skipped: just elected leader";
+      return by.on_time ? "check skipped: no quorum has answered since the last check"
+                        : "check skipped: this node was delayed";
     });
   std::vector<verdict> all;
   for (auto& [key, found] : s.all<cluster::member_key>()) {
@@ -99,7 +99,7 @@ std::optional<verdict> loss_watch::judge_ourselves(const cluster::member& m, con
   if (!is<cluster::under_suspicion>(m.here) || !by.sound) return std::nullopt;
   if (absolved_ && l.now < *absolved_ + timers_.tolerate) return std::nullopt;
   absolved_ = l.now;
-  return verdict{reason::mass_loss, command::suspected{self_, m.session, true, "it leads"}};
+  return verdict{reason::mass_loss, command::suspected{self_, m.session, true, "it is the leader"}};
 }
 
 loss_watch::measure loss_watch::advance(const look& l) {
@@ -158,11 +158,11 @@ std::optional<verdict> loss_watch::judge_one(const cluster::state& s, const node
     trace_(l.now, [&] {
       auto left = conf::to_text(std::chrono::ceil<std::chrono::milliseconds>(missing));
       return fmt::format("{}: {}; {}", node.text, to_text(why),
-                         missing <= duration{} ? "that is too long" : left + " to go");
+                         missing <= duration{} ? "timeout exceeded" : left + " until timeout");
     });
   std::optional<verdict> out;
   if (suspended && r.heard && l.leader_heard - *r.heard <= timers_.contact_look) {
-    out = verdict{reason::mass_loss, command::suspected{node, r.session, true, "it answers again"}};
+    out = verdict{reason::mass_loss, command::suspected{node, r.session, true, "it is responding again"}};
   } else if (suspended && !fences_mass_loss_) {
     return std::nullopt;
   } else if (missing <= duration{}) {

@@ -30,8 +30,8 @@ std::vector<std::string> moves_of(const cluster::state& s, const std::vector<com
     if (out.size() == max_moves_told)
       ++more;
     else
-      out.push_back(to.empty() ? fmt::format("{} leaves {}", item.resource.text, from)
-                               : fmt::format("{} moves from {} to {}", item.resource.text, from, to));
+      out.push_back(to.empty() ? fmt::format("removing {} from {}", item.resource.text, from)
+                               : fmt::format("moving {} from {} to {}", item.resource.text, from, to));
   }
   if (more > 0) out.push_back(fmt::format("and {} more", more));
   return out;

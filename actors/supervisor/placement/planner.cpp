@@ -26,13 +26,13 @@ std::vector<command::assignment> place(planner_state& state, const place_now& as
 // Why, with what speaks for and against each node. Worked out only for who looks.
 void tell_why(const planner_state& state, instant now, const std::vector<command::assignment>& news) {
   if (!state.trace.is_read()) return;
-  if (news.empty()) return state.trace(now, [] { return "everything stays where it is"; });
+  if (news.empty()) return state.trace(now, [] { return "placement unchanged"; });
   auto whole = scheduler::place_cluster(state.follows->now());
   for (std::size_t i = 0; i < std::min(news.size(), max_moves_told); ++i)
     if (auto why = scheduler::explain(whole, news[i].resource))
       for (auto& line : scheduler::lines_of(*why)) state.trace(now, [&] { return line; });
   if (news.size() > max_moves_told)
-    state.trace(now, [&] { return fmt::format("and {} more are placed anew", news.size() - max_moves_told); });
+    state.trace(now, [&] { return fmt::format("and {} more placements changed", news.size() - max_moves_told); });
 }
 
 } // namespace

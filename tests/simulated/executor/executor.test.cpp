@@ -30,7 +30,7 @@ struct settled : stage {
 } // namespace
 
 bool log_has_no_stop(const stage& t) {
-  return std::ranges::none_of(t.log_lines.lines, [](auto& l) { return l.find("by itself") != std::string::npos; });
+  return std::ranges::none_of(t.log_lines.kinds, env::begins_self_stop);
 }
 
 TEST_CASE("what an earlier life left is ended before the node may join; fence calls and services are left alone") {

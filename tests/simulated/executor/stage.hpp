@@ -36,6 +36,11 @@ struct kept_log final : env::log_sink {
     if (where.starts_with("resource/")) acts.push_back(line);
     if (level >= env::log_level::warning) lines.push_back(std::move(line));
   }
+  void signal(const env::log_signal& s, env::log_level level, std::string_view where, std::string_view text) override {
+    kinds.push_back(s.kind);
+    write(level, where, text);
+  }
+  std::vector<env::log_kind> kinds;
   std::vector<std::string> acts;
   std::vector<std::string> lines;
 };

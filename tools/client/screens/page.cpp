@@ -36,7 +36,7 @@ std::string clock_of(stamp at) {
 row event_row(const console::event& e, std::size_t columns) {
   auto who = e.user.empty() ? std::string() : e.user.substr(0, e.user.find(' ')) + ": ";
   auto how = e.refused != refusal::none ? look::bad : e.user.empty() ? look::plain : look::strong;
-  auto what = who + e.what + (e.refused == refusal::none ? "" : " -- refused: " + std::string(name_of(e.refused)));
+  auto what = who + display_text(e);
   line l{{" " + clock_of(e.at) + "  ", look::faint}, {clean(what), how}};
   return {{fit(l, columns)}, "event/" + std::to_string(e.index.value)};
 }

@@ -357,14 +357,14 @@ TEST_CASE("the timeline: who did what, and what followed") {
   CHECK(shown(s, k, {60, 15}) == R"(
  shop  all is well                   n1 leads, seen from n2
   1 Overview  2 Timeline  3 Fencing  4 Actors  5 Links   › …
- COMMAND 31
+ EVENT 31
  assigned: db -> n2
  1970-01-01 12:00:31.000Z n1 (placement)
 
- BECAUSE
+ CAUSES
  12:00:30  alice: standby n3
 
- WHAT FOLLOWED
+ EFFECTS
  12:00:32  start db on n2
 
 

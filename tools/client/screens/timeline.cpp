@@ -42,7 +42,7 @@ std::vector<row> timeline_rows(const place& p, const known& k, extent room) {
     out.push_back(event_row(*e, room.columns));
   }
   if (out.empty())
-    add_text(out, p.filter.empty() ? "nothing has happened yet" : "nothing of that", room.columns, look::faint);
+    add_text(out, p.filter.empty() ? "No events yet" : "No matching events", room.columns, look::faint);
   return out;
 }
 
@@ -51,23 +51,22 @@ std::vector<row> event_rows(const place& p, const known& k, extent room) {
   auto found =
       std::ranges::find_if(k.events, [&](const auto& e) { return std::to_string(e.index.value) == p.subject; });
   if (found == k.events.end()) {
-    add_text(out, "older than what is known here", room.columns, look::faint);
+    add_text(out, "This event is no longer loaded. See `troupe history`.", room.columns, look::faint);
     return out;
   }
   const auto& e = *found;
-  out.push_back({{heading(fmt::format("COMMAND {}", e.index.value))}, {}});
-  add_text(out, e.what, room.columns, look::strong);
-  if (e.refused != refusal::none) add_text(out, "refused: " + std::string(name_of(e.refused)), room.columns, look::bad);
-  auto who = e.user.empty() ? e.node : e.user + " at " + e.node;
-  auto why = e.why == reason::none ? std::string() : fmt::format(" ({})", name_of(e.why));
+  out.push_back({{heading(fmt::format("EVENT {}", e.index.value))}, {}});
+  add_text(out, display_text(e), room.columns, e.refused == refusal::none ? look::strong : look::bad);
+  auto who = e.user.empty() ? e.node : e.user + " on " + e.node;
+  auto why = e.why == reason::none ? std::string() : fmt::format(" ({})", plain_text(e.why));
   add_text(out, cli::text_of(e.at) + "  " + who + why, room.columns, look::faint);
   std::vector<const console::event*> before, after;
   for (const auto& other : k.events) {
     if (causes(other, e)) before.push_back(&other);
     if (causes(e, other)) after.push_back(&other);
   }
-  add_events(out, "BECAUSE", before, room.columns);
-  add_events(out, "WHAT FOLLOWED", after, room.columns);
+  add_events(out, "CAUSES", before, room.columns);
+  add_events(out, "EFFECTS", after, room.columns);
   return out;
 }
 

@@ -31,7 +31,8 @@ public:
   void see(const truth_event& event) override { weather_.see(event); }
   // Nobody can place anything until somebody leads again.
   void logged(const log_line& line) override {
-    if (line.where == "ledger" && line.text.ends_with(" leads")) wrong_since_.clear();
+    if (line.signal.kind == env::log_kind::became_leader || line.signal.kind == env::log_kind::leader_known)
+      wrong_since_.clear();
   }
 
 private:

@@ -27,12 +27,12 @@ public:
   }
 
   void logged(const log_line& line) {
-    auto says = [&](std::string_view what) { return line.text.find(what) != std::string_view::npos; };
+    auto kind = line.signal.kind;
     // Without its journal it reads the log from the beginning, and its executor may be anywhere in that.
-    if (says("the journal cannot be trusted")) begins_anew_.insert(line.machine);
-    if (says("could not leave in order")) last_word_[line.machine] = read_[line.machine];
-    if (says("joined in session")) begins_anew_.erase(line.machine);
-    if (line.where == "executor" && says("by itself: "))
+    if (kind == env::log_kind::journal_discarded) begins_anew_.insert(line.machine);
+    if (kind == env::log_kind::leave_failed) last_word_[line.machine] = read_[line.machine];
+    if (kind == env::log_kind::joined) begins_anew_.erase(line.machine);
+    if (begins_self_stop(kind))
       when_alone_[line.machine] = begins_anew_.contains(line.machine) ? log_index{} : read_[line.machine];
   }
 

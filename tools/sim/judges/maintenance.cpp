@@ -38,8 +38,8 @@ public:
   }
 
   void logged(const log_line& line) override {
-    if (line.where != "executor" || line.text.find("by itself: ") == std::string_view::npos) return;
-    bool dead = line.text.find("declared this boot dead") != std::string_view::npos;
+    if (!begins_self_stop(line.signal.kind)) return;
+    bool dead = line.signal.kind == env::log_kind::stopping_as_fenced;
     dead ? void(taken_for_dead_.insert(line.machine)) : void(taken_for_dead_.erase(line.machine));
     alone_.insert(line.machine);
     read_.logged(line);

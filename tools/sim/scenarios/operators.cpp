@@ -1,7 +1,6 @@
 #include "tools/sim/scenarios/operators.hpp"
 
 #include "actors/env/caf.hpp"
-#include "actors/history/describe.hpp"
 #include "messages/promotion.hpp"
 #include "tools/sim/machines/daemon.hpp"
 #include "tools/sim/scenarios/wrong_plans.hpp"
@@ -162,7 +161,7 @@ const node_name& operators::some_node(random_source& random) const {
 
 void operators::say_direction() {
   auto& node = some_node(random_);
-  command::directive d{.subject = node.text, .note = fmt::format("request {}", asked_)};
+  command::directive d{.subject = node.text, .note = unique_note()};
   d.kind = random_.below(3) == 0 ? directive_kind::maintenance : directive_kind::standby;
   if (d.kind == directive_kind::maintenance && random_.below(4) == 0) d.subject.clear(); // the whole cluster
   say_for_a_while(std::move(d));
@@ -170,7 +169,7 @@ void operators::say_direction() {
 
 void operators::say_service_direction() {
   auto& service = configuration_.resources[random_.below(configuration_.resources.size())].name;
-  command::directive d{.subject = service.text, .note = fmt::format("request {}", asked_)};
+  command::directive d{.subject = service.text, .note = unique_note()};
   switch (random_.below(3)) {
   case 0: d.kind = directive_kind::maintenance; break;
   case 1:
@@ -198,7 +197,7 @@ void operators::say_fence() {
   if (m == members_.end()) return;
   std::advance(m, static_cast<std::ptrdiff_t>(random_.below(members_.size())));
   command::directive order{.kind = directive_kind::fence, .subject = m->first.text};
-  order.note = fmt::format("request {}", asked_);
+  order.note = unique_note();
   say(somebody(), order, {m->second.boot});
   if (spans_.below(3) != 0) return;
   auto soon = std::chrono::milliseconds{static_cast<std::int64_t>(100 + spans_.below(3'000))};
@@ -269,22 +268,23 @@ void operators::change_configuration() {
 void operators::say(machine_index where, command::body what, std::vector<log_index> causes) {
   auto root = sees_.root_of(where);
   if (!root) return;
+  const auto* directive = std::get_if<command::directive>(&what);
+  bool unique = directive != nullptr && directive->note == unique_note();
   ++asked_;
-  auto said = history::describe(what);
+  auto said = request_label(what);
   node::operator_command order{fmt::format("operator {}", asked_ % lanes_), "root (0)", std::move(what)};
   order.causes = std::move(causes);
   order.patience = patience_;
   auto since = sees_.k.now();
-  auto ask = [this, where, since, order, said](caf::event_based_actor* self, const caf::actor& root_of_node) {
+  auto ask = [this, where, since, order, said, unique](caf::event_based_actor* self, const caf::actor& root_of_node) {
     self->request(root_of_node, caf::infinite, order)
         .then(
             [this, where, since, said](const cluster::told_outcome& told) {
               ++answered_;
               sees_.told({where, since, told.answer, said});
             },
-            [this, since, said, self](const caf::error& e) {
-              bool is_void = self->system().render(e).find(" is void") != std::string::npos;
-              if (is_void) sees_.given_up({since, said});
+            [this, since, said, unique](const caf::error& e) {
+              if (e == cluster::request_expired) sees_.given_up({since, said, unique});
             });
   };
   root->home_system().spawn(ask, root);

@@ -59,6 +59,7 @@ public:
   [[nodiscard]] std::uint64_t answered() const { return answered_; }
 
 private:
+  [[nodiscard]] std::string unique_note() const { return "request " + std::to_string(asked_); } // of the next request
   void form();
   void speak();
   void say_something();

@@ -15,16 +15,15 @@ length_of_time longer(length_of_time a, length_of_time b) {
   return b.is > a.is ? b : a;
 }
 
-std::optional<act_words> act_in(const std::string& text) {
-  using enum config::action;
-  for (auto what : {start, stop, promote, demote}) {
-    auto word = std::string(name_of(what)) + " ";
-    auto end = text.find(" on ");
-    if (!text.starts_with(word) || end == std::string::npos || end <= word.size()) continue;
-    auto name = text.substr(word.size(), end - word.size());
-    return act_words{what, resource_name{name.substr(0, name.find(':'))}}; // without the instance's number
+static std::optional<config::action> timed_action(const console::event_data& d) {
+  if (d.kind != console::event_kind::action_requested) return std::nullopt;
+  switch (d.action) {
+  case console::event_action::start: return config::action::start;
+  case console::event_action::stop: return config::action::stop;
+  case console::event_action::promote: return config::action::promote;
+  case console::event_action::demote: return config::action::demote;
+  default: return std::nullopt;
   }
-  return std::nullopt;
 }
 
 agent_times::agent_times(const config::cluster& c, const std::vector<console::event>& history)
@@ -36,8 +35,8 @@ agent_times::agent_times(const config::cluster& c, const std::vector<console::ev
   std::map<log_index, begun> open;
   for (const auto& e : history) {
     if (e.refused != refusal::none) continue;
-    if (auto act = act_in(e.what)) open.emplace(e.index, begun{{act->what, act->of}, e.at});
-    if (e.what.find(" reports") == std::string::npos) continue;
+    if (auto action = timed_action(e.data)) open.emplace(e.index, begun{{*action, e.data.resource}, e.at});
+    if (e.data.kind != console::event_kind::report) continue;
     for (auto cause : e.causes)
       if (auto found = open.find(cause); found != open.end()) {
         auto& longest = acts_[found->second.what];
@@ -46,7 +45,7 @@ agent_times::agent_times(const config::cluster& c, const std::vector<console::ev
       }
   }
   for (const auto& f : failovers_of({history.begin(), history.end()})) {
-    const auto& proof = f.steps[1]; // after its silence
+    const auto& proof = f.steps[fencing_step];
     if (f.by_device) proof_ = std::max(proof_.value_or(duration{}), duration{span(proof.from, proof.to)});
   }
 }

@@ -38,11 +38,4 @@ private:
   std::optional<duration> proof_;
 };
 
-// "start db:1 on n2" -> start, db; nullopt: it is no act.
-struct act_words {
-  config::action what;
-  resource_name of;
-};
-std::optional<act_words> act_in(const std::string& text);
-
 } // namespace troupe::cli

@@ -42,7 +42,7 @@ public:
   }
 
   void logged(const log_line& line) override {
-    if (line.where == "node" && line.text.starts_with("its data disk")) without_vote_.insert(line.machine);
+    if (line.signal.kind == env::log_kind::disk_failed) without_vote_.insert(line.machine);
   }
 
   void see(const truth_event& event) override {
@@ -190,7 +190,7 @@ public:
   }
   void see(const truth_event& event) override { weather_.see(event); }
   void logged(const log_line& line) override {
-    if (line.where != "ledger" || line.text != "this node leads") return;
+    if (line.signal.kind != env::log_kind::became_leader) return;
     auto before = std::exchange(leads_, line.machine);
     bool calm = weather_.network_calm(line.at, long_calm) && weather_.disks_calm(line.at, long_calm) &&
                 weather_.others_well(std::nullopt, line.at, long_calm) && elected_ + long_calm <= line.at;

@@ -19,10 +19,9 @@ constexpr duration read_within = std::chrono::seconds{2};
 class following_observer final : public weather_observer {
 public:
   void logged(const log_line& line) override {
-    if (line.where != "ledger") return;
-    if (line.text == "this node leads")
+    if (line.signal.kind == env::log_kind::became_leader)
       leads_since_[line.machine] = line.at;
-    else if (line.text.ends_with(" leads") || line.text == "no leader is known")
+    else if (line.signal.kind == env::log_kind::leader_known || line.signal.kind == env::log_kind::leader_unknown)
       leads_since_.erase(line.machine);
   }
 

@@ -45,16 +45,16 @@ public:
 
   void logged(const log_line& line) override {
     // Half of the voters may go on as soon as the others are proved dead: until that has failed once, all is kept.
-    if (line.text.find("half of the voters is left") != std::string_view::npos)
+    if (line.signal.kind == env::log_kind::even_split)
       machines_[line.machine].seeks = true;
-    else if (line.text.find("cannot be proved dead") != std::string_view::npos)
+    else if (line.signal.kind == env::log_kind::split_fencing_failed)
       machines_[line.machine].seeks = false, machines_[line.machine].since = line.at;
-    if (line.text.find(" could not be stopped: ") != std::string_view::npos) // without its agent no call begins
+    if (line.signal.kind == env::log_kind::self_stop_failed) // without its agent no call begins
       machines_[line.machine].stopped_at = line.at;
-    if (line.text.find("by itself: no leader was heard") == std::string_view::npos || !configuration()) return;
+    if (line.signal.kind != env::log_kind::stopping_without_quorum || !configuration()) return;
     if (configuration()->no_quorum == config::no_quorum_policy::freeze && configured_since() + settled_in < line.at)
       report(line.at, "I15",
-             fmt::format("n{} {}, and is to go on without a quorum", line.machine.value + 1, line.text));
+             fmt::format("n{} stops its resources although no-quorum is freeze", line.machine.value + 1));
   }
 
 private:

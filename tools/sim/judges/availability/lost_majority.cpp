@@ -14,8 +14,7 @@ void lost_majority::struck(instant /*at*/, const fault& f) {
 }
 
 void lost_majority::logged(const log_line& line) {
-  if (line.where == "replica" && line.text.find("cannot be trusted") != std::string_view::npos)
-    forgets(name_of(line.machine));
+  if (line.signal.kind == env::log_kind::journal_discarded) forgets(name_of(line.machine));
 }
 
 void lost_majority::see(const truth_event& event) {

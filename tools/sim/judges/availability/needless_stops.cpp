@@ -45,7 +45,7 @@ public:
   }
 
   void logged(const log_line& line) override {
-    if (line.text.find("by itself: no leader was heard") == std::string_view::npos || !configuration()) return;
+    if (line.signal.kind != env::log_kind::stopping_without_quorum || !configuration()) return;
     auto tolerate = configuration()->tolerate;
     auto stops_after = conf::derive({.tolerate = tolerate})->no_contact_stop;
     auto calm = stops_after + tolerate / 2;

@@ -26,14 +26,8 @@ public:
 class poison_observer final : public observer {
 public:
   void logged(const log_line& line) override {
-    if (line.level != env::log_level::error) return;
-    bool halted =
-        line.where == "ledger" && (line.text.starts_with("halted") || line.text.starts_with("refused command"));
-    // An actor that ends in order says why by itself; any other reason is an assertion of its own.
-    bool broken = line.where == "node" && line.text.find(" has ended: ") != std::string_view::npos &&
-                  line.text.find("user_shutdown") == std::string_view::npos;
-    bool planner = line.where == "supervisor"; // it says so when the kernel refuses again and again
-    if (halted || broken || planner) report(line.at, "I11", fmt::format("n{}: {}", line.machine.value + 1, line.text));
+    if (line.signal.kind == env::log_kind::internal_error)
+      report(line.at, "I11", fmt::format("n{}: {}", line.machine.value + 1, line.text));
   }
 };
 
@@ -52,7 +46,7 @@ public:
   }
   void logged(const log_line& line) override {
     auto name = fmt::format("n{}", line.machine.value + 1);
-    if (line.where == "replica" && line.text.find("cannot be trusted") != std::string_view::npos && !lies_.contains(name))
+    if (line.signal.kind == env::log_kind::journal_discarded && !lies_.contains(name))
       report(line.at, "I2", fmt::format("{}, whose disk keeps what it has synced: {}", name, line.text));
   }
 

@@ -49,8 +49,7 @@ public:
 
   // While the log stood still nobody could show that he leads, and so nobody might take the order into it.
   void given_up(instant, const void_order& v) override {
-    bool unlike_others = v.order.find("request ") != std::string::npos;
-    if (unlike_others && moved_ < v.asked_at) void_.insert(v.order);
+    if (v.unique && moved_ < v.asked_at) void_.insert(v.order);
   }
 
   void noted(instant at, const noted_attribute& n) override {
@@ -74,7 +73,7 @@ private:
   };
 
   void note_order(instant at, const node::applied_command& what) {
-    auto text = history::describe(what.what->what);
+    auto text = request_label(what.what->what);
     if (what.refused == refusal::none && void_.contains(text))
       report(at, "I2", fmt::format("\"{}\" is carried out, and who ordered it was told that it is void", text));
     orders_[what.index] = std::move(text);
@@ -90,6 +89,13 @@ private:
 };
 
 } // namespace
+
+std::string request_label(const command::body& what) {
+  const auto* change = std::get_if<command::config_set>(&what);
+  if (change == nullptr) return history::describe(what);
+  return fmt::format("{} ({} nodes, {} resources, replaces version {})", history::describe(what),
+                     change->configuration.nodes.size(), change->configuration.resources.size(), change->replaces.value);
+}
 
 std::unique_ptr<observer> kept_word() {
   return std::make_unique<kept_word_observer>();

@@ -48,8 +48,8 @@ public:
   void logged(const log_line& line) override {
     read_.logged(line);
     // Its agent is missing: nothing began.
-    if (auto at = line.text.find(" could not be stopped"); line.where == "executor" && at != std::string_view::npos)
-      tried_.insert({std::string(line.text.substr(0, at)), line.machine});
+    if (line.signal.kind == env::log_kind::self_stop_failed)
+      tried_.insert({std::string(line.signal.instance), line.machine});
   }
 
   void see(const truth_event& event) override {

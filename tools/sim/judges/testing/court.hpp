@@ -71,6 +71,9 @@ struct court {
   void logged(const char* where, const char* text, machine_index m) {
     judge->logged({now, m, env::log_level::info, where, text});
   }
+  void logged(env::log_kind kind, machine_index m, std::string_view instance = {}) {
+    judge->logged({now, m, env::log_level::info, "test", "(text)", {kind, instance}});
+  }
   void start(const char* resource, machine_index m) {
     auto name = name_of(m).text;
     auto scope = act(config::action::start, resource, name.c_str());

@@ -25,7 +25,7 @@ TEST_CASE("I1: half of the voters goes on alone only when the other half cannot"
     CHECK(c.verdict().empty());
   }
   SUBCASE("it has lost its journal") {
-    c.logged("replica", "the journal cannot be trusted", n1);
+    c.logged(env::log_kind::journal_discarded, n1);
     elect(c, {n2}, reason::node_silent);
     CHECK(c.verdict().empty());
   }

@@ -33,7 +33,7 @@ void reads_all(court& c, machine_index m) {
 
 TEST_CASE("I7: who hears the others, and does not read what he has missed") {
   court c(following());
-  c.logged("ledger", "this node leads", n1);
+  c.logged(env::log_kind::became_leader, n1);
   time_passes(c, 1s);
   c.judge->actors(c.now, n1, {});
   time_passes(c, 10s);

@@ -148,10 +148,8 @@ TEST_CASE("I15: without a quorum") {
   SUBCASE("it is to go on") {
     with.no_quorum = config::no_quorum_policy::freeze;
     court c(lone_nodes(), with);
-    c.judge->logged(
-        {c.now, n1, env::log_level::warning, "executor", "stops 3 instances by itself: no leader was heard for 4s"});
-    CHECK(c.verdict() ==
-          "I15 n1 stops 3 instances by itself: no leader was heard for 4s, and is to go on without a quorum");
+    c.logged(env::log_kind::stopping_without_quorum, n1);
+    CHECK(c.verdict() == "I15 n1 stops its resources although no-quorum is freeze");
   }
 }
 
@@ -340,14 +338,11 @@ TEST_CASE("I10 and I11: mailboxes, halts and broken assertions") {
   busy.judge->actors(instant{1s}, n2, {{"node/ledger", "ledger", 5'001, 0, {}}});
   CHECK(busy.verdict() == "I10 5001 messages wait for node/ledger on n2");
   court c(no_poison());
-  auto says = [&](std::string_view where, std::string_view text) {
-    c.judge->logged({instant{1s}, n2, env::log_level::error, where, text});
-  };
-  says("node", "an actor of this node has ended: exit_reason(user_shutdown)");
-  says("node", "sync failed");
+  c.logged(env::log_kind::none, n2);
+  c.logged(env::log_kind::disk_failed, n2);
   CHECK(c.verdict().empty());
-  says("ledger", "halted before command 7: it cannot be read");
-  CHECK(c.verdict() == "I11 n2: halted before command 7: it cannot be read");
+  c.logged(env::log_kind::internal_error, n2);
+  CHECK(c.verdict() == "I11 n2: (text)");
 }
 
 TEST_CASE("I3 and I5: what the kernel should not have let pass") {

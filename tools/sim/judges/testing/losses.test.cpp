@@ -86,10 +86,9 @@ TEST_CASE("I9: who is lost, who is fenced") {
 TEST_CASE("I9: who stops its services by itself") {
   court c(no_needless_stops()); // 2 s are tolerated
   auto stops = [&](machine_index m) {
-    c.judge->logged(
-        {c.now, m, env::log_level::warning, "executor", "stops 3 instances by itself: no leader was heard for 4s"});
+    c.logged(env::log_kind::stopping_without_quorum, m);
   };
-  const std::string told = "stops 3 instances by itself: no leader was heard for 4s; ";
+  const std::string told = "(text); ";
   SUBCASE("for nothing") {
     stops(n1);
     CHECK(c.verdict() == "I9 n1 " + told + "all but one machine are well, and it is");
@@ -175,7 +174,7 @@ TEST_CASE("I9: who stops its services by itself") {
       court other(no_needless_stops());
       other.judge->struck(other.now, f);
       other.judge->logged({other.now + 3s, n1, env::log_level::warning, "executor",
-                           "stops 1 instances by itself: no leader was heard for 4s"});
+                           "", {env::log_kind::stopping_without_quorum}});
       CHECK(other.verdict().empty());
     }
   }
@@ -274,7 +273,7 @@ TEST_CASE("I8: who becomes one of two voters as he dies needs a proof, which nob
 
 TEST_CASE("I9: who leads, while all are well") {
   court c(steady_leader());
-  auto leads = [&](machine_index m) { c.judge->logged({c.now, m, env::log_level::info, "ledger", "this node leads"}); };
+  auto leads = [&](machine_index m) { c.logged(env::log_kind::became_leader, m); };
   leads(n1);
   CHECK(c.verdict().empty());
   SUBCASE("goes on") {
@@ -291,10 +290,10 @@ TEST_CASE("I9: who leads, while all are well") {
 TEST_CASE("a majority is lost for good with its journals, and not before") {
   court c(std::make_unique<lost_majority>());
   auto& majority = static_cast<lost_majority&>(*c.judge);
-  c.logged("replica", "the journal cannot be trusted", n1);
+  c.logged(env::log_kind::journal_discarded, n1);
   c.truth(truth_kind::power_off, n2);
   CHECK_FALSE(majority.for_good());
-  c.logged("replica", "the journal cannot be trusted", n3);
+  c.logged(env::log_kind::journal_discarded, n3);
   CHECK(majority.for_good());
 }
 

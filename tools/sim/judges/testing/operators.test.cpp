@@ -111,7 +111,7 @@ TEST_CASE("I14: what is said of places") {
     SUBCASE("when somebody leads again") {
       pass(c, 2s);
       c.now += 8s;
-      c.logged("ledger", "this node leads", n2);
+      c.logged(env::log_kind::became_leader, n2);
       pass(c, 1s);
       assign("n2");
       pass(c, 20s);
@@ -205,21 +205,21 @@ TEST_CASE("I2: what was told of orders") {
   command::directive d{.subject = "n1", .note = "request 7"};
   let_pass(c, d, "root (0)");
   auto at = c.log.last.answer.index;
-  c.judge->told(c.now, {n1, c.now, {at, refusal::none}, "standby n1: request 7"});
+  c.judge->told(c.now, {n1, c.now, {at, refusal::none}, "standby requested for n1: request 7"});
   CHECK(c.verdict().empty());
   SUBCASE("of another one") {
-    c.judge->told(c.now, {n1, c.now, {at, refusal::none}, "standby n2: request 8"});
-    CHECK(c.verdict() == fmt::format("I2 somebody was told that \"standby n2: request 8\" is command {}, which is "
-                                     "\"standby n1: request 7\"",
+    c.judge->told(c.now, {n1, c.now, {at, refusal::none}, "standby requested for n2: request 8"});
+    CHECK(c.verdict() == fmt::format("I2 somebody was told that \"standby requested for n2: request 8\" is command {}, which is "
+                                     "\"standby requested for n1: request 7\"",
                                      at.value));
   }
   SUBCASE("that it is void") {
     c.now += 10s;
-    c.judge->given_up(c.now + 2s, {c.now, "standby n1: request 9"});
+    c.judge->given_up(c.now + 2s, {c.now, "standby requested for n1: request 9"});
     c.now += 60s;
     d.note = "request 9";
     let_pass(c, d, "root (0)");
-    CHECK(c.verdict() == "I2 \"standby n1: request 9\" is carried out, and who ordered it was told that it is void");
+    CHECK(c.verdict() == "I2 \"standby requested for n1: request 9\" is carried out, and who ordered it was told that it is void");
   }
   SUBCASE("and what agents note") {
     command::attribute_item item{node_name{"n1"}, command::lifetime::reboot, "master-db", "5"};
@@ -253,13 +253,13 @@ TEST_CASE("I2: what was told of orders") {
 TEST_CASE("I2: a journal that is not trusted any more") {
   court c(trusted_journals());
   auto says = [&](machine_index m) {
-    c.judge->logged({c.now, m, env::log_level::warning, "replica", "the journal cannot be trusted (torn)"});
+    c.logged(env::log_kind::journal_discarded, m);
   };
   c.judge->struck(c.now, {{}, {}, faults::disk_bit_flip{node_name{"n1"}}});
   says(n1);
   CHECK(c.verdict().empty());
   says(n2);
-  CHECK(c.verdict() == "I2 n2, whose disk keeps what it has synced: the journal cannot be trusted (torn)");
+  CHECK(c.verdict() == "I2 n2, whose disk keeps what it has synced: (text)");
 }
 
 } // namespace troupe::sim::judges_test

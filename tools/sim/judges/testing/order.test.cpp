@@ -175,7 +175,7 @@ TEST_CASE("I6: who is alone stops in order, too") {
     CHECK(c.verdict().empty());
   }
   SUBCASE("the last one has no agent any more") {
-    c.judge->logged({c.now, n1, env::log_level::error, "executor", "redis could not be stopped: not installed"});
+    c.logged(env::log_kind::self_stop_failed, n1, "redis");
     c.begins(n1, "db", "alone-7.1", "stop");
     CHECK(c.verdict().empty());
   }
@@ -202,7 +202,7 @@ TEST_CASE("I6: a node that is alone heeds the orders that it has read") {
   }
   c.judge->applied(c.now, reader, {{}, c.log.last.answer.index, {}, {}, refusal::none, &change, &c.log.s});
   c.now += 10s;
-  c.logged("executor", "stops 2 instances by itself: no leader was heard for 4s", n1);
+  c.logged(env::log_kind::stopping_without_quorum, n1);
   c.begins(n1, "db", "alone-7.1", "stop");
   CHECK(c.verdict() == expected);
 }
