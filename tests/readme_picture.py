@@ -26,7 +26,7 @@ with Cluster(BIN) as c:
             page.size(*SIZE)
             page.open(f"http://127.0.0.1:{web.port}/")
             lost.machine.crash()
-            page.see(f"{lost.name} was lost: what it ran was back after")
+            page.see(f"Failover from {lost.name}", "recovered in")
             c.wait("it is back", lambda: len(c.up()) == len(c.nodes) and demo_story.all_run(c, other))
             page.see("all is well")
             page.picture(sys.argv[2])

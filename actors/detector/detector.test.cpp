@@ -335,7 +335,7 @@ TEST_CASE("what is no gossip is refused, with a line in the log") {
       s.nodes.at("n1").detector,
       links::delivered{node_name{"n2"}, {transport::message_kind::gossip, 0, {}, {}}, byte_buffer{std::byte{9}}});
   s.settle();
-  CHECK(std::ranges::count(s.log.lines, "refused a message of n2: malformed message: unknown form of gossip 9") == 1);
+  CHECK(std::ranges::count(s.log.lines, "rejected a message from n2: malformed message: unknown form of gossip 9") == 1);
 }
 
 } // namespace troupe::detector_actor_test

@@ -165,13 +165,13 @@ TEST_CASE("what it decides is told to who looks") {
   while (f.view(2) != standing::faulty) f.run_until(f.now + 10ms, true);
   std::string told;
   for (const auto& d : book->read(0, f.now).notes) told += d.text + "\n";
-  CHECK(told == "takes n2 for suspect, on the word of n1\n"
-                "contradicts n1, who takes this node for suspect\n"
-                "probes n2\n"
-                "n2 has not answered: probes it once more, and through n1\n"
-                "n2 has not answered at all\n"
-                "me suspects n2 as well\n"
-                "probes n1\n"
+  CHECK(told == "n2 marked as suspect, reported by n1\n"
+                "refuting n1, which marked this node as suspect\n"
+                "pinging n2\n"
+                "n2 did not answer: pinging again, also through n1\n"
+                "n2 did not answer any ping\n"
+                "me also suspects n2\n"
+                "pinging n1\n"
                 "takes n2 for faulty, by itself\n");
 }
 

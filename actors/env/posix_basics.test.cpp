@@ -127,8 +127,8 @@ TEST_CASE("machine id: 32 digits, in both usual spellings") {
   CHECK(*m == *machine_of("01234567-89AB-CDEF-0123-456789abcdef"));
   for (std::string bad :
        {"", "0123", "0123456789abcdef0123456789abcdef0", "0123456789abcdef0123456789abcdeg", "uninitialized\n"})
-    CHECK(machine_of(bad).error().text == "a machine id is 32 hexadecimal digits");
-  CHECK(machine_of(std::string(32, '0')).error().text == "a machine id of zeros names no machine");
+    CHECK(machine_of(bad).error().text == "a machine id must have 32 hexadecimal digits");
+  CHECK(machine_of(std::string(32, '0')).error().text == "a machine id must not be all zeros");
 }
 
 TEST_CASE("this host: the same at every reading; a missing or bad file is named") {
@@ -142,7 +142,7 @@ TEST_CASE("this host: the same at every reading; a missing or bad file is named"
   CHECK(read_host(temp.path() + "/none").error().text ==
         "cannot open " + temp.path() + "/none: No such file or directory");
   std::ofstream(path) << "x";
-  CHECK(read_host(path).error().text == path + ": a machine id is 32 hexadecimal digits");
+  CHECK(read_host(path).error().text == path + ": a machine id must have 32 hexadecimal digits");
 }
 
 } // namespace troupe::posix_test

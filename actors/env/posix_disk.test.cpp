@@ -75,7 +75,7 @@ TEST_CASE("one user a folder; a folder that cannot be is a clear error") {
     auto pid = ::fork();
     if (pid == 0) {
       auto second = posix_folder::open(temp.path());
-      ::_exit(second ? 0 : second.error().text == "the folder " + temp.path() + " is in use by another process" ? 1 : 2);
+      ::_exit(second ? 0 : second.error().text == "directory " + temp.path() + " is in use by another process" ? 1 : 2);
     }
     int status = 0;
     REQUIRE(::waitpid(pid, &status, 0) == pid);
@@ -87,7 +87,7 @@ TEST_CASE("one user a folder; a folder that cannot be is a clear error") {
   CHECK(told() == 0);
   CHECK(posix_disk::open(temp.path()));
   CHECK(posix_disk::open("/proc/no/such").error().text ==
-        "cannot make the folder /proc/no/such: No such file or directory");
+        "cannot create directory /proc/no/such: No such file or directory");
 }
 
 TEST_CASE("the queue: in order, bounded, and nothing is dropped at the end") {

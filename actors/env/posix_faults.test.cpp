@@ -76,7 +76,7 @@ TEST_CASE("a folder that is made is on disk, or is not there") {
           if (!posix_disk::open(temp.path())) return 2; // it was there: others have synced it
           auto d = posix_disk::open(data);
           if (d) return 3;
-          if (d.error().text != "cannot sync the folder that holds " + data + ": Input/output error") return 4;
+          if (d.error().text != "cannot sync the parent directory of " + data + ": Input/output error") return 4;
           return ::access(data.c_str(), F_OK) != 0 ? 0 : 5;
         }) == 0);
   CHECK(posix_disk::open(data));
@@ -147,7 +147,7 @@ TEST_CASE("a read-only file system is told at the start: an acceptor that cannot
     if (::mount("none", temp.path().c_str(), "tmpfs", MS_REMOUNT | MS_RDONLY, nullptr) != 0) return 5;
     auto d = posix_disk::open(temp.path());
     if (d) return 6;
-    return d.error().text == "cannot lock the folder " + temp.path() + ": Read-only file system" ? 0 : 7;
+    return d.error().text == "cannot lock directory " + temp.path() + ": Read-only file system" ? 0 : 7;
   });
   if (status == no_namespace)
     MESSAGE("skipped: no user namespace of our own here");

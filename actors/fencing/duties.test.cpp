@@ -107,7 +107,7 @@ TEST_CASE("what switches no power neither proves a death nor stands in the way o
   CHECK(c.told().empty());
   c.over("ipmi", aim::off, true);
   CHECK(c.told() == "PROOF on:ipmi ");
-  CHECK(std::get<command::fence_proof>(c.spoken.what).note == "off, read back as off by ipmi");
+  CHECK(std::get<command::fence_proof>(c.spoken.what).note == "ipmi confirmed power off");
 
   scene three({device("ipmi"), device("pdu"), device("scsi")});
   three.lose_n1();
@@ -139,7 +139,7 @@ TEST_CASE("one device: off, proof, on again") {
   CHECK(std::holds_alternative<cluster::down>(c.s.node("n1").here));
   CHECK(c.mine.open() == 1);
   c.over("ipmi", aim::on, false, true, "exit code 1");
-  CHECK(c.told() == "trouble(n1 did not come on again: ipmi: exit code 1) ");
+  CHECK(c.told() == "trouble(failed to power n1 on again: ipmi: exit code 1) ");
   CHECK(c.mine.open() == 0);
 }
 
@@ -169,7 +169,7 @@ TEST_CASE("two power supplies: both off, both still off, then the proof, then on
   CHECK(c.told().empty());
   c.over("pdu-b", aim::confirm_off, true);
   CHECK(c.told() == "PROOF on:pdu-a on:pdu-b ");
-  CHECK(std::get<command::fence_proof>(c.spoken.what).note == "off, read back as off by pdu-a, pdu-b");
+  CHECK(std::get<command::fence_proof>(c.spoken.what).note == "pdu-a, pdu-b confirmed power off");
 }
 
 TEST_CASE("two power supplies: on again by then is no proof; what went off is not left so") {
@@ -327,11 +327,11 @@ TEST_CASE("it came back in its old boot: given up, unless the attempt was asked 
   CHECK(c.told() == "withdraw:ipmi ");
   SUBCASE("before anything was called") {
     c.over("ipmi", aim::off, false, false, "withdrawn");
-    CHECK(c.told() == "FAILED(it has joined again; ipmi: withdrawn) ");
+    CHECK(c.told() == "FAILED(the node has rejoined; ipmi: withdrawn) ");
   }
   SUBCASE("after an off that may still land") {
     c.over("ipmi", aim::off, false);
-    CHECK(c.told() == "FAILED(it has joined again; ipmi: no) confirm off:ipmi ");
+    CHECK(c.told() == "FAILED(the node has rejoined; ipmi: no) confirm off:ipmi ");
     c.over("ipmi", aim::confirm_off, false);
     CHECK(c.told() == "on:ipmi ");
   }
@@ -362,7 +362,7 @@ TEST_CASE("learned late: an attempt whose target is here again is not begun") {
   apply(c.s.s, c.s.s.index().next(), a);
   c.s.join("n1", 1);
   c.see(c.mine.whole(c.s.s, false));
-  CHECK(c.told() == "FAILED(it has joined again) ");
+  CHECK(c.told() == "FAILED(the node has rejoined) ");
 }
 
 TEST_CASE("what an operator vouched for without a leader is said when the node is found lost") {

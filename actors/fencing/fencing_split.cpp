@@ -61,8 +61,7 @@ void spare_hosts(fencing_actor* self) {
 void rest(fencing_actor* self, const cluster::state_is& told) {
   auto& state = self->state;
   auto now = env::now_of(self);
-  remark_on(self, false,
-            "only half of the voters are reachable. Not fencing: the cluster is in maintenance.",
+  remark_on(self, false, "only half of the voters are reachable. Not fencing: the cluster is in maintenance.",
             env::log_kind::even_split);
   state.rested_in = state.sought.round;
   carry_out(self, state.split.begin(now, {}));
@@ -111,8 +110,8 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   r.first_by_name = std::ranges::min(ours) < std::ranges::min(sought.others);
   r.retries_out_of_turn = state.set.retries_out_of_turn;
   remark_on(self, false,
-            fmt::format("only half of the voters are reachable: checking the power state of {}{}", r.targets.front().target.text,
-                        r.targets.size() > 1 ? " and the others" : ""),
+            fmt::format("only half of the voters are reachable: checking the power state of {}{}",
+                        r.targets.front().target.text, r.targets.size() > 1 ? " and the others" : ""),
             env::log_kind::even_split);
   carry_out(self, state.split.begin(now, std::move(r)));
   spare_hosts(self);

@@ -125,7 +125,7 @@ TEST_CASE("who is back in time is not said to be shut out") {
   c.begin();
   c.join("n1");
   c.look();
-  CHECK(c.answer() == "failed: it has joined again; ");
+  CHECK(c.answer() == "failed: the node has rejoined; ");
 }
 
 TEST_CASE("a device takes no job that was meant for another kind of proof") {

@@ -32,8 +32,7 @@ bool may_step_aside(const root_actor* self) {
 void step_aside(root_actor* self, const node_name& because_of) {
   auto& state = self->state;
   say(self, env::log_level::warning,
-      fmt::format("{} has a different cluster lineage: checking whether `troupe recover` was run",
-                  because_of.text));
+      fmt::format("{} has a different cluster lineage: checking whether `troupe recover` was run", because_of.text));
   state.heirs.clear();
   for (auto& n : state.configuration->nodes)
     if (n.name != state.options.name) state.heirs.push_back(n.name);

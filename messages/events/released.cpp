@@ -91,8 +91,11 @@ constexpr pattern report_parts[] = {
 };
 
 constexpr pattern attribute_parts[] = {
-    {"secret/%m of the cluster = (sealed)", kind::secret_set}, {"%k of %n = %v", kind::attribute_set},
-    {"%k of the cluster = %v", kind::attribute_set},           {"%k of %n is gone", kind::attribute_removed},
+    {"secret/%m of the cluster = (sealed)", kind::secret_set},
+    {"ticket:%m of the cluster = %v", kind::ticket_changed},
+    {"%k of %n = %v", kind::attribute_set},
+    {"%k of the cluster = %v", kind::attribute_set},
+    {"%k of %n is gone", kind::attribute_removed},
     {"%k of the cluster is gone", kind::attribute_removed},
 };
 
@@ -243,7 +246,10 @@ void read(event& e, std::string_view sentence, const std::vector<std::string>& p
   case kind::fenced: take_devices(e.data); break;
   case kind::report: take_parts(e, report_parts, parts); break;
   case kind::placement: take_parts(e, placement_parts, parts); break;
-  case kind::attributes: take_parts(e, attribute_parts, parts); break;
+  case kind::attributes:
+    take_parts(e, attribute_parts, parts);
+    if (e.parts.size() == 1 && e.parts[0].kind == kind::ticket_changed) e.data = std::exchange(e.parts, {})[0];
+    break;
   case kind::clocks_measured: take_parts(e, clock_parts, split(e.data.cause, ", ")); break;
   default: break;
   }

@@ -11,6 +11,7 @@ SOURCE = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(SOURCE / "tools"))
 from lab import measure  # noqa: E402
 from lab.demo_story import seconds  # noqa: E402
+from lab.events import events  # noqa: E402
 
 PARALLEL = 8  # operations at a time on one node
 
@@ -35,8 +36,7 @@ def loss(programs, count, leads, tolerate, nodes=3):
         killed, at = time.monotonic(), time.time()
         c[gone].machine.crash()
         last = c.started(count, since=killed, but=gone)
-        lost = c.wait("it is in the history", lambda: [
-            e for e in other.history() if e["what"].startswith(f"{gone} is lost") and e["outcome"] == "applied"])[0]
+        lost = c.wait("it is in the history", lambda: events(other, "node_lost", node=gone))[0]
         stages = {f"{t.what}": t.at - killed for t in c.ear.after(killed) if t.resource == "-"}
         first = min(t.at for t in c.ear.after(killed) if t.what == "start")
         lost_after = seconds(lost["at"]) - at
@@ -76,7 +76,7 @@ def move(programs):
         since, at = time.monotonic(), time.time()
         c[node].order("standby", node)
         moved = c.started(1, since=since, but=node)
-        order = next(e for e in c[node].history() if e["what"].startswith("standby"))
+        order = events(c[node], "standby_on")[0]
         return moved - since - (seconds(order["at"]) - at), moved - since
 
 

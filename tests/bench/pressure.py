@@ -14,6 +14,7 @@ import time
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(SOURCE / "tools"))
 from lab import measure  # noqa: E402
+from lab.events import events  # noqa: E402
 
 PROCESSORS = os.cpu_count() or 1
 ROOM = 64 << 20  # bytes that the eaters of memory fight for
@@ -92,7 +93,7 @@ def main() -> int:
             slowest = press(o.seconds, c, group, o.hogs * PROCESSORS)
             print(f"memory ran out {group.killed()} times; the slowest answer took {slowest:.2f} s")
             now = {n.name: (s := n.status()) and s["session"] for n in c}
-            lost = [e for n in c for e in n.history() if " is lost" in str(e)]
+            lost = [e for n in c for e in events(n, "node_lost", applied=None)]
             print("nobody was lost" if now == sessions and not lost else f"sessions {sessions} -> {now}, {lost[:3]}")
             return 0 if now == sessions and not lost else 1
     finally:

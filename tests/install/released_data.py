@@ -15,6 +15,7 @@ import tarfile
 import pytest
 
 from lab import cluster
+from lab.events import events
 from project import BIN, SOURCE
 
 KEPT = SOURCE.parent / "shared/released"
@@ -35,7 +36,7 @@ def unpack(archive, c):
 
 def standby_stands(c):
     """That of n3 was stored with an end, and such a cluster goes by the calendar."""
-    said = next(e for e in c["n1"].history() if e["what"].startswith("standby n3"))
+    said = events(c["n1"], "standby_on", node="n3")[0]
     stored = datetime.datetime.fromisoformat(said["at"].replace("Z", "+00:00"))
     return datetime.datetime.now(datetime.timezone.utc) < stored + STANDBY_LASTS
 
@@ -54,10 +55,11 @@ def test_opens(name):
         stands = standby_stands(c)
         c.wait("all services run where they did",
                lambda: (h := c.holders()) and len(h) == 4 and len(h["cache"]) == (2 if stands else 3))
-        config, told = c["n1"].troupe("config").out, [e["what"] for e in c["n1"].history()]
+        config = c["n1"].troupe("config").out
         for key in ("failure-threshold = 3", "score = -10", "members = "):
             assert key in config, config
-        assert any("is lost" in what for what in told), f"of the time before the history knows nothing: {told}"
+        assert events(c["n1"], "node_lost"), c["n1"].history()
+        assert not events(c["n1"], "other", applied=None)
         if stands:
             c["n1"].order("unstandby", "n3")
         c.wait("n3 serves again", lambda: (h := c.holders()) and len(h.get("cache", [])) == 3)

@@ -8,6 +8,7 @@ import subprocess
 import pytest
 
 from lab.cluster import Answer
+from lab.events import events
 from project import TROUPE
 from real_nodes import DEADLINE
 
@@ -54,12 +55,8 @@ def formed(c, access=""):
     return path
 
 
-def history(c, wanted):
-    """The last line of it, once it has this text."""
-    def has_it():
-        lines = [line for line in c["n2"].troupe("history").out.splitlines() if wanted in line]
-        return lines and lines[-1]
-    return c.wait(f"the history has '{wanted}'", has_it)
+def last_event(c, kind, **subjects):
+    return c.wait(f"the history has {kind}", lambda: events(c["n2"], kind, **subjects))[-1]
 
 
 def test_a_viewer_looks_and_changes_nothing(c):
@@ -85,8 +82,8 @@ def test_a_viewer_looks_and_changes_nothing(c):
         assert answer.status == 1 and "as root or as the daemon's user" in answer.err, answer
     assert n1.version() == version
     assert n1.status()["cluster"]["directives"] == []
-    line = history(c, "standby n2")
-    assert "nobody (65534)" in line and "refused: this user has no right to it" in line, line
+    denied = last_event(c, "request_denied", applied=False, cause="standby requested for n2")
+    assert denied["user"] == "nobody (65534)" and "no right" in denied["outcome"], denied
 
 
 def test_a_viewer_sees_no_password_of_the_past(c):
@@ -94,7 +91,7 @@ def test_a_viewer_sees_no_password_of_the_past(c):
     path.write_text(path.read_text().replace("hunter2", "other", 1).replace("/Zx9", "/Qq7"))
     assert c["n1"].troupe("apply", path, "--no-agents", "-m", "it was hunter2").status == 0
     for question, shown in ((["history"], "it was (secret)"), (["history", "--versions"], "url changed"),
-                            (["config"], "127.0.0.1:1/(secret)")):
+                            (["history", "--json"], "it was (secret)"), (["config"], "127.0.0.1:1/(secret)")):
         told = as_nobody(c["n1"], *question).out.replace('fake = "hunter2"', "")
         assert shown in told and not any(word in told for word in ("hunter2", "Zx9", "Qq7")), told
     tried = as_nobody(c["n1"], "alert", "test")
@@ -105,8 +102,7 @@ def test_single_rights(c):
     formed(c, f'[access]\nstandby = ["nobody"]\ncleanup = ["%{GROUP}"]\nmove = ["somebody-else", "%tty"]\n')
     n1 = c["n1"]
     assert as_nobody(n1, "standby", "n2").status == 0
-    line = history(c, "standby n2")
-    assert "nobody (65534)" in line and "refused" not in line, line
+    assert last_event(c, "standby_on", node="n2")["user"] == "nobody (65534)"
     assert as_nobody(n1, "unstandby", "n2").status == 0
     assert as_nobody(n1, "cleanup").status == 0
     answer = as_nobody(n1, "move", "note", "n2")
@@ -122,7 +118,7 @@ def test_an_agent_that_has_become_its_services_user(c):
     for more, out in ((["-v", "50"], ""), (["-G", "-q"], "50\n")):
         answer = Answer(subprocess.run([*score, *more], capture_output=True, text=True, timeout=DEADLINE))
         assert (answer.status, answer.out) == (0, out)
-    assert "nobody (65534)" in history(c, "master-db of n1 = 50")
+    assert last_event(c, "attribute_set", node="n1", name="master-db", value="50")["user"] == "nobody (65534)"
 
 
 def test_strangers_are_kept_out_and_viewers_keep_nobody_out(c):

@@ -7,6 +7,7 @@ import subprocess
 
 from project import TROUPE
 from real_nodes import DEADLINE
+from lab.events import events
 
 NOTE = '[resource.note]\nagent = "ocf:heartbeat:Dummy"\ntarget = "stopped"\nmonitor = { interval = "7s" }\n'
 DEAF_SWITCH = """#!/bin/sh
@@ -107,8 +108,9 @@ def test_orders_without_a_leader(c):
     kept = {(d["kind"], d["subject"]) for d in n3.status()["cluster"]["directives"]}
     assert kept == {("maintenance", "")}
     told = c.wait("each history says what became of it",
-                  lambda: [line for line in c["n1"].troupe("history").out.split("\n") if "standby n3" in line])
-    assert len(told) == 1 and "void: its author had stopped waiting" in told[0], told
+                  lambda: events(c["n1"], "request_denied", applied=False, cause="standby requested for n3"))
+    assert len(told) == 1 and "void: its author had stopped waiting" in told[0]["outcome"], told
+    assert not events(c["n1"], "standby_on", node="n3")
 
 
 def test_leave(c):

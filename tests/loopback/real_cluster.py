@@ -9,6 +9,7 @@ import threading
 
 from project import TROUPE, TROUPED
 from real_nodes import DEADLINE
+from lab.events import events
 
 
 def standby(node, whom, reason="for the test"):
@@ -192,7 +193,7 @@ def test_voter_lost_its_disk(c):
     wiped.start()
     c.wait("it has the state again", lambda: on_standby(wiped) == {"n2"})
     c.wait("it is elected with its new journal", lambda: all(votes(n, wiped.name) for n in c))
-    assert "voters: n1 n2 n3" in wiped.troupe("history").out
+    assert events(wiped, "voters_changed", nodes=["n1", "n2", "n3"])
     # Its vote counts: without it there is no majority.
     other = next(n for n in c if n.name not in (wiped.name, c.leader()))
     other.kill()
@@ -289,7 +290,7 @@ def test_history(c):
     assert "there is no node 'n9'" in refused.err, refused
 
     def told(node):
-        return [e for e in node.troupe("history", "--json").json if e["what"] == "standby n2: new disk"]
+        return events(node, "standby_on", node="n2", cause="new disk")
     for n in c:
         event = c.wait(f"{n.name} tells it", lambda: told(n))[0]
         assert (event["node"], event["reason"], event["outcome"]) == ("n1", "operator request", "applied")
@@ -322,11 +323,11 @@ def test_trace(c):
                     'monitor = { interval = "10s" }\n')
         assert asked.troupe("apply", path).status == 0
         c.wait("the executor looks for it", lambda: "  web: probe" in told("executor"))
-        c.wait("another node's decisions", lambda: " is chosen\n" in told("consensus"))
+        c.wait("another node's decisions", lambda: " committed\n" in told("consensus"))
         lost.kill()
-        c.wait("the detector finds out", lambda: f"  takes {lost.name} for faulty" in told("detector"))
+        c.wait("the detector finds out", lambda: f"  {lost.name} marked as faulty" in told("detector"))
         c.wait("so does the leader", lambda: f"  {lost.name}: no answer for " in told("loss-watch"))
-        c.wait("nothing moves for it", lambda: "  everything stays where it is\n" in told("placing"))
+        c.wait("nothing moves for it", lambda: "  placement unchanged\n" in told("placing"))
     finally:
         for process in looking:
             process.kill()
@@ -362,9 +363,8 @@ def test_cleanup_of_a_group_is_that_of_its_members(c):
     done = c["n2"].troupe("cleanup", "g", "--node", "n3")
     assert done.status == 0
     assert done.out.startswith("failures of g on n3 are forgotten"), done
-    events = c["n2"].troupe("history", "--json").json
-    assert [e["what"] for e in events if e["what"].startswith("cleanup")] == [
-        "cleanup of b on n3", "cleanup of a on n3"]
+    assert [e["subjects"] for e in events(c["n2"], "cleanup", applied=None)] == [
+        {"node": "n3", "resource": "b"}, {"node": "n3", "resource": "a"}]
     for args, why in {("h",): "there is no resource or group 'h'", ("g", "--node", "n9"): "there is no node 'n9'"}.items():
         refused = c["n2"].troupe("cleanup", *args)
         assert refused.status == 1
@@ -435,8 +435,7 @@ def test_tickets(c):
            c["n1"].troupe("status").out)
     assert "did you mean 'berlin'" in c["n1"].troupe("ticket", "grant", "berlim").err
     assert c["n1"].troupe("ticket", "grant", "berlin").out == "ticket berlin is granted\n"
-    assert any((e["user"] or "").startswith("root") for e in c["n1"].troupe("history", "--json").json
-               if "ticket:berlin" in e["what"])
+    assert any((e["user"] or "").startswith("root") for e in events(c["n1"], "ticket_changed", name="berlin"))
     c.wait("both run", lambda: all(f.exists() for f in files.values()))
     c.wait("all know", lambda: "frozen runs on" in c["n3"].troupe("why", "frozen").out)
     assert c["n3"].troupe("ticket", "revoke", "berlin", "--json").json["left_alone"] == ["frozen"]
@@ -658,8 +657,7 @@ def test_a_boot_that_was_proved_dead_says_so(c):
     other.start()
     told = c.wait("it says why it does not join", lambda: (s := other.status()) and s["kept-out"])
     assert "proved dead" in told, told
-    refused = [e for e in one.troupe("history", "--json").json
-               if e["what"] == f"{other.name} joins" and e["outcome"] != "applied"]
+    refused = events(one, "node_joined", applied=False, node=other.name)
     assert len(refused) <= 2, refused
 
 
@@ -668,7 +666,7 @@ def test_ends_in_order(c):
     for n in c:
         assert n.end() == 0
         assert not n.control.exists()
-        assert "ended in order" in n.log.read_text()
+        assert "shutdown complete" in n.log.read_text()
         assert n.troupe("status").status == 3
 
 

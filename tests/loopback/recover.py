@@ -3,6 +3,7 @@ import shutil
 import subprocess
 
 from real_nodes import DEADLINE
+from lab.events import events
 
 
 def recover(node, *args, typed="loopback\n"):
@@ -39,11 +40,11 @@ def test_one_goes_on_and_who_returns_follows(c):
     assert any(line.startswith("n2 was called gone for good: replace") for line in s["pending"]), s["pending"]
     assert s["survives"] == "one more loss stops it: n2, n3 are to be replaced first", s["survives"]
     why = c["n1"].troupe("why", "n2").out
-    assert "a new lineage begins: recovered" in why and "n2 (its disk burnt)" in why, why
+    assert "cluster restored" in why and "n2 (its disk burnt)" in why, why
 
     c["n3"].start()  # it was not sold after all, and has the old log
     c.wait("it follows", lambda: lineage(c["n3"]) == lineage(c["n1"])
-           and "was recovered, and this node follows" in c["n3"].log.read_text())
+           and "joining the recovered cluster" in c["n3"].log.read_text())
 
 
 def test_who_follows_has_the_history_of_the_new_lineage(c):
@@ -61,9 +62,9 @@ def test_who_follows_has_the_history_of_the_new_lineage(c):
     c.wait("it takes an order", lambda: c["n1"].troupe("standby", "n3", "--reason", "anew").status == 0)
     c["n3"].start()
     c.wait("it follows", lambda: lineage(c["n3"]) == lineage(c["n1"]))
-    c.wait("it tells of the order", lambda: "standby n3: anew" in c["n3"].troupe("history").out)
+    c.wait("it tells of the order", lambda: events(c["n3"], "standby_on", node="n3", cause="anew"))
     told = c["n3"].troupe("history").out
-    assert "a new lineage begins" in told and "lost 9" not in told, told
+    assert events(c["n3"], "cluster_recovered") and "lost 9" not in told, told
 
 
 def test_who_runs_something_does_not_follow(c):
@@ -83,7 +84,7 @@ def test_who_runs_something_does_not_follow(c):
     assert status == 0 and "plate may start elsewhere at once" in out, out
     c["n1"].start()
     c.wait("n3 has turned it away twice", lambda: c["n3"].log.read_text().count("wrong lineage") >= 2)
-    assert "asks whether" not in c["n3"].log.read_text()
+    assert "checking whether" not in c["n3"].log.read_text()
 
 
 def test_given_twice(c):

@@ -9,6 +9,7 @@ import subprocess
 import pytest
 
 from lab.cluster import toml
+from lab.events import actions, indexes
 
 NODES = ("n1", "n2", "n3")
 STATEFUL = {"/usr/lib/ocf/resource.d/pacemaker/Stateful": "pacemaker-resource-agents"}
@@ -51,11 +52,6 @@ def wait_promoted(c, of, nodes=NODES, but=None):
     asked = next(c[n] for n in nodes)
     return c.wait(f"one of {of} on {nodes} is promoted",
                   lambda: (p := promoted(c, of, nodes, asked)) and p != but and p, PATIENCE)
-
-
-def told(node, *parts):
-    """Indexes of the history's lines that hold all of this, applied."""
-    return [e["index"] for e in node.history() if all(p in e["what"] for p in parts) and e["outcome"] == "applied"]
 
 
 def in_order(*indexes):
@@ -160,8 +156,8 @@ def test_holder_killed(c):
     c[gone].machine.crash()
     other = c.wait("another one is promoted", lambda: next(
         (n for n, role in (instances(c, "db", c[rest[0]]) or {}).items() if role == "promoted" and n != gone), None))
-    in_order(told(c[rest[0]], gone, "is lost"), told(c[rest[0]], f"of {gone} is dead", "power"),
-             told(c[rest[0]], f"promote db on {other}"))
+    in_order(indexes(c[rest[0]], "node_lost", node=gone), indexes(c[rest[0]], "fenced", node=gone, result="power"),
+             actions(c[rest[0]], "promote", "db", node=other))
     c.wait("the strip switched it on again", c[gone].machine.on)
     c.settled()
     assert wait_promoted(c, "db") == other  # it stays where it is: the one that came back has a lower score
@@ -174,8 +170,8 @@ def test_standby_demotes_first(c):
     rest = tuple(n for n in NODES if n != one)
     c[one].order("standby", one)
     other = wait_promoted(c, "db", rest)
-    for later in (f"stop db on {one}", f"promote db on {other}"):
-        in_order(told(c[other], f"demote db on {one}"), told(c[other], later))
+    for later, node in (("stop", one), ("promote", other)):
+        in_order(actions(c[other], "demote", "db", node=one), actions(c[other], later, "db", node=node))
     wanted = {"pre-demote", "post-demote", "pre-promote", "post-promote", "pre-stop", "post-stop"}
     c.wait("the replicas have been told of all of it", lambda: all(wanted <= set(notices(c, n)) for n in rest))
     c[one].order("unstandby", one)
@@ -185,11 +181,11 @@ def test_standby_demotes_first(c):
 def test_daemon_restarted_keeps_the_scores(c):
     c.form(settings(c, stateful(c)))
     one = wait_promoted(c, "db")
-    acts = len(told(c[one], "demote db"))
+    acts = len(actions(c[one], "demote", "db"))
     c[one].machine.restart_daemon()
     c.settled()
     assert wait_promoted(c, "db") == one
-    assert len(told(c[one], "demote db")) == acts
+    assert len(actions(c[one], "demote", "db")) == acts
 
 
 def test_start_promotes(c):
@@ -218,8 +214,8 @@ def test_higher_score_takes_over(c):
            str(c.bin / "agent-commands/crm_attribute"), "-l", "reboot", "-n", "master-db", "-v", "50")
     c.wait("it is promoted", lambda: promoted(c, "db", NODES) == other)
     c.wait("the address follows it", lambda: instances(c, "address") == {other: "started"})
-    in_order(told(c[one], f"stop address on {one}"), told(c[one], f"demote db on {one}"),
-             told(c[one], f"promote db on {other}"), told(c[one], f"start address on {other}"))
+    in_order(actions(c[one], "stop", "address", node=one), actions(c[one], "demote", "db", node=one),
+             actions(c[one], "promote", "db", node=other), actions(c[one], "start", "address", node=other))
 
 
 # --- DRBD's handlers, called as its kernel module does ---
@@ -303,7 +299,8 @@ def test_redis(c):
     rest = tuple(n for n in NODES if n != one)
     other = c.wait("another one is promoted", lambda: next(
         (n for n, role in (instances(c, "redis", c[rest[0]]) or {}).items() if role == "promoted" and n != one), None), PATIENCE)
-    in_order(told(c[rest[0]], f"of {one} is dead", "power"), told(c[rest[0]], f"promote redis on {other}"))
+    in_order(indexes(c[rest[0]], "fenced", node=one, result="power"),
+             actions(c[rest[0]], "promote", "redis", node=other))
     replicate_from(c, rest, other)
     assert ask(c, other, "GET", "before") == "1"
     c.wait("another value is written", lambda: written(c, other, "after", "2"))
@@ -316,6 +313,6 @@ def test_redis(c):
 
     c[other].order("standby", other)
     last = wait_promoted(c, "redis", tuple(n for n in NODES if n != other))
-    in_order(told(c[last], f"demote redis on {other}"), told(c[last], f"promote redis on {last}"))
+    in_order(actions(c[last], "demote", "redis", node=other), actions(c[last], "promote", "redis", node=last))
     assert (ask(c, last, "GET", "before"), ask(c, last, "GET", "after")) == ("1", "2")
     c.wait("a last value is written", lambda: written(c, last, "last", "3"))

@@ -80,7 +80,7 @@ def wait_for_status(node, text):
 
 
 def assert_db_untouched(c, before):
-    assert "by itself" not in c["n1"].machine.log.read_text()
+    assert "stopping resources on this node" not in c["n1"].machine.log.read_text()
     assert c.run_log.path.read_text().count(" db") == before.count(" db") > 0
 
 

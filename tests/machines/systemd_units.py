@@ -10,6 +10,7 @@ import pytest
 
 from lab import systemd_machine
 from lab.cluster import Answer
+from lab.events import events
 from lab.network import free_ports
 from project import BIN, SOURCE
 
@@ -181,7 +182,7 @@ def test_what_a_unit_stands_for(n):
     n.systemctl("start", "user")
     n.systemctl("stop", "trouped")
     assert [n.show(u, "ActiveState") for u in parts] == ["inactive"] * 3
-    assert "ended in order" in (n.folder / "trouped.log").read_text(errors="replace")
+    assert "shutdown complete" in (n.folder / "trouped.log").read_text(errors="replace")
 
 
 def test_daemon_killed(n):
@@ -213,7 +214,7 @@ def test_systemd_is_executed_anew(n):
     n.order("stop", "web")
     n.await_phase("web", "none")
     history = n.troupe("history").out
-    assert "not healthy" not in history and "failed" not in history, history
+    assert not events(n, "monitor_result", result="failed") and "failed" not in history, history
     assert unit != "0"
 
 
@@ -225,7 +226,7 @@ def test_daemon_stopped(n):
     n.systemctl("stop", "trouped")
     assert [n.show(u, "ActiveState") for u in ("web", "slow", "trouped")] == ["inactive"] * 3
     log = (n.folder / "trouped.log").read_text(errors="replace")
-    assert "ended in order" in log, log
+    assert "shutdown complete" in log, log
 
 
 def test_shutdown_of_the_machine(n):
@@ -236,7 +237,7 @@ def test_shutdown_of_the_machine(n):
     n.systemctl("start", "--job-mode=replace-irreversibly", "shutdown.target")
     assert [n.show(u, "ActiveState") for u in ("web", "slow", "trouped")] == ["inactive"] * 3
     log = (n.folder / "trouped.log").read_text(errors="replace")
-    assert "ended in order" in log, log
+    assert "shutdown complete" in log, log
     assert n.path("/run/daemon-at-stop").read_text() == "deactivating\n"
 
 
@@ -285,7 +286,7 @@ def test_early_start(n):
     n.say("identity", str(n.folder / "identity.key"))  # last: with it the next start succeeds
     n.form()
     daemon = n.show("trouped", "MainPID")
-    assert f"does not have {LATE}:{n.port} yet" in n.logged(), n.logged()
+    assert f"{LATE}:{n.port} from node.toml is not configured" in n.logged(), n.logged()
     n.run("ip", "address", "add", f"{LATE}/32", "dev", "lo")
     n.wait("the address is seen", lambda: f"has {LATE}:{n.port} now" in n.logged())
     call = n.run("python3", "-c", f"import socket; socket.create_connection(('{LATE}', {n.port}), 10)")

@@ -11,6 +11,7 @@ import time
 import pytest
 
 from lab.cluster import toml
+from lab.events import events
 from project import SOURCE
 
 
@@ -83,7 +84,7 @@ def test_the_lock_manager_waits_for_the_proof(c):
     with subprocess.Popen(on("n1", fencer), stdin=subprocess.PIPE) as asks:
         asks.stdin.write(b"node=2\nfail_time=1\n")
         asks.stdin.close()
-        c.wait("the device fails", lambda: "fencing of n2 failed" in c["n2"].troupe("history").out)
+        c.wait("the device fails", lambda: events(c["n2"], "fence_failed", node="n2"))
         back = subprocess.run(on("n2", "stonith_admin", "--fence", "n1"), capture_output=True, text=True, timeout=60)
         assert back.returncode != 0 and "n2 is itself about to be fenced" in back.stderr, back
         assert asks.poll() is None
@@ -106,7 +107,7 @@ def lose_what_accepts_only_power(c):
     c.power.broken.add("n2")
     c["n2"].machine.crash()
     c.wait("the word is taken", lambda: vouch_for_n2(c))
-    c.wait("it counts", lambda: "n2 is dead" in c["n1"].troupe("history").out)
+    c.wait("it counts", lambda: events(c["n1"], "fenced", node="n2"))
     return path
 
 
@@ -196,7 +197,7 @@ def test_a_daemon_that_starts_anew_gives_up_the_first_shot(c):
     c["n1"].order("maintenance", "on", "--expires", "8s")
     c.wait("neither is behind", lambda: c["n1"].says()["cluster"]["index"] == c["n2"].says()["cluster"]["index"])
     c["n2"].cable.cut()
-    c.wait("it holds its fire", lambda: any("no device is asked" in line for line in c["n1"].says()["pending"]))
+    c.wait("it holds its fire", lambda: any("fencing is suspended" in line for line in c["n1"].says()["pending"]))
     c["n1"].machine.restart_daemon()
     c.wait("one has gone on", lambda: shots(c) and any(voters(n) == {n.name} for n in c.up()))
     assert shots(c) == ["n1"], shots(c)
@@ -215,7 +216,7 @@ def test_the_shot_lands_after_the_link_is_back(c):
         return at_once(action, plug)
 
     def words():
-        return c["n1"].troupe("history").out.count("given while the voters were split, may still land")
+        return len(events(c["n1"], "fence_may_complete"))
 
     c.power.act = slow_board
     try:
@@ -266,7 +267,7 @@ def test_its_board_is_lost_with_it(c):
     c["n1"].machine.crash()
     way = "troupe fence n1 --confirmed-off"
     c.wait("status names the way out", lambda: any(way in line for line in c[rest].says()["pending"]))
-    c.wait("a proof is sought", lambda: "half of the voters is left" in c[rest].machine.log.read_text())
+    c.wait("a proof is sought", lambda: "only half of the voters" in c[rest].machine.log.read_text())
     rehearsed = c[rest].troupe("rehearse")
     assert rehearsed.status == 1 and rehearsed.out.startswith("NO LEADER IS HEARD"), rehearsed
     sites = c.run_log.starts("site")
@@ -309,7 +310,7 @@ def test_who_boots_alone_stops_what_its_system_has_started(c):
     pathlib.Path(f"{c.run_log.path}.n1.enabled").touch()
     c["n1"].machine.boot()
     c.wait("it has stopped it, and says so", lambda: c["n1"].status() and any(
-        "was stopped on n1 by the node itself: the cluster had not started it" in line
+        "was stopped on n1 by the node itself: it was started outside the cluster" in line
         for line in c["n1"].says()["pending"]))
 
 
@@ -319,7 +320,7 @@ def test_maintenance_holds_for_a_daemon_that_starts_anew(c):
     follower = next(n for n in c if n.name != c.leader())
 
     def rests():
-        return follower.machine.log.read_text().count("nobody is fenced for it: the whole cluster")
+        return follower.machine.log.read_text().count("Not fencing: the cluster is in maintenance")
 
     follower.order("maintenance", "on")
     follower.cable.cut()
@@ -348,7 +349,7 @@ def test_after_a_shutdown_the_first_daemon_waits_for_the_other(c):
     start(c, on="n1")
     for first, second in (c, reversed(list(c))):
         def gave_up():
-            return first.machine.log.read_text().count("cannot be proved dead")
+            return first.machine.log.read_text().count("have no quorum without it")
 
         first.order("shutdown", "--all", "--force")
         for n in c:

@@ -11,6 +11,7 @@ import subprocess
 import pytest
 
 from lab.cluster import toml
+from lab.events import actions, events, indexes
 from project import SOURCE
 
 CLONES = ("cache", "worker")
@@ -71,11 +72,6 @@ def shots(c):
     return [name for _, action, name in c.power.acts if action == "off"]
 
 
-def told(c, node, *parts):
-    """Indexes of the history's lines that hold all of this, applied."""
-    return [e["index"] for e in node.history() if all(p in e["what"] for p in parts) and e["outcome"] == "applied"]
-
-
 def lost_and_fenced(c, gone):
     """Its services run elsewhere, after a proof and not before; it is back at last."""
     rest = [n for n in c if n.name != gone]
@@ -84,8 +80,8 @@ def lost_and_fenced(c, gone):
     assert other != gone
 
     def story():
-        return [told(c, rest[0], *what) for what in
-                ((gone, "is lost"), (f"of {gone} is dead", "power"), (f"start db on {other}",))]
+        return [indexes(rest[0], "node_lost", node=gone), indexes(rest[0], "fenced", node=gone, result="power"),
+                actions(rest[0], "start", "db", node=other)]
     lost, dead, again = c.wait("all of it is told", lambda: all(found := story()) and found)
     assert lost[-1] < dead[-1] < again[-1], (lost, dead, again, rest[0].history())
     assert shots(c) == [gone]
@@ -182,7 +178,7 @@ def test_started_elsewhere_in_maintenance(c):
     by_hand(c, was, "db", "stop")
     by_hand(c, other, "db", "start")
     c[other].order("maintenance", "off", "db")
-    c.wait("it is found", lambda: told(c, c[other], other, "db started"))
+    c.wait("it is found", lambda: events(c[other], "probe_result", node=other, resource="db", result="started"))
     c.wait("it runs once", lambda: (w := where(c)) and c.run_log.running().get("db") == [w])
 
 
@@ -195,7 +191,7 @@ def test_started_after_the_first_look(c):
         by_hand(c, other.name, "db", "start", log=c.folder / "by-hand.log")
         if times == 2:
             other.order("cleanup", "db")
-        c.wait("it was stopped there", lambda: len(told(c, other, f"stop db on {other.name}")) == times, limit=120)
+        c.wait("it was stopped there", lambda: len(actions(other, "stop", "db", node=other.name)) == times, limit=120)
         c.wait("it runs where it did", lambda: where(c) == holder)
     assert (c.run_log.starts("db"), shots(c)) == ([holder], [])
 
@@ -382,7 +378,7 @@ def test_leaves_although_its_standby_is_lifted(c):
         return any(p.startswith(what) for p in other.says()["pending"])
     c.wait("its stop is under way", lambda: pending(f"db on {node}: stop"))
     c[node].machine.tell(str(int(signal.SIGTERM)))
-    c.wait("it has begun to leave", lambda: "leaves the cluster" in c[node].machine.log.read_text())
+    c.wait("it has begun to leave", lambda: "leaving the cluster" in c[node].machine.log.read_text())
     other.order("unstandby", node)
     c.wait("it leaves all the same", lambda: pending(f"{node} leaves"))
     hold.unlink()
@@ -492,11 +488,11 @@ def test_full_disk(c):
     assert c[node].machine.expect("ended") == "1"
     rest = [n for n in c if n.name != node]
     c.wait("db runs elsewhere", lambda: where(c, node=rest[0]) not in (None, node))  # and stays: `node` is away
-    assert told(c, rest[0], f"standby {node}", "its data disk is full"), rest[0].history()
-    assert "its data disk is full" in rest[0].troupe("why", node).out
+    assert any("data disk is full" in e["subjects"].get("cause", "") for e in events(rest[0], "standby_on", node=node))
+    assert "data disk is full" in rest[0].troupe("why", node).out
     said = rest[0].troupe("status")
     assert said.status == 1
-    assert f"{node} has left: its data disk is full" in said.out and "one more loss stops the cluster" in said.out, said
+    assert f"{node} has left: data disk is full" in said.out and "one more loss stops the cluster" in said.out, said
     (c[node].folder / "data/fill").unlink()
     c[node].machine.start_daemon()
     leader = c.settled()  # who votes, it knows
@@ -586,10 +582,10 @@ def test_started_by_its_system(c):
     back.machine.crash()
     c.wait("the strip switched it on again", lambda: shots(c) == [back.name] and back.machine.on())
     leader = c[c.settled()]
-    c.wait("it was stopped there", lambda: told(c, leader, f"stop db on {back.name}"))
+    c.wait("it was stopped there", lambda: actions(leader, "stop", "db", node=back.name))
     c.wait("db runs where it did", lambda: where(c) == holder)
     assert c.run_log.starts("db") == [holder]
-    assert [e for e in leader.history() if f"stop db on {holder}" in e["what"]] == []
+    assert events(leader, "action_requested", applied=None, action="stop", resource="db", node=holder) == []
     assert shots(c) == [back.name]
 
 
@@ -606,7 +602,7 @@ def test_short_partition(c):
         return {li["peer"]: li["datagrams"] for li in leader.says()["links"]}[follower.name]
 
     def stuck():  # whoever hears of the other first ends it
-        return any(f"{other.name} answers, but the stream with it is stuck" in one.machine.log.read_text()
+        return any(f"TCP connection to {other.name} is stalled" in one.machine.log.read_text()
                    for one, other in ((leader, follower), (follower, leader)))
 
     def caught_up():
@@ -622,6 +618,6 @@ def test_short_partition(c):
         if stuck():
             break
     assert stuck(), leader.machine.log.read_text()
-    assert told(c, leader, follower.name, "is lost") == []
+    assert events(leader, "node_lost", node=follower.name) == []
     assert shots(c) == []
     all_run(c)

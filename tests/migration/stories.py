@@ -4,6 +4,7 @@ from lab.cluster import Cluster
 from . import hosts
 from .counter import Counter
 from .steps import PATIENCE, called, form, migration, resource, run_on
+from lab.events import events
 
 
 def move(c: Cluster) -> None:
@@ -35,7 +36,7 @@ def power(c: Cluster) -> None:
     assert hosts.virsh(c["n2"], "domstate", "vm") == ["paused"]
     c.power.broken.add("n1")  # so the proof is late, and a start that does not wait for it would show
     c["n1"].machine.crash()
-    c.wait("fencing has failed", lambda: any("fencing of n1 failed" in h["what"] for h in c["n2"].history()), PATIENCE)
+    c.wait("fencing has failed", lambda: events(c["n2"], "fence_failed", node="n1"), PATIENCE)
     assert (vm.boots(), vm.ticks_on(c["n2"])) == (1, 0), "it runs before n1 is proved dead"
     c.power.broken.clear()
     run_on(c, "n2", vm, boots=2)

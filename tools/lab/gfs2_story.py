@@ -13,6 +13,7 @@ from collections.abc import Iterator
 
 from . import guest, network
 from .cluster import SOURCE, Cluster
+from .events import events
 
 MODULES = ("crc32c_generic", "dlm", "gfs2")
 MOUNTED = "/run/files"
@@ -115,7 +116,7 @@ def run(c: Cluster, guests: dict[str, guest.Guest], file: pathlib.Path) -> None:
         count_on("both count", "n1", "n2")
 
         guests["n2"].crash()
-        step("n2 has lost its power, and is proved dead", lambda: "n2 is dead" in c["w"].troupe("history").out)
+        step("n2 has lost its power, and is proved dead", lambda: events(c["w"], "fenced", node="n2"))
         step("the lock manager of n1 gives it up", lambda: gave_up("n1", 2))
         count_on("n1 counts on", "n1")
         with guests["n2"].lock:
@@ -128,7 +129,7 @@ def run(c: Cluster, guests: dict[str, guest.Guest], file: pathlib.Path) -> None:
         c.power.broken.add("n1")
         (c["n1"].folder / "hang").touch()
         step("only the Corosync of n1 hangs: n2 asks for its death, and the device fails twice",
-             lambda: c["w"].troupe("history").out.count("fencing of n1 failed") >= 2)
+             lambda: len(events(c["w"], "fence_failed", node="n1")) >= 2)
         assert not gave_up("n2", 1), "n2 has given n1 up, which lives"
         c.power.broken.clear()
         step("the device works again, and n2 gives n1 up", lambda: gave_up("n2", 1))

@@ -74,7 +74,7 @@ def run(c: Cluster, guests: dict[str, guest.Guest], file: pathlib.Path) -> None:
     c["n1"].cable.mend()
     step("n1 is back, and stays shut out", lambda: "n1 is shut out of the storage" in c["w"].troupe("status").out
          and any(m["node"] == "n1" and m["state"] == "joined" for m in c["w"].says()["cluster"]["members"]))
-    step("what was left there is stopped", lambda: b"stop on n1 done" in c["n1"].machine.log.read_bytes())
+    step("what was left there is stopped", lambda: b" stopped on n1 (took" in c["n1"].machine.log.read_bytes())
     assert written_by("n1") == last, "n1 has written after n2 had begun"
 
     guests["n1"].crash()

@@ -119,7 +119,7 @@ TEST_CASE("control socket: one more group may be admitted; what it cannot be giv
   CHECK(trouble.empty());
   if (geteuid() == 0) return; // who may give it to every group
   CHECK(opened(0, trouble) == std::pair<unsigned, unsigned>{0600, getegid()});
-  CHECK(trouble == path + " cannot be given to group 0: Operation not permitted");
+  CHECK(trouble == "cannot change the group of " + path + " to 0: Operation not permitted");
 }
 
 TEST_CASE("control socket: replaces what a dead daemon left, and nothing else") {
@@ -131,7 +131,7 @@ TEST_CASE("control socket: replaces what a dead daemon left, and nothing else") 
     loop_control living(loop);
     REQUIRE(living.open(path, nothing) == "");
     loop_control second(loop);
-    CHECK(second.open(path, nothing).find("another daemon runs here") != std::string::npos);
+    CHECK(second.open(path, nothing).find("another trouped is running") != std::string::npos);
     CHECK_FALSE(nobody_listens(path, std::chrono::milliseconds{10}));
   }
   CHECK(nobody_listens(path, std::chrono::milliseconds{0}));

@@ -86,8 +86,7 @@ void void_orders(ledger_actor* self, std::vector<front_desk::given_up> orders) {
   for (auto& o : orders) {
     auto& by = o.what.from.by;
     say(self, env::log_level::info,
-        fmt::format("a request from {} expired: {}", by.user.value_or(by.node.text),
-                    history::describe(o.what.what)));
+        fmt::format("a request from {} expired: {}", by.user.value_or(by.node.text), history::describe(o.what.what)));
     auto promise = state.waiting.extract(o.number);
     if (promise.empty()) continue;
     promise.mapped().deliver(caf::make_error(

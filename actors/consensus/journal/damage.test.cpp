@@ -129,7 +129,7 @@ TEST_CASE("noise instead of a segment: doubtful, not a crash") {
   for (int i = 0; i < 300; ++i) {
     byte_buffer noise(random.below(3 * min_segment_size));
     for (auto& b : noise) b = static_cast<std::byte>(random.next());
-    CHECK(doubt({{"journal-0000000001", noise}}) == "journal-0000000001: its head is damaged");
+    CHECK(doubt({{"journal-0000000001", noise}}) == "journal-0000000001: damaged header");
   }
 }
 

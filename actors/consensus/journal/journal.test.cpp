@@ -116,7 +116,7 @@ TEST_CASE("after a restart it goes on behind its end; a torn tail is left behind
   std::get<env::write_at>(torn[0]).data.resize(700);
   j.disk.run(torn, 1);
   r = recovered(j.disk.files());
-  CHECK(r.torn == "journal-0000000001: a torn write was cut at byte 1536");
+  CHECK(r.torn == "journal-0000000001: incomplete write removed at byte 1536");
   j.writer = journal_writer(r.state);
   j.disk.run(j.writer.open());
   CHECK(j.writer.state().end.segment == 2);
@@ -187,9 +187,9 @@ TEST_CASE("a segment with a wrong size, of a newer format or with an unknown rec
   auto files = j.disk.files();
   auto& image = files["journal-0000000001"];
   image.resize(image.size() - sector_size);
-  CHECK(doubt(files) == "journal-0000000001: has 3584 bytes, its head says 4096");
+  CHECK(doubt(files) == "journal-0000000001: has 3584 bytes, but its header says 4096");
   image.clear();
-  CHECK(doubt(files) == "journal-0000000001: its head is damaged");
+  CHECK(doubt(files) == "journal-0000000001: damaged header");
 
   files = j.disk.files();
   auto head = encode_head({identity, min_segment_size, 0, {}});
@@ -222,7 +222,7 @@ TEST_CASE("a failed sync leaves a mark that the next start sees; discarding ends
   running j;
   j.fill_until_segment(3);
   j.disk.run(mark_doubtful("sync of journal-0000000003: Input/output error\x01"));
-  CHECK(doubt(j.disk.files()) == "it is marked: sync of journal-0000000003: Input/output error?");
+  CHECK(doubt(j.disk.files()) == "marked as unreliable: sync of journal-0000000003: Input/output error?");
   std::vector<std::string> names;
   for (const auto& [name, data] : j.disk.files()) names.push_back(name);
   auto request = discard_journal(names);

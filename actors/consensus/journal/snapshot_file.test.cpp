@@ -51,7 +51,7 @@ TEST_CASE("it comes back; every byte flipped, every cut and every surplus byte i
   for (std::size_t cut = 0; cut < file.size(); ++cut) CHECK(!decode_snapshot(byte_view(file).first(cut)));
   file.push_back(std::byte{});
   CHECK(decode_snapshot(file).error().text == "the snapshot says 100 bytes of state and has 101");
-  CHECK(decode_snapshot({}).error().text == "a snapshot of 0 bytes is cut off");
+  CHECK(decode_snapshot({}).error().text == "a snapshot of 0 bytes is truncated");
 }
 
 TEST_CASE("power lost at every step of saving: the old one or the new one is whole") {

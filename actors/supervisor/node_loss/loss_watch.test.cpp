@@ -121,7 +121,7 @@ TEST_CASE("silence and the detector's word: lost after lost-if-suspected, in its
   CHECK(b.all[0].what.why == reason::node_silent);
   auto& lost = std::get<command::node_lost>(b.all[0].what.what);
   CHECK(lost.session == session);
-  CHECK(lost.evidence == "no answer for 2.25s; n2 and n1 find it faulty");
+  CHECK(lost.evidence == "no answer for 2.25s; unreachable from n2 and n1");
   CHECK(std::holds_alternative<cluster::lost>(b.here(n3)));
 }
 
@@ -133,15 +133,15 @@ TEST_CASE("how it judges is told to who looks") {
   b.look();
   auto first = book->read(0, b.now).notes;
   REQUIRE(first.size() == 1);
-  CHECK(first[0].text == "judges nobody: it has led too short a time");
+  CHECK(first[0].text == "check skipped: just elected leader");
   b.run_for(10s);
   book->read(0, b.now);
   b.dies(n3);
   while (b.all.empty()) b.run_for(50ms);
   auto told = book->read(0, b.now).notes;
   REQUIRE(told.size() > 3);
-  CHECK(told[0].text == "n3: no answer for 400ms; n2 and n1 find it faulty; 1.825s to go");
-  CHECK(told.back().text == "n3: no answer for 2.25s; n2 and n1 find it faulty; that is too long");
+  CHECK(told[0].text == "n3: no answer for 400ms; unreachable from n2 and n1; 1.825s until timeout");
+  CHECK(told.back().text == "n3: no answer for 2.25s; unreachable from n2 and n1; timeout exceeded");
 }
 
 TEST_CASE("a goodbye without a word in the log counts like an accusation") {
@@ -152,7 +152,7 @@ TEST_CASE("a goodbye without a word in the log counts like an accusation") {
   auto since = b.now;
   b.run_for(20s);
   check_loss(b, n3, since, 2250ms);
-  CHECK(std::get<command::node_lost>(b.all[0].what.what).evidence == "no answer for 2.25s; it has said goodbye");
+  CHECK(std::get<command::node_lost>(b.all[0].what.what).evidence == "no answer for 2.25s; the node announced its shutdown");
 }
 
 TEST_CASE("silence alone takes lost-alone; so does the detector's word on another session") {
@@ -174,7 +174,7 @@ TEST_CASE("silence alone takes lost-alone; so does the detector's word on anothe
   b.run_for(20s);
   check_loss(b, n3, since, 6s);
   CHECK(std::get<command::node_lost>(b.all[0].what.what).evidence ==
-        "no answer for 6s; the detector does not find it faulty");
+        "no answer for 6s; not confirmed by the failure detector");
 }
 
 TEST_CASE("a word of a member that comes just in time begins its silence anew") {
@@ -219,7 +219,7 @@ TEST_CASE("a host that answers: its daemon has restart-grace from where the sile
     check_loss(b, n3, since, 5s);
     CHECK(b.all[0].what.why == reason::daemon_away);
     CHECK(std::get<command::node_lost>(b.all[0].what.what).evidence ==
-          "no answer for 5s; its host answers, its daemon is away");
+          "no answer for 5s; the host is up, but trouped is not running");
   }
   SUBCASE("an answer of an earlier silence counts for nothing") {
     b.silent.clear();
@@ -252,7 +252,7 @@ TEST_CASE("never seen: boot-grace under this leader; who holds nothing is waited
     check_loss(b, n3, since, 120s);
     CHECK(std::get<command::node_lost>(b.all[0].what.what).session == session_id{0});
     CHECK(std::get<command::node_lost>(b.all[0].what.what).evidence ==
-          "nobody has heard it in the 120s since this leader began; the detector does not find it faulty");
+          "not seen in the 120s since the leader was elected; not confirmed by the failure detector");
   }
   SUBCASE("and if it was heard, but never joined") {
     b.world = script();
@@ -262,7 +262,7 @@ TEST_CASE("never seen: boot-grace under this leader; who holds nothing is waited
     b.dies(n3);
     b.run_for(200s);
     check_loss(b, n3, since, 120s);
-    CHECK(std::get<command::node_lost>(b.all[0].what.what).evidence == "no answer for 110s; n2 and n1 find it faulty");
+    CHECK(std::get<command::node_lost>(b.all[0].what.what).evidence == "no answer for 110s; unreachable from n2 and n1");
   }
   SUBCASE("configured later: nothing of ours runs there") {
     command::config_set next{b.world.s.version_of(cluster::configuration_key{}), of_four()};
@@ -348,7 +348,7 @@ TEST_CASE("beyond the brake [K8]: not proposed again; let off when it answers; l
     b.silent.erase(n4);
     b.run_for(200ms);
     REQUIRE(b.all.size() == 4);
-    CHECK(b.all[3].what.what == command::body{command::suspected{n4, b.world.session("n4"), true, "it answers again"}});
+    CHECK(b.all[3].what.what == command::body{command::suspected{n4, b.world.session("n4"), true, "it is responding again"}});
     CHECK(std::holds_alternative<cluster::joined>(b.here(n4)));
     b.run_for(10s);
     CHECK(b.all.size() == 4);
@@ -381,7 +381,7 @@ TEST_CASE("while all are vouched for nobody looks; who comes into doubt is looke
     b.run_for(20s);
     check_loss(b, n3, since, 2250ms);
   }
-  SUBCASE("it answers again") {
+  SUBCASE("it is responding again") {
     b.run_for(1s);
     b.silent.clear();
     b.opine(n3, standing::alive, {});
@@ -540,11 +540,11 @@ TEST_CASE("evidence names accusers once, and not more than people read") {
   detector::opinion o;
   o.is = standing::faulty;
   supervisor::loss_evidence e{2345ms, true, false, &o};
-  CHECK(to_text(e) == "no answer for 2.34s; the detector finds it faulty");
+  CHECK(to_text(e) == "no answer for 2.34s; confirmed by the failure detector");
   o.accusers = {n2, n2};
-  CHECK(to_text(e) == "no answer for 2.34s; n2 finds it faulty");
+  CHECK(to_text(e) == "no answer for 2.34s; unreachable from n2");
   o.accusers = {n3, n2, n3, n1};
-  CHECK(to_text(e) == "no answer for 2.34s; n3, n2 and n1 find it faulty");
+  CHECK(to_text(e) == "no answer for 2.34s; unreachable from n3, n2 and n1");
   o.accusers.clear();
   for (int i = 0; i < 9; ++i) o.accusers.push_back(node_name{std::string(63, static_cast<char>('a' + i))});
   CHECK(to_text(e).ends_with(std::string(63, 'e') + " and 4 others find it faulty"));

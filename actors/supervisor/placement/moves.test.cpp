@@ -19,8 +19,9 @@ TEST_CASE("what moves, from where and to where") {
   CHECK(moves_of(c.s, {placed("db", {"n1"})}).empty()); // it has been nowhere
   c.say(command::assigned{{placed("db", {"n1"}), placed("web", {"n1", "n2"})}});
   CHECK(moves_of(c.s, {placed("db", {"n2"}), placed("web", {"n2", "n3"})}) ==
-        lines{"db moves from n1 to n2", "web moves from n1 to n3"});
-  CHECK(moves_of(c.s, {placed("db", {}), placed("web", {"n2"})}) == lines{"db leaves n1", "web leaves n1"});
+        lines{"moving db from n1 to n2", "moving web from n1 to n3"});
+  CHECK(moves_of(c.s, {placed("db", {}), placed("web", {"n2"})}) ==
+        lines{"removing db from n1", "removing web from n1"});
   CHECK(moves_of(c.s, {placed("web", {"n1", "n2", "n3"})}).empty());
 }
 

@@ -122,8 +122,8 @@ TEST_CASE("starts and stops are in the log of their node, with how long they too
   t.advance(1s);
   t.end(t.scope("db", "stop"), agents::exited{1, false, {}, "ocf-exit-reason:it is busy"});
   CHECK(t.log_lines.acts ==
-        std::vector<std::string>{"resource/db: start on n1 done in 2.50s",
-                                 "resource/db: stop on n1 failed after 1.00s: exit code 1, it is busy"});
+        std::vector<std::string>{"resource/db: db started on n1 (took 2.50s)",
+                                 "resource/db: db failed to stop on n1 (exit code 1): it is busy (took 1.00s)"});
 }
 
 TEST_CASE("instances of which nothing is wanted any more have no actor") {
@@ -192,7 +192,7 @@ TEST_CASE(
   t.follow_leader = true;
   t.advance(2s);
   REQUIRE(t.root_told.size() == 2);
-  CHECK(t.root_told[1] == "rejoin: stopped what it held by itself (1 stops failed): no leader was heard for 4s");
+  CHECK(t.root_told[1] == "rejoin: this node stopped its resources (1 stops failed): no quorum for 4s");
   t.ledger_open = true;
   t.join();
   CHECK(t.under_way() == "db/probe monitor; redis/probe monitor");
@@ -323,7 +323,7 @@ TEST_CASE("lost by the cluster: what is under way is ended, then a new session i
   CHECK(t.root_told.size() == 1);
   t.end(start, agents::exited{137, false, {}, {}});
   t.end("end redis/" + act);
-  CHECK(t.root_told == std::vector<std::string>{"ready", "rejoin: the cluster has lost this node"});
+  CHECK(t.root_told == std::vector<std::string>{"ready", "rejoin: the cluster declared this node lost"});
   t.join();
   CHECK(t.processes.waiting.size() == 2); // two probes
 }
@@ -356,9 +356,9 @@ TEST_CASE("declared dead while it lives: it stops what it held, whoever leads, a
   t.end("empty db");
   t.advance(20s);
   CHECK(t.under_way() == "");
-  CHECK(t.root_told == std::vector<std::string>{"ready", "rejoin: the cluster has lost this node",
-                                                "rejoin: stopped what it held by itself (0 stops failed): the cluster "
-                                                "has declared this boot dead"});
+  CHECK(t.root_told == std::vector<std::string>{"ready", "rejoin: the cluster declared this node lost",
+                                                "rejoin: this node stopped its resources (0 stops failed): the cluster "
+                                                "considers this node fenced"});
 }
 
 TEST_CASE("declared dead by a proof that not all of it accepts: that is stopped as well, and once") {
@@ -380,7 +380,7 @@ TEST_CASE("declared dead by a proof that not all of it accepts: that is stopped 
   t.end("empty db");
   t.advance(20s);
   CHECK(t.under_way() == "");
-  CHECK(t.root_told.back().starts_with("rejoin: stopped what it held by itself"));
+  CHECK(t.root_told.back().starts_with("rejoin: this node stopped its resources"));
 }
 
 TEST_CASE("reports wait for the one on its way, and go together") {

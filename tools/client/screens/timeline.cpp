@@ -41,8 +41,7 @@ std::vector<row> timeline_rows(const place& p, const known& k, extent room) {
     }
     out.push_back(event_row(*e, room.columns));
   }
-  if (out.empty())
-    add_text(out, p.filter.empty() ? "No events yet" : "No matching events", room.columns, look::faint);
+  if (out.empty()) add_text(out, p.filter.empty() ? "No events yet" : "No matching events", room.columns, look::faint);
   return out;
 }
 

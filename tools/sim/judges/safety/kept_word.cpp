@@ -94,7 +94,8 @@ std::string request_label(const command::body& what) {
   const auto* change = std::get_if<command::config_set>(&what);
   if (change == nullptr) return history::describe(what);
   return fmt::format("{} ({} nodes, {} resources, replaces version {})", history::describe(what),
-                     change->configuration.nodes.size(), change->configuration.resources.size(), change->replaces.value);
+                     change->configuration.nodes.size(), change->configuration.resources.size(),
+                     change->replaces.value);
 }
 
 std::unique_ptr<observer> kept_word() {

@@ -85,9 +85,7 @@ TEST_CASE("I9: who is lost, who is fenced") {
 
 TEST_CASE("I9: who stops its services by itself") {
   court c(no_needless_stops()); // 2 s are tolerated
-  auto stops = [&](machine_index m) {
-    c.logged(env::log_kind::stopping_without_quorum, m);
-  };
+  auto stops = [&](machine_index m) { c.logged(env::log_kind::stopping_without_quorum, m); };
   const std::string told = "(text); ";
   SUBCASE("for nothing") {
     stops(n1);
@@ -173,8 +171,8 @@ TEST_CASE("I9: who stops its services by itself") {
     for (auto& f : {fault{{}, 3s, faults::partition{}}, fault{{}, 1s, faults::disk_replaced{}}}) {
       court other(no_needless_stops());
       other.judge->struck(other.now, f);
-      other.judge->logged({other.now + 3s, n1, env::log_level::warning, "executor",
-                           "", {env::log_kind::stopping_without_quorum}});
+      other.judge->logged(
+          {other.now + 3s, n1, env::log_level::warning, "executor", "", {env::log_kind::stopping_without_quorum}});
       CHECK(other.verdict().empty());
     }
   }

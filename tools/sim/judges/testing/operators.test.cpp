@@ -209,9 +209,10 @@ TEST_CASE("I2: what was told of orders") {
   CHECK(c.verdict().empty());
   SUBCASE("of another one") {
     c.judge->told(c.now, {n1, c.now, {at, refusal::none}, "standby requested for n2: request 8"});
-    CHECK(c.verdict() == fmt::format("I2 somebody was told that \"standby requested for n2: request 8\" is command {}, which is "
-                                     "\"standby requested for n1: request 7\"",
-                                     at.value));
+    CHECK(c.verdict() ==
+          fmt::format("I2 somebody was told that \"standby requested for n2: request 8\" is command {}, which is "
+                      "\"standby requested for n1: request 7\"",
+                      at.value));
   }
   SUBCASE("that it is void") {
     c.now += 10s;
@@ -219,7 +220,8 @@ TEST_CASE("I2: what was told of orders") {
     c.now += 60s;
     d.note = "request 9";
     let_pass(c, d, "root (0)");
-    CHECK(c.verdict() == "I2 \"standby requested for n1: request 9\" is carried out, and who ordered it was told that it is void");
+    CHECK(c.verdict() ==
+          "I2 \"standby requested for n1: request 9\" is carried out, and who ordered it was told that it is void");
   }
   SUBCASE("and what agents note") {
     command::attribute_item item{node_name{"n1"}, command::lifetime::reboot, "master-db", "5"};
@@ -252,9 +254,7 @@ TEST_CASE("I2: what was told of orders") {
 
 TEST_CASE("I2: a journal that is not trusted any more") {
   court c(trusted_journals());
-  auto says = [&](machine_index m) {
-    c.logged(env::log_kind::journal_discarded, m);
-  };
+  auto says = [&](machine_index m) { c.logged(env::log_kind::journal_discarded, m); };
   c.judge->struck(c.now, {{}, {}, faults::disk_bit_flip{node_name{"n1"}}});
   says(n1);
   CHECK(c.verdict().empty());
