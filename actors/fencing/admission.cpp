@@ -65,7 +65,7 @@ orders::outputs admission::over(instant now, const device_name& device, const jo
   if (!how.reached && why_not_.empty()) why_not_ = device.text + ": " + how.note;
   if (at_ == step::checking && how.opposite_state) {
     key_gone_ = true;
-    out.emplace_back(orders::remark{true, device.text + " has forgotten that this node is let in"});
+    out.emplace_back(orders::remark{true, device.text + " no longer grants this node storage access"});
   }
   if (!outstanding_.empty()) return out;
   read_at_ = now + read_access_every;
@@ -83,7 +83,7 @@ void admission::tell(instant now, orders::outputs& out) {
   if (!good) not_before_ = now + pause_;
   pause_ = good ? first_admission_pause : std::min(2 * pause_, longest_admission_pause);
   at_ = step::telling;
-  out.emplace_back(orders::remark{!good, good ? "is let in to the storage" : "cannot be let in: " + why_not_});
+  out.emplace_back(orders::remark{!good, good ? "unfenced: storage access granted" : "unfencing failed: " + why_not_});
   out.emplace_back(word(text_of(config::storage_word{good ? says::in : says::failed, session_, fingerprint_,
                                                      console::cut(why_not_, console::max_noted)})));
 }

@@ -6,6 +6,7 @@
 #include "actors/fencing/fencing_boot.hpp"
 #include "actors/fencing/fencing_split.hpp"
 #include "actors/fencing/slowest_off.hpp"
+#include "actors/history/describe.hpp"
 #include "agents/alert/call.hpp"
 #include "messages/command/late_shot.hpp"
 #include "messages/config/node_kinds.hpp"
@@ -109,7 +110,7 @@ void hand_over(fencing_actor* self, const duties::order& o) {
   auto& devices = self->state.devices;
   auto there = devices.find(o.device);
   if (there != devices.end()) return self->send(there->second.second, take_job{o.what});
-  not_begun(self, o, "the device is not configured any more");
+  not_begun(self, o, "the device is no longer configured");
 }
 
 void carry_out_one(fencing_actor* self, duties::order& o) {
@@ -122,7 +123,7 @@ void carry_out_one(fencing_actor* self, duties::order& o) {
       .then(
           [self, o](const cluster::state_is& s) {
             if (self->state.doubted.erase({o.device, o.what.attempt}) == 0)
-              return not_begun(self, o, "withdrawn before it began");
+              return not_begun(self, o, "cancelled before it started");
             auto why = disobedience(*s.whole, o.what.target, o.device, disks_of(self, o.device));
             why.empty() ? hand_over(self, o) : not_begun(self, o, std::move(why));
           },
@@ -137,7 +138,7 @@ void carry_out_one(fencing_actor* self, const duties::withdraw& w) {
 }
 
 void carry_out_one(fencing_actor* self, const duties::remark& r) {
-  remark_on(self, r.trouble, r.text);
+  remark_on(self, r.trouble, r.text, r.kind);
 }
 
 // --- into the log ---
@@ -152,15 +153,10 @@ void heard(fencing_actor* self, const command::command& said, const outcome& ans
   if (std::holds_alternative<command::node_lost>(said.what)) return; // if it is refused, the leader was faster
   const auto* failed = std::get_if<command::fence_failed>(&said.what);
   if (failed != nullptr && command::is_late_shot(*failed)) return;
-  const auto* proof = std::get_if<command::fence_proof>(&said.what);
-  bool storage = proof != nullptr && proof->kind == config::proof_kind::storage;
-  auto what = proof ? fmt::format("{} is {}", target_of(said).text, storage ? "shut out of the storage" : "proved dead")
-                    : fmt::format("{} could not be fenced: {}", target_of(said).text,
-                                  std::get<command::fence_failed>(said.what).note);
-  if (answer.refused == refusal::none) return remark_on(self, !proof, what);
+  if (answer.refused == refusal::none) return; // the history logs it on every node
   // Another way to close it was faster: it came back, or an operator spoke.
   remark_on(self, answer.refused != refusal::attempt_closed,
-            fmt::format("{}; refused: {}", what, name_of(answer.refused)));
+            fmt::format("fencing result ignored ({}): {}", plain_text(answer.refused), history::describe(said.what)));
 }
 
 void say_it(fencing_actor* self, command::command c) {
@@ -212,7 +208,7 @@ void say_obedience(fencing_actor* self) {
 void note_time_of_off(fencing_actor* self, const device_said& d) {
   auto there = self->state.devices.find(d.device);
   if (d.how.off_took == duration{} || there == self->state.devices.end() || !may_be_slow(there->second.first)) return;
-  auto missed = [self](const caf::error&) { remark_on(self, true, "could not note how long an off has taken"); };
+  auto missed = [self](const caf::error&) { remark_on(self, true, "could not record the duration of a power-off"); };
   self->request(self->state.set.ledger, caf::infinite, cluster::ask_state{})
       .then(
           [self, missed, how = d.how](const cluster::state_is& s) {
@@ -285,7 +281,7 @@ void end_agents(fencing_actor* self, const result<agents::living>& found) {
   auto& first = *state.first;
   if (!found) {
     if (std::exchange(first.trouble, found.error().text) != found.error().text)
-      remark_on(self, true, "does not know which fence agents are still at work: " + first.trouble);
+      remark_on(self, true, "cannot list leftover fence agent processes: " + first.trouble);
     return state.alarm.set(self, env::now_of(self) + list_again);
   }
   std::set<std::string> slices(found->slices.begin(), found->slices.end());
@@ -298,7 +294,7 @@ void end_agents(fencing_actor* self, const result<agents::living>& found) {
       state.env->processes.end_slice(slice, call_grace, [](const auto&) {});
       continue;
     }
-    remark_on(self, false, fmt::format("ends what is at work in {}, left by an earlier life", slice));
+    remark_on(self, false, fmt::format("killing leftover fence agent processes in {}", slice));
     state.env->processes.end_slice(slice, call_grace,
                                    [here = caf::actor_cast<caf::actor_addr>(self), slice](agents::outcome how) {
                                      if (auto alive = caf::actor_cast<caf::actor>(here))
@@ -310,7 +306,7 @@ void end_agents(fencing_actor* self, const result<agents::living>& found) {
 
 void on_slice_end(fencing_actor* self, const slice_ended& s) {
   if (const auto* left = std::get_if<agents::stuck>(&s.how))
-    remark_on(self, true, fmt::format("{} cannot be ended: {}", s.slice, left->what));
+    remark_on(self, true, fmt::format("cannot kill the processes in {}: {}", s.slice, left->what));
   if (--self->state.first->left == 0) begin(self);
 }
 
@@ -338,8 +334,8 @@ void follow(fencing_actor* self, const cluster::delta& d, bool more) {
 
 } // namespace
 
-void remark_on(fencing_actor* self, bool trouble, const std::string& text) {
-  self->state.env->log.write(trouble ? env::log_level::warning : env::log_level::info, "fencing", text);
+void remark_on(fencing_actor* self, bool trouble, const std::string& text, env::log_kind kind) {
+  self->state.env->log.signal({kind}, trouble ? env::log_level::warning : env::log_level::info, "fencing", text);
 }
 
 void carry_out(fencing_actor* self, duties::outputs all) {

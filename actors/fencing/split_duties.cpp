@@ -99,9 +99,10 @@ void split_duties::take_level(instant now, work& w, std::uint32_t after, outputs
   if (std::exchange(given_up_, true)) return;
   out.emplace_back(duties::remark{
       true,
-      fmt::format("{} cannot be proved dead, and without that half of the voters is not enough. Or an operator makes "
-                  "sure that it is off, and says so: `troupe fence {} --confirmed-off --reason TEXT`",
-                  w.what.target.text, w.what.target.text)});
+      fmt::format("fencing of {0} failed, and half of the voters have no quorum without it. Fix the fence device, or "
+                  "power {0} off and run `troupe fence {0} --confirmed-off --reason TEXT`",
+                  w.what.target.text),
+      env::log_kind::split_fencing_failed});
   out.emplace_back(gave_up{round_.number});
 }
 
@@ -162,7 +163,7 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
   if (reached) {
     w.at = phase::proved;
     shots_.erase(w.what.target);
-    out.emplace_back(duties::remark{false, fmt::format("{} is off", w.what.target.text)});
+    out.emplace_back(duties::remark{false, fmt::format("{} fenced: power is off", w.what.target.text)});
     out.emplace_back(proved{round_.number, w.what.target});
     return;
   }
@@ -171,7 +172,7 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
   for (const auto& [name, p] : w.parts) {
     if (p.reached) continue;
     failures_[name] = p.note;
-    out.emplace_back(duties::remark{true, fmt::format("{}: {}: {}", w.what.target.text, name.text, p.note)});
+    out.emplace_back(duties::remark{true, fmt::format("cannot fence {}: {}: {}", w.what.target.text, name.text, p.note)});
   }
   take_level(now, w, w.level, out);
 }
@@ -219,8 +220,8 @@ std::vector<node_name> split_duties::unproved() const {
 }
 
 std::string split_duties::wait_text(instant now, const work& w) const {
-  return fmt::format("{} {}; else it is switched off in {}s", w.what.target.text,
-                     round_.turn > 0 || is_retry() ? "may shoot first" : "may still answer",
+  return fmt::format("fencing of {0} starts in {2}s: {0} {1}", w.what.target.text,
+                     round_.turn > 0 || is_retry() ? "has priority to fence first" : "may still respond",
                      std::chrono::ceil<std::chrono::seconds>(may_shoot(w) - now).count());
 }
 
@@ -230,7 +231,7 @@ std::vector<std::string> split_duties::waits(instant now) const {
     if ((w.at == phase::waiting || w.at == phase::reading) && !round_.only_reads && now < may_shoot(w))
       out.push_back(wait_text(now, w));
     else if (const auto* other = unread_beside(w); other != nullptr && w.at == phase::waiting)
-      out.push_back(fmt::format("{} is not switched off while the power of {} cannot be read: it takes both to go on",
+      out.push_back(fmt::format("not fencing {} until the power state of {} can be read: quorum needs both fenced",
                                 w.what.target.text, other->what.target.text));
   return out;
 }
@@ -251,7 +252,7 @@ void split_duties::shoot(instant now, work& w, outputs& out) {
   w.ready_at = now;
   if (now < may_shoot(w) || unread_beside(w) != nullptr) return;
   out.emplace_back(duties::remark{
-      true, fmt::format("switches {} off: it is silent, half of the voters with it, and not known to be off",
+      true, fmt::format("fencing of {} started: half of the voters are unreachable",
                         w.what.target.text)});
   shots_[w.what.target].margin = round_.late_margin;
   order_all(now, w, aim::off, phase::off, out);

@@ -117,11 +117,11 @@ TEST_CASE("an operator is told how long a shot is held back") {
   using lines = std::vector<std::string>;
   scene first({device("ipmi")});
   first.over("ipmi", false);
-  CHECK(first.mine.waits(first.now) == lines{"n2 may still answer; else it is switched off in 2s"});
+  CHECK(first.mine.waits(first.now) == lines{"fencing of n2 starts in 2s: n2 may still respond"});
   scene second({device("ipmi")}, true);
   second.over("ipmi", false);
   second.pass(seconds{1});
-  CHECK(second.mine.waits(second.now) == lines{"n2 may shoot first; else it is switched off in 4s"});
+  CHECK(second.mine.waits(second.now) == lines{"fencing of n2 starts in 4s: n2 has priority to fence first"});
   second.pass(seconds{4});
   CHECK(second.mine.waits(second.now).empty());
 }
@@ -210,7 +210,7 @@ TEST_CASE("of two, nobody is switched off while the power of the other one canno
   CHECK(last.at("n4").what == aim::confirm_off);
   CHECK(mine.next_deadline() == now + first_split_pause);
   CHECK(mine.waits(now) == std::vector<std::string>{
-                               "n4 is not switched off while the power of n3 cannot be read: it takes both to go on"});
+                               "not fencing n4 until the power state of n3 can be read: quorum needs both fenced"});
   SUBCASE("its board answers again") {
     see(mine.tick(now += first_split_pause));
     read("n3", true);

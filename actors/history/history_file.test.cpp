@@ -1,5 +1,7 @@
 #include "actors/history/history_file.hpp"
 
+#include "messages/types/digest.hpp"
+
 #include <doctest/doctest.h>
 
 #include <map>
@@ -231,6 +233,32 @@ TEST_CASE("one request at a time; a disk that does not answer costs lines, not m
   auto request = book.next_write();
   REQUIRE(request);
   CHECK(std::get<env::write_at>(request->at(0)).data.size() <= max_unwritten);
+}
+
+TEST_CASE("lines of a released version are read, also where a downgrade has repeated an entry") {
+  auto released = [](const std::string& text) {
+    return to_hex(byte_view(short_digest_of(view_of(text))).first(8)) + "\t" + text + "\n";
+  };
+  auto text = line_of(numbered(20)) + released("20\t5\tn1\t\t3\t0\tn1 joins\t\t") +
+              released("21\t5\tn1\t\t7\t0\tstart site on n2\t19,20\t") +
+              released("22\t6\tn2\t\t16\t0\tn2 reports\t21\tsite\\t21\\tsite act 21 done\\ndb\\t0\\tdb not there");
+  folder disk;
+  disk.files[history_file].assign(view_of(text).begin(), view_of(text).end());
+  auto book = disk.open();
+  CHECK(book.damaged() == 0);
+  REQUIRE(book.kept().size() == 3);
+  CHECK(book.kept()[1].causes == std::vector{log_index{19}, log_index{20}});
+  CHECK(book.newest(1).at(0).what == "site started on n2; probe: db is stopped on n2");
+}
+
+TEST_CASE("the parts in memory are limited") {
+  history_book book;
+  for (std::uint64_t n = 1; n <= 200; ++n) {
+    auto e = numbered(n);
+    e.parts.resize(max_event_parts);
+    book.note(std::move(e));
+  }
+  CHECK(book.kept().size() == max_kept_parts_bytes / weight_of(book.kept().back().parts));
 }
 
 } // namespace troupe::history_test

@@ -21,7 +21,7 @@ TEST_CASE("an act in the log: its node, what became of it, and how long it took"
         row{act_end::failed, 1, "no disk", log_level::error,
             "db failed to start on n1 (exit code 1): no disk (took 1.50s)"},
         row{act_end::stuck, 1, "", log_level::error, "start of db on n1 timed out and cannot be killed (took 1.50s)"},
-        row{act_end::not_run, 0, "", log_level::info, "start on n1 was canceled before it started"},
+        row{act_end::not_run, 0, "", log_level::info, "start of db on n1 was cancelled"},
         row{act_end::not_run, 5, "pgsql is not installed on this node", log_level::error,
             "db failed to start on n1 (exit code 5): pgsql is not installed on this node"}}) {
     command::act_done d{resource_name{"db"}, 0, log_index{12}, r.end, r.exit_code, r.note};
