@@ -66,6 +66,7 @@ placer::placer(const facts& f, score_sheet scores)
 assignment placer::run(const std::set<unit_id>& torn) {
   find_who_hangs_on(torn);
   auto order = assignment_order();
+  if (f_.how.counts_sticky) count_sticky();
   for (auto u : order)
     if (f_.resources[f_.units[u].what].remote_connection) assign(u, f_.now[u].migration_target);
   auto other = f_.elsewhere.begin();
@@ -78,6 +79,24 @@ assignment placer::run(const std::set<unit_id>& torn) {
   demote_without_quorum();
   find_torn();
   return std::move(out_);
+}
+
+// Otherwise a resource with an early turn would see empty nodes, although later ones will stay where they are.
+void placer::count_sticky() {
+  counts_early_.resize(f_.units.size());
+  for (auto u : ids_of(f_.units)) {
+    auto& now = f_.now[u];
+    if (f_.units[u].kind != resource_kind::primitive || !now.here.valid() || now.next == role::stopped) continue;
+    if (f_.resources[f_.units[u].what].stickiness <= 0) continue;
+    counts_early_[u.at()] = out_.units[u].counted_early = true;
+    ++out_.nodes[now.here].assigned;
+  }
+}
+
+void placer::end_early_count(unit_id u) {
+  for (auto child : f_.units[u].children) end_early_count(child);
+  if (counts_early_[u.at()]) --out_.nodes[f_.now[u].here].assigned;
+  counts_early_[u.at()] = false;
 }
 
 bool placer::usable(unit_id u, node_id n) const {
@@ -166,6 +185,7 @@ node_id placer::assign(unit_id u, node_id preferred) {
     assign(parent, preferred);
     return out_.units[u].node;
   }
+  if (f_.how.counts_sticky && !parent.valid() && !out_.units[u].done) end_early_count(u);
   switch (f_.units[u].kind) {
   case resource_kind::primitive: return assign_primitive(u, preferred);
   case resource_kind::group: return assign_group(u, preferred);

@@ -25,6 +25,8 @@ private:
   // --- assign.cpp ---
   node_id assign(unit_id u, node_id preferred);
   node_id assign_primitive(unit_id u, node_id preferred);
+  void count_sticky();
+  void end_early_count(unit_id u);
   node_id assign_group(unit_id u, node_id preferred);
   bool assign_best(unit_id u, node_id preferred);
   void settle(unit_id u, node_id n, bool forced);
@@ -150,6 +152,7 @@ private:
   assignment out_;
   std::vector<std::vector<unit_colocation>> with_others_, others_with_; // by unit, best first
   std::vector<bool> busy_, merging_, promotion_added_, spoken_up_;
+  std::vector<bool> counts_early_; // by unit, until its turn
   std::vector<unit_colocation> overtaken_;              // that bind, and whose dependent was placed first
   std::map<unit_id, std::set<unit_id>> hangs_on_;       // by colocations that bind: on which of the torn ones
   std::size_t wish_steps_ = 0;                          // left of what begin_wishes allowed

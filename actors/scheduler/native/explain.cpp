@@ -67,7 +67,9 @@ private:
     }
     if (all([&](node_id n) { return !as_avoided(n) || score_at(u, n) < score_at(u, here); })) return decided_by::score;
     auto& at = r_.known.now[u].running_on;
-    return !at.empty() && at.front() == here ? decided_by::staying : decided_by::fewest;
+    if (!at.empty() && at.front() == here) return decided_by::staying;
+    if (r_.known.how.strategy == placement::balanced) return decided_by::most_capacity;
+    return r_.known.how.strategy == placement::minimal ? decided_by::first_fit : decided_by::fewest;
   }
 
   [[nodiscard]] std::string text_of(constraint_id origin, const char* otherwise) const {
@@ -202,6 +204,8 @@ std::string_view name_of(decided_by d) {
   case decided_by::score: return "the highest score";
   case decided_by::staying: return "as good as elsewhere, and it is there";
   case decided_by::fewest: return "as good as elsewhere; the node with fewer resources, then the first by name";
+  case decided_by::most_capacity: return "equal scores, most free capacity";
+  case decided_by::first_fit: return "equal scores, first node with enough capacity";
   case decided_by::instances: return "one instance a node, as many as it may have";
   }
   return "";

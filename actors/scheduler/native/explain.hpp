@@ -20,6 +20,8 @@ enum class decided_by : std::uint8_t {
   score,         // the highest
   staying,       // as good as elsewhere, and it is here
   fewest,        // as good as elsewhere; fewer resources had been placed here, then the name
+  most_capacity, // equal scores, with placement = "balanced"
+  first_fit,     // equal scores, with placement = "packed"
   instances,     // a clone: one a node, as many as it may have
 };
 
@@ -57,7 +59,7 @@ struct placement_reasons {
 std::optional<placement_reasons> explain(const placement_result& r, const resource_name& resource);
 
 std::string_view name_of(decided_by d);
-std::string_view name_of(node_use u);
+std::string_view name_of(node_use u); // the released values of `use` in JSON
 // "on n2 (score): ...", then a line a node.
 std::vector<std::string> lines_of(const placement_reasons& why);
 

@@ -22,6 +22,7 @@ unit_tests += [['scheduler',
     'nodes.test.cpp',
     'promotion.test.cpp',
     'rules.test.cpp',
+    'spread.test.cpp',
     'stability.test.cpp',
     'standing_placement.test.cpp'),
   [scheduler_native_dep]]]

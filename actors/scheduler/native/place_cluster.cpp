@@ -41,7 +41,7 @@ std::vector<settlement> settlements_of(const facts& known, const assignment& cho
     auto& unit = known.units[u];
     auto& to = chosen.units[u];
     if (unit.kind == resource_kind::primitive && unit.what.at() < resources)
-      all.push_back({unit.what.at(), to.step, to.node, to.by_count});
+      all.push_back({unit.what.at(), to.step, to.node, to.by_count, to.counted_early});
   }
   return all;
 }

@@ -30,6 +30,7 @@ struct settlement {
   std::size_t turn = 0;     // position in the order of placing
   node_id where{};          // none: nowhere
   bool by_count = false;    // only the number of resources decided
+  bool counted_early = false; // it counts from the first turn on
 };
 
 struct placement_result {

@@ -43,6 +43,7 @@ public:
     for (std::size_t i = 0; i < c_.resources.size(); ++i)
       if (!now_.group_of(i)) add_alone(i);
     outer_.sort();
+    f_.how.counts_sticky = true;
     add_capacity(f_, c_);
     add_units();
     for (std::size_t i = 0; i < c_.resources.size(); ++i)

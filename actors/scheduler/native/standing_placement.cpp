@@ -117,10 +117,13 @@ std::vector<placed_elsewhere> standing_placement::others_than(const std::vector<
   for (auto p : parts) placed[p] = true;
   std::vector<placed_elsewhere> others;
   std::vector<std::int32_t> count(known_->uses.size(), 0);
+  for (std::size_t turn = 0; turn < known_->whose_turn.size(); ++turn)
+    for (auto& one : known_->settled_at[turn])
+      if (one.counted_early && !placed[known_->whose_turn[turn]]) ++count[one.where.at()];
   std::size_t position = 0; // among those that are placed
   for (std::size_t turn = 0; turn < known_->whose_turn.size(); ++turn) {
     if (!placed[known_->whose_turn[turn]]) {
-      for (auto n : known_->settled_at[turn]) ++count[n.at()];
+      for (auto& one : known_->settled_at[turn]) count[one.where.at()] += one.counted_early ? 0 : 1;
       continue;
     }
     for (std::size_t n = 0; n < count.size(); ++n)
@@ -159,7 +162,7 @@ void standing_placement::learn(const cluster::state& s, const config::cluster& p
     for (auto turn : p.turns) k.settled_at[turn].clear();
   }
   for (auto& one : r.settlements) {
-    if (one.where.valid()) k.settled_at[turn_of[one.turn]].push_back(one.where);
+    if (one.where.valid()) k.settled_at[turn_of[one.turn]].push_back(one);
     if (one.by_count) k.parts[part_of[one.resource]].stale = true;
   }
   auto says = [&](const command::assignment& item) {

@@ -8,7 +8,8 @@
 // Parts (parts.hpp) meet in one thing only: of equally good nodes the one with fewer resources is taken, counted when
 // it is a resource's turn. So a part is placed again if an input of its own has changed; or if such a count decided the
 // last time, because it may be another now; or if the state does not yet say what was answered. All others stay, and
-// only count, at the turns when they did. Nodes concern everybody: when one becomes better or worse, all is placed.
+// only count, at the turns when they did (from the first turn on, if they have stickiness).
+// Nodes concern everybody: when one becomes better or worse, all is placed.
 // With a failed resource among 5,000 on 100 nodes that is a hundred times less work than the whole.
 //
 // Rejected: to make each stage of the scheduler incremental. Each would have to know what the others remember; here
@@ -51,7 +52,7 @@ private:
     std::map<std::string, std::size_t, std::less<>> part_named; // of each resource and group
     std::map<std::string, std::size_t, std::less<>> turn_named;
     std::vector<std::size_t> whose_turn;          // part, by turn
-    std::vector<std::vector<node_id>> settled_at; // by turn: where instances were settled
+    std::vector<std::vector<settlement>> settled_at; // by turn: where instances were settled
     std::vector<node_use> uses;                   // by node
     std::map<std::string, std::set<std::size_t>, std::less<>> spoken_of; // attribute in conditions -> parts
     std::optional<stamp> turns_at; // when a date makes a location count otherwise; none: never
