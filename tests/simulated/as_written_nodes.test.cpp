@@ -43,7 +43,7 @@ TEST_CASE("many nodes: those without a vote watch only the voters") {
 TEST_CASE("guests: it is emptied before its machine is stopped, and filled when that has booted") {
   auto c = running();
   c.direct(directive_kind::target_role, "vm");
-  CHECK(c.go() == lines{"stop web on z1", "stop vm on n2 + start web on n1", "take z1 for dead"});
+  CHECK(c.go() == lines{"stop web on z1", "stop vm on n2 + start web on n1", "treat z1 as fenced"});
   c.lift(directive_kind::target_role, "vm");
   CHECK(c.go() == lines{"start vm on n2", "stop web on n1", "start web on z1"});
 }
@@ -51,13 +51,13 @@ TEST_CASE("guests: it is emptied before its machine is stopped, and filled when 
 TEST_CASE("guests: one that is lost is fenced by the stop of its machine, which starts again afterwards") {
   auto c = running();
   CHECK(c.go({.failing = {node_name{"z1"}}}) ==
-        lines{"stop vm on n2", "take z1 for dead", "start vm on n2 + start web on n1"});
+        lines{"stop vm on n2", "treat z1 as fenced", "start vm on n2 + start web on n1"});
 }
 
 TEST_CASE("guests: it dies with its host") {
   auto c = running();
   auto done = c.go({.failing = {node_name{"n2"}}});
-  CHECK(done.at(0) == "fence n2 + take z1 for dead");
+  CHECK(done.at(0) == "fence n2 + treat z1 as fenced");
   CHECK(c.at({"vm", "web"}) == "n1, z1");
 }
 
@@ -77,7 +77,7 @@ TEST_CASE("guests: nor is an agent's word, while the guest is heard; and its mac
   CHECK(claim_dead(c) == refusal::proof_not_accepted);
   CHECK(c.start("vm", "n1") == refusal::would_run_twice);
   CHECK(c.go() == lines{"stop web on z1", "start web on n1"});
-  CHECK(c.waits == lines{"vm on n2 waits: its guest z1 is not known to be dead, so it may run somewhere already"});
+  CHECK(c.waits == lines{"vm on n2 waits: its guest z1 is not known to be off, and may already run elsewhere"});
   c.lose("z1");
   CHECK(c.start("vm", "n1") == refusal::would_run_twice);
   CHECK(claim_dead(c) == refusal::none);
@@ -90,7 +90,7 @@ TEST_CASE("guests: a stop that fails in it costs its machine, and not its host")
   c.done("web", "z1", command::act_end::failed, 1);
   auto done = c.go();
   CHECK(done.at(0) == "stop vm on n2");
-  CHECK(done.at(1) == "take z1 for dead");
+  CHECK(done.at(1) == "treat z1 as fenced");
   CHECK(cluster::acting_session(c.s, node_name{"n2"}));
 }
 
@@ -112,7 +112,7 @@ TEST_CASE("guests: neither a machine nor what it needs goes there") {
           "[[order]]\nfirst = \"disk\"\nthen = \"vm\"\n");
   c.go();
   CHECK(c.at({"disk", "vm", "web"}) == "n1, n2, z1");
-  CHECK(has(c.why("disk"), "z1 is a guest, in vm -infinity"));
+  CHECK(has(c.why("disk"), "z1 is a guest node hosted by vm -infinity"));
 }
 
 TEST_CASE("guests: machines whose end proves nothing are refused") {

@@ -38,7 +38,7 @@ TEST_CASE("at-least: it runs while so many instances do") {
   CHECK(c.go() == lines{"stop db on n3"});
   c.direct(directive_kind::standby, "n2");
   CHECK(c.go() == lines{"stop web on n1", "stop db on n2"});
-  CHECK(c.waits == lines{"web on n1 waits: db must be up first"});
+  CHECK(c.waits == lines{"web on n1 waits: db must start first"});
   c.lift(directive_kind::standby, "n3");
   CHECK(c.go() == lines{"start db on n3", "start web on n1"});
 }

@@ -42,7 +42,7 @@ TEST_CASE("what a node has stopped by itself is not said to run there") {
   CHECK(shown.holders.empty());
   CHECK(shown.services.at(0).now == service_state::waits);
   CHECK(shown.waits.back().what == sentence);
-  CHECK(explain(s, {}, "db", known)->now == lines{sentence, "db belongs on n3"});
+  CHECK(explain(s, {}, "db", known)->now == lines{sentence, "db is assigned to n3"});
   CHECK(explain(s, {}, "n3", known)->now == lines{sentence, "n3 has joined"});
   CHECK(explain(s, {}, "n1", known)->now == lines{"n1 has joined"});
 }
@@ -57,10 +57,10 @@ TEST_CASE("who was not heard since the cluster came back is not spoken of as if 
   CHECK(shown.holders.at(0).now == phase::unknown);
   CHECK(shown.services.at(0).now == service_state::waits);
   CHECK(explain(s, {}, "db", known)->now.at(0) ==
-        "db may still be active on n3: nobody could ask (when it was last heard)");
+        "db may still be active on n3: its state is unknown (when it was last heard)");
 
   auto plan = answer_plan(s, {}, known);
-  CHECK(plan.steps.at(0).what == "fence n3 with power, done by n1");
+  CHECK(plan.steps.at(0).what == "fence n3 with power, executed by n1");
   CHECK(plan.after == std::vector<running_line>{{resource_name{"db"}, n1, role::started}});
   CHECK(answer_plan(s, {.failing = {n3}}, known).steps == plan.steps);
   CHECK(answer_plan(s, {.failing = {n2}}, known).leaderless);

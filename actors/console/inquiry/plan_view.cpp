@@ -47,7 +47,7 @@ void promotions_to_come(plan_answer& out, const supervisor::plan& made) {
               step_kind::act,
               r.name,
               {},
-              "promote " + r.name.text + " where its agent says",
+              "promote " + r.name.text + " on the node that its agent prefers",
               "promotion scores are set once it runs",
               step_action::promote});
   }
@@ -125,7 +125,7 @@ plan_answer answer_plan(const cluster::state_ptr& s, ask_plan asked, const own_k
   auto out = answer_plan(*without_stopped(s, known), asked, known.self, faults_of(*s, known), now);
   out.dead_addresses = dead_addresses_of(asked.configuration ? *asked.configuration : s->config().value, known);
   for (auto& node : away)
-    append(out.others, out.left_out, node.text + " is supposed to stay away: " + awaited_text(*s));
+    append(out.others, out.left_out, node.text + " is assumed to stay offline: " + awaited_text(*s));
   if (known.unled) out.unled = cluster::date_of(*s, s->now());
   return out;
 }

@@ -28,10 +28,10 @@ lines steps_of(const cluster::state& s) {
 
 TEST_CASE("a promotion that only the agent can decide is said to come") {
   world w(promoting());
-  auto starts = lines{"1 place redis: new -> n1, n2 (one instance a node, as many as it may have)",
+  auto starts = lines{"1 place redis: new -> n1, n2 (one instance per node, up to the maximum)",
                       "1 act start redis on n1 (placement)", "1 act start redis on n2 (placement)"};
   auto all = starts;
-  all.push_back("2 act promote redis where its agent says (promotion scores are set once it runs)");
+  all.push_back("2 act promote redis on the node that its agent prefers (promotion scores are set once it runs)");
   CHECK(steps_of(w.log.s) == all);
   SUBCASE("but not when it is to run unpromoted") {
     w.direct(command::directive_kind::target_role, "redis", config::role::started);

@@ -43,7 +43,7 @@ struct phase_text {
   config::role role;
 
   std::string operator()(const cluster::starting&) const {
-    return fmt::format("{} is being started on {}", r.text, n.text);
+    return fmt::format("{} is starting on {}", r.text, n.text);
   }
   std::string operator()(const cluster::running& now) const {
     auto as = role == config::role::promoted ? " (promoted)" : "";
@@ -51,17 +51,17 @@ struct phase_text {
     return fmt::format("{} runs on {}{} and is not healthy ({})", r.text, n.text, as, exit_text(now.exit_code));
   }
   std::string operator()(const cluster::failed& f) const {
-    return fmt::format("{} failed on {} ({}), and has to be stopped there", r.text, n.text, exit_text(f.exit_code));
+    return fmt::format("{} failed on {} ({}) and must be stopped there", r.text, n.text, exit_text(f.exit_code));
   }
   std::string operator()(const cluster::stop_failed& f) const {
     if (f.instead != config::consequence::usual)
       return fmt::format("{} failed on {} ({}), and on-fail = \"{}\"", r.text, n.text, exit_text(f.exit_code),
                          name_of(f.instead));
-    return fmt::format("{} could not be stopped on {} ({})", r.text, n.text,
-                       f.stuck ? "it is stuck" : exit_text(f.exit_code));
+    return fmt::format("{} failed to stop on {} ({})", r.text, n.text,
+                       f.stuck ? "the agent cannot be killed" : exit_text(f.exit_code));
   }
   std::string operator()(const cluster::unknown&) const {
-    return fmt::format("{} may still be active on {}: nobody could ask", r.text, n.text);
+    return fmt::format("{} may still be active on {}: its state is unknown", r.text, n.text);
   }
 };
 
@@ -69,43 +69,49 @@ struct presence_text {
   const node_name& n;
   const cluster::state& s;
 
-  std::string operator()(const cluster::never_seen&) const { return n.text + " was never seen"; }
-  std::string operator()(const cluster::joined&) const { return n.text + " has joined"; }
+  std::string operator()(const cluster::never_seen&) const { return n.text + " has never joined"; }
+  std::string operator()(const cluster::joined&) const { return n.text + " is online"; }
   std::string operator()(const cluster::detached& d) const {
-    return fmt::format("{} is away for a planned restart, until {} at most", n.text, when(s, d.until));
+    return fmt::format("{} is restarting trouped, and must rejoin by {}", n.text, when(s, d.until));
   }
   std::string operator()(const cluster::under_suspicion& u) const {
     return fmt::format("{} is suspected since {}{}", n.text, when(s, u.since), note_of(u.evidence));
   }
   std::string operator()(const cluster::lost& l) const {
-    return fmt::format("{} is lost since {}{}", n.text, when(s, l.since), note_of(l.evidence));
+    return fmt::format("{} is unclean (lost, not yet fenced) since {}{}", n.text, when(s, l.since), note_of(l.evidence));
   }
   std::string operator()(const cluster::down& d) const {
-    return fmt::format("{} is down since {}: proved dead", n.text, when(s, d.since));
+    return fmt::format("{} is offline since {}: fenced", n.text, when(s, d.since));
   }
-  std::string operator()(const cluster::left& l) const { return fmt::format("{} has left, {}", n.text, when(s, l.since)); }
+  std::string operator()(const cluster::left& l) const { return fmt::format("{} is offline after a graceful shutdown "
+                                                                            "at {}", n.text, when(s, l.since)); }
 };
 
 std::string directive_text(const cluster::state& s, const cluster::directive_key& key, const cluster::directive& d) {
-  auto on = key.subject.empty() ? "the whole cluster" : key.subject;
+  auto on = key.subject.empty() ? "the cluster" : key.subject;
   auto by = fmt::format(", by {}{}{}", d.owner, note_of(d.note), d.expires ? " (until " + when(s, *d.expires) + ")" : "");
   switch (key.kind) {
-  case directive_kind::standby: return on + " is on standby" + by;
+  case directive_kind::standby: return on + " is in standby" + by;
   case directive_kind::maintenance: return on + " is in maintenance" + by;
-  case directive_kind::move: return fmt::format("{} is wanted on {}{}", on, d.to.text, by);
+  case directive_kind::move: return fmt::format("{} is requested to run on {}{}", on, d.to.text, by);
   case directive_kind::target_role:
-    return fmt::format("{} is wanted {}{}", on,
+    return fmt::format("{} is requested to be {}{}", on,
                        d.role == config::role::stopped   ? "stopped"
                        : d.role == config::role::started ? "started"
                                                          : "promoted",
                        by);
-  case directive_kind::fence: return on + " is to be fenced" + by;
-  case directive_kind::shutdown: return on + " is shut down" + by;
+  case directive_kind::fence: return on + " is requested to be fenced" + by;
+  case directive_kind::shutdown: return on + " is requested to shut down" + by;
   }
   return on;
 }
 
-constexpr const char* last_heard = " (when it was last heard)";
+// `away`: the node is not online, so its last report may be out of date.
+std::string instance_text(const holder_key& key, const cluster::holder& h, bool away) {
+  bool active = std::holds_alternative<cluster::running>(h.now) || std::holds_alternative<cluster::starting>(h.now);
+  if (away && active) return fmt::format("{} was last seen on {}; its state is unknown", key.resource.text, key.node.text);
+  return std::visit(phase_text{key.resource, key.node, h.role}, h.now) + (away ? " (last report)" : "");
+}
 
 class explainer {
 public:
@@ -161,11 +167,11 @@ public:
     cluster::for_each_holder_on(s_, n, [&](const holder_key& key, const cluster::holder& h) {
       bool away = key.boot != m->value.boot || !std::holds_alternative<cluster::joined>(m->value.here);
       if (runs.size() < max_rows / 2)
-        runs.push_back(std::visit(phase_text{key.resource, n, h.role}, h.now) + (away ? last_heard : ""));
+        runs.push_back(instance_text(key, h, away));
     });
     out_.now.insert(out_.now.end(), runs.begin(), runs.end());
     if (auto* unseen = s_.find(cluster::inventory_key{n}))
-      say(fmt::format("{} resources were not yet looked for there", unseen->value.pending.size()), {});
+      say(fmt::format("{} resources are not yet probed on this node", unseen->value.pending.size()), {});
     fencing(n);
     back_.follow(out_);
     return std::move(out_);
@@ -198,7 +204,7 @@ private:
       say(r.text + " is no longer configured", s_.version_of(cluster::configuration_key{}));
     failures(r);
     if (cluster::first_promotion_waits(s_, r))
-      out_.others.push_back(r.text + ": nobody is promoted before its starts that are under way have ended");
+      out_.others.push_back(r.text + ": promotion waits for the starts in progress");
     auto advice = supervisor::advise(sees, r);
     again(r, advice);
     for (auto& w : advice.waits)
@@ -210,7 +216,7 @@ private:
   void failures(const resource_name& r) {
     auto gone = cluster::standing_of(s_, r)
                     ? ""
-                    : fmt::format(" (no longer configured; `troupe cleanup {}` forgets it)", r.text);
+                    : fmt::format(" (no longer configured; run `troupe cleanup {}` to clear it)", r.text);
     for (auto& [key, f] : s_.all<cluster::failure_key>())
       if (key.resource == r)
         say(fmt::format("{} failed {} on {}, last {}{}{}", r.text,
@@ -224,8 +230,8 @@ private:
     auto& all = s_.all<cluster::failure_key>();
     bool failed = std::any_of(all.begin(), all.end(), [&](auto& row) { return row.first.resource == r; });
     if (failed && advice.waits.empty() && !advice.steps.empty())
-      out_.others.push_back(fmt::format("{0} is tried again after a pause, which grows with its failures; what was mended "
-                                        "is tried at once after `troupe cleanup {0}`",
+      out_.others.push_back(fmt::format("{0} will be retried after a delay that grows with its fail count. Fix the "
+                                        "cause, then run `troupe cleanup {0}` to retry now.",
                                         r.text));
   }
 
@@ -238,10 +244,10 @@ private:
     auto* found = s_.find(key);
     auto* m = cluster::member_of(s_, key.node);
     bool away = !m || m->boot != key.boot || !std::holds_alternative<cluster::joined>(m->here);
-    auto text = std::visit(phase_text{key.resource, key.node, h.role}, h.now) + (away ? last_heard : "");
+    auto text = instance_text(key, h, away);
     static constexpr const char* words[] = {"start", "stop", "promote", "demote"};
     if (h.open && !std::holds_alternative<cluster::starting>(h.now))
-      text += fmt::format("; its {} is under way", words[static_cast<std::size_t>(h.open->action)]);
+      text += fmt::format("; {} in progress", words[static_cast<std::size_t>(h.open->action)]);
     say(std::move(text), found->version);
     if (h.open) back_.from(h.open->id);
     if (away) member(key.node);
@@ -253,7 +259,7 @@ private:
     auto* m = s_.find(cluster::member_key{n});
     if (!m) return;
     if (cluster::is_given_up(s_, n))
-      return say(n.text + " was called gone for good when this cluster was recovered", cluster::recovery_of(s_)->version);
+      return say(n.text + " was declared permanently lost by `troupe recover`", cluster::recovery_of(s_)->version);
     // A member's record is written by its reports as well: who has joined is explained by the join.
     bool here = std::holds_alternative<cluster::joined>(m->value.here);
     say(std::visit(presence_text{n, s_}, m->value.here), here ? log_index{m->value.session.value} : m->version);
@@ -263,11 +269,11 @@ private:
     bool dead = m->value.dead_up_to && m->value.boot <= *m->value.dead_up_to;
     using end = cluster::attempt::end;
     auto ended = a->value.ended;
-    auto text = ended == end::open     ? "under way"
-                : ended == end::proved ? (dead ? "a proof of death" + note_of(a->value.note)
-                                               : "a proof that it is shut out of the storage")
-                : ended == end::failed ? "a failure" + note_of(a->value.note)
-                                       : "nothing: " + a->value.note;
+    auto text = ended == end::open     ? "in progress"
+                : ended == end::proved ? (dead ? "succeeded" + note_of(a->value.note)
+                                               : "storage access revoked")
+                : ended == end::failed ? "failed" + note_of(a->value.note)
+                                       : "no result: " + a->value.note;
     say(fmt::format("fencing of {} by {} (attempt {}, level {}): {}", n.text, a->value.executor.text, a->value.id.value,
                     a->value.level, text),
         a->version);
@@ -277,10 +283,10 @@ private:
   // It is here, and gets less than other nodes.
   void spared(const node_name& n, const cluster::member& m) {
     if (std::holds_alternative<cluster::joined>(m.here) && s_.now() < m.acts_from)
-      say(fmt::format("{} gets nothing to do until {}: a fencing of it may still land", n.text, when(s_, m.acts_from)), {});
+      say(fmt::format("{} runs no actions until {}: an earlier fence action may still power it off", n.text, when(s_, m.acts_from)), {});
     if (auto until = cluster::rests_until(s_, n))
-      say(fmt::format("{0} was lost three times within an hour: until {1} it gets only what no other node can run; "
-                      "`troupe cleanup --node {0}` ends that at once",
+      say(fmt::format("{0} was lost three times within an hour, so resources avoid it until {1}. Run `troupe cleanup "
+                      "--node {0}` to clear the penalty.",
                       n.text, when(s_, *until)),
           {});
   }
@@ -289,8 +295,8 @@ private:
   void dead_boot(const node_name& n, log_index boot) {
     auto* a = s_.find(cluster::attempt_key{n});
     if (!a || a->value.boot == boot || a->value.ended == cluster::attempt::end::open) return;
-    auto* became = a->value.ended == cluster::attempt::end::proved ? "was proved dead" : "was to be proved dead, in vain";
-    say(fmt::format("its boot {} {}: fencing of {} by {} (attempt {})", a->value.boot.value, became, n.text,
+    auto* became = a->value.ended == cluster::attempt::end::proved ? "was fenced" : "could not be fenced";
+    say(fmt::format("its earlier boot {} {}: fencing of {} by {} (attempt {})", a->value.boot.value, became, n.text,
                     a->value.executor.text, a->value.id.value),
         a->version);
     back_.from(a->value.id);
@@ -308,13 +314,13 @@ private:
     if (!a) {
       auto why = scheduler::explain(scheduler::place_cluster(s_), r);
       bool nowhere = why && why->places.empty() && !supervisor::too_early_to_place(s_, r);
-      return say(nowhere ? r.text + " belongs nowhere" : "nobody has decided yet where " + r.text + " belongs",
+      return say(nowhere ? r.text + " is not assigned to any node" : r.text + " is not placed yet",
                  s_.version_of(cluster::configuration_key{}));
     }
     std::string where;
     for (auto& p : a->value.places)
       where += (where.empty() ? "" : ", ") + p.node.text + (p.role == config::role::promoted ? " (promoted)" : "");
-    say(where.empty() ? r.text + " belongs nowhere" : r.text + " belongs on " + where, a->version);
+    say(where.empty() ? r.text + " is not assigned to any node" : r.text + " is assigned to " + where, a->version);
   }
 
   void directives(const std::vector<std::string>& subjects) {
@@ -323,7 +329,7 @@ private:
         say(directive_text(s_, key, d.value) +
                 (speaks_of_something(key.subject)
                      ? ""
-                     : fmt::format(" (no longer configured; `{}` lifts it)", lifting(key.kind, key.subject))),
+                     : fmt::format(" (no longer configured; run `{}` to clear it)", lifting(key.kind, key.subject))),
             d.version);
   }
 

@@ -88,7 +88,7 @@ TEST_CASE("why a service runs where it runs: from its start to the node that was
 
   auto why = explain(c.s, c.history, "db");
   REQUIRE(why);
-  CHECK(why->now == lines{"db runs on n2", "db belongs on n2"});
+  CHECK(why->now == lines{"db runs on n2", "db is assigned to n2"});
   auto boot = c.node("n1").boot.value;
   CHECK(c.chain(*why, zero) == lines{"+9 n2 reports: db act " + std::to_string(zero.value + 8) + " done <- 8",
                                      "+8 start db on n2 <- 5 7",
@@ -96,7 +96,7 @@ TEST_CASE("why a service runs where it runs: from its start to the node that was
                                      "+6 fencing of n1 by n2, level 1 <- 4", "+5 assigned: db -> n2 <- 4",
                                      "+4 n1 is lost: no answer for 2.1s"});
   CHECK(why->forgotten.empty());
-  CHECK(why->placement.at(0) == "db: on n2: the only node that may run it");
+  CHECK(why->placement.at(0) == "db: on n2: only allowed node");
   REQUIRE(why->nodes.size() == 3);
   CHECK(why->nodes[0].use == "down");
   CHECK(why->nodes[0].out);
@@ -117,11 +117,11 @@ TEST_CASE("why a service does not run: what it waits for, what an operator has s
   auto why = explain(c.s, c.history, "db");
   REQUIRE(why);
   REQUIRE(why->now.size() == 4);
-  CHECK(why->now[0] == "db runs on n1 (when it was last heard)");
-  CHECK(why->now[1].starts_with("n1 is lost since 1970-01-01 00:16:40."));
+  CHECK(why->now[0] == "db was last seen on n1; its state is unknown");
+  CHECK(why->now[1].starts_with("n1 is unclean (lost, not yet fenced) since 1970-01-01 00:16:40."));
   CHECK(why->now[1].ends_with("Z: silent"));
-  CHECK(why->now[2] == "db belongs on n2");
-  CHECK(why->now[3] == "db is wanted on n3, by alice (1000): disk");
+  CHECK(why->now[2] == "db is assigned to n2");
+  CHECK(why->now[3] == "db is requested to run on n3, by alice (1000): disk");
   REQUIRE(why->waits.size() == 2);
   CHECK(why->waits[1].what == "db on n2 waits: what runs on n1 is not known until it is proved dead or returns");
   CHECK(at < c.clock);
@@ -135,8 +135,8 @@ TEST_CASE("why a node is lost, and what it still holds") {
   auto why = explain(c.s, c.history, "n1");
   REQUIRE(why);
   REQUIRE(why->now.size() == 2);
-  CHECK(why->now[0].starts_with("n1 is lost since "));
-  CHECK(why->now[1] == "db runs on n1 (when it was last heard)");
+  CHECK(why->now[0].starts_with("n1 is unclean (lost, not yet fenced) since "));
+  CHECK(why->now[1] == "db was last seen on n1; its state is unknown");
   CHECK(c.chain(*why, zero) == lines{"+4 n1 is lost: silent"});
   REQUIRE(why->others.size() == 1);
   CHECK(why->others[0].starts_with("n1: "));
@@ -158,7 +158,7 @@ TEST_CASE("why a node was gone that is back: what its last boot died of") {
   REQUIRE(why);
   REQUIRE(why->now.size() >= 2);
   CHECK(why->now[0] == "n1 has joined");
-  CHECK(why->now[1] == fmt::format("its boot {} was proved dead: fencing of n1 by n2 (attempt {})", boot.value, attempt.value));
+  CHECK(why->now[1] == fmt::format("its boot {} was fenced: fencing of n1 by n2 (attempt {})", boot.value, attempt.value));
   CHECK(c.chain(*why, zero) == lines{"+3 boot 1 of n1 is dead (power) <- 2", "+2 fencing of n1 by n2, level 1 <- 1", "+1 n1 is lost: silent"});
 }
 
@@ -186,13 +186,13 @@ TEST_CASE("why a node is away that was called gone for good, until it is back") 
   REQUIRE(cluster::begin_lineage(c.s, {}, n1, {{node_name{"n2"}, "burnt"}, {node_name{"n3"}, "sold"}}, "root", "so") == "");
   c.history.push_back({.index = c.s.index(), .what = "the recovery"});
   auto why = explain(c.s, c.history, "n2").value();
-  CHECK(why.now == lines{"n2 was called gone for good when this cluster was recovered"});
+  CHECK(why.now == lines{"n2 was declared permanently lost by `troupe recover`"});
   REQUIRE(why.chain.size() == 1);
   CHECK(why.chain[0].what == "the recovery");
   CHECK(explain(c.s, c.history, "n1")->now == lines{"n1 has joined"});
   REQUIRE(c.join("n2", 2) == refusal::none);
   c.lose("n2");
-  CHECK(explain(c.s, c.history, "n2")->now.at(0).starts_with("n2 is lost since "));
+  CHECK(explain(c.s, c.history, "n2")->now.at(0).starts_with("n2 is unclean (lost, not yet fenced) since "));
 }
 
 TEST_CASE("and if no device could prove it dead") {
@@ -208,7 +208,7 @@ TEST_CASE("and if no device could prove it dead") {
   auto why = explain(c.s, c.history, "n1");
   REQUIRE(why);
   REQUIRE(why->now.size() >= 2);
-  CHECK(why->now[1] == fmt::format("its boot {} was to be proved dead, in vain: fencing of n1 by n2 (attempt {})", boot.value,
+  CHECK(why->now[1] == fmt::format("its boot {} could not be fenced: fencing of n1 by n2 (attempt {})", boot.value,
                                    attempt.value));
   CHECK(c.chain(*why, zero).back() == "+1 n1 is lost: silent");
 }
@@ -220,8 +220,7 @@ TEST_CASE("what has failed is tried again, after a pause that nobody else waits 
   c.done("db", "n1", command::act_end::failed, 1);
   auto why = explain(c.s, c.history, "db");
   REQUIRE(why);
-  CHECK(why->others == lines{"db is tried again after a pause, which grows with its failures; what was mended is tried at "
-                             "once after `troupe cleanup db`"});
+  CHECK(why->others == lines{"db will be retried after a delay that grows with its fail count. Fix the cause, then run `troupe cleanup db` to retry now."});
 }
 
 TEST_CASE("why nobody is promoted yet: a start is under way") {
@@ -229,7 +228,7 @@ TEST_CASE("why nobody is promoted yet: a start is under way") {
   c.assigned("redis", "n1", {});
   auto act =
       c.with(command::act{c.cell("redis", "n1"), config::action::start, c.session("n1"), {}}, reason::placement, {});
-  const std::string waits = "redis: nobody is promoted before its starts that are under way have ended";
+  const std::string waits = "redis: promotion waits for the starts in progress";
   CHECK(explain(c.s, c.history, "redis")->others == lines{waits});
   c.with(command::report{node_name{"n1"},
                          c.session("n1"),
@@ -249,7 +248,7 @@ TEST_CASE("why a group is as it is: its members, one after the other") {
   auto why = explain(c.s, c.history, "front");
   REQUIRE(why);
   CHECK(why->subject == "front");
-  CHECK(why->now == lines{"db runs on n2", "db belongs on n2", "redis belongs on n2"});
+  CHECK(why->now == lines{"db runs on n2", "db is assigned to n2", "redis is assigned to n2"});
   CHECK(c.chain(*why, zero).back() == "+1 assigned: db -> n2; redis -> n2");
   CHECK(why->placement.at(0).starts_with("db: on n2: "));
   CHECK(std::any_of(why->placement.begin(), why->placement.end(), [](auto& l) { return l.starts_with("redis: on n2: "); }));
@@ -260,7 +259,7 @@ TEST_CASE("what no node may run belongs nowhere, also if it never had a place") 
   CHECK(explain(c.s, c.history, "db")->now == lines{"nobody has decided yet where db belongs"});
   for (auto n : {"n1", "n2", "n3"})
     c.operator_says(command::directive{.kind = command::directive_kind::standby, .subject = n});
-  CHECK(explain(c.s, c.history, "db")->now == lines{"db belongs nowhere"});
+  CHECK(explain(c.s, c.history, "db")->now == lines{"db is not assigned to any node"});
 }
 
 TEST_CASE("what is no longer configured: what has failed and what was said of it, with what forgets it") {
@@ -281,12 +280,12 @@ TEST_CASE("what is no longer configured: what has failed and what was said of it
     REQUIRE(why.now.size() >= 3);
     auto& failed = why.now[why.now.size() - 2];
     CHECK(failed.starts_with("db failed once on n1, last "));
-    CHECK(failed.ends_with(" (no longer configured; `troupe cleanup db` forgets it)"));
-    CHECK(why.now.back() == "db is wanted on n3, by alice (1000) (no longer configured; `troupe unmove db` lifts it)");
+    CHECK(failed.ends_with(" (no longer configured; run `troupe cleanup db` to clear it)"));
+    CHECK(why.now.back() == "db is requested to run on n3, by alice (1000) (no longer configured; `troupe unmove db` lifts it)");
   };
   auto held = explain(c.s, c.history, "db"); // what has failed has to be stopped there
   REQUIRE(held);
-  CHECK(held->now[0] == "db failed on n1 (exit code 1), and has to be stopped there");
+  CHECK(held->now[0] == "db failed on n1 (exit code 1) and must be stopped there");
   check(*held);
 
   auto stop =
@@ -299,7 +298,7 @@ TEST_CASE("what is no longer configured: what has failed and what was said of it
   check(*gone);
   auto group = explain(c.s, c.history, "front");
   REQUIRE(group);
-  CHECK(group->now == lines{"front is no longer configured", "front is wanted on n3, by alice (1000) (no longer "
+  CHECK(group->now == lines{"front is no longer configured", "front is requested to run on n3, by alice (1000) (no longer "
                                                              "configured; `troupe unmove front` lifts it)"});
 }
 

@@ -29,7 +29,7 @@ TEST_CASE("an address goes at once to where its clone runs, and waits in place i
   w.log.done("broker", "n3"); // the first good one ends a cold start
   CHECK(w.at("address") == "n3");
   CHECK(w.why("address").rule == decided_by::drawback);
-  CHECK(lines_of(w.why("address"))[1].find(", broker is not up there") != std::string::npos);
+  CHECK(lines_of(w.why("address"))[1].find(", broker is not running there") != std::string::npos);
   CHECK(world::text(place_cluster(w.log.s, outlook::all_goes_well).items[0].places) == "n1"); // they all come
   w.log.done("broker", "n1");
   w.log.done("broker", "n2");

@@ -103,7 +103,7 @@ private:
         known += score{reason.value};
       }
     if (auto lacks = lacking(u, n); !lacks.empty() && why.total < 0 && known.value() >= 0) {
-      why.parts.push_back({"too little capacity: " + lacks, -score::limit});
+      why.parts.push_back({"not enough capacity: " + lacks, -score::limit});
       return why;
     }
     if (why.total != known.value()) add_colocations(u, n, why, why.total - known.value());
@@ -135,9 +135,9 @@ private:
       bool together = c.weight <= -score::limit && there.node == n;
       if ((!apart && !together) || c.node_attribute >= 0) return;
       auto name = r_.known.resources[r_.known.units[other].what].name;
-      auto place = there.node.valid() ? "on " + r_.known.nodes[there.node].name : std::string("nowhere");
+      auto place = there.node.valid() ? "on " + r_.known.nodes[there.node].name : std::string("not placed");
       why.parts.push_back(
-          {fmt::format("{} {}, which is {}", apart ? "with" : "apart from", name, place), -score::limit});
+          {fmt::format("{} {}, which is {}", apart ? "must run with" : "must not run with", name, place), -score::limit});
       told = true;
     };
     for (auto& c : r_.chosen.colocations) {
@@ -148,7 +148,7 @@ private:
       if (c.primary == u) tell(c, c.dependent);
     bool stopped = r_.known.now[u].next == role::stopped;
     bool promotion = why.promotion && rest == *why.promotion; // it draws instances, too
-    auto what = stopped ? "it is to be stopped" : promotion ? "promotion score" : "colocations";
+    auto what = stopped ? "stop requested" : promotion ? "promotion score" : "colocations";
     if (!told) why.parts.push_back({what, rest});
   }
 
@@ -164,19 +164,45 @@ std::string score_text(std::int64_t value) {
   return std::to_string(value);
 }
 
+std::string_view state_text(node_use u) {
+  switch (u) {
+  case node_use::candidate: return "online";
+  case node_use::keeps_only: return "expected to rejoin, takes no new resources";
+  case node_use::resting: return "flapping, used only as a last resort";
+  case node_use::gated: return "takes no new resources while a fence action may take effect";
+  case node_use::standby: return "in standby";
+  case node_use::emptied: return "its virtual machine is stopping or stopped";
+  case node_use::maintenance: return "in maintenance";
+  case node_use::condemned: return "about to be fenced";
+  case node_use::never_seen: return "never joined";
+  case node_use::lost: return "unclean";
+  case node_use::down: return "offline (fenced)";
+  case node_use::left: return "offline";
+  case node_use::witness: return "witness, runs no resources";
+  }
+  return "";
+}
+
 std::string line_of(const node_reasons& n) {
   std::string text = fmt::format("{} {}: ", n.chosen ? "*" : " ", n.node.text);
-  text += n.out == ruled_out::by_use ? std::string(name_of(n.use)) : score_text(n.total);
+  bool banned = n.total <= -score::limit;
+  if (n.out == ruled_out::by_use)
+    text += state_text(n.use);
+  else
+    text += banned ? "not allowed" : (n.total < 0 ? "not allowed, score " : "score ") + score_text(n.total);
   bool nothing_new = n.use == node_use::keeps_only || n.use == node_use::gated || n.use == node_use::resting;
-  if (nothing_new && n.out != ruled_out::by_use) text += ", " + std::string(name_of(n.use));
+  if (nothing_new && n.out != ruled_out::by_use) text += ", " + std::string(state_text(n.use));
   if (n.failed_starts > 0) text += ", starts failed";
   for (auto& each : n.drawbacks) text += ", " + each;
   if (n.failed_promotes > 0) text += ", promotions failed";
   if (n.promotable) text += n.promotion ? ", promotion score " + score_text(*n.promotion) : ", no promotion score";
   // Of a node where nothing else counts the rank says nothing new.
-  if (n.promotion && n.rank != *n.promotion && n.rank >= 0) text += ", in all " + score_text(n.rank);
+  if (n.promotion && n.rank != *n.promotion && n.rank >= 0) text += ", with constraints " + score_text(n.rank);
   std::string parts;
-  for (auto& p : n.parts) parts += (parts.empty() ? "" : ", ") + p.rule + " " + score_text(p.value);
+  for (auto& p : n.parts) {
+    parts += (parts.empty() ? "" : "; ") + p.rule;
+    if (!banned || n.out == ruled_out::by_use || p.value > -score::limit) parts += ": " + score_text(p.value);
+  }
   return parts.empty() ? text : text + " (" + parts + ")";
 }
 
@@ -195,18 +221,18 @@ std::optional<placement_reasons> explain(const placement_result& r, const resour
 
 std::string_view name_of(decided_by d) {
   switch (d) {
-  case decided_by::unmanaged: return "unmanaged: it stays as it is";
-  case decided_by::told_to_stop: return "it is told to stop";
-  case decided_by::no_node: return "no node may run it";
-  case decided_by::only_node: return "the only node that may run it";
-  case decided_by::drawback: return "it cannot run elsewhere now";
-  case decided_by::failed_starts: return "fewer starts failed there";
-  case decided_by::score: return "the highest score";
-  case decided_by::staying: return "as good as elsewhere, and it is there";
-  case decided_by::fewest: return "as good as elsewhere; the node with fewer resources, then the first by name";
+  case decided_by::unmanaged: return "unmanaged, so it is not moved";
+  case decided_by::told_to_stop: return "stop requested";
+  case decided_by::no_node: return "no node is allowed to run it";
+  case decided_by::only_node: return "only allowed node";
+  case decided_by::drawback: return "other nodes cannot run it now";
+  case decided_by::failed_starts: return "fewest failed starts";
+  case decided_by::score: return "highest score";
+  case decided_by::staying: return "equal scores, already on this node";
+  case decided_by::fewest: return "equal scores, fewest resources, then by name";
   case decided_by::most_capacity: return "equal scores, most free capacity";
   case decided_by::first_fit: return "equal scores, first node with enough capacity";
-  case decided_by::instances: return "one instance a node, as many as it may have";
+  case decided_by::instances: return "one instance per node, up to the maximum";
   }
   return "";
 }
@@ -235,7 +261,7 @@ std::vector<std::string> lines_of(const placement_reasons& why) {
   for (auto& p : why.places)
     where += (where.empty() ? "" : ", ") + p.node.text + (p.role == config::role::promoted ? " (promoted)" : "");
   std::vector<std::string> lines{
-      fmt::format("{}: {}: {}", why.resource.text, where.empty() ? "nowhere" : "on " + where, name_of(why.rule))};
+      fmt::format("{}: {}: {}", why.resource.text, where.empty() ? "not placed" : "on " + where, name_of(why.rule))};
   for (auto& n : why.nodes) lines.push_back(line_of(n));
   return lines;
 }

@@ -128,7 +128,7 @@ TEST_CASE("an agent that says it cannot run there is believed for that node unti
   CHECK(w.at("db") == "n1"); // an error like any other
   w.fails("db", "n1", 1, 0, 5);
   CHECK(w.at("db") == "n2");
-  CHECK(lines_of(w.why("db"))[1].find("its agent says: not installed") != std::string::npos);
+  CHECK(lines_of(w.why("db"))[1].find("agent error: not installed") != std::string::npos);
   w.fails("db", "n2", 1, 0, 6); // "nowhere", says the agent of one node
   CHECK(w.at("db") == "n3");
   w.fails("db", "n3", 1, 0, 2);
@@ -152,7 +152,7 @@ TEST_CASE("where a start ended so, another node comes first; when all have, it i
   w.fails("db", "n3", 9, 9);
   CHECK(w.at("db") == "n2");
   CHECK(lines_of(w.why("db"))[1] ==
-        "  n1: 51, starts failed, its agent says: not installed (location of db on n1 50, stickiness 1)");
+        "  n1: 51, starts failed, agent error: not installed (location of db on n1 50, stickiness 1)");
   w.fails("db", "n2", 1, 1, 5);
   CHECK(w.at("db") == "n3");
   CHECK(w.why("db").rule == decided_by::drawback);

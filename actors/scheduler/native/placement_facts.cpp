@@ -55,7 +55,7 @@ public:
     rests();
     storage();
     for (auto& d : down_)
-      f_.drawbacks.push_back({.origin = origin(c_.resources[d.needed].name.text + " is not up there"),
+      f_.drawbacks.push_back({.origin = origin(c_.resources[d.needed].name.text + " is not running there"),
                               .where = node_id{d.node},
                               .what = resource_id{d.resource},
                               .why = drawback::needed_is_down});
@@ -264,7 +264,7 @@ private:
     for (std::size_t n = 0; n < c_.nodes.size(); ++n) {
       auto& guest = c_.nodes[n];
       if (guest.runs_in.empty()) continue;
-      auto why = origin(guest.name.text + " is a guest, in " + guest.runs_in.text);
+      auto why = origin(guest.name.text + " is a guest node hosted by " + guest.runs_in.text);
       auto names = needed_by_machine(whole, guest.runs_in);
       for (auto& other : c_.nodes) names.insert(other.runs_in.text);
       for (auto& name : names)
@@ -419,7 +419,7 @@ private:
       refused_.push_back({resource_id{*outer_.find(c_.resources[r].name.text)}, n,
                           origin(fmt::format("failed on {}: {}", f_.nodes[n].name, said))});
     else if (!wanted_there)
-      f_.drawbacks.push_back({.origin = origin("its agent says: " + said),
+      f_.drawbacks.push_back({.origin = origin("agent error: " + said),
                               .where = n,
                               .what = resource_id{r},
                               .why = drawback::agent_refuses});
@@ -455,8 +455,8 @@ private:
       auto& node = c_.nodes[n].name;
       auto is = cluster::access_of(state_, node).is;
       if (is != cluster::access::out && is != cluster::access::failed) continue;
-      auto why = origin(node.text +
-                        (is == cluster::access::out ? " is shut out of its storage" : " is not let in to its storage"));
+      auto why =
+          origin(node.text + (is == cluster::access::out ? " is fenced from its storage" : " has no storage access"));
       for (std::size_t r = 0; r < c_.resources.size(); ++r) {
         auto& it = c_.resources[r];
         if (!it.accepts.contains(config::proof_kind::storage)) continue;

@@ -99,7 +99,7 @@ TEST_CASE("a move holds while its directive lives; then it stays where it is") {
   w.direct(directive_kind::move, "a", role::stopped, "n3");
   w.direct(directive_kind::move, "g", role::stopped, "n3");
   CHECK(w.places("a b c") == "n3, n3, n3");
-  CHECK(lines_of(w.why("a"))[0] == "a: on n3: the highest score");
+  CHECK(lines_of(w.why("a"))[0] == "a: on n3: highest score");
   w.commit();
   w.lift(directive_kind::move, "a");
   CHECK(w.at("a") == "n3");
@@ -150,7 +150,7 @@ TEST_CASE("the text of a decision") {
   w.log.say(command::assigned{{{resource_name{"db"}, {{node_name{"n1"}}}}}});
   std::string text;
   for (auto& line : lines_of(w.why("db"))) text += line + "\n";
-  CHECK(text == "db: on n2: the highest score\n"
+  CHECK(text == "db: on n2: highest score\n"
                 "  n1: 1 (stickiness 1)\n"
                 "* n2: 50 (location of db on n2 50)\n"
                 "  n3: -infinity (location of db on n3 -infinity)\n");

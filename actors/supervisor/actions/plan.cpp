@@ -10,6 +10,7 @@
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/actions/undone.hpp"
 #include "messages/command/migration.hpp"
+#include "messages/events/text.hpp"
 
 #include <fmt/format.h>
 
@@ -27,7 +28,7 @@ std::string places_text(const std::vector<command::placement>& places) {
   std::string out;
   for (auto& p : places)
     out += (out.empty() ? "" : ", ") + p.node.text + (p.role == config::role::promoted ? " (promoted)" : "");
-  return out.empty() ? "nowhere" : out;
+  return out.empty() ? "no node" : out;
 }
 
 class rehearsal {
@@ -112,12 +113,12 @@ private:
       command::config_set c{s_.version_of(cluster::configuration_key{}), *asked.configuration};
       auto before = s_.config().value.nodes;
       if (auto bad = say(c, self_, by); bad != refusal::none)
-        return "the configuration would be refused: " + std::string(name_of(bad));
+        return "the configuration would be rejected: " + std::string(plain_text(bad));
       if (asked.settled) welcome_all_but(before);
     }
     for (auto& n : asked.standby)
       if (auto bad = say(command::directive{.subject = n.text, .note = "what if"}, self_, by); bad != refusal::none)
-        return fmt::format("{} cannot be on standby: {}", n.text, name_of(bad));
+        return fmt::format("cannot put {} in standby: {}", n.text, plain_text(bad));
     auto refused = faults_ ? lose(asked.failing) : std::string{};
     begun_ = true;
     return refused;
@@ -139,7 +140,7 @@ private:
       bool read = proved_first && std::ranges::count(s_.constitution().voters, n, &voter::node) > 0;
       auto why = read ? reason::result : reason::none;
       auto bad = m ? say(command::node_lost{n, m->session, "what if"}, self_, {}, why) : refusal::unknown_node;
-      if (bad != refusal::none) return fmt::format("{} cannot be lost: {}", n.text, name_of(bad));
+      if (bad != refusal::none) return fmt::format("cannot simulate the loss of {}: {}", n.text, plain_text(bad));
     }
     for (auto& n : nodes) lose_guests_of(n);
     for (auto& v : s_.constitution().voters)
@@ -180,11 +181,10 @@ private:
     auto was = std::ranges::find(before, n.name, &config::node::name);
     if (was == before.end())
       out_.others.push_back(
-          fmt::format("{} is new: what may run there is placed when its trouped has joined", n.name.text));
+          fmt::format("{} is new: it gets resources after it has joined", n.name.text));
     else if (was->addresses != n.addresses)
       out_.others.push_back(
-          fmt::format("{0} gets other addresses: it is lost, and fenced, unless its trouped listens there "
-                      "(`listen` in its node.toml)",
+          fmt::format("{0} gets new addresses. Update `listen` in its node.toml first, or it will be fenced",
                       n.name.text));
   }
 
@@ -209,8 +209,8 @@ private:
   void finish(const holder_key& key, const holder& h) {
     bool back = h.open->withdrawn;
     note(back ? step_kind::withdraw : step_kind::act, key.resource, key.node,
-         fmt::format("{} {} on {}", back ? "take back" : name_of(h.open->action), key.resource.text, key.node.text),
-         "under way", console::step_action_of(h.open->action));
+         fmt::format("{} {} on {}", back ? "cancel the action of" : name_of(h.open->action), key.resource.text, key.node.text),
+         "in progress", console::step_action_of(h.open->action));
     report(key.node, {command::act_done{key.resource, key.ordinal, h.open->id,
                                         back ? command::act_end::not_run : command::act_end::ok}});
   }
@@ -245,7 +245,7 @@ private:
       auto mark = s_.index().value;
       for (auto& b : boot.bytes) b = static_cast<std::byte>(std::exchange(mark, mark >> 8));
       if (say(command::node_joined{n.name, m.machine, boot, m.session, known_level}, n.name) == refusal::none)
-        note(step_kind::look, {}, n.name, fmt::format("{} boots, and joins", n.name.text), "its machine was started");
+        note(step_kind::look, {}, n.name, fmt::format("{} boots and joins", n.name.text), "virtual machine started");
     }
   }
 
@@ -264,7 +264,7 @@ private:
         return say(command::attributes{{{key.node, key.lasts, key.name, text}}}, n.name) == refusal::none;
       };
       if (word(says::ask) && word(says::in))
-        note(step_kind::look, {}, n.name, fmt::format("let {} in to the storage", n.name.text), "it is not known to be");
+        note(step_kind::look, {}, n.name, fmt::format("grant {} storage access", n.name.text), "access not confirmed");
     }
   }
 
@@ -278,8 +278,8 @@ private:
         if (items.size() <= 3) names += (names.empty() ? "" : ", ") + r.text;
       }
       if (items.size() > 3) names += fmt::format(" and {} more", items.size() - 3);
-      note(step_kind::look, {}, key.node, fmt::format("look on {} whether {} runs there already", key.node.text, names),
-           "it is not known yet");
+      note(step_kind::look, {}, key.node, fmt::format("probe {} on {}", names, key.node.text),
+           "state unknown");
       for (std::size_t at = 0; at < items.size(); at += command::max_report_items) {
         auto end = std::min(items.size(), at + command::max_report_items);
         report(key.node,
@@ -306,7 +306,7 @@ private:
       auto refused = say(c.what, self_);
       if (refused != refusal::none) continue;
       any = true;
-      if (auto* a = std::get_if<command::fence_attempt>(&c.what)) prove(a->target, name_of(c.from.why));
+      if (auto* a = std::get_if<command::fence_attempt>(&c.what)) prove(a->target, plain_text(c.from.why));
       if (auto* p = std::get_if<command::fence_proof>(&c.what)) note_proof(*p, c.from.why);
     }
     return any;
@@ -324,7 +324,7 @@ private:
   void note_proof(const command::fence_proof& proof, reason why) {
     auto& node = proof.target;
     if (proof.kind != config::proof_kind::watchdog)
-      return note(step_kind::fence, {}, node, fmt::format("treat {} as fenced", node.text), std::string(name_of(why)));
+      return note(step_kind::fence, {}, node, fmt::format("treat {} as fenced", node.text), std::string(plain_text(why)));
     note(step_kind::fence, {}, node, fmt::format("wait for the watchdog of {}", node.text), "self-fencing");
   }
 
@@ -341,9 +341,9 @@ private:
     bool storage = by.empty() && !shutters.empty();
     if (storage)
       for (auto* d : shutters) add(*d);
-    auto what = storage ? fmt::format("shut {} out of the storage", target.text) : "fence " + target.text;
-    note(step_kind::fence, {}, target, fmt::format("{} with {}, done by {}", what, by, a.executor.text),
-         why.empty() ? "under way" : std::string(why));
+    auto what = storage ? fmt::format("revoke the storage access of {}", target.text) : "fence " + target.text;
+    note(step_kind::fence, {}, target, fmt::format("{} with {}, executed by {}", what, by, a.executor.text),
+         why.empty() ? "in progress" : std::string(why));
     auto kind = storage ? config::proof_kind::storage : config::proof_kind::power;
     if (say(command::fence_proof{target, a.boot, kind, a.id, "assumed by the plan"}, a.executor) != refusal::none && storage)
       say(command::fence_failed{target, a.id, "its devices have changed"}, a.executor);
@@ -397,7 +397,7 @@ private:
         }
         auto* act = std::get_if<command::act>(&step.what);
         note(act ? step_kind::act : step_kind::withdraw, a.resource, step.at.node, text_of(step, act),
-             std::string(name_of(step.why)), act ? action_of(*act) : step_action::start);
+             std::string(plain_text(step.why)), act ? action_of(*act) : step_action::start);
         open.push_back({a.resource, step.at.ordinal, step.at.node, cluster::member_of(s_, step.at.node)->boot});
       }
     }
@@ -414,10 +414,10 @@ private:
   [[nodiscard]] std::string text_of(const step& one, const command::act* act) const {
     auto &r = one.at.resource.text, &n = one.at.node.text;
     if (auto to = act ? command::destination_of(*act) : std::nullopt)
-      return fmt::format("move {} from {} to {} while it runs", r, n, to->text);
+      return fmt::format("live-migrate {} from {} to {}", r, n, to->text);
     if (act && action_of(*act) == step_action::migrate_from)
-      return fmt::format("see that {} has come to {}", r, n);
-    return fmt::format("{} {} on {}", act ? name_of(act->action) : "take back", r, n);
+      return fmt::format("complete the migration of {} to {}", r, n);
+    return fmt::format("{} {} on {}", act ? name_of(act->action) : "cancel the action of", r, n);
   }
 
   void tell_all(const resource_name& r) {

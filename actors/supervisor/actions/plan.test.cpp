@@ -71,7 +71,7 @@ TEST_CASE("from nothing to all running, in order; and then there is nothing to d
   auto p = plan_of(w.log.s);
   CHECK(text(p) == lines{"1 db: new -> n1", "1 redis: new -> n1, n2, n3", "1 web: new -> n1", "1 start db on n1",
                          "1 start redis on n1", "1 start redis on n2", "1 start redis on n3", "2 start web on n1"});
-  CHECK(p.steps[0].because == "the highest score");
+  CHECK(p.steps[0].because == "highest score");
   CHECK(p.steps[3].because == "placement");
   CHECK(text(plan_of(p.after)) == lines{});
   CHECK(p.after.find(cluster::holder_key{resource_name{"web"}, 0, node_name{"n1"}, w.log.node("n1").boot}));
@@ -80,7 +80,7 @@ TEST_CASE("from nothing to all running, in order; and then there is nothing to d
 TEST_CASE("what if a node fails: it is fenced, and what it ran comes up elsewhere") {
   auto w = settled(shop());
   auto p = plan_of(w.log.s, {.configuration = {}, .failing = {node_name{"n1"}}, .standby = {}});
-  CHECK(text(p) == lines{"1 fence n1 with ipmi-n1, done by n2", "1 db: n1 -> n2", "1 redis: n1, n2, n3 -> n2, n3",
+  CHECK(text(p) == lines{"1 fence n1 with ipmi-n1, executed by n2", "1 db: n1 -> n2", "1 redis: n1, n2, n3 -> n2, n3",
                          "1 web: n1 -> n2", "2 start db on n2", "3 start web on n2"});
   CHECK(p.steps[0].because == "may still run there");
 }
@@ -116,7 +116,7 @@ TEST_CASE("promotions; who has to be told of them is no step of a plan") {
   w.log.s = p.after;
   CHECK(text(plan_of(w.log.s)) == lines{});
   CHECK(text(plan_of(w.log.s, {.configuration = {}, .failing = {node_name{"n1"}}, .standby = {}})) ==
-        lines{"1 fence n1 with ipmi-n1, done by n2", "1 redis: n1 (promoted), n2, n3 -> n2 (promoted), n3",
+        lines{"1 fence n1 with ipmi-n1, executed by n2", "1 redis: n1 (promoted), n2, n3 -> n2 (promoted), n3",
               "2 promote redis on n2"});
   CHECK(text(plan_of(w.log.s, {.configuration = {}, .failing = {}, .standby = {node_name{"n1"}}})) ==
         lines{"1 redis: n1 (promoted), n2, n3 -> n2 (promoted), n3", "1 demote redis on n1", "2 promote redis on n2",
@@ -132,8 +132,7 @@ TEST_CASE("what if a node fails that nothing can fence: what waits, and for what
   CHECK(said[3] == "- db on n1 waits: what runs on n1 is not known until it is proved dead or returns");
   CHECK(said[4] == "- db on n2 waits: what runs on n1 is not known until it is proved dead or returns");
   CHECK(said[7] == "- web on n2 waits: what runs on n1 is not known until it is proved dead or returns");
-  CHECK(said[8] == "- n1: no fence device is configured. Or an operator makes sure that it is off, and says so: "
-                   "`troupe fence n1 --confirmed-off --reason TEXT`");
+  CHECK(said[8] == "- n1: no fence device is configured. To continue, power the node off and run `troupe fence n1 --confirmed-off --reason TEXT`");
 }
 
 TEST_CASE("what if no majority is left: nothing is done, and what the others do by themselves") {
@@ -141,16 +140,14 @@ TEST_CASE("what if no majority is left: nothing is done, and what the others do 
   plan_question two{.configuration = {}, .failing = {node_name{"n1"}, node_name{"n3"}}, .standby = {}};
   auto p = plan_of(w.log.s, two);
   CHECK(p.steps.empty());
-  CHECK(text(p) == lines{"- 1 of 3 voters would be left, which is no majority: nobody would lead, and nothing would be "
-                         "fenced, started or moved until one is back",
+  CHECK(text(p) == lines{"- No quorum with 1 of 3 voters left: nothing would be fenced, started or moved",
                          "- n2 would stop redis (no-quorum = stop)"});
   auto c = shop();
   c.no_quorum = config::no_quorum_policy::freeze;
-  CHECK(text(plan_of(settled(c).log.s, two))[1] == "- n2 would go on running redis (no-quorum = freeze)");
+  CHECK(text(plan_of(settled(c).log.s, two))[1] == "- n2 would keep running redis (no-quorum = freeze)");
   two.failing.push_back(node_name{"n2"});
   CHECK(text(plan_of(settled(c).log.s, two)) ==
-        lines{"- 0 of 3 voters would be left, which is no majority: nobody would lead, and nothing would be fenced, "
-              "started or moved until one is back"});
+        lines{"- No quorum with 0 of 3 voters left: nothing would be fenced, started or moved"});
   auto lost = settled(shop());
   lost.log.lose("n3");
   CHECK(plan_of(lost.log.s, {.configuration = {}, .failing = {node_name{"n1"}}, .standby = {}}).steps.empty());
@@ -163,7 +160,7 @@ TEST_CASE("fencing is off: it is taken for dead") {
     return c;
   }());
   auto p = plan_of(w.log.s, {.configuration = {}, .failing = {node_name{"n1"}}, .standby = {}});
-  CHECK(text(p)[0] == "1 take n1 for dead");
+  CHECK(text(p)[0] == "1 treat n1 as fenced");
   CHECK(p.steps[0].because == "fencing is off");
   CHECK(p.waits.empty());
 }
@@ -183,8 +180,8 @@ TEST_CASE("a configuration: what is new is looked for first, what is gone is sto
   next.resources.back().agent.type = "other"; // with the same agent it could be redis under a new name
   next.resources[0].params["port"] = "1";
   CHECK(text(plan_of(w.log.s, {.configuration = next, .failing = {}, .standby = {}})) ==
-        lines{"1 look on n1 whether zed runs there already", "1 look on n2 whether zed runs there already",
-              "1 look on n3 whether zed runs there already", "1 zed: new -> n2", "1 stop redis on n1",
+        lines{"1 probe zed on n1", "1 probe zed on n2",
+              "1 probe zed on n3", "1 zed: new -> n2", "1 stop redis on n1",
               "1 stop redis on n2", "1 stop redis on n3", "1 stop web on n1", "2 start zed on n2", "3 stop db on n1",
               "4 start db on n1", "5 start web on n1"});
 }
@@ -200,9 +197,8 @@ TEST_CASE("what a daemon has to do is named") {
   CHECK(p.refused == "");
   CHECK(p.steps.empty());
   CHECK(p.others ==
-        lines{"n2 gets other addresses: it is lost, and fenced, unless its trouped listens there (`listen` in its "
-              "node.toml)",
-              "n9 is new: what may run there is placed when its trouped has joined"});
+        lines{"n2 gets new addresses. Update `listen` in its node.toml first, or it will be fenced",
+              "n9 is new: it gets resources after it has joined"});
 }
 
 TEST_CASE("who is away while what it holds is left alone: what comes of managing it again") {
@@ -215,8 +211,7 @@ TEST_CASE("who is away while what it holds is left alone: what comes of managing
   CHECK(plan_of(w.log.s).others == lines{});
   auto p = plan_of(w.log.s, {.configuration = shop(), .failing = {}, .standby = {}});
   CHECK(p.others ==
-        lines{"n1 is away for a planned restart, and what it holds is to be managed: if its trouped is not back "
-              "first, n1 is lost, and fenced"});
+        lines{"trouped on n1 is restarting, but its resources are managed: n1 will be fenced unless it rejoins first"});
 }
 
 // A broker on each node, and an address that is where one runs.
@@ -263,11 +258,11 @@ TEST_CASE("the first steps of a plan, and the state after them") {
 
 TEST_CASE("a question that the kernel refuses is no plan") {
   auto w = settled(shop());
-  CHECK(plan_of(w.log.s, {{}, {}, {node_name{"n9"}}}).refused == "n9 cannot be on standby: unknown node");
-  CHECK(plan_of(w.log.s, {{}, {node_name{"n9"}}, {}}).refused == "n9 cannot be lost: unknown node");
+  CHECK(plan_of(w.log.s, {{}, {}, {node_name{"n9"}}}).refused == "cannot put n9 in standby: unknown node");
+  CHECK(plan_of(w.log.s, {{}, {node_name{"n9"}}, {}}).refused == "cannot simulate the loss of n9: unknown node");
   auto bad = shop();
   bad.nodes.pop_back();
-  CHECK(plan_of(w.log.s, {bad, {}, {}}).refused.starts_with("the configuration would be refused: "));
+  CHECK(plan_of(w.log.s, {bad, {}, {}}).refused.starts_with("the configuration would be rejected: "));
 }
 
 TEST_CASE("an operator sees what no node may run, and is not told of what he has stopped himself") {
@@ -275,11 +270,11 @@ TEST_CASE("an operator sees what no node may run, and is not told of what he has
   w.log.operator_says(command::directive{.kind = directive_kind::target_role, .subject = "redis"});
   for (auto n : {"n1", "n2", "n3"}) w.direct(directive_kind::standby, n);
   auto p = plan_of(w.log.s);
-  CHECK(p.others == lines{"db runs nowhere: no node may run it", "web runs nowhere: no node may run it"});
+  CHECK(p.others == lines{"db stays stopped: no node is allowed to run it", "web stays stopped: no node is allowed to run it"});
   auto next = shop(); // what is new has no place to lose
   next.resources.push_back(plain("zed"));
   p = plan_of(w.log.s, {.configuration = next, .failing = {}, .standby = {}});
-  CHECK(p.others.back() == "zed runs nowhere: no node may run it");
+  CHECK(p.others.back() == "zed stays stopped: no node is allowed to run it");
 }
 
 TEST_CASE("a new target that an operator's word goes before is said to change nothing") {

@@ -24,8 +24,8 @@ std::vector<std::string> overruled_targets(const cluster::state& s, const target
     if (wanted == r.target) continue;
     bool own = s.find(cluster::directive_key{command::directive_kind::target_role, r.name.text});
     out.push_back(
-        fmt::format("{0} stays {1}, by an operator's word that goes before its target ({2}): `troupe start {3} "
-                    "--as-configured` lifts it",
+        fmt::format("{0} stays {1}: a request overrides its target ({2}). Run `troupe start {3} --as-configured` to "
+                    "clear it",
                     r.name.text, name_of(wanted), name_of(r.target), own ? r.name.text : group));
   }
   return out;
@@ -35,8 +35,7 @@ std::vector<std::string> without_majority(const cluster::state& s, const std::fu
   auto& voters = s.constitution().voters;
   auto left = std::count_if(voters.begin(), voters.end(), [&](auto& v) { return !gone(v.node); });
   std::vector<std::string> out{
-      fmt::format("{} of {} voters would be left, which is no majority: nobody would lead, and "
-                  "nothing would be fenced, started or moved until one is back",
+      fmt::format("No quorum with {} of {} voters left: nothing would be fenced, started or moved",
                   left, voters.size())};
   bool stops = s.config().value.no_quorum == config::no_quorum_policy::stop;
   for (auto& [key, m] : s.all<member_key>()) {
@@ -50,7 +49,7 @@ std::vector<std::string> without_majority(const cluster::state& s, const std::fu
       continue;
     }
     out.push_back(stops ? fmt::format("{} would stop {} (no-quorum = stop)", key.node.text, held)
-                        : fmt::format("{} would go on running {} (no-quorum = freeze)", key.node.text, held));
+                        : fmt::format("{} would keep running {} (no-quorum = freeze)", key.node.text, held));
   }
   return out;
 }
@@ -59,8 +58,8 @@ std::vector<std::string> left_to_nodes(const cluster::state& s) {
   std::vector<std::string> out;
   for (auto& [key, m] : s.all<member_key>())
     if (std::holds_alternative<cluster::detached>(m.value.here) && !cluster::holds_only_what_is_left_alone(s, key.node))
-      out.push_back(fmt::format("{0} is away for a planned restart, and what it holds is to be managed: if its "
-                                "trouped is not back first, {0} is lost, and fenced",
+      out.push_back(fmt::format("trouped on {0} is restarting, but its resources are managed: {0} will be fenced "
+                                "unless it rejoins first",
                                 key.node.text));
   return out;
 }
@@ -73,11 +72,11 @@ std::vector<std::string> without_place(const cluster::state& s) {
     auto& group = known.group_of(r.name);
     if (cluster::wanted_role(s, r, group) == config::role::stopped) continue;
     if (!a && too_early_to_place(s, r.name))
-      out.push_back(r.name.text + " gets no place yet: not all nodes were seen, or could look for it");
+      out.push_back(r.name.text + " is not placed until all nodes have joined and probed it");
     else if (cluster::left_alone(s, r.name, {}, group))
       continue; // also that it runs nowhere
     else if (!a || a->value.places.empty())
-      out.push_back(r.name.text + " runs nowhere: no node may run it");
+      out.push_back(r.name.text + " stays stopped: no node is allowed to run it");
   }
   return out;
 }

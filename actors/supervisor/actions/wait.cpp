@@ -15,38 +15,38 @@ std::tm end_of(stamp until) {
 std::string text_of(const wait& w) {
   auto subject = w.at.resource.text + " on " + w.at.node.text;
   switch (w.why) {
-  case hold::act_open: return subject + ": its operation is under way";
-  case hold::not_joined: return subject + " waits: " + w.other.text + " is away for now";
+  case hold::act_open: return subject + ": action in progress";
+  case hold::not_joined: return subject + " waits: " + w.other.text + " is not online";
   case hold::unclean:
-    return subject + " waits: what runs on " + w.other.text + " is not known until it is proved dead or returns";
+    return subject + " is blocked until " + w.other.text + " is fenced or rejoins";
   case hold::gated:
-    return subject + (w.other == w.at.node ? " waits" : " goes on there for now") + ": a fencing of " + w.other.text +
-           (w.until ? fmt::format(" may still land, until {:%Y-%m-%d %H:%M:%S}Z", end_of(*w.until)) : " is under way");
+    return subject + (w.other == w.at.node ? " waits" : " keeps running for now") + ": fencing of " + w.other.text +
+           (w.until ? fmt::format(" may still take effect until {:%Y-%m-%d %H:%M:%S}Z", end_of(*w.until)) : " is in progress");
   case hold::not_probed:
-    return subject + " waits: " + (w.resource.empty() ? "it" : w.resource.text) + " was not yet looked for on " + (w.other.empty() ? w.at.node : w.other).text;
+    return subject + " waits: " + (w.resource.empty() ? w.at.resource : w.resource).text + " is not yet probed on " + (w.other.empty() ? w.at.node : w.other).text;
   case hold::active_elsewhere: return subject + " waits: it may be active on " + w.other.text;
-  case hold::predecessor: return subject + " waits: " + w.resource.text + " must be up first";
+  case hold::predecessor: return subject + " waits: " + w.resource.text + " must start first";
   case hold::ordered_stop: return subject + " waits: " + w.resource.text + " must stop first";
   case hold::replaces:
     return subject + " waits: " + w.resource.text + " must stop on " + w.other.text +
            " first, because it was started with matching parameters and may be the same service";
-  case hold::kept_apart: return subject + " waits: " + w.resource.text + " is there and must not be beside it";
+  case hold::kept_apart: return subject + " waits: " + w.resource.text + " must leave the node first (colocation)";
   case hold::failed_stop:
-    return subject + " could not be stopped: it waits for a proof that the node is dead, or for `troupe cleanup`";
+    return subject + " failed to stop: blocked until the node is fenced or you run `troupe cleanup`";
   case hold::not_touched:
-    return subject + " failed, and nobody touches it (on-fail): it waits for a proof that the node is dead, or for "
-                     "`troupe cleanup`";
+    return subject + " failed and is not stopped (on-fail): blocked until the node is fenced or you run `troupe "
+                     "cleanup`";
   case hold::turn: return subject + " waits for its turn: " + w.other.text + " is first";
   case hold::notices:
-    return subject + " waits: its other instances are told first" +
-           (w.other.empty() ? "" : "; the one on " + w.other.text + " has not answered yet");
-  case hold::unmanaged: return subject + " is left alone: maintenance, or managed = false";
-  case hold::not_let_in: return subject + " waits: " + w.other.text + " has yet to be let in to the storage";
+    return subject + " waits: the other instances are being notified" +
+           (w.other.empty() ? "" : "; the instance on " + w.other.text + " has not answered yet");
+  case hold::unmanaged: return subject + " is unmanaged (maintenance, or managed = false)";
+  case hold::not_let_in: return subject + " waits: " + w.other.text + " has no storage access yet";
   case hold::no_room: return subject + " waits for capacity: " + w.resource.text + " must leave first";
   case hold::serial: return subject + " waits for its turn: " + w.resource.text + " is first";
   case hold::guest_in_use: return subject + " waits: " + w.resource.text + " must stop on its guest " + w.other.text;
   case hold::guest_alive:
-    return subject + " waits: its guest " + w.other.text + " is not known to be dead, so it may run somewhere already";
+    return subject + " waits: its guest " + w.other.text + " is not known to be off, and may already run elsewhere";
   case hold::alone:
   case hold::unknown: break;
   }

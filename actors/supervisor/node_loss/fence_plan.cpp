@@ -75,10 +75,11 @@ std::set<std::uint32_t> levels_of(const state& s, const node_name& target) {
 
 // Why there is no level.
 std::string uncovered(const state& s, const node_name& target) {
-  if (config::storage_devices_of(s.config().value, target).empty()) return "no fence device has it among its targets";
-  return std::string("no fence device switches its power, and ") +
-         (freed_by_storage(s, target).empty() ? "what it may still run does not accept the proof 'storage'"
-                                              : "it was not let in to the storage, so that shutting it out proves nothing");
+  if (config::storage_devices_of(s.config().value, target).empty()) return "no fence device lists this node in "
+                                                                           "`targets`";
+  return std::string("no fence device can power it off, and ") +
+         (freed_by_storage(s, target).empty() ? "its resources do not accept storage fencing"
+                                              : "storage fencing needs a node that was granted storage access");
 }
 
 // `levels` is not empty.
@@ -137,25 +138,25 @@ std::string seconds_of(duration d) {
 
 std::string last_words(const entry<attempt>* last) {
   if (last == nullptr || last->value.note.empty()) return {};
-  return fmt::format("; the last attempt: {}", last->value.note);
+  return fmt::format(". Last error: {}", last->value.note);
 }
 
 std::string or_confirm(const node_name& target) {
   return fmt::format(
-      ". Or an operator makes sure that it is off, and says so: `troupe fence {} --confirmed-off --reason TEXT`", target.text);
+      ". To continue, power the node off and run `troupe fence {} --confirmed-off --reason TEXT`", target.text);
 }
 
 std::string breakage_text(const broken_resource& why, const node_name& node) {
   switch (why.how) {
-  case breakage::stop_again: return fmt::format("although {} has died for that moments ago", node.text);
+  case breakage::stop_again: return fmt::format("although {} was just fenced for the same failure", node.text);
   case breakage::not_ours:
     return "where the cluster did not start it" +
-           (why.elsewhere.empty() ? std::string{} : fmt::format("; it is on {} as it should be", why.elsewhere.text));
-  case breakage::never_seen: return "where it has never been seen to run: its agent could not look for it either";
-  case breakage::start_elsewhere: return "but neither could it be started, there and on " + why.elsewhere.text;
+           (why.elsewhere.empty() ? std::string{} : fmt::format("; it runs on {} as planned", why.elsewhere.text));
+  case breakage::never_seen: return "where its probe also failed and it was never seen running";
+  case breakage::start_elsewhere: return "and it also failed to start there and on " + why.elsewhere.text;
   case breakage::stop_elsewhere:
-    return why.other == why.resource ? "as moments ago on " + why.elsewhere.text
-                                     : fmt::format("as moments ago {} on {}: their agent is not installed",
+    return why.other == why.resource ? "as it just did on " + why.elsewhere.text
+                                     : fmt::format("as {} just did on {}: their agent is not installed",
                                                    why.other.text, why.elsewhere.text);
   }
   return {};
@@ -168,17 +169,17 @@ using namespace fence_detail;
 std::string spared_text(const std::vector<broken_resource>& why, const node_name& node) {
   TROUPE_ASSERT(!why.empty(), "only what could not be stopped is spared");
   auto& first = why.front().resource.text;
-  auto out = fmt::format("{} could not be stopped on {}, {}", first, node.text, breakage_text(why.front(), node));
+  auto out = fmt::format("{} failed to stop on {}, {}", first, node.text, breakage_text(why.front(), node));
   for (std::size_t i = 1; i < why.size() && i < spared_named; ++i)
-    out += fmt::format("; nor {}, {}", why[i].resource.text, breakage_text(why[i], node));
-  if (why.size() > spared_named) out += fmt::format("; nor {} more", why.size() - spared_named);
+    out += fmt::format("; so did {}, {}", why[i].resource.text, breakage_text(why[i], node));
+  if (why.size() > spared_named) out += fmt::format("; so did {} more", why.size() - spared_named);
   bool one = why.size() == 1;
   bool not_ours = std::ranges::all_of(
       why, [](auto& each) { return each.how == breakage::not_ours || each.how == breakage::never_seen; });
-  return fmt::format("{0}. {1} is not fenced for {2}: mend {3}, then `troupe cleanup {4}` stops {2} once more{5}; or "
-                     "`troupe fence {1}`",
+  return fmt::format("{0}. {1} is not fenced for {2}. Fix {3}, then run `troupe cleanup {4}` to retry the stop{5}. "
+                     "Or run `troupe fence {1}`",
                      out, node.text, one ? "it" : "them", one ? first : "them", one ? first : "--node " + node.text,
-                     not_ours ? "" : fmt::format(", and has {} fenced if that fails", node.text));
+                     not_ours ? "" : fmt::format(" ({} is fenced if it fails again)", node.text));
 }
 
 std::vector<command::command> fence_plan::look(const state& s, const node_name& self, instant now) {
@@ -210,8 +211,7 @@ void fence_plan::consider(const view& v, instant now, std::vector<command::comma
   if (std::holds_alternative<under_suspicion>(v.node.here) && v.order == nullptr) {
     if (holds_anything(v.s, v.target))
       wait(v, fence_wait::suspected,
-           "its loss is one of too many to be believed: nothing is done for it before an "
-           "operator says that it is lost, or it is heard again");
+           fmt::format("not fenced: too many nodes were lost at once. Check the network, or run `troupe fence {}`", v.target.text));
     return;
   }
   consider_watchdog(v, now, out);
@@ -223,7 +223,7 @@ void fence_plan::consider(const view& v, instant now, std::vector<command::comma
     return consider_power_cycle(v, now, out);
   if (dead_but_held(v.s, v.target))
     wait(v, fence_wait::dead_but_held,
-         "it is proved dead, but not in a way that all resources accept which it held: they wait for its next start" +
+         "fenced, but some resources do not accept this kind of fencing and are blocked until it reboots" +
            or_confirm(v.target));
   if (guest && (v.order != nullptr || may_be_revived(v.s, v.target))) return consider_machine(v, paces_[v.target], now, out);
   if (v.order != nullptr) return consider_order(v, paces_[v.target], now, out);
@@ -234,19 +234,17 @@ void fence_plan::consider(const view& v, instant now, std::vector<command::comma
   }
   auto& p = paces_[v.target];
   if (std::holds_alternative<detached>(v.node.here))
-    return wait(v, fence_wait::away, "it is away for a planned restart, which will show what runs there");
+    return wait(v, fence_wait::away, "not fenced: trouped is restarting and will probe the resources");
   if (fencing_rests(v.s, v.s.now()))
     return wait(v, fence_wait::left_alone,
-                fmt::format("the whole cluster is in maintenance: nobody is fenced before that ends, unless you order it "
-                            "(`troupe fence {}`)",
+                fmt::format("not fenced: the cluster is in maintenance. Run `troupe fence {}` to fence it now",
                             v.target.text));
   if (failed_stops_are_left_alone(v.s, v.target))
     return wait(
         v, fence_wait::left_alone,
-        "what could not be stopped there is left alone (maintenance, or managed = false): it is not fenced for that "
-        "as long as that lasts");
+        "not fenced: the resource that failed to stop is unmanaged (maintenance, or managed = false)");
   if (waits_for_stops(v, p, now))
-    return wait(v, fence_wait::tried_again, "what could not be stopped there is stopped once more, after a cleanup");
+    return wait(v, fence_wait::tried_again, "the failed stop is being retried after a cleanup");
   if (auto broken = broken_beyond_node(v.s, v.target); !broken.empty())
     return wait(v, fence_wait::broken_resource, spared_text(broken, v.target));
   if (guest) return consider_machine(v, p, now, out);
@@ -295,14 +293,14 @@ void fence_plan::consider_machine(const view& v, pace& p, instant now, std::vect
   });
   if (alone)
     return wait(v, fence_wait::left_alone,
-                fmt::format("its machine {} is left alone (maintenance, or managed = false), so nobody stops it", machine.text) +
+                fmt::format("not fenced: its machine {} is unmanaged (maintenance, or managed = false)", machine.text) +
                     or_confirm(v.target));
   if (machine_is_to_be_shot(v.s, v.target))
     return wait(v, fence_wait::under_way,
                 "its machine " + machine.text +
-                    (machine_is_off(v.s, v.target) ? " counts as stopped, and it is still heard" : " is being stopped"));
+                    (machine_is_off(v.s, v.target) ? " is reported as stopped, but the node still responds" : " is being stopped"));
   auto session = acting_session(v.s, v.self);
-  if (!session) return wait(v, fence_wait::no_executor, "the leader has yet to join");
+  if (!session) return wait(v, fence_wait::no_executor, "the leader has not joined yet");
   auto why = v.order != nullptr ? reason::operator_request : v.lost ? reason::fence_unclean : reason::fence_failed_stop;
   propose(v, p, now, command::fence_attempt{v.target, v.node.boot, v.self, *session, by_its_machine}, why, out);
   wait(v, fence_wait::proposed, fmt::format("its machine {} is about to be stopped", machine.text));
@@ -318,7 +316,8 @@ void fence_plan::consider_watchdog(const view& v, instant now, std::vector<comma
     c.from.why = reason::deadline_due;
     c.from.by.node = v.self;
     c.from.causes.push_back(v.s.version_of(member_key{v.target}));
-    c.what = command::fence_proof{v.target, v.node.boot, config::proof_kind::watchdog, {}, "nothing has fed it since"};
+    c.what = command::fence_proof{v.target, v.node.boot, config::proof_kind::watchdog, {}, "the watchdog lease "
+                                                                                           "expired"};
     out.push_back(std::move(c));
   }
   wake_at(*said + propose_fencing_again);
@@ -345,7 +344,7 @@ void fence_plan::consider_open(const view& v, pace& p, instant now, std::vector<
     p.proposed.reset();
   }
   wait(v, fence_wait::under_way,
-       fmt::format("{} fences it (attempt {}, level {})", a.executor.text, a.id.value, a.level));
+       fmt::format("fencing by {} is in progress (attempt {}, level {})", a.executor.text, a.id.value, a.level));
   bool here = acting_session(v.s, a.executor) == a.session;
   if (here)
     p.executor_gone.reset();
@@ -354,7 +353,7 @@ void fence_plan::consider_open(const view& v, pace& p, instant now, std::vector<
   auto limit = here ? overdue_after(v.s, v.target, a.level) : v.s.config().value.late_margin;
   auto since = here ? p.since : *p.executor_gone;
   if (now < since + limit) return wake_at(since + limit);
-  auto note = fmt::format("nothing was heard of it from {} for {}", a.executor.text, seconds_of(limit));
+  auto note = fmt::format("no result from {} for {}", a.executor.text, seconds_of(limit));
   propose(v, p, now, command::fence_failed{v.target, a.id, note}, reason::deadline_due, out);
 }
 
@@ -388,7 +387,7 @@ void fence_plan::consider_attempt(const view& v, pace& p, instant now, std::vect
   if (now < p.not_before) {
     wake_at(p.not_before);
     return wait(v, fence_wait::pausing,
-                fmt::format("every device has failed, {} times over; again in {}{}{}", p.rounds,
+                fmt::format("all fence devices failed (round {}); next attempt in {}{}{}", p.rounds,
                             seconds_of(p.not_before - now), last_words(v.last), or_confirm(v.target)));
   }
   auto level = next_level(levels, v.last);
@@ -430,7 +429,7 @@ std::vector<node_name> fence_plan::free_executors(const view& v, std::uint32_t l
   }
   if (!able.empty()) return able;
   if (!shortest) {
-    wait(v, fence_wait::no_executor, "no other node is here that could fence it");
+    wait(v, fence_wait::no_executor, "no online node can fence it");
     return able;
   }
   if (shortest->until) wake_at(now + (*shortest->until - time));
@@ -475,10 +474,11 @@ void fence_plan::consider_power_cycle(const view& v, instant now, std::vector<co
 void fence_plan::consider_assumption(const view& v, pace& p, instant now, std::vector<command::command>& out) {
   if (!v.lost)
     return wait(v, fence_wait::stop_unfenced,
-                "a stop failed there, and fencing is off: clean up by hand what still runs, or restart the node");
+                "a stop failed and fencing is off. Stop the resource by hand and run `troupe cleanup`, or reboot the "
+                "node");
   propose(v, p, now, command::fence_proof{v.target, v.node.boot, config::proof_kind::assumed, {}, "fencing is off"},
           reason::fencing_off, out);
-  wait(v, fence_wait::proposed, "fencing is off: it is about to be assumed dead");
+  wait(v, fence_wait::proposed, "fencing is off: the node will be assumed to be powered off");
 }
 
 void fence_plan::propose(const view& v, pace& p, instant now, command::body what, reason why,

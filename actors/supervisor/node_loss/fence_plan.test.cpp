@@ -108,8 +108,7 @@ TEST_CASE("levels at once and in turn, by one executor after the other; a growin
   }
   CHECK(c.look().empty());
   CHECK(c.text() ==
-        "every device has failed, 4 times over; again in 16s; the last attempt: no route. Or an operator makes "
-        "sure that it is off, and says so: `troupe fence n1 --confirmed-off --reason TEXT`");
+        "all fence devices failed (round 4); next attempt in 16s. Last error: no route. To continue, power the node off and run `troupe fence n1 --confirmed-off --reason TEXT`");
   for (int i = 0; i < 10; ++i) {
     c.pass(*c.plan.next_deadline() - c.now);
     c.look_and_commit();
@@ -200,8 +199,7 @@ TEST_CASE("I9: nothing for a node that is here again, or whose boot is dead") {
   CHECK(d.s.prove("n1", "n3") == refusal::none);
   CHECK(d.look().empty());
   CHECK(d.why() == fence_wait::dead_but_held);
-  CHECK(d.text() == "it is proved dead, but not in a way that all resources accept which it held: they wait for its next "
-                    "start. Or an operator makes sure that it is off, and says so: `troupe fence n1 --confirmed-off "
+  CHECK(d.text() == "fenced, but some resources do not accept this kind of fencing and are blocked until it reboots. To continue, power the node off and run `troupe fence n1 --confirmed-off "
                     "--reason TEXT`");
 }
 
@@ -285,7 +283,7 @@ TEST_CASE("an attempt of which nothing is heard is given up") {
   auto limit = std::chrono::seconds{640}; // of all steps, and a margin
   CHECK(c.plan.next_deadline() == c.now + limit);
   c.pass(limit);
-  CHECK(c.look() == "n1 failed: nothing was heard of it from n3 for 640s; ");
+  CHECK(c.look() == "n1 failed: no result from n3 for 640s; ");
   CHECK(c.proposed[0].from.why == reason::deadline_due);
   CHECK(c.look().empty());
   CHECK(c.s.say(command::fence_failed{node_name{"n1"}, c.s.attempt_id("n1"), "late"}, "n3") == refusal::none);
@@ -301,7 +299,7 @@ TEST_CASE("an executor that cannot be heard is given up after late-margin, and a
   CHECK(c.look().empty());
   CHECK(c.plan.next_deadline() == c.now + 10s);
   c.pass(10s);
-  CHECK(c.look_and_commit() == "n1 failed: nothing was heard of it from n3 for 10s; ");
+  CHECK(c.look_and_commit() == "n1 failed: no result from n3 for 10s; ");
   CHECK(c.look().empty());
   c.pass(first_fence_pause);
   CHECK(c.look_and_commit() == "n1 by n2 level 1; ");

@@ -23,8 +23,8 @@ TEST_CASE("what can be neither started nor stopped has one node fenced, and not 
     CHECK(c.why("n2") == fence_wait::broken_resource);
     CHECK(
         c.text() ==
-        "redis could not be stopped on n2, but neither could it be started, there and on n1. n2 is not fenced for it: "
-        "mend redis, then `troupe cleanup redis` stops it once more, and has n2 fenced if that fails; or `troupe fence "
+        "redis failed to stop on n2, and it also failed to start there and on n1. n2 is not fenced for it: "
+        "mend redis, then `troupe cleanup redis` stops it once more (n2 is fenced if it fails again); or `troupe fence "
         "n2`");
     SUBCASE("an operator may have it fenced") {
       command::fence_attempt order{node_name{"n2"}, c.s.node("n2").boot, node_name{"n3"}, c.s.session("n3"), 1};
@@ -118,8 +118,8 @@ TEST_CASE("what cannot be stopped here and there has one node fenced, and not th
     CHECK(c.look().empty());
     CHECK(c.why("n2") == fence_wait::broken_resource);
     CHECK(c.text() ==
-          "redis could not be stopped on n2, as moments ago on n1. n2 is not fenced for it: mend redis, then "
-          "`troupe cleanup redis` stops it once more, and has n2 fenced if that fails; or `troupe fence n2`");
+          "redis failed to stop on n2, as it just did on n1. n2 is not fenced for it: mend redis, then "
+          "`troupe cleanup redis` stops it once more (n2 is fenced if it fails again); or `troupe fence n2`");
   }
   SUBCASE("its agent is gone: no node is fenced for another of the same agent either") {
     breaks_on("db", "n1", 5);
@@ -128,7 +128,7 @@ TEST_CASE("what cannot be stopped here and there has one node fenced, and not th
     (void)c.look();
     CHECK(c.why("n2") == fence_wait::broken_resource);
     CHECK(c.text("n2").starts_with(
-        "db2 could not be stopped on n2, as moments ago db on n1: their agent is not installed"));
+        "db2 failed to stop on n2, as db just did on n1: their agent is not installed"));
   }
   SUBCASE("another one of the same agent, which is there: so many things may go wrong") {
     breaks_on("db", "n1", 1);
@@ -166,8 +166,8 @@ TEST_CASE("what another boot has not mended has its node fenced no second time")
     CHECK(c.look().empty());
     CHECK(c.why("n2") == fence_wait::broken_resource);
     CHECK(c.text("n2") ==
-          "redis could not be stopped on n2, although n2 has died for that moments ago. n2 is not fenced for "
-          "it: mend redis, then `troupe cleanup redis` stops it once more, and has n2 fenced if that fails; or `troupe "
+          "redis failed to stop on n2, although n2 was just fenced for the same failure. n2 is not fenced for "
+          "it: mend redis, then `troupe cleanup redis` stops it once more (n2 is fenced if it fails again); or `troupe "
           "fence n2`");
     SUBCASE("nor is another node, where it is so") {
       c.s.run("redis", "n4");
@@ -227,9 +227,8 @@ TEST_CASE("one that dies with something that is still to be stopped has died wit
     CHECK(c.why("n2") == fence_wait::broken_resource);
   }
   CHECK(c.text("n2") ==
-        "db2 could not be stopped on n2, although n2 has died for that moments ago; nor db3, although n2 has died for "
-        "that moments ago; nor redis, although n2 has died for that moments ago. n2 is not fenced for them: mend them, "
-        "then `troupe cleanup --node n2` stops them once more, and has n2 fenced if that fails; or `troupe fence n2`");
+        "db2 failed to stop on n2, although n2 was just fenced for the same failure; so did db3, although n2 was just fenced for the same failure; so did redis, although n2 was just fenced for the same failure. n2 is not fenced for them: mend them, "
+        "then `troupe cleanup --node n2` stops them once more (n2 is fenced if it fails again); or `troupe fence n2`");
 }
 
 TEST_CASE("nobody is fenced for what the cluster did not start, as long as nothing waits for its end") {
@@ -243,7 +242,7 @@ TEST_CASE("nobody is fenced for what the cluster did not start, as long as nothi
   CHECK(c.look().empty());
   CHECK(c.why("n2") == fence_wait::broken_resource);
   CHECK(c.text("n2") ==
-        "db could not be stopped on n2, where the cluster did not start it; it is on n1 as it should be. n2 is not "
+        "db failed to stop on n2, where the cluster did not start it; it runs on n1 as planned. n2 is not "
         "fenced for it: mend db, then `troupe cleanup db` stops it once more; or `troupe fence n2`");
   SUBCASE("it is to start elsewhere, and may not while it runs there") {
     c.s.stop("db", "n1");
@@ -270,8 +269,7 @@ TEST_CASE("as long as the whole cluster is in maintenance only an operator has s
   c.s.lose("n2");
   CHECK(c.look().empty());
   CHECK(c.why("n2") == fence_wait::left_alone);
-  CHECK(c.text("n2") == "the whole cluster is in maintenance: nobody is fenced before that ends, unless you order it "
-                        "(`troupe fence n2`)");
+  CHECK(c.text("n2") == "not fenced: the cluster is in maintenance. Run `troupe fence n2` to fence it now");
   SUBCASE("he does") {
     command::command order;
     order.what = command::directive{.kind = command::directive_kind::fence, .subject = "n2"};

@@ -42,7 +42,7 @@ TEST_CASE("nobody is shut out for what does not accept that") {
   c.lose("n2");
   CHECK(c.look().empty());
   CHECK(c.plan.waiting().at(0).text.starts_with(
-      "no fence device switches its power, and what it may still run does not accept the proof 'storage'"));
+      "no fence device can power it off, and its resources do not accept storage fencing"));
 }
 
 TEST_CASE("who has a key shuts out before who has none") {

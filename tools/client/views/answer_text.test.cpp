@@ -27,33 +27,33 @@ TEST_CASE("why: of a long chain the newest are shown, JSON has all") {
   auto text = cli::why_text(e);
   CHECK(text.find("#81 ") != std::string::npos);
   CHECK(text.find("#80 ") == std::string::npos);
-  CHECK(text.find("\n  and 30 more before these; `--json` has them\n") != std::string::npos);
+  CHECK(text.find("\n  and 30 earlier events; see `--json`\n") != std::string::npos);
   CHECK(cli::why_json(e)["chain"].size() == 50);
 }
 
 TEST_CASE("why: how it stands, the chain, the place, what waits") {
   explanation e;
   e.subject = "db";
-  e.now = {"db runs on n2", "it belongs on n2"};
+  e.now = {"db runs on n2", "it is assigned to n2"};
   e.chain = {numbered(71, reason::recovery, "start db on n2", {69, 70}),
              numbered(70, reason::result, "boot 4 of n1 is dead (power)", {}),
              numbered(7, reason::operator_request, "standby n3", {}, "alice (1000)")};
   e.chain[2].refused = refusal::unknown_node;
   e.forgotten = {log_index{69}, log_index{3}};
-  e.placement = {"db: on n2: the highest score", "* n2: 101 (stickiness 1)", "  n3: standby"};
+  e.placement = {"db: on n2: highest score", "* n2: 101 (stickiness 1)", "  n3: standby"};
   e.waits = {{resource_name{"db"}, 0, node_name{"n2"}, console::wait_reason::gated, "db on n2 waits: for a gate"}};
   e.others = {"n1: no device"};
   CHECK(cli::why_text(e) == R"(db runs on n2
-it belongs on n2
+it is assigned to n2
 
 because
   1970-01-01 00:01:11.000Z  #71  start db on n2 (recovery)  <- #69, #70
   1970-01-01 00:01:10.000Z  #70  boot 4 of n1 is dead (power) (result)
   1970-01-01 00:00:07.000Z  #7   standby n3 -- alice (1000) at n2 -- refused: unknown node
-  #69, #3 are older than the history of this node; another node's may have more
+  #69, #3 are no longer in this node's history. Try another node.
 
 place
-  db: on n2: the highest score
+  db: on n2: highest score
   * n2: 101 (stickiness 1)
     n3: standby
 
@@ -73,8 +73,8 @@ plan_answer small_plan() {
   p.version = log_index{12};
   p.fencing = config::fencing_policy::devices;
   p.steps = {{0, console::step_kind::act, resource_name{"redis"}, node_name{"n3"}, "stop redis on n3", "under way", console::step_action::stop},
-             {1, console::step_kind::fence, {}, node_name{"n1"}, "fence n1 with ipmi-n1, done by n2", "may still run there"},
-             {1, console::step_kind::place, resource_name{"db"}, {}, "db: n1 -> n2", "the highest score"},
+             {1, console::step_kind::fence, {}, node_name{"n1"}, "fence n1 with ipmi-n1, executed by n2", "may still run there"},
+             {1, console::step_kind::place, resource_name{"db"}, {}, "db: n1 -> n2", "highest score"},
              {2, console::step_kind::act, resource_name{"db"}, node_name{"n2"}, "start db on n2", "placement", console::step_action::start}};
   return p;
 }
@@ -82,10 +82,10 @@ plan_answer small_plan() {
 TEST_CASE("plan: what changes, what would be done, what would not") {
   auto p = small_plan();
   CHECK(cli::ends_well(p));
-  CHECK(cli::plan_text(p) == R"(what would be done, in this order
+  CHECK(cli::plan_text(p) == R"(Planned steps
   -  stop redis on n3                   under way
-  1  fence n1 with ipmi-n1, done by n2  may still run there
-     db: n1 -> n2                       the highest score
+  1  fence n1 with ipmi-n1, executed by n2  may still run there
+     db: n1 -> n2                       highest score
   2  start db on n2                     placement
 )");
   p.fencing = config::fencing_policy::none;
@@ -98,16 +98,16 @@ TEST_CASE("plan: what changes, what would be done, what would not") {
   CHECK_FALSE(cli::ends_well(p));
   CHECK(cli::plan_text(p) == R"(NO FENCING is configured: what may still run on a lost node waits for an operator
 
-changes of configuration version 12
+Changes to configuration version 12
   + resource zed
-  ~ resource db: it is restarted where it runs
+  ~ resource db (requires a restart)
       params.port: 1 -> 2
 
-what would stay undone
+Not resolved by this plan
   db on n2 waits
   n1: no fence device
 
-3 lines are left out
+3 lines are not shown
 )");
   CHECK(cli::plan_json(p)["notices"].size() == 1);
   CHECK(cli::plan_json(p)["changes"][1]["restarts"] == true);
@@ -116,13 +116,13 @@ what would stay undone
 TEST_CASE("plan: nothing to do, and what cannot be") {
   plan_answer p;
   p.fencing = config::fencing_policy::devices;
-  CHECK(cli::plan_text(p) == "nothing is to be done\n");
-  p.refused = "n9 cannot be lost: unknown node";
-  CHECK(cli::plan_text(p) == "n9 cannot be lost: unknown node\n");
+  CHECK(cli::plan_text(p) == "No resource will be restarted or moved.\n");
+  p.refused = "cannot simulate the loss of n9: unknown node";
+  CHECK(cli::plan_text(p) == "cannot simulate the loss of n9: unknown node\n");
   CHECK_FALSE(cli::ends_well(p));
   p.refused.clear();
   p.cut = true;
-  CHECK(cli::plan_text(p) == "the plan is longer than what is worked out of it\n");
+  CHECK(cli::plan_text(p) == "The plan is too long and was cut short.\n");
   CHECK_FALSE(cli::ends_well(p));
 }
 

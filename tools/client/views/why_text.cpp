@@ -1,5 +1,7 @@
 #include "tools/client/views/why_text.hpp"
 
+#include "messages/events/text.hpp"
+#include "tools/client/views/event_json.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/show.hpp"
@@ -22,27 +24,17 @@ std::string numbers(const std::vector<log_index>& all) {
 }
 
 std::string what_of(const console::event& e) {
-  auto text = e.what;
+  auto text = console::display_text(e);
   if (!e.user.empty())
     text += " -- " + e.user + " at " + e.node;
   else if (e.why != reason::none)
-    text += " (" + std::string(name_of(e.why)) + ")";
-  if (e.refused != refusal::none) text += " -- refused: " + std::string(name_of(e.refused));
+    text += " (" + std::string(plain_text(e.why)) + ")";
   if (!e.causes.empty()) text += "  <- " + numbers(e.causes);
   return text;
 }
 
 ordered_json json_of(const console::event& e) {
-  auto causes = ordered_json::array();
-  for (auto& c : e.causes) causes.push_back(c.value);
-  return {{"index", e.index.value},
-          {"at", text_of(e.at)},
-          {"node", e.node},
-          {"user", e.user.empty() ? ordered_json() : ordered_json(e.user)},
-          {"reason", std::string(name_of(e.why))},
-          {"what", e.what},
-          {"outcome", std::string(name_of(e.refused))},
-          {"causes", causes}};
+  return event_json(e);
 }
 
 ordered_json json_of(const console::node_score& n) {
@@ -72,7 +64,7 @@ std::string why_text(const console::explanation& e) {
   if (e.unled) out += unled_text(*e.unled) + "\n";
   for (auto& line : e.now) out += line + "\n";
   if (!e.chain.empty()) {
-    out += "\nbecause\n";
+    out += "\nCauses, newest first\n";
     std::vector<table_row> rows;
     for (auto& each : e.chain)
       if (rows.size() < max_causes_shown)
@@ -80,18 +72,18 @@ std::string why_text(const console::explanation& e) {
     out += table_of(rows, "  ");
   }
   if (e.chain.size() > max_causes_shown)
-    out += fmt::format("  and {} more before these; `--json` has them\n", e.chain.size() - max_causes_shown);
+    out += fmt::format("  and {} earlier events; see `--json`\n", e.chain.size() - max_causes_shown);
   else if (e.longer)
-    out += "  and what led to these; `troupe history --json` has the causes of each\n";
+    out += "  and earlier events; see `troupe history --json`\n";
   if (!e.forgotten.empty())
     out += "  " + numbers(e.forgotten) + (e.forgotten.size() == 1 ? " is" : " are") +
-           " older than the history of this node; another node's may have more\n";
+           " no longer in this node's history. Try another node.\n";
   if (!e.placement.empty()) {
-    out += "\nplace\n";
+    out += "\nPlacement\n";
     for (auto& line : e.placement) out += "  " + line + "\n";
   }
   if (!e.waits.empty() || !e.others.empty()) {
-    out += "\nwaits\n";
+    out += "\nWaiting\n";
     for (auto& w : e.waits) out += "  " + w.what + "\n";
     for (auto& o : e.others) out += "  " + o + "\n";
   }

@@ -74,15 +74,15 @@ std::vector<sim::fault> draw_blows(const config::cluster& c, std::uint64_t seed)
 std::string told(const sim::fault& blow) {
   using namespace sim::faults;
   auto what = std::visit(
-      sim::overloaded{[](const power_loss& x) { return x.node.text + " loses its power"; },
+      sim::overloaded{[](const power_loss& x) { return x.node.text + " loses power"; },
                       [](const partition& x) {
                         return x.from.front().text + " is cut off" + (x.to.size() == 1 ? " from " + x.to[0].text : "");
                       },
                       [](const loss& x) { return fmt::format("{} % of all packets are lost", x.of.ppm / 10'000); },
-                      [](const sim::faults::pause& x) { return x.node.text + " stands still"; },
+                      [](const sim::faults::pause& x) { return x.node.text + " is paused"; },
                       [](const daemon_restart& x) { return "the daemon of " + x.node.text + " is dead"; },
                       [](const fence_fails&) { return std::string("no fence device answers"); },
-                      [](const service_dies& x) { return "a service dies on " + x.node.text; },
+                      [](const service_dies& x) { return "a resource crashes on " + x.node.text; },
                       [&](const auto&) { return std::string(name_of(blow)); }},
       blow.what);
   return blow.lasts == duration{} ? what : what + " for " + sim::show(blow.lasts);

@@ -57,8 +57,8 @@ int run_storms(const arguments& a) {
     return std::ranges::any_of(storm.services, [](const auto& each) { return each.second.twice; });
   });
   if (twice && !a.json && cluster->fencing == config::fencing_policy::off)
-    fmt::print("\nwith fencing = \"off\" what is only cut off is taken for dead, and runs twice; a fence device "
-               "prevents it\n");
+    fmt::print("\nwith fencing = \"off\" an isolated node is assumed to be off, so its resources run twice. Add a "
+               "fence device.\n");
   return weathered(all) ? 0 : 1;
 }
 

@@ -119,14 +119,14 @@ TEST_CASE("the verdict begins with the worst") {
       {2,
        {{4s, 12s, sim::faults::partition{{n1}, {n2, n3}}}, {30s, {}, sim::faults::service_dies{n2, {}}}},
        {{db, {true, true, true, 5500ms}}, {mail, {}}, {web, {true, false, true, {}}}}}};
-  CHECK(verdict_text(all) == R"(2 simulated storms: in 1 a service RAN TWICE, and all came back
-  db    ran twice in 1; away in 2, as a rule for 3.0s, at worst for 5.5s
-  site  away in 1, as a rule for 20.0s, at worst for 20.0s
-  not tried, as they never started (tickets and what agents note are not simulated): mail
+  CHECK(verdict_text(all) == R"(2 simulated storms: in 1 a resource RAN TWICE, and all recovered
+  db    ran twice in 1; down in 2, typically for 3.0s, at most for 5.5s
+  site  down in 1, typically for 20.0s, at most for 20.0s
+  not tested, because they never started (tickets and agent attributes are not simulated): mail
 
-the worst was storm 2: db ran twice
+Worst case, storm 2: db ran twice
     4s  n1 is cut off for 12s
-   30s  a service dies on n2
+   30s  a resource crashes on n2
 )");
 }
 

@@ -77,16 +77,16 @@ std::string first_line(const std::vector<storm_outcome>& all) {
   auto twice = storms_where([](const service_outcome& s) { return s.twice; });
   auto gone = storms_where([](const service_outcome& s) { return !s.back; });
   return fmt::format("{} simulated {}: {}, and {}\n", all.size(), all.size() == 1 ? "storm" : "storms",
-                     twice == 0 ? "no service ran twice" : fmt::format("in {} a service RAN TWICE", twice),
-                     gone == 0 ? "all came back" : fmt::format("after {} a service did not come back", gone));
+                     twice == 0 ? "no resource ran twice" : fmt::format("in {} a resource RAN TWICE", twice),
+                     gone == 0 ? "all recovered" : fmt::format("after {} a resource did not recover", gone));
 }
 
 std::string row_of(const service_sum& s) {
   std::vector<std::string> parts;
   if (s.twice > 0) parts.push_back(fmt::format("ran twice in {}", s.twice));
-  if (s.not_back > 0) parts.push_back(fmt::format("not back after {}", s.not_back));
-  parts.push_back(s.away.empty() ? "never away"
-                                 : fmt::format("away in {}, as a rule for {}, at worst for {}", s.away.size(),
+  if (s.not_back > 0) parts.push_back(fmt::format("not recovered after {}", s.not_back));
+  parts.push_back(s.away.empty() ? "never down"
+                                 : fmt::format("down in {}, typically for {}, at most for {}", s.away.size(),
                                                seconds_text(s.usual()), seconds_text(s.longest())));
   return fmt::format("{}", fmt::join(parts, "; "));
 }
@@ -101,19 +101,20 @@ std::string services_text(const std::vector<service_sum>& sums) {
   for (const auto* s : ran) width = std::max(width, s->name.text.size());
   std::string out;
   for (const auto* s : ran) out += fmt::format("  {:<{}}  {}\n", s->name.text, width, row_of(*s));
-  if (left_out > 0) out += fmt::format("  and {} more, which fared no worse\n", left_out);
+  if (left_out > 0) out += fmt::format("  and {} more with equal or better results\n", left_out);
   if (!never.empty())
-    out += fmt::format("  not tried, as they never started (tickets and what agents note are not simulated): {}\n",
-                       fmt::join(never, ", "));
+    out +=
+        fmt::format("  not tested, because they never started (tickets and agent attributes are not simulated): {}\n",
+                    fmt::join(never, ", "));
   return out;
 }
 
 std::string story_of(const worst_case& worst) {
   if (worst.storm == nullptr) return {};
   auto what = worst.was.twice  ? "ran twice"
-              : worst.was.back ? "was away for " + seconds_text(worst.was.away)
-                               : "did not come back";
-  auto out = fmt::format("\nthe worst was storm {}: {} {}\n", worst.storm->seed, worst.service.text, what);
+              : worst.was.back ? "was down for " + seconds_text(worst.was.away)
+                               : "did not recover";
+  auto out = fmt::format("\nWorst case, storm {}: {} {}\n", worst.storm->seed, worst.service.text, what);
   for (const auto& blow : worst.storm->blows)
     out += fmt::format("  {:>3}s  {}\n", std::chrono::floor<std::chrono::seconds>(blow.at).count(), told(blow));
   return out;

@@ -59,8 +59,7 @@ std::string losses_text(const console::plan_answer& p) {
   for (const auto& r : p.deferred_stops) lines.push_back("stops " + r.text + " when it is managed again");
   std::string out;
   for (std::size_t i = 0; i < lines.size() && i < max_dangers; ++i) out += "  " + lines[i] + "\n";
-  if (lines.size() > max_dangers)
-    out += fmt::format("  and {} more such lines; `troupe plan` has them\n", lines.size() - max_dangers);
+  if (lines.size() > max_dangers) out += fmt::format("  and {} more; see `troupe plan`\n", lines.size() - max_dangers);
   return out;
 }
 

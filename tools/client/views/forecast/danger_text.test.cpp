@@ -47,7 +47,7 @@ TEST_CASE("what a configuration takes away") {
       {2, console::step_kind::act, resource_name{"web"}, n1, "start web on n1", "", console::step_action::start}};
   CHECK(losses_text(p) == "  removes resource db\n  stops db on n1\n");
   p.steps.assign(30, p.steps[1]);
-  CHECK(losses_text(p).ends_with("  and 11 more such lines; `troupe plan` has them\n"));
+  CHECK(losses_text(p).ends_with("  and 11 more; see `troupe plan`\n"));
   CHECK(losses_text({}).empty());
 }
 

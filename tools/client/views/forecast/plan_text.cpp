@@ -20,11 +20,11 @@ std::string steps_text(const console::plan_answer& p) {
     last = s.wave;
     rows.push_back({number, s.what, s.because});
   }
-  return "what would be done, in this order\n" + table_of(rows, "  ");
+  return "Planned steps\n" + table_of(rows, "  ");
 }
 
 std::string undone_text(const console::plan_answer& p) {
-  std::string out = "what would stay undone\n";
+  std::string out = "Not resolved by this plan\n";
   for (auto& w : p.waits) out += "  " + w.what + "\n";
   for (auto& o : p.others) out += "  " + o + "\n";
   return out;
@@ -41,7 +41,7 @@ std::string changes_text(const std::vector<console::change_line>& changes) {
   std::string out;
   for (auto& c : changes) {
     out += fmt::format("  {} {}{}\n", marks[static_cast<std::size_t>(c.kind)], c.subject,
-                       c.restarts ? ": it is restarted where it runs" : "");
+                       c.restarts ? " (requires a restart)" : "");
     for (auto& d : c.details) out += "      " + d + "\n";
   }
   return out;
@@ -65,17 +65,17 @@ bool ends_well(const console::plan_answer& p) {
 std::string plan_text(const console::plan_answer& p) {
   using namespace plan_detail;
   std::string out;
-  if (p.unled) out += unled_text(*p.unled) + "Nothing of it can be done before a leader is heard.\n\n";
+  if (p.unled) out += unled_text(*p.unled) + "No step can run until the cluster has quorum.\n\n";
   for (auto& line : notices(p.fencing)) out += line + "\n\n";
   if (!p.changes.empty())
-    out += fmt::format("changes of configuration version {}\n", p.version.value) + changes_text(p.changes) + "\n";
+    out += fmt::format("Changes to configuration version {}\n", p.version.value) + changes_text(p.changes) + "\n";
   if (!p.refused.empty()) return out + p.refused + "\n";
   if (!p.steps.empty()) out += steps_text(p) + "\n";
   if (!p.waits.empty() || !p.others.empty()) out += undone_text(p) + "\n";
   if (p.obstacle) out += obstacle_text(*p.obstacle, words_of(*p.obstacle)) + "\n";
-  if (p.left_out > 0) out += fmt::format("{} lines are left out\n", p.left_out);
-  if (p.cut) out += "the plan is longer than what is worked out of it\n";
-  if (p.steps.empty() && nothing_stays_undone(p)) out += "nothing is to be done\n";
+  if (p.left_out > 0) out += fmt::format("{} lines are not shown\n", p.left_out);
+  if (p.cut) out += "The plan is too long and was cut short.\n";
+  if (p.steps.empty() && nothing_stays_undone(p)) out += "No resource will be restarted or moved.\n";
   while (out.ends_with("\n\n")) out.pop_back();
   return out;
 }
