@@ -90,30 +90,6 @@ std::uint32_t next_level(const std::set<std::uint32_t>& levels, const entry<atte
   return at == levels.end() ? *levels.begin() : *at;
 }
 
-bool awaits_proof(const state& s, const node_name& node) {
-  const auto* row = s.find(attempt_key{node});
-  return (row != nullptr && row->value.ended == attempt::end::open) || needs_proof(s, node);
-}
-
-// In order of preference.
-std::vector<node_name> executors(const state& s, const node_name& self, const node_name& target,
-                                 const std::vector<node_name>& among) {
-  std::vector<node_name> sound, poor;
-  for (const auto& node : among) (awaits_proof(s, node) ? poor : sound).push_back(node);
-  auto& use = sound.empty() ? poor : sound;
-  if (auto own = std::find(use.begin(), use.end(), self); own != use.end()) std::rotate(use.begin(), own, own + 1);
-  std::stable_partition(use.begin(), use.end(), [&](auto& n) { return !is_being_fenced(s, n); });
-  if (worth_shutting_out(s, target)) // to take a key away one needs a key
-    std::stable_partition(use.begin(), use.end(), [&](auto& n) { return access_of(s, n).is == access::in; });
-  return use;
-}
-
-// The one after who did it last time. `all` is not empty.
-const node_name& next_executor(const std::vector<node_name>& all, const entry<attempt>* last) {
-  auto before = last == nullptr ? all.end() : std::find(all.begin(), all.end(), last->value.executor);
-  return before == all.end() || before + 1 == all.end() ? all.front() : *(before + 1);
-}
-
 duration overdue_after(const state& s, const node_name& target, std::uint32_t level) {
   duration of_power{}, of_storage{}; // one after the other
   for (const auto& d : s.config().value.devices) {
@@ -391,7 +367,7 @@ void fence_plan::consider_attempt(const view& v, pace& p, instant now, std::vect
                             seconds_of(p.not_before - now), last_words(v.last), or_confirm(v.target)));
   }
   auto level = next_level(levels, v.last);
-  auto all = executors(v.s, v.self, v.target, free_executors(v, level, now));
+  auto all = ranked_executors(v.s, v.self, v.target, free_executors(v, level, now));
   if (all.empty()) return p.vote_missing_since.reset();
   const auto& by = next_executor(all, v.last);
   command::fence_attempt c{v.target, v.node.boot, by, *acting_session(v.s, by), level};
@@ -409,59 +385,6 @@ void fence_plan::consider_attempt(const view& v, pace& p, instant now, std::vect
     p.pending_after = v.s.version_of(attempt_key{v.target});
   }
   wait(v, fence_wait::proposed, fmt::format("{} is about to fence it", by.text));
-}
-
-// The nodes that may fence the target now. If there are none, the reason is recorded.
-std::vector<node_name> fence_plan::free_executors(const view& v, std::uint32_t level, instant now) {
-  std::vector<command::fence_attempt> proposed;
-  for (const auto& [target, p] : paces_)
-    if (p.pending && target != v.target) proposed.push_back(*p.pending);
-  auto time = newest_stamp_ + std::chrono::floor<stamp::duration>(now - newest_stamp_seen_);
-  std::vector<node_name> able;
-  std::optional<fence_obstacle> shortest;
-  for (const auto& [key, m] : v.s.all<member_key>()) {
-    if (key.node == v.target || !can_execute_fencing(v.s, key.node)) continue;
-    auto obstacle = fence_conflict_or_delay(v.s, {v.target, v.node.boot, key.node, m.value.session, level}, time, proposed);
-    if (!obstacle || bugs_.ignores_conflicts)
-      able.push_back(key.node);
-    else if (!shortest || obstacle->until.value_or(stamp::max()) < shortest->until.value_or(stamp::max()))
-      shortest = obstacle;
-  }
-  if (!able.empty()) return able;
-  if (!shortest) {
-    wait(v, fence_wait::no_executor, "no online node can fence it");
-    return able;
-  }
-  if (shortest->until) wake_at(now + (*shortest->until - time));
-  if (!proposed.empty()) wake_at(now + propose_fencing_again); // a proposal may be dropped without a change of state
-  wait(v, shortest->until ? fence_wait::pausing : fence_wait::queued, obstacle_text(*shortest, v.target));
-  return able;
-}
-
-bool fence_plan::waits_for_quorum(const view& v, pace& p, const command::fence_attempt& wanted, instant now) {
-  if (bugs_.ignores_conflicts) return false;
-  if (v.order == nullptr && costs_a_vote(v.s, wanted) && fencing_would_end_quorum(v.s, v.target)) {
-    wait(v, fence_wait::costs_quorum, quorum_loss_text(v.target));
-    return true;
-  }
-  std::vector<node_name> silent;
-  for (const auto& each : v.s.constitution().voters)
-    if (responding_ && each.node != v.self && std::ranges::count(*responding_, each.node) == 0) silent.push_back(each.node);
-  auto missing = missing_vote(v.s, wanted, silent);
-  if (!missing) {
-    p.vote_missing_since.reset();
-    return false;
-  }
-  bool urgent = v.order != nullptr || needs_proof(v.s, v.target); // a power cycle never risks quorum
-  if (urgent) {
-    if (!p.vote_missing_since) p.vote_missing_since = now;
-    auto until = *p.vote_missing_since + v.s.config().value.boot_grace;
-    if (now >= until) return false;
-    wake_at(until);
-  }
-  wait(v, urgent ? fence_wait::pausing : fence_wait::queued,
-       fmt::format("fencing of {} is postponed: quorum needs the vote of {}", v.target.text, missing->text));
-  return true;
 }
 
 void fence_plan::consider_power_cycle(const view& v, instant now, std::vector<command::command>& out) {

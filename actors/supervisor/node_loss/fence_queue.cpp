@@ -1,12 +1,16 @@
 #include "actors/supervisor/node_loss/fence_queue.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/storage_access.hpp"
+#include "actors/supervisor/node_loss/fence_plan.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
 namespace troupe::supervisor {
+
+using namespace cluster;
 
 std::string obstacle_text(const cluster::fence_obstacle& obstacle, const node_name& target) {
   using cause = cluster::fence_obstacle::kind;
@@ -38,6 +42,83 @@ std::optional<node_name> missing_vote(const cluster::state& s, const command::fe
   for (const auto& node : config::electors(s.config().value))
     if (node != wanted.target && cluster::acting_session(s, node) && std::ranges::count(voting, node) == 0) return node;
   return std::nullopt;
+}
+
+static bool awaits_proof(const state& s, const node_name& node) {
+  const auto* row = s.find(attempt_key{node});
+  return (row != nullptr && row->value.ended == attempt::end::open) || needs_proof(s, node);
+}
+
+std::vector<node_name> ranked_executors(const state& s, const node_name& self, const node_name& target,
+                                        const std::vector<node_name>& among) {
+  std::vector<node_name> sound, poor;
+  for (const auto& node : among) (awaits_proof(s, node) ? poor : sound).push_back(node);
+  auto& use = sound.empty() ? poor : sound;
+  if (auto own = std::find(use.begin(), use.end(), self); own != use.end()) std::rotate(use.begin(), own, own + 1);
+  std::stable_partition(use.begin(), use.end(), [&](auto& n) { return !is_being_fenced(s, n); });
+  if (worth_shutting_out(s, target)) // to take a key away one needs a key
+    std::stable_partition(use.begin(), use.end(), [&](auto& n) { return access_of(s, n).is == access::in; });
+  return use;
+}
+
+const node_name& next_executor(const std::vector<node_name>& all, const entry<attempt>* last) {
+  auto before = last == nullptr ? all.end() : std::find(all.begin(), all.end(), last->value.executor);
+  return before == all.end() || before + 1 == all.end() ? all.front() : *(before + 1);
+}
+
+// The nodes that may fence the target now. If there are none, the reason is recorded.
+std::vector<node_name> fence_plan::free_executors(const view& v, std::uint32_t level, instant now) {
+  std::vector<command::fence_attempt> proposed;
+  for (const auto& [target, p] : paces_)
+    if (p.pending && target != v.target) proposed.push_back(*p.pending);
+  auto time = newest_stamp_ + std::chrono::floor<stamp::duration>(now - newest_stamp_seen_);
+  std::vector<node_name> able;
+  std::optional<fence_obstacle> shortest;
+  for (const auto& [key, m] : v.s.all<member_key>()) {
+    if (key.node == v.target || !can_execute_fencing(v.s, key.node)) continue;
+    auto obstacle =
+        fence_conflict_or_delay(v.s, {v.target, v.node.boot, key.node, m.value.session, level}, time, proposed);
+    if (!obstacle || bugs_.ignores_conflicts)
+      able.push_back(key.node);
+    else if (!shortest || obstacle->until.value_or(stamp::max()) < shortest->until.value_or(stamp::max()))
+      shortest = obstacle;
+  }
+  if (!able.empty()) return able;
+  if (!shortest) {
+    wait(v, fence_wait::no_executor, "no online node can fence it");
+    return able;
+  }
+  if (shortest->until) wake_at(now + (*shortest->until - time));
+  if (!proposed.empty()) wake_at(now + propose_fencing_again); // a proposal may be dropped without a change of state
+  wait(v, shortest->until ? fence_wait::pausing : fence_wait::queued, obstacle_text(*shortest, v.target));
+  return able;
+}
+
+bool fence_plan::waits_for_quorum(const view& v, pace& p, const command::fence_attempt& wanted, instant now) {
+  if (bugs_.ignores_conflicts) return false;
+  if (v.order == nullptr && costs_a_vote(v.s, wanted) && fencing_would_end_quorum(v.s, v.target)) {
+    wait(v, fence_wait::costs_quorum, quorum_loss_text(v.target));
+    return true;
+  }
+  std::vector<node_name> silent;
+  for (const auto& each : v.s.constitution().voters)
+    if (responding_ && each.node != v.self && std::ranges::count(*responding_, each.node) == 0)
+      silent.push_back(each.node);
+  auto missing = missing_vote(v.s, wanted, silent);
+  if (!missing) {
+    p.vote_missing_since.reset();
+    return false;
+  }
+  bool urgent = v.order != nullptr || needs_proof(v.s, v.target); // a power cycle never risks quorum
+  if (urgent) {
+    if (!p.vote_missing_since) p.vote_missing_since = now;
+    auto until = *p.vote_missing_since + v.s.config().value.boot_grace;
+    if (now >= until) return false;
+    wake_at(until);
+  }
+  wait(v, urgent ? fence_wait::pausing : fence_wait::queued,
+       fmt::format("fencing of {} is postponed: quorum needs the vote of {}", v.target.text, missing->text));
+  return true;
 }
 
 } // namespace troupe::supervisor

@@ -1,4 +1,5 @@
-// Why the leader postpones a fence attempt. The rules that follow from the state alone are in cluster/fence_conflicts.
+// Which node executes a fence attempt, and why the leader postpones one.
+// The rules that follow from the state alone are in cluster/fence_conflicts.
 #pragma once
 
 #include "actors/cluster/fence_conflicts.hpp"
@@ -12,5 +13,11 @@ std::string quorum_loss_text(const node_name& target);
 // among `silent`, or a node that has rejoined and is about to be elected.
 std::optional<node_name> missing_vote(const cluster::state& s, const command::fence_attempt& wanted,
                                       const std::vector<node_name>& silent);
+
+// The candidates in order of preference. `self` is the leader.
+std::vector<node_name> ranked_executors(const cluster::state& s, const node_name& self, const node_name& target,
+                                        const std::vector<node_name>& among);
+// The node after the executor of the last attempt. `all` is not empty.
+const node_name& next_executor(const std::vector<node_name>& all, const cluster::entry<cluster::attempt>* last);
 
 } // namespace troupe::supervisor
