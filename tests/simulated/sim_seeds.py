@@ -18,6 +18,7 @@ SWEEPS = [(61, 130, "5"), (1001, 1032, "3")]  # (first, last, nodes)
 ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
              for nodes, draw in (("5", "guests"), ("3", "capacity"), ("3", "convoys"), ("3", "shutdown-lock"),
                                  ("2", "long-stall"), ("2", "disk-freezes"),
+                                 ("2", "promised-loss"), ("3", "promised-loss"), ("5", "promised-loss"),
                                  ("2", "forked-snapshot"), ("3", "forked-snapshot"), ("3", "recover"),
                                  ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"))]
 # Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.
@@ -200,6 +201,7 @@ PLANTED = {
     "unprobed-is-stopped": "5",
     "trust-late-nodes": "1",
     "wait-for-any-dependent": "1",
+    "promise-without-fencing": "1",
     "trust-lease": "56",
     "storage-for-death": "8",
     "forget-shut-out": "8",
@@ -231,6 +233,7 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "disarm-during-migration": "watchdog-migration",
            "lease-with-two-voters": "watchdog-survivor",
            "trust-missing-sbd": "sbd-missing",
+           "promise-without-fencing": "promised-loss",
            "watchdog-for-death": "only-watchdogs"}
 
 SHORT_PLANTS = ("skip-fence-wait", "silence-is-proof", "needless-fence", "ignore-orders", "watchdog-for-death")

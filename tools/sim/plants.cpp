@@ -77,6 +77,9 @@ static constexpr std::array all{
     plant{"trust-late-nodes", "I6", "what a node ran before a power cut counts as running", 3, {}, "late-node"},
     plant{"wait-for-any-dependent", "I8", "a clone instance waits for a dependent elsewhere", 3, {}, "slow-dependent"},
 
+    // The survival forecast
+    plant{"promise-without-fencing", "I8", "status promises a failover with a failing fence device", 3, {}, "promised-loss"},
+
     // Watchdogs and live migration
     plant{"ignore-watchdog-close", "I3", "a lease does not allow for the feeding at the daemon's death", 3, {},
           "watchdog-close"},

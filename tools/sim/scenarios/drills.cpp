@@ -1,6 +1,7 @@
 #include "tools/sim/scenarios/drills.hpp"
 
 #include "tools/sim/scenarios/drill_faults.hpp"
+#include "tools/sim/scenarios/promised_loss.hpp"
 #include "tools/sim/world.hpp"
 
 #include <fmt/format.h>
@@ -223,6 +224,7 @@ std::unique_ptr<scripted> requested(const draws& drawn) {
 } // namespace drill_detail
 
 std::unique_ptr<drill> prepare_drill(world_options& options) {
+  if (options.drawn.has("promised-loss")) return prepare_promised_loss(options);
   auto chosen = drill_detail::requested(options.drawn);
   if (chosen) chosen->prepare(options);
   return chosen;

@@ -1,0 +1,14 @@
+// The drill "promised-loss", and its judge: when `status` promises to survive a loss, that loss is injected, and every
+// resource must run again (I8).
+//
+// The seed draws a cluster with some weaknesses. The promise comes from a node's real status. The verdict comes from
+// what really runs, and has no excuses. A cluster without weaknesses must give a promise.
+#pragma once
+
+#include "tools/sim/scenarios/drills.hpp"
+
+namespace troupe::sim {
+
+std::unique_ptr<drill> prepare_promised_loss(world_options& options);
+
+} // namespace troupe::sim
