@@ -62,5 +62,6 @@ unit_tests += [['supervisor',
     'testing/ready_ways.test.cpp',
     'actions/standstill.test.cpp',
     'actions/turns.test.cpp',
+    'survival/survival.test.cpp',
     'testing/unknown_state.test.cpp'),
   [supervisor_core_dep]]]

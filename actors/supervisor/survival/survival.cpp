@@ -43,7 +43,13 @@ console::survival survival_of(const cluster::state& s, const known_faults& fault
       plan_question asked{.faults = faults, .now = now, .with_reasons = false};
       for (std::size_t i = 0; i < nodes.size(); ++i)
         if (chosen[i] != 0) asked.failing.push_back(nodes[i]);
-      if (auto obstacle = failover_obstacle_of(s, make_plan(s, asked, self))) return {tolerated, obstacle};
+      auto made = make_plan(s, asked, self);
+      if (auto obstacle = failover_obstacle_of(s, made)) return {tolerated, obstacle};
+      // The brake holds back whichever loss is noticed last, so another order of the same losses may block.
+      for (const auto& node : asked.failing)
+        if (tolerated > 0 &&
+            std::holds_alternative<cluster::under_suspicion>(cluster::member_of(made.after, node)->here))
+          return {tolerated, {{.kind = console::obstacle_kind::mass_loss, .node = node, .lost = asked.failing}}};
     } while (std::prev_permutation(chosen.begin(), chosen.end()));
   }
 }

@@ -116,6 +116,8 @@ TEST_CASE("no majority: what no-quorum says becomes of the services") {
   c.no_quorum = config::no_quorum_policy::freeze;
   CHECK(count_of(judged(lost_thing::pair), fate::down) == 2);
   CHECK(judged(lost_thing::network).unharmed == 3); // its nodes are cut off, not dead
+  alone.self_fencing = {n1};
+  CHECK(count_of(judged(lost_thing::network), fate::down) == 2);
 }
 
 TEST_CASE("the weakest spot is a single loss that leaves most down; pairs come after that") {
@@ -131,10 +133,10 @@ TEST_CASE("the weakest spot is a single loss that leaves most down; pairs come a
   CHECK(cli::weakest({borne, pair})->name == "n1 and n2");
   CHECK(cli::bears_each_loss({borne, pair}));
   CHECK_FALSE(cli::bears_each_loss({borne, pair, bad}));
-  CHECK(
-      cli::rehearsal_text({borne, pair, bad}).starts_with("weakest spot: the loss of node n2 leaves 1 service down\n"));
+  CHECK(cli::rehearsal_text({borne, pair, bad}).find("\nWeakest spot: the loss of node n2 leaves 1 resource down.") !=
+        std::string::npos);
   CHECK(cli::rehearsal_text({borne, pair})
-            .starts_with("each single loss is borne; of two at once, the loss of n1 and n2 leaves 3 services down\n"));
+            .starts_with("Any one node can fail.\nWeakest spot: the loss of n1 and n2 leaves 3 resources down.\n"));
   CHECK(cli::weakest({judged(lost_thing::node, "n3", calm)}) == nullptr);
   auto json = cli::rehearsal_json({bad});
   CHECK(json["weakest"]["name"] == "n2");
@@ -149,12 +151,13 @@ TEST_CASE("that the only network is needed everybody knows: it does not hide the
   };
   auto only = judged(lost_thing::network, "1", runs({}));
   auto bad = judged(lost_thing::node, "n2", runs({at(cache, n1), at(db, n1)}));
-  CHECK(cli::rehearsal_text({bad, only})
-            .starts_with("weakest spot, but for the only network: the loss of node n2 leaves 1 service down\n"));
-  CHECK(cli::rehearsal_text({only}).starts_with("but for the only network, no loss interrupts a service\n"));
+  CHECK(cli::rehearsal_text({bad, only}).find("\nWeakest spot: the loss of node n2 leaves 1 resource down.") !=
+        std::string::npos);
+  CHECK(cli::rehearsal_text({only}).starts_with("Any one node can fail. Single points of failure: the network.\n"));
   CHECK_FALSE(cli::bears_each_loss({only}));
   auto second = judged(lost_thing::network, "2", calm); // that some nodes are not in
-  CHECK(cli::rehearsal_text({bad, only, second}).starts_with("weakest spot: the loss of network 1 leaves 3"));
+  CHECK(cli::rehearsal_text({bad, only, second}).find("Weakest spot: the loss of network 1 leaves 3") !=
+        std::string::npos);
 }
 
 TEST_CASE("a device is as good as what would wait without it; the n-th addresses are a network") {
@@ -164,18 +167,20 @@ TEST_CASE("a device is as good as what would wait without it; the n-th addresses
   auto without = cli::judge_loss(lost_thing::node, "n1", c, calm, {{n1}, runs({at(cache, n2)})}, times);
   auto power = cli::judge_device(device_name{"power"}, {{n1, with, without}, {n2, with, with}});
   CHECK(power.waiting == std::vector<node_name>{n1});
-  CHECK(cli::rehearsal_text({power}).find("without it db, site would wait for your word when n1 is lost") !=
-        std::string::npos);
+  CHECK(cli::rehearsal_text({power}).find("no automatic failover of db, site from n1") != std::string::npos);
   CHECK(cli::judge_device(device_name{"power"}, {{n1, with, without}, {n2, with, without}}).waiting ==
         std::vector{n1, n2}); // also where the same services wait for both
   cli::loss away{.kind = lost_thing::node, .name = "n3", .not_rehearsed = "it has not joined"};
   CHECK_FALSE(cli::bears_each_loss({with, away}));
-  CHECK(cli::rehearsal_text({with, away}).find("\nNOT EVERY LOSS COULD BE REHEARSED\n") != std::string::npos);
+  CHECK(cli::rehearsal_text({with, away}).find("\nWARNING: Not every failure could be rehearsed.\n") !=
+        std::string::npos);
   CHECK(cli::judge_device(device_name{"power"}, {{n1, with, with}}).harmed.empty());
   CHECK(cli::bears_each_loss({with, power})); // its loss alone stops nothing
-  CHECK(cli::rehearsal_text({with, power}).starts_with("each single loss is borne; without device power, "));
+  CHECK(cli::rehearsal_text({with, power})
+            .starts_with("Any one node can fail. Single points of failure: fence device power."));
   auto less = cli::judge_loss(lost_thing::node, "n2", c, calm, {{n2}, runs({at(cache, n1), at(db, n1)})}, times);
-  CHECK(cli::rehearsal_text({power, less}).starts_with("weakest spot: the loss of node n2 leaves 1 service down"));
+  CHECK(cli::rehearsal_text({power, less}).find("\nWeakest spot: the loss of node n2 leaves 1 resource down.") !=
+        std::string::npos);
 
   c.nodes[0].addresses.push_back({"10.1.0.1", 5410});
   auto networks = cli::networks_of(c);
@@ -183,6 +188,23 @@ TEST_CASE("a device is as good as what would wait without it; the n-th addresses
   CHECK(networks[0].name == "1 (10.0.0.1)");
   CHECK(networks[0].only_here == std::vector<node_name>{n2, n3});
   CHECK(networks[1].only_here.empty());
+}
+
+TEST_CASE("a dead network leaves the other one as the only path") {
+  auto c = three();
+  for (auto& n : c.nodes) n.addresses.push_back({"10.1.0." + n.name.text.substr(1), 5410});
+  CHECK(cli::networks_of(c)[0].only_here.empty());
+  auto networks = cli::networks_of(c, {{n2, 1}, {n3, 1}});
+  CHECK(networks[0].only_here == std::vector{n2, n3});
+  CHECK(networks[1].unreachable == std::vector{n2, n3});
+}
+
+TEST_CASE("a failover by watchdog takes as long as the lease") {
+  auto c = three();
+  auto planned = without_n1();
+  planned.watchdog_wait = 22s;
+  auto l = cli::judge_loss(lost_thing::node, "n1", c, calm, {{n1}, planned}, cli::agent_times(c, history()));
+  CHECK(l.harmed.at(1).away == cli::length_of_time{22s + 3s, false});
 }
 
 } // namespace troupe::rehearsal_test

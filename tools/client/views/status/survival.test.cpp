@@ -6,100 +6,53 @@
 
 namespace troupe::cli::survival_test {
 
-using console::presence;
+using kind = console::obstacle_kind;
 
-// `here`: those that have joined; all are configured. The first `voters` of them vote.
-std::string said(std::initializer_list<bool> here, std::size_t voters, std::uint32_t level = known_level,
-                 config::fencing_policy fencing = config::fencing_policy::devices) {
-  console::cluster_status c;
-  c.level = level;
-  c.fencing = fencing;
-  for (bool joined : here) {
-    console::member_line m;
-    m.node = node_name{"n" + std::to_string(c.members.size() + 1)};
-    m.here = joined ? presence::joined : presence::lost;
-    if (c.voters.size() < voters) c.voters.push_back({m.node, console::standing::votes});
-    c.members.push_back(m);
-  }
+const node_name n1{"n1"}, n2{"n2"};
+
+console::node_status status_with(std::optional<console::survival> forecast, std::size_t nodes = 3) {
   console::node_status s;
-  s.cluster = c;
-  s.replica.leader = node_name{"n1"};
-  return survival_text(s);
-}
-
-TEST_CASE("how many may be lost") {
-  CHECK(said({true, true, true}, 3) == "survives the loss of any one node");
-  CHECK(said({true, true, true, true, true}, 5) == "survives the loss of any 2 nodes");
-  CHECK(said({true, true, false}, 3) == "one more loss stops it: n3 is to come back first");
-  CHECK(said({true, true, true, true}, 4) == "survives the loss of any 2 nodes");
-  CHECK(said({true, true, true, true}, 4, 6) == "survives the loss of any one node");
-  CHECK(said({true}, 1) == "does not survive the loss of n1, its only node");
-}
-
-TEST_CASE("two nodes") {
-  CHECK(said({true, true}, 2) == "survives the loss of either node");
-  CHECK(said({true, false}, 1) == "one more loss stops it: n2 is to come back first");
-  CHECK(said({true, true}, 1, known_level, config::fencing_policy::none) ==
-        "does not survive the loss of n1, which alone has a vote; what helps: a fence device for each node, or a third "
-        "node");
-  CHECK(said({true, true}, 1, 6) ==
-        "does not survive the loss of n1, which alone has a vote; what helps: `troupe raise-level`, and a fence device "
-        "for each node");
-}
-
-TEST_CASE("the voters may go on where services do not") {
-  console::node_status s;
-  s.replica.leader = node_name{"n1"};
+  s.node = s.replica.leader = n1;
   auto& c = s.cluster.emplace();
   c.level = known_level;
-  c.fencing = config::fencing_policy::devices;
-  auto add = [&](const char* name) {
-    c.members.push_back({.node = node_name{name}, .here = presence::joined});
-    c.voters.push_back({node_name{name}, console::standing::votes});
-  };
-  add("n1");
-  add("n2");
-  c.holders.push_back({.resource = resource_name{"db"}, .node = node_name{"n1"}});
-  SUBCASE("the other node is on standby") {
-    c.directives.push_back({.kind = command::directive_kind::standby, .subject = "n2"});
-    CHECK(survival_text(s) == "survives the loss of either node; but services have no other node than n1; what helps: "
-                              "`troupe unstandby n2`");
-  }
-  SUBCASE("the other node is in maintenance") {
-    c.directives.push_back({.kind = command::directive_kind::maintenance, .subject = "n2"});
-    CHECK(survival_text(s).ends_with("no other node than n1; what helps: `troupe maintenance off n2`"));
-    add("n3");
-    CHECK(survival_text(s) == "survives the loss of any one node");
-  }
-  SUBCASE("the resource or its node is in maintenance") {
-    for (std::string subject : {"db", "n1"}) {
-      c.directives = {{.kind = command::directive_kind::maintenance, .subject = subject}};
-      CHECK(survival_text(s).ends_with("can block a failover; what helps: `troupe maintenance off " + subject + "`"));
-    }
-  }
-  SUBCASE("the whole cluster is in maintenance") {
-    c.directives.push_back({.kind = command::directive_kind::maintenance});
-    CHECK(survival_text(s) ==
-          "one more loss stops it: nobody is proved dead in maintenance; what helps: `troupe maintenance off`");
-    add("w");
-    CHECK(survival_text(s) ==
-          "survives the loss of any one node; but no service would move; what helps: `troupe maintenance off`");
-  }
-  SUBCASE("the witness passes on what both say") {
-    add("w");
-    c.members[1].cut_from = node_name{"n1"};
-    CHECK(survival_text(s) == "one more loss can stop it: the link between n2 and n1 is to be mended first");
-  }
-  SUBCASE("no device works") {
-    c.members[0].unprovable = true;
-    CHECK(survival_text(s) ==
-          "does not survive the loss of n1, whose death nothing could prove; what helps: a fence device that works");
-    add("w");
-    CHECK(survival_text(s) == "survives the loss of any one node; but what runs on n1 would wait for your word; what "
-                              "helps: a fence device that works");
-    c.members[1].shut_out = true;
-    CHECK(survival_text(s).ends_with("would wait for your word; what helps: a reboot of n2"));
-  }
+  for (std::size_t i = 1; i <= nodes; ++i)
+    c.members.push_back({.node = node_name{"n" + std::to_string(i)}, .here = console::presence::joined});
+  c.survives = std::move(forecast);
+  return s;
+}
+
+console::node_status blocked_by(kind why, const node_name& node,
+                                std::vector<resource_name> down = {resource_name{"db"}}) {
+  return status_with({{0, {{why, node, device_name{"kvm"}, node.text, {n1}, std::move(down)}}}});
+}
+
+TEST_CASE("the survival line states the daemon's promise, and makes none of its own") {
+  CHECK(survival_text(status_with(console::survival{1})) == "survives the loss of any one node");
+  CHECK(survival_text(status_with(console::survival{1}, 2)) == "survives the loss of either node");
+  CHECK(survival_text(status_with(console::survival{2}, 5)) == "survives the loss of any 2 nodes");
+  CHECK(survival_text(status_with({})).starts_with("unknown."));
+  CHECK(survival_json(status_with({})).is_null());
+}
+
+TEST_CASE("without a promise the survival line has the loss, the cause and the remedy") {
+  CHECK(survival_text(blocked_by(kind::standby, n2)) ==
+        "not assured. If n1 fails, db stays down: n2 is in standby. Run `troupe unstandby n2`.");
+  CHECK(survival_text(blocked_by(kind::maintenance, n2)).ends_with("Run `troupe maintenance off n2`."));
+  CHECK(survival_json(blocked_by(kind::standby, n2))["obstacle"]["kind"] == "standby");
+
+  auto failing = blocked_by(kind::fence_device_failing, n1);
+  CHECK(survival_text(failing).ends_with("fence device kvm cannot fence n1. Fix the device."));
+  failing.cluster->members[1].shut_out = true;
+  CHECK(survival_text(failing).ends_with("Reboot n2 to restore its storage access."));
+
+  auto offline = blocked_by(kind::no_quorum, n2, {});
+  CHECK(survival_text(offline) == "not assured. If n1 fails, quorum is lost: n2 is offline. Bring n2 online.");
+  offline.cluster->members[1].given_up = true;
+  CHECK(survival_text(offline).ends_with("Replace n2."));
+
+  auto single = blocked_by(kind::single_voter, n1, {});
+  single.cluster->level = level_for(feature::even_split) - 1;
+  CHECK(survival_text(single).ends_with("Run `troupe raise-level` first."));
 }
 
 } // namespace troupe::cli::survival_test
