@@ -34,7 +34,7 @@ cli_text_lib = static_library('cli_text',
 cli_text_dep = declare_dependency(link_with: cli_text_lib, include_directories: root_inc,
   dependencies: [exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 
-child_process_dep = declare_dependency(dependencies: conf_dep, conf_reference_dep,
+child_process_dep = declare_dependency(dependencies: conf_dep,
   link_with: static_library('child_process', 'child_process.cpp', include_directories: root_inc, dependencies: conf_dep))
 unit_tests += [['tools', files('child_process.test.cpp'), [child_process_dep]]]
 
