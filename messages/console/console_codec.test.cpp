@@ -346,4 +346,16 @@ TEST_CASE("what the loss of a voter costs is said when a majority hangs on it") 
   CHECK_FALSE(cost_of_going(names({"n1"}), {}, node_name{"n1"}).empty());
 }
 
+TEST_CASE("forecasts survive the wire, and the steps of a released daemon get their action") {
+  plan_answer p;
+  p.obstacle = {obstacle_kind::fence_device_failing, node_name{"n1"}, device_name{"kvm"}, "db", {node_name{"n2"}},
+                {resource_name{"db"}}, 3};
+  p.watchdog_wait = 22s;
+  p.dead_addresses = {{node_name{"n2"}, 1}};
+  p.waits = {{resource_name{"web"}, 0, node_name{"n1"}, wait_reason::replaces, "", node_name{"n2"}, resource_name{"db"}}};
+  CHECK(decode_answer(encode(p)).value() == answer{p});
+  p.steps = {{.kind = step_kind::act, .what = "stop db on n1"}};
+  CHECK(std::get<plan_answer>(decode_answer(encode(p)).value()).steps.at(0).action == step_action::stop);
+}
+
 } // namespace troupe::console_codec_test

@@ -379,7 +379,7 @@ def test_a_service_goes_by_what_is_said_of_nodes_and_a_failure_empties_one(c):
                 'monitor = { interval = "500ms", on-fail = "standby" }\n'
                 '[[location]]\nresource = "plate"\nwhere = "site != berlin"\nscore = "-infinity"\n')
     assert c["n2"].troupe("apply", path).status == 0
-    c.wait("nobody may run it", lambda: "no node may run it" in c["n1"].troupe("why", "plate").out)
+    c.wait("nobody may run it", lambda: "no node is allowed to run it" in c["n1"].troupe("why", "plate").out)
     for node in ("n3", "n2"):
         assert c["n1"].troupe("attribute", "set", node, "site", "Berlin").out == f"site of {node} is Berlin\n"
     at = c.wait("it follows", lambda: plate.exists() and plate.read_text().strip())
@@ -410,7 +410,7 @@ def failed_plate(c, on_fail, more=""):
 
 def test_what_is_blocked_was_not_stopped(c):
     failed_plate(c, "block")
-    told = c.wait("it is left alone", lambda: "nobody touches it" in (out := c["n1"].troupe("status").out) and out)
+    told = c.wait("it is left alone", lambda: "on-fail" in (out := c["n1"].troupe("status").out) and out)
     assert "waits, failed on n" in told, told
 
 
@@ -550,26 +550,27 @@ def test_why_and_plan(c):
     why = c.wait("n3 knows it", lambda: (told := c["n3"].troupe("why", "n2")).out.count("new disk") == 2 and told)
     assert why.status == 0
     lines = why.out.splitlines()
-    assert lines[0] == "n2 has joined"
-    assert lines[1].startswith("n2 is on standby, by ") and lines[1].endswith(": new disk"), why
+    assert lines[0] == "n2 is online"
+    assert lines[1].startswith("n2 is in standby, by ") and lines[1].endswith(": new disk"), why
     told = c["n3"].troupe("why", "n2", "--json").json
     assert [e["reason"] for e in told["chain"]] == ["operator request", "node joined"]  # and its join
     assert c["n1"].troupe("why", "n9").status == 1
 
-    assert c["n1"].troupe("plan").out.splitlines()[-1] == "nothing is to be done"
+    assert c["n1"].troupe("plan").out.splitlines()[-1] == "No resource will be restarted or moved."
     more = c.config()
     more.write_text(more.read_text() + '[resource.db]\nagent = "ocf:heartbeat:Dummy"\n')
     plan = c["n3"].troupe("plan", more, "--json")
     assert plan.status == 0
     assert [(s["wave"], s["what"]) for s in plan.json["steps"]] == (
-        ([(1, f"look on {n} whether db runs there already") for n in ("n1", "n2", "n3")] +
+        ([(1, f"probe db on {n}") for n in ("n1", "n2", "n3")] +
          [(1, "db: new -> n1"), (2, "start db on n1")]))
+    assert [s["action"] for s in plan.json["steps"]] == 4 * [None] + ["start"]
     assert [c["subject"] for c in plan.json["changes"]] == ["resource db"]
     assert c["n1"].version() == c["n2"].version()
     lost = c["n3"].troupe("plan", more, "--fail", "n1", "--fail", "n2", "--json").json
     assert "NO FENCING" in " ".join(lost["notices"]), lost
     assert lost["steps"] == []
-    assert lost["others"][0].startswith("1 of 3 voters would be left"), lost
+    assert lost["leaderless"] and lost["obstacle"]["kind"] == "no-quorum", lost
     assert c["n3"].troupe("plan", "--standby", "n9").status == 1
 
 

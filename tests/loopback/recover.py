@@ -38,7 +38,7 @@ def test_one_goes_on_and_who_returns_follows(c):
     assert any("gone for good: n2 (its disk burnt), n3 (sold)" in line for line in s["notices"]), s["notices"]
     assert [d["note"] for d in s["cluster"]["directives"]] == ["kept"], s["cluster"]["directives"]
     assert any(line.startswith("n2 was called gone for good: replace") for line in s["pending"]), s["pending"]
-    assert s["survives"] == "one more loss stops it: n2, n3 are to be replaced first", s["survives"]
+    assert s["survives"].endswith("quorum is lost: n2 is offline. Replace n2."), s["survives"]
     why = c["n1"].troupe("why", "n2").out
     assert "cluster restored" in why and "n2 (its disk burnt)" in why, why
 

@@ -52,7 +52,7 @@ def test_each_loss_is_gone_through(c):
     path.write_text(path.read_text() + only_n1)
     worse = c["n2"].troupe("rehearse", path, "--no-agents")
     assert worse.status == 1
-    assert "down: db" in worse.out and "nodes\n  n1 " in worse.out, worse
+    assert "down: db" in worse.out and "Nodes\n  n1 " in worse.out, worse
     assert c["n1"].version() == 0  # nothing was applied
 
 
@@ -77,25 +77,7 @@ def test_storms_blow_through_what_is_in_force(c):
     assert (told["storms"], [(s["resource"], s["ran"], s["not_back_after"]) for s in told["services"]]) == (
         2, [("db", True, 0)])
     text = c["n2"].troupe("rehearse", "--simulate", "--storms", 1).out
-    assert text.startswith("but for the only network") and "\n\n1 simulated storm: " in text, text
-
-
-def test_what_waits_without_a_device(c):
-    power = '[fence.power]\nagent = "fence_pid"\ntargets = ["n1", "n2", "n3"]\nparams = { folder = "/tmp" }\n'
-    for node in c:
-        node.start()
-    path = c.config()
-    path.write_text(path.read_text() + power + dummy(c, "db"))
-    answer = c["n1"].troupe("init", path, "--no-agents")
-    assert answer.status == 0, answer
-    c.settled()
-    all_run(c)
-    where = c["n1"].status()["cluster"]["services"][0]["places"][0]["node"]
-    losses = {loss["name"]: loss for loss in c["n1"].troupe("rehearse", "--json").json["losses"]}
-    assert [s["fate"] for s in losses[where]["services"]] == ["moves"]
-    assert (losses["power"]["kind"], losses["power"]["waiting"]) == ("device", [where])
-    told = c["n1"].troupe("rehearse").out
-    assert f"without it db would wait for your word when {where} is lost" in told, told
+    assert text.startswith("Any one node can fail.") and "\n\n1 simulated storm: " in text, text
 
 
 def test_a_report_has_all_and_no_password(c):

@@ -68,13 +68,14 @@ def test_is_shut_out_until_it_boots(c: Cluster, disk: Disk) -> None:
     start(c, disk)
     assert calls(c, "n1")[0] == calls(c, "n2")[0] == "monitor keyed"
     plan = c["n2"].order("plan", "--fail", "n1").out
-    assert "shut n1 out of the storage with disks, done by n2" in plan and "start data on n2" in plan, plan
+    assert "revoke the storage access of n1 with disks, executed by n2" in plan, plan
+    assert "start data on n2" in plan, plan
     cut_off(c, disk)
 
     c["n1"].cable.mend()
     c.wait("what was left on n1 is stopped", lambda: "stop keyed" in calls(c, "n1"))
     says(c, "n1 is shut out of the storage")
-    assert "n1 is shut out of its storage" in c["n2"].troupe("why", "data").out
+    assert "n1 is fenced from its storage" in c["n2"].troupe("why", "data").out
     assert disk.story().count(("n1", "registers")) == 1 and disk.writers() == ["n1", "n2"], disk.story()
 
     c["n1"].machine.crash()

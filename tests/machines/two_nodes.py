@@ -159,7 +159,7 @@ def test_after_a_power_cut(c):
     start(c, on="n1")
     c["n1"].machine.crash()
     c.wait("n2 has gone on alone", lambda: where(c, c["n2"]) == ["n2"])
-    assert c["n2"].says()["survives"].startswith("one more loss"), c["n2"].says()["survives"]
+    assert c["n2"].says()["survival"]["tolerated_losses"] == 0, c["n2"].says()["survives"]
     c["n2"].machine.crash()
 
     c["n1"].machine.boot()
@@ -296,7 +296,7 @@ def test_a_daemon_that_starts_anew_waits_for_nobody_who_is_off(c):
     rest = start(c, on="n1", boot_grace="1h")
     assert "start db on n2" in c[rest].order("plan", "--fail", "n1").out
     cut = next(loss for loss in c[rest].troupe("rehearse", "--json").json["losses"] if loss["kind"] == "network")
-    assert [s["fate"] for s in cut["services"]] == ["moves"] and "switches the other off" in cut["why"], cut
+    assert [s["fate"] for s in cut["services"]] == ["moves"] and "fences the other" in cut["why"], cut
     c["n1"].machine.crash()
     c[rest].machine.restart_daemon()
     c.wait("db runs there", lambda: where(c, c[rest]) == [rest])
@@ -374,7 +374,7 @@ def says_the_link_is_cut(node, one, other):
     said = node.says()
     link = f"the link between ({one} and {other}|{other} and {one}) is"
     return (re.search(f"{link} cut", str(said["pending"]))
-            and re.match(f"one more loss can stop it: {link}", said["survives"]))
+            and said["survival"] and said["survival"]["obstacle"]["kind"] == "cut-link")
 
 
 def test_witness_and_the_link_between_the_two_is_cut(c):
