@@ -24,6 +24,7 @@ inline config::fence_device power_switch(std::uint32_t level = 1) {
   auto d = disks("ipmi", level);
   d.agent = "fence_x";
   d.params.clear();
+  d.proves = config::proof_kind::power;
   return d;
 }
 
