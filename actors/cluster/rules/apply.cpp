@@ -19,7 +19,8 @@ namespace troupe::cluster {
 namespace {
 
 refusal check_provenance(const state& s, const command::provenance& from) {
-  if (from.level != s.constitution().level) return refusal::bad_level;
+  bool predates_raise = from.level < s.constitution().level && s.has(feature::commands_across_raise);
+  if (from.level != s.constitution().level && !predates_raise) return refusal::bad_level;
   if (from.causes.size() > command::max_causes) return refusal::too_large;
   return refusal::none;
 }

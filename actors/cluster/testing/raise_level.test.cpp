@@ -55,7 +55,7 @@ TEST_CASE("a snapshot of level 8 and a journal that crosses the raise give the l
   auto c = upgraded_cluster();
   fold replay(decode_snapshot(encode_snapshot(c.s)).value());
   auto append = [&](std::uint32_t level, const command::body& what) {
-    command::command entry{{.level = level, .at = c.clock, .by = {node_name{"n1"}, "alice"}}, what};
+    command::command entry{{.level = level, .at = c.clock, .by = {node_name{"n1"}, {}}}, what};
     for (const auto& piece : command::cut(command::encode(entry), 100)) CHECK(replay.add({piece}).empty());
     auto refused = apply(c.s, c.s.index().next(), entry).answer.refused;
     CHECK(replay.content().content() == c.s.content());
@@ -64,7 +64,8 @@ TEST_CASE("a snapshot of level 8 and a journal that crosses the raise give the l
   command::config_set change{c.s.version_of(configuration_key{}), with_migrate_in_seconds(c.s.config().value)};
   CHECK_FALSE(command::can_encode(change, 8));
   CHECK(append(8, command::level_set{9}) == refusal::none);
-  CHECK(append(8, command::tick{}) == refusal::bad_level); // proposed before the raise was applied
+  command::report in_flight{node_name{"n1"}, c.session("n1"), c.node("n1").reports + 1, {}};
+  CHECK(append(8, in_flight) == refusal::none); // proposed before the raise was applied
   CHECK(append(9, change) == refusal::none);
   CHECK(replay.content().config().value.resources[0].migrate == 90s);
 }
