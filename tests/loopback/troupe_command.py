@@ -38,14 +38,14 @@ def test_what_is_no_cib_or_no_time(folder):
       <resources><primitive id="a" class="ocf" type="D"/><primitive id="b" class="ocf" type="D"/></resources>
       <constraints><rsc_order id="o1" first="a" then="b"/><rsc_order id="o2" first="b" then="a"/></constraints>
       </configuration><status/></cib>""")
-    loop = "o1, o2: a loop of orders, in which a, b wait for each other: they are planned as if they did not"
+    loop = "o1, o2: ordering loop in which a, b wait for each other: the plan ignores this ordering"
     for time in ("", "tomorrow", "9999999999", "2026-13-01"):
         for command in (["simulate", "--cib", cib], ["import-cib", cib]):
             status, out, err = run(*command, "--now", time)
             assert (status, out) == (2, "")
-            assert f'--now: "{time}" is no date; write for example 2026-11-24T12:00:00Z\n' in err, err
-    assert run("simulate", "--cib", folder) == (1, "", f"troupe simulate: {folder} is a directory, no CIB\n")
-    assert run("import-cib", folder) == (1, "", f"troupe import-cib: {folder} is a directory, no CIB\n")
+            assert f'--now: "{time}" is not a valid date; example: 2026-11-24T12:00:00Z\n' in err, err
+    assert run("simulate", "--cib", folder) == (1, "", f"troupe simulate: {folder} is a directory, not a CIB file\n")
+    assert run("import-cib", folder) == (1, "", f"troupe import-cib: {folder} is a directory, not a CIB file\n")
     status, out, err = run("simulate", "--cib", cib, "--now", "2026-11-24T12:00:00Z", "--json")
     assert (status, err, json.loads(out)["warnings"]) == (0, f"warning: {loop}\n", [loop])
     status, out, err = run("simulate", "--cib", cib, "--why", "a", "--why", "b", "--json")
@@ -53,7 +53,7 @@ def test_what_is_no_cib_or_no_time(folder):
     assert run("simulate", "--cib", cib, "--why", "ab")[::2] == (
         1, f"warning: {loop}\ntroupe simulate: there is no resource ab; did you mean 'a'?\n")
     status, out, _ = run("import-cib", cib, "--now", "2026-11-24T12:00:00Z")
-    assert status == 0 and "o1, o2: a loop of orders" in out, out
+    assert status == 0 and "o1, o2: ordering loop" in out, out
 
 
 def test_an_answer_that_cannot_be_written_is_a_failure(folder):

@@ -106,7 +106,7 @@ TEST_CASE("a CIB: what is read though it says too little, or too new a thing, is
   CHECK(
       cib->warnings ==
       std::vector<std::string>{
-          "the schema \"pacemaker-99.0\" is not known (pacemaker-1.0 to 4.x are): it is read as if it were one of them",
+          "unknown schema \"pacemaker-99.0\" (supported: pacemaker-1.0 to 4.x): reading it anyway",
           "a has no class or no type: no agent can run it",
           "b uses the template \"T\", which does not exist: b is ignored"});
   for (std::string schema : {"3.9", "4.0"})
@@ -116,7 +116,7 @@ TEST_CASE("a CIB: what is read though it says too little, or too new a thing, is
 TEST_CASE("bad input: a clear error, never a crash") {
   CHECK_FALSE(parse(""));
   CHECK_FALSE(parse("<cib><configuration>"));
-  CHECK(parse("<html/>").error().text.find("no CIB") != std::string::npos);
+  CHECK(parse("<html/>").error().text.find("not a CIB") != std::string::npos);
   CHECK(parse("<cib/>").error().text.find("no <configuration>") != std::string::npos);
   std::string deep = "<cib><configuration><resources>";
   for (int i = 0; i < 100; ++i) deep += "<group>";
@@ -150,12 +150,12 @@ TEST_CASE("bad input: what is packed, no UTF-8, or speaks of entities that nobod
     CHECK((got ? std::string{} : got.error().text) == pieces); // at once or by pieces
     return pieces;
   };
-  CHECK(said(std::string{"BZh91AY"}) == "it is compressed: unpack it first, with bzip2 -d");
-  CHECK(said(std::string{"\x1f\x8b\x08"}) == "it is compressed: unpack it first, with gzip -d");
+  CHECK(said(std::string{"BZh91AY"}) == "the file is compressed: decompress it with bzip2 -d");
+  CHECK(said(std::string{"\x1f\x8b\x08"}) == "the file is compressed: decompress it with gzip -d");
   CHECK(said(std::string{"\xfd"
                          "7zXZ\0",
-                         6}) == "it is compressed: unpack it first, with xz -d");
-  CHECK(said(std::string{"\x28\xb5\x2f\xfd"}) == "it is compressed: unpack it first, with zstd -d");
+                         6}) == "the file is compressed: decompress it with xz -d");
+  CHECK(said(std::string{"\x28\xb5\x2f\xfd"}) == "the file is compressed: decompress it with zstd -d");
   auto named = [](const std::string& configured, const std::string& reported, const std::string& between = "") {
     return "<cib><configuration>\n<nodes><node id=\"1\" uname=\"" + configured +
            "\"/></nodes></configuration><status>" + "<node_state id=\"1\" uname=\"" + reported + "\"/>" + between +
@@ -163,13 +163,14 @@ TEST_CASE("bad input: what is packed, no UTF-8, or speaks of entities that nobod
   };
   CHECK(said(named("n\xc3\xb6rd", "&#110;&amp;")).empty());
   CHECK(said(named("n\xf6rd", "n")) ==
-        "the line at byte 21 is no UTF-8: say at the top what it is, or convert it with iconv");
+        "the line at byte 21 is not UTF-8: declare the encoding in the XML header, or convert the file with iconv");
   CHECK(said("<?xml version=\"1.0\" encoding=\"iso-8859-1\"?>" + named("n", "n\xf6rd")).empty());
-  CHECK(said(named("&me;", "n")) == "the entity &me; at byte 48 is not known: write what it stands for");
-  CHECK(said(named("n", "&me;")) == "the entity &me; at byte 110 is not known: write what it stands for");
-  CHECK(said(named("A & B", "n")) == "an & at byte 50 begins no entity: write &amp;");
+  CHECK(said(named("&me;", "n")) == "unknown entity &me; at byte 48: replace it with its value");
+  CHECK(said(named("n", "&me;")) == "unknown entity &me; at byte 110: replace it with its value");
+  CHECK(said(named("A & B", "n")) == "the & at byte 50 does not start an entity: write &amp;");
   CHECK(said(named("n", "n", "<!-- A & B; --><![CDATA[&]]><?x &?>")).empty());
-  CHECK(said(named("n", "n", "<!-- A & B --><x y=\"A & B\"/>")) == "an & at byte 136 begins no entity: write &amp;");
+  CHECK(said(named("n", "n", "<!-- A & B --><x y=\"A & B\"/>")) == "the & at byte 136 does not start an entity: "
+                                                                   "write &amp;");
   CHECK(
       said(named("n", "n", "<!--" + std::string(1 << 20, '&') + "-->")).empty()); // once through it, not once for each
 }
@@ -238,8 +239,8 @@ TEST_CASE("rules: those that refer to each other for ever are read up to a limit
     </constraints></configuration></cib>)");
   REQUIRE(cib);
   REQUIRE(cib->warnings.size() == 2);
-  CHECK(cib->warnings[0] == "the rule r is in more than 64 others: it never holds");
-  CHECK(cib->warnings[1] == "the rules have more than 100000 conditions: those that are left over never hold");
+  CHECK(cib->warnings[0] == "the rule r is nested more than 64 levels deep: it never matches");
+  CHECK(cib->warnings[1] == "the rules have more than 100000 conditions: the remaining conditions never match");
   rule_context c;
   c.now = at("2020-06-15");
   REQUIRE(cib->locations.size() == 2);
@@ -266,22 +267,22 @@ TEST_CASE("resources: what cannot be used is left out with all that is made of i
   std::string said, left;
   for (auto& w : cib->warnings) said += w + "\n";
   CHECK(said == R"(a <template> without an id: ignored
-<thing> is no resource: ignored
+<thing> is not a resource: ignored
 a uses the template "ghost", which does not exist: a is ignored
 b names itself as its template: ignored
 c uses the template "", which does not exist: c is ignored
 a <primitive> without an id: ignored
-<group id="gg"> may not be in g: ignored
+<group id="gg"> is not allowed in g: ignored
 f uses the template "ghost", which does not exist: f is ignored
 i uses the template "ghost", which does not exist: i is ignored
 h has no members: ignored
-j may have one resource in it: l is ignored
-<clone id="n"> may not be in m: ignored
+j can contain only one resource: l is ignored
+<clone id="n"> is not allowed in m: ignored
 m has no members: ignored
 s has no members: ignored
 r has no members: ignored
 u uses the template "ghost", which does not exist: u is ignored
-t is ignored, because what is in it is
+t is ignored, because its resource is ignored
 )");
   for (auto& r : cib->resources) left += std::string{r.id} + " ";
   CHECK(left == "g j v ");

@@ -64,10 +64,10 @@ TEST_CASE("constraints: what is missing in them is said") {
 
 TEST_CASE("constraints: what relates a resource to itself is ignored") {
   auto i = read(R"(<rsc_order id="o" first="a" then="a"/>)");
-  CHECK(said(i) == "o: a is to come before itself: ignored\n");
+  CHECK(said(i) == "o: a is ordered before itself: ignored\n");
   CHECK(i.input.orders.empty());
   i = read(R"(<rsc_colocation id="c" rsc="a" with-rsc="a" score="-INFINITY"/>)");
-  CHECK(said(i) == "c: a is with itself wherever it is: ignored\n");
+  CHECK(said(i) == "c: a is colocated with itself: ignored\n");
   CHECK(i.input.colocations.empty());
   i = read(R"(<rsc_order id="o" first="a" then="a" first-action="start" then-action="stop"/>)");
   CHECK(said(i).empty());
@@ -75,7 +75,7 @@ TEST_CASE("constraints: what relates a resource to itself is ignored") {
   std::string twice =
       R"(<resource_set id="s"><resource_ref id="a"/><resource_ref id="a"/><resource_ref id="b"/></resource_set>)";
   i = read("<rsc_order id=\"o\">" + twice + "</rsc_order>");
-  CHECK(said(i) == "o: a is to come before itself: ignored\n");
+  CHECK(said(i) == "o: a is ordered before itself: ignored\n");
   CHECK(i.input.orders.size() == 1);
 }
 
@@ -141,7 +141,7 @@ TEST_CASE("constraints: an action that is never planned, a role that is none, an
               <expression id="e" attribute="#uname" operation="defined"/></rule></rsc_location>)");
   CHECK(i.input.locations.empty());
   i = read(R"(<rsc_order id="o" first="a" then="b" kind="Serialize" symmetrical="true"/>)");
-  CHECK(said(i) == "o: symmetrical means nothing with the kind Serialize: ignored\n");
+  CHECK(said(i) == "o: symmetrical has no effect with kind=Serialize: ignored\n");
   CHECK_FALSE(i.input.orders.at(0).symmetrical);
 }
 
@@ -166,10 +166,10 @@ TEST_CASE("constraints: one with a lifetime is there while any of its rules hold
 TEST_CASE("constraints: a rule that refers to nothing never holds, and an attribute that is no score counts 0") {
   auto i = read(R"(<rsc_location id="l" rsc="a"><rule id-ref="ghost"/></rsc_location>)");
   CHECK(i.input.locations.empty());
-  CHECK(said(i) == "<rule id-ref=\"ghost\"> refers to nothing: ignored\nl: a rule has no score: taken as 0\n");
+  CHECK(said(i) == "<rule id-ref=\"ghost\"> refers to an unknown id: ignored\nl: a rule has no score: taken as 0\n");
   i = read(R"(<rsc_location id="l" rsc="a"><rule id="r" score-attribute="#uname"><expression id="e" attribute="#uname"
       operation="eq" value="n1"/></rule></rsc_location>)");
-  CHECK(said(i) == "l: #uname=\"n1\" of node n1 is no score: taken as 0\n");
+  CHECK(said(i) == "l: #uname=\"n1\" of node n1 is not a score: taken as 0\n");
 }
 
 TEST_CASE("constraints: a pattern that would be tried for ever is matched in no time") {

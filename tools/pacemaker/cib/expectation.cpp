@@ -19,32 +19,32 @@ bool more_than_digits(text t) {
 
 std::string score_fault(const expectation& e, text value) {
   auto read = to_score(value);
-  if (!read) return fmt::format("is no score: {}", e.instead);
+  if (!read) return fmt::format("is not a score: {}", e.instead);
   if (e.kind == notation::threshold && read->value() < 0) return "is negative: taken as 1";
   auto digits = to_number(value);
   if (!digits) return {}; // an INFINITY
   if (*digits > score::limit) return "is more than INFINITY: taken as INFINITY";
   if (*digits < -score::limit) return "is less than -INFINITY: taken as -INFINITY";
-  return more_than_digits(value) ? fmt::format("is no score: taken as {}", *digits) : "";
+  return more_than_digits(value) ? fmt::format("is not a score: taken as {}", *digits) : "";
 }
 
 std::string number_fault(const expectation& e, text value, std::int64_t least, std::int64_t most) {
   auto read = to_number(value);
-  if (!read) return fmt::format("is no number: {}", e.instead);
+  if (!read) return fmt::format("is not a number: {}", e.instead);
   if (*read < least) return fmt::format("is {}: taken as {}", least == 0 ? "negative" : "less than 1", least);
   if (*read > most) return fmt::format("is more than {0}: taken as {0}", most);
-  return more_than_digits(value) ? fmt::format("is no number: taken as {}", *read) : "";
+  return more_than_digits(value) ? fmt::format("is not a number: taken as {}", *read) : "";
 }
 
 std::string time_fault(const expectation& e, text value) {
   auto read = to_number(value);
-  if (!read) return fmt::format("is no time: {}", e.instead);
-  return *read > max_seconds ? "is beyond the year 9999: taken as its end" : "";
+  if (!read) return fmt::format("is not a time: {}", e.instead);
+  return *read > max_seconds ? "is after the year 9999: taken as the end of 9999" : "";
 }
 
 std::string duration_fault(const expectation& e, text value) {
   auto read = to_interval_ms(value);
-  if (!read) return fmt::format("is no time: {}", e.instead);
+  if (!read) return fmt::format("is not a time: {}", e.instead);
   if (*read < 0) return fmt::format("is negative: {}", e.instead);
   if (e.kind == notation::interval && *read > max_interval_ms)
     return fmt::format("is longer than 49 days: taken as {} ms", max_interval_ms);
@@ -95,10 +95,10 @@ std::string fault(const expectation& e, text value) {
   case notation::time: return time_fault(e, value);
   case notation::duration:
   case notation::interval: return duration_fault(e, value);
-  case notation::range: return is_range(value) ? "" : fmt::format("is no range: {}", e.instead);
+  case notation::range: return is_range(value) ? "" : fmt::format("is not a range: {}", e.instead);
   case notation::word: break;
   }
-  return among(e.words, value) ? "" : fmt::format("is none of {}: {}", listed(e.words), e.instead);
+  return among(e.words, value) ? "" : fmt::format("is not one of {}: {}", listed(e.words), e.instead);
 }
 
 } // namespace troupe::pacemaker::cib

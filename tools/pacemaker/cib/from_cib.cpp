@@ -177,7 +177,7 @@ void importer::read_options() {
                      : same_text(policy, "suicide") ? sched::no_quorum::suicide
                                                     : sched::no_quorum::stop;
   if (o.without_quorum == sched::no_quorum::suicide && !o.fencing) {
-    warn("no-quorum-policy=suicide needs fencing: stop instead");
+    warn("no-quorum-policy=suicide needs fencing: using stop instead");
     o.without_quorum = sched::no_quorum::stop;
   }
   auto strategy = get({"placement-strategy"});

@@ -204,7 +204,7 @@ TEST_CASE("import: of what is to be promoted only OCF agents are used") {
                               <primitive id="unit" class="systemd" type="U"/></group></clone>)"});
   CHECK(named(i, "g").children.size() == 1);
   REQUIRE(i.warnings.size() == 1);
-  CHECK(i.warnings[0] == "unit (systemd) cannot be promoted, as cl is to be: ignored");
+  CHECK(i.warnings[0] == "unit (systemd) cannot be promoted, but cl is promotable: ignored");
 }
 
 TEST_CASE("import: a record may have another name than its resource's") {

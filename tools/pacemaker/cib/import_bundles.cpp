@@ -96,7 +96,7 @@ void importer::add_bundle(sched::resource_id id, const cib::resource& from, cons
     in_.resources[b.clone].notify = flag_in(cib::evaluate(from.children[0].meta, context()), {"notify"}, false);
   }
   if (!settings.ip_range_start.empty() && settings.replicas > 1 && !is_ipv4(std::string{settings.ip_range_start}))
-    warn(fmt::format("{}: ip-range-start=\"{}\" is no IPv4 address: all replicas have the same", from.id,
+    warn(fmt::format("{}: ip-range-start=\"{}\" is not an IPv4 address: all replicas get the same address", from.id,
                      settings.ip_range_start));
   std::vector<std::string> addresses(settings.replicas);
   std::string host_entries;

@@ -31,7 +31,7 @@ void importer::read_constraints() {
   for (auto& level : cib_.fencing_levels)
     for (auto device : level.devices)
       if (!resources_.contains(device) && device != "watchdog")
-        warn(fmt::format("a fencing level names the device {}, which does not exist: it counts as one that fails",
+        warn(fmt::format("a fencing level names the device {}, which does not exist: treated as a failing device",
                          device));
 }
 
@@ -73,7 +73,7 @@ void importer::read_location_pattern(const cib::constraint& l, sched::constraint
         add_location(origin, r, l, l["role"], l["score"]);
     }
   } catch (const std::regex_error&) {
-    warn(fmt::format("{}: \"{}\" is no regular expression: ignored", l.id, l["rsc-pattern"]));
+    warn(fmt::format("{}: \"{}\" is not a regular expression: ignored", l.id, l["rsc-pattern"]));
   }
 }
 
@@ -109,7 +109,7 @@ void importer::add_location(sched::constraint_id origin, resource_id what, const
         if (in_.settings.by >= sched::rules::v3_0 && !(text && cib::to_score(*text))) continue;
         value = text ? score_in(*text) : score::minus_infinity();
         if (text && !cib::to_score(*text))
-          warn(fmt::format("{}: {}=\"{}\" of node {} is no score: taken as 0", l.id, rule.score_attribute, *text,
+          warn(fmt::format("{}: {}=\"{}\" of node {} is not a score: taken as 0", l.id, rule.score_attribute, *text,
                            in_.nodes[n].name));
       }
       in_.locations.push_back({origin, what, n, value, rule_role, probes});
@@ -141,7 +141,7 @@ void importer::read_colocation(const cib::constraint& c) {
 
 void importer::add_colocation(const sched::colocation& c) {
   if (c.dependent == c.primary)
-    return warn(fmt::format("{}: {} is with itself wherever it is: ignored", in_.constraint_names[c.origin.at()],
+    return warn(fmt::format("{}: {} is colocated with itself: ignored", in_.constraint_names[c.origin.at()],
                             in_.resources[c.primary].name));
   in_.colocations.push_back(c);
 }

@@ -62,13 +62,13 @@ void importer::read_order(const cib::constraint& o) {
 bool importer::symmetrical_of(const cib::constraint& o, sched::order_kind kind) {
   auto said = cib::to_bool(o["symmetrical"]);
   if (kind != sched::order_kind::serialize) return said.value_or(true);
-  if (said == true) warn(fmt::format("{}: symmetrical means nothing with the kind Serialize: ignored", o.id));
+  if (said == true) warn(fmt::format("{}: symmetrical has no effect with kind=Serialize: ignored", o.id));
   return false;
 }
 
 void importer::add_order(const sched::order& o) {
   if (o.first == o.then && o.first_task == o.then_task)
-    return warn(fmt::format("{}: {} is to come before itself: ignored", in_.constraint_names[o.origin.at()],
+    return warn(fmt::format("{}: {} is ordered before itself: ignored", in_.constraint_names[o.origin.at()],
                             in_.resources[o.first].name));
   in_.orders.push_back(o);
 }

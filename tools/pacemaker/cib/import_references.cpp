@@ -46,13 +46,13 @@ importer::members importer::members_of(cib::text id, cib::text whose, cib::text 
         found.all.push_back(r);
         continue;
       }
-      warn(fmt::format("{}: the tag {} names {}, which is no resource: ignored", whose, id, member));
+      warn(fmt::format("{}: the tag {} names {}, which is not a resource: ignored", whose, id, member));
       found.complete = false;
     }
   }
   if (found.all.empty() && !known)
     warn(resources_.contains(id)
-             ? fmt::format("{}: {} is cloned, and known by that name to no node: ignored", whose, id)
+             ? fmt::format("{}: {} is inside a clone, and no node has an instance with that name: ignored", whose, id)
              : fmt::format("{}: there is no resource {}: ignored", whose, id));
   if (found.all.empty()) found.complete = false;
   return found;

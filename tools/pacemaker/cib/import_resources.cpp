@@ -96,7 +96,7 @@ sched::resource_id importer::add_resource(const cib::resource& from, sched::reso
   if (from.kind == cib::resource_kind::primitive && from.standard != "ocf") // only OCF agents have roles
     for (auto p = parent; p.valid(); p = in_.resources[p].parent)
       if (in_.resources[p].promotable) {
-        warn(fmt::format("{} ({}) cannot be promoted, as {} is to be: ignored", from.id, from.standard,
+        warn(fmt::format("{} ({}) cannot be promoted, but {} is promotable: ignored", from.id, from.standard,
                          in_.resources[p].name));
         return {};
       }
@@ -194,7 +194,7 @@ void importer::read_clone_meta(sched::resource& r, const cib::resource& from, co
   r.promoted_node_max = count({"promoted-node-max", "master-node-max", "master_node_max"}).value_or(1);
   auto* without = r.unique ? without_instances(from) : nullptr;
   if (!without) return;
-  warn(fmt::format("{}: globally-unique is ignored, because {} ({}) knows no instances", from.id, without->id,
+  warn(fmt::format("{}: globally-unique is ignored, because {} ({}) does not support unique instances", from.id, without->id,
                    without->standard));
   r.unique = false;
   r.clone_node_max = 1;
@@ -243,7 +243,7 @@ void importer::read_primitive(sched::resource_id id, const lineage& chain, const
     if (auto found = resources_.find(container); found != resources_.end())
       in_.resources[id].container = found->second;
     else
-      warn(fmt::format("{}: container=\"{}\" is no resource before it: ignored", from.id, container));
+      warn(fmt::format("{}: container=\"{}\" is not a resource defined earlier: ignored", from.id, container));
   }
 }
 
@@ -334,7 +334,7 @@ void importer::add_guest_connections() {
       continue;
     }
     if (nodes_.contains(g.name))
-      warn(fmt::format("the guest node {} has the name of a node, which is taken to be that guest", g.name));
+      warn(fmt::format("the guest node {} has the name of an existing node: treated as the same node", g.name));
     auto get = [&](cib::text name) { return cib::value_in(g.meta, name); };
     sched::resource r;
     r.name = g.name;

@@ -150,7 +150,7 @@ void importer::read_left_over() {
   for (auto& [position, state] : unknown_states_) {
     auto n = node_of(state);
     if (!n.valid()) {
-      warn(fmt::format("the status speaks of the node {}, which is not configured: ignored", state.uname));
+      warn(fmt::format("the status section refers to node {}, which is not configured: ignored", state.uname));
       continue;
     }
     if (in_.nodes[n].seen) continue;

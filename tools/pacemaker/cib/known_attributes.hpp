@@ -9,10 +9,10 @@ inline constexpr auto boolean = notation::boolean;
 inline constexpr auto word = notation::word;
 
 inline constexpr const char* roles = "Stopped|Started|Promoted|Unpromoted|Master|Slave";
-inline constexpr const char* as_usual = "the usual counts";
+inline constexpr const char* as_usual = "using the default";
 inline constexpr const char* as_false = "taken as false";
 inline constexpr const char* as_none = "taken as 0";
-inline constexpr const char* unsaid = "counts as not given";
+inline constexpr const char* unsaid = "treated as unset";
 
 inline constexpr expectation of_options[] = {
     {"symmetric-cluster", boolean, as_usual},

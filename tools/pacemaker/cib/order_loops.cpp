@@ -175,7 +175,7 @@ std::string loop_text(const input& in, const order_loop& loop) {
     for (std::size_t i = 0; i < std::min(ids.size(), most); ++i) text += (i == 0 ? "" : ", ") + name(ids[i]);
     return ids.size() > most ? fmt::format("{} and {} more", text, ids.size() - most) : text;
   };
-  return fmt::format("{}: a loop of orders, in which {} wait for each other: they are planned as if they did not",
+  return fmt::format("{}: ordering loop in which {} wait for each other: the plan ignores this ordering",
                      listed(loop.orders, [&](constraint_id o) { return in.constraint_names[o.at()]; }),
                      listed(loop.resources, [&](resource_id r) { return in.resources[r].name; }));
 }

@@ -18,8 +18,8 @@ std::string order(const std::string& id, const std::string& first, const std::st
 }
 
 std::string loop(const std::string& orders, const std::string& resources) {
-  return orders + ": a loop of orders, in which " + resources +
-         " wait for each other: they are planned as if they did not\n";
+  return orders + ": ordering loop in which " + resources +
+         " wait for each other: the plan ignores this ordering\n";
 }
 
 const std::string group = "<group id=\"g\">" + primitive("m1", "D") + primitive("m2", "D") + "</group>";

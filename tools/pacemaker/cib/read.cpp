@@ -87,8 +87,8 @@ std::string fault_of_entity(text source, std::size_t at, std::size_t before) {
   auto end = name.find(';');
   if (end != text::npos && is_known_entity(name.substr(0, end))) return {};
   if (end == text::npos || name.find_first_of(" \"'<>&=\n") < end)
-    return fmt::format("an & at byte {} begins no entity: write &amp;", before + at);
-  return fmt::format("the entity &{}; at byte {} is not known: write what it stands for", name.substr(0, end),
+    return fmt::format("the & at byte {} does not start an entity: write &amp;", before + at);
+  return fmt::format("unknown entity &{}; at byte {}: replace it with its value", name.substr(0, end),
                      before + at);
 }
 
@@ -99,7 +99,8 @@ std::string text_fault(text source, std::size_t before) {
     for (std::size_t from = 0, end = 0; from < source.size(); from = end) {
       end = std::min(source.find('\n', from), source.size() - 1) + 1;
       if (!valid_utf8(source.substr(from, end - from)))
-        return fmt::format("the line at byte {} is no UTF-8: say at the top what it is, or convert it with iconv",
+        return fmt::format("the line at byte {} is not UTF-8: declare the encoding in the XML header, or convert the "
+                           "file with iconv",
                            before + from);
     }
   if (source.find('&') == text::npos) return {}; // as usual: no need to look at every element
@@ -117,17 +118,19 @@ std::string text_fault(text source, std::size_t before) {
 result<contents> parse(std::string xml) {
   if (xml.size() > max_bytes) return failure(fmt::format("the CIB has {} bytes, more than {}", xml.size(), max_bytes));
   if (auto unpack = packed_by(xml); !unpack.empty())
-    return failure(fmt::format("it is compressed: unpack it first, with {}", unpack));
+    return failure(fmt::format("the file is compressed: decompress it with {}", unpack));
   auto owner = std::make_shared<document>();
   auto unreadable = text_fault(xml);
   owner->source = std::move(xml);
   auto parsed = owner->xml.load_buffer_inplace(owner->source.data(), owner->source.size());
-  if (!parsed) return failure(fmt::format("no well-formed XML: {} at byte {}", parsed.description(), parsed.offset));
+  if (!parsed)
+    return failure(fmt::format("malformed XML: {} at byte {}. Use the output of `cibadmin -Q`",
+                               parsed.description(), parsed.offset));
   if (parsed.encoding == pugi::encoding_utf8 && !unreadable.empty())
     return failure(unreadable); // the rest is converted
   auto cib = cib_element(owner->xml);
   if (!cib)
-    return failure(fmt::format("this is no CIB: the outermost element is <{}>", owner->xml.document_element().name()));
+    return failure(fmt::format("not a CIB: the root element is <{}>", owner->xml.document_element().name()));
   if (too_deep(cib)) return failure(fmt::format("elements are nested deeper than {}", max_depth));
   if (!cib.child("configuration")) return failure("the CIB has no <configuration>");
   contents out;
@@ -159,7 +162,7 @@ pugi::xml_node reader::resolve(pugi::xml_node element) {
   if (!ref) return element;
   auto found = by_id_.find({element.name(), ref.value()});
   if (found != by_id_.end()) return found->second;
-  warn(fmt::format("<{} id-ref=\"{}\"> refers to nothing: ignored", element.name(), ref.value()));
+  warn(fmt::format("<{} id-ref=\"{}\"> refers to an unknown id: ignored", element.name(), ref.value()));
   return {};
 }
 
@@ -201,7 +204,7 @@ void reader::read_configuration(pugi::xml_node cib) {
   out_.no_quorum_panic = attribute(cib, "no-quorum-panic");
   out_.validate_with = attribute(cib, "validate-with");
   if (!known_schema(out_.validate_with))
-    warn(fmt::format("the schema \"{}\" is not known (pacemaker-1.0 to 4.x are): it is read as if it were one of them",
+    warn(fmt::format("unknown schema \"{}\" (supported: pacemaker-1.0 to 4.x): reading it anyway",
                      out_.validate_with));
   auto configuration = cib.child("configuration");
   if (refers(configuration)) index_ids(configuration, 0);
@@ -262,14 +265,15 @@ condition reader::read_rule(pugi::xml_node element, unsigned depth) {
   never.all = false;
   if (!element) return never; // an id-ref to nothing, which was said
   if (depth > max_depth) {
-    warn(fmt::format("the rule {} is in more than {} others: it never holds", attribute(element, "id"), max_depth));
+    warn(fmt::format("the rule {} is nested more than {} levels deep: it never matches",
+                     attribute(element, "id"), max_depth));
     return never;
   }
   judge(attribute(element, "id"), element, {"boolean-op", notation::word, "taken as and", "and|or"});
   rule.all = !same_text(attribute(element, "boolean-op"), "or");
   for (auto child : element.children()) {
     if (++conditions_ == max_conditions + 1)
-      warn(fmt::format("the rules have more than {} conditions: those that are left over never hold", max_conditions));
+      warn(fmt::format("the rules have more than {} conditions: the remaining conditions never match", max_conditions));
     if (conditions_ > max_conditions) return never;
     auto e = resolve(child);
     text name = child.name();
@@ -291,7 +295,7 @@ condition reader::read_rule(pugi::xml_node element, unsigned depth) {
       part.end = attribute(e, "end");
       for (text date : {part.start, part.end})
         if (!date.empty() && !to_date(date))
-          warn(fmt::format("a rule's date \"{}\" is none: it counts as not given", date));
+          warn(fmt::format("invalid date \"{}\" in a rule: treated as unset", date));
       part.date_spec = attributes_of(e.child("date_spec"));
       part.duration = attributes_of(e.child("duration"));
     } else if (name == "rsc_expression") {
@@ -309,7 +313,7 @@ condition reader::read_rule(pugi::xml_node element, unsigned depth) {
     rule.parts.push_back(std::move(part));
   }
   if (rule.parts.empty())
-    warn(fmt::format("the rule {} has no conditions: it {} holds", attribute(element, "id"),
+    warn(fmt::format("the rule {} has no conditions: it {} matches", attribute(element, "id"),
                      rule.all ? "always" : "never"));
   return rule;
 }

@@ -48,7 +48,7 @@ void reader::read_constraints(pugi::xml_node constraints) {
     if (e.type() != pugi::node_element) continue;
     auto kind = std::ranges::find(kinds, text{e.name()}, &std::pair<text, std::vector<constraint>*>::first);
     if (kind == std::end(kinds)) {
-      warn(fmt::format("<{}> is no constraint: ignored", e.name()));
+      warn(fmt::format("<{}> is not a constraint: ignored", e.name()));
       continue;
     }
     constraint c{.id = attribute(e, "id"),

@@ -44,7 +44,7 @@ void reader::read_resources(pugi::xml_node resources) {
   for (auto e : elements) {
     if (e.type() != pugi::node_element || text{e.name()} == "template") continue;
     if (!is_resource(e)) {
-      warn(fmt::format("<{}> is no resource: ignored", e.name()));
+      warn(fmt::format("<{}> is not a resource: ignored", e.name()));
     } else if (auto r = read_resource(e)) {
       out_.resources.push_back(std::move(*r));
     }
@@ -76,18 +76,18 @@ bool reader::read_children(pugi::xml_node e, resource& into) {
     if (!is_resource(child)) continue;
     text kind = child.name();
     if (kind != "primitive" && !(kind == "group" && into.kind == resource_kind::clone)) {
-      warn(fmt::format("<{} id=\"{}\"> may not be in {}: ignored", kind, attribute(child, "id"), into.id));
+      warn(fmt::format("<{} id=\"{}\"> is not allowed in {}: ignored", kind, attribute(child, "id"), into.id));
       continue;
     }
     if (taken && !several) {
-      warn(fmt::format("{} may have one resource in it: {} is ignored", into.id, attribute(child, "id")));
+      warn(fmt::format("{} can contain only one resource: {} is ignored", into.id, attribute(child, "id")));
       continue;
     }
     taken = true;
     if (auto r = read_resource(child)) into.children.push_back(std::move(*r));
   }
   if (!into.children.empty() || (into.kind == resource_kind::bundle && !taken)) return true;
-  warn(into.kind == resource_kind::bundle ? fmt::format("{} is ignored, because what is in it is", into.id)
+  warn(into.kind == resource_kind::bundle ? fmt::format("{} is ignored, because its resource is ignored", into.id)
                                           : fmt::format("{} has no members: ignored", into.id));
   return false;
 }

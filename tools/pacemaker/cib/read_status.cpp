@@ -110,7 +110,7 @@ operation_record reader::read_record(pugi::xml_node e) {
     if (known->number) number_in(r.*known->number, known->name, known->as, a.value());
     if (known->outcome) outcome.*known->outcome = a.value();
   }
-  if (!read_outcome(outcome, r)) warn(fmt::format("record {}: its result is no number: taken as unknown", r.id));
+  if (!read_outcome(outcome, r)) warn(fmt::format("record {}: its result is not a number: taken as unknown", r.id));
   if (r.operation.empty()) warn(fmt::format("record {}: names no operation", r.id));
   return r;
 }

@@ -22,8 +22,8 @@ public:
     : cib_(cib) {}
 
   std::vector<std::string> run() {
-    attribute("the CIB:", {"have-quorum", boolean, "there is none"}, cib_.have_quorum);
-    attribute("the CIB:", {"execution-date", notation::time, "the present time counts"}, cib_.execution_date);
+    attribute("the CIB:", {"have-quorum", boolean, "assuming no quorum"}, cib_.have_quorum);
+    attribute("the CIB:", {"execution-date", notation::time, "using the current time"}, cib_.execution_date);
     values("cluster option", cib_.options, of_options);
     for (auto& n : cib_.nodes) node_values(n);
     values("rsc_defaults", cib_.resource_defaults, of_resources);
@@ -102,7 +102,7 @@ private:
   }
 
   void condition_values(text whose, const condition& c) {
-    constexpr const char* never = "never holds";
+    constexpr const char* never = "never matches";
     if (c.kind == condition_kind::rule) return rule_values(whose, c);
     if (c.kind == condition_kind::attribute) {
       attribute(whose, {"operation", word, never, "eq|ne|lt|lte|gt|gte|defined|not_defined"}, c.operation);
@@ -111,7 +111,7 @@ private:
       attribute(whose, {"operation", word, never, "gt|lt|in_range|date_spec|eq|neq"}, c.operation);
       for (auto& [name, given] : c.date_spec)
         if (name == "moon")
-          say(whose, name, given, "is not looked at: counts as not given");
+          say(whose, name, given, "is not supported: treated as unset");
         else if (name != "id")
           value(whose, {"", notation::range, never}, name, given);
       for (auto& [name, given] : c.duration)

@@ -36,18 +36,18 @@ TEST_CASE("what cannot be used is said, item by item, and the rest is used") {
   CHECK(all == R"(a <node> without id or uname: ignored
 t uses the template "none", which does not exist: t is ignored
 empty has no members: ignored
-a rule's date "tomorrow" is none: it counts as not given
-<rsc_wish> is no constraint: ignored
+invalid date "tomorrow" in a rule: treated as unset
+<rsc_wish> is not a constraint: ignored
 a history entry of node n1 names no resource: ignored
-a: resource-stickiness="much" is no score: taken as 0
-a: failure-timeout="soon" is no time: failures do not age
-l2: score="lots" is no score: taken as 0
+a: resource-stickiness="much" is not a score: taken as 0
+a: failure-timeout="soon" is not a time: failures do not age
+l2: score="lots" is not a score: taken as 0
 node n1 is defined twice: the second is ignored
 resource a is defined twice: the second is ignored
-the status speaks of the node n7, which is not configured: ignored
+the status section refers to node n7, which is not configured: ignored
 l1: there is no node n9: ignored
 l3: names neither a node nor a rule: ignored
-l4: "(" is no regular expression: ignored
+l4: "(" is not a regular expression: ignored
 c1: there is no resource gone: ignored
 o1: there is no resource gone: ignored
 t1: names no ticket: ignored
@@ -102,10 +102,10 @@ TEST_CASE("import: a start does not recur, a container and a fence device must b
       <fencing-level id="f" target="n1" index="1" devices="watchdog,gone"/></fencing-topology>)"});
   CHECK(i.warnings == std::vector<std::string>{
                           "z: the operation start cannot recur: ignored",
-                          "z: container=\"ghost\" is no resource before it: ignored",
-                          "box: ip-range-start=\"fe80::1\" is no IPv4 address: all replicas have the same",
-                          "the guest node n2 has the name of a node, which is taken to be that guest",
-                          "a fencing level names the device gone, which does not exist: it counts as one that fails"});
+                          "z: container=\"ghost\" is not a resource defined earlier: ignored",
+                          "box: ip-range-start=\"fe80::1\" is not an IPv4 address: all replicas get the same address",
+                          "the guest node n2 has the name of an existing node: treated as the same node",
+                          "a fencing level names the device gone, which does not exist: treated as a failing device"});
   CHECK(named(i, "z").operations.empty());
 }
 

@@ -67,24 +67,24 @@ result<draft> read(const arguments& args) {
   auto d = draft_of(head, imported.input, can, args.no_proof ? args.no_proof : known_by_name);
   if (!args.corosync.empty()) add_corosync(*beside, head.nodes, d);
   if (unnamed && beside->nodes.empty())
-    d.notes.push_back({false, "nodes", "the CIB names no node: those that stand here are stand-ins"});
+    d.notes.push_back({false, "nodes", "the CIB has no nodes: the nodes in this file are placeholders"});
   bool guarded = std::ranges::any_of(d.cluster.resources,
                                      [](auto& r) { return r.accepts.contains(config::proof_kind::watchdog); });
   if (d.cluster.fencing == config::fencing_policy::none) // if it had none before, that is no news
     d.notes.push_back(
         {has_device(head.resources), "no fence device",
-         guarded ? "after the loss of a node only its watchdog frees what ran there"
-                 : "after the loss of a node what ran there stays down until an operator says that it is off; "
-                   "Pacemaker starts nothing without one"});
+         guarded ? "failover from a lost node depends on its watchdog alone"
+                 : "the resources of a lost node stay down until you confirm that it is off; Pacemaker starts "
+                   "nothing without a fence device"});
   bool two = std::ranges::count(d.cluster.nodes, false, &config::node::light) == 2;
   if (auto voters = config::electors(d.cluster); two && voters.size() == 1 && args.corosync.empty())
     d.notes.push_back(
         {true, "two nodes",
-         fmt::format("only {} votes, and its loss stops the other; both vote where each has a power switch "
-                     "or SBD, or beside a witness",
+         fmt::format("only {} votes, so the other node loses quorum if it fails; add power fencing or SBD for both "
+                     "nodes, or add a witness",
                      voters.front().text)});
   for (auto& w : imported.warnings) d.notes.push_back({false, "warning", w});
-  if (d.cluster.nodes.empty()) return failure(fmt::format("{}: it names no node", args.cib));
+  if (d.cluster.nodes.empty()) return failure(fmt::format("{}: the CIB has no usable node", args.cib));
   d.notes = merged(d.notes);
   return d;
 }
@@ -115,8 +115,9 @@ int import(const arguments& args) {
                            counted(c.locations.size() + c.tickets.size() + c.colocations.size() + c.orders.size(),
                                    "constraint"),
                            counted(c.devices.size(), "fence device"))
-            << (differ == 0 ? "nothing that matters was left out"
-                            : fmt::format("{} handled otherwise: see the head of the file", counted(differ, "item")))
+            << (differ == 0 ? "no differences in behavior were detected"
+                            : fmt::format("{} may behave differently: see the comments at the top of the file",
+                                          counted(differ, "item")))
             << "\n";
   return 0;
 }

@@ -48,7 +48,7 @@ void addresses(const cib::bundle_settings& b, const std::vector<node_name>& node
   for (std::size_t i = 0; (out.numbered || i < nodes.size()) && i < std::min(b.replicas, config::max_instances); ++i) {
     auto own = after(b.ip_range_start, static_cast<std::uint32_t>(i));
     if (!own)
-      return out.differs.push_back(fmt::format("ip-range-start={}: no IPv4 address; left out", b.ip_range_start));
+      return out.differs.push_back(fmt::format("ip-range-start={}: not an IPv4 address; left out", b.ip_range_start));
     add(all, fmt::format("{}={}/{}", out.numbered ? std::to_string(i) : nodes[i].text, *own,
                          b.host_netmask.empty() ? cib::text{"32"} : b.host_netmask));
   }
@@ -56,8 +56,8 @@ void addresses(const cib::bundle_settings& b, const std::vector<node_name>& node
   if (!b.host_interface.empty()) out.params["interface"] = b.host_interface;
   if (nodes.size() > b.replicas && !out.numbered)
     out.differs.push_back(
-        fmt::format("each node has an address of its own here, and there are {} for {} nodes: name more in "
-                    "`addresses`, or forbid the other nodes",
+        fmt::format("each node needs its own address, but there are {} for {} nodes: add more to `addresses`, or ban "
+                    "the other nodes",
                     b.replicas, nodes.size()));
 }
 
@@ -69,10 +69,10 @@ void storage(const cib::bundle_settings& b, const std::string& name, bool has_in
     add(all, fmt::format("{}:{}{}{}", source, s.target, s.options.empty() ? "" : ":", s.options));
     if ((source + std::string{s.target}).find_first_of(" :") != std::string::npos)
       out.differs.push_back(
-          fmt::format("'{}' at '{}': `storage` has no paths with a blank or a colon", source, s.target));
+          fmt::format("'{}' at '{}': paths in `storage` cannot contain a space or a colon", source, s.target));
     if (s.source.empty() && !out.numbered)
       out.differs.push_back(
-          fmt::format("{} is that of each node: move there what its replica has in {}-N", source, source));
+          fmt::format("each node now uses {}: move its replica's data there from {}-N", source, source));
   }
   if (has_inner) add(all, fmt::format("{}{}:/var/log", logs, own));
   if (!all.empty()) out.params["storage"] = all;
@@ -116,15 +116,15 @@ contained container_of(const cib::bundle_settings& b, const std::string& name, c
     say("inside_params", lines);
     if (!speaks && (b.promoted_max > 0 || calls_the_cluster(inner->agent)))
       out.differs.push_back(
-          fmt::format("{} calls commands of the cluster, which knows no {}", inner->agent, inner->id));
+          fmt::format("{} calls cluster commands, but the cluster has no resource named {}", inner->agent, inner->id));
     if (b.run_command.find("remoted") != cib::text::npos)
       out.differs.push_back(
-          "its command starts a daemon that connects it to the old cluster: name another one, or none");
+          "its command starts a daemon that connects to the old cluster: change or remove the command");
   }
   if (b.options.find("--restart") != cib::text::npos && b.options.find("--restart=no") == cib::text::npos)
-    out.differs.push_back("its option --restart would start it beside the cluster: remove that");
+    out.differs.push_back("the option --restart would start it outside the cluster's control: remove the option");
   if (b.replicas_per_host > 1 && !out.numbered)
-    out.differs.push_back("more than one on a node: not of those whose agent speaks to the cluster");
+    out.differs.push_back("several replicas per node are not supported if the agent calls cluster commands");
   return out;
 }
 

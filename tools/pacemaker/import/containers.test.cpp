@@ -53,10 +53,10 @@ TEST_CASE("what of a bundle is not as it was") {
   CHECK(said(promoted, R"(<network control-port="3"/><storage>
       <storage-mapping id="s" source-dir-root="/d" target-dir="/t"/></storage>)" +
                            service)
-            .find("/d/b is that of each node: move there what its replica has in /d/b-N") != std::string::npos);
-  CHECK(said(R"(<podman image="i" replicas="2" options="--restart always"/>)", "").find("beside the cluster") !=
+            .find("each node now uses /d/b: move its replica's data there from /d/b-N") != std::string::npos);
+  CHECK(said(R"(<podman image="i" replicas="2" options="--restart always"/>)", "").find("outside the cluster") !=
         std::string::npos);
-  CHECK(said(R"(<rkt image="i"/>)", "").find("differs: bundle: b: there is no rkt any more; left out") !=
+  CHECK(said(R"(<rkt image="i"/>)", "").find("differs: bundle: b: rkt is not supported; left out") !=
         std::string::npos);
 }
 

@@ -74,7 +74,8 @@ std::optional<config::address> literal(const std::string& host) {
 void add_witness(const corosync& c, draft& to) {
   if (c.device_model.empty()) return;
   if (c.device_model != "net" || c.device_host.empty()) {
-    to.notes.push_back({true, "quorum device", fmt::format("quorum.device: no counterpart of \"{}\"", c.device_model)});
+    to.notes.push_back(
+        {true, "quorum device", fmt::format("quorum.device: model \"{}\" is not supported", c.device_model)});
     return;
   }
   config::node w;
@@ -85,9 +86,9 @@ void add_witness(const corosync& c, draft& to) {
   w.addresses = {at.value_or(config::address{"192.0.2.254", our_port})};
   for (std::size_t i = 0; i < w.key.bytes.size(); ++i) w.key.bytes[i] = static_cast<std::byte>('w'); // a stand-in
   to.notes.push_back({false, "quorum device",
-                      fmt::format("{}: its machine becomes a witness, {}: it runs `trouped` in the place of "
+                      fmt::format("{}: the qdevice host becomes the witness node {}: it runs `trouped` instead of "
                                   "corosync-qnetd{}",
-                                  c.device_host, w.name.text, at ? "" : ", and needs an address here")});
+                                  c.device_host, w.name.text, at ? "" : "; enter its IP address")});
   to.sections.push_back({conf::named_kind::node, w.name.text});
   to.cluster.nodes.push_back(std::move(w));
 }
@@ -115,17 +116,17 @@ result<corosync> read_corosync(std::string_view text) {
       enter();
       if (path == "nodelist.node") out.nodes.emplace_back();
     } else if (said == "}") {
-      if (open.empty()) return wrong("no section is open here");
+      if (open.empty()) return wrong("unmatched closing brace");
       open.pop_back();
       enter();
     } else {
       auto colon = said.find(':');
-      if (colon == std::string_view::npos) return wrong("neither \"key: value\" nor \"section {\"");
+      if (colon == std::string_view::npos) return wrong("expected \"key: value\" or \"section {\"");
       if (!take(out, path, trimmed(said.substr(0, colon)), trimmed(said.substr(colon + 1))))
-        return wrong("a number of milliseconds is needed");
+        return wrong("expected a number of milliseconds");
     }
   }
-  if (!open.empty()) return failure(fmt::format("line {}: the section \"{}\" does not end", line, open.back()));
+  if (!open.empty()) return failure(fmt::format("line {}: the section \"{}\" is not closed", line, open.back()));
   return out;
 }
 
@@ -139,7 +140,7 @@ void add_corosync(const corosync& c, const std::vector<cib::node>& from, draft& 
     cluster.tolerate = std::clamp<duration>(*c.token, conf::min_tolerate, conf::max_tolerate);
     if (cluster.tolerate != *c.token)
       note(true, "token",
-           fmt::format("totem.token: {} is out of range; {} is written", conf::text_of(*c.token),
+           fmt::format("totem.token: {} is out of range; using {}", conf::text_of(*c.token),
                        conf::text_of(cluster.tolerate)));
   }
   std::set<const corosync::node*> met;
@@ -156,39 +157,47 @@ void add_corosync(const corosync& c, const std::vector<cib::node>& from, draft& 
           left_out.push_back(host);
     }
     if (known.empty()) {
-      note(false, "address", fmt::format("{}: corosync.conf has no literal address of it; a stand-in", n.name.text));
+      note(false, "address", fmt::format("{}: no IP address in corosync.conf; replace the placeholder", n.name.text));
       continue;
     }
     n.addresses = std::move(known);
     to.addresses_known = true;
     for (auto& host : left_out)
       note(true, "address",
-           fmt::format("{}: {} is left out; a node has up to {} addresses, as numbers", n.name.text, host,
-                       config::max_addresses));
+           fmt::format("{}: {} is left out; a node can have up to {} IP addresses, and no host names", n.name.text,
+                       host, config::max_addresses));
   }
   for (const auto& n : c.nodes)
     if (!met.contains(&n))
       note(true, "node",
-           fmt::format("{}: a node of corosync.conf that the CIB does not have; left out, and its vote with it",
+           fmt::format("{}: in corosync.conf but not in the CIB; the node and its vote are left out",
                        !n.name.empty() ? n.name : "nodeid " + n.id));
   if (c.weighted)
-    note(true, "quorum_votes", "nodelist.node.quorum_votes: left out; a node has one vote, or none by `voter = false`");
+    note(true, "quorum_votes",
+         "nodelist.node.quorum_votes: left out; a node has one vote, or none with `voter = false`");
   if (c.last_man_standing)
-    note(true, "last_man_standing", "quorum.last_man_standing: votes change when nodes leave in order, not by losses");
+    note(true, "last_man_standing",
+         "quorum.last_man_standing: votes are adjusted when nodes leave gracefully, not "
+         "when they fail");
   if (c.auto_tie_breaker)
     note(cluster.devices.empty(), "auto_tie_breaker",
-         "quorum.auto_tie_breaker: of two equal halves the one goes on that has fenced the other");
+         "quorum.auto_tie_breaker: in an even split, the half that fences the other half continues");
   auto provable = [&](auto& n) { return n.light || config::can_be_proved_dead(cluster, n.name); };
   if (c.two_node && c.device_model.empty() && !std::ranges::all_of(cluster.nodes, provable))
     note(true, "two_node",
-         "quorum.two_node: only one of the two votes, and its loss stops the other; both vote where each has a power "
-         "switch or SBD, or beside a witness");
+         "quorum.two_node: only one node votes, so the other loses quorum if it fails; add power fencing or SBD for "
+         "both nodes, or add a witness");
   if (c.two_node && c.wait_for_all == false)
-    note(true, "wait_for_all", "quorum.wait_for_all: after both were off, only the one that was the last starts alone");
+    note(true, "wait_for_all",
+         "quorum.wait_for_all: after both nodes were off, only the last survivor can start alone");
   if (!c.two_node && c.wait_for_all == true)
-    note(false, "wait_for_all", "quorum.wait_for_all: a majority begins, and waits for the others for boot-grace");
+    note(false, "wait_for_all",
+         "quorum.wait_for_all: the cluster starts with a majority, and waits up to boot-grace "
+         "for the other nodes");
   if (c.heuristics)
-    note(true, "quorum device", "quorum.device.heuristics: a witness runs no tests; a location by an attribute can");
+    note(true, "quorum device",
+         "quorum.device.heuristics: a witness runs no heuristics; use a location constraint "
+         "on a node attribute");
   add_witness(c, to);
 }
 

@@ -76,9 +76,9 @@ TEST_CASE("corosync.conf knows what a CIB does not") {
   CHECK(d.cluster.nodes[2].witness);
   CHECK(addresses(d.cluster.nodes[2]) == "10.0.0.9:5410");
   REQUIRE(d.notes.size() == 2);
-  CHECK(d.notes[0].text == "n2: corosync.conf has no literal address of it; a stand-in");
+  CHECK(d.notes[0].text == "n2: no IP address in corosync.conf; replace the placeholder");
   CHECK(!d.notes[0].differs);
-  CHECK(d.notes[1].text.starts_with("10.0.0.9: its machine becomes a witness"));
+  CHECK(d.notes[1].text.starts_with("10.0.0.9: the qdevice host becomes the witness"));
 
   SUBCASE("a name of the CIB's own stays, and what is said otherwise is noted") {
     auto other = two_nodes();
@@ -126,7 +126,7 @@ TEST_CASE("an address or a node that is not taken over is named") {
   add_corosync(c.value(), {}, d);
   REQUIRE(d.notes.size() == 2);
   CHECK(d.notes[0].text.starts_with("n1: n1-back is left out"));
-  CHECK(d.notes[1].text.starts_with("n3: a node of corosync.conf that the CIB does not have"));
+  CHECK(d.notes[1].text.starts_with("n3: in corosync.conf but not in the CIB"));
 }
 
 TEST_CASE("what is no corosync.conf is refused with its line") {
@@ -134,10 +134,10 @@ TEST_CASE("what is no corosync.conf is refused with its line") {
     auto c = read_corosync(what);
     return c ? std::string{} : c.error().text;
   };
-  CHECK(wrong("totem {\n  token 10\n}") == "line 2: neither \"key: value\" nor \"section {\": \"token 10\"");
-  CHECK(wrong("totem {\ntoken: soon\n}") == "line 2: a number of milliseconds is needed: \"token: soon\"");
-  CHECK(wrong("totem {\n}\n}\n") == "line 3: no section is open here: \"}\"");
-  CHECK(wrong("quorum {\n device {\n }\n") == "line 3: the section \"quorum\" does not end");
+  CHECK(wrong("totem {\n  token 10\n}") == "line 2: expected \"key: value\" or \"section {\": \"token 10\"");
+  CHECK(wrong("totem {\ntoken: soon\n}") == "line 2: expected a number of milliseconds: \"token: soon\"");
+  CHECK(wrong("totem {\n}\n}\n") == "line 3: unmatched closing brace: \"}\"");
+  CHECK(wrong("quorum {\n device {\n }\n") == "line 3: the section \"quorum\" is not closed");
   CHECK(wrong("") == "");
 }
 

@@ -56,7 +56,7 @@ TEST_CASE("agents of the older kind give way to those that do the same work") {
        "fence_ipmilan",
        {{"password_script", "cat /etc/pw"}},
        "n1 ",
-       "p: its parameter interface has no counterpart in fence_ipmilan"},
+       "p: parameter interface has no equivalent in fence_ipmilan"},
       {"ipmilan",
        {{"hostname", "n2"}, {"port", "623"}, {"auth", "straight"}, {"priv", "admin"}, {"login", "u"}},
        "fence_ipmilan",
@@ -74,7 +74,8 @@ TEST_CASE("agents of the older kind give way to those that do the same work") {
        "fence_virsh",
        {{"ip", "host"}, {"username", "root"}},
        "n1 ",
-       "p: fence_virsh for external/libvirt: it logs in by ssh and calls virsh there, where xen://host/ was used"},
+       "p: fence_virsh replaces external/libvirt: it logs in with ssh and runs virsh, instead of connecting to "
+       "xen://host/"},
       {"external/vcenter",
        {{"HOSTLIST", "n1=VM one;n2=VM2"},
         {"VI_SERVER", "10.0.9.2"},
@@ -83,7 +84,7 @@ TEST_CASE("agents of the older kind give way to those that do the same work") {
        "fence_vmware_soap",
        {{"ip", "10.0.9.2"}, {"ssl", "1"}},
        "n1=VM one n2=VM2 ",
-       "p: fence_vmware_soap for external/vcenter: give it what VI_CREDSTORE=/etc/c.xml stood for"},
+       "p: fence_vmware_soap replaces external/vcenter: add the credentials that VI_CREDSTORE=/etc/c.xml provided"},
       {"external/rackpdu",
        {{"hostlist", "AUTO"}, {"pduip", "10.0.9.3"}, {"community", "c"}},
        "fence_apc_snmp",
@@ -95,7 +96,7 @@ TEST_CASE("agents of the older kind give way to those that do the same work") {
        "fence_aws_tag",
        {{"tag", "Cluster"}, {"profile", "ha"}},
        "n1 n2 ",
-       "p: its parameter unknown_are_stopped has no counterpart in fence_aws_tag"},
+       "p: parameter unknown_are_stopped has no equivalent in fence_aws_tag"},
       {"external/gcpstonith",
        {{"instance_name", "n2"}, {"gcloud_path", "/usr/bin/gcloud"}, {"logging", "yes"}},
        "fence_gce",
@@ -147,9 +148,9 @@ TEST_CASE("what a device calls the nodes: several plugs, '=' and spaces, a machi
   CHECK(mapped("n1:1;n2:2,3") == "p: n1=1 n2=2,3 @1\n");
   CHECK(mapped("n1=1 n2=2") == "p: n1=1 n2=2 @1\n");
   CHECK(mapped("n1:a\\ b; n2:b:2;") == "p: n1=a b n2=b:2 @1\n");
-  CHECK(mapped("n1:1;n2;n3:4") ==
-        "p: n1=1 @1\ndiffers: pcmk_host_map: p: 'n2' does not say what it calls which node; left out\n"
-        "note: targets: p: there is no node n3; left out\n");
+  CHECK(mapped("n1:1;n2;n3:4") == "p: n1=1 @1\n"
+                                  "differs: pcmk_host_map: p: 'n2' is not a NODE:PLUG mapping; left out\n"
+                                  "note: targets: p: there is no node n3; left out\n");
   auto listed = drafted(cib_with(fence("p", "fence_apc", {{"pcmk_host_list", "n1"}, {"pcmk_host_map", "n1:1;n2:2"}})));
   CHECK(devices(listed) == "p: n1=1 n2=2 @1\n"); // to be in the map is enough
   auto own =
@@ -160,8 +161,8 @@ TEST_CASE("what a device calls the nodes: several plugs, '=' and spaces, a machi
   CHECK(devices(each) == "p: n1 @1\nq: n2 @1\n");
   auto one_for_both = drafted(cib_with(fence("p", "fence_virsh", {{"pcmk_host_list", "n1 n2"}, {"port", "srv1"}})));
   CHECK(one_for_both.cluster.devices.at(0).params.empty());
-  CHECK(notes(one_for_both) == "differs: port: p: port=srv1 is one machine, and it has 2 targets; left out: say in "
-                               "`plugs` what it calls each\n");
+  CHECK(notes(one_for_both) == "differs: port: p: port=srv1 names one machine, but the device has 2 targets; left "
+                               "out: set `plugs` instead\n");
 }
 
 TEST_CASE("a device's times, tries and actions") {
@@ -180,8 +181,8 @@ TEST_CASE("a device's times, tries and actions") {
   CHECK_FALSE(device({{"action", "off"}}).reboot);
   CHECK_FALSE(device({}, option("fencing-action", "off")).reboot);
   auto lost = drafted(cib_with(fence("p", "fence_apc", {{"pcmk_delay_base", "5s"}, {"pcmk_off_action", "reboot"}})));
-  CHECK(notes(lost).find("note: pcmk_ parameter: p: pcmk_delay_base=5s: no counterpart; ") != std::string::npos);
-  CHECK(notes(lost).find("differs: pcmk_ parameter: p: pcmk_off_action=reboot: no counterpart; ") != std::string::npos);
+  CHECK(notes(lost).find("note: pcmk_ parameter: p: pcmk_delay_base=5s: not supported; ") != std::string::npos);
+  CHECK(notes(lost).find("differs: pcmk_ parameter: p: pcmk_off_action=reboot: not supported; ") != std::string::npos);
 }
 
 TEST_CASE("fencing is on or off by its new name, too, which counts before the old one") {
@@ -197,7 +198,7 @@ TEST_CASE("SBD's agents become ours; without disks they use those of the machine
     CHECK(d.cluster.devices[0].agent == "sbd");
     CHECK(d.cluster.devices[0].params == config::parameters{{"devices", "/dev/a;/dev/b"}});
     CHECK(d.cluster.devices[0].targets.size() == 2);
-    CHECK(notes(d).find("s: sbd_path=/usr/sbin/sbd: no counterpart") != std::string::npos);
+    CHECK(notes(d).find("s: sbd_path=/usr/sbin/sbd: not supported") != std::string::npos);
     CHECK(notes(d).find("SBD_DELAY_START=yes") != std::string::npos);
   }
   auto unnamed = drafted(cib_with(fence("s", "external/sbd", {{"pcmk_delay_max", "30s"}})));
@@ -213,11 +214,13 @@ TEST_CASE("what proves no death is left out, and the levels that it was on") {
                                                         level("target=\"n1\"", 2, "ipmi,scsi") +
                                                         level("target=\"n2\"", 1, "ipmi")));
   CHECK(devices(d) == "ipmi: n1 n2 @1\n");
-  CHECK(notes(d).find("differs: no proof of death: kd: fence_kdump cannot report whether a node is off; left out\n") !=
-        std::string::npos);
   CHECK(notes(d).find(
-            "differs: no proof of death: scsi: fence.scsi.params: the `devices` parameter is missing; left out\n") !=
+            "differs: unusable fence device: kd: fence_kdump cannot report whether a node is off; left out\n") !=
         std::string::npos);
+  CHECK(
+      notes(d).find(
+          "differs: unusable fence device: scsi: fence.scsi.params: the `devices` parameter is missing; left out\n") !=
+      std::string::npos);
   CHECK(d.cluster.nodes.at(0).attributes == config::parameters{{"rack", "2"}});
 }
 
@@ -236,7 +239,7 @@ TEST_CASE("what shuts a node out of its disks frees only what does nothing but u
   CHECK(devices(d) == "scsi: n1 n2 @1\npaths: n1=a1 n2=2 @1\n");
   CHECK(d.cluster.devices.at(0).params == config::parameters{{"devices", "/dev/sdb"}});
   for (auto& r : d.cluster.resources) CHECK(r.accepts.contains(config::proof_kind::storage) == (r.name.text == "data"));
-  CHECK(notes(d).find("is not dead: that frees only data.") != std::string::npos);
+  CHECK(notes(d).find("allows failover of only data.") != std::string::npos);
   conf::diagnostics found;
   auto read = conf::parse_cluster_file(cluster_toml(d, "x"), found);
   REQUIRE_MESSAGE(read, found.text("x"));
@@ -261,8 +264,8 @@ TEST_CASE("fencing levels for each target; without them any device is enough") {
   CHECK(devices(d) == "a: n2=2 @1\nb: n1 @1\nb-2: n2 @2\n");
   d = drafted(with_levels(both, level("target=\"n1\"", 1, "a,gone") + level("target=\"n1\"", 2, "b")));
   CHECK(devices(d) == "a: n2=2 @1\nb: n1 @1\nb-2: n2 @2\n");
-  CHECK(notes(d).starts_with("differs: fencing level: n1: level 1 needs gone, which does not fence it here; the level "
-                             "is left out\n"));
+  CHECK(notes(d).starts_with("differs: fencing level: n1: level 1 needs gone, which cannot fence this node; the "
+                             "level is left out\n"));
 }
 
 } // namespace troupe::pacemaker::import_cib::import_test

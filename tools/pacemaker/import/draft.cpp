@@ -85,7 +85,7 @@ void drafter::options() {
   auto options = cib::evaluate(
       from_.options, {.now = in_.now, .attribute = {}, .standard = {}, .provider = {}, .agent = {}, .op_name = {}});
   if (std::ranges::any_of(from_.options, [](auto& set) { return set.when.has_value(); }))
-    differs("option rule", "cluster options under a rule, as they are now");
+    differs("option rule", "rule-based cluster options were fixed at their current values");
   auto name = options.find("cluster-name");
   c.name = name == options.end() ? "imported" : usable_name(name->second);
   c.fencing = o.fencing ? config::fencing_policy::none : config::fencing_policy::off;
@@ -93,7 +93,7 @@ void drafter::options() {
       o.without_quorum == sched::no_quorum::freeze ? config::no_quorum_policy::freeze : config::no_quorum_policy::stop;
   if (o.without_quorum != sched::no_quorum::freeze && o.without_quorum != sched::no_quorum::stop)
     out_.notes.push_back({!o.quorate, "no-quorum-policy",
-                          "no-quorum-policy: only \"stop\" and \"freeze\" have a counterpart; \"stop\" is written"});
+                          "no-quorum-policy: only \"stop\" and \"freeze\" are supported; using \"stop\""});
   auto set_to = [&](cib::text option) {
     auto found = options.find(option);
     return found != options.end() && cib::to_interval_ms(found->second).value_or(1) != 0;
@@ -102,30 +102,31 @@ void drafter::options() {
   by_watchdog_ = relied_on && c.no_quorum == config::no_quorum_policy::stop;
   if (by_watchdog_)
     remark("watchdog",
-           "stonith-watchdog-timeout: resources accept a watchdog's word; give each node a [watchdog] in its "
-           "node.toml");
+           "stonith-watchdog-timeout: resources accept watchdog fencing; add [watchdog] to each node.toml");
   else if (relied_on)
-    differs("watchdog", "stonith-watchdog-timeout: a watchdog's word does not go with no-quorum = \"freeze\"");
+    differs("watchdog", "stonith-watchdog-timeout: watchdog fencing cannot be combined with no-quorum = \"freeze\"");
   if (!o.startup_fencing && o.fencing)
-    differs("startup-fencing", "startup-fencing=false: a node that was never seen is not taken for dead");
-  if (!o.concurrent_fencing) remark("concurrent-fencing", "concurrent-fencing=false: nodes are fenced side by side");
+    differs("startup-fencing", "startup-fencing=false: a node that was never seen is not assumed to be off");
+  if (!o.concurrent_fencing) remark("concurrent-fencing", "concurrent-fencing=false: nodes are always fenced in parallel");
   if (!o.startup_probes)
-    differs("enable-startup-probes", "enable-startup-probes=false: every node looks for what runs on it");
+    differs("enable-startup-probes", "enable-startup-probes=false: every node probes its resources");
   if (!o.stop_orphans) c.on_removal = config::removal_policy::release;
   if (o.shutdown_lock) shutdown_lock();
   placement();
-  if (o.maintenance) remark("maintenance-mode", "maintenance-mode=true: an operator's word; `troupe maintenance on`");
-  if (o.stop_all) remark("stop-all-resources", "stop-all-resources=true: an operator's word; `troupe stop` each");
+  if (o.maintenance) remark("maintenance-mode", "maintenance-mode=true: not stored in this file; run `troupe "
+                                                "maintenance on`");
+  if (o.stop_all) remark("stop-all-resources", "stop-all-resources=true: not stored in this file; run `troupe stop` "
+                                               "for each resource");
   for (auto& [option, value] : options)
     if (known_options.find(fmt::format(" {} ", option)) == std::string_view::npos)
-      remark("option", fmt::format("option {}={}: no counterpart", option, value));
+      remark("option", fmt::format("option {}={}: not supported", option, value));
 }
 
 void drafter::shutdown_lock() {
   std::chrono::seconds limit{in_.settings.shutdown_lock_limit};
   bool fits = limit.count() > 0 && limit <= config::longest_shutdown_lock;
   out_.cluster.shutdown_lock = fits ? limit : config::longest_shutdown_lock;
-  if (!fits) remark("shutdown-lock", "shutdown-lock: services wait for their node for a week at most");
+  if (!fits) remark("shutdown-lock", "shutdown-lock: resources wait at most one week for their node");
 }
 
 // The cluster's is what most resources have, so that few have to say it.
@@ -146,7 +147,7 @@ void drafter::nodes() {
     auto& n = in_.nodes[id];
     if (containers.contains(id)) continue;
     if (n.ping) {
-      differs("ping node", fmt::format("node {}: of the type \"ping\"; left out", n.name));
+      differs("ping node", fmt::format("node {}: type \"ping\" is not supported; left out", n.name));
       continue;
     }
     bool full = n.kind == sched::node_kind::cluster;
@@ -160,23 +161,24 @@ void drafter::nodes() {
     bool taken =
         std::any_of(out_.cluster.nodes.begin(), out_.cluster.nodes.end(), [&](auto& x) { return x.name == to.name; });
     if (taken) {
-      differs("name", fmt::format("node {}: its name would be {}, as that of another; left out", n.name, to.name.text));
+      differs("name", fmt::format("node {}: the converted name {} is already in use; left out", n.name, to.name.text));
       continue;
     }
-    if (to.name.text != n.name) differs("name", fmt::format("node {}: no name here; it is {}", n.name, to.name.text));
+    if (to.name.text != n.name) differs("name", fmt::format("node {}: invalid name; renamed to {}", n.name, to.name.text));
     auto stand_in = simulate::md5_hex(n.name); // 32 characters: as long as a key
     for (std::size_t i = 0; i < to.key.bytes.size(); ++i) to.key.bytes[i] = static_cast<std::byte>(stand_in[i]);
     constexpr std::size_t hosts = 254; // of the network that is for examples; more take further ports
     auto place = out_.cluster.nodes.size();
     to.addresses = {{fmt::format("192.0.2.{}", place % hosts + 1), static_cast<std::uint16_t>(5410 + place / hosts)}};
     if (!full) light_node(n, to);
-    if (n.base.value() != 0) differs("node score", fmt::format("node {}: a score of its own", n.name));
+    if (n.base.value() != 0) differs("node score", fmt::format("node {}: node scores are not supported", n.name));
     if (n.standby)
       remark("standby",
-             fmt::format("node {}: in standby; an operator's word: `troupe standby {}`", n.name, to.name.text));
+             fmt::format("node {}: standby is not stored in this file; run `troupe standby {}`", n.name, to.name.text));
     if (n.maintenance)
       remark("maintenance",
-             fmt::format("node {}: in maintenance; an operator's word: `troupe maintenance on {}`", n.name, to.name.text));
+             fmt::format("node {}: maintenance is not stored in this file; run `troupe maintenance on {}`",
+                         n.name, to.name.text));
     attributes(n, to);
     out_.sections.push_back({conf::named_kind::node, to.name.text});
     out_.cluster.nodes.push_back(std::move(to));
@@ -191,9 +193,10 @@ void drafter::attributes(const sched::node& n, config::node& to) {
   for (auto& [name, value] : cib::evaluate(from->attributes, at(in_.now))) {
     if (name == "standby" || name == "maintenance") continue; // operators' words
     if (name.starts_with("#health"))
-      remark("health", fmt::format("node {0}: of the moment: `troupe attribute set {1} '{2}' {3}`", n.name, to.name.text, name, value));
+      remark("health", fmt::format("node {0}: health is not stored in this file; run `troupe attribute set {1} '{2}' "
+                                   "{3}`", n.name, to.name.text, name, value));
     else if (!conf::name_fault(name).empty() || to.attributes.size() == config::max_attributes)
-      differs("node attribute", fmt::format("{} of {}: no name here, or too many; left out", name, n.name));
+      differs("node attribute", fmt::format("{} of {}: invalid name, or too many attributes; left out", name, n.name));
     else
       to.attributes.emplace(name, value);
   }

@@ -19,13 +19,14 @@ void drafter::alerts() {
     };
     auto meta = said(from.meta);
     if (auto enabled = meta.find("enabled"); enabled != meta.end() && !cib::is_true(enabled->second, true)) {
-      remark("alert", fmt::format("alert {}: is not enabled; left out", from.id));
+      remark("alert", fmt::format("alert {}: disabled; left out", from.id));
       continue;
     }
     config::alert a;
     a.name = config::alert_name(usable_name(from.id));
     if (from.path.empty() || from.path[0] != '/' || !taken.insert(a.name.text).second) {
-      differs("alert", fmt::format("alert {}: no absolute path, or a name that is taken; left out", from.id));
+      differs("alert",
+              fmt::format("alert {}: the path is not absolute, or the name is already in use; left out", from.id));
       continue;
     }
     a.program = from.path;
@@ -43,7 +44,7 @@ void drafter::alerts() {
     if (!from.selected.empty()) a.events = from.selected;
     if (from.names_attributes)
       differs("alert",
-              fmt::format("alert {}: is told of all attributes, and not only of those that it names", from.id));
+              fmt::format("alert {}: receives changes of all attributes, not only the selected ones", from.id));
     // Who has options of his own has an alert of his own.
     const auto shared = a;
     std::size_t apart = 0;
@@ -64,7 +65,7 @@ void drafter::alerts() {
     if (from.recipients.empty() || !a.recipients.empty()) out_.cluster.alerts.push_back(std::move(a));
   }
   for (auto& all = out_.cluster.alerts; all.size() > config::max_alerts; all.pop_back())
-    differs("alert", fmt::format("alert {}: more than {} of them; left out", all.back().name.text, config::max_alerts));
+    differs("alert", fmt::format("alert {}: more than {} alerts; left out", all.back().name.text, config::max_alerts));
   std::ranges::sort(out_.cluster.alerts, {}, &config::alert::name);
 }
 

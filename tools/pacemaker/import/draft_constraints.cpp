@@ -30,18 +30,19 @@ std::string drafter::named(sched::resource_id r, const std::string& constraint) 
                             [&](auto& d) { return d.name.text == what.name; });
   if (device || what.agent.starts_with("stonith:"))
     remark("fence device",
-           fmt::format("{}: of the fence device {}, which any node can use here; left out", constraint, what.name));
+           fmt::format("{}: refers to fence device {}, which any node can use; left out", constraint, what.name));
   else if (is_of_connection(r))
     remark("remote node",
-           fmt::format("{}: of the connection to {}, which needs none here; left out", constraint, what.name));
+           fmt::format("{}: refers to the connection to {}, which needs no connection resource; left out",
+                       constraint, what.name));
   else if (found == name_of_.end() && !left_out_.contains(what.name))
-    differs("unknown resource", fmt::format("{}: of {}, which is not here; left out", constraint, what.name));
+    differs("unknown resource", fmt::format("{}: refers to unknown resource {}; left out", constraint, what.name));
   else if (found == name_of_.end())
-    differs("of what is left out", fmt::format("{}: of {}, which is left out; left out too", constraint, what.name));
+    differs("missing dependency", fmt::format("{}: refers to {}, which was not imported; left out", constraint, what.name));
   if (found == name_of_.end()) return {};
   auto parent = what.parent;
   if (parent.valid() && in_.resources[parent].kind == sched::resource_kind::clone)
-    differs("inside of a clone", fmt::format("{}: of {} in the clone {}: here it is of all of it", constraint,
+    differs("inside of a clone", fmt::format("{}: refers to {} in the clone {}; now applies to the whole clone", constraint,
                                              what.name, in_.resources[parent].name));
   return found->second;
 }
@@ -75,36 +76,37 @@ void drafter::colocations() {
     auto what = named(c.dependent, id), with = named(c.primary, id);
     if (!what.empty() && is_of_connection(c.primary))
       differs("remote node",
-              fmt::format("{}: {} is to be where a connection is, and there is none; left out", id, what));
+              fmt::format("{}: colocates {} with a remote connection, which Troupe does not have; left out", id, what));
     if (what.empty() || with.empty()) continue;
     if (what == with) {
-      differs("inside of a clone", fmt::format("{}: of {} with itself; left out", id, what));
+      differs("inside of a clone", fmt::format("{}: colocates {} with itself; left out", id, what));
       continue;
     }
     auto said = std::ranges::find(from_.colocations, cib::text{id}, &cib::constraint::id);
     std::string by{c.node_attribute < 0 || said == from_.colocations.end() ? cib::text{} : (*said)["node-attribute"]};
     if (c.node_attribute >= 0 && usable_name(by) != by) {
-      differs("node-attribute", fmt::format("{}: by an attribute that has no name here; left out", id));
+      differs("node-attribute", fmt::format("{}: invalid node attribute name; left out", id));
       continue;
     }
     auto influence = c.influence == in_.resources[c.dependent].critical ? std::nullopt : c.influence;
     if (c.primary_role == sched::role::stopped && c.weight < score{} &&
         sched::is_clone_like(in_.resources[c.primary].kind)) {
-      remark("colocation by role", fmt::format("{}: apart from stopped instances, which are on no node; left out", id));
+      remark("colocation by role", fmt::format("{}: anti-colocation with stopped instances has no effect; left out", id));
       continue;
     }
     if (c.dependent_role == sched::role::stopped || c.primary_role == sched::role::stopped)
-      differs("colocation by role", fmt::format("{}: with a stopped one: no counterpart", id));
+      differs("colocation by role", fmt::format("{}: colocation with the Stopped role is not supported", id));
     auto a = is_promotable(what) ? role_in(c.dependent_role) : std::nullopt;
     auto b = is_promotable(with) ? role_in(c.primary_role) : std::nullopt;
     auto [at, fresh] = known.emplace(std::tuple{what, a, with, b}, list.size());
     if (fresh)
       list.push_back({what, a, with, b, c.weight, by, influence});
     else if (list[at->second].by != by)
-      differs("node-attribute", fmt::format("{}: a second one of the same two, by another attribute; left out", id));
+      differs("node-attribute", fmt::format("{}: second colocation of the same resources, with a different node "
+                                            "attribute; left out", id));
     else {
       list[at->second].weight += c.weight;
-      remark("colocation twice", fmt::format("{}: a second one of the same two; their scores are added", id));
+      remark("colocation twice", fmt::format("{}: second colocation of the same resources; the scores are added", id));
     }
   }
 }
@@ -144,8 +146,8 @@ void drafter::add_order(config::order to, const std::string& id) {
   auto [at, fresh] = orders_.emplace(std::tuple{to.first, to.first_action, to.then, to.then_action}, list.size());
   if (fresh) return list.push_back(std::move(to));
   auto& kept = list[at->second];
-  if (kept == to) return remark("order twice", fmt::format("{}: said before; left out", id));
-  remark("order twice", fmt::format("{}: said before in another way; they are written as one", id));
+  if (kept == to) return remark("order twice", fmt::format("{}: duplicate; left out", id));
+  remark("order twice", fmt::format("{}: merged with an earlier order constraint on the same actions", id));
   if (to.kind == config::order_kind::mandatory && kept.kind != to.kind) std::swap(kept, to);
   if (kept.kind == to.kind) {
     kept.symmetrical = kept.symmetrical || to.symmetrical;
@@ -159,19 +161,19 @@ void drafter::orders() {
     auto& id = in_.constraint_names[o.origin.at()];
     auto first = named(o.first, id), then = named(o.then, id);
     if (!then.empty() && is_of_connection(o.first) && o.kind == sched::order_kind::mandatory)
-      differs("remote node", fmt::format("{}: {} does not wait for that node to be there; left out", id, then));
+      differs("remote node", fmt::format("{}: {} will not wait for the remote node to be online; left out", id, then));
     if (first.empty() || then.empty()) continue;
     auto a = action_of(o.first_task), b = action_of(o.then_task);
     if (first == then) {
-      remark("order", fmt::format("{}: of {} after itself; left out", id, first));
+      remark("order", fmt::format("{}: orders {} after itself; left out", id, first));
       continue;
     }
     if (!a || !b) {
-      differs("order action", fmt::format("{}: of an action that has no counterpart; left out", id));
+      differs("order action", fmt::format("{}: unsupported action; left out", id));
       continue;
     }
     if ((changes_role(*a) && !is_promotable(first)) || (changes_role(*b) && !is_promotable(then))) {
-      remark("order", fmt::format("{}: of a promotion that never comes about; left out", id));
+      remark("order", fmt::format("{}: refers to a role change of a resource that is not promotable; left out", id));
       continue;
     }
     config::order to{first,
@@ -184,14 +186,15 @@ void drafter::orders() {
     if (o.kind == sched::order_kind::optional && in_.resources[o.then].restarts_with_optional) {
       to.kind = config::order_kind::mandatory;
       differs("restart-type",
-              fmt::format("{}: mandatory here, so that {} is restarted with {}; it does not run without it", id, then,
+              fmt::format("{}: made mandatory, so that {} restarts with {}; it can no longer run alone", id, then,
                           first));
     }
     if (o.kind == sched::order_kind::serialize) to.kind = config::order_kind::serial, to.symmetrical = true;
     if (to.kind == config::order_kind::mandatory && brings_up(*a))
       to.at_least = std::min(o.minimum, config::max_instances);
     else if (o.minimum > 0)
-      differs("require-all", fmt::format("{}: only a mandatory order after a start counts instances", id));
+      differs("require-all", fmt::format("{}: a minimum number of instances is supported only in a mandatory order "
+                                         "after a start", id));
     for (auto& each : both_ways(to)) add_order(each, id);
   }
 }
@@ -218,7 +221,7 @@ void drafter::choices() {
       if (auto name = named(r, id); !name.empty() && std::ranges::find(any, name) == any.end()) any.push_back(name);
     auto a = action_of(o.any_task), b = action_of(o.then_task);
     if (!a || !b || any.size() > config::max_choices) {
-      differs("require-all", fmt::format("{}: of too many, or of an action that has no counterpart; left out", id));
+      differs("require-all", fmt::format("{}: too many alternatives, or an unsupported action; left out", id));
       continue;
     }
     for (auto r : o.then)
@@ -240,16 +243,16 @@ void drafter::tickets() {
     config::ticket t{usable_name(ticket.name), what, to_be_promoted && d.on_loss != sched::ticket_loss::stop};
     if (d.on_loss == sched::ticket_loss::fence) t.on_loss = config::ticket_loss::fence;
     if (d.on_loss == sched::ticket_loss::freeze) t.on_loss = config::ticket_loss::freeze;
-    if (t.name != ticket.name) differs("name", fmt::format("{}: ticket {} is {}", id, ticket.name, t.name));
+    if (t.name != ticket.name) differs("name", fmt::format("{}: ticket {} renamed to {}", id, ticket.name, t.name));
     if (t.on_loss == config::ticket_loss::freeze && t.promoted)
-      differs("ticket", fmt::format("{}: when it is lost, all instances of {} are left alone", id, what));
+      differs("ticket", fmt::format("{}: revoking the ticket freezes all instances of {}", id, what));
     if (d.in_role == sched::role::unpromoted && t.on_loss != config::ticket_loss::stop)
-      differs("ticket", fmt::format("{}: of the unpromoted: here it is of all instances of {}", id, what));
+      differs("ticket", fmt::format("{}: applies to all instances of {}, not only the unpromoted ones", id, what));
     auto& list = out_.cluster.tickets;
     if (std::ranges::find(list, t) == list.end()) list.push_back(t);
     if (ticket.granted && granted.insert(t.name).second)
       remark("ticket",
-             fmt::format("ticket {}: {}, an operator's word: `troupe ticket {} {}`", t.name,
+             fmt::format("ticket {}: currently {}, which is not stored in this file; run `troupe ticket {} {}`", t.name,
                          ticket.standby ? "in standby" : "granted", ticket.standby ? "standby" : "grant", t.name));
   }
 }

@@ -39,7 +39,7 @@ std::vector<std::string> words(std::string_view list, std::string_view separator
 // What is not taken over, with what to do in its place.
 std::string without_counterpart(std::string_view id, const std::string& name, const std::string& value) {
   const auto* word = conf::find_pacemaker_word(name);
-  return fmt::format("{}: {}={}: no counterpart{}", id, name, value,
+  return fmt::format("{}: {}={}: not supported{}", id, name, value,
                      word ? "; " + std::string(word->instead) : std::string());
 }
 
@@ -92,22 +92,22 @@ void drafter::device(const cib::resource& from) {
   else if (auto next = successor_of(agent, {}))
     agent = next->agent;
   else if (!agent.starts_with("fence_") || !conf::name_fault(agent).empty())
-    return leave_out(from, "fence agent", fmt::format("'{}' is no fence_* agent", agent));
+    return leave_out(from, "fence agent", fmt::format("'{}' is not a fence_* agent", agent));
   auto unused = [&](const char* feature, const char* why) { // there neither
     left_out_.emplace(from.id);
     remark(feature, fmt::format("{}: {}; left out", from.id, why));
   };
   if (r.target == sched::role::stopped)
-    return unused("disabled device", "target-role=Stopped: nobody uses that device");
+    return unused("disabled device", "the device is disabled by target-role=Stopped");
   if (in_.nodes.size() > 0 && nodes_that_ban(from).size() == in_.nodes.size())
-    return unused("disabled device", "it is banned from all nodes: nobody uses that device");
-  if (!in_.settings.fencing) return unused("fencing is off", "a device, and stonith-enabled=false");
+    return unused("disabled device", "the device is banned from all nodes");
+  if (!in_.settings.fencing) return unused("fencing is off", "the device is unused because stonith-enabled=false");
   auto ability = no_proof_(agent);
   auto why = ability.no_proof;
   bool shuts_out = ability.shuts_nodes_out;
   if (!why.empty() && !shuts_out) {
     proves_nothing_.emplace(from.id);
-    return leave_out(from, "no proof of death", why);
+    return leave_out(from, "unusable fence device", why);
   }
   met_device met{&from, {}, out_.sections.size()};
   auto& d = met.is;
@@ -118,13 +118,13 @@ void drafter::device(const cib::resource& from) {
   if (auto next = successor_of(from.agent, given)) {
     given = std::move(next->params);
     for (auto& name : next->lost)
-      differs("fence agent", fmt::format("{}: its parameter {} has no counterpart in {}", from.id, name, agent));
+      differs("fence agent", fmt::format("{}: parameter {} has no equivalent in {}", from.id, name, agent));
     for (auto& left : next->to_do)
-      differs("fence agent", fmt::format("{}: {} for {}: {}", from.id, agent, from.agent, left));
+      differs("fence agent", fmt::format("{}: {} replaces {}: {}", from.id, agent, from.agent, left));
   }
   if (auto problem = agents::fence::network_fencing_problem(agent, given); !problem.empty()) {
     proves_nothing_.emplace(from.id);
-    return leave_out(from, "no proof of death", problem);
+    return leave_out(from, "unusable fence device", problem);
   }
   device_parameters(from, given, d);
   if (of_sbd) {
@@ -134,7 +134,7 @@ void drafter::device(const cib::resource& from) {
     for (auto& [name, value] : keep_those_of_sbd(d.params))
       remark("sbd parameter", without_counterpart(from.id, name, value));
     if (!std::exchange(d.reboot, true))
-      differs("fencing action", fmt::format("{}: a machine that sbd has reset starts again", from.id));
+      differs("fencing action", fmt::format("{}: SBD always reboots the node and cannot keep it off", from.id));
   }
   bool names_none = d.targets.empty();
   if (names_none)
@@ -144,9 +144,10 @@ void drafter::device(const cib::resource& from) {
   one_machine(from, d);
   if (names_none && !own_board(from, d)) return;
   if (names_none && d.targets.size() == out_.cluster.nodes.size())
-    remark("targets", fmt::format("{}: it names no targets: all nodes are written", from.id));
+    remark("targets", fmt::format("{}: no targets are configured; using all nodes", from.id));
   if (shuts_out) shutter(from, d);
-  if (r.unfences && !shuts_out) differs("unfencing", fmt::format("{}: nobody is let in again by a device", from.id));
+  if (r.unfences && !shuts_out)
+    differs("unfencing", fmt::format("{}: unfencing is not supported for this device", from.id));
   devices_.push_back(std::move(met));
 }
 
@@ -168,7 +169,7 @@ void drafter::device_parameters(const cib::resource& from, const config::paramet
         d.reboot = false;
       else if (value != "reboot")
         differs("pcmk_ parameter",
-                fmt::format("{}: {}={}: there it switches nothing off, and here it does", from.id, name, value));
+                fmt::format("{}: {}={}: Pacemaker did not power off the node, but Troupe does", from.id, name, value));
     } else if (name == "pcmk_off_timeout" || (name == "pcmk_reboot_timeout" && !in_.settings.fence_off)) {
       longest = std::max(longest, time_in(value));
     } else if ((of_reboot || of_off) && name.ends_with("_retries")) {
@@ -185,7 +186,7 @@ void drafter::device_parameters(const cib::resource& from, const config::paramet
     if (auto said = option(name); said && longest == 0) longest = time_in(*said);
   auto timeout = within(longest, 100ms, longest_time).value_or(conf::fence_timeout(conf::fence_budget));
   if (longest > longest_time / 1ms)
-    remark("fencing timeout", fmt::format("{}: {}ms for a call is {} here", from.id, longest, conf::text_of(timeout)));
+    remark("fencing timeout", fmt::format("{}: timeout {}ms changed to {}", from.id, longest, conf::text_of(timeout)));
   d.budget = std::max(conf::fence_budget, timeout);
   d.timeout = timeout;
   if (tries > 0) d.retries = static_cast<std::uint32_t>(std::min<std::int64_t>(tries - 1, config::max_fence_retries));
@@ -209,8 +210,8 @@ void drafter::host_map(const cib::resource& from, const std::string& text, confi
       add_target(from, name, d); // also beside those of pcmk_host_list
       d.plugs[node_name{usable_name(name)}] = piece;
     } else if (named || !piece.empty()) {
-      differs("pcmk_host_map", fmt::format("{}: '{}{}' does not say what it calls which node; left out", from.id,
-                                           named ? name + ":" : "", piece));
+      differs("pcmk_host_map",
+              fmt::format("{}: '{}{}' is not a NODE:PLUG mapping; left out", from.id, named ? name + ":" : "", piece));
     }
     name.clear(), piece.clear(), named = false;
   };
@@ -244,8 +245,8 @@ void drafter::one_machine(const cib::resource& from, config::fence_device& d) {
       continue;
     }
     if (given->second != "dynamic")
-      differs("port", fmt::format("{}: {}={} is one machine, and it has {} targets; left out: say in `plugs` what it "
-                                  "calls each",
+      differs("port", fmt::format("{}: {}={} names one machine, but the device has {} targets; left out: set `plugs` "
+                                  "instead",
                                   from.id, name, given->second, d.targets.size()));
     d.params.erase(given);
   }
@@ -273,11 +274,12 @@ bool drafter::own_board(const cib::resource& from, config::fence_device& d) {
     for (auto& n : nodes_that_ban(from)) whose.emplace_back(n);
   if (whose.size() != 1 || !is_one_of(d.targets, whose.front())) {
     leave_out(from, "targets",
-              fmt::format("{} switches one machine, and nothing says which: say it in `targets`", d.agent));
+              fmt::format("{} controls one machine, but the CIB does not say which: define the device with `targets`",
+                          d.agent));
     return false;
   }
   d.targets = whose;
-  remark("targets", fmt::format("{}: it switches one machine, which is taken to be {}", from.id, whose.front().text));
+  remark("targets", fmt::format("{}: controls one machine, assumed to be {}", from.id, whose.front().text));
   return true;
 }
 
@@ -346,7 +348,7 @@ drafter::steps drafter::steps_of(const node_name& target) {
     }
     // The others alone might leave it half of its power.
     if (!missing.empty())
-      differs("fencing level", fmt::format("{}: level {} needs {}, which does not fence it here; the level is left out",
+      differs("fencing level", fmt::format("{}: level {} needs {}, which cannot fence this node; the level is left out",
                                            target.text, level->index, missing));
     else if (!together.empty())
       out.push_back(std::move(together));
@@ -376,7 +378,7 @@ void drafter::devices() {
   std::size_t written = 0;
   for (auto& d : devices_) {
     auto place = d.section + written;
-    if (d.levels.empty()) leave_out(*d.from, "fencing level", "no level of any node names it");
+    if (d.levels.empty()) leave_out(*d.from, "fencing level", "not used in any fencing level");
     write_device(d, place);
     written = place - d.section;
   }
@@ -399,7 +401,7 @@ void drafter::write_device(const met_device& d, std::size_t& place) {
     out_.cluster.devices.push_back(std::move(to));
   }
   if (d.levels.size() > 1)
-    remark("fencing level", fmt::format("{}: not on the same level for all nodes, so it is written {} times",
+    remark("fencing level", fmt::format("{}: its level differs between nodes, so it was split into {} devices",
                                         d.from->id, d.levels.size()));
 }
 

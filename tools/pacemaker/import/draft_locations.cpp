@@ -49,13 +49,17 @@ void drafter::locations() {
     auto what = named(s.what, id);
     auto from = by_id.find(id);
     if (what.empty() || from == by_id.end()) continue;
-    if (from->second->lifetime) differs("lifetime", fmt::format("{}: it is there for a time: here it stays", id));
+    if (from->second->lifetime)
+      differs("lifetime", fmt::format("{}: the lifetime is ignored; the constraint is "
+                                      "permanent",
+                                      id));
     cib::own_rules rules{from_, *from->second, in_.resources[s.what].name, in_.now};
     if (std::ranges::all_of(rules.all(), can_be_said)) {
       for (auto& rule : rules.all()) add_rule_of(*from->second, what, rule);
       continue;
     }
-    differs("attribute rule", fmt::format("{}: a rule that looks at what nodes do not say here; as it is now", id));
+    differs("attribute rule",
+            fmt::format("{}: the rule cannot be converted, and was replaced with its current result", id));
     for (auto& now : in_.locations)
       if (now.origin == s.origin && now.what == s.what) add_as_it_is(now, what);
   }
@@ -92,7 +96,8 @@ void drafter::add_as_it_is(const sched::location& l, const std::string& what) {
   auto& node = in_.nodes[l.where];
   node_name where{usable_name(node.name)};
   if (std::ranges::find(out_.cluster.nodes, where, &config::node::name) == out_.cluster.nodes.end())
-    return differs("of what is left out", fmt::format("{}: on {}, which is left out; left out too", id, node.name));
+    return differs("missing dependency",
+                   fmt::format("{}: refers to {}, which was not imported; left out", id, node.name));
   if (what.empty()) return;
   add_location(id,
                {what, where, l.weight, {}, {}, l.in_role == sched::role::promoted, l.probes != sched::discovery::never},
@@ -103,12 +108,12 @@ void drafter::add_as_it_is(const sched::location& l, const std::string& what) {
 void drafter::tell_leftovers() {
   for (auto& l : from_.locations)
     if (l.id.starts_with("drbd-fence-by-handler"))
-      differs("DRBD's fence", fmt::format("{}: here no handler lifts this ban of {}: take it out of the file when its "
-                                          "disks are up to date",
+      differs("DRBD's fence", fmt::format("{}: no handler will remove this ban of {}: delete it from this file when "
+                                          "the disks are up to date",
                                           l.id, l["rsc"]));
     else if (l.id.starts_with("cli-"))
-      remark("move", fmt::format("{}: left by a move or ban of {}; it is a location here, until you take it out", l.id,
-                                 l["rsc"]));
+      remark("move", fmt::format("{}: left over from a move or ban of {}; imported as a permanent location constraint",
+                                 l.id, l["rsc"]));
 }
 
 // What only a promotable one can be means nothing of others; several of one node are added, as by the peer.
@@ -120,7 +125,9 @@ void drafter::add_location(const std::string& id, config::location l, bool exclu
     allowed_[l.what].push_back(std::move(*where));
   }
   if (!l.look && (!l.weight.must_not() || l.promoted || !config::goes_by_names(l))) {
-    remark("resource-discovery", fmt::format("{}: resource-discovery=never: it is looked for there as well", id));
+    remark("resource-discovery", fmt::format("{}: resource-discovery=never is ignored; the resource is still probed "
+                                             "on those nodes",
+                                             id));
     l.look = true;
   }
   if (l.promoted && !is_promotable(l.what))

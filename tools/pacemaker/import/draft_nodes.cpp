@@ -37,7 +37,8 @@ config::amounts drafter::amounts(const cib::nv_sets& said, cib::text whose) {
     if (in_.settings.strategy == sched::placement::standard)
       remark("utilization", fmt::format("{}: utilization: no placement-strategy uses it; left out", whose));
     else if (out.size() == config::max_amounts || !out.emplace(usable_name(kind), number).second)
-      differs("utilization", fmt::format("{}: utilization {}: one kind too many; left out", whose, kind));
+      differs("utilization",
+              fmt::format("{}: utilization {}: too many kinds, or a duplicate name; left out", whose, kind));
   }
   return out;
 }
@@ -45,7 +46,7 @@ config::amounts drafter::amounts(const cib::nv_sets& said, cib::text whose) {
 void drafter::light_node(const sched::node& n, config::node& to) {
   to.light = true;
   remark("remote node",
-         fmt::format("node {}: a light node here; it runs `trouped` in the place of pacemaker-remoted", n.name));
+         fmt::format("node {}: converted to a light node; run `trouped` instead of pacemaker-remoted", n.name));
 }
 
 // A light node finds the cluster by itself.
@@ -54,7 +55,7 @@ void drafter::connection(const cib::resource& from) {
   left_out_.emplace(from.id);
   if (known(from.id).target == sched::role::stopped)
     remark("standby",
-           fmt::format("node {0}: its connection is stopped; an operator's word: `troupe standby {0}`", from.id));
+           fmt::format("node {0}: its connection is stopped; run `troupe standby {0}` for the same effect", from.id));
 }
 
 void drafter::guests() {
@@ -67,7 +68,7 @@ void drafter::guests() {
     ours->runs_in = resource_name{name == name_of_.end() ? machine : name->second};
     auto why = config::unfit_machine(c, *ours);
     if (why.empty()) continue;
-    differs("guest node", fmt::format("node {}: {}; it is a light node that nothing fences", n.name, why));
+    differs("guest node", fmt::format("node {}: {}; converted to a light node without fencing", n.name, why));
     ours->runs_in = {};
   }
 }

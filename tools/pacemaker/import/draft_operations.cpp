@@ -65,7 +65,7 @@ config::consequence drafter::on_fail(const cib::resource& from, cib::text operat
     if (!stops && said == name_of(each)) return each;
   if ((operation == "promote" || operation == "monitor") && said == "demote") return consequence::demote;
   if (operation == "monitor" && said == "ignore") return consequence::ignore;
-  differs("on-fail", fmt::format("{}: on-fail={} of its {}: no counterpart", from.id, said, operation));
+  differs("on-fail", fmt::format("{}: on-fail={} of its {}: not supported", from.id, said, operation));
   return consequence::usual;
 }
 
@@ -83,7 +83,7 @@ void drafter::operations(const cib::resource& from, config::resource& to) {
     settings_of said{from_, from, op, in_.now};
     for (const auto* name : {"start-delay", "interval-origin"})
       if (auto v = said[name]; !v.empty() && v != "0" && v != "0s")
-        remark(name, fmt::format("{}: {}={} of its {}: no counterpart", from.id, name, v, op.name));
+        remark(name, fmt::format("{}: {}={} of its {}: not supported", from.id, name, v, op.name));
     if (op.name == "monitor" && interval_of(op) > 0) monitor(from, op, to);
   }
   std::ranges::stable_sort(to.monitors, {}, &config::monitor::interval);
@@ -92,20 +92,20 @@ void drafter::operations(const cib::resource& from, config::resource& to) {
 void drafter::monitor(const cib::resource& from, const cib::operation& op, config::resource& to) {
   settings_of said{from_, from, op, in_.now};
   if (!cib::to_bool(said["enabled"]).value_or(true) || to.monitors.size() == config::max_monitors)
-    return remark("disabled operation", fmt::format("{}: a monitor that is disabled is left out", from.id));
+    return remark("disabled operation", fmt::format("{}: a disabled monitor is left out", from.id));
   config::monitor m{*within(interval_of(op), 100ms, 24h), said.timeout().value_or(20s), {}, 0};
   auto role = simulate::role_named(said["role"]);
   if (role == sched::role::promoted) m.only_in = config::role::promoted;
   if (role == sched::role::unpromoted || role == sched::role::started) m.only_in = config::role::started;
   if (role == sched::role::stopped)
     return remark("monitor of stopped resources",
-                  fmt::format("{}: a monitor where it is stopped: no counterpart", from.id));
+                  fmt::format("{}: monitors for the Stopped role are not supported", from.id));
   auto depth = cib::evaluate_one(op.params, "OCF_CHECK_LEVEL", at(in_.now)).value_or(said["OCF_CHECK_LEVEL"]);
   std::uint32_t level = 0;
   if (std::from_chars(depth.data(), depth.data() + depth.size(), level).ec == std::errc{} && level <= config::max_depth)
     m.depth = level;
   else if (!depth.empty())
-    differs("operation parameter", fmt::format("OCF_CHECK_LEVEL={} of {}, monitor: no counterpart", depth, from.id));
+    differs("operation parameter", fmt::format("OCF_CHECK_LEVEL={} of {}, monitor: not supported", depth, from.id));
   m.on_fail = on_fail(from, op.name, said["on-fail"]);
   if (m.on_fail == config::consequence::demote && m.only_in != config::role::promoted)
     m.on_fail = config::consequence::usual; // as by the peer
@@ -117,18 +117,21 @@ void drafter::migration(const cib::resource& from, config::resource& to) {
   auto& r = known(from.id);
   if (!r.allow_migrate) return;
   if (is_in_clone(in_, r) || to.agent.standard != "ocf")
-    return differs("live migration", fmt::format("{}: allow-migrate: it is stopped and started", from.id));
+    return differs("live migration", fmt::format("{}: allow-migrate is not supported for this resource; it moves by "
+                                                 "stop and start",
+                                                 from.id));
   duration longest{};
   for (const auto* half : {"migrate_to", "migrate_from"}) {
     settings_of said{from_, from, single(from, half), in_.now};
     longest = std::max(longest, said.timeout().value_or(duration{}));
     if (auto then = said["on-fail"]; !then.empty() && then != "restart")
-      differs("on-fail", fmt::format("{}: on-fail={} of its {}: it is stopped and started anew", from.id, then, half));
+      differs("on-fail",
+              fmt::format("{}: on-fail={} of its {}: not supported; the resource is restarted", from.id, then, half));
   }
   to.migrate = std::clamp<duration>(longest, 1min, config::longest_migration);
   if (longest > to.migrate)
-    differs("live migration",
-            fmt::format("{}: it may take {} here, not {}", from.id, conf::text_of(to.migrate), conf::text_of(longest)));
+    differs("live migration", fmt::format("{}: the migration timeout is {} instead of {}", from.id,
+                                          conf::text_of(to.migrate), conf::text_of(longest)));
 }
 
 // Probes and notices have no time of their own here. It matters only where the CIB gives them more.
@@ -140,10 +143,10 @@ void drafter::borrowed_timeouts(const cib::resource& from, const config::resourc
   duration of_monitors = to.monitors.empty() ? 20s : duration{};
   for (auto& m : to.monitors) of_monitors = std::max(of_monitors, m.timeout);
   if (own("monitor") > of_monitors)
-    differs("probe timeout", fmt::format("{}: a probe has the time of its longest monitor here: {}, not {}", from.id,
+    differs("probe timeout", fmt::format("{}: probes use the longest monitor timeout: {} instead of {}", from.id,
                                          conf::text_of(of_monitors), conf::text_of(own("monitor"))));
   if (own("notify") > to.start_timeout)
-    remark("notify timeout", fmt::format("{}: a notice has the time of its start here: {}, not {}", from.id,
+    remark("notify timeout", fmt::format("{}: notifications use the start timeout: {} instead of {}", from.id,
                                          conf::text_of(to.start_timeout), conf::text_of(own("notify"))));
 }
 

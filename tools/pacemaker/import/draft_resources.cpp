@@ -40,7 +40,7 @@ void drafter::resources() {
   for (auto& set : from_.operation_defaults)
     for (auto& [name, value] : set.values)
       if (name != "timeout" && name != "on-fail" && told.insert(name).second)
-        remark("op_defaults", fmt::format("op_defaults {}={}: no counterpart", name, value));
+        remark("op_defaults", fmt::format("op_defaults {}={}: not supported", name, value));
 }
 
 void drafter::leave_out(const cib::resource& from, const std::string& feature, const std::string& why) {
@@ -68,8 +68,8 @@ std::optional<std::string> drafter::name_for(const cib::resource& from, std::set
   if (!met_.emplace(from.id).second) return {}; // defined twice: the first counts, which was said
   auto name = usable_name(from.id);
   if (!taken.insert(name).second)
-    return leave_out(from, "name", "its name would be " + name + ", as that of another"), std::nullopt;
-  if (name != from.id) differs("name", fmt::format("{}: no name here; it is {}", from.id, name));
+    return leave_out(from, "name", "the converted name " + name + " is already in use"), std::nullopt;
+  if (name != from.id) differs("name", fmt::format("{}: invalid name; renamed to {}", from.id, name));
   return name;
 }
 
@@ -82,7 +82,7 @@ config::parameters drafter::parameters(const cib::resource& from) {
     if (conf::name_fault(name).empty())
       known.emplace(name, value);
     else
-      differs("parameter name", fmt::format("{}: its parameter '{}' has no name here; left out", from.id, name));
+      differs("parameter name", fmt::format("{}: invalid parameter name '{}'; left out", from.id, name));
   return known;
 }
 
@@ -94,18 +94,19 @@ bool drafter::primitive(const cib::resource& from) {
   config::agent_ref agent{std::string{from.standard}, std::string{from.provider}, std::string{from.agent}};
   if (agent.standard == "service") { // whatever the machine has of that name: where systemd runs, a unit
     agent.standard = "systemd";
-    remark("service", fmt::format("{}: service:{} is systemd:{} here", from.id, agent.type, agent.type));
+    remark("service", fmt::format("{}: service:{} converted to systemd:{}", from.id, agent.type, agent.type));
   }
   bool run = std::find(can_.standards.begin(), can_.standards.end(), agent.standard) != can_.standards.end();
   if (!run)
-    return leave_out(from, "agent standard", fmt::format("agents of the standard '{}' are not run", agent.standard)),
+    return leave_out(from, "agent standard", fmt::format("agent class '{}' is not supported", agent.standard)),
            false;
   auto readable = conf::parse_agent(conf::text_of(agent));
   if (!readable || *readable != agent)
-    return leave_out(from, "agent standard", fmt::format("no agent of ours: {}", conf::text_of(agent))), false;
+    return leave_out(from, "agent standard", fmt::format("invalid agent name: {}", conf::text_of(agent))), false;
   if (r.container.valid())
     differs("container",
-            fmt::format("{}: when it fails, it is restarted, and not {}", from.id, in_.resources[r.container].name));
+            fmt::format("{}: a failure restarts this resource instead of its container {}",
+                        from.id, in_.resources[r.container].name));
   config::resource to;
   to.name = resource_name{*name};
   to.agent = agent;
@@ -115,11 +116,12 @@ bool drafter::primitive(const cib::resource& from) {
     remark("parameters of a unit", fmt::format("{}: a unit or an init script takes no parameters; left out", from.id));
   for (auto& set : from.params)
     if (set.when) {
-      differs("parameter rule", fmt::format("{}: parameters under a rule, as they are now", from.id));
+      differs("parameter rule", fmt::format("{}: rule-based parameters were fixed at their current values", from.id));
       break;
     }
   if (std::ranges::any_of(from.meta, [](auto& set) { return set.when.has_value(); }))
-    differs("meta attribute rule", fmt::format("{}: meta attributes under a rule, as they are now", from.id));
+    differs("meta attribute rule", fmt::format("{}: rule-based meta attributes were fixed at their current values",
+                                               from.id));
   operations(from, to);
   meta(r, to);
   migration(from, to);
@@ -144,28 +146,28 @@ void drafter::meta(const sched::resource& r, config::resource& to) {
     to.on_twice = r.on_multiple == sched::multiple_active::block       ? config::twice_policy::block
                   : r.on_multiple == sched::multiple_active::stop_only ? config::twice_policy::stop
                                                                        : config::twice_policy::keep;
-  if (r.maintenance) remark("maintenance", fmt::format("{}: maintenance=true is managed = false here", r.name));
+  if (r.maintenance) remark("maintenance", fmt::format("{}: maintenance=true converted to managed = false", r.name));
   to.stickiness = score{r.stickiness.value_or(in_.settings.stickiness)};
   if (r.target == sched::role::stopped) to.target = config::role::stopped;
   auto threshold = r.migration_threshold.value_or(0);
   if (threshold >= score::limit) threshold = 0;
   if (threshold > static_cast<std::int32_t>(every_failure))
     remark("migration-threshold",
-           fmt::format("{}: migration-threshold {} is {} here", r.name, threshold, every_failure));
+           fmt::format("{}: migration-threshold {} changed to {}", r.name, threshold, every_failure));
   to.failure_threshold = std::min(static_cast<std::uint32_t>(threshold), every_failure);
   to.failure_timeout = within(r.failure_timeout_ms, 1s, conf::longest);
   if (to.failure_timeout && *to.failure_timeout != std::chrono::milliseconds{r.failure_timeout_ms})
-    remark("failure-timeout", fmt::format("{}: failure-timeout {}ms is {}ms here", r.name, r.failure_timeout_ms,
+    remark("failure-timeout", fmt::format("{}: failure-timeout {}ms changed to {}ms", r.name, r.failure_timeout_ms,
                                           std::chrono::floor<std::chrono::milliseconds>(*to.failure_timeout).count()));
 }
 
 void drafter::unsaid_meta(const sched::resource& r) {
   if (r.on_multiple != sched::multiple_active::stop_start && is_in_clone(in_, r))
-    differs("multiple-active", fmt::format("{}: multiple-active: no counterpart in a clone", r.name));
+    differs("multiple-active", fmt::format("{}: multiple-active: not supported in a clone", r.name));
   bool unfenced = std::ranges::any_of(in_.resources, [](auto& other) { return other.fence_device && other.unfences; });
   if (r.needs == sched::requirement::nothing || (r.needs == sched::requirement::unfencing && !unfenced) ||
       (r.needs == sched::requirement::quorum && in_.settings.fencing))
-    differs("requires", fmt::format("{}: requires: no counterpart; what may run elsewhere waits for a proof", r.name));
+    differs("requires", fmt::format("{}: requires: not supported; recovery always waits for fencing", r.name));
 }
 
 // --- containers ---
@@ -175,11 +177,11 @@ void drafter::bundle(const cib::resource& from) {
   auto name = name_for(from, names_);
   if (!name) return;
   auto& b = *from.bundle;
-  if (b.engine == "rkt") return leave_out(from, "bundle", "there is no rkt any more");
+  if (b.engine == "rkt") return leave_out(from, "bundle", "rkt is not supported");
   const auto* inner = from.children.empty() ? nullptr : &from.children.front();
   if (inner && inner->standard == "stonith") device(*std::exchange(inner, nullptr)); // it needs no place
   if (inner && inner->standard != "ocf")
-    return leave_out(from, "bundle", "only an OCF agent looks after what is inside a container");
+    return leave_out(from, "bundle", "only OCF agents can run inside a container");
   std::vector<node_name> nodes;
   for (auto& n : out_.cluster.nodes) nodes.push_back(n.name);
   // An agent that speaks to the cluster goes by the name that the cluster knows: the container takes the agent's.
@@ -223,7 +225,7 @@ void drafter::group(const cib::resource& from, std::optional<config::clone_optio
   g.name = config::group_name{*name};
   g.clone = std::move(cloned);
   if (!r.members_together || !r.members_in_order)
-    differs("loose group", fmt::format("{}: a group without order or colocation: a group has both", from.id));
+    differs("loose group", fmt::format("{}: group members are always ordered and colocated", from.id));
   for (auto& m : from.children) {
     if (!ids_.contains(m.id)) continue;
     if (m.standard == "stonith") {
@@ -233,7 +235,7 @@ void drafter::group(const cib::resource& from, std::optional<config::clone_optio
     if (!primitive(m)) continue;
     auto& member = out_.cluster.resources.back();
     if (std::exchange(member.priority, r.priority) != r.priority)
-      remark("priority", fmt::format("{}: another priority than its group {}, whose own decides", m.id, from.id));
+      remark("priority", fmt::format("{}: uses the priority of its group {} instead of its own", m.id, from.id));
     g.members.push_back(member.name);
   }
   if (g.members.empty()) return void(left_out_.emplace(from.id));
@@ -270,9 +272,10 @@ void drafter::number_last(const sched::resource& clone) {
     written.clone->max = static_cast<std::uint32_t>(std::min<std::size_t>(c.nodes.size(), config::max_instances));
   if (clone.ordered || clone.notify)
     differs("globally-unique",
-            fmt::format("{}: numbered instances are neither ordered nor told of each other", clone.name));
+            fmt::format("{}: numbered clones support neither ordered nor notify", clone.name));
   if (clone.interleave)
-    remark("interleave", fmt::format("{}: numbered instances wait for all that is before them", clone.name));
+    remark("interleave", fmt::format("{}: numbered clones are not interleaved; they wait for all instances of their "
+                                     "dependencies", clone.name));
   config::add_numbered(c, written);
   out_.sections.back().kind = conf::named_kind::group;
 }
@@ -284,7 +287,7 @@ void drafter::clone(const cib::resource& from) {
   auto& inner = from.children.front();
   if (inner.standard == "stonith") return device(inner); // it needs no place, and so no second one
   if (r.promotable && !can_.promotable)
-    return leave_out(from, "promotable", "promotable resources are not carried out by this version");
+    return leave_out(from, "promotable", "promotable resources are not supported by this version");
   bool of_units = takes_no_more_than_a_name(inner.standard) ||
                   std::ranges::any_of(inner.children, [](auto& m) { return takes_no_more_than_a_name(m.standard); });
   if (r.promotable && of_units)
@@ -293,24 +296,25 @@ void drafter::clone(const cib::resource& from) {
   config::clone_options c;
   // None at all is a way to stop it. Left out, it would no longer hold back what needs it.
   bool none = r.clone_max == 0u;
-  if (none) remark("clone-max", fmt::format("{}: clone-max=0 is target = \"stopped\" here", from.id));
+  if (none) remark("clone-max", fmt::format("{}: clone-max=0 converted to target = \"stopped\"", from.id));
   if (r.promotable && r.promoted_max == 0)
-    remark("promoted-max", fmt::format("{}: promoted-max=0 is target = \"started\" here", from.id));
+    remark("promoted-max", fmt::format("{}: promoted-max=0 converted to target = \"started\"", from.id));
   if (r.clone_max && !none) c.max = std::min(*r.clone_max, config::max_instances);
   c.interleave = r.interleave;
   c.ordered = r.ordered;
   c.notify = r.notify && !takes_no_more_than_a_name(inner.standard); // whose agent has nothing that could be told
   bool numbered = can_be_numbered(from);
   if (r.unique && !numbered)
-    differs("globally-unique", fmt::format("{}: globally-unique: instances have no number", from.id));
+    differs("globally-unique", fmt::format("{}: globally-unique is not supported for this clone; its instances are "
+                                           "anonymous", from.id));
   if (r.clone_node_max > 1 && (numbered || can_.many_on_a_node))
     c.node_max = std::min(r.clone_node_max, config::max_instances);
   if (r.clone_node_max > 1 && !numbered && !can_.many_on_a_node)
     differs("clone-node-max",
-            fmt::format("{}: more than one instance on a node: not carried out by this version", from.id));
+            fmt::format("{}: more than one instance on a node: not supported by this version", from.id));
   if (r.notify && !can_.notify) {
     c.notify = false;
-    remark("notify", fmt::format("{}: notifications are not carried out by this version", from.id));
+    remark("notify", fmt::format("{}: notifications are not supported by this version", from.id));
   }
   auto written = out_.cluster.resources.size();
   if (inner.kind == cib::resource_kind::group) {
@@ -326,7 +330,7 @@ void drafter::clone(const cib::resource& from) {
     promotable(from, inner, out_.cluster.resources[i]);
   for (auto i = written; i < out_.cluster.resources.size(); ++i)
     if (std::exchange(out_.cluster.resources[i].priority, r.priority) != r.priority)
-      remark("priority", fmt::format("{}: another priority than its clone {}, whose own decides", inner.id, from.id));
+      remark("priority", fmt::format("{}: uses the priority of its clone {} instead of its own", inner.id, from.id));
   if (auto found = name_of_.find(inner.id); found != name_of_.end() && out_.cluster.resources.size() > written)
     name_of_.emplace(from.id, found->second);
   else

@@ -37,7 +37,7 @@ void drafter::shutter(const cib::resource& from, config::fence_device& d) {
   if (d.agent != config::scsi_agent) return;
   d.plugs.clear(); // the names that corosync knows
   for (const char* name : {"nodename", "key_value", "corosync_cmap_path"}) d.params.erase(name);
-  remark("storage fencing", fmt::format("{}: the nodes get other keys than corosync gave them", from.id));
+  remark("storage fencing", fmt::format("{}: the nodes get different reservation keys than under Corosync", from.id));
 }
 
 // All or none: where two of them were needed, one alone would leave the node a way to its disks.
@@ -50,7 +50,7 @@ void drafter::storage() {
   for (const auto& f : conf::validate(alone, can_)) {
     if (f.level != conf::severity::error || !f.key.text().starts_with("fence.")) continue;
     for (const auto& d : alone.devices) {
-      differs("no proof of death", fmt::format("{}: {}: {}; left out", d.name.text, f.key.text(), f.what));
+      differs("unusable fence device", fmt::format("{}: {}: {}; left out", d.name.text, f.key.text(), f.what));
       std::erase_if(out_.sections,
                     [&](const auto& s) { return s.kind == conf::named_kind::device && s.name == d.name.text; });
     }
@@ -64,16 +64,17 @@ void drafter::storage() {
     freed += (freed.empty() ? "" : ", ") + r.name.text;
   }
   differs("storage fencing",
-          fmt::format("a node that is shut out of the storage is not dead: that frees {}. Add \"storage\" to `accepts` "
-                      "of whatever else changes nothing but those disks",
-                      freed.empty() ? "nothing yet" : "only " + freed));
+          fmt::format("storage fencing does not power off a node, so it allows failover of {}. Add \"storage\" to "
+                      "`accepts` of any other resource that changes nothing except those disks",
+                      freed.empty() ? "no resource yet" : "only " + freed));
 }
 
 // The peer's agent for DLM leaves fencing to the peer.
 void drafter::lock_manager(const cib::resource& from, config::resource& to) {
   if (to.agent.standard != "ocf") return;
   if (to.agent.type == "o2cb")
-    remark("lock manager", fmt::format("{}: today's OCFS2 has no such daemon, with any manager; take it out", from.id));
+    remark("lock manager",
+           fmt::format("{}: current OCFS2 versions do not have this daemon; remove the resource", from.id));
   if (to.agent.type != "controld") return;
   to.agent = {"ocf", "troupe", "dlm"};
   std::erase_if(to.params, [&](auto& p) {
@@ -81,7 +82,7 @@ void drafter::lock_manager(const cib::resource& from, config::resource& to) {
     return p.first != "args";
   });
   if (in_.settings.fencing)
-    remark("lock manager", fmt::format("{}: ocf:troupe:dlm here; Corosync has to go on running for it", from.id));
+    remark("lock manager", fmt::format("{}: converted to ocf:troupe:dlm; keep Corosync running for it", from.id));
   else
     differs("lock manager", fmt::format("{}: it does not start without fencing", from.id));
 }

@@ -84,13 +84,13 @@ void drafter::unsaid(pugi::xml_node element, const std::string& whose) {
                 : id.empty() || known == std::end(known_elements) || known->attributes == of_sets ? whose
                                                                                                   : std::string{id};
     if (known == std::end(known_elements)) {
-      remark("element", fmt::format("{}: <{}>: no counterpart{}", id.empty() ? cib::text{"the CIB"} : id, tag,
-                                    tag == "acls" ? "; [access] says who may look, and who may give orders" : ""));
+      remark("element", fmt::format("{}: <{}>: not supported{}", id.empty() ? cib::text{"the CIB"} : id, tag,
+                                    tag == "acls" ? "; grant access in [access]" : ""));
       continue;
     }
     for (auto a : e.attributes())
       if (!lists(known->attributes, a.name()))
-        remark("attribute", fmt::format("{} of {}: no counterpart", a.name(), name));
+        remark("attribute", fmt::format("{} of {}: not supported", a.name(), name));
     unsaid(e, name);
   }
 }
@@ -107,19 +107,20 @@ void drafter::unsaid_rule(pugi::xml_node set, pugi::xml_node rule, const std::st
     return tag == "date_expression" || tag == "expression" || !e.attribute("id-ref").empty();
   };
   if (varies(rule) || !rule.find_node(varies).empty())
-    differs("rule", fmt::format("{}: values under a rule, as they are now", whose.empty() ? of : whose));
+    differs("rule",
+            fmt::format("{}: rule-based settings were fixed at their current values", whose.empty() ? of : whose));
 }
 
 void drafter::unsaid_value(pugi::xml_node set, pugi::xml_node pair, const std::string& whose) {
   cib::text kind = set.name(), of = set.parent().name(), name = pair.attribute("name").value();
   if (kind == "meta_attributes" && of != "op" && of != "op_defaults" && !lists(known_meta, name))
-    remark("meta attribute", fmt::format("{} of {}: no counterpart", name, whose));
+    remark("meta attribute", fmt::format("{} of {}: not supported", name, whose));
   // How deep it looks is read by operations(); "depth" is what agents call that of themselves, and not asked to be
   // told.
   bool of_depth = name == "OCF_CHECK_LEVEL" || (name == "depth" && cib::text{pair.attribute("value").value()} == "0");
   if (kind == "instance_attributes" && of == "op" && !of_depth)
     differs("operation parameter",
-            fmt::format("{}={} of {}: no counterpart", name, pair.attribute("value").value(), whose));
+            fmt::format("{}={} of {}: not supported", name, pair.attribute("value").value(), whose));
 }
 
 } // namespace troupe::pacemaker::import_cib

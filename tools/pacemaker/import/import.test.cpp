@@ -101,7 +101,7 @@ TEST_CASE("alerts are told by the same programs") {
       <alert id="old" path="/opt/old.sh">
         <meta_attributes id="n"><nvpair id="e" name="enabled" value="false"/></meta_attributes></alert></alerts>)");
   auto d = drafted(from);
-  CHECK(notes(d) == "note: alert: alert old: is not enabled; left out\n");
+  CHECK(notes(d) == "note: alert: alert old: disabled; left out\n");
   REQUIRE(d.cluster.alerts.size() == 2);
   CHECK(d.cluster.alerts[0].program == "/opt/log.sh");
   CHECK(d.cluster.alerts[0].events.size() == 3);
@@ -175,8 +175,8 @@ TEST_CASE("on-fail of each operation, also by default; only what leaves no doubt
                            dummy("x"),
                        {}, {}, R"(<nvpair id="t" name="on-fail" value="standby"/>)");
   auto d = drafted(from);
-  CHECK(notes(d) == "differs: on-fail: db: on-fail=ignore of its stop: no counterpart\n"
-                    "differs: on-fail: x: on-fail=standby of its stop: no counterpart\n");
+  CHECK(notes(d) == "differs: on-fail: db: on-fail=ignore of its stop: not supported\n"
+                    "differs: on-fail: x: on-fail=standby of its stop: not supported\n");
   using config::action, config::consequence;
   auto& r = d.cluster.resources;
   CHECK(r.at(0).monitors.at(0).on_fail == consequence::fence);
@@ -190,7 +190,7 @@ TEST_CASE("a service is a unit; what agents say of a node's health, locations ma
   auto d = drafted(cib_with(R"(<primitive id="a" class="service" type="cron"/>)",
                             R"(<rsc_location id="l" rsc="a"><rule id="r" score="-INFINITY">
                                  <expression id="e" attribute="#health-azure" operation="defined"/></rule></rsc_location>)"));
-  CHECK(notes(d) == "note: service: a: service:cron is systemd:cron here\n");
+  CHECK(notes(d) == "note: service: a: service:cron converted to systemd:cron\n");
   CHECK(conf::text_of(d.cluster.resources.at(0).agent) == "systemd:cron");
   CHECK(d.cluster.locations.at(0).where == "#health-azure");
 }
@@ -244,7 +244,7 @@ TEST_CASE("what a rule says of meta attributes is told") {
       <rule id="r" score="1"><date_expression id="x" operation="gt" start="2001-01-01"/></rule>
       <nvpair id="v" name="target-role" value="Stopped"/></meta_attributes></primitive>)");
   auto d = drafted(from);
-  CHECK(notes(d) == "differs: meta attribute rule: db: meta attributes under a rule, as they are now\n");
+  CHECK(notes(d) == "differs: meta attribute rule: db: rule-based meta attributes were fixed at their current values\n");
   CHECK(d.cluster.resources.at(0).target == config::role::stopped);
 }
 
@@ -255,10 +255,10 @@ TEST_CASE("what it cannot say is told by name, and what refers to it goes with i
     <rsc_ticket id="t" ticket="T" rsc="db"/>
     <rsc_colocation id="c" rsc="db" with-rsc="old" score="INFINITY"/>)",
       R"(<nvpair id="x" name="symmetric-cluster" value="false"/><nvpair id="y" name="cluster-delay" value="60s"/>)");
-  CHECK(notes(drafted(from)) == "note: option: option cluster-delay=60s: no counterpart\n"
-                                "differs: agent standard: old: agents of the standard 'upstart' are not run; left out\n"
-                                "differs: of what is left out: l: of old, which is left out; left out too\n"
-                                "differs: of what is left out: c: of old, which is left out; left out too\n");
+  CHECK(notes(drafted(from)) == "note: option: option cluster-delay=60s: not supported\n"
+                                "differs: agent standard: old: agent class 'upstart' is not supported; left out\n"
+                                "differs: refers to what is left out: l: of old, which was not imported; left out\n"
+                                "differs: refers to what is left out: c: of old, which was not imported; left out\n");
 }
 
 TEST_CASE(
@@ -286,11 +286,11 @@ TEST_CASE("nothing is lost without a word: what no part of the import looks at i
       <operations><op id="o" name="monitor" interval="10s" record-pending="true"><instance_attributes id="i">
       <nvpair id="w" name="trace_ra" value="1"/></instance_attributes></op></operations></primitive>)",
                             R"(<rsc_location id="l" rsc="db" node="n1" score="5" shade="blue"/>)"));
-  CHECK(notes(d) == "note: attribute: description of db: no counterpart\n"
-                    "note: meta attribute: colour of db: no counterpart\n"
-                    "note: attribute: record-pending of db, monitor: no counterpart\n"
-                    "differs: operation parameter: trace_ra=1 of db, monitor: no counterpart\n"
-                    "note: attribute: shade of l: no counterpart\n");
+  CHECK(notes(d) == "note: attribute: description of db: not supported\n"
+                    "note: meta attribute: colour of db: not supported\n"
+                    "note: attribute: record-pending of db, monitor: not supported\n"
+                    "differs: operation parameter: trace_ra=1 of db, monitor: not supported\n"
+                    "note: attribute: shade of l: not supported\n");
 }
 
 TEST_CASE("a watchdog is relied on if there is a time for it") {
@@ -306,14 +306,14 @@ TEST_CASE("a watchdog is relied on if there is a time for it") {
 }
 
 TEST_CASE("what is said of several is said once, with their names") {
-  auto same = merged({{true, "x", "a: no counterpart"},
-                      {false, "x", "b: no counterpart"},
+  auto same = merged({{true, "x", "a: not supported"},
+                      {false, "x", "b: not supported"},
                       {true, "y", "c: other"},
-                      {true, "x", "b: no counterpart"},
-                      {true, "x", "a: no counterpart"}});
+                      {true, "x", "b: not supported"},
+                      {true, "x", "a: not supported"}});
   REQUIRE(same.size() == 3);
-  CHECK((same[0].differs && same[0].text == "a, b: no counterpart"));
-  CHECK((!same[1].differs && same[1].text == "b: no counterpart"));
+  CHECK((same[0].differs && same[0].text == "a, b: not supported"));
+  CHECK((!same[1].differs && same[1].text == "b: not supported"));
 }
 
 TEST_CASE("what the peer does not use is left out with the clone around it") {
@@ -328,8 +328,8 @@ TEST_CASE("a value that is out of range here, and a parameter whose name is none
   auto d = drafted(cib_with(
       R"(<primitive id="db" class="ocf" provider="heartbeat" type="Dummy"><instance_attributes id="i"><nvpair id="a" name="my param" value="1"/><nvpair id="b" name="state" value="/x"/></instance_attributes><meta_attributes id="m"><nvpair id="t" name="failure-timeout" value="2592000s"/></meta_attributes></primitive>)"));
   CHECK(d.cluster.resources.at(0).params == config::parameters{{"state", "/x"}});
-  CHECK(notes(d) == "differs: parameter name: db: its parameter 'my param' has no name here; left out\n"
-                    "note: failure-timeout: db: failure-timeout 2592000000ms is 604800000ms here\n");
+  CHECK(notes(d) == "differs: parameter name: db: invalid parameter name 'my param'; left out\n"
+                    "note: failure-timeout: db: failure-timeout 2592000000ms changed to 604800000ms\n");
   auto power = drafted(cib_with(
       R"(<primitive id="p" class="stonith" type="fence_apc"><instance_attributes id="i"><nvpair id="a" name="_x" value="1"/></instance_attributes></primitive>)"));
   CHECK(power.cluster.devices.at(0).params.empty());
@@ -369,7 +369,7 @@ TEST_CASE("what it wrote is a good cluster.toml and means what was drafted") {
   CHECK(read->resources[3].name.text == "x-y");
   CHECK(read->orders.size() == 1);  // a circle was opened
   CHECK(read->colocations.empty()); // it contradicts the group
-  CHECK(notes(d) == "differs: name: x@y: no name here; it is x-y\n"
+  CHECK(notes(d) == "differs: name: x@y: invalid name; renamed to x-y\n"
                     "differs: refused: order[1]: order constraints form a cycle: a -> b -> g -> c -> g -> a; left out\n"
                     "differs: refused: colocation[0]: 'a' must not run with 'b', but other constraints keep them "
                     "together; left out\n");
@@ -377,9 +377,9 @@ TEST_CASE("what it wrote is a good cluster.toml and means what was drafted") {
 
 TEST_CASE("a comment of what it wrote holds no control character, which TOML would refuse") {
   auto d = drafted(cib_with("<primitive id=\"a\" class=\"l\x7fsb\" type=\"thing\"/>" + dummy("b")));
-  CHECK(notes(d) == "differs: agent standard: a: agents of the standard 'l\x7fsb' are not run; left out\n");
+  CHECK(notes(d) == "differs: agent standard: a: agent class 'l\x7fsb' is not supported; left out\n");
   auto text = cluster_toml(d, "a\x1b[1m\x7f\n.xml");
-  CHECK(text.starts_with("# Made by `troupe import-cib` from a [1m  .xml.\n"));
+  CHECK(text.starts_with("# Generated by `troupe import-cib` from a [1m  .xml.\n"));
   CHECK(text.find("'l sb'") != std::string::npos);
   conf::diagnostics found;
   auto read = conf::parse_cluster_file(text, found);

@@ -43,7 +43,7 @@ TEST_CASE("defaults that change with the hour differ") {
                             R"(<rsc_defaults><meta_attributes id="m"><rule id="r">
       <date_expression id="d" operation="date_spec"><date_spec id="s" hours="9-16"/></date_expression></rule>)" +
                                 option("resource-stickiness", "7") + "</meta_attributes></rsc_defaults>"));
-  CHECK(notes(d) == "differs: rule: rsc_defaults: values under a rule, as they are now\n");
+  CHECK(notes(d) == "differs: rule: rsc_defaults: rule-based settings were fixed at their current values\n");
 }
 
 TEST_CASE("a member has the parameters of its group, unless it says others") {
@@ -59,7 +59,7 @@ TEST_CASE("times and answers of operations that have none here are told") {
       <op id="a" name="migrate_to" interval="0" timeout="8h" on-fail="block"/><op id="b" name="monitor" interval="0" timeout="300s"/>
       <op id="c" name="notify" interval="0" timeout="90s"/></operations>)")));
   CHECK(tells(d, "differs: on-fail: vm: on-fail=block of its migrate_to"));
-  CHECK(tells(d, "differs: live migration: vm: it may take 4h here, not 8h"));
+  CHECK(tells(d, "differs: live migration: vm: the migration timeout is 4h instead of 8h"));
   CHECK(tells(d, "differs: probe timeout: vm:"));
   CHECK(tells(d, "note: notify timeout: vm:"));
 }
@@ -69,7 +69,7 @@ TEST_CASE("a management board fences its own machine and no other") {
   auto d = drafted(cib_with(boards, R"(<rsc_location id="l" rsc="b1" node="n1" score="-INFINITY"/>)"));
   REQUIRE(d.cluster.devices.size() == 1);
   CHECK(d.cluster.devices[0].targets == std::vector{node_name{"n1"}});
-  CHECK(tells(d, "differs: targets: b2: fence_ipmilan switches one machine"));
+  CHECK(tells(d, "differs: targets: b2: fence_ipmilan controls one machine"));
 }
 
 TEST_CASE("a device that is banned from all nodes stays out of use") {
@@ -151,7 +151,7 @@ TEST_CASE("a device fences who is in its list or in its map; what it is told und
 TEST_CASE("the lock manager gets the agent that leaves fencing to us") {
   auto d = drafted(cib_with(agent_with("dlm", "controld")));
   CHECK(conf::text_of(d.cluster.resources.at(0).agent) == "ocf:troupe:dlm");
-  CHECK(tells(d, "note: lock manager: dlm: ocf:troupe:dlm here; Corosync"));
+  CHECK(tells(d, "note: lock manager: dlm: converted to ocf:troupe:dlm; keep Corosync"));
   CHECK(tells(drafted(cib_with(agent_with("dlm", "controld"), {}, option("stonith-enabled", "false"))),
               "differs: lock manager"));
 }
@@ -165,7 +165,7 @@ TEST_CASE("services wait for their node as long as there, and what is removed ru
   CHECK(d.cluster.on_removal == config::removal_policy::release);
   d = drafted(cib_with(db, {}, lock));
   CHECK(d.cluster.shutdown_lock == 168h);
-  CHECK(tells(d, "for a week at most"));
+  CHECK(tells(d, "at most one week"));
 }
 
 TEST_CASE("a member of a group moves while it runs, unless the group is cloned") {
@@ -189,7 +189,7 @@ TEST_CASE("what is said alike of all containers of a bundle holds anywhere") {
     return R"(<rsc_location rsc="b" role="Promoted" score="7" id="l)" + n + R"(" node="b-)" + n + R"("/>)";
   };
   CHECK(places_of(drafted(cib_with(bundle, in("0") + in("1")))) == "db anywhere 7\n");
-  CHECK(tells(drafted(cib_with(bundle, in("0"))), "differs: of what is left out: l0"));
+  CHECK(tells(drafted(cib_with(bundle, in("0"))), "differs: missing dependency: l0"));
 }
 
 TEST_CASE("of Pacemaker 3 a score that is not set forbids nothing, and a rule may name the role Started") {

@@ -30,7 +30,7 @@ TEST_CASE("remote nodes are light ones, and a guest runs in its machine") {
 TEST_CASE("what hangs on the connection to a remote node differs") {
   auto d = drafted(cib_with(R"(<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>)" + db,
                             R"(<rsc_order id="o" first="far" then="db"/>)"));
-  CHECK(notes(d).find("differs: remote node: o: db does not wait for that node") != std::string::npos);
+  CHECK(notes(d).find("differs: remote node: o: db will not wait for the remote node") != std::string::npos);
 }
 
 TEST_CASE("utilization comes along where a strategy uses it, and health with its colours") {

@@ -132,7 +132,7 @@ void read_uri(std::string_view uri, successor& out) {
   out.params["ip"] = host.empty() ? "localhost" : std::string(host.substr(0, host.find(':')));
   if (auto port = host.find(':'); port != std::string_view::npos) out.params["ipport"] = host.substr(port + 1);
   if (uri.substr(0, std::min(from, uri.size())).ends_with("+ssh") && (path == "/system" || path.size() < 2)) return;
-  out.to_do.push_back(fmt::format("it logs in by ssh and calls virsh there, where {} was used", uri));
+  out.to_do.push_back(fmt::format("it logs in with ssh and runs virsh, instead of connecting to {}", uri));
 }
 
 void translate(const renamed& to, const std::string& value, successor& out) {
@@ -158,7 +158,9 @@ void translate(const renamed& to, const std::string& value, successor& out) {
   case meaning::transport:
     if (value != "https") out.lost.emplace_back(to.before);
     break;
-  case meaning::credentials: out.to_do.push_back(fmt::format("give it what {}={} stood for", to.before, value)); break;
+  case meaning::credentials:
+    out.to_do.push_back(fmt::format("add the credentials that {}={} provided", to.before, value));
+    break;
   }
 }
 

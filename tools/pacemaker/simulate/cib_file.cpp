@@ -9,7 +9,7 @@ namespace troupe::pacemaker::simulate {
 
 result<std::string> text_of_cib(const std::string& path) {
   std::error_code fault;
-  if (std::filesystem::is_directory(path, fault)) return failure(fmt::format("{} is a directory, no CIB", path));
+  if (std::filesystem::is_directory(path, fault)) return failure(fmt::format("{} is a directory, not a CIB file", path));
   std::ifstream file{path, std::ios::binary};
   if (!file) return failure(fmt::format("cannot read {}", path));
   std::string text;

@@ -87,7 +87,7 @@ result<void> known(const pacemaker::input& in, const std::vector<std::string>& a
   for (auto& name : asked) {
     auto at = [&](const std::string& n) { return contains(names, n); };
     if (!at(name) && !at(name.substr(0, name.rfind(':'))))
-      return failure(fmt::format("there is no resource {}; {}", name, conf::suggestion(name, names, "there are")));
+      return failure(fmt::format("there is no resource {}; {}", name, conf::suggestion(name, names, "resources")));
   }
   return {};
 }
@@ -98,7 +98,7 @@ int explain(const arguments& args, const pacemaker::input& in, const pacemaker::
   for (auto& name : args.why) {
     text += why_text(in, o, name);
     answers.push_back(why_json(in, o, name));
-    if (answers.back()["primitives"].empty()) return fail(fmt::format("{} has no instance of that number", name));
+    if (answers.back()["primitives"].empty()) return fail(fmt::format("{}: there is no instance with that number", name));
   }
   std::cout << (args.json ? answers.dump(2) + "\n" : text);
   return 0;

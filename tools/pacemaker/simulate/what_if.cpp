@@ -29,7 +29,7 @@ result<void> node_lost(input& in, const std::string& name) {
   if (!n) return tl::unexpected(n.error());
   auto& node = in.nodes[*n];
   if (node.kind != node_kind::cluster)
-    return failure(fmt::format("{} is no cluster node: its connection decides whether it is up", name));
+    return failure(fmt::format("{} is a remote or guest node: its state depends on its connection resource", name));
   node.seen = true;
   node.in_membership = false;
   node.process_online = false;
