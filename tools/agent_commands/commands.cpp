@@ -1,6 +1,7 @@
 #include "tools/agent_commands/commands.hpp"
 
 #include "agents/ocf/node_number.hpp"
+#include "messages/events/text.hpp"
 #include "tools/agent_commands/cib_text.hpp"
 #include "tools/agent_commands/cluster_text.hpp"
 #include "tools/agent_commands/resource_text.hpp"
@@ -51,7 +52,7 @@ int give(const console::request& what) {
   if (!told) return code;
   auto refused = told->what.refused;
   return refused == refusal::none || refused == refusal::no_directive ? int{ok}
-                                                                      : say_why(std::string(name_of(refused)), error);
+                                                                      : say_why(std::string(plain_text(refused)), error);
 }
 
 bool same_name(const std::string& a, const std::string& b) {
@@ -148,7 +149,7 @@ int ban(const resource_order& o) {
     auto told = asked<console::ordered>(console::order{command::config_set{now->version, std::move(*next)}}, code);
     if (!told) return code;
     if (told->what.refused == refusal::none || told->what.refused == refusal::nothing_changes) return ok;
-    if (told->what.refused != refusal::stale_config) return say_why(std::string(name_of(told->what.refused)), error);
+    if (told->what.refused != refusal::stale_config) return say_why(std::string(plain_text(told->what.refused)), error);
   }
   return say_why("the configuration keeps changing concurrently. Try again.", error);
 }

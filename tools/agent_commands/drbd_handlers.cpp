@@ -1,5 +1,6 @@
 #include "tools/agent_commands/drbd_handlers.hpp"
 
+#include "messages/events/text.hpp"
 #include "tools/agent_commands/commands.hpp"
 
 #include <chrono>
@@ -29,7 +30,8 @@ bool set_marks(const std::vector<std::string>& nodes, const std::string& mark, c
     if (auto* done = std::get_if<console::ordered>(&told.what); told.code == ok && done != nullptr) {
       auto refused = done->what.refused;
       if (refused == refusal::none || refused == refusal::nothing_changes) return true;
-      return say_why(std::string(name_of(refused)) + "; the host names in DRBD must match the node names", error) == ok;
+      return say_why(std::string(plain_text(refused)) + "; the host names in DRBD must match the node names", error) ==
+             ok;
     }
     if (told.code == disconnected || --tries_left == 0) return false;
   }

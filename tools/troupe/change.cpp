@@ -1,5 +1,6 @@
 #include "tools/troupe/change.hpp"
 
+#include "messages/events/text.hpp"
 #include "messages/types/utf8.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
@@ -16,7 +17,7 @@ int refuse_removal(const talk_options& o, const std::vector<node_name>& kept) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     auto names = s.cluster ? still_needed(*s.cluster, kept) : std::string();
     return fail("refused: " + (names.empty() ? "" : "the new configuration removes " + names + "; ") +
-                std::string(name_of(refusal::still_holds)));
+                std::string(plain_text(refusal::still_holds)));
   });
 }
 
@@ -36,7 +37,7 @@ void say_outcome(const talk_options& o, std::uint64_t version, const outcome& wh
          " is not the active version. Review the changes with `troupe history --versions`, then apply again.");
     return;
   case refusal::still_holds: refuse_removal(o, kept); return;
-  default: fail("refused: " + std::string(name_of(what.refused)));
+  default: fail("refused: " + std::string(plain_text(what.refused)));
   }
 }
 

@@ -20,6 +20,7 @@
 #include "actors/history/messages.hpp"
 #include "actors/node/node_main.hpp"
 #include "messages/config/config_codec.hpp"
+#include "messages/events/text.hpp"
 #include "transport/peer_link.hpp"
 
 #include <fmt/format.h>
@@ -433,7 +434,7 @@ void carry_out(caller_actor* self, const note_attribute& asked) {
   if (!self->state.may_all)
     return submit_then(self, command::attributes{{asked.what}}, {}, [self](const outcome& became) {
       if (became.refused == refusal::none) return reply(self, noted{});
-      reply(self, failed{std::string(name_of(became.refused))});
+      reply(self, failed{std::string(plain_text(became.refused))});
     });
   ask_book<attributes::attribute_noted>(self, attributes::note_attribute{asked.what},
                                         [](attributes::attribute_noted&) { return noted{}; });

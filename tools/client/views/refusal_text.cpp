@@ -1,5 +1,7 @@
 #include "tools/client/views/refusal_text.hpp"
 
+#include "messages/events/text.hpp"
+
 #include <algorithm>
 
 namespace troupe::cli {
@@ -68,7 +70,7 @@ std::string refusal_text(const console::request& asked, refusal why) {
   if (auto* order = std::get_if<console::order>(&asked))
     text = std::visit([&](auto& what) { return text_of(what, why); }, order->what);
   if (auto* fence = std::get_if<console::fence>(&asked)) text = text_of(*fence, why);
-  return text.empty() ? std::string(name_of(why)) : text;
+  return text.empty() ? std::string(plain_text(why)) : text;
 }
 
 std::string nothing_to_move(const console::cluster_status& c, const command::directive& move) {
