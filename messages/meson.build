@@ -69,6 +69,8 @@ consensus_codec_dep = declare_dependency(link_with: consensus_codec_lib, include
 
 # The conversation over the control socket.
 console_codec_lib = static_library('console_codec', 'console/console.cpp', 'console/console_codec.cpp', 'console/console_fields.cpp',
+    'findings/catalog.cpp',
+    'findings/text.cpp',
   'console/forecast.cpp', 'console/wait_reason.cpp',
     'events/event.cpp',
     'events/event_fields.cpp',
@@ -88,6 +90,7 @@ unit_tests += [['messages',
     'config/config_codec.test.cpp',
     'consensus_codec.test.cpp',
     'console/console_codec.test.cpp',
+    'findings/catalog.test.cpp',
     'events/event.test.cpp',
     'gossip_codec.test.cpp',
     'types/types.test.cpp'),

@@ -1,5 +1,6 @@
 // What systemd starts at boot beside the cluster: one program, seldom, whose answer nobody waits for.
 #include "actors/resource/executor.hpp"
+#include "messages/findings/kinds.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -13,9 +14,13 @@ bool runs_here(executor_actor* self, const resource_name& r) {
   return std::any_of(held.begin(), held.end(), [&](auto& h) { return h.what.resource == r; });
 }
 
-std::string line_of(executor_actor* self, const agents::systemd::unit_guess& g) {
-  return boot_text(g) + ". `" + way_to_end(g, runs_here(self, g.resource)) + "` on " + self->state.set.self.text +
-         " ends that";
+console::finding finding_of(executor_actor* self, const agents::systemd::unit_guess& g) {
+  bool in_use = g.own || runs_here(self, g.resource); // stopping the unit would stop the resource
+  return console::describe(
+      {.kind = in_use ? console::finding_kind::unit_enabled : console::finding_kind::unit_conflicts,
+       .node = self->state.set.self,
+       .resource = g.resource,
+       .name = g.unit});
 }
 
 void ask(executor_actor* self) {
@@ -61,14 +66,14 @@ void on_units_shown(executor_actor* self, const units_shown& told) {
   if (said && !said->timed_out && said->status == 0) look.found = started_at_boot(look.asked, said->output);
   for (auto& g : look.found)
     if (std::find(before.begin(), before.end(), g) == before.end())
-      say(self, env::log_level::warning, line_of(self, g));
+      say(self, env::log_level::warning, text_of(finding_of(self, g)));
   look_at_units(self);
 }
 
 boot_units told_of_units(executor_actor* self) {
   auto& look = self->state.units;
   boot_units out;
-  for (auto& g : look.found) out.lines.push_back(line_of(self, g));
+  for (auto& g : look.found) out.findings.push_back(finding_of(self, g));
   bool old = env::now_of(self) - look.at >= least_between_unit_looks;
   if (!look.found.empty() && !look.under_way && old) ask(self);
   return out;

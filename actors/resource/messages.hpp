@@ -3,6 +3,7 @@
 
 #include "actors/env/caf.hpp"
 #include "actors/resource/lifecycle.hpp"
+#include "messages/findings/finding.hpp"
 
 namespace troupe::resource {
 
@@ -122,7 +123,7 @@ struct executor_activity {
 
 struct ask_boot_units {}; // answered with boot_units
 struct boot_units {
-  std::vector<std::string> lines; // what systemd starts here beside the cluster; a sentence each, with the way out
+  std::vector<console::finding> findings; // units that systemd starts at boot, although the cluster manages them
 };
 
 } // namespace troupe::resource

@@ -25,31 +25,6 @@ std::string shortened(std::string text, std::size_t max) {
   return text.substr(0, end) + "..." + text.substr(from);
 }
 
-void add(std::vector<finding>& to, finding f) {
-  if (to.size() == max_findings) {
-    to.back() = {"there are more such lines than an answer holds", {}, std::min(to.back().how, f.how)};
-    return;
-  }
-  f.what = cut(std::move(f.what), max_shown);
-  f.way_out = cut(std::move(f.way_out), max_shown);
-  to.push_back(std::move(f));
-}
-
-// A sentence that has its colon already gets no second one; what an agent said, in brackets, does not count.
-static bool has_colon(std::string_view text) {
-  int depth = 0;
-  for (std::size_t i = 0; i + 1 < text.size(); ++i) {
-    depth += text[i] == '(' ? 1 : text[i] == ')' ? -1 : 0;
-    if (depth <= 0 && text[i] == ':' && text[i + 1] == ' ') return true;
-  }
-  return false;
-}
-
-std::string text_of(const finding& f) {
-  if (f.way_out.empty()) return f.what;
-  return f.what + (has_colon(f.what) ? "; " : ": ") + f.way_out;
-}
-
 std::string lifting(command::directive_kind kind, const std::string& subject) {
   using enum command::directive_kind;
   switch (kind) {

@@ -9,6 +9,7 @@
 #include "messages/console/forecast.hpp"
 #include "messages/console/wait_reason.hpp"
 #include "messages/events/text.hpp"
+#include "messages/findings/finding.hpp"
 
 #include <string>
 #include <variant>
@@ -239,24 +240,6 @@ enum class standing : std::uint8_t { unknown, votes, learner };                /
 enum class presence : std::uint8_t { never_seen, joined, detached, suspected, lost, down, left };
 enum class phase : std::uint8_t { starting, running, failed, stop_failed, unknown };
 
-// A thing that an operator should know of. All of them are one list; the end of a status for people, its JSON and its
-// exit status follow from it. What the lists of an answer show already, the command makes findings of
-// (tools/client/views/status/status_text.hpp); what only the daemon can tell, it adds to `findings` of the answer.
-enum class severity : std::uint8_t {
-  danger,  // data or services are being damaged now: told first
-  pending, // something is not as configured, or one more loss stops something
-  remark,  // worth knowing, or accepted on purpose: does not change the exit status
-};
-struct finding {
-  std::string what{};    // one sentence without its full stop
-  std::string way_out{}; // a command to type, or a thing to mend; empty: it ends by itself
-  severity how = severity::pending;
-  bool operator==(const finding&) const = default;
-};
-inline constexpr std::size_t max_findings = 256; // of one list; then its last one says that there are more
-void add(std::vector<finding>& to, finding f);   // its texts are cut to max_shown
-std::string text_of(const finding& f);           // what is wrong, and the way out
-
 struct member_line {
   node_name node{};
   bool configured = true;
@@ -298,6 +281,7 @@ struct failure_line {
   stamp last{};
   std::int32_t exit_code = 0;
   std::string note{};
+  std::uint32_t failed_starts = 0, failed_promotes = 0; // since the last success on this node
   bool operator==(const failure_line&) const = default;
 };
 struct attempt_line { // an open fence attempt, or one that failed in this boot of its target
@@ -307,6 +291,8 @@ struct attempt_line { // an open fence attempt, or one that failed in this boot 
   std::string note{};
   bool failed = false;
   duration age{}; // when it was asked
+  std::uint32_t failures = 0; // consecutive failed attempts, including earlier ones
+  std::string last_error{};
   bool operator==(const attempt_line&) const = default;
 };
 struct directive_line {
@@ -350,6 +336,9 @@ struct service_line {
   bool promotable = false;
   std::optional<stamp> again{}; // when it is due: until then its start waits, for its failures
   bool too_many = false;        // more instances run than may
+  // If it can run nowhere: a dependency that is down, or an offline node that could run it.
+  resource_name needs_resource{};
+  node_name needs_node{};
   bool operator==(const service_line&) const = default;
 };
 struct wait_line { // what an instance that is not as it should be waits for
@@ -384,7 +373,8 @@ struct proof_line { // a boot that something waits for: that it is proved dead, 
   std::string last_failure{};         // of the newest attempt
   std::vector<resource_name> held{};  // what may run there; at most max_held_shown
   std::uint32_t more = 0;             // how many more
-  std::string spared{}; // why it is not fenced for the stop that failed there, and what to do; empty: it is to be
+  std::string spared{}; // the text of `obstacle`, for clients up to level 8
+  std::optional<finding> obstacle{}; // why ordinary fencing does not proceed
   bool operator==(const proof_line&) const = default;
 };
 inline constexpr std::size_t max_held_shown = 8;
@@ -418,6 +408,7 @@ struct cluster_status { // from the state
   std::vector<finding> findings{}; // from the state
   std::vector<calendar_line> calendars{};
   std::optional<survival> survives{}; // unset: not requested, no quorum, or an older daemon
+  std::optional<config::no_quorum_policy> no_quorum{}; // not sent by daemons up to level 8
   bool operator==(const cluster_status&) const = default;
 };
 struct replica_line {

@@ -1,5 +1,6 @@
 #include "messages/console/console_codec.hpp"
 
+#include "messages/findings/kinds.hpp"
 #include "messages/types/digest.hpp"
 #include "messages/types/random.hpp"
 
@@ -72,7 +73,11 @@ node_status full_status() {
   c.left_out = 6;
   c.limits = {2s, 5s, 120s, 10s};
   c.halted = "why";
-  c.findings = {{"db runs twice", "troupe stop db", severity::danger}};
+  add(c.findings, {.kind = finding_kind::stop_failed, .node = node_name{"n1"}, .resource = resource_name{"db"},
+                   .device = device_name{"pdu"}, .name = "x", .nodes = {node_name{"n2"}},
+                   .resources = {resource_name{"web"}}, .more_resources = 1, .action = config::action::stop, .count = 2,
+                   .votes_needed = 3, .votes_total = 4, .exit_code = 5, .result = "y", .time = 6s, .cause = "z"});
+  c.no_quorum = config::no_quorum_policy::freeze;
   c.calendars = {{node_name{"n1"}, -2h}};
   return {node_name{"n2"},
           session_id{10},
@@ -84,7 +89,7 @@ node_status full_status() {
           {"fence device rack cannot be used from n2: no route"},
           "no space",
           {{"/ocf", "/mine"}, {"/fence"}, "they are missing"},
-          {{"the calendars differ", "", severity::remark}, {"no commands", "install them"}},
+          {describe({.kind = finding_kind::clock_skew}), {.what = "no commands", .way_out = "install them"}},
           12s};
 }
 
@@ -299,12 +304,15 @@ TEST_CASE("a text is cut between characters") {
 
 TEST_CASE("a list of findings is bounded, and keeps the worst severity of what it left out") {
   std::vector<finding> all;
-  for (std::size_t i = 0; i < max_findings; ++i) add(all, {std::string(2 * max_shown, 'x'), "y", severity::remark});
-  CHECK(all.back() == finding{std::string(max_shown - 3, 'x') + "...", "y", severity::remark});
-  add(all, {"db runs twice", "", severity::danger});
-  add(all, {"the calendars differ", "", severity::remark});
+  for (std::size_t i = 0; i < max_findings; ++i)
+    add(all, {.how = severity::remark, .what = std::string(2 * max_shown, 'x')});
+  CHECK(all.back() == finding{.how = severity::remark, .what = std::string(max_shown - 3, 'x') + "..."});
+  add(all, {.kind = finding_kind::multiple_active});
+  add(all, {.kind = finding_kind::clock_skew});
   CHECK(all.size() == max_findings);
-  CHECK(all.back() == finding{"there are more such lines than an answer holds", "", severity::danger});
+  CHECK(all.back().kind == finding_kind::truncated);
+  CHECK(all.back().count == 3);
+  CHECK(all.back().how == severity::danger);
 }
 
 TEST_CASE("frames: cut anywhere, joined, too large") {

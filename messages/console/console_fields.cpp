@@ -4,6 +4,7 @@
 #include "messages/command/command_codec.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/events/event_fields.hpp"
+#include "messages/findings/kinds.hpp"
 #include "messages/packed.hpp"
 
 #include <utility>
@@ -26,6 +27,9 @@ static config::action last_of(wire_fields&, config::action) {
 }
 static config::fencing_policy last_of(wire_fields&, config::fencing_policy) {
   return config::fencing_policy::off;
+}
+static config::no_quorum_policy last_of(wire_fields&, config::no_quorum_policy) {
+  return config::no_quorum_policy::freeze;
 }
 static command::directive_kind last_of(wire_fields&, command::directive_kind) {
   return command::last_directive;
@@ -199,6 +203,26 @@ static void fields(wire_fields& w, finding& x) {
   w("severity", x.how);
   w("what", x.what);
   w("wayOut", x.way_out);
+  std::string kind(entry_of(x.kind).name);
+  w("kind", kind);
+  if (w.reads()) x.kind = finding_kind_named(kind);
+  w("node", x.node);
+  w("resource", x.resource);
+  w("device", x.device);
+  w("name", x.name);
+  w("nodes", x.nodes, max_finding_subjects);
+  w("resources", x.resources, max_finding_subjects);
+  w("moreResources", x.more_resources);
+  w.maybe("hasAction", "action", x.action);
+  w("count", x.count);
+  w("votesNeeded", x.votes_needed);
+  w("votesTotal", x.votes_total);
+  w.maybe("hasExitCode", "exitCode", x.exit_code);
+  w("result", x.result);
+  w.maybe("hasTime", "time", x.time);
+  w("cause", x.cause);
+  w("impact", x.impact);
+  w("nextCommand", x.next_command);
 }
 static void fields(wire_fields& w, member_line& x) {
   w("node", x.node);
@@ -238,6 +262,8 @@ static void fields(wire_fields& w, failure_line& x) {
   w("last", x.last);
   w("exitCode", x.exit_code);
   w("note", x.note, command::max_note);
+  w("failedStarts", x.failed_starts);
+  w("failedPromotes", x.failed_promotes);
 }
 static void fields(wire_fields& w, attempt_line& x) {
   w("target", x.target);
@@ -246,6 +272,8 @@ static void fields(wire_fields& w, attempt_line& x) {
   w("note", x.note, command::max_note);
   w("failed", x.failed);
   w("age", x.age);
+  w("failures", x.failures);
+  w("lastError", x.last_error);
 }
 static void fields(wire_fields& w, directive_line& x) {
   w("kind", x.kind);
@@ -273,6 +301,8 @@ static void fields(wire_fields& w, service_line& x) {
   w("promotable", x.promotable);
   w.maybe("hasAgain", "again", x.again);
   w("tooMany", x.too_many);
+  w("needsResource", x.needs_resource);
+  w("needsNode", x.needs_node);
 }
 static void fields(wire_fields& w, wait_line& x) {
   w("resource", x.resource);
@@ -305,6 +335,7 @@ static void fields(wire_fields& w, proof_line& x) {
   w("more", x.more);
   w("leftOver", x.left_over);
   w("spared", x.spared, command::max_note);
+  w.maybe("hasObstacle", "obstacle", x.obstacle);
 }
 static void fields(wire_fields& w, cluster_status& x) {
   w("name", x.name, config::max_name);
@@ -333,6 +364,7 @@ static void fields(wire_fields& w, cluster_status& x) {
   w("findings", x.findings, max_findings);
   w("calendars", x.calendars);
   w.maybe("hasSurvival", "survival", x.survives);
+  w.maybe("hasNoQuorum", "noQuorum", x.no_quorum);
 }
 static void fields(wire_fields& w, link_line& x) {
   w("peer", x.peer);

@@ -25,6 +25,7 @@ std::string_view name_of(wait_reason why) {
   case wait_reason::guest_alive: return "guest-alive";
   case wait_reason::replaces: return "replaces";
   case wait_reason::alone: return "alone";
+  case wait_reason::fence_ordered: return "fence-ordered";
   case wait_reason::unknown: break;
   }
   return "unknown";

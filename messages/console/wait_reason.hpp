@@ -28,6 +28,7 @@ enum class wait_reason : std::uint8_t {
   guest_alive,      // it hosts the node, which is not known to be off
   replaces,         // the resource is active on the node, and may be the same service
   alone,            // its own node stopped it for lack of quorum
+  fence_ordered,    // of a node, not an instance: an operator has requested its fencing
   unknown,          // sent by a newer daemon
 };
 std::string_view name_of(wait_reason why); // on the wire and in JSON: "active-elsewhere"

@@ -140,6 +140,8 @@ struct Failure @0xa90be485d637fca1 {
   last @3 :Int64;
   exitCode @4 :Int32;
   note @5 :Text;
+  failedStarts @6 :UInt32;
+  failedPromotes @7 :UInt32;
 }
 
 struct Attempt @0xba1cf596e7480db2 {
@@ -149,6 +151,8 @@ struct Attempt @0xba1cf596e7480db2 {
   note @3 :Text;
   failed @4 :Bool;
   age @5 :Int64;
+  failures @6 :UInt32;
+  lastError @7 :Text;
 }
 
 struct Directive @0xcb2d06a7f8591ec3 {
@@ -187,6 +191,8 @@ struct Service @0xd2b7f9e8409c3156 {
   hasAgain @9 :Bool;
   again @10 :Int64;
   tooMany @11 :Bool;
+  needsResource @12 :Text;
+  needsNode @13 :Text;
 }
 
 struct Wait @0xe3c80af951ad4267 {
@@ -222,6 +228,8 @@ struct Proof @0x85ea2c1b73cf6489 {
   more @7 :UInt32;
   leftOver @8 :Bool;
   spared @9 :Text;
+  hasObstacle @10 :Bool;
+  obstacle @11 :Finding;
 }
 
 struct Cluster @0xdc3e17b8096a2fd4 {
@@ -252,12 +260,35 @@ struct Cluster @0xdc3e17b8096a2fd4 {
   calendars @24 :List(Calendar);
   hasSurvival @25 :Bool;
   survival @26 :Survival;
+  hasNoQuorum @27 :Bool;
+  noQuorum @28 :UInt8;
 }
 
 struct Finding @0xb6f04d1e93a8c572 {
   severity @0 :UInt8;
   what @1 :Text;
   wayOut @2 :Text;
+  kind @3 :Text;
+  node @4 :Text;
+  resource @5 :Text;
+  device @6 :Text;
+  name @7 :Text;
+  nodes @8 :List(Text);
+  resources @9 :List(Text);
+  moreResources @10 :UInt32;
+  hasAction @11 :Bool;
+  action @12 :UInt8;
+  count @13 :UInt32;
+  votesNeeded @14 :UInt32;
+  votesTotal @15 :UInt32;
+  hasExitCode @16 :Bool;
+  exitCode @17 :Int32;
+  result @18 :Text;
+  hasTime @19 :Bool;
+  time @20 :Int64;
+  cause @21 :Text;
+  impact @22 :Text;
+  nextCommand @23 :Text;
 }
 
 struct Link @0xed4f28c91a7b30e5 {

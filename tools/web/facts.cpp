@@ -17,7 +17,7 @@ using screens::age_text;
 
 ordered_json devices_json(const std::vector<console::device_line>& lines) {
   auto seen = list_of(lines, [](const console::device_line& d) {
-    auto when = d.rehearsed ? "rehearsed " + age_text(*d.rehearsed) + " ago" : std::string("not rehearsed yet");
+    auto when = d.rehearsed ? "checked " + age_text(*d.rehearsed) + " ago" : std::string("not checked yet");
     return ordered_json{{"device", d.device.text},
                         {"node", d.node.text},
                         {"targets", list_of(d.targets, [](const node_name& n) { return n.text; })},

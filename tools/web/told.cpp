@@ -3,6 +3,7 @@
 #include "tools/client/screens/page.hpp"
 #include "tools/client/views/failovers.hpp"
 #include "tools/client/views/show.hpp"
+#include "tools/client/views/status/problem_text.hpp"
 #include "tools/client/views/view.hpp"
 #include "tools/web/words.hpp"
 
@@ -16,12 +17,6 @@ using cli::health;
 using nlohmann::ordered_json;
 
 constexpr std::size_t most_unfolded = 30; // services; with more, those that are well are folded until somebody asks
-
-health health_of(const console::finding& f) {
-  return f.how == console::severity::danger    ? health::danger
-         : f.how == console::severity::pending ? health::bad
-                                               : health::off;
-}
 
 // Something of it should run, and nothing may: no node holds any of it.
 bool is_nowhere(const cli::service_row& s, const std::vector<cli::node_row>& nodes) {
@@ -76,12 +71,15 @@ nlohmann::ordered_json cluster_json(const screens::known& k) {
   auto of = k.trouble.empty() ? cli::headline_of(v) : cli::headline{k.trouble, health::danger};
   ordered_json out{{"trouble", k.trouble}, {"name", v.name},         {"seen_by", v.seen_by}, {"leader", v.leader},
                    {"led", v.led},         {"survives", v.survives}, {"headline", of.text},  {"is", word_of(of.is)}};
-  out["findings"] = list_of(v.findings, [](const console::finding& f) {
-    return ordered_json{{"what", f.what},
-                        {"way_out", f.way_out},
-                        {"is", word_of(health_of(f))},
-                        {"wrong", f.how != console::severity::remark},
-                        {"fencing", screens::is_about_fencing(f)}};
+  out["summary"] = v.summary;
+  out["findings"] = list_of(v.problems, [](const cli::problem& p) {
+    return ordered_json{{"kind", entry_of(p.cause.kind).name},
+                        {"label", cli::urgency_label(p.label)},
+                        {"what", p.cause.what},
+                        {"details", cli::detail_lines(p)},
+                        {"is", word_of(cli::health_of(p.label))},
+                        {"wrong", p.label != console::urgency::notice},
+                        {"fencing", screens::is_about_fencing(p)}};
   });
   out["services"] = services_json(v.services, v.nodes);
   if (v.services.size() > most_unfolded) out["folded"] = services_json(cli::folded(v.services, most_unfolded), v.nodes);

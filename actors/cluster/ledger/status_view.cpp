@@ -79,7 +79,8 @@ void fill_services(const state& s, console::cluster_status& out) {
   for (auto& [key, found] : s.all<failure_key>()) {
     auto& f = found.value;
     append(out.failures, out.left_out,
-           {key.resource, key.node, f.count, f.last, f.exit_code, console::shortened(f.note, max_noted)});
+           {key.resource, key.node, f.count, f.last, f.exit_code, console::shortened(f.note, max_noted),
+            f.failed_starts, f.failed_promotes});
   }
 }
 
@@ -99,6 +100,7 @@ console::cluster_status status_of(const state& s) {
   out.now = s.now();
   out.configuration = s.version_of(configuration_key{});
   out.fencing = configured.fencing;
+  out.no_quorum = configured.no_quorum;
   out.limits = {configured.tolerate, configured.restart_grace, configured.boot_grace, configured.late_margin};
   for (auto& [key, found] : s.all<member_key>()) append(out.members, out.left_out, line_of(s, key, found.value));
   for (auto& v : constitution.voters) out.voters.push_back({v.node, console::standing::unknown});

@@ -98,7 +98,7 @@ void add_ordered_fencings(cluster_status& out, const cluster::state& s) {
     auto* last = s.find(cluster::attempt_key{w.target});
     bool failed = last && last->value.id > order->version && last->value.ended == cluster::attempt::end::failed;
     append(out.waits, out.left_out,
-           {{}, 0, w.target, "fence-ordered",
+           {{}, 0, w.target, wait_reason::fence_ordered,
             cut(fmt::format("fencing of {0} was requested by {1}: {2}{3}. To cancel, run `troupe fence {0} --take-back`",
                             w.target.text, order->value.owner, w.text,
                             failed ? "; the last attempt failed: " + last->value.note : ""),

@@ -31,7 +31,7 @@ std::vector<node_name> awaited(const cluster::state& s, const own_knowledge& kno
 }
 
 std::string awaited_text(const cluster::state& s) {
-  return fmt::format("{}; it has {} (boot-grace) before it is lost", unheard_since_return,
+  return fmt::format("{}; it is declared lost after {} (boot-grace)", unheard_since_return,
                      conf::to_text(s.config().value.boot_grace));
 }
 

@@ -33,7 +33,7 @@ struct own_knowledge {
 
 // Those of `unheard` that the log takes for joined.
 std::vector<node_name> awaited(const cluster::state& s, const own_knowledge& known);
-inline constexpr const char* unheard_since_return = "nobody has heard it since the cluster came back";
+inline constexpr const char* unheard_since_return = "no contact since the cluster restarted";
 std::string awaited_text(const cluster::state& s);
 
 // Without what was stopped here.

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/secret_reference.hpp"
+#include "messages/findings/kinds.hpp"
 #include "messages/promotion.hpp"
 
 #include <fmt/format.h>
@@ -86,10 +87,12 @@ finding positions(const cluster::state& s, const config::resource& r, const std:
                                its.empty() ? "nothing" : fmt::to_string(fmt::join(its, ", "))));
   }
   if (const auto& common = noted[{}]; !common.empty()) told.push_back(fmt::format("all: {}", fmt::join(common, ", ")));
-  return {fmt::format("what the agent of {} has noted: {}", r.name.text, fmt::join(told, "; ")),
-          fmt::format("{}, choose the most advanced NODE: {}",
-                      missed.empty() ? "if that stays so, and no other node has newer data" : safe_way(missed),
-                      choice(r))};
+  return {.kind = finding_kind::primary_undecided,
+          .resource = r.name,
+          .what = fmt::format("what the agent of {} has noted: {}", r.name.text, fmt::join(told, "; ")),
+          .way_out = fmt::format(
+              "{}, choose the most advanced NODE: {}",
+              missed.empty() ? "if that stays so, and no other node has newer data" : safe_way(missed), choice(r))};
 }
 
 // None of its instances has come up, and one has been starting for long.
@@ -111,10 +114,13 @@ bool is_rabbitmq(const config::resource& r) {
 finding waiting_for(const std::vector<absent>& missed, const config::resource& r) {
   std::vector<std::string> names;
   for (const auto& each : missed) names.push_back(each.node.text);
-  return {fmt::format("no instance of {} has come up yet: it may wait for {}", r.name.text, fmt::join(names, ", ")),
-          fmt::format("{}, {}", safe_way(missed),
-                      is_rabbitmq(r) ? "say `rabbitmqctl force_boot` where it ran last, and end that broker"
-                                     : "tell the service to go on without")};
+  return {.kind = finding_kind::peers_awaited,
+          .resource = r.name,
+          .what =
+              fmt::format("no instance of {} has come up yet: it may wait for {}", r.name.text, fmt::join(names, ", ")),
+          .way_out = fmt::format("{}, {}", safe_way(missed),
+                                 is_rabbitmq(r) ? "say `rabbitmqctl force_boot` where it ran last, and end that broker"
+                                                : "tell the service to go on without")};
 }
 
 } // namespace positions_detail

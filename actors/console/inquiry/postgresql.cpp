@@ -2,6 +2,7 @@
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "messages/findings/kinds.hpp"
 
 #include <fmt/format.h>
 
@@ -64,19 +65,31 @@ std::optional<finding> locked_primary(const cluster::state& s, const resource_na
     return {};
   // A new primary takes that word from the old one only at its first monitor.
   if (std::ranges::count_if(nodes, [&](const auto& each) { return has_data_status(s, r, each.name, "LATEST"); }) > 1)
-    return finding{fmt::format("{} is one of several that were the primary of {}", n.text, r.text),
-                   fmt::format("remove the lock file only on the one with the newest timeline in pg_wal, then "
-                               "`troupe cleanup {}`",
-                               r.text)};
-  return finding{fmt::format("{} was the last primary of {}, and no replica here has all of its data", n.text, r.text),
-                 fmt::format("remove the lock file on {} alone, then `troupe cleanup {}`", n.text, r.text)};
+    return finding{.kind = finding_kind::primary_locked,
+                   .node = n,
+                   .resource = r,
+                   .what = fmt::format("{} is one of several that were the primary of {}", n.text, r.text),
+                   .way_out =
+                       fmt::format("remove the lock file only on the one with the newest timeline in pg_wal, then "
+                                   "`troupe cleanup {}`",
+                                   r.text)};
+  return finding{
+      .kind = finding_kind::primary_locked,
+      .node = n,
+      .resource = r,
+      .what = fmt::format("{} was the last primary of {}, and no replica here has all of its data", n.text, r.text),
+      .way_out = fmt::format("remove the lock file on {} alone, then `troupe cleanup {}`", n.text, r.text)};
 }
 
 finding lone_replica(const std::string& r, const std::string& n, const std::string& primary) {
-  return {fmt::format("{} runs on {}, but does not follow its primary on {}", r, n, primary),
-          fmt::format("if that stays so, read the server's log there. Where it says \"forked off\", or misses WAL: "
-                      "`troupe standby {0}`, copy its data anew, `troupe unstandby {0}`",
-                      n)};
+  return {.kind = finding_kind::replica_disconnected,
+          .node = node_name{n},
+          .resource = resource_name{r},
+          .what = fmt::format("{} runs on {}, but does not follow its primary on {}", r, n, primary),
+          .way_out =
+              fmt::format("if that stays so, read the server's log there. Where it says \"forked off\", or misses WAL: "
+                          "`troupe standby {0}`, copy its data anew, `troupe unstandby {0}`",
+                          n)};
 }
 
 // The state does not keep which role went with a node.
@@ -84,12 +97,19 @@ std::optional<finding> former_primary(const cluster::state& s, const resource_na
   const auto* m = cluster::member_of(s, n);
   if (has_failed_with(s, r, n, crashed_primary))
     return finding{
-        fmt::format("{} has died as the primary of {}, and the agent cannot stop such a one", n.text, r.text),
-        fmt::format("copy its data anew, and only then `troupe cleanup {}`", r.text)};
+        .kind = finding_kind::former_primary,
+        .node = n,
+        .resource = r,
+        .what = fmt::format("{} has died as the primary of {}, and the agent cannot stop such a one", n.text, r.text),
+        .way_out = fmt::format("copy its data anew, and only then `troupe cleanup {}`", r.text)};
   if (m == nullptr || !std::holds_alternative<cluster::down>(m->here)) return {};
-  return finding{fmt::format("if {} has died as the primary of {}, it is fenced again when it is back", n.text, r.text),
-                 "before trouped starts there, copy its data anew if `pg_controldata` calls them \"in production\"",
-                 severity::remark};
+  return finding{
+      .kind = finding_kind::former_primary,
+      .node = n,
+      .resource = r,
+      .how = severity::remark,
+      .what = fmt::format("if {} has died as the primary of {}, it is fenced again when it is back", n.text, r.text),
+      .way_out = "before trouped starts there, copy its data anew if `pg_controldata` calls them \"in production\""};
 }
 
 } // namespace postgresql_detail

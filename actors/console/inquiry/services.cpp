@@ -1,22 +1,21 @@
 #include "actors/console/inquiry/services.hpp"
 
 #include "actors/cluster/conditions.hpp"
+#include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "actors/console/inquiry/missing_needs.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
-#include "actors/supervisor/node_loss/fence_plan.hpp"
-#include "actors/supervisor/node_loss/fence_queue.hpp"
 #include "actors/supervisor/actions/pacing.hpp"
-#include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/actions/ready.hpp"
 #include "actors/supervisor/actions/situation.hpp"
+#include "actors/supervisor/placement/placing.hpp"
+#include "messages/findings/kinds.hpp"
 #include "messages/types/assert.hpp"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
@@ -215,19 +214,33 @@ void hold(proof_line& line, const resource_name& r) {
     ++line.more;
 }
 
-// Empty: an operator's word does.
-std::string way_to_free(const cluster::state& s, const node_name& node) {
-  if (cluster::needs_power_cycle(s, node))
-    return fmt::format("{0} has rebooted, and will be drained and fenced to get a power proof. See `troupe why {0}`", node.text);
-  if (cluster::would_free_left_over(s, node, config::proof_kind::operator_word)) return {};
-  std::vector<std::string> ways;
+void set_obstacle(proof_line& line, finding f) {
+  f.node = line.node;
+  line.obstacle = describe(std::move(f));
+  line.spared = cut(text_of(*line.obstacle), max_shown);
+}
+
+finding_kind way_to_free(const cluster::state& s, const node_name& node) {
+  if (cluster::needs_power_cycle(s, node)) return finding_kind::power_cycle_pending;
+  if (cluster::would_free_left_over(s, node, config::proof_kind::operator_word)) return finding_kind::confirmation_needed;
   if (cluster::would_free_left_over(s, node, config::proof_kind::power) && !cluster::is_past_fencing(s, node))
-    ways.push_back(fmt::format("`troupe fence {}` has a device prove it", node.text));
-  if (cluster::would_free_left_over(s, node, config::proof_kind::reboot)) ways.emplace_back("its next start frees it");
-  if (s.has(feature::repeated_fencing))
-    ways.push_back(fmt::format(
-        "add \"operator\" to its `accepts`, apply that, and say `troupe fence {} --confirmed-off --reason TEXT`", node.text));
-  return fmt::format("{}", fmt::join(ways, "; or "));
+    return finding_kind::power_fencing_needed;
+  return finding_kind::fencing_not_accepted;
+}
+
+std::optional<finding> obstacle_of(const cluster::state& s, const proof_line& line) {
+  if (auto broken = cluster::broken_beyond_node(s, line.node); !broken.empty()) {
+    finding f{.kind = finding_kind::fencing_withheld};
+    for (auto& each : broken) f.resources.push_back(each.resource);
+    return f;
+  }
+  if (cluster::fencing_would_end_quorum(s, line.node)) return finding{.kind = finding_kind::fencing_costs_quorum};
+  if (line.attempt) return std::nullopt;
+  if (auto* machine = config::machine_of(s.config().value, line.node))
+    return finding{.kind = finding_kind::guest_not_stopped, .resource = *machine};
+  if (line.devices.empty() && !config::storage_devices_of(s.config().value, line.node).empty())
+    return insufficient_storage_fencing(s, line.node);
+  return std::nullopt;
 }
 
 // What a proof of death did not free, because it accepts another kind only.
@@ -238,9 +251,9 @@ void left_over(cluster_status& out, const cluster::state& s, const node_name& no
   line.node = node;
   line.boot = *boot;
   line.left_over = true;
-  line.spared = way_to_free(s, node);
   for (auto& [at, h] : s.all<holder_key>())
     if (at.node == node && at.boot <= *boot) hold(line, at.resource);
+  set_obstacle(line, {.kind = way_to_free(s, node), .resources = line.held, .more_resources = line.more});
   append(out.proofs, out.left_out, std::move(line));
 }
 
@@ -253,24 +266,17 @@ void proofs(cluster_status& out, const cluster::state& s) {
     line.node = key.node;
     line.boot = m.value.boot;
     line.here = std::holds_alternative<cluster::joined>(m.value.here);
-    if (auto broken = cluster::broken_beyond_node(s, key.node); !broken.empty())
-      line.spared = cut(supervisor::spared_text(broken, key.node), max_noted);
-    else if (cluster::fencing_would_end_quorum(s, key.node))
-      line.spared = cut(supervisor::quorum_loss_text(key.node), max_noted);
     if (auto* a = s.find(cluster::attempt_key{key.node})) {
       line.attempt = a->value.ended == cluster::attempt::end::open;
-      if (!line.attempt) line.last_failure = shortened(a->value.note, max_noted);
+      bool failed = !line.attempt && a->value.boot == line.boot && a->value.ended != cluster::attempt::end::proved;
+      if (failed) line.last_failure = shortened(a->value.note, max_noted);
     }
     for (auto& d : s.config().value.devices)
       if (config::switches_power_of(d, key.node)) line.devices.push_back(d.name);
-    if (auto* machine = config::machine_of(s.config().value, key.node); machine && line.spared.empty() && !line.attempt)
-      line.spared = key.node.text + " is a guest: it is dead when " + machine->text + " has been stopped; see `troupe why " +
-                    machine->text + "`";
     auto shutters = config::storage_devices_of(s.config().value, key.node);
     if (cluster::worth_shutting_out(s, key.node))
       for (auto* d : shutters) line.devices.push_back(d->name);
-    if (line.devices.empty() && !shutters.empty() && line.spared.empty() && !line.attempt)
-      line.spared = cut(beyond_storage_text(s, key.node), max_shown);
+    if (auto obstacle = obstacle_of(s, line)) set_obstacle(line, std::move(*obstacle));
     for (auto& [at, h] : s.all<holder_key>())
       if (at.node == key.node) hold(line, at.resource);
     if (auto* unseen = s.find(cluster::inventory_key{key.node}))
@@ -284,6 +290,7 @@ void proofs(cluster_status& out, const cluster::state& s) {
 
 void add_services(cluster_status& out, const cluster::state& s, stamp now) {
   service_view::viewer(s, out, now).services();
+  add_missing_needs(out, s);
   for (auto& a : out.attempts) a.age = now - a.opened_at;
   service_view::overdue(out, s, now);
   service_view::proofs(out, s);

@@ -1,7 +1,7 @@
 #include "actors/console/inquiry/stall_findings.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "actors/consensus/stall_text.hpp"
+#include "messages/findings/kinds.hpp"
 
 #include <fmt/format.h>
 
@@ -10,10 +10,8 @@
 namespace troupe::console {
 
 finding stall_finding(const consensus::stalled_node& stalled) {
-  const auto& name = stalled.node.text;
-  return {fmt::format("{} is stalled: {}", name, consensus::stall_text(stalled.cause)),
-          stalled.cause == consensus::stall_cause::disk ? "check the disk of the data directory on " + name
-                                                        : "check the firewall and the MTU on the path to " + name};
+  const bool disk = stalled.cause == consensus::stall_cause::disk;
+  return describe({.kind = disk ? finding_kind::disk_stalled : finding_kind::network_stalled, .node = stalled.node});
 }
 
 std::string leave_refusal(const cluster::state& s, const node_name& self,

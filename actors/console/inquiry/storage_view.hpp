@@ -13,6 +13,6 @@ namespace troupe::console {
 std::optional<finding> storage_finding(const cluster::state& s, const node_name& node);
 
 // Of a node that waits for a proof and has no other devices, while shutting it out would free nothing.
-std::string beyond_storage_text(const cluster::state& s, const node_name& node);
+finding insufficient_storage_fencing(const cluster::state& s, const node_name& node);
 
 } // namespace troupe::console

@@ -2,23 +2,23 @@
 
 #include "conf/sealed.hpp"
 #include "messages/config/secret_reference.hpp"
+#include "messages/findings/kinds.hpp"
 
-#include <fmt/format.h>
-
-#include <set>
+#include <map>
 
 namespace troupe::console {
 
 namespace {
 
-std::set<std::string> secrets_named_in(const config::cluster& c) {
-  std::set<std::string> out;
-  auto look = [&](const config::parameters& params) {
+// Each with the first fence device that uses it, if any.
+std::map<std::string, device_name> secrets_named_in(const config::cluster& c) {
+  std::map<std::string, device_name> out;
+  auto look = [&](const config::parameters& params, const device_name& device) {
     for (const auto& [name, value] : params)
-      if (auto secret = config::secret_in(value); !secret.empty()) out.emplace(secret);
+      if (auto secret = config::secret_in(value); !secret.empty()) out.emplace(secret, device);
   };
-  for (const auto& r : c.resources) look(r.params);
-  for (const auto& d : c.devices) look(d.params);
+  for (const auto& d : c.devices) look(d.params, d.name);
+  for (const auto& r : c.resources) look(r.params, {});
   return out;
 }
 
@@ -26,17 +26,16 @@ std::set<std::string> secrets_named_in(const config::cluster& c) {
 
 void add_unreadable_secrets(cluster_status& out, const cluster::state& s) {
   const auto& c = s.config().value;
-  for (const auto& secret : secrets_named_in(c)) {
-    std::string who;
+  for (const auto& [secret, device] : secrets_named_in(c)) {
+    finding f{.kind = finding_kind::secret_not_set, .device = device, .name = secret};
     for (const auto& n : c.nodes) {
       const auto* sealed = s.find(
           cluster::attribute_key{n.name, command::lifetime::forever, std::string(config::secret_attribute) + secret});
       bool readable = sealed != nullptr && conf::is_sealed_for(n.key, sealed->value.value);
-      if (!readable && !n.witness) who += (who.empty() ? "" : ", ") + n.name.text;
+      if (!readable && !n.witness) f.nodes.push_back(n.name);
+      if (sealed != nullptr) f.kind = finding_kind::secret_unreadable;
     }
-    if (!who.empty())
-      add(out.findings,
-          {fmt::format("secret {} cannot be read by {}", secret, who), "`troupe secret set " + secret + "`"});
+    if (!f.nodes.empty()) add(out.findings, std::move(f));
   }
 }
 

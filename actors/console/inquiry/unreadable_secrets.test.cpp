@@ -3,6 +3,7 @@
 #include "actors/cluster/testing/script.hpp"
 #include "conf/sealed.hpp"
 #include "messages/config/secret_reference.hpp"
+#include "messages/findings/testing.hpp"
 
 #include <doctest/doctest.h>
 
@@ -24,9 +25,9 @@ TEST_CASE("who cannot read a secret is named until it is sealed for his present 
   auto told = [&] {
     cluster_status out;
     add_unreadable_secrets(out, s.s);
-    return out.findings.empty() ? std::string() : text_of(out.findings[0]);
+    return out.findings.empty() ? std::string() : signature_of(out.findings[0]);
   };
-  CHECK(told() == "secret db cannot be read by n1, n2, n3: `troupe secret set db`");
+  CHECK(told() == "secret-not-set db [n1 n2 n3]");
   auto seal_for = [&](const char* node, unsigned char key) {
     command::attribute_item item{node_name{node}, command::lifetime::forever, "secret/db", {}};
     item.value = conf::seal(key_of(key).public_key(), "db", "hunter2");
@@ -34,7 +35,7 @@ TEST_CASE("who cannot read a secret is named until it is sealed for his present 
   };
   seal_for("n1", 0);
   seal_for("n2", 9); // its key before
-  CHECK(told() == "secret db cannot be read by n2, n3: `troupe secret set db`");
+  CHECK(told() == "secret-unreadable db [n2 n3]");
   seal_for("n2", 1);
   seal_for("n3", 2);
   CHECK(told().empty());

@@ -7,12 +7,12 @@
 #include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/cluster/left_over.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "actors/console/inquiry/published_findings.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "conf/timers.hpp"
-
-#include <fmt/format.h>
+#include "messages/findings/kinds.hpp"
 
 #include <algorithm>
 #include <array>
@@ -26,13 +26,6 @@ namespace weakness_view {
 using cluster::failure_key;
 using cluster::member_key;
 using command::directive_kind;
-
-std::string listed(const std::vector<std::string>& names) {
-  std::string out;
-  for (std::size_t i = 0; i < std::min(names.size(), max_held_shown); ++i) out += (i == 0 ? "" : ", ") + names[i];
-  if (names.size() > max_held_shown) out += fmt::format(" and {} more", names.size() - max_held_shown);
-  return out;
-}
 
 // Its own word: its daemon was to leave.
 bool own_standby(const cluster::directive_key& key, const cluster::directive& d) {
@@ -52,7 +45,7 @@ public:
     rests();
     locks();
     down_in_maintenance();
-    troubles();
+    add_published_findings(out_, s_);
     tickets();
     unguarded();
     beyond_devices();
@@ -70,9 +63,7 @@ public:
   }
 
 private:
-  void say(std::string what, std::string way_out = {}, severity how = severity::pending) {
-    add(out_.findings, {std::move(what), std::move(way_out), how});
-  }
+  void say(finding f) { add(out_.findings, std::move(f)); }
 
   [[nodiscard]] bool is_joined(const node_name& n) const {
     auto* m = cluster::member_of(s_, n);
@@ -80,12 +71,10 @@ private:
   }
 
   void locks() {
-    std::map<node_name, std::vector<std::string>> waiting;
+    std::map<node_name, std::vector<resource_name>> waiting;
     for (auto& [key, d] : s_.all<cluster::directive_key>())
-      if (cluster::is_shutdown_lock(key, d.value)) waiting[d.value.to].push_back(key.subject);
-    for (auto& [node, names] : waiting)
-      say(fmt::format("down until {} is back, or shutdown-lock is over: {}", node.text, listed(names)),
-          fmt::format("`troupe start NAME` starts one elsewhere now, `troupe standby {}` all", node.text));
+      if (cluster::is_shutdown_lock(key, d.value)) waiting[d.value.to].emplace_back(key.subject);
+    for (auto& [node, names] : waiting) say({.kind = finding_kind::shutdown_locked, .node = node, .resources = names});
   }
 
   // Nothing is assigned to it and nothing waits, so no other line would tell. Mostly that is the operator's doing, who
@@ -93,7 +82,8 @@ private:
   void down_in_maintenance() {
     std::set<resource_name> waiting;
     for (auto& w : out_.waits) waiting.insert(w.resource);
-    std::map<std::pair<severity, std::string>, std::vector<std::string>> down; // by the subject of the maintenance
+    std::map<std::pair<finding_kind, std::string>, std::vector<resource_name>>
+        down; // by the subject of the maintenance
     for (auto& line : out_.services) {
       bool told = line.now != service_state::left_alone || waiting.contains(line.resource);
       if (told || !line.places.empty() || cluster::may_be_active(s_, line.resource).active > 0) continue;
@@ -103,17 +93,20 @@ private:
       });
       if (subject == subjects.end()) continue;
       auto* d = cluster::definition_of(s_, line.resource, cluster::standing_of(s_, line.resource)->defined_at);
-      auto how = d->accepts.contains(config::proof_kind::watchdog) ? severity::pending : severity::remark;
-      down[{how, *subject}].push_back(line.resource.text);
+      auto kind = d->accepts.contains(config::proof_kind::watchdog) ? finding_kind::down_in_maintenance
+                                                                    : finding_kind::stopped_in_maintenance;
+      down[{kind, *subject}].push_back(line.resource);
     }
-    for (auto& [of, names] : down)
-      say(listed(names) + (names.size() == 1 ? " does not run, and nobody starts it, as it is in maintenance"
-                                             : " do not run, and nobody starts them, as they are in maintenance"),
-          fmt::format("start by hand, or `{}`", lifting(directive_kind::maintenance, of.second)), of.first);
+    for (auto& [of, names] : down) say({.kind = of.first, .resource = names[0], .name = of.second, .resources = names});
   }
 
   void recovered() {
-    if (auto* told = cluster::recovery_of(s_)) say("this cluster was " + told->value.value, {}, severity::remark);
+    auto* told = cluster::recovery_of(s_);
+    if (!told) return;
+    finding f{.kind = finding_kind::cluster_recovered, .cause = told->value.value};
+    for (auto& [key, m] : s_.all<member_key>())
+      if (cluster::is_given_up(s_, key.node)) f.nodes.push_back(key.node);
+    say(std::move(f));
   }
 
   // [K7] Nothing tells of it else, as place() gives such a node nothing that could wait.
@@ -121,8 +114,9 @@ private:
     for (auto& [key, m] : s_.all<member_key>()) {
       if (!is_joined(key.node) || std::max(now_, s_.now()) >= m.value.acts_from) continue;
       auto left = std::max<stamp::duration>(m.value.acts_from - now_, {});
-      say(fmt::format("{} gets nothing to do for another {}s: a fencing of it may still land", key.node.text,
-                      std::chrono::ceil<std::chrono::seconds>(left).count()));
+      say({.kind = finding_kind::late_fencing_possible,
+           .node = key.node,
+           .time = std::chrono::ceil<std::chrono::seconds>(left)});
     }
   }
 
@@ -136,22 +130,13 @@ private:
   }
 
   void tickets() {
-    std::map<std::string, std::vector<std::string>> who;
-    std::set<std::string> still_there;
+    std::map<std::pair<std::string, finding_kind>, std::vector<resource_name>> affected;
     for (auto& [whose, ticket] : cluster::missed_tickets(s_)) {
       auto& [name, promoted] = whose;
-      bool still = is_held(name, promoted);
-      if (still) still_there.insert(ticket);
-      who[ticket].push_back(name + (promoted ? still ? " is STILL PROMOTED" : " is not promoted"
-                                    : still  ? " STILL RUNS"
-                                             : " does not run"));
+      auto kind = is_held(name, promoted) ? finding_kind::active_without_ticket : finding_kind::ticket_not_granted;
+      affected[{ticket, kind}].emplace_back(name);
     }
-    for (auto& [ticket, what] : who)
-      say(fmt::format("ticket {} is not granted here: {}", ticket, listed(what)),
-          fmt::format("`troupe ticket grant {}`, once no other cluster has it{}", ticket,
-                      still_there.contains(ticket) ? "; `troupe ticket standby " + ticket + "` stops what was frozen"
-                                                   : ""),
-          severity::remark);
+    for (auto& [key, names] : affected) say({.kind = key.second, .name = key.first, .resources = names});
   }
 
   void rests() {
@@ -159,56 +144,8 @@ private:
       auto until = cluster::rests_until(s_, key.node);
       if (!until) continue;
       auto left = std::chrono::ceil<std::chrono::minutes>(std::max<stamp::duration>(*until - now_, {}));
-      say(fmt::format(
-              "{} was lost three times within an hour: for another {}min it gets only what no other node can run",
-              key.node.text, left.count()),
-          fmt::format("find out why; `troupe cleanup --node {}` ends that at once", key.node.text));
+      say({.kind = finding_kind::node_flapping, .node = key.node, .time = left});
     }
-  }
-
-  // --- what nodes have noted ---
-
-  void troubles() {
-    std::map<std::string, std::map<node_name, std::string>> devices;
-    for (auto& [key, a] : s_.all<cluster::attribute_key>()) {
-      if (!key.name.starts_with(trouble_attribute) || !is_joined(key.node)) continue;
-      if (key.name.starts_with(fence_trouble_attribute))
-        devices[key.name.substr(fence_trouble_attribute.size())][key.node] = a.value.value;
-      else if (key.name.starts_with(leader_link_attribute))
-        cut_link(key.node, node_name{key.name.substr(leader_link_attribute.size())}, a.value.value);
-      else if (key.name.starts_with(fellow_link_attribute))
-        unheard_fellow(key.node, node_name{key.name.substr(fellow_link_attribute.size())}, a.value.value);
-      else
-        say(a.value.value);
-    }
-    for (auto& d : s_.config().value.devices)
-      if (auto found = devices.find(d.name.text); found != devices.end()) device(d, found->second);
-  }
-
-  void cut_link(const node_name& from, const node_name& to, const std::string& sentence) {
-    say(sentence);
-    for (auto& m : out_.members)
-      if (m.node == from) m.cut_from = to;
-  }
-
-  void unheard_fellow(const node_name& from, const node_name& to, const std::string& sentence) {
-    cluster::attribute_key back{to, command::lifetime::reboot, std::string(fellow_link_attribute) + from.text};
-    if (from < to && is_joined(to) && s_.find(back) != nullptr) cut_link(from, to, sentence);
-  }
-
-  void device(const config::fence_device& d, const std::map<node_name, std::string>& from) {
-    bool anybody = false;
-    for (auto& n : s_.config().value.nodes) {
-      bool of_use = std::ranges::any_of(d.targets, [&](auto& t) { return t != n.name; });
-      anybody = anybody || (of_use && !n.light && is_joined(n.name) && !from.contains(n.name));
-    }
-    if (!anybody) {
-      std::vector<std::string> targets;
-      for (auto& t : d.targets) targets.push_back(t.text);
-      say(fmt::format("no node can use fence device {}: it fences nobody ({})", d.name.text, listed(targets)),
-          "mend it, or the way to it, before it is needed");
-    }
-    for (auto& [node, why] : from) say(fence_trouble_text(d.name.text, node, why));
   }
 
   // A watchdog or a storage frees services, and lets no half of the voters go on.
@@ -247,37 +184,33 @@ private:
     };
     for (auto& [key, l] : s_.all<cluster::lease_key>())
       if (is_joined(key.node) && l.value.lasts + std::chrono::seconds{1} <= due(key.node))
-        say(fmt::format("the watchdog of {} resets it sooner than `tolerate` allows", key.node.text),
-            "restart its trouped; if that does not help, the device takes no longer time");
+        say({.kind = finding_kind::watchdog_too_short, .node = key.node});
   }
 
   // What takes a watchdog's word runs where no watchdog answers for it.
   void unguarded() {
-    std::map<node_name, std::vector<std::string>> found;
+    std::map<node_name, std::vector<resource_name>> found;
     for (auto& [key, h] : s_.all<cluster::holder_key>()) {
       auto* d = s_.find(cluster::definition_key{key.resource, h.value.definition});
       bool guarded = d == nullptr || !d->value.accepts.contains(config::proof_kind::watchdog) ||
                      s_.find(cluster::lease_key{key.node}) != nullptr;
       if (!guarded && is_joined(key.node) && std::holds_alternative<cluster::running>(h.value.now))
-        found[key.node].push_back(key.resource.text);
+        found[key.node].push_back(key.resource);
     }
-    for (auto& [node, names] : found)
-      say(fmt::format("no watchdog of {} answers for {}, which would take its word", node.text, listed(names)),
-          "write [watchdog] into its node.toml; what keeps it from arming one is in the log of its trouped");
+    for (auto& [node, names] : found) say({.kind = finding_kind::watchdog_missing, .node = node, .resources = names});
   }
 
   // As configured, but "survives the loss of any one node" is not true of these.
   void beyond_devices() {
     using config::proof_kind;
     auto& c = s_.config().value;
-    std::vector<std::string> names;
+    std::vector<resource_name> names;
     for (auto& r : c.resources)
       if (std::ranges::none_of(std::array{proof_kind::power, proof_kind::watchdog, proof_kind::storage},
                                [&](auto kind) { return r.accepts.contains(kind); }))
-        names.push_back(r.name.text);
+        names.push_back(r.name);
     if (c.fencing == config::fencing_policy::devices && !names.empty())
-      say("no fence device's word is accepted by " + listed(names) + ": that waits when its node is lost", {},
-          severity::remark);
+      say({.kind = finding_kind::manual_failover_only, .resources = names});
   }
 
   // --- what failures keep from a node ---
@@ -289,23 +222,23 @@ private:
       if (!is_joined(key.node) || !configured) continue;
       auto* d = cluster::definition_of(s_, key.resource, configured->defined_at);
       auto threshold = d->failure_threshold, of_promoted = d->promotable ? d->promotable->failure_threshold : 0;
-      auto& r = key.resource.text;
-      if (of_promoted > 0 && f.count >= of_promoted)
-        say(fmt::format("{} is not promoted on {} any more, where it has failed too often", r, key.node.text),
-            fmt::format("mend that, then `troupe cleanup {}`", r));
+      auto report = [&, &at = key](finding_kind kind) {
+        say({.kind = kind,
+             .node = at.node,
+             .resource = at.resource,
+             .count = f.count,
+             .exit_code = f.exit_code,
+             .result = agents::ocf::exit_text(f.exit_code),
+             .cause = shortened(f.note, max_noted)});
+      };
+      if (of_promoted > 0 && f.count >= of_promoted) report(finding_kind::promotion_banned);
       if (is_there(key)) continue;
-      auto code = agents::ocf::exit_text(f.exit_code);
-      auto why = code + (f.note.empty() || code.ends_with(f.note) ? "" : ": " + shortened(f.note, max_noted));
-      auto mend = fmt::format("mend that, then `troupe cleanup {}`", r);
       if (refuses(f))
-        say(fmt::format("{} cannot run on {} ({})", r, key.node.text, why),
-            mend + "; or forbid it that node in cluster.toml");
+        report(finding_kind::resource_cannot_run);
       else if (threshold > 0 && f.count >= threshold)
-        say(fmt::format("{} may not run on {} any more, where it has failed {} ({})", r, key.node.text,
-                        f.count == 1 ? "once" : fmt::format("{} times", f.count), why),
-            mend);
+        report(finding_kind::failure_threshold_reached);
       else if (f.failed_starts > 0)
-        say(fmt::format("{} goes to {} last, as its start failed there ({})", r, key.node.text, why), mend);
+        report(finding_kind::node_avoided);
     }
   }
 
@@ -391,8 +324,7 @@ private:
     auto left = std::max<std::size_t>(1, max_supposed / each);
     auto copy = s_;
     for (auto& node : in_use()) {
-      if (left-- == 0)
-        return say("not every loss was thought through", "`troupe plan --fail NODE` tells of one", severity::remark);
+      if (left-- == 0) return say({.kind = finding_kind::failover_check_incomplete});
       next_loss(copy, node);
     }
   }
@@ -411,13 +343,11 @@ private:
       lose(what_if, node);
       as_configured = stopped_by(what_if.now());
     }
-    std::vector<std::string> names;
+    std::vector<resource_name> names;
     for (auto& r : stopped)
-      if (!as_configured.contains(r)) names.push_back(r.text);
+      if (!as_configured.contains(r)) names.push_back(r);
     if (names.empty()) return;
-    say(fmt::format("one more loss stops {}: no other node can take {} from {} now", listed(names),
-                    names.size() == 1 ? "it" : "them", node.text),
-        fmt::format("`troupe why {}` tells what keeps each node from it", names[0]));
+    say({.kind = finding_kind::no_failover_node, .node = node, .resource = names[0], .resources = names});
   }
 
   cluster_status& out_;
@@ -426,10 +356,6 @@ private:
 };
 
 } // namespace weakness_view
-
-std::string fence_trouble_text(const std::string& device, const node_name& from, const std::string& why) {
-  return shortened(fmt::format("fence device {} cannot be used from {}: {}", device, from.text, why), max_shown);
-}
 
 void add_weaknesses(cluster_status& out, const cluster::state& s, stamp now) {
   weakness_view::finder(out, s, now).find();

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/testing/storage_script.hpp"
 #include "actors/console/inquiry/services.hpp"
+#include "messages/findings/testing.hpp"
 
 #include <doctest/doctest.h>
 
@@ -60,11 +61,14 @@ struct shop : script {
     REQUIRE(say(command::attributes{{{node_name{node}, command::lifetime::reboot, name, value}}}, node) ==
             refusal::none);
   }
-  lines told() {
+  std::vector<finding> found() {
     cluster_status out;
     add_weaknesses(out, s, clock);
+    return out.findings;
+  }
+  lines told() {
     lines all;
-    for (auto& f : out.findings) all.push_back(f.what + (f.way_out.empty() ? "" : " -> " + f.way_out));
+    for (auto& f : found()) all.push_back(signature_of(f) + (f.cause.empty() ? "" : ": " + f.cause));
     return all;
   }
 };
@@ -73,11 +77,10 @@ TEST_CASE("who lacks a ticket is told of with the way to grant it") {
   auto config = shop::only_db();
   config.tickets = {{"berlin", "db"}};
   shop c(config);
-  CHECK(c.told().at(0).starts_with("ticket berlin is not granted here: db STILL RUNS -> "));
+  CHECK(c.told().at(0).starts_with("active-without-ticket berlin [db]"));
   c.stop("db", "n1");
   c.done("db", "n1");
-  CHECK(c.told() == lines{"ticket berlin is not granted here: db does not run -> `troupe ticket grant berlin`, once no "
-                          "other cluster has it"});
+  CHECK(c.told() == lines{"ticket-not-granted berlin [db]"});
   c.say(command::attributes{{{{}, command::lifetime::forever, "ticket:berlin", "granted"}}});
   CHECK(c.told().empty());
 }
@@ -88,14 +91,10 @@ struct situation {
   lines told;
 };
 
-const std::string last_one =
-    "one more loss stops db: no other node can take it from n1 now -> `troupe why db` tells what "
-    "keeps each node from it";
+const std::string last_one = "no-failover-node n1 db [db]";
 
 std::string cannot(const std::string& node) {
-  return "db cannot run on " + node +
-         " (exit code 5, not installed) -> mend that, then `troupe cleanup db`; or forbid it "
-         "that node in cluster.toml";
+  return "resource-cannot-run " + node + " db";
 }
 
 const std::vector<situation> situations{
@@ -104,12 +103,13 @@ const std::vector<situation> situations{
      [](shop& c) {
        c.lose("n3"), c.attempt("n3"), c.prove("n3"), c.join("n3", 2);
        c.clock += 2500ms;
+       CHECK(c.found().at(0).time == 8s);
      },
-     {"n3 gets nothing to do for another 8s: a fencing of it may still land"}},
+     {"late-fencing-possible n3"}},
     {"an agent has said that it can do nothing there", [](shop& c) { c.fails_to_start_on("n2", 5); }, {cannot("n2")}},
     {"a start has failed, and is tried there last",
      [](shop& c) { c.fails_to_start_on("n2", 1); },
-     {"db goes to n2 last, as its start failed there (exit code 1) -> mend that, then `troupe cleanup db`"}},
+     {"node-avoided n2 db"}},
     {"after a cleanup all is well",
      [](shop& c) {
        c.fails_to_start_on("n2", 5);
@@ -126,21 +126,19 @@ const std::vector<situation> situations{
     {"but not that the last one has left", [](shop& c) { c.leave("n2"), c.standby("n3", "root"); }, {last_one}},
     {"a node cannot use a fence device",
      [](shop& c) { c.note("n2", "trouble/fence/power", "no route"); },
-     {"fence device power cannot be used from n2: no route"}},
+     {"fence-device-failing n2 power: no route"}},
     {"no node can",
      [](shop& c) {
        for (auto n : {"n1", "n2", "n3"}) c.note(n, "trouble/fence/power", "no route");
      },
-     {"no node can use fence device power: it fences nobody (n1, n2, n3) -> mend it, or the way to it, before it is "
-      "needed",
-      "fence device power cannot be used from n1: no route", "fence device power cannot be used from n2: no route",
-      "fence device power cannot be used from n3: no route"}},
+     {"fence-device-unusable power [n1 n2 n3]: no route", "fence-device-failing n1 power: no route",
+      "fence-device-failing n2 power: no route", "fence-device-failing n3 power: no route"}},
     {"one that is no longer configured troubles nobody",
      [](shop& c) { c.note("n2", "trouble/fence/old", "no route"); },
      {}},
     {"what a node alone can see, everybody tells",
      [](shop& c) { c.note("n2", "trouble/history", "the history of n2 is not written any more"); },
-     {"the history of n2 is not written any more"}},
+     {"history-not-written n2"}},
     {"not of one that is away",
      [](shop& c) { c.note("n2", "trouble/history", "the history of n2 is not written any more"), c.leave("n2"); },
      {}},
@@ -169,9 +167,7 @@ TEST_CASE("the failure threshold keeps a service away as well") {
   c.stop("db", "n1");
   c.done("db", "n1");
   c.to("n2");
-  CHECK(c.told() ==
-        lines{"db may not run on n1 any more, where it has failed once (exit code 7, not running: killed) -> "
-              "mend that, then `troupe cleanup db`"});
+  CHECK(c.told() == lines{"failure-threshold-reached n1 db: killed"});
 }
 
 TEST_CASE("what the configuration ties to one node is as configured") {
@@ -255,7 +251,7 @@ TEST_CASE("what no device can free is named beside the devices") {
   auto c = shop::only_db();
   c.fencing = config::fencing_policy::devices;
   c.resources[0].accepts = {config::proof_kind::operator_word};
-  CHECK(shop(c).told() == lines{"no fence device's word is accepted by db: that waits when its node is lost"});
+  CHECK(shop(c).told() == lines{"manual-failover-only [db]"});
 }
 
 TEST_CASE("what is down in maintenance is told, and pending only if its node may have stopped it unasked") {
@@ -272,13 +268,13 @@ TEST_CASE("what is down in maintenance is told, and pending only if its node may
     add_weaknesses(out, run.s, run.clock);
     return out.findings;
   };
-  finding down{"db does not run, and nobody starts it, as it is in maintenance",
-               "start by hand, or `troupe maintenance off db`", severity::remark};
+  resource_name db{"db"};
+  finding down{.kind = finding_kind::stopped_in_maintenance, .resource = db, .name = "db", .resources = {db}};
   auto c = shop::only_db();
-  CHECK(told(c) == std::vector{down});
+  CHECK(told(c) == std::vector{describe(down)});
   c.resources[0].accepts.insert(config::proof_kind::watchdog);
-  down.how = severity::pending;
-  CHECK(told(c) == std::vector{down});
+  down.kind = finding_kind::down_in_maintenance;
+  CHECK(told(c) == std::vector{describe(down)});
 }
 
 TEST_CASE("a cut link to the leader is told on one word, and one between followers on that of both") {
@@ -295,10 +291,10 @@ TEST_CASE("a cut link to the leader is told on one word, and one between followe
   CHECK(c.told().empty());
   CHECK(cut_from().empty());
   c.note("n2", "trouble/link/fellow/n1", "as n2 says");
-  CHECK(c.told() == lines{"as n1 says"});
+  CHECK(c.told() == lines{"link-down n1 n2"});
   CHECK(cut_from() == "n1-n2 ");
   c.note("n3", "trouble/link/leader/n1", "as n3 says");
-  CHECK(c.told() == lines{"as n1 says", "as n3 says"});
+  CHECK(c.told() == lines{"link-down n1 n2", "link-down n3 n1"});
   CHECK(cut_from() == "n1-n2 n3-n1 ");
 }
 
@@ -309,13 +305,13 @@ TEST_CASE("what takes a watchdog's word is to be guarded by one") {
   auto told = [&] {
     cluster_status out;
     add_weaknesses(out, s.s, s.s.now());
-    return out.findings.empty() ? std::string() : out.findings[0].what;
+    return out.findings.empty() ? std::string() : signature_of(out.findings[0]);
   };
-  CHECK(told() == "no watchdog of n1 answers for db, which would take its word");
+  CHECK(told() == "watchdog-missing n1 [db]");
   REQUIRE(s.say(command::lease{node_name{"n1"}, s.session("n1"), s.s.index(), 22s}, "n1") == refusal::none);
   CHECK(told().empty());
   REQUIRE(s.say(command::lease{node_name{"n1"}, s.session("n1"), s.s.index(), 6s}, "n1") == refusal::none);
-  CHECK(told() == "the watchdog of n1 resets it sooner than `tolerate` allows");
+  CHECK(told() == "watchdog-too-short n1");
 }
 
 } // namespace troupe::console_weakness_test

@@ -4,7 +4,6 @@
 #include "actors/consensus/messages.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/console/inquiry/stall_findings.hpp"
-#include "actors/console/inquiry/weakness.hpp"
 #include "actors/console/service/host_warnings.hpp"
 #include "actors/console/service/summary.hpp"
 #include "actors/env/clock.hpp"
@@ -13,6 +12,7 @@
 #include "actors/links/messages.hpp"
 #include "actors/node/node_main.hpp"
 #include "actors/resource/messages.hpp"
+#include "messages/findings/kinds.hpp"
 #include "transport/endpoint.hpp"
 
 #include <fmt/format.h>
@@ -35,7 +35,7 @@ struct gathering {
   node_status so_far;
   std::optional<consensus::replica_status> replica;
   std::optional<instant> leader_heard;
-  host_warnings paths;
+  std::vector<finding> observed; // by this node, which also publishes them
   int missing = 0;
 };
 
@@ -53,17 +53,19 @@ void gathered(caf::event_based_actor*, const std::shared_ptr<knowing>& k) {
 
 using gathering_ptr = std::shared_ptr<gathering>;
 
-// A node with a broken link may be unable to publish its warning. A published one is not shown twice.
-void add_unpublished(node_status& out, const host_warnings& warnings) {
-  for (const auto& [name, warning] : warnings)
-    if (!out.cluster || std::ranges::count(out.cluster->findings, finding{text_of(warning)}) == 0)
-      add(out.findings, warning);
+// A node without quorum cannot publish, so its own observation replaces the published one.
+void add_observed(node_status& out, const finding& f) {
+  if (out.cluster)
+    std::erase_if(out.cluster->findings, [&](const finding& old) {
+      return old.kind == f.kind && old.node == f.node && old.device == f.device;
+    });
+  add(out.findings, f);
 }
 
 void gathered(caf::event_based_actor* self, const gathering_ptr& g) {
   if (--g->missing > 0) return;
   auto& out = g->so_far;
-  add_unpublished(out, g->paths);
+  for (const auto& f : g->observed) add_observed(out, f);
   if (g->replica) {
     out.replica = line_of(*g->replica);
     if (out.cluster) set_standings(out.cluster->voters, out.node, *g->replica);
@@ -106,7 +108,7 @@ void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g, const 
 }
 
 void take_links(gathering& g, links::links_status& s) {
-  g.paths = path_warnings(g.so_far.node, s.problems);
+  for (auto& [name, warning] : path_warnings(g.so_far.node, s.problems)) g.observed.push_back(std::move(warning));
   for (auto& l : s.links) g.so_far.links.push_back({l.peer, l.datagrams, l.stream});
   for (auto& r : s.refused_so_far)
     g.so_far.refused.push_back({r.why, r.count, transport::to_text(r.last_from), r.last_who.text, r.last, r.age});
@@ -114,10 +116,15 @@ void take_links(gathering& g, links::links_status& s) {
 
 void take_troubles(gathering& g, fencing::device_troubles& found) {
   g.so_far.unproved = std::move(found.unproved);
-  for (auto& wait : found.waits) add(g.so_far.findings, {std::move(wait)});
+  for (auto& wait : found.waits)
+    add(g.so_far.findings, {.kind = finding_kind::fencing_delayed, .cause = std::move(wait)});
   for (auto& [device, why] : found.why) {
     if (g.so_far.fence_troubles.size() == max_rows) return;
-    g.so_far.fence_troubles.push_back(fence_trouble_text(device.text, g.so_far.node, shortened(why, max_noted)));
+    g.observed.push_back(describe({.kind = finding_kind::fence_device_failing,
+                                   .node = g.so_far.node,
+                                   .device = device,
+                                   .cause = shortened(why, max_noted)}));
+    g.so_far.fence_troubles.push_back(g.observed.back().what);
   }
 }
 
@@ -167,8 +174,7 @@ void gather(caf::event_based_actor* self, const gathering_ptr& g, const node::no
   if (parts.executor)
     ask_one<resource::boot_units>(self, g, parts.executor, resource::ask_boot_units{},
                                   [](gathering& to, resource::boot_units& u) {
-                                    for (auto& line : u.lines)
-                                      add(to.so_far.findings, {std::move(line), {}, severity::remark});
+                                    for (auto& f : u.findings) add(to.so_far.findings, std::move(f));
                                   });
   ask_one<history::history_trouble>(self, g, parts.history, history::ask_history_trouble{},
                                     [](gathering& to, history::history_trouble& t) {

@@ -34,8 +34,8 @@ TEST_CASE("host warnings: a thousand dead paths make one short warning") {
                                transport::path_fault::unreachable};
   auto warnings = console::path_warnings(node_name{"n1"}, std::vector(1000, dead));
   REQUIRE(warnings.size() == 1);
-  CHECK(warnings.begin()->second.what == "a redundant network is down: n1 cannot reach n2 at 10.0.0.2:1, "
-                                         "n2 at 10.0.0.2:1, n2 at 10.0.0.2:1, n2 at 10.0.0.2:1 and others");
+  CHECK(warnings.at("trouble/network/unreachable").cause ==
+        "n2 at 10.0.0.2:1, n2 at 10.0.0.2:1, n2 at 10.0.0.2:1, n2 at 10.0.0.2:1 and others");
 }
 
 } // namespace troupe::host_warnings_test

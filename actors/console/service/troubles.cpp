@@ -1,36 +1,27 @@
 #include "actors/console/service/troubles.hpp"
 
 #include "actors/consensus/messages.hpp"
-#include "actors/console/inquiry/weakness.hpp"
+#include "actors/console/inquiry/published_findings.hpp"
 #include "actors/links/messages.hpp"
 #include "actors/node/node_main.hpp"
-
-#include <fmt/format.h>
+#include "messages/findings/kinds.hpp"
 
 namespace troupe::console {
 
-// Each as `status` says it of the node that is asked (tools/client/views/status/status_text.cpp), so that it stands
-// there once.
 noted_troubles troubles_of(const node_name& self, const seen_troubles& now) {
   noted_troubles out;
   for (auto& [device, why] : now.devices.why)
     out[std::string(fence_trouble_attribute) + device.text] = shortened(why, max_noted);
-  for (auto& [device, why] : now.devices.weaknesses)
-    out["trouble/disk/" + device.text] = text_of(
-        finding{fmt::format("on {} fence device {} does without {}", self.text, device.text, shortened(why, max_noted)),
-                "mend that disk before another one fails"});
-  if (!now.history.empty())
-    out["trouble/history"] = text_of(finding{
-        fmt::format("the history of {} is not written any more: {}", self.text, shortened(now.history, max_noted)),
-        "mend that, then restart trouped there"});
-  if (!now.no_commands.empty())
-    out["trouble/commands"] = text_of(finding{
-        fmt::format("on {} {}; services whose agents call them are not started there", self.text, now.no_commands),
-        "install them, then restart trouped"});
-  auto cut_from = [&](std::string_view kind, const node_name& other, const node_name& via) {
-    out[std::string(kind) + other.text] = text_of(finding{
-        fmt::format("the link between {} and {} is cut: {} passes on what they say", self.text, other.text, via.text),
-        "mend it before anything else is lost"});
+  auto publish = [&](finding_kind kind, const std::string& cause, const device_name& device = {}) {
+    finding f{.kind = kind, .node = self, .device = device, .cause = shortened(cause, max_noted)};
+    out[attribute_name_of(f)] = text_of(describe(f));
+  };
+  for (auto& [device, why] : now.devices.weaknesses) publish(finding_kind::fence_disk_failed, why, device);
+  if (!now.history.empty()) publish(finding_kind::history_not_written, now.history);
+  if (!now.no_commands.empty()) publish(finding_kind::agent_commands_missing, now.no_commands);
+  auto cut_from = [&](std::string_view prefix, const node_name& other, const node_name& via) {
+    out[std::string(prefix) + other.text] =
+        text_of(describe({.kind = finding_kind::link_down, .node = self, .name = other.text, .nodes = {via}}));
   };
   if (!now.relay.empty()) cut_from(leader_link_attribute, now.leader, now.relay);
   for (auto& voter : now.unheard) cut_from(fellow_link_attribute, voter, now.leader);

@@ -1,6 +1,6 @@
 // What this node alone can see and every operator is to know: a fence device that it cannot use, a history that is not
 // written, commands that its agents lack, a cut link to a voter. It is noted as attributes of the node, which last
-// until it starts anew, so that `status` tells it on every node (actors/console/inquiry/weakness.hpp reads them). An
+// until it starts anew, so that `status` tells it on every node (inquiry/published_findings.hpp reads them). An
 // actor beside the console: it looks now and then, and speaks only when something has changed.
 //
 // Rejected: to ask the other nodes when somebody asks for a status. It would wait for those that do not answer.

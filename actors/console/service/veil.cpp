@@ -8,6 +8,10 @@ struct veil {
   const conf::secrets& known;
 
   void hide(std::string& text) const { text = known.masked(text); }
+  void hide(finding& f) const {
+    hide(f.what);
+    hide(f.cause);
+  }
   void hide(event& e) const {
     hide(e.what);
     hide(e.data.cause);
@@ -37,11 +41,15 @@ struct veil {
     for (auto& now : a.now) hide(now);
   }
   void operator()(node_status& a) const {
-    for (auto& f : a.findings) hide(f.what);
+    for (auto& f : a.findings) hide(f);
+    for (auto& text : a.fence_troubles) hide(text);
     if (!a.cluster) return;
     for (auto& f : a.cluster->failures) hide(f.note);
-    for (auto& t : a.cluster->attempts) hide(t.note);
-    for (auto& f : a.cluster->findings) hide(f.what);
+    for (auto& t : a.cluster->attempts) {
+      hide(t.note);
+      hide(t.last_error);
+    }
+    for (auto& f : a.cluster->findings) hide(f);
     for (auto& p : a.cluster->proofs) hide(p.last_failure);
   }
   template <class Other>

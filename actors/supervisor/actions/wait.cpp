@@ -47,6 +47,7 @@ std::string text_of(const wait& w) {
   case hold::guest_in_use: return subject + " waits: " + w.resource.text + " must stop on its guest " + w.other.text;
   case hold::guest_alive:
     return subject + " waits: its guest " + w.other.text + " is not known to be off, and may already run elsewhere";
+  case hold::fence_ordered:
   case hold::alone:
   case hold::unknown: break;
   }

@@ -141,7 +141,9 @@ std::vector<std::string> stage::told_of_units() {
   system_->spawn(
       [&out](caf::event_based_actor* self, caf::actor whom) {
         self->request(whom, std::chrono::seconds{1}, resource::ask_boot_units{})
-            .then([&out](const resource::boot_units& told) { out = told.lines; });
+            .then([&out](const resource::boot_units& told) {
+              for (const auto& f : told.findings) out.push_back(f.next_command);
+            });
       },
       executor);
   run();

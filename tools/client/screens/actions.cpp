@@ -36,16 +36,11 @@ std::string for_node(const std::string& key, const known& k, const std::string& 
   return {};
 }
 
-// The first command that a finding names: between backticks.
-std::string way_out(const known& k, const std::string& what) {
+// The console runs only commands of troupe.
+std::string way_out(const known& k, const std::string& key) {
   if (!k.status) return {};
-  for (const auto& f : cli::view_of(*k.status).findings) {
-    if (f.what != what) continue;
-    auto text = text_of(f);
-    auto from = text.find("`troupe ");
-    if (from == std::string::npos) return {};
-    return text.substr(from + 1, text.find('`', from + 1) - from - 1);
-  }
+  for (const auto& p : cli::view_of(*k.status).problems)
+    if (key_of(p) == key && p.cause.next_command.starts_with("troupe ")) return p.cause.next_command;
   return {};
 }
 
@@ -81,7 +76,7 @@ result<std::vector<std::string>> words_of(const std::string& text) {
       any = true;
     }
   }
-  if (quote != 0) return failure(std::string("a quote is open: ") + quote);
+  if (quote != 0) return failure(std::string("Missing closing quote: ") + quote);
   if (any) out.push_back(std::move(word));
   return out;
 }

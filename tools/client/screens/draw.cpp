@@ -29,7 +29,7 @@ line both_ends(line left, line right, std::size_t columns) {
 
 piece summary(const known& k) {
   if (!k.trouble.empty()) return {k.trouble, look::danger};
-  if (!k.status) return {"asks the daemon ...", look::faint};
+  if (!k.status) return {"Connecting to the daemon ...", look::faint};
   auto of = cli::headline_of(cli::view_of(*k.status));
   return {of.text, look_of(of.is)};
 }
@@ -42,9 +42,10 @@ line top_line(const screen& s, const known& k, std::size_t columns) {
   left.push_back({clean(how.text), how.how});
   line right;
   if (k.status) {
-    auto leader = k.status->replica.leader.empty() ? "nobody leads" : k.status->replica.leader.text + " leads";
-    right.push_back({fmt::format("  {}, seen from {}{} ", leader, k.status->node.text, s.readonly ? ", readonly" : ""),
-                     look::faint});
+    auto leader = k.status->replica.leader.empty() ? "no leader" : "leader " + k.status->replica.leader.text;
+    right.push_back(
+        {fmt::format("  {}, connected to {}{} ", leader, k.status->node.text, s.readonly ? ", read-only" : ""),
+         look::faint});
   }
   return both_ends(std::move(left), std::move(right), columns);
 }
@@ -60,10 +61,10 @@ line page_line(const screen& s, std::size_t columns) {
   }
   if (s.trail.size() > 1 && static_cast<std::size_t>(s.here().at) >= main_pages) {
     auto what = s.here().at == page::help    ? "Help"
-                : s.here().at == page::said  ? "Answer"
+                : s.here().at == page::said  ? "Output"
                 : s.here().at == page::actor ? s.here().detail
                                              : s.here().subject;
-    if (s.here().at == page::event) what = "command " + what;
+    if (s.here().at == page::event) what = "event " + what;
     out.push_back({"  › " + clean(what), look::strong});
   }
   if (!s.here().filter.empty()) out.push_back({"  filter: " + s.here().filter, look::busy});
@@ -79,13 +80,12 @@ std::vector<hint> hints_for(const screen& s, const place& p) {
   auto kind = kind_of(p.chosen);
   std::vector<hint> out;
   if (kind != "folded" && !p.chosen.empty()) out.push_back({"Enter", "open"});
-  if (kind == "folded") out.push_back({"Enter", "unfold"});
+  if (kind == "folded") out.push_back({"Enter", "expand"});
   if (p.at == page::actors) out.push_back({"← →", "node"});
   bool service = kind == "service" || p.at == page::service, node = !service && (kind == "node" || p.at == page::node);
-  if (!s.readonly && service)
-    out.insert(out.end(), {{"m", "move"}, {"s", "stop"}, {"c", "clean up"}, {"t", "maintain"}});
-  if (!s.readonly && node) out.insert(out.end(), {{"b", "standby"}, {"t", "maintain"}, {"F", "fence"}});
-  if (!s.readonly && kind == "finding") out.push_back({"w", "way out"});
+  if (!s.readonly && service) out.insert(out.end(), {{"m", "move"}, {"s", "stop"}, {"c", "cleanup"}, {"t", "maint."}});
+  if (!s.readonly && node) out.insert(out.end(), {{"b", "standby"}, {"t", "maint."}, {"F", "fence"}});
+  if (!s.readonly && kind == "finding") out.push_back({"w", "suggested command"});
   if (p.at == page::overview || p.at == page::timeline || p.at == page::actors) out.push_back({"/", "filter"});
   out.push_back({"?", "help"});
   out.push_back({"q", s.trail.size() > 1 ? "back" : "quit"});
@@ -114,18 +114,17 @@ std::array<line, below> last_lines(const screen& s, const place& p, std::size_t 
   if (!s.asks) return {fit(line{{" " + s.message, s.message_how}}, columns), key_line(s, p, columns)};
   switch (s.asks->what) {
   case prompt::is::filter:
-    return {fit(line{{" Show only what has this in it. Enter takes it, Esc does not.", look::busy}}, columns),
+    return {fit(line{{" Show only lines that contain this text. Enter applies, Esc cancels.", look::busy}}, columns),
             typed_line("/", s.asks->text, columns)};
   case prompt::is::name:
-    return {fit(line{{fmt::format(
-                          " {} is cut off from its power, with all that runs there. Type its name if you want that.",
-                          s.asks->next.arguments[1]),
+    return {fit(line{{fmt::format(" {} will be powered off with all its resources. Type its name to confirm.",
+                                  s.asks->next.arguments[1]),
                       look::danger}},
                 columns),
             typed_line("name: ", s.asks->text, columns)};
   case prompt::is::command: break;
   }
-  return {fit(line{{" This is run. Change it as you like; Enter runs it, Esc does not.", look::busy}}, columns),
+  return {fit(line{{" Edit the command if needed. Enter runs it, Esc cancels.", look::busy}}, columns),
           typed_line("$ ", s.asks->text, columns)};
 }
 
@@ -202,21 +201,22 @@ std::vector<row> help_rows() {
     out.push_back({{heading(title)}, {}});
     for (const auto& h : keys) out.push_back({{{{"   " + fit(h.key, 12), look::strong}, {h.what, look::plain}}}, {}});
   };
-  part("GO", {{"1 to 5, Tab", "the pages above"},
-              {"arrows, j k", "choose a line; Page Up, Page Down, Home, End"},
-              {"Enter", "open what is chosen: a service, a node, a command, an actor"},
-              {"Esc, q", "back; at the overview q quits"},
-              {"/", "show only what has a text in it"},
-              {"f", "fold what is well, or unfold it"}});
-  part("ACT: each key shows its command first, and asks", {{"s", "stop a service, or start it again"},
-                                                           {"m", "move a service, or let it go back"},
-                                                           {"c", "forget the failures of a service, and try at once"},
-                                                           {"t", "maintenance of a service or a node, on or off"},
-                                                           {"b", "standby of a node, on or off"},
-                                                           {"F", "have a node switched off, or take that back"},
-                                                           {"w", "the way out that a line of what is wrong names"},
-                                                           {":", "any command of troupe"}});
-  part("SIGNS", {{"●", "well"}, {"○", "stopped or away, as wanted"}, {"~", "on its way"}, {"!", "wrong"}});
+  part("NAVIGATION", {{"1 to 5, Tab", "switch pages"},
+                      {"arrows, j k", "select a line; Page Up, Page Down, Home, End"},
+                      {"Enter", "open the selected resource, node, event or actor"},
+                      {"Esc, q", "go back; q on the overview quits"},
+                      {"/", "filter by text"},
+                      {"f", "collapse or expand healthy resources"}});
+  part("ACTIONS (each shows its command and asks for confirmation)",
+       {{"s", "stop or start a resource"},
+        {"m", "move a resource, or cancel the move"},
+        {"c", "clear the fail count of a resource and retry now"},
+        {"t", "toggle maintenance of a resource or node"},
+        {"b", "toggle standby of a node"},
+        {"F", "fence a node, or cancel the request"},
+        {"w", "run the command that the selected problem suggests"},
+        {":", "run any troupe command"}});
+  part("SYMBOLS", {{"●", "OK"}, {"○", "stopped or in standby on request"}, {"~", "in progress"}, {"!", "problem"}});
   return out;
 }
 

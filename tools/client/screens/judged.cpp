@@ -37,7 +37,7 @@ std::vector<device_row> device_rows(const std::vector<console::device_line>& see
     row.is = std::min(row.is, health_of(d));
     row.rehearsed += (row.rehearsed.empty() ? "" : ", ") + d.node.text +
                      (d.rehearsed ? " " + age_text(*d.rehearsed) + " ago" : " not yet");
-    if (!d.at.empty()) row.notes.push_back({d.node.text + " is at it: " + d.at, health::busy});
+    if (!d.at.empty()) row.notes.push_back({"in progress on " + d.node.text + ": " + d.at, health::busy});
     if (d.good && !*d.good) row.notes.push_back({"cannot be used from " + d.node.text + ": " + d.trouble, health::bad});
   }
   std::vector<device_row> out;
@@ -52,9 +52,9 @@ health health_of(const console::path_line& p) {
 }
 
 std::string cell_of(const console::path_line& p) {
-  if (!p.datagrams && !p.stream) return "silent";
+  if (!p.datagrams && !p.stream) return "down";
   if (p.lost > 0 && p.sent > 0) return fmt::format("{}% lost", (100 * p.lost + p.sent - 1) / p.sent);
-  return p.round_trip ? age_text(*p.round_trip) : "heard";
+  return p.round_trip ? age_text(*p.round_trip) : "up";
 }
 
 health health_of(const console::actor_line& a) {
@@ -76,9 +76,26 @@ bool is_about_fencing(const console::event& e) {
   return std::ranges::count(all, e.data.kind) > 0;
 }
 
-bool is_about_fencing(const console::finding& f) {
-  return std::ranges::any_of(std::initializer_list<const char*>{"fenc", "FENC", "proved dead"},
-                             [&](const char* word) { return f.what.find(word) != std::string::npos; });
+bool is_about_fencing(const cli::problem& p) {
+  const auto matches = [](const console::finding& f) {
+    return entry_of(f.kind).area == console::finding_area::fencing;
+  };
+  return matches(p.cause) || std::ranges::any_of(p.consequences, matches);
+}
+
+bool involves(const cli::problem& p, const std::string& node_or_resource) {
+  const auto is_named = [&](const auto& name) { return !name.empty() && name.text == node_or_resource; };
+  const auto matches = [&](const console::finding& f) {
+    return is_named(f.node) || is_named(f.resource) || std::ranges::any_of(f.nodes, is_named) ||
+           std::ranges::any_of(f.resources, is_named);
+  };
+  return matches(p.cause) || std::ranges::any_of(p.consequences, matches);
+}
+
+std::string key_of(const cli::problem& p) {
+  const auto& f = p.cause;
+  if (f.kind == console::finding_kind::other) return f.what; // it has no subjects
+  return fmt::format("{}/{}/{}/{}/{}", entry_of(f.kind).name, f.node.text, f.resource.text, f.device.text, f.name);
 }
 
 } // namespace troupe::screens

@@ -14,7 +14,7 @@ std::string age_text(duration d); // "0.3ms", "3s", "12min"
 std::string names_of(const std::vector<node_name>& nodes);
 
 // Of a node that none can fence.
-inline constexpr const char* no_device_text = "no device has it as a target";
+inline constexpr const char* no_device_text = "No fence device is configured for this node";
 
 struct device_row { // a fence device, as all nodes find it
   std::string name;
@@ -36,6 +36,10 @@ cli::health health_of(const console::actor_line& a);
 cli::health health_of(const console::output_line& o);
 
 bool is_about_fencing(const console::event& e);
-bool is_about_fencing(const console::finding& f);
+bool is_about_fencing(const cli::problem& p);
+bool involves(const cli::problem& p, const std::string& node_or_resource);
+
+// Identifies a problem while its text changes.
+std::string key_of(const cli::problem& p);
 
 } // namespace troupe::screens

@@ -22,8 +22,8 @@ const console::node_facts* told_of(const known& k, about what) {
 void add_silent(std::vector<row>& out, const console::node_facts& f, std::size_t columns) {
   std::string names;
   for (const auto& n : f.silent) names += (names.empty() ? "" : ", ") + n.text;
-  if (!names.empty()) add_text(out, "no answer from " + names, columns, look::bad);
-  if (f.left_out > 0) add_text(out, fmt::format("{} lines are left out", f.left_out), columns, look::faint);
+  if (!names.empty()) add_text(out, "No answer from " + names, columns, look::bad);
+  if (f.left_out > 0) add_text(out, fmt::format("{} entries omitted", f.left_out), columns, look::faint);
 }
 
 std::vector<row> waiting(const known& k, std::size_t columns) {
@@ -38,7 +38,7 @@ void add_device(std::vector<row>& out, const device_row& d, std::size_t columns)
             mark_of(d.is),
             {" " + d.name, look::strong},
             {" for " + d.targets + "  ", look::plain},
-            {"rehearsed from " + d.rehearsed, look::faint}};
+            {"checked from " + d.rehearsed, look::faint}};
   out.push_back({{fit(head, columns)}, {}});
   for (const auto& n : d.notes) add_text(out, n.text, columns, look_of(n.is), 5);
 }
@@ -51,12 +51,10 @@ std::vector<row> fencing_rows(const place&, const known& k, extent room) {
   std::vector<row> out;
   if (k.status && k.status->cluster) {
     auto v = cli::view_of(*k.status);
-    for (const auto& f : v.findings) {
-      if (!is_about_fencing(f)) continue;
-      if (out.empty()) out.push_back({{heading("WHAT IS WRONG")}, {}});
-      auto from = out.size();
-      add_text(out, text_of(f), room.columns, f.how == console::severity::remark ? look::faint : look::bad, 3);
-      out[from].id = "finding/" + f.what;
+    for (const auto& each : v.problems) {
+      if (!is_about_fencing(each)) continue;
+      if (out.empty()) out.push_back({{heading("PROBLEMS")}, {}});
+      out.push_back(problem_row(each, room.columns, room.lines));
     }
   }
   out.push_back({{heading("DEVICES")}, {}});
@@ -67,10 +65,10 @@ std::vector<row> fencing_rows(const place&, const known& k, extent room) {
     return out;
   }
   for (const auto& d : device_rows(told->devices)) add_device(out, d, room.columns);
-  if (told->devices.empty()) add_text(out, "none is configured", room.columns, look::faint, 3);
+  if (told->devices.empty()) add_text(out, "No fence device is configured", room.columns, look::faint, 3);
   add_silent(out, *told, room.columns);
   out.push_back({{line{}}, {}});
-  out.push_back({{heading("WHAT HAPPENED")}, {}});
+  out.push_back({{heading("FENCING HISTORY")}, {}});
   for (auto e = k.events.rbegin(); e != k.events.rend(); ++e)
     if (is_about_fencing(*e)) out.push_back(event_row(*e, room.columns));
   return out;
@@ -105,15 +103,15 @@ std::vector<row> actor_rows(const place& p, const known& k, extent room) {
   auto self = std::ranges::find(told->actors, p.detail, &console::actor_line::path);
   out.push_back({{heading(clean(p.detail))}, {}});
   if (self == told->actors.end())
-    add_text(out, "has ended", room.columns, look::bad);
+    add_text(out, "This actor has exited", room.columns, look::bad);
   else
     add_text(out,
              fmt::format("{}: {} waiting, {} handled{}", self->kind, self->waiting, self->handled,
-                         self->busy ? ", at a message for " + age_text(*self->busy) : ""),
+                         self->busy ? ", busy for " + age_text(*self->busy) : ""),
              room.columns);
   out.push_back({{line{}}, {}});
-  out.push_back({{heading("MESSAGES AS THEY PASS, THE NEWEST FIRST")}, {}});
-  if (k.passed.empty()) add_text(out, "none since you look", room.columns, look::faint);
+  out.push_back({{heading("MESSAGES, NEWEST FIRST")}, {}});
+  if (k.passed.empty()) add_text(out, "No messages since this page was opened", room.columns, look::faint);
   for (auto m = k.passed.rbegin(); m != k.passed.rend(); ++m) {
     line l{{fmt::format(" {:>8} ", m->number), look::faint},
            {clean(m->what), look::plain},
@@ -136,7 +134,7 @@ std::vector<row> links_rows(const place&, const known& k, extent room) {
   }
   constexpr std::size_t each = 11, names = 14;
   if (names + each * nodes.size() <= room.columns) {
-    line head{{" " + fit("WHO HEARS", names - 1), look::title}};
+    line head{{" " + fit("FROM / TO", names - 1), look::title}};
     for (const auto& n : nodes)
       head.push_back({right(fit(n.text, std::min(columns_of(n.text), each - 1)), each), look::title});
     out.push_back({{head}, {}});
@@ -160,15 +158,14 @@ std::vector<row> links_rows(const place&, const known& k, extent room) {
       }
       line l{{" ", look::plain},
              mark_of(health_of(p)),
-             {fmt::format(" {} hears {}: ", p.from.text, p.to.text), look::plain},
+             {fmt::format(" {} to {}: ", p.from.text, p.to.text), look::plain},
              {cell_of(p), look_of(health_of(p))}};
       out.push_back({{fit(l, room.columns)}, "node/" + p.from.text});
     }
-    add_text(out, fmt::format("{} of {} paths are good", well, told->paths.size()), room.columns);
+    add_text(out, fmt::format("{} of {} links are OK", well, told->paths.size()), room.columns);
   }
   out.push_back({{line{}}, {}});
-  add_text(out, "Round trips are measured while you look: a short message a second each way.", room.columns,
-           look::faint);
+  add_text(out, "Round-trip times are measured once a second while this page is open.", room.columns, look::faint);
   add_silent(out, *told, room.columns);
   return out;
 }

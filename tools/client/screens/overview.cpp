@@ -1,5 +1,6 @@
 // What is wrong first, then services with their nodes, then nodes, then what the cluster survives.
 #include "tools/client/screens/page.hpp"
+#include "tools/client/views/status/problem_text.hpp"
 
 #include <fmt/format.h>
 
@@ -12,21 +13,6 @@ namespace overview_detail {
 
 using cli::health;
 
-health health_of(const console::finding& f) {
-  return f.how == console::severity::danger    ? health::danger
-         : f.how == console::severity::pending ? health::bad
-                                               : health::off;
-}
-
-row finding_row(const console::finding& f, std::size_t columns, std::size_t most) {
-  row r{{}, "finding/" + f.what};
-  for (auto& part : wrap(clean(text_of(f)), columns - 4, most))
-    r.lines.push_back({r.lines.empty() ? piece{" ", look::plain} : piece{"  ", look::plain},
-                       r.lines.empty() ? mark_of(health_of(f)) : piece{},
-                       {" " + part, f.how == console::severity::remark ? look::faint : look::plain}});
-  return r;
-}
-
 std::size_t lines_in(const std::vector<row>& rows) {
   std::size_t out = 0;
   for (const auto& r : rows) out += r.lines.size();
@@ -36,10 +22,10 @@ std::size_t lines_in(const std::vector<row>& rows) {
 // Whole, if that leaves half of the page to the services; else as much of each as does.
 std::vector<row> wrong_rows(const cli::cluster_view& v, extent room) {
   std::vector<row> out;
-  for (std::size_t most : {6, 3, 2, 1}) {
+  for (std::size_t most : {10, 6, 4, 3, 2, 1}) {
     out.clear();
-    for (const auto& f : v.findings)
-      if (f.how != console::severity::remark) out.push_back(finding_row(f, room.columns, most));
+    for (const auto& each : v.problems)
+      if (each.label != console::urgency::notice) out.push_back(problem_row(each, room.columns, most));
     if (lines_in(out) <= room.lines / 2) break;
   }
   return out;
@@ -48,8 +34,9 @@ std::vector<row> wrong_rows(const cli::cluster_view& v, extent room) {
 void add_findings(std::vector<row>& out, const cli::cluster_view& v, extent room) {
   auto wrong = wrong_rows(v, room);
   if (wrong.empty())
-    return out.push_back({{{{" ", look::plain}, mark_of(health::good), {" nothing is wrong", look::good}}}, {}});
-  out.push_back({{heading("WHAT IS WRONG")}, {}});
+    return out.push_back({{{{" ", look::plain}, mark_of(health::good), {" No problems", look::good}}}, {}});
+  out.push_back(
+      {{heading(cli::worst_urgency(v.problems) == console::urgency::progress ? "IN PROGRESS" : "PROBLEMS")}, {}});
   std::ranges::move(wrong, std::back_inserter(out));
 }
 
@@ -78,13 +65,13 @@ void add_services(std::vector<row>& out, const std::vector<cli::service_row>& ro
 }
 
 line node_line(const cli::node_row& n, std::size_t names, std::size_t columns) {
-  auto count = fmt::format("{} service{}", n.running, n.running == 1 ? "" : "s");
+  auto count = fmt::format("{} resource{}", n.running, n.running == 1 ? "" : "s");
   line l{{" ", look::plain},
          mark_of(n.is),
          {" " + fit(n.name, names) + "  ", look::plain},
          {fit(n.state, state_width) + "  ", n.is == health::good ? look::plain : look_of(n.is)},
          {fit(n.part, 13) + "  ", look::faint},
-         {fit(count, 12) + " ", look::plain},
+         {fit(count, 13) + " ", look::plain},
          {clean(n.why), look::faint}};
   return fit(l, columns);
 }
@@ -102,7 +89,7 @@ void add_nodes(std::vector<row>& out, const cli::cluster_view& v, std::size_t na
   }
   if (well > 0)
     out.push_back(
-        {{fit(line{{" ", look::plain}, mark_of(health::good), {fmt::format(" {} nodes joined", well), look::faint}},
+        {{fit(line{{" ", look::plain}, mark_of(health::good), {fmt::format(" {} nodes online", well), look::faint}},
               columns)},
          "folded/nodes"});
 }
@@ -114,7 +101,7 @@ bool filtered_out(const place& p, const cli::service_row& s) {
 
 // Of services and nodes alike, so that their columns stand below each other.
 std::size_t width_of_names(const cli::cluster_view& v, std::size_t columns) {
-  std::size_t out = 13; // "1234 services"
+  std::size_t out = 14; // "1234 resources"
   for (const auto& s : v.services) out = std::max(out, columns_of(s.name) + (s.group.empty() ? 0 : 2));
   for (const auto& n : v.nodes) out = std::max(out, columns_of(n.name));
   return std::min(out, columns * 2 / 5);
@@ -139,6 +126,20 @@ void set_apart(std::vector<row>& rows, std::size_t room) {
 
 using namespace overview_detail;
 
+row problem_row(const cli::problem& p, std::size_t columns, std::size_t max_lines) {
+  row r{{}, "finding/" + key_of(p)};
+  auto texts = cli::detail_lines(p);
+  texts.insert(texts.begin(), p.cause.what);
+  for (const auto& text : texts) {
+    if (r.lines.size() >= max_lines) break;
+    for (const auto& part : wrap(clean(text), columns - 4, max_lines - r.lines.size()))
+      r.lines.push_back({{" ", look::plain},
+                         r.lines.empty() ? mark_of(cli::health_of(p.label)) : piece{" ", look::plain},
+                         {" " + part, p.label == console::urgency::notice ? look::faint : look::plain}});
+  }
+  return r;
+}
+
 std::vector<row> overview_rows(const place& p, const known& k, extent room) {
   std::vector<row> out;
   if (!k.status) return out;
@@ -151,9 +152,10 @@ std::vector<row> overview_rows(const place& p, const known& k, extent room) {
     rest.push_back({{heading("NODES")}, {}});
     add_nodes(rest, v, names, room.columns, p.unfolded ? SIZE_MAX : std::max<std::size_t>(room.lines / 3, 3));
   }
+  rest.push_back({{{{"   " + v.summary, look::plain}}}, {}});
   rest.push_back({{{{"   " + clean(v.survives), v.led ? look::plain : look::bad}}}, {}});
-  for (const auto& f : v.findings)
-    if (f.how == console::severity::remark) rest.push_back(finding_row(f, room.columns, 1));
+  for (const auto& each : v.problems)
+    if (each.label == console::urgency::notice) rest.push_back(problem_row(each, room.columns, 1));
   if (!v.services.empty()) {
     constexpr std::size_t least = 3;
     auto taken = lines_in(out) + lines_in(rest) + 1;
@@ -162,7 +164,7 @@ std::vector<row> overview_rows(const place& p, const known& k, extent room) {
     for (std::size_t i = 0; i < v.services.size(); ++i)
       groups += !v.services[i].group.empty() && (i == 0 || v.services[i - 1].group != v.services[i].group);
     bool fits = v.services.size() + groups <= left;
-    out.push_back({{heading("SERVICES")}, {}});
+    out.push_back({{heading("RESOURCES")}, {}});
     add_services(out,
                  p.unfolded || fits ? v.services
                                     : cli::folded(v.services, std::min(std::max(left, least), v.services.size() - 1)),
@@ -172,7 +174,7 @@ std::vector<row> overview_rows(const place& p, const known& k, extent room) {
   constexpr std::size_t some = 3;
   auto used = lines_in(out) + 4; // with headings and what sets them apart
   if (!room.has_aside && used + some <= room.lines && !k.events.empty()) {
-    out.push_back({{heading("LATEST")}, {}});
+    out.push_back({{heading("RECENT EVENTS")}, {}});
     auto most = std::min(room.lines - used, k.events.size());
     for (std::size_t i = 0; i < most; ++i) out.push_back(event_row(k.events[k.events.size() - 1 - i], room.columns));
   }
@@ -188,16 +190,14 @@ std::vector<line> aside_of(const place& p, const known& k, extent room) {
   if (p.at != page::overview || !k.status) return out;
   auto v = cli::view_of(*k.status);
   auto kind = kind_of(p.chosen), subject = subject_of(p.chosen);
-  for (const auto& f : v.findings) {
-    bool about = kind == "finding"
-                     ? f.what == subject
-                     : !subject.empty() && (" " + f.what + " ").find(" " + subject + " ") != std::string::npos;
-    if (!about) continue;
-    if (out.empty()) out.push_back(heading("CHOSEN"));
-    put(text_of(f), look::plain);
+  for (const auto& each : v.problems) {
+    if (kind == "finding" ? key_of(each) != subject : !involves(each, subject)) continue;
+    if (out.empty()) out.push_back(heading("SELECTED"));
+    put(each.cause.what, look::plain);
+    for (const auto& text : cli::detail_lines(each)) put(text, look::plain);
   }
   if (!out.empty()) out.emplace_back();
-  out.push_back(heading("LATEST"));
+  out.push_back(heading("RECENT EVENTS"));
   for (auto e = k.events.rbegin(); e != k.events.rend() && out.size() < room.lines; ++e)
     out.push_back(event_row(*e, room.columns).lines.front());
   return out;

@@ -61,25 +61,12 @@ void add_text(std::vector<row>& to, const std::string& text, std::size_t columns
 
 namespace page_detail {
 
-template <class Lines, class Get>
-bool has(const Lines& lines, const std::string& name, Get get) {
-  return std::ranges::any_of(lines, [&](const auto& l) { return get(l) == name; });
-}
-
-// The first word of a sentence that is the name of a service, a group or a node.
-std::optional<place> named_in(const std::string& text, const known& k) {
-  if (!k.status || !k.status->cluster) return std::nullopt;
-  const auto& c = *k.status->cluster;
-  for (std::size_t from = 0; from < text.size();) {
-    auto end = std::min(text.find_first_of(" :,;`()", from), text.size());
-    auto word = text.substr(from, end - from);
-    from = end + 1;
-    if (word.empty()) continue;
-    if (has(c.services, word, [](const auto& s) { return s.resource.text; }) ||
-        has(c.services, word, [](const auto& s) { return s.group; }))
-      return place{page::service, word};
-    if (has(c.members, word, [](const auto& m) { return m.node.text; })) return place{page::node, word};
-  }
+std::optional<place> page_of(const console::finding& f) {
+  if (!f.resource.empty()) return place{page::service, f.resource.text};
+  if (!f.node.empty()) return place{page::node, f.node.text};
+  if (!f.device.empty()) return place{page::fencing, {}};
+  if (!f.resources.empty()) return place{page::service, f.resources.front().text};
+  if (!f.nodes.empty()) return place{page::node, f.nodes.front().text};
   return std::nullopt;
 }
 
@@ -98,8 +85,8 @@ std::optional<place> opens(const place& from, const std::string& id, const known
   if (kind == "event") return place{page::event, subject};
   if (kind == "actor") return place{page::actor, from.subject, subject};
   if (kind == "finding" && k.status)
-    for (const auto& f : cli::view_of(*k.status).findings)
-      if (f.what == subject) return page_detail::named_in(text_of(f), k);
+    for (const auto& p : cli::view_of(*k.status).problems)
+      if (key_of(p) == subject) return page_detail::page_of(p.cause);
   return std::nullopt;
 }
 

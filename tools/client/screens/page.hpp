@@ -42,6 +42,7 @@ line heading(std::string text);
 piece mark_of(cli::health h);
 look look_of(cli::health h);
 std::string clock_of(stamp at); // "12:00:05"
+row problem_row(const cli::problem& p, std::size_t columns, std::size_t max_lines);
 row event_row(const console::event& e, std::size_t columns);
 std::string kind_of(const std::string& id);    // "service"
 std::string subject_of(const std::string& id); // "db"

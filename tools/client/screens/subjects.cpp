@@ -33,21 +33,21 @@ void add_why(std::vector<row>& out, const known& k, std::size_t columns) {
   std::vector<std::string> waits;
   for (const auto& w : k.why->waits) waits.push_back(w.what);
   waits.insert(waits.end(), k.why->others.begin(), k.why->others.end());
-  add_texts(out, "IT WAITS", waits, columns, look::bad);
+  add_texts(out, "WAITING", waits, columns, look::bad);
 }
 
 void add_history(std::vector<row>& out, const known& k, std::size_t columns) {
   if (!k.why) return;
-  add_texts(out, "WHY HERE", k.why->placement, columns);
+  add_texts(out, "PLACEMENT", k.why->placement, columns);
   if (k.why->chain.empty()) return;
-  add_part(out, "HOW IT CAME TO THAT");
+  add_part(out, "HISTORY");
   for (const auto& e : k.why->chain) out.push_back(event_row(e, columns));
 }
 
 void add_outputs(std::vector<row>& out, const known& k, std::size_t columns) {
   auto told = k.facts.find(console::about::outputs);
   if (told == k.facts.end() || told->second.outputs.empty()) return;
-  add_part(out, "WHAT ITS AGENT SAID");
+  add_part(out, "AGENT OUTPUT");
   for (const auto& o : told->second.outputs) {
     auto how = health_of(o) == health::good ? look::plain : look::bad;
     line l{{fmt::format("   {} on {}, {} ago: ", o.call, o.node.text, age_text(o.age)), look::faint},
@@ -65,12 +65,12 @@ const cli::node_row* find_node(const cli::cluster_view& v, const std::string& na
 void add_devices(std::vector<row>& out, const known& k, const std::string& node, std::size_t columns) {
   auto told = k.facts.find(console::about::devices);
   if (told == k.facts.end()) return;
-  add_part(out, "FENCE DEVICES FOR IT");
+  add_part(out, "FENCE DEVICES");
   bool any = false;
   for (const auto& d : told->second.devices) {
     if (std::ranges::find(d.targets, node_name{node}) == d.targets.end() || d.node.text == node) continue;
     any = true;
-    auto when = d.rehearsed ? "rehearsed " + age_text(*d.rehearsed) + " ago" : std::string("not rehearsed yet");
+    auto when = d.rehearsed ? "checked " + age_text(*d.rehearsed) + " ago" : std::string("not checked yet");
     line l{{"   ", look::plain},
            mark_of(health_of(d)),
            {fmt::format(" {} from {}  ", d.device.text, d.node.text), look::plain},
@@ -84,7 +84,7 @@ void add_devices(std::vector<row>& out, const known& k, const std::string& node,
 void add_links(std::vector<row>& out, const known& k, std::size_t columns) {
   auto told = k.facts.find(console::about::links);
   if (told == k.facts.end() || told->second.paths.empty()) return;
-  add_part(out, "WHOM IT HEARS");
+  add_part(out, "LINKS");
   for (const auto& p : told->second.paths) {
     auto is = p.datagrams && p.stream ? health::good : p.datagrams || p.stream ? health::busy : health::bad;
     auto trip = p.round_trip ? age_text(*p.round_trip) : "-";
@@ -113,7 +113,7 @@ std::vector<row> service_page_rows(const place& p, const known& k, extent room) 
            {clean(s.state), look_of(s.is)}};
     out.push_back({{fit(l, room.columns)}, s.name == p.subject ? std::string() : "service/" + s.name});
   }
-  if (out.empty()) add_text(out, p.subject + " is not configured any more", room.columns, look::bad);
+  if (out.empty()) add_text(out, p.subject + " is no longer configured", room.columns, look::bad);
   add_why(out, k, room.columns);
   add_outputs(out, k, room.columns);
   add_history(out, k, room.columns);
@@ -133,13 +133,13 @@ std::vector<row> node_page_rows(const place& p, const known& k, extent room) {
            {clean(n->more), look::faint}};
     out.push_back({{fit(l, room.columns)}, {}});
   } else {
-    add_text(out, p.subject + " does not belong to the cluster any more", room.columns, look::bad);
+    add_text(out, p.subject + " is no longer in the cluster", room.columns, look::bad);
   }
   add_why(out, k, room.columns);
   std::vector<const cli::service_row*> here;
   for (const auto& s : v.services)
     if (std::ranges::find(s.nodes, p.subject) != s.nodes.end()) here.push_back(&s);
-  if (!here.empty()) add_part(out, "SERVICES");
+  if (!here.empty()) add_part(out, "RESOURCES");
   for (const auto* s : here) {
     line l{{"   ", look::plain}, mark_of(s->is), {" " + s->name + "  ", look::plain}, {clean(s->state), look::faint}};
     out.push_back({{fit(l, room.columns)}, "service/" + s->name});

@@ -1,6 +1,9 @@
 #include "tools/client/views/view.hpp"
 
 #include "tools/client/views/show.hpp"
+#include "tools/client/views/status/finders.hpp"
+#include "tools/client/views/status/problem_text.hpp"
+#include "tools/client/views/status/quorum.hpp"
 #include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/status/status_findings.hpp"
 #include "tools/client/views/status/status_text.hpp"
@@ -25,14 +28,15 @@ health health_of(const cluster_status& c, const console::service_line& s) {
   if (s.too_many) return health::danger;
   bool failed = false;
   for_each_holder(c, s.resource, [&](const console::holder_line& h) {
-    failed = failed || (!h.open && h.now != console::phase::running && h.now != console::phase::starting);
+    failed = failed || h.now == console::phase::unknown ||
+             (!h.open && h.now != console::phase::running && h.now != console::phase::starting);
   });
   switch (s.now) {
   case service_state::good: return failed ? health::bad : health::good;
   case service_state::stopped: return failed ? health::bad : health::off;
   case service_state::under_way:
   case service_state::not_placed:
-  case service_state::removed: return health::busy;
+  case service_state::removed: return failed ? health::bad : health::busy;
   case service_state::due: return s.again ? health::bad : health::busy;
   case service_state::waits:
   case service_state::left_alone:
@@ -68,14 +72,10 @@ health health_of(const cluster_status& c, const console::member_line& m) {
   return health::bad;
 }
 
-// What a node holds that is gone runs there until the node is proved dead.
-held_row held_on(const console::member_line& m, const console::holder_line& h) {
+held_row held_on(const console::holder_line& h) {
   held_row row{h.resource.text, h.ordinal, std::string(name_of(h.now)), health::bad};
-  bool here = m.here == presence::joined || m.here == presence::detached;
-  if (h.now == console::phase::running && !here) {
-    row.how = "may still run";
-  } else if (h.open) {
-    row.how = fmt::format("{} under way", name_of(*h.open));
+  if (h.open && h.now != console::phase::unknown) {
+    row.how = progress_word(*h.open);
     row.is = health::busy;
   } else if (h.now == console::phase::running) {
     row.how = h.role == config::role::promoted ? "promoted" : "running";
@@ -87,12 +87,13 @@ held_row held_on(const console::member_line& m, const console::holder_line& h) {
 }
 
 std::string part_of(const console::node_status& s, const console::member_line& m) {
-  std::string part = m.witness ? "witness without a vote" : "learner";
+  std::string part = m.witness ? "witness without a vote" : "non-voter";
   if (m.light) part = m.runs_in.empty() ? "light" : "guest in " + m.runs_in.text;
   for (const auto& v : s.cluster->voters)
     if (v.node == m.node)
-      part = std::string(m.witness ? "witness" : "voter") + (v.as == console::standing::learner ? ", now learner" : "");
-  return part + (m.node == s.replica.leader ? ", leads" : "");
+      part =
+          std::string(m.witness ? "witness" : "voter") + (v.as == console::standing::learner ? " (journal lost)" : "");
+  return part + (m.node == s.replica.leader ? ", leader" : "");
 }
 
 std::string since_text(const console::member_line& m) {
@@ -115,11 +116,33 @@ std::string counted(std::size_t count, const char* of) {
   return fmt::format("{} {}{}", count, of, count == 1 ? "" : "s");
 }
 
-std::string survives(const console::node_status& s) {
-  if (!s.cluster) return why_no_cluster(s);
-  if (!s.replica.leader.empty()) return survival_text(s);
-  auto since = s.unled ? fmt::format(" for {} s", std::chrono::ceil<std::chrono::seconds>(*s.unled).count()) : "";
-  return fmt::format("no leader is heard{}: nothing is started, moved or recovered", since);
+bool has_stalled(const console::node_status& s, const console::member_line& m) {
+  return std::ranges::any_of(s.findings, [&](const auto& f) { return is_stall(f.kind) && f.node == m.node; });
+}
+
+std::string presence_text(const console::node_status& s, const console::member_line& m) {
+  switch (m.here) {
+  case presence::never_seen: return is_joining(s, m) ? "joining" : "never joined";
+  case presence::joined: return has_stalled(s, m) ? "STALLED" : "online";
+  case presence::detached: return "restarting";
+  case presence::suspected: return "UNREACHABLE";
+  case presence::lost: return is_waited_for(*s.cluster, m.node) ? "UNCLEAN" : "offline";
+  case presence::down: return s.cluster->fencing == config::fencing_policy::off ? "offline" : "offline, fenced";
+  case presence::left: break;
+  }
+  return "offline";
+}
+
+std::string mode_text(const cluster_status& c, const console::member_line& m) {
+  const bool maintenance = find_directive(c, command::directive_kind::maintenance, m.node.text) != nullptr;
+  return std::string(on_standby(c, m.node) ? ", standby" : "") + (maintenance ? ", maintenance" : "");
+}
+
+// Empty while the cluster is still forming.
+std::string failover_line(const console::node_status& s) {
+  if (std::ranges::any_of(s.cluster->members, [&](const auto& m) { return is_joining(s, m); })) return {};
+  const auto verdict = survival_text(s);
+  return verdict.empty() ? "" : "Failover: " + verdict;
 }
 
 } // namespace view_detail
@@ -130,7 +153,7 @@ std::vector<service_row> service_rows(const console::cluster_status& c) {
   std::vector<service_row> rows;
   std::set<std::string> groups_done;
   auto add = [&](const console::service_line& s) {
-    rows.push_back({s.resource.text, s.group, runs_on(c, s), state_text(c, s), health_of(c, s),
+    rows.push_back({s.resource.text, s.group, runs_on(c, s), state_text(c, s), view_detail::health_of(c, s),
                     std::string(word_of(s.now)), nodes_of(c, s), 0});
   };
   for (const auto& s : c.services) {
@@ -151,19 +174,23 @@ std::vector<node_row> node_rows(const console::node_status& s) {
   std::map<node_name, std::set<resource_name>> running;
   for (const auto& h : c.holders)
     if (h.now == console::phase::running) running[h.node].insert(h.resource);
+  const bool quorate = quorum_of(s).state == quorum_state::yes;
   for (const auto& m : c.members) {
+    const bool unreachable = !quorate && m.here == presence::joined && !is_reachable(s, m.node);
     rows.push_back({m.node.text,
-                    std::string(name_of(m.here)) + (on_standby(c, m.node) ? ", standby" : ""),
+                    (unreachable ? "UNREACHABLE" : presence_text(s, m)) + mode_text(c, m),
                     part_of(s, m),
                     number_or_none(m.session.value),
                     number_or_none(m.boot.value),
                     since_text(m),
                     m.evidence,
-                    health_of(c, m),
+                    unreachable || has_stalled(s, m) ? health::bad
+                    : is_joining(s, m)               ? health::busy
+                                                     : view_detail::health_of(c, m),
                     running[m.node].size(),
                     {}});
     for (const auto& h : c.holders)
-      if (h.node == m.node) rows.back().holds.push_back(held_on(m, h));
+      if (h.node == m.node) rows.back().holds.push_back(held_on(h));
   }
   return rows;
 }
@@ -173,25 +200,36 @@ cluster_view view_of(const console::node_status& s) {
   v.seen_by = s.node.text;
   v.leader = s.replica.leader.text;
   v.led = !v.leader.empty();
-  v.survives = survives(s);
-  v.findings = findings(s);
+  v.problems = problems(s);
   if (!s.cluster) return v;
+  const auto current = without_stale_reports(s);
   v.name = s.cluster->name;
-  v.services = service_rows(*s.cluster);
-  v.nodes = node_rows(s);
+  v.no_quorum = quorum_of(s).state == quorum_state::no;
+  v.summary = summary_text(s, v.problems);
+  v.survives = v.no_quorum ? "NO QUORUM: the data shown may be out of date" : failover_line(s);
+  v.services = service_rows(*current.cluster);
+  v.nodes = node_rows(current);
   return v;
 }
 
-headline headline_of(const cluster_view& v) {
-  if (!v.led && !v.name.empty()) return {v.survives, health::danger};
-  std::size_t wrong = 0, danger = 0;
-  for (const auto& f : v.findings) {
-    wrong += f.how != console::severity::remark;
-    danger += f.how == console::severity::danger;
+health health_of(console::urgency u) {
+  switch (u) {
+  case console::urgency::danger:
+  case console::urgency::critical: return health::danger;
+  case console::urgency::warning: return health::bad;
+  case console::urgency::progress: return health::busy;
+  case console::urgency::notice: break;
   }
-  if (wrong == 0) return {"all is well", health::good};
-  return {wrong == 1 ? "1 thing is wrong" : fmt::format("{} things are wrong", wrong),
-          danger > 0 ? health::danger : health::bad};
+  return health::off;
+}
+
+headline headline_of(const cluster_view& v) {
+  if (v.no_quorum) return {"CRITICAL: no quorum", health::danger};
+  const auto worst = worst_urgency(v.problems);
+  std::size_t count = 0;
+  for (const auto& p : v.problems) count += p.label <= console::urgency::warning;
+  return {std::string(health_text(v.problems)) + (count > 0 ? ": " + counted(count, "problem") : ""),
+          worst == console::urgency::notice ? health::good : health_of(worst)};
 }
 
 std::vector<service_row> folded(const std::vector<service_row>& rows, std::size_t room) {
@@ -206,7 +244,7 @@ std::vector<service_row> folded(const std::vector<service_row>& rows, std::size_
       continue;
     }
     auto& sum = well.try_emplace({row.runs_on, row.state}, row).first->second;
-    sum.name = counted(++sum.folded, "service");
+    sum.name = counted(++sum.folded, "resource");
     sum.group.clear();
     everywhere.insert(row.nodes.begin(), row.nodes.end());
     ++all;
@@ -215,10 +253,10 @@ std::vector<service_row> folded(const std::vector<service_row>& rows, std::size_
   if (out.size() + well.size() <= std::max(room, out.size() + 1)) {
     for (auto& [where, sum] : well) out.push_back(std::move(sum));
   } else if (all > 0) {
-    out.push_back({counted(all, "service"),
+    out.push_back({counted(all, "resource"),
                    "",
                    "on " + counted(everywhere.size(), "node"),
-                   "as wanted",
+                   "OK",
                    health::good,
                    "good",
                    {everywhere.begin(), everywhere.end()},

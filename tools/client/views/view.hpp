@@ -4,6 +4,7 @@
 #pragma once
 
 #include "messages/console/console.hpp"
+#include "tools/client/views/status/problems.hpp"
 
 #include <algorithm>
 #include <string>
@@ -19,11 +20,13 @@ enum class health : std::uint8_t { // the worst first
   good,
 };
 
+health health_of(console::urgency u);
+
 struct service_row {
-  std::string name;    // of a folded one "33 services"
+  std::string name;    // of a folded one "33 resources"
   std::string group;   // whose member it is; empty: none
   std::string runs_on; // "n1, n2 (promoted)"; "-": nowhere
-  std::string state;   // "running", "start on n1 under way"
+  std::string state;   // "running", "starting on n1"
   health is = health::good;
   std::string word;                 // "good", "waits": its state for programs
   std::vector<std::string> nodes{}; // where it runs, may run or belongs
@@ -44,15 +47,15 @@ inline bool is_waited_for(const console::cluster_status& c, const node_name& nod
 struct held_row { // an instance that is on a node, or may be
   std::string service;
   std::uint32_t ordinal = 0; // of a clone
-  std::string how;           // "running", "promoted", "start under way", "may still run"
+  std::string how;           // "running", "promoted", "starting", "unknown"
   health is = health::good;
   bool operator==(const held_row&) const = default;
 };
 
 struct node_row {
   std::string name;
-  std::string state;         // "joined, standby"
-  std::string part;          // "voter, leads"
+  std::string state;         // "online, standby"
+  std::string part;          // "voter, leader"
   std::string session, boot; // numbers; "-": none
   std::string more;          // since when, and why
   std::string why;           // the same without the date; empty: nobody said
@@ -68,15 +71,17 @@ struct cluster_view {
   std::string leader;   // empty: none is known
   std::string survives; // one sentence: what it bears, or why nothing can be decided
   bool led = false;
-  std::vector<console::finding> findings; // the worst first
-  std::vector<service_row> services;      // members of a group together
+  bool no_quorum = false;            // not set during a brief election
+  std::string summary;               // of quorum and fencing
+  std::vector<problem> problems;     // the worst first
+  std::vector<service_row> services; // members of a group together
   std::vector<node_row> nodes;
 };
 
 cluster_view view_of(const console::node_status& s);
 
 struct headline {   // the whole cluster in a few words
-  std::string text; // "all is well", "2 things are wrong"
+  std::string text; // "OK", "CRITICAL: 2 problems"
   health is = health::good;
   bool operator==(const headline&) const = default;
 };

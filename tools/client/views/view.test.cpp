@@ -53,26 +53,27 @@ TEST_CASE("a node has what it holds; what a lost one held may still run there") 
   c.members[2].here = presence::lost;
   c.holders[0].role = config::role::promoted;
   c.holders[3].open = config::action::stop;
-  auto rows = cli::node_rows(s);
+  auto rows = cli::view_of(s).nodes;
   REQUIRE(rows[0].holds.size() == 34);
   CHECK(rows[0].holds[0] == cli::held_row{"r000", 0, "promoted", health::good});
-  CHECK(rows[0].holds[1] == cli::held_row{"r003", 0, "stop under way", health::busy});
-  CHECK(rows[2].holds[0] == cli::held_row{"r002", 0, "may still run", health::bad});
+  CHECK(rows[0].holds[1] == cli::held_row{"r003", 0, "stopping", health::busy});
+  CHECK(rows[2].holds[0] == cli::held_row{"r002", 0, "unknown", health::bad});
 }
 
 TEST_CASE("the headline counts what is wrong, and knows when nobody leads") {
   cli::cluster_view v;
   v.name = "shop";
   v.led = true;
-  v.findings = {{"a remark", "", severity::remark}};
-  CHECK(cli::headline_of(v) == cli::headline{"all is well", health::good});
-  v.findings.push_back({"r050 waits", "", severity::pending});
-  CHECK(cli::headline_of(v) == cli::headline{"1 thing is wrong", health::bad});
-  v.findings.push_back({"r051 runs twice", "", severity::danger});
-  CHECK(cli::headline_of(v) == cli::headline{"2 things are wrong", health::danger});
-  v.led = false;
-  v.survives = "no leader is heard";
-  CHECK(cli::headline_of(v) == cli::headline{"no leader is heard", health::danger});
+  v.problems = {{{}, {}, urgency::notice}};
+  CHECK(cli::headline_of(v) == cli::headline{"OK", health::good});
+  v.problems.push_back({{}, {}, urgency::progress});
+  CHECK(cli::headline_of(v) == cli::headline{"IN PROGRESS", health::busy});
+  v.problems.push_back({{}, {{}, {}}, urgency::warning});
+  CHECK(cli::headline_of(v) == cli::headline{"WARNING: 1 problem", health::bad});
+  v.problems.push_back({{}, {}, urgency::danger});
+  CHECK(cli::headline_of(v) == cli::headline{"CRITICAL: 2 problems", health::danger});
+  v.no_quorum = true;
+  CHECK(cli::headline_of(v) == cli::headline{"CRITICAL: no quorum", health::danger});
 }
 
 TEST_CASE("a hundred services fit on a screen: what is well is folded, what is not comes first") {
@@ -83,14 +84,14 @@ TEST_CASE("a hundred services fit on a screen: what is well is folded, what is n
   REQUIRE(few.size() == 4);
   CHECK(few[0].name == "r050");
   CHECK(few[0].is == health::bad);
-  CHECK(few[1].name == "34 services");
+  CHECK(few[1].name == "34 resources");
   CHECK(few[1].runs_on == "n1");
   CHECK(few[1].state == "running");
   CHECK(few[1].folded == 34);
-  CHECK(few[3].name == "32 services");
+  CHECK(few[3].name == "32 resources");
   auto one = cli::folded(all, 2);
   REQUIRE(one.size() == 2);
-  CHECK(one[1].name == "99 services");
+  CHECK(one[1].name == "99 resources");
   CHECK(one[1].runs_on == "on 3 nodes");
 
   auto text = cli::status_text(hundred(), {.lines = 24});

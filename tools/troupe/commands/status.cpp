@@ -15,11 +15,12 @@ struct options : talk_options {
   selection only;
   bool all = false;
   bool follow = false;
+  bool verbose = false;
 };
 
 void show(const options& o, const console::node_status& s) {
   // For a screen of its own each fits into it; what scrolls past need not.
-  text_options how{o.only, o.all ? 0 : lines_of_output(), output_has_colours()};
+  text_options how{o.only, o.all ? 0 : lines_of_output(), output_has_colours(), o.verbose};
   std::fputs(status_text(s, how).c_str(), stdout);
 }
 
@@ -39,7 +40,7 @@ int once(const options& o) {
       print(status_json(s, o.only));
     else
       show(o, s);
-    return concerns(s).empty() ? good : bad;
+    return is_healthy(s) ? good : bad;
   });
 }
 
@@ -101,6 +102,7 @@ void add_status(CLI::App& troupe, work& chosen) {
       ->check(CLI::IsMember(state_words()));
   sub.add_option("--name", o->only.name, "Show only resources and groups that match (wildcards: * and ?)")->type_name("RESOURCE");
   sub.add_flag("--all", o->all, "List every resource");
+  sub.add_flag("-v,--verbose", o->verbose, "Also show problem kinds, all waits, sessions, boots and the lineage");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] { return o->follow ? status_command::go_on(*o) : status_command::once(*o); };

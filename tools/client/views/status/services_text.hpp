@@ -1,19 +1,14 @@
-// The services' part of a status, for people: a line a resource, groups with their members, clones with their
-// instances; and a sentence for everything that is not as it should be, with what frees it. Pure.
+// The resource table of a status: one line for each resource, and groups with their members. Pure.
 #pragma once
 
 #include "messages/console/console.hpp"
 #include "tools/client/views/view.hpp"
-
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <string>
 #include <vector>
 
 namespace troupe::cli {
-
-inline constexpr std::size_t max_sentences = 50; // of one kind in a text; --json has them all
 
 // Holders come sorted by resource.
 template <class Visit>
@@ -28,7 +23,8 @@ std::string services_text(const std::vector<service_row>& rows, bool colours = f
 std::string runs_on(const console::cluster_status& c, const console::service_line& s);
 std::string state_text(const console::cluster_status& c, const console::service_line& s);
 std::string_view word_of(console::service_state s);
-void add_service_findings(const console::cluster_status& c, std::vector<console::finding>& out);
-void add_services_json(const console::cluster_status& c, nlohmann::ordered_json& out);
+std::string_view progress_word(config::action action); // "starting"
+// It has the phase of a failed stop because of its on-fail setting, although no stop was tried.
+bool is_blocked_by_on_fail(const console::cluster_status& c, const console::holder_line& h);
 
 } // namespace troupe::cli

@@ -11,13 +11,14 @@
 
 namespace troupe::cli {
 
-// A line: what is told rests on a state that may be old. `since`: no leader is heard for so long, where that is known.
-std::string unled_text(stamp as_of, std::optional<duration> since = {});
+// A line that warns of stale data.
+std::string unled_text(stamp as_of);
 
 struct text_options {
   selection only{};
   std::size_t lines = 0; // that it should fit into: services that are well are folded for it; 0: as many as it takes
   bool colours = false;
+  bool verbose = false;
 };
 std::string status_text(const console::node_status& s, const text_options& o = {});
 nlohmann::ordered_json status_json(const console::node_status& s, const selection& of = {});

@@ -1,0 +1,69 @@
+#include "actors/console/inquiry/missing_needs.hpp"
+
+#include "actors/scheduler/native/place_cluster.hpp"
+#include "actors/supervisor/actions/ordering.hpp"
+
+#include <map>
+#include <set>
+
+namespace troupe::console {
+
+namespace missing_needs {
+
+using lines_by_name = std::map<resource_name, service_line*>;
+
+// An earlier member of its group, or the target of a mandatory order or colocation.
+resource_name down_dependency(const service_line& line, const std::map<std::string, resource_name>& down,
+                              const config::cluster& c, const supervisor::ordering& orders) {
+  for (const auto& edge : orders.predecessors(line.resource))
+    if (edge.mandatory && down.contains(edge.other.text)) return edge.other;
+  for (const auto& rule : c.colocations)
+    if ((rule.what == line.resource.text || rule.what == line.group) && rule.weight == score::infinity() &&
+        down.contains(rule.with))
+      return down.at(rule.with);
+  return {};
+}
+
+// Asks the scheduler what it would do if all nodes were online.
+void find_offline_nodes(const lines_by_name& unplaced, const cluster::state& s) {
+  std::set<node_name> offline;
+  for (const auto& [key, m] : s.all<cluster::member_key>())
+    if (m.value.configured && (!std::holds_alternative<cluster::joined>(m.value.here) || s.now() < m.value.acts_from))
+      offline.insert(key.node);
+  if (offline.empty()) return;
+  auto copy = s;
+  cluster::transaction what_if(copy, copy.index().next(), copy.now(), {});
+  for (const auto& node : offline) {
+    what_if.update(cluster::member_key{node}, [](cluster::member& m) {
+      m.here = cluster::joined{};
+      m.acts_from = {};
+    });
+    what_if.erase(cluster::attempt_key{node});
+    what_if.erase(cluster::directive_key{command::directive_kind::standby, node.text});
+  }
+  for (const auto& item : scheduler::place_cluster(what_if.now()).items)
+    for (const auto& place : item.places)
+      if (offline.contains(place.node) && unplaced.contains(item.resource))
+        unplaced.at(item.resource)->needs_node = place.node;
+}
+
+} // namespace missing_needs
+
+void add_missing_needs(cluster_status& out, const cluster::state& s) {
+  missing_needs::lines_by_name unplaced;
+  std::map<std::string, resource_name> down; // a group maps to its first member that is down
+  for (auto& line : out.services) {
+    if (line.now == service_state::nowhere) unplaced[line.resource] = &line;
+    if (line.now == service_state::good) continue;
+    down.emplace(line.resource.text, line.resource);
+    if (!line.group.empty()) down.emplace(line.group, line.resource);
+  }
+  if (unplaced.empty()) return;
+  const auto& c = s.config().value;
+  const supervisor::ordering orders(c);
+  for (const auto& [name, line] : unplaced)
+    line->needs_resource = missing_needs::down_dependency(*line, down, c, orders);
+  missing_needs::find_offline_nodes(unplaced, s);
+}
+
+} // namespace troupe::console

@@ -1,0 +1,103 @@
+#include "actors/console/inquiry/published_findings.hpp"
+
+#include "actors/cluster/holdings.hpp"
+#include "messages/findings/kinds.hpp"
+#include "messages/types/assert.hpp"
+
+#include <algorithm>
+#include <map>
+
+namespace troupe::console {
+
+namespace published {
+
+struct attribute_kind {
+  std::string_view prefix;
+  finding_kind kind;
+};
+
+constexpr attribute_kind attribute_kinds[] = {
+    {fence_trouble_attribute, finding_kind::fence_device_failing},
+    {leader_link_attribute, finding_kind::link_down},
+    {fellow_link_attribute, finding_kind::link_down},
+    {"trouble/alert/", finding_kind::alert_failing},
+    {"trouble/commands", finding_kind::agent_commands_missing},
+    {"trouble/data/inodes", finding_kind::disk_inodes_low},
+    {"trouble/data/space", finding_kind::disk_space_low},
+    {cluster::failed_disk_attribute, finding_kind::fence_disk_failed},
+    {"trouble/fork", finding_kind::log_forked},
+    {"trouble/history", finding_kind::history_not_written},
+    {"trouble/network/ethernet-mtu", finding_kind::mtu_below_ethernet},
+    {"trouble/network/mtu", finding_kind::mtu_too_small},
+    {"trouble/network/tcp", finding_kind::tcp_blocked},
+    {"trouble/network/unreachable", finding_kind::network_down},
+};
+
+bool is_online(const cluster::state& s, const node_name& node) {
+  const auto* m = cluster::member_of(s, node);
+  return m != nullptr && m->configured && std::holds_alternative<cluster::joined>(m->here);
+}
+
+finding from_attribute(const cluster::attribute_key& key, const std::string& value) {
+  finding f{.node = key.node};
+  for (const auto& each : attribute_kinds) {
+    if (!key.name.starts_with(each.prefix)) continue;
+    f.kind = each.kind;
+    (entry_of(f.kind).scope == finding_scope::device ? f.device.text : f.name) =
+        cut(key.name.substr(each.prefix.size()), config::max_name);
+  }
+  (f.kind == finding_kind::fence_device_failing ? f.cause : f.what) = value;
+  return f;
+}
+
+// True for one of the two ends.
+bool both_report(const cluster::state& s, const node_name& from, const node_name& to) {
+  const cluster::attribute_key reverse{to, command::lifetime::reboot, std::string(fellow_link_attribute) + from.text};
+  return from < to && is_online(s, to) && s.find(reverse) != nullptr;
+}
+
+void add_device(cluster_status& out, const cluster::state& s, const config::fence_device& d,
+                const std::vector<finding>& reports) {
+  const auto can_use = [&](const config::node& n) {
+    return !n.light && is_online(s, n.name) && std::ranges::count(reports, n.name, &finding::node) == 0 &&
+           std::ranges::any_of(d.targets, [&](const auto& target) { return target != n.name; });
+  };
+  if (std::ranges::none_of(s.config().value.nodes, can_use))
+    add(out.findings, {.kind = finding_kind::fence_device_unusable,
+                       .device = d.name,
+                       .nodes = d.targets,
+                       .cause = reports.front().cause});
+  for (const auto& f : reports) add(out.findings, f);
+}
+
+} // namespace published
+
+std::string attribute_name_of(const finding& f) {
+  using namespace published;
+  const auto* found = std::ranges::find(attribute_kinds, f.kind, &attribute_kind::kind);
+  TROUPE_ASSERT(found != std::end(attribute_kinds), "this kind of finding can be published");
+  return std::string(found->prefix) + f.device.text + f.name;
+}
+
+void add_published_findings(cluster_status& out, const cluster::state& s) {
+  using namespace published;
+  std::map<device_name, std::vector<finding>> devices;
+  for (const auto& [key, a] : s.all<cluster::attribute_key>()) {
+    if (!key.name.starts_with(trouble_attribute) || !is_online(s, key.node)) continue;
+    const auto f = from_attribute(key, a.value.value);
+    if (f.kind == finding_kind::link_down) {
+      const node_name peer{f.name};
+      if (key.name.starts_with(fellow_link_attribute) && !both_report(s, f.node, peer)) continue;
+      for (auto& m : out.members)
+        if (m.node == f.node) m.cut_from = peer;
+    }
+    if (f.kind == finding_kind::fence_device_failing)
+      devices[f.device].push_back(f);
+    else
+      add(out.findings, f);
+  }
+  for (const auto& d : s.config().value.devices)
+    if (const auto found = devices.find(d.name); found != devices.end()) add_device(out, s, d, found->second);
+}
+
+} // namespace troupe::console

@@ -1,0 +1,55 @@
+#include "messages/findings/kinds.hpp"
+
+#include <doctest/doctest.h>
+
+#include <fstream>
+#include <set>
+
+namespace troupe::finding_catalog_test {
+
+using namespace console;
+
+TEST_CASE("findings: the troubleshooting page lists exactly the kinds of the catalog") {
+  std::set<std::string> documented;
+  std::ifstream page("docs/TROUBLESHOOTING.md");
+  bool in_table = false;
+  for (std::string line; std::getline(page, line);) {
+    in_table = line.starts_with("| Kind |") || (in_table && line.starts_with("|"));
+    if (in_table && line.starts_with("| `")) documented.insert(line.substr(3, line.find('`', 3) - 3));
+  }
+  for (const auto& entry : finding_catalog()) {
+    const std::string name(entry.name);
+    CHECK_MESSAGE(documented.erase(name) == 1, name);
+  }
+  CHECK(documented.empty());
+}
+
+TEST_CASE("findings: every kind has a unique name and a valid text") {
+  for (const auto& entry : finding_catalog()) {
+    CAPTURE(std::string(entry.name));
+    CHECK(finding_kind_named(entry.name) == entry.kind);
+    const auto f = describe({.kind = entry.kind, .cause = "x"});
+    CHECK_FALSE(f.what.empty());
+    CHECK(text_of(f).find_first_of("{}<>") == std::string::npos);
+    CHECK(f.way_out.find(f.next_command) != std::string::npos);
+    CHECK(f.way_out.find("``") == std::string::npos);
+    CHECK(urgency_of(f) == entry.label);
+  }
+  CHECK(finding_kind_named("from-a-newer-daemon") == finding_kind::other);
+}
+
+TEST_CASE("findings: optional parts are omitted, and a cause is copied literally") {
+  finding f{.kind = finding_kind::fencing_failed, .node = node_name{"n3"}, .count = 1, .cause = "<b>{node}"};
+  CHECK(describe(f).what == "Fencing of n3 failed: <b>{node}");
+  f.count = 5;
+  CHECK(describe(f).what == "Fencing of n3 failed 5 times: <b>{node}");
+}
+
+TEST_CASE("findings: long lists are counted") {
+  const auto f = describe({.kind = finding_kind::resources_blocked, .resources = std::vector(100, resource_name{"r"})});
+  CHECK(f.resources.size() == max_finding_subjects);
+  CHECK(f.what == "100 resources (r, r, r, r, ...) are blocked");
+  CHECK(describe(f) == f);
+}
+
+} // namespace troupe::finding_catalog_test

@@ -1,0 +1,157 @@
+// Findings about the answering node: its quorum, its membership and its links.
+#include "conf/timers.hpp"
+#include "messages/level.hpp"
+#include "tools/client/views/status/finders.hpp"
+#include "tools/client/views/status/quorum.hpp"
+
+namespace troupe::cli {
+
+namespace local_finder {
+
+using console::finding, console::finding_kind, console::node_status, console::presence;
+
+constexpr duration rejection_is_current = std::chrono::minutes{1}; // a rejected node retries within seconds
+constexpr std::string_view wrong_lineage = "wrong lineage";        // a value of refused_line::why
+
+finding lost_quorum(const node_status& s, const quorum_view& q) {
+  const auto& c = *s.cluster;
+  finding f{.count = q.votes, .votes_needed = q.needed, .votes_total = q.total, .time = s.unled};
+  std::vector<node_name> silent, without_journal;
+  for (const auto& v : c.voters) {
+    if (std::ranges::any_of(s.links, [&](const auto& l) { return l.peer == v.node && !l.datagrams; }))
+      silent.push_back(v.node);
+    if (v.as == console::standing::learner) without_journal.push_back(v.node);
+  }
+  const auto as = [&](finding_kind kind, const std::vector<node_name>& nodes) {
+    f.kind = kind;
+    f.nodes = nodes;
+    return f;
+  };
+  if (has(c.level, feature::even_split) && !silent.empty()) {
+    const bool even_split = 2 * silent.size() == q.total;
+    // Only a node that has joined since it booted may continue with half of the votes.
+    if (q.total == 1 || (even_split && !s.session && s.unproved.empty()))
+      return as(finding_kind::quorum_needs_peer, silent);
+    if (even_split) {
+      const auto& unfenced = s.unproved.empty() ? silent : s.unproved;
+      f.node = unfenced.front();
+      return as(finding_kind::quorum_needs_fencing, unfenced);
+    }
+  }
+  if (!without_journal.empty() && 2 * without_journal.size() >= q.total + (s.session ? 1U : 0U))
+    return as(finding_kind::quorum_journals_lost, without_journal);
+  return as(q.votes < q.needed ? finding_kind::no_quorum : finding_kind::no_leader, q.missing);
+}
+
+void add_policy(const console::cluster_status& c, finding_list& out) {
+  if (!c.no_quorum) return;
+  if (*c.no_quorum == config::no_quorum_policy::freeze) return out.push_back({.kind = finding_kind::no_quorum_freeze});
+  config::cluster limits;
+  limits.tolerate = c.limits.tolerate;
+  out.push_back({.kind = finding_kind::no_quorum_stop, .time = conf::timers_of(limits).no_contact_stop});
+}
+
+void add_quorum_risk(const console::cluster_status& c, quorum_view q, finding_list& out) {
+  // The survivor of two nodes holds the only vote.
+  if (has(c.level, feature::even_split) && c.fencing == config::fencing_policy::devices && q.total == 1 &&
+      c.members.size() == 2)
+    for (const auto& m : c.members)
+      if (m.configured && m.here != presence::joined && m.here != presence::never_seen) q.missing = {m.node};
+  if (q.missing.empty() || q.votes > q.needed) return;
+  out.push_back({.kind = finding_kind::quorum_at_risk,
+                 .node = q.missing.front(),
+                 .nodes = q.missing,
+                 .count = q.votes,
+                 .votes_needed = q.needed,
+                 .votes_total = q.total});
+}
+
+void add_quorum(const node_status& s, const quorum_view& q, finding_list& out) {
+  switch (q.state) {
+  case quorum_state::yes: return add_quorum_risk(*s.cluster, q, out);
+  case quorum_state::starting:
+    return out.push_back(
+        {.kind = s.replica.as == console::part::none ? finding_kind::journal_loading : finding_kind::cluster_starting});
+  case quorum_state::electing: return out.push_back({.kind = finding_kind::leader_election});
+  case quorum_state::no: out.push_back(lost_quorum(s, q)); return add_policy(*s.cluster, out);
+  }
+}
+
+// A node whose daemon has died stays joined for restart-grace. Until then only the links show it.
+void add_silent_peers(const node_status& s, finding_list& out) {
+  std::vector<node_name> silent;
+  for (const auto& l : s.links)
+    if (!l.datagrams && !l.stream) silent.push_back(l.peer);
+  if (s.replica.leader.empty() && !silent.empty() && silent.size() == s.links.size())
+    return out.push_back({.kind = finding_kind::peers_unreachable, .nodes = silent});
+  for (const auto& peer : silent)
+    if (s.cluster && has_presence(*s.cluster, peer, presence::joined))
+      out.push_back({.kind = finding_kind::node_unreachable, .node = peer});
+}
+
+// After a recovery, a rejected node may be one that was given up, even if it has been removed or has a new key.
+void add_rejections(const node_status& s, finding_list& out) {
+  const auto& c = *s.cluster;
+  for (const auto& r : s.refused) {
+    if (r.age > rejection_is_current || is_routine(r)) continue;
+    const node_name who{r.last_who};
+    const auto m = std::ranges::find(c.members, who, &console::member_line::node);
+    const bool member = m != c.members.end();
+    const bool given_up = (member && m->given_up) || std::ranges::any_of(c.findings, [&](const finding& f) {
+                            return f.kind == finding_kind::cluster_recovered && std::ranges::count(f.nodes, who) > 0;
+                          });
+    if (member ? m->here == presence::joined : !given_up) continue;
+    out.push_back(
+        {.kind = given_up || r.why == wrong_lineage ? finding_kind::second_cluster : finding_kind::connection_rejected,
+         .node = who,
+         .cause = r.why + ", from " + r.last_from});
+  }
+}
+
+// A node also publishes these for the other nodes. Published ones are not shown twice.
+void add_unpublished(const node_status& s, finding_list& out) {
+  const auto reported = [&](auto matches) {
+    return std::ranges::any_of(s.cluster->findings, matches) || std::ranges::any_of(s.findings, matches);
+  };
+  const auto has_kind = [&](finding_kind kind) {
+    return reported([&](const finding& f) { return f.kind == kind && f.node == s.node; });
+  };
+  const auto add_once = [&](finding_kind kind, const std::string& cause) {
+    if (!cause.empty() && !has_kind(kind)) out.push_back({.kind = kind, .node = s.node, .cause = cause});
+  };
+  add_once(finding_kind::history_not_written, s.history_trouble);
+  add_once(finding_kind::agent_commands_missing, s.agents.no_commands);
+  if (has_kind(finding_kind::fence_device_failing)) return;
+  for (const auto& text : s.fence_troubles) // a daemon up to level 8 sends only these
+    out.push_back({.kind = finding_kind::fence_device_failing, .node = s.node, .what = text});
+}
+
+} // namespace local_finder
+
+bool is_routine(const console::refused_line& r) {
+  constexpr std::uint64_t many = 100;
+  return (r.why == "unexpected" || r.why == "truncated") && r.count < many;
+}
+
+void add_local_findings(const console::node_status& s, finding_list& out) {
+  using namespace local_finder;
+  if (!s.cluster) {
+    if (s.replica.as != console::part::none) return out.push_back({.kind = finding_kind::status_unavailable});
+    out.push_back({.kind = finding_kind::no_cluster});
+    return add_silent_peers(s, out);
+  }
+  const auto quorum = quorum_of(s);
+  add_quorum(s, quorum, out);
+  if (quorum.state != quorum_state::starting) add_silent_peers(s, out);
+  if (!s.cluster->halted.empty())
+    out.push_back({.kind = finding_kind::node_halted, .node = s.node, .cause = s.cluster->halted});
+  if (s.replica.newest_known > s.replica.chosen) out.push_back({.kind = finding_kind::catching_up, .node = s.node});
+  if (!s.kept_out.empty())
+    out.push_back({.kind = finding_kind::join_blocked, .node = s.node, .cause = s.kept_out});
+  else if (!s.session && !has_presence(*s.cluster, s.node, presence::never_seen))
+    out.push_back({.kind = finding_kind::node_joining, .node = s.node});
+  add_rejections(s, out);
+  add_unpublished(s, out);
+}
+
+} // namespace troupe::cli

@@ -1,0 +1,62 @@
+// Findings about the members of the cluster.
+#include "messages/level.hpp"
+#include "tools/client/views/status/finders.hpp"
+#include "tools/client/views/status/quorum.hpp"
+#include "tools/client/views/view.hpp"
+
+namespace troupe::cli {
+
+namespace node_finder {
+
+using console::finding_kind, console::presence;
+
+finding_kind kind_of_loss(const console::node_status& s, const console::member_line& m) {
+  if (!m.witness) return is_waited_for(*s.cluster, m.node) ? finding_kind::node_unclean : finding_kind::node_lost;
+  const bool votes = std::ranges::count(s.cluster->voters, m.node, &console::voter_line::node) > 0;
+  return s.replica.leader.empty() && is_reachable(s, m.node) && !votes ? finding_kind::witness_without_vote
+                                                                       : finding_kind::witness_lost;
+}
+
+void add_member(const console::node_status& s, const console::member_line& m, finding_list& out) {
+  const auto& c = *s.cluster;
+  const auto report = [&](finding_kind kind, const std::string& cause = {}) {
+    out.push_back({.kind = kind, .node = m.node, .cause = cause});
+  };
+  if (m.given_up) return report(finding_kind::node_given_up);
+  // A node that shuts down puts itself in standby and gives the reason.
+  const auto* standby = find_directive(c, command::directive_kind::standby, m.node.text);
+  const bool own_standby = standby != nullptr && standby->owner == m.node.text;
+  switch (m.here) {
+  case presence::never_seen:
+    return report(is_joining(s, m) ? finding_kind::node_joining : finding_kind::node_never_seen);
+  case presence::suspected: return report(finding_kind::node_suspected, m.evidence);
+  case presence::lost: return report(kind_of_loss(s, m), m.evidence);
+  case presence::detached: return report(finding_kind::node_restarting);
+  case presence::down:
+    return report(c.fencing == config::fencing_policy::off && has(c.level, feature::rejoin_after_assumed_death)
+                      ? finding_kind::node_assumed_down
+                      : finding_kind::node_fenced);
+  case presence::left:
+    if (!m.configured) return;
+    if (own_standby) return report(finding_kind::node_left, standby->note);
+    return report(standby != nullptr ? finding_kind::node_left_in_standby : finding_kind::node_left);
+  case presence::joined:
+    // Without a session or a leader, the standby dates from before this daemon started.
+    if (own_standby && (s.session || !s.replica.leader.empty())) report(finding_kind::node_leaving);
+    if (m.not_probed > 0) out.push_back({.kind = finding_kind::probes_pending, .node = m.node, .count = m.not_probed});
+    return;
+  }
+}
+
+} // namespace node_finder
+
+void add_node_findings(const console::node_status& s, finding_list& out) {
+  using console::finding_kind;
+  for (const auto& m : s.cluster->members) node_finder::add_member(s, m, out);
+  for (const auto& v : s.cluster->voters)
+    if (v.as == console::standing::learner) out.push_back({.kind = finding_kind::journal_lost, .node = v.node});
+  for (const auto& skew : s.cluster->calendars)
+    out.push_back({.kind = finding_kind::clock_skew, .node = skew.node, .time = skew.ahead});
+}
+
+} // namespace troupe::cli

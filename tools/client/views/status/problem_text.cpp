@@ -1,0 +1,122 @@
+#include "tools/client/views/status/problem_text.hpp"
+
+#include "tools/client/views/status/quorum.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+namespace troupe::cli {
+
+namespace problem_detail {
+
+using console::finding, console::finding_kind, console::urgency;
+
+constexpr std::size_t max_consequences_shown = 8;
+
+std::string with_period(const std::string& text) {
+  return text.ends_with('.') ? text : text + ".";
+}
+
+bool is_impact(const finding& f) {
+  return f.kind == finding_kind::resources_blocked || f.kind == finding_kind::resources_unknown ||
+         f.kind == finding_kind::resources_delayed;
+}
+
+// Each node reports a broken device, usually with the same error.
+bool is_repetition(const problem& p, const finding& f) {
+  const auto covers = [&](const finding& other) {
+    return other.kind == finding_kind::fence_device_unusable && other.device == f.device && other.cause == f.cause;
+  };
+  return f.kind == finding_kind::fence_device_failing &&
+         (covers(p.cause) || std::ranges::any_of(p.consequences, covers));
+}
+
+std::string quorum_text(const quorum_view& q) {
+  switch (q.state) {
+  case quorum_state::yes: return fmt::format("yes ({} of {} votes)", q.votes, q.total);
+  case quorum_state::starting:
+  case quorum_state::electing: return "electing a leader";
+  case quorum_state::no: break;
+  }
+  return q.votes < q.needed ? fmt::format("NO ({} of {} votes, {} needed)", q.votes, q.total, q.needed)
+                            : "NO (no leader)";
+}
+
+std::string_view fencing_text(config::fencing_policy policy, const quorum_view& q, const std::vector<problem>& all) {
+  using enum finding_kind;
+  if (policy == config::fencing_policy::none) return "not configured";
+  if (policy == config::fencing_policy::off) return "OFF";
+  std::set<finding_kind> kinds;
+  for (const auto& p : all) {
+    kinds.insert(p.cause.kind);
+    for (const auto& f : p.consequences) kinds.insert(f.kind);
+  }
+  const auto any = [&](auto... kind) { return (kinds.contains(kind) || ...); };
+  if (any(fencing_failed, fence_device_unusable) || (any(quorum_needs_fencing) && any(fence_device_failing)))
+    return "FAILING";
+  if (any(fence_device_failing, fence_disk_failed, fencing_failed_earlier, no_fence_device, unfencing_failed,
+          watchdog_missing))
+    return "DEGRADED";
+  if (any(quorum_needs_fencing)) return "pending";
+  if (q.state == quorum_state::no) return "needs quorum";
+  if (any(fencing_in_progress)) return "in progress";
+  return any(node_unclean, node_suspected, stop_failed, fencing_requested) ? "pending" : "OK";
+}
+
+} // namespace problem_detail
+
+std::string_view urgency_word(console::urgency u) {
+  switch (u) {
+  case console::urgency::danger:
+  case console::urgency::critical: return "critical";
+  case console::urgency::warning: return "warning";
+  case console::urgency::progress: return "in-progress";
+  case console::urgency::notice: break;
+  }
+  return "notice";
+}
+
+std::string_view urgency_label(console::urgency u) {
+  return u <= console::urgency::critical ? "CRITICAL" : u == console::urgency::warning ? "WARNING" : "";
+}
+
+std::vector<std::string> detail_lines(const problem& p, bool verbose) {
+  using namespace problem_detail;
+  std::vector<std::string> out;
+  if (!p.cause.impact.empty()) out.push_back(with_period(p.cause.impact));
+  for (const auto& f : p.consequences)
+    if (is_impact(f)) out.push_back(with_period(f.what));
+  if (!p.cause.way_out.empty()) out.push_back(with_period(p.cause.way_out));
+  std::size_t listed = 0;
+  for (const auto& f : p.consequences) {
+    if (is_impact(f)) continue;
+    if (verbose)
+      out.push_back(fmt::format("- {} [{}]", text_of(f), entry_of(f.kind).name));
+    else if (!is_repetition(p, f) && ++listed <= max_consequences_shown) // a critical one may need its own fix
+      out.push_back("- " + (urgency_of(f) <= urgency::critical ? text_of(f) : f.what));
+  }
+  if (listed > max_consequences_shown)
+    out.push_back(fmt::format("- {} more: see `troupe status --verbose`", listed - max_consequences_shown));
+  return out;
+}
+
+console::urgency worst_urgency(const std::vector<problem>& all) {
+  return all.empty() ? console::urgency::notice : std::ranges::min_element(all, {}, &problem::label)->label;
+}
+
+std::string_view health_text(const std::vector<problem>& all) {
+  const auto worst = worst_urgency(all);
+  return worst == console::urgency::notice     ? "OK"
+         : worst == console::urgency::progress ? "IN PROGRESS"
+                                               : urgency_label(worst);
+}
+
+std::string summary_text(const console::node_status& s, const std::vector<problem>& all) {
+  const auto quorum = quorum_of(s);
+  return fmt::format("Quorum: {}    Fencing: {}", problem_detail::quorum_text(quorum),
+                     problem_detail::fencing_text(s.cluster->fencing, quorum, all));
+}
+
+} // namespace troupe::cli

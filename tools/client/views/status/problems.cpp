@@ -1,0 +1,258 @@
+#include "tools/client/views/status/problems.hpp"
+
+#include "tools/client/views/status/finders.hpp"
+#include "tools/client/views/status/quorum.hpp"
+#include "tools/client/views/status/services_text.hpp"
+
+#include <map>
+#include <set>
+
+namespace troupe::cli {
+
+namespace grouping {
+
+using console::finding, console::finding_kind, console::finding_scope, console::phase, console::presence;
+using console::service_state, console::urgency, console::wait_reason;
+
+constexpr int max_chain = 200; // dependencies that are followed from one resource
+
+using topic = std::pair<finding_scope, std::string>;
+
+topic topic_of_kind(finding_kind kind) {
+  return {finding_scope::none, std::string(entry_of(kind).name)};
+}
+
+urgency worst_of(const finding_list& group) {
+  auto worst = urgency::notice;
+  for (const auto& f : group) worst = std::min(worst, urgency_of(f));
+  return worst;
+}
+
+bool waits_for_node(wait_reason why) {
+  return why == wait_reason::unclean || why == wait_reason::not_joined || why == wait_reason::gated ||
+         why == wait_reason::not_probed || why == wait_reason::not_let_in;
+}
+
+// These make it unnecessary to say what else the resource waits for.
+bool explains_wait(const finding& f) {
+  return urgency_of(f) != urgency::warning || f.kind == finding_kind::down_in_maintenance ||
+         f.kind == finding_kind::down_unmanaged;
+}
+
+class grouper {
+public:
+  explicit grouper(const console::node_status& s)
+    : status_(s)
+    , no_quorum_(s.cluster && quorum_of(s).state == quorum_state::no) {}
+
+  std::vector<problem> run(finding_list found) {
+    std::ranges::stable_sort(found, {}, &finding::kind); // causes are placed before their consequences
+    std::vector<problem> out;
+    for (auto& f : found) {
+      if (is_stall(f.kind)) stalled_.insert(f.node);
+      if (const auto home = home_of(f))
+        groups_[*home].push_back(std::move(f));
+      else
+        out.push_back({f, {}, urgency_of(f)});
+    }
+    if (status_.cluster) trace_all();
+    for (auto& [about, group] : groups_) {
+      for (auto& f : group) f = describe(std::move(f));
+      std::ranges::stable_sort(group, {}, &finding::kind);
+      add_affected(about, group);
+      out.push_back({group.front(), {group.begin() + 1, group.end()}, worst_of(group)});
+    }
+    std::ranges::stable_sort(out, {}, [](const problem& p) { return std::pair{p.label, p.cause.kind}; });
+    return out;
+  }
+
+private:
+  [[nodiscard]] topic node_topic(const node_name& node) const {
+    if (no_quorum_) return {finding_scope::quorum, {}};
+    if (status_.cluster && has_presence(*status_.cluster, node, presence::suspected)) // they were lost together
+      return topic_of_kind(finding_kind::node_suspected);
+    return {finding_scope::node, node.text};
+  }
+
+  [[nodiscard]] std::optional<topic> existing(const topic& about) const {
+    return groups_.contains(about) ? std::optional{about} : std::nullopt;
+  }
+
+  // A broken device belongs to the fencing that needs it.
+  [[nodiscard]] topic device_topic(const device_name& device) const {
+    if (no_quorum_ && !status_.unproved.empty()) return {finding_scope::quorum, {}};
+    if (status_.cluster)
+      for (const auto& p : status_.cluster->proofs)
+        if (std::ranges::count(p.devices, device) > 0) return node_topic(p.node);
+    return {finding_scope::device, device.text};
+  }
+
+  template <class Matches>
+  [[nodiscard]] std::optional<topic> first_node_topic(Matches matches) const {
+    if (status_.cluster)
+      for (const auto& m : status_.cluster->members)
+        if (matches(m) && groups_.contains(node_topic(m.node))) return node_topic(m.node);
+    return std::nullopt;
+  }
+
+  [[nodiscard]] topic resource_topic(const finding& f) const {
+    topic own{finding_scope::resource, f.resource.text};
+    if (f.action && (no_quorum_ || stalled_.contains(f.node))) return node_topic(f.node);
+    if (f.kind != finding_kind::no_failover_node) return own;
+    for (const auto& r : f.resources)
+      if (const auto failing = existing({finding_scope::resource, r.text});
+          failing && worst_of(groups_.at(*failing)) <= urgency::warning)
+        return *failing;
+    return first_node_topic([&](const auto& m) { return m.node != f.node; }).value_or(own);
+  }
+
+  [[nodiscard]] std::optional<topic> home_of(const finding& f) const {
+    if (f.how != console::severity::pending) return std::nullopt;
+    switch (entry_of(f.kind).scope) {
+    case finding_scope::quorum: return topic{finding_scope::quorum, {}};
+    case finding_scope::node: return node_topic(f.node);
+    case finding_scope::resource: return resource_topic(f);
+    case finding_scope::device: return f.device.empty() ? std::nullopt : std::optional{device_topic(f.device)};
+    case finding_scope::network: return topic_of_kind(f.kind);
+    case finding_scope::none: break;
+    }
+    return std::nullopt;
+  }
+
+  void trace_all() {
+    const auto& c = *status_.cluster;
+    for (const auto& s : c.services) services_[s.resource] = &s;
+    for (const auto& w : c.waits)
+      if (w.why != wait_reason::act_open && !w.resource.empty()) waits_[w.resource].push_back(&w);
+    for (const auto& s : c.services)
+      if (s.now != service_state::good && s.now != service_state::stopped) trace(s.resource, 0);
+    for (const auto& each : waits_) trace(each.first, 0);
+  }
+
+  // The group that explains why the resource is not as configured.
+  std::optional<topic> trace(const resource_name& r, int depth) {
+    if (depth > max_chain) return std::nullopt;
+    const auto [known, is_new] = traced_.try_emplace(r); // an empty entry also ends a cycle
+    if (!is_new) return known->second;
+    auto outside = blocking_node(r);
+    if (!outside) outside = blocking_resource(r, depth);
+    if (outside) affected_[*outside].push_back(r);
+    return known->second = outside ? outside : own_cause(r);
+  }
+
+  [[nodiscard]] std::vector<const console::wait_line*> waits_of(const resource_name& r) const {
+    const auto found = waits_.find(r);
+    return found == waits_.end() ? std::vector<const console::wait_line*>{} : found->second;
+  }
+
+  [[nodiscard]] bool is_in_state(const resource_name& r, service_state state) const {
+    return services_.contains(r) && services_.at(r)->now == state;
+  }
+
+  [[nodiscard]] std::optional<topic> blocking_node(const resource_name& r) const {
+    std::vector<topic> candidates;
+    for_each_holder(*status_.cluster, r, [&](const console::holder_line& h) {
+      if (h.now == phase::unknown || h.now == phase::stop_failed || (h.open && stalled_.contains(h.node)))
+        candidates.push_back(node_topic(h.node));
+    });
+    for (const auto* w : waits_of(r)) {
+      if (no_quorum_ || w->why == wait_reason::alone) candidates.emplace_back(finding_scope::quorum, "");
+      if (waits_for_node(w->why))
+        candidates.push_back(node_topic(w->blocking_node.empty() ? w->node : w->blocking_node));
+    }
+    if (services_.contains(r) && !services_.at(r)->needs_node.empty())
+      candidates.push_back(node_topic(services_.at(r)->needs_node));
+    for (const auto& each : candidates)
+      if (groups_.contains(each)) return each;
+    return std::nullopt;
+  }
+
+  std::optional<topic> blocking_resource(const resource_name& r, int depth) {
+    if (const auto own = existing({finding_scope::resource, r.text});
+        own && worst_of(groups_.at(*own)) == urgency::critical)
+      return std::nullopt;
+    std::vector<resource_name> needed;
+    if (services_.contains(r)) needed.push_back(services_.at(r)->needs_resource);
+    for (const auto* w : waits_of(r)) needed.push_back(w->blocking_resource);
+    for (const auto& other : needed)
+      if (!other.empty() && !is_in_state(other, service_state::good))
+        if (auto found = trace(other, depth + 1)) return found;
+    return std::nullopt;
+  }
+
+  // Adds the resource to the group's one finding of this kind.
+  topic collect(topic about, finding_kind kind, const resource_name& r) {
+    auto& group = groups_[about];
+    auto found = std::ranges::find(group, kind, &finding::kind);
+    if (found == group.end()) found = group.insert(found, finding{.kind = kind, .resource = r});
+    found->resources.push_back(r);
+    return about;
+  }
+
+  std::optional<topic> own_cause(const resource_name& r) {
+    const topic own{finding_scope::resource, r.text};
+    if (is_in_state(r, service_state::stopped)) return collect(own, finding_kind::dependency_stopped, r);
+    if (is_in_state(r, service_state::nowhere))
+      return collect(existing(own).value_or(topic_of_kind(finding_kind::no_eligible_node)),
+                     finding_kind::no_eligible_node, r);
+    if (is_in_state(r, service_state::not_placed)) {
+      const auto absent =
+          first_node_topic([&](const auto& m) { return m.here == presence::never_seen && !is_joining(status_, m); });
+      return collect(absent.value_or(topic_of_kind(finding_kind::placement_pending)), finding_kind::placement_pending,
+                     r);
+    }
+    const auto waits = waits_of(r);
+    if (!waits.empty() && std::ranges::none_of(groups_[own], explains_wait))
+      groups_[own].push_back({.kind = finding_kind::resource_waiting,
+                              .node = waits.front()->node,
+                              .resource = r,
+                              .what = waits.front()->what});
+    return existing(own);
+  }
+
+  [[nodiscard]] bool has_instance(const resource_name& r, phase in) const {
+    bool found = false;
+    for_each_holder(*status_.cluster, r, [&](const console::holder_line& h) { found = found || h.now == in; });
+    return found;
+  }
+
+  // Puts the resources that were traced to the group right behind its cause.
+  void add_affected(const topic& about, finding_list& group) {
+    finding blocked{.kind = finding_kind::resources_blocked}, delayed{.kind = finding_kind::resources_delayed};
+    finding unknown{.kind = finding_kind::resources_unknown};
+    const bool routine = worst_of(group) == urgency::progress;
+    for (const auto& r : affected_[about]) {
+      if (r == group.front().resource) continue;
+      if (has_instance(r, phase::unknown))
+        (no_quorum_ ? unknown : routine ? delayed : blocked).resources.push_back(r);
+      else
+        (routine || has_instance(r, phase::running) ? delayed : blocked).resources.push_back(r);
+    }
+    if (about.first == finding_scope::resource) blocked.resource = delayed.resource = resource_name{about.second};
+    const auto awaits_fencing = [&](const console::proof_line& p) {
+      return p.node.text == about.second && !p.here && !p.left_over;
+    };
+    if (about.first == finding_scope::node && status_.cluster &&
+        std::ranges::any_of(status_.cluster->proofs, awaits_fencing))
+      blocked.node = node_name{about.second};
+    for (const auto* f : {&delayed, &unknown, &blocked})
+      if (!f->resources.empty()) group.insert(group.begin() + 1, describe(*f));
+  }
+
+  const console::node_status& status_;
+  bool no_quorum_;
+  std::set<node_name> stalled_;
+  std::map<topic, finding_list> groups_; // none is empty
+  std::map<topic, std::vector<resource_name>> affected_;
+  std::map<resource_name, const console::service_line*> services_;
+  std::map<resource_name, std::vector<const console::wait_line*>> waits_;
+  std::map<resource_name, std::optional<topic>> traced_;
+};
+
+} // namespace grouping
+
+std::vector<problem> group_by_cause(const console::node_status& s, std::vector<console::finding> found) {
+  return grouping::grouper(s).run(std::move(found));
+}
+
+} // namespace troupe::cli

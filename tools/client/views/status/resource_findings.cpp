@@ -1,0 +1,144 @@
+// Findings about the failures and actions of each resource. Resources that wait are handled in problems.cpp.
+#include "agents/ocf/exit_codes.hpp"
+#include "tools/client/views/status/finders.hpp"
+#include "tools/client/views/status/services_text.hpp"
+
+namespace troupe::cli {
+
+namespace resource_finder {
+
+using command::directive_kind;
+using console::cluster_status, console::finding, console::finding_kind, console::holder_line, console::phase;
+using console::service_line, console::service_state, console::wait_reason;
+
+finding failed_on(const cluster_status& c, finding_kind kind, const resource_name& r, const node_name& n,
+                  std::int32_t exit_code) {
+  finding f{
+      .kind = kind, .node = n, .resource = r, .exit_code = exit_code, .result = agents::ocf::exit_text(exit_code)};
+  const auto past =
+      std::ranges::find_if(c.failures, [&](const auto& each) { return each.resource == r && each.node == n; });
+  if (past == c.failures.end()) return f;
+  f.count = past->count;
+  f.cause = past->note;
+  return f;
+}
+
+void add_holder(const cluster_status& c, const holder_line& h, finding_list& out) {
+  if (h.now == phase::stop_failed)
+    out.push_back(failed_on(c, is_blocked_by_on_fail(c, h) ? finding_kind::on_fail_blocked : finding_kind::stop_failed,
+                            h.resource, h.node, h.exit_code));
+  if (!h.open) return;
+  const bool online = has_presence(c, h.node, console::presence::joined);
+  out.push_back({.kind = online ? finding_kind::action_running : finding_kind::action_unknown,
+                 .node = h.node,
+                 .resource = h.resource,
+                 .action = h.open});
+}
+
+void add_multiple_active(const cluster_status& c, const service_line& s, finding_list& out) {
+  const bool unmanaged = !s.managed || std::ranges::any_of(c.waits, [&](const auto& w) {
+    return w.resource == s.resource && w.why == wait_reason::unmanaged;
+  });
+  finding f{.kind = unmanaged ? finding_kind::multiple_active_unmanaged : finding_kind::multiple_active,
+            .resource = s.resource};
+  for_each_holder(c, s.resource, [&](const holder_line& h) {
+    if (h.now != phase::starting) f.nodes.push_back(h.node);
+  });
+  out.push_back(std::move(f));
+}
+
+// A failure is reported throughout the cycle of stop, pause and retry, until the resource is healthy or has moved.
+void add_current_failure(const cluster_status& c, const service_line& s, finding_list& out) {
+  if (s.now == service_state::good || s.now == service_state::stopped || s.now == service_state::left_alone) return;
+  bool unclean = false;
+  std::vector<node_name> failed_now;
+  for_each_holder(c, s.resource, [&](const holder_line& h) {
+    unclean = unclean || h.now == phase::stop_failed || h.now == phase::unknown;
+    if (h.now == phase::failed) failed_now.push_back(h.node);
+  });
+  if (unclean) return; // reported with its node
+  const bool no_node_left = s.now == service_state::nowhere && s.needs_resource.empty();
+  const console::failure_line* newest = nullptr;
+  for (const auto& f : c.failures) {
+    if (f.resource != s.resource || (newest != nullptr && f.last < newest->last)) continue;
+    const auto place = std::ranges::find(s.places, f.node, &command::placement::node);
+    const bool placed = place != s.places.end();
+    const bool start = f.failed_starts > 0 && (placed || no_node_left);
+    const bool promote = f.failed_promotes > 0 &&
+                         (s.now == service_state::not_promoted || (placed && place->role == config::role::promoted));
+    if (start || promote || s.again || std::ranges::count(failed_now, f.node) > 0) newest = &f;
+  }
+  if (newest == nullptr) return;
+  const auto kind = newest->failed_starts > 0     ? finding_kind::start_failed
+                    : newest->failed_promotes > 0 ? finding_kind::promote_failed
+                                                  : finding_kind::resource_failed;
+  out.push_back(failed_on(c, kind, s.resource, newest->node, newest->exit_code));
+}
+
+void add_unmanaged(const cluster_status& c, const console::wait_line& w, finding_list& out) {
+  const holder_line* instance = nullptr;
+  for_each_holder(c, w.resource, [&](const holder_line& h) {
+    if (h.node == w.node && h.ordinal == w.ordinal) instance = &h;
+  });
+  if (instance != nullptr ? instance->now != phase::failed : c.left_out > 0) return;
+  finding f{.kind = finding_kind::down_unmanaged, .node = w.node, .resource = w.resource};
+  if (instance != nullptr) f = failed_on(c, f.kind, w.resource, w.node, instance->exit_code);
+  const auto line = std::ranges::find(c.services, w.resource, &service_line::resource);
+  for (const auto& subject :
+       {std::string{}, w.resource.text, w.node.text, line == c.services.end() ? std::string{} : line->group}) {
+    if (find_directive(c, directive_kind::maintenance, subject) == nullptr) continue;
+    f.kind = finding_kind::down_in_maintenance;
+    f.name = subject;
+    f.resources = {w.resource};
+    break;
+  }
+  out.push_back(std::move(f));
+}
+
+// For a promotable resource, a move applies to the promoted instance.
+void add_move(const cluster_status& c, const console::directive_line& d, finding_list& out) {
+  const auto elsewhere = std::ranges::find_if(c.services, [&](const service_line& s) {
+    const auto counts = [&](const auto& p) { return !s.promotable || p.role == config::role::promoted; };
+    return (s.resource.text == d.subject || s.group == d.subject) && std::ranges::any_of(s.places, counts) &&
+           std::ranges::none_of(s.places, [&](const auto& p) { return p.node == d.to && counts(p); });
+  });
+  if (elsewhere == c.services.end()) return;
+  const auto kind = !has_presence(c, d.to, console::presence::joined) ? finding_kind::move_target_offline
+                    : find_directive(c, directive_kind::standby, d.to.text) != nullptr
+                        ? finding_kind::move_target_standby
+                        : finding_kind::move_blocked;
+  out.push_back({.kind = kind, .node = d.to, .resource = elsewhere->resource, .name = d.subject});
+}
+
+} // namespace resource_finder
+
+void add_resource_findings(const console::cluster_status& c, finding_list& out) {
+  using namespace resource_finder;
+  for (const auto& h : c.holders) add_holder(c, h, out);
+  for (const auto& o : c.overdue)
+    if (o.reachable)
+      out.push_back({.kind = finding_kind::action_overdue,
+                     .node = o.node,
+                     .resource = o.resource,
+                     .action = o.action,
+                     .time = o.age});
+  for (const auto& s : c.services) {
+    if (s.too_many) add_multiple_active(c, s, out);
+    add_current_failure(c, s, out);
+    if (s.now == service_state::not_promoted)
+      out.push_back({.kind = finding_kind::not_promoted, .resource = s.resource});
+    if (s.now == service_state::due) out.push_back({.kind = finding_kind::action_scheduled, .resource = s.resource});
+  }
+  finding stopped{.kind = finding_kind::stopped_without_quorum};
+  for (const auto& w : c.waits) {
+    if (w.why == wait_reason::unmanaged) add_unmanaged(c, w, out);
+    if (w.why != wait_reason::alone) continue;
+    stopped.node = w.node;
+    stopped.resources.push_back(w.resource);
+  }
+  if (!stopped.resources.empty()) out.push_back(std::move(stopped));
+  for (const auto& d : c.directives)
+    if (d.kind == directive_kind::move) add_move(c, d, out);
+}
+
+} // namespace troupe::cli

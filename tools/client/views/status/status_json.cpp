@@ -1,0 +1,224 @@
+// `troupe status --json`, as documented in docs/JSON.md.
+#include "messages/types/bytes.hpp"
+#include "tools/client/views/forecast/plan_text.hpp"
+#include "tools/client/views/show.hpp"
+#include "tools/client/views/status/problem_text.hpp"
+#include "tools/client/views/status/quorum.hpp"
+#include "tools/client/views/status/services_text.hpp"
+#include "tools/client/views/status/status_text.hpp"
+#include "tools/client/views/status/survival.hpp"
+
+namespace troupe::cli {
+
+namespace status_json_detail {
+
+using console::service_line;
+using nlohmann::ordered_json;
+
+template <class Id>
+ordered_json or_null(bool there, const Id& value) {
+  return there ? ordered_json(value) : ordered_json();
+}
+
+ordered_json json_of(const service_line& s) {
+  auto places = ordered_json::array();
+  for (auto& p : s.places) places.push_back({{"node", p.node.text}, {"ordinal", p.ordinal}, {"role", name_of(p.role)}});
+  return {{"resource", s.resource.text},
+          {"group", s.group.empty() ? ordered_json() : ordered_json(s.group)},
+          {"cloned", s.cloned},
+          {"promotable", s.promotable},
+          {"wanted", name_of(s.wanted)},
+          {"managed", s.managed},
+          {"state", word_of(s.now)},
+          {"too_many", s.too_many},
+          {"again", s.again ? ordered_json(text_of(*s.again)) : ordered_json()},
+          {"assigned", s.assigned.value == 0 ? ordered_json() : ordered_json(s.assigned.value)},
+          {"places", places}};
+}
+
+ordered_json json_of(const console::overdue_line& o) {
+  return {{"resource", o.resource.text},
+          {"ordinal", o.ordinal},
+          {"node", o.node.text},
+          {"action", name_of(o.action)},
+          {"act", o.act.value},
+          {"since", text_of(o.since)},
+          {"timeout_ms", o.timeout.count() / 1'000'000},
+          {"age_ms", o.age.count() / 1'000'000},
+          {"node_joined", o.reachable}};
+}
+
+ordered_json json_of(const console::proof_line& p) {
+  auto by = ordered_json::array(), held = ordered_json::array();
+  for (auto& d : p.devices) by.push_back(d.text);
+  for (auto& r : p.held) held.push_back(r.text);
+  return {{"node", p.node.text},
+          {"boot", p.boot.value},
+          {"joined", p.here},
+          {"left_over", p.left_over},
+          {"attempt_open", p.attempt},
+          {"devices", by},
+          {"last_failure", p.last_failure.empty() ? ordered_json() : ordered_json(p.last_failure)},
+          {"may_run", held},
+          {"and_more", p.more}};
+}
+
+template <class Lines, class Convert>
+ordered_json list_of(const Lines& lines, Convert convert) {
+  auto out = ordered_json::array();
+  for (auto& line : lines) out.push_back(convert(line));
+  return out;
+}
+
+// A detached member has an end, all others a beginning.
+ordered_json time_or_null(const console::member_line& m, bool end) {
+  return m.since && end == (m.here == console::presence::detached) ? ordered_json(text_of(*m.since)) : ordered_json();
+}
+
+ordered_json cluster_json(const console::cluster_status& c) {
+  ordered_json out{{"name", c.name},         {"lineage", to_hex(c.lineage.bytes)}, {"level", c.level},
+                   {"index", c.index.value}, {"version", c.configuration.value},   {"fencing", name_of(c.fencing)}};
+  out["halted"] = or_null(!c.halted.empty(), c.halted);
+  out["members"] = list_of(c.members, [&](auto& m) {
+    return ordered_json{{"node", m.node.text},
+                        {"state", name_of(m.here)},
+                        {"configured", m.configured},
+                        {"since", time_or_null(m, false)},
+                        {"until", time_or_null(m, true)},
+                        {"evidence", or_null(!m.evidence.empty(), m.evidence)},
+                        {"session", or_null(m.session.value != 0, m.session.value)},
+                        {"boot", or_null(m.boot.value != 0, m.boot.value)},
+                        {"not_probed", m.not_probed},
+                        {"witness", m.witness},
+                        {"light", m.light},
+                        {"runs_in", m.runs_in.text},
+                        {"rests", m.rests},
+                        {"given_up", m.given_up}};
+  });
+  out["voters"] = list_of(c.voters, [](auto& v) {
+    return ordered_json{{"node", v.node.text}, {"standing", name_of(v.as)}};
+  });
+  out["holders"] = list_of(c.holders, [](auto& h) {
+    return ordered_json{{"resource", h.resource.text},
+                        {"ordinal", h.ordinal},
+                        {"node", h.node.text},
+                        {"phase", name_of(h.now)},
+                        {"role", name_of(h.role)},
+                        {"exit_code", h.exit_code},
+                        {"open_act", h.open ? ordered_json(name_of(*h.open)) : ordered_json()}};
+  });
+  out["failures"] = list_of(c.failures, [](auto& f) {
+    return ordered_json{{"resource", f.resource.text}, {"node", f.node.text},      {"count", f.count},
+                        {"last", text_of(f.last)},     {"exit_code", f.exit_code}, {"note", f.note}};
+  });
+  out["fence_attempts"] = list_of(c.attempts, [](auto& a) {
+    return ordered_json{{"target", a.target.text},
+                        {"executor", a.executor.text},
+                        {"since", text_of(a.opened_at)},
+                        {"note", a.note},
+                        {"failed", a.failed},
+                        {"failures", a.failures},
+                        {"last_error", or_null(!a.last_error.empty(), a.last_error)}};
+  });
+  out["directives"] = list_of(c.directives, [](auto& d) {
+    return ordered_json{{"kind", name_of(d.kind)},
+                        {"subject", d.subject},
+                        {"role", name_of(d.role)},
+                        {"to", or_null(!d.to.empty(), d.to.text)},
+                        {"owner", d.owner},
+                        {"note", d.note},
+                        {"expires", d.expires ? ordered_json(text_of(*d.expires)) : ordered_json()},
+                        {"left_ms", d.left ? ordered_json(d.left->count() / 1'000'000) : ordered_json()}};
+  });
+  out["calendars"] = list_of(c.calendars, [](auto& off) {
+    return ordered_json{{"node", off.node.text}, {"ahead_ms", off.ahead.count() / 1'000'000}};
+  });
+  const auto convert = [](const auto& line) { return json_of(line); };
+  out["services"] = list_of(c.services, convert);
+  out["waits"] = list_of(c.waits, wait_json);
+  out["overdue"] = list_of(c.overdue, convert);
+  out["proofs_wanted"] = list_of(c.proofs, convert);
+  out["left_out"] = c.left_out;
+  return out;
+}
+
+ordered_json finding_json(const console::finding& f, const ordered_json& caused_by) {
+  const auto text = [](const std::string& value) { return or_null(!value.empty(), value); };
+  const auto name = [](const auto& each) { return each.text; };
+  return {{"kind", entry_of(f.kind).name},
+          {"severity", name_of(f.how)},
+          {"urgency", urgency_word(urgency_of(f))},
+          {"caused_by", caused_by},
+          {"node", text(f.node.text)},
+          {"resource", text(f.resource.text)},
+          {"device", text(f.device.text)},
+          {"name", text(f.name)},
+          {"nodes", list_of(f.nodes, name)},
+          {"resources", list_of(f.resources, name)},
+          {"more_resources", f.more_resources},
+          {"action", f.action ? ordered_json(name_of(*f.action)) : ordered_json()},
+          {"count", f.count},
+          {"exit_code", f.exit_code ? ordered_json(*f.exit_code) : ordered_json()},
+          {"result", text(f.result)},
+          {"time_ms", f.time ? ordered_json(f.time->count() / 1'000'000) : ordered_json()},
+          {"cause", text(f.cause)},
+          {"what", f.what},
+          {"impact", text(f.impact)},
+          {"way_out", text(f.way_out)},
+          {"command", text(f.next_command)}};
+}
+
+void add_problems(const std::vector<problem>& all, ordered_json& out) {
+  const auto worst = worst_urgency(all);
+  out["health"] = worst == console::urgency::notice ? "ok" : urgency_word(worst);
+  for (const auto* list : {"notices", "pending", "findings"}) out[list] = ordered_json::array();
+  const auto append = [&](const console::finding& f, const ordered_json& caused_by) {
+    out[f.how == console::severity::remark ? "notices" : "pending"].push_back(text_of(f));
+    out["findings"].push_back(finding_json(f, caused_by));
+  };
+  for (const auto& p : all) {
+    const auto index = out["findings"].size();
+    append(p.cause, nullptr);
+    for (const auto& f : p.consequences) append(f, index);
+  }
+}
+
+ordered_json quorum_json(const quorum_view& q) {
+  return {{"quorate", q.state == quorum_state::yes}, {"votes", q.votes}, {"needed", q.needed}, {"total", q.total}};
+}
+
+} // namespace status_json_detail
+
+nlohmann::ordered_json status_json(const console::node_status& s, const selection& of) {
+  using namespace status_json_detail;
+  ordered_json out{{"node", s.node.text},
+                   {"session", s.session ? ordered_json(s.session->value) : ordered_json()},
+                   {"kept-out", s.kept_out},
+                   {"fence-troubles", s.fence_troubles},
+                   {"history-trouble", s.history_trouble},
+                   {"no_agent_commands", s.agents.no_commands},
+                   {"part", name_of(s.replica.as)},
+                   {"leader", or_null(!s.replica.leader.empty(), s.replica.leader.text)},
+                   {"survives", survival_text(s)},
+                   {"survival", survival_json(s)},
+                   {"unled_ms", s.unled ? ordered_json(s.unled->count() / 1'000'000) : ordered_json()},
+                   {"chosen", s.replica.chosen.value},
+                   {"newest_known", s.replica.newest_known.value},
+                   {"snapshot", s.replica.snapshot.value}};
+  out["cluster"] = s.cluster ? cluster_json(only(of, *without_stale_reports(s).cluster)) : ordered_json();
+  out["links"] = list_of(s.links, [](auto& l) {
+    return ordered_json{{"peer", l.peer.text}, {"datagrams", l.datagrams}, {"stream", l.stream}};
+  });
+  out["refused"] = list_of(s.refused, [](auto& r) {
+    return ordered_json{{"why", r.why},
+                        {"count", r.count},
+                        {"last_from", r.last_from},
+                        {"last_as", or_null(!r.last_who.empty(), r.last_who)},
+                        {"last_at", text_of(r.last)}};
+  });
+  out["quorum"] = s.cluster ? quorum_json(quorum_of(s)) : ordered_json();
+  add_problems(problems(s), out);
+  return out;
+}
+
+} // namespace troupe::cli
