@@ -28,7 +28,7 @@ with Cluster(BIN) as c:
             lost.machine.crash()
             page.see(f"Failover from {lost.name}", "recovered in")
             c.wait("it is back", lambda: len(c.up()) == len(c.nodes) and demo_story.all_run(c, other))
-            page.see("all is well")
+            page.see("Health: OK")
             page.picture(sys.argv[2])
     finally:
         page.end()

@@ -11,6 +11,7 @@ import subprocess
 import tempfile
 
 from lab.cluster import Answer
+from lab.findings import select
 from lab.network import free_ports
 from lab.waiting import wait_for
 
@@ -97,6 +98,9 @@ class Node:
         """None: it cannot say."""
         answer = self.troupe("status", "--json")
         return answer.json if answer.status in (0, 1) and answer.out else None
+
+    def findings(self, kind, **subjects):
+        return select(self.status(), kind, **subjects)
 
     def version(self):
         s = self.status()

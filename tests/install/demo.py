@@ -53,7 +53,7 @@ def test_kept_and_ended(request):
     request.addfinalizer(lambda: run("--stop"))
     node = f"/tmp/troupe-demo-{os.getuid()}/n2/troupe"
     assert node + " status" in done.stdout.replace("n1/", "n2/")
-    assert "joined" in subprocess.run([node, "status"], capture_output=True, text=True).stdout
+    assert "online" in subprocess.run([node, "status"], capture_output=True, text=True).stdout
     second = run()
     assert (second.returncode, "is already running" in second.stderr) == (1, True), second
     ended = run("--stop")

@@ -134,7 +134,7 @@ def change_and_undo(n1):
 def watch(n1):
     assert n1.run("apt-get -y install tmux").returncode == 0
     n1.run(f"tmux new-session -d -x 80 -y 24 '{BLOCKS.pop(0).strip()}' >/dev/null 2>&1")
-    wait("the console shows it", lambda: "all is well" in n1.run("tmux capture-pane -p").stdout)
+    wait("the console shows it", lambda: "No problems" in n1.run("tmux capture-pane -p").stdout)
     print(n1.run("tmux capture-pane -p").stdout)
     n1.run("tmux send-keys q")
     type_at(n1, BLOCKS.pop(0))

@@ -67,12 +67,12 @@ def test_live_and_with_actions(c):
     c.form()
     t = console(c, "n1")
     try:
-        t.wait("loopback  all is well", "● n1", "● n3", "joined", "survives the loss of any one node")
+        t.wait("loopback  OK", "● n1", "● n3", "online", "survives the loss of any one node")
         assert c["n2"].troupe("standby", "n3", "--reason", "new disk").status == 0
-        t.wait("joined, standby", "standby n3: new disk")  # nobody has pressed a key
+        t.wait("online, standby", "standby n3: new disk")  # nobody has pressed a key
         t.press("Down", "Down")  # n3
         t.type("b")
-        t.wait("$ troupe unstandby n3", "This is run")
+        t.wait("$ troupe unstandby n3", "Edit the command")
         t.press("Escape")
         t.wait("Enter open")
         assert {d["subject"] for d in c["n1"].status()["cluster"]["directives"]} == {"n3"}
@@ -82,7 +82,7 @@ def test_live_and_with_actions(c):
         t.wait("n3 is no longer in standby (history entry ")
         assert c["n1"].status()["cluster"]["directives"] == []
         t.press("Enter")
-        t.wait("› n3", "WHOM IT HEARS", "HOW IT CAME TO THAT")
+        t.wait("› n3", "LINKS", "HISTORY")
         t.type("4")
         t.wait("ACTORS OF n1", "node/ledger")
         t.press("Right")
@@ -91,13 +91,13 @@ def test_live_and_with_actions(c):
         t.press("Enter")
         t.wait("filter: links")
         t.press("Enter")
-        t.wait("MESSAGES AS THEY PASS", "troupe::links::")
+        t.wait("MESSAGES", "troupe::links::")
         t.type("5")
-        t.wait("WHO HEARS", "ms")
+        t.wait("FROM / TO", "ms")
         c["n3"].kill()
-        t.wait("silent")
+        t.wait("down")
         t.type("1")
-        t.wait("WHAT IS WRONG", "n3")
+        t.wait("PROBLEMS", "n3")
         t.type("q")
         c.wait("it has ended", lambda: t.ended.exists() and t.ended.read_text())
         assert t.ended.read_text() == "0\n"
@@ -109,16 +109,16 @@ def test_readonly_without_colours_and_without_utf8(c):
     c["n1"].start()
     t = console(c, "n1", "--readonly", TERM="vt100", LC_ALL="C")
     try:
-        t.wait("this node belongs to no cluster", "readonly")
+        t.wait("This node is not in a cluster", "read-only")
         t.type("b")
-        t.wait("--readonly: nothing is changed from here")
+        t.wait("Actions are disabled by --readonly")
         text = t.seen(colours=True)
         assert text.isascii(), text
         assert not COLOUR.search(text), text
         c["n1"].kill()
         t.wait("the daemon")
         c["n1"].start()
-        t.wait("this node belongs to no cluster")
+        t.wait("This node is not in a cluster")
     finally:
         t.end()
 
@@ -130,14 +130,14 @@ def test_a_hundred_services_fit(c):
     assert c["n1"].troupe("apply", path, "--no-agents").status == 0
     t = console(c, "n2")
     try:
-        t.wait("100 services", "stopped, as wanted")
+        t.wait("100 resources", "stopped (disabled)")
         t.press("C-c")
         c.wait("it has ended", t.ended.exists)
     finally:
         t.end()
     t = Terminal(c, [TROUPE, "status", "--socket", c["n2"].control], size=(100, 24))
     try:
-        assert "members" in t.wait("100 services", "troupe status --all", "pending")
+        assert "Nodes" in t.wait("100 resources", "troupe status --all", "Cluster loopback")
     finally:
         t.end()
 
@@ -168,12 +168,12 @@ def test_a_daemon_that_hangs_is_not_taken_for_a_calm_one(c):
     t = console(c, "n1")
     follows = Terminal(c, [TROUPE, "status", "--follow", "--socket", c["n1"].control])
     try:
-        t.wait("all is well")
-        follows.wait("members")
+        t.wait("loopback  OK")
+        follows.wait("Nodes")
         c["n1"].process.send_signal(signal.SIGSTOP)
         for each in (t, follows):
             assert "not responding" in each.wait("the daemon is not responding").splitlines()[0], each.seen()
-            assert "all is well" not in each.seen(), each.seen()
+            assert "OK" not in each.seen(), each.seen()
         c["n1"].process.send_signal(signal.SIGCONT)
         for each in (t, follows):
             c.wait("it is heard again", lambda each=each: "the daemon is not responding" not in each.seen())

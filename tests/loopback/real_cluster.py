@@ -25,7 +25,7 @@ def test_before_a_cluster(c):
     c["n1"].start()
     s = c["n1"].troupe("status")
     assert s.status == 1
-    assert "belongs to no cluster" in s.out, s
+    assert c["n1"].findings("no-cluster"), s
     refused = standby(c["n1"], "n2")
     assert refused.status == 1
     assert "`troupe init`" in refused.err, refused
@@ -274,12 +274,12 @@ def test_wrong_key(c):
         return any(r["why"] == "wrong key" and r["count"] > 0 for r in c[leader].status()["refused"])
     c.wait("it is turned away, and that is counted", refused)
     text = c[leader].troupe("status").out
-    line = text.split("turned away at the door of")[1].split("wrong key")[1].splitlines()[0]
+    line = text.split("Connections rejected by")[1].split("wrong key")[1].splitlines()[0]
     assert line.endswith(f", as {other.name}"), text
-    c.wait("the pending say it", lambda: f"who called itself {other.name} was turned away by {leader}" in c[leader].troupe("status").out)
+    c.wait("the pending say it", lambda: c[leader].findings("connection-rejected", node=other.name))
     assert other.session() is None
-    told = c.wait("it says what may be wrong", lambda: (t := other.troupe("status").out) and "turning this node away" in t and t)
-    assert "no answer from " in told, told
+    told = c.wait("it says what may be wrong", lambda: other.findings("peers-unreachable"))
+    assert leader in told[0]["nodes"], told
 
 
 def test_history(c):
@@ -410,8 +410,8 @@ def failed_plate(c, on_fail, more=""):
 
 def test_what_is_blocked_was_not_stopped(c):
     failed_plate(c, "block")
-    told = c.wait("it is left alone", lambda: "on-fail" in (out := c["n1"].troupe("status").out) and out)
-    assert "waits, failed on n" in told, told
+    told = c.wait("it is left alone", lambda: c["n1"].findings("on-fail-blocked", resource="plate"))
+    assert told[0]["command"] == "troupe cleanup plate", told
 
 
 def test_start_lifts_what_on_fail_has_stopped_in_a_group(c):
@@ -431,8 +431,7 @@ def test_tickets(c):
         f.write('[[ticket]]\nname = "berlin"\nresource = "plate"\n'
                 '[[ticket]]\nname = "berlin"\nresource = "frozen"\non-loss = "freeze"\n')
     assert c["n2"].troupe("apply", path).status == 0
-    c.wait("both wait for it", lambda: "ticket berlin is not granted here: frozen does not run, plate does not run" in
-           c["n1"].troupe("status").out)
+    c.wait("both wait for it", lambda: c["n1"].findings("ticket-not-granted", name="berlin", resources=["frozen", "plate"]))
     assert "did you mean 'berlin'" in c["n1"].troupe("ticket", "grant", "berlim").err
     assert c["n1"].troupe("ticket", "grant", "berlin").out == "ticket berlin is granted\n"
     assert any((e["user"] or "").startswith("root") for e in events(c["n1"], "ticket_changed", name="berlin"))
@@ -441,7 +440,8 @@ def test_tickets(c):
     assert c["n3"].troupe("ticket", "revoke", "berlin", "--json").json["left_alone"] == ["frozen"]
     c.wait("one of them stops", lambda: not files["plate"].exists())
     assert files["frozen"].exists()
-    c.wait("status tells them apart", lambda: "frozen STILL RUNS, plate does not run" in c["n1"].troupe("status").out)
+    c.wait("status tells them apart", lambda: c["n1"].findings("active-without-ticket", resources=["frozen"])
+           and c["n1"].findings("ticket-not-granted", resources=["plate"]))
     assert [t["is"] for t in c["n2"].troupe("ticket", "--json").json["tickets"]] == ["revoked"] * 2
     assert c["n2"].troupe("ticket", "standby", "berlin").status == 0
     c.wait("standby stops what was frozen", lambda: not files["frozen"].exists())
@@ -681,7 +681,7 @@ def test_no_majority(c):
     assert "no answer within 1s" in waits.err, waits
     for question in (["why", "n3"], ["plan"]):
         told = c["n3"].troupe(*question)
-        assert told.out.startswith("NO LEADER IS HEARD: what follows is the state of "), told
+        assert told.out.startswith("NO QUORUM"), told
         assert c["n3"].troupe(*question, "--json").json["unled_as_of"], question
     assert c["n3"].troupe("plan").status == 1
 

@@ -35,9 +35,9 @@ def test_one_goes_on_and_who_returns_follows(c):
     c["n1"].start()
     c.wait("it leads alone", lambda: lineage(c["n1"]) not in (None, "", old))
     s = c["n1"].status()
-    assert any("gone for good: n2 (its disk burnt), n3 (sold)" in line for line in s["notices"]), s["notices"]
+    assert c["n1"].findings("cluster-recovered", nodes=["n2", "n3"], cause="n2 (its disk burnt), n3 (sold)"), s
     assert [d["note"] for d in s["cluster"]["directives"]] == ["kept"], s["cluster"]["directives"]
-    assert any(line.startswith("n2 was called gone for good: replace") for line in s["pending"]), s["pending"]
+    assert c["n1"].findings("node-given-up", node="n2"), s["pending"]
     assert s["survives"].endswith("quorum is lost: n2 is offline. Replace n2."), s["survives"]
     why = c["n1"].troupe("why", "n2").out
     assert "cluster restored" in why and "n2 (its disk burnt)" in why, why
@@ -97,9 +97,7 @@ def test_given_twice(c):
         assert status == 0, out
         c[name].start()
     for name, other in (("n1", "n2"), ("n2", "n1")):
-        c.wait(f"{name} says it", lambda: any(
-            f"who called itself {other} was turned away" in line and "there are two clusters" in line
-            for line in (c[name].status() or {"pending": []})["pending"]))
+        c.wait(f"{name} says it", lambda: c[name].findings("second-cluster", node=other))
     c.wait("each leads its own", lambda: lineage(c["n1"]) and lineage(c["n2"]) and lineage(c["n1"]) != lineage(c["n2"]))
 
 

@@ -91,8 +91,7 @@ def readable(c):
 def test_agents_get_them_and_nobody_else(c):
     kept = formed(c)
     n1 = c["n1"]
-    c.wait("status says who cannot read it", lambda: "secret db cannot be read by n1, n2, n3: `troupe secret set db`" in
-           n1.troupe("status").out)
+    c.wait("status says who cannot read it", lambda: n1.findings("secret-not-set", name="db", nodes=["n1", "n2", "n3"]))
     assert got(kept / "service-got", "start ") is False  # nothing begins without its password
     c.wait("its start has failed", lambda: n1.status()["cluster"]["failures"])
     assert "`troupe cleanup db`" in seal(n1, "db", VALUE)
@@ -100,7 +99,7 @@ def test_agents_get_them_and_nobody_else(c):
     assert n1.troupe("cleanup").status == 0
     c.wait("the service has started with it", lambda: got(kept / "service-got", f"start {VALUE}"))
     c.wait("the device was asked with it", lambda: got(kept / "power-got", f"passwd={NEW}"))
-    assert "cannot be read" not in n1.troupe("status").out
+    assert not n1.findings("secret-not-set") and not n1.findings("secret-unreadable")
     assert 'secret = "db"' in n1.troupe("config").out and "(sealed)" in n1.troupe("attributes").out
     (kept / "fails").touch()  # then everybody is told what the agent said
     c.wait("the failure is told", lambda: "logged in with" in n1.troupe("history").out)

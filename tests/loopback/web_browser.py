@@ -66,16 +66,16 @@ def test_a_failover_is_seen(c, page):
     with Web(BIN, c["n1"].control) as web:
         address = f"http://127.0.0.1:{web.port}/"
         page.open(address)
-        page.see("all is well", "survives the loss of any one node")
+        page.see("Health: OK", "survives the loss of any one node")
         label = page.run("return document.querySelector('.map a[href=\"#/service/db\"]').getAttribute('aria-label')")
         assert label == "db on n2: running"
         if PICTURES:
             look(page, address, "well")
         page.run("window.stays = true")
         c["n2"].kill()
-        page.see("n2 is down", "LAST FAILOVER", "Failover from n2", "recovered in", "n2 assumed to be off")
+        page.see("n2 is offline", "LAST FAILOVER", "Failover from n2", "recovered in", "n2 assumed to be off")
         page.size(*SIZES[-1])
-        assert "one more loss stops the cluster" in first_line(page), first_line(page)
+        assert "Quorum at risk" in first_line(page), first_line(page)
         assert page.run("return window.stays") is True  # it was not loaded again
         where = page.run("return document.querySelector('.map a[href=\"#/service/db\"]').getAttribute('aria-label')")
         assert where in ("db on n1: running", "db on n3: running"), where

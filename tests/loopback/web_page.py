@@ -31,7 +31,7 @@ def test_answers_and_refusals(c):
         taken = subprocess.run([BIN / "troupe-web", "--listen", f"127.0.0.1:{web.port}"], capture_output=True,
                                text=True, timeout=DEADLINE)
         assert taken.returncode == 1
-        assert "cannot listen on 127.0.0.1" in taken.stderr and "the port is taken" in taken.stderr, taken
+        assert "cannot listen on 127.0.0.1" in taken.stderr and "the port is in use" in taken.stderr, taken
     wrong = subprocess.run([BIN / "troupe-web", "--listen", "n1:80"], capture_output=True, text=True, timeout=DEADLINE)
     assert wrong.returncode == 2
     assert "write a literal address and a port" in wrong.stderr, wrong

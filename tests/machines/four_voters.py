@@ -94,8 +94,7 @@ def test_who_is_lost_with_its_board_does_not_stand_in_the_way_of_the_next_loss(c
 def test_words_for_two_add_up(c):
     """However long the operator takes for the second one. Each is asked for by name."""
     def asks_for(name):
-        return any(f"as soon as {name} is proved dead" in line and f"fence {name} " in line
-                   for line in c["n2"].says()["pending"])
+        return c["n2"].findings("quorum-needs-fencing", node=name, nodes=[name])
 
     def readings():
         return c["n2"].machine.log.read_text().count("n4: power: ")

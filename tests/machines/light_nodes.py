@@ -120,7 +120,8 @@ def test_guest_that_is_heard_is_not_started_again(c):
     runs(c, vm="n2", db="x1")
     c["n2"].machine.path("/run/machine.vm").unlink()
     c.wait("status says what its machine waits for",
-           lambda: "x1 is not known to be off" in c["n3"].troupe("status").out)
+           lambda: any((w["why"], w["blocking_node"]) == ("guest-alive", "x1")
+                       for w in c["n3"].says()["cluster"]["waits"]))
     c.wait("db has left it", lambda: (c.holders(c["n3"]) or {}).get("db", ["x1"]) != ["x1"])
     assert c["x1"].machine.boots == 1 and c["x1"].machine.on()
     c["x1"].machine.crash()

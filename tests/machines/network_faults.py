@@ -79,10 +79,6 @@ def form_on_two_networks(c):
     form(c, path)
 
 
-def findings(node, text):
-    return [finding for finding in node.says()["findings"] if text in finding["what"]]
-
-
 @contextlib.contextmanager
 def no_failover(c):
     def db_events():
@@ -99,7 +95,8 @@ def test_mtu_black_hole(lab, mtu, severity):
     with no_failover(c):
         drop_in_switch(c, f"ip length > {mtu}")
         c["n2"].order("attribute", "set", "n1", "large", os.urandom(2000).hex(), "--wait", 20)
-        found = c.wait("status names the fault", lambda: findings(c["n1"], "MTU black hole from n1 to n2"))
+        kind = "mtu-below-ethernet" if severity == "remark" else "mtu-too-small"
+        found = c.wait("status names the fault", lambda: c["n1"].findings(kind, node="n1", cause="n2"))
     assert [each["severity"] for each in found] == [severity]
 
 
@@ -114,8 +111,9 @@ def test_tcp_blocked_on_the_first_network(lab, firewall):
             for node in c:
                 drop(node.machine.first, "ip", "output", "oifname eth0 ip protocol tcp")
         c["n2"].order("attribute", "set", "n1", "moved", "yes")
-        c.wait("n2 shows the warning of n1", lambda: findings(c["n2"], "TCP is blocked from n1 to n2 at 10.66.0.2"))
-        assert len(findings(c["n1"], "TCP is blocked from n1")) == 1
+        c.wait("n2 shows the warning of n1", lambda: c["n2"].findings("tcp-blocked", node="n1"))
+        (own,) = c["n1"].findings("tcp-blocked", node="n1")
+        assert "n2 at 10.66.0.2" in own["cause"]
 
 
 @pytest.mark.slow
@@ -124,9 +122,10 @@ def test_dead_spare_network(lab):
     form_on_two_networks(c)
     with no_failover(c):
         drop_in_switch(c, SECOND)
-        c.wait("n2 shows the warning of n1", lambda: findings(c["n2"], "n1 cannot reach n2 at 10.67.0.2"))
+        c.wait("n2 shows the warning of n1", lambda: c["n2"].findings("network-down", node="n1"))
+        assert c["n1"].findings("network-down", node="n1", cause="n2 at 10.67.0.2")
         drop_in_switch(c)
-        c.wait("the warning is cleared", lambda: not findings(c["n2"], "cannot reach"))
+        c.wait("the warning is cleared", lambda: not c["n2"].findings("network-down"))
 
 
 def pending_connects(c):
@@ -180,9 +179,9 @@ def test_nearly_full_data_disk(lab):
     form(c)
     filler = c["n2"].machine.path(str(data / "FILLER"))
     filler.write_bytes(bytes(26 << 20))
-    c.wait("n1 shows the warning", lambda: findings(c["n1"], "the data disk of n2 is nearly full"))
+    c.wait("n1 shows the warning", lambda: c["n1"].findings("disk-space-low", node="n2"))
     filler.unlink()
-    c.wait("the warning is cleared", lambda: not findings(c["n1"], "data disk"))
+    c.wait("the warning is cleared", lambda: not c["n1"].findings("disk-space-low"))
 
 
 def test_blocked_standard_error(lab):

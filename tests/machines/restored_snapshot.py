@@ -59,7 +59,7 @@ def boot_n1_from_snapshot(c, boot_grace):
 
 
 def wait_until_n1_waits(c):
-    c.wait("n1 waits for n2", lambda: "waiting up to boot-grace for n2" in c["n1"].troupe("status").out)
+    c.wait("n1 waits for n2", lambda: c["n1"].findings("join-blocked", cause="boot-grace for n2"))
 
 
 def reconnect(c):
@@ -87,7 +87,7 @@ def test_the_stale_side_of_a_fork_stops_and_follows(make_lab):
     reconnect(c)
     assert not c.run_log.running().get("stale")
     c.wait("db runs once", lambda: len(c.run_log.running()["db"]) == 1)
-    c.wait("both report the fork", lambda: all("log of n1 forked" in n.troupe("status").out for n in c))
+    c.wait("both report the fork", lambda: all(n.findings("log-forked", node="n1") for n in c))
     c.wait("the alert arrives", lambda: "n1 forked" in (c.folder / "alerts").read_text())
     assert "stale" not in c["n1"].troupe("history").out
 

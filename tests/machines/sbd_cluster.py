@@ -93,5 +93,4 @@ def test_three_nodes_and_a_broken_disk(sbd_disks, make_lab) -> None:
     sbd_disks.fail(2)
     start(c, on="n3")
     elsewhere(c, "n3", "db", c["n3"].cable.cut)
-    told = f"does without {c.disks[2]}"
-    c.wait("status names it", lambda: told in str(c["n1"].says()["pending"]))
+    c.wait("status names it", lambda: str(c.disks[2]) in str(c["n1"].findings("fence-disk-failed")))

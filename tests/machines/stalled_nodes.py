@@ -75,8 +75,8 @@ def fenced(c):
     return [name for _, action, name in c.power.acts if action == "off"]
 
 
-def wait_for_status(node, text):
-    node.cluster.wait(f"status on {node.name} shows '{text}'", lambda: text in node.troupe("status").out)
+def wait_for_status(node, kind, stalled):
+    node.cluster.wait(f"status on {node.name} shows {kind}", lambda: node.findings(kind, node=stalled))
 
 
 def assert_db_untouched(c, before):
@@ -90,7 +90,7 @@ def test_short_freeze_restarts_nothing(make_lab):
     before = form(c)
     disk.freeze()
     for n in c:
-        wait_for_status(n, "n2 is stalled: writes to its data disk")
+        wait_for_status(n, "disk-stalled", "n2")
     assert c["n1"].troupe("attribute", "set", "n1", "a", "1", "--wait", 3).status != 0  # outlasts no-contact-stop
     disk.thaw()
     c["n1"].order("attribute", "set", "n1", "a", "2")
@@ -105,7 +105,7 @@ def test_node_with_hung_disk_is_fenced(make_lab, names):
     disk = DataDisk(c["n1"])
     form(c)
     disk.freeze()
-    wait_for_status(c["n2"], "n1 is stalled")
+    wait_for_status(c["n2"], "disk-stalled", "n1")
     refused = c["n2"].troupe("leave")
     assert refused.status != 0
     c.wait("n1 is fenced", lambda: fenced(c), 120)
@@ -132,7 +132,7 @@ def test_fence_without_leader(make_lab):
     c = make_lab(names=TWO)
     form(c)
     filter_input(c["n1"], "ip protocol tcp drop")
-    wait_for_status(c["n2"], "n1 is stalled: it answers over UDP")
+    wait_for_status(c["n2"], "network-stalled", "n1")
     c["n2"].order("fence", "n1")  # without the request, n1 would win
     c.wait("db fails over", lambda: c.holders(c["n2"]) == {"db": ["n2"]})
     assert fenced(c) == ["n1"]

@@ -42,8 +42,8 @@ def calls(c: Cluster, node: str) -> list[str]:
     return path.read_text().splitlines() if path.exists() else []
 
 
-def says(c: Cluster, text: str) -> None:
-    c.wait(f"status says '{text}'", lambda: text in c["n2"].troupe("status").out)
+def says(c: Cluster, kind: str, **subjects: object) -> None:
+    c.wait(f"status shows {kind}", lambda: c["n2"].findings(kind, **subjects))
 
 
 def cut_off(c: Cluster, disk: Disk) -> None:
@@ -74,7 +74,7 @@ def test_is_shut_out_until_it_boots(c: Cluster, disk: Disk) -> None:
 
     c["n1"].cable.mend()
     c.wait("what was left on n1 is stopped", lambda: "stop keyed" in calls(c, "n1"))
-    says(c, "n1 is shut out of the storage")
+    says(c, "storage-fenced", node="n1")
     assert "n1 is fenced from its storage" in c["n2"].troupe("why", "data").out
     assert disk.story().count(("n1", "registers")) == 1 and disk.writers() == ["n1", "n2"], disk.story()
 
@@ -88,7 +88,7 @@ def test_by_multipath_and_the_address_waits(c: Cluster, disk: Disk) -> None:
     start(c, disk, "fence_mpath", site)
     c.wait("site runs", lambda: (c.holders(c["n2"]) or {}).get("site") == ["n1"])
     cut_off(c, disk)
-    says(c, "n1 may still run site; the proof 'storage' does not free that")
+    says(c, "storage-fencing-insufficient", node="n1", resources=["site"])
     assert c.run_log.starts("site") == ["n1"]
     refused = c["n2"].troupe("fence", "n1")
     assert refused.status != 0 and "no fence device can power off n1" in refused.err, refused
@@ -98,7 +98,7 @@ def test_a_disk_that_has_forgotten_its_keys_proves_nothing(c: Cluster, disk: Dis
     start(c, disk)
     disk.forget()
     c["n1"].cable.cut()
-    says(c, "the key of n2 itself: the device reports the node as off")
+    says(c, "fencing-failed", cause="the key of n2 itself: the device reports the node as off")
     assert disk.writers() == ["n1"], disk.story()
 
 
@@ -106,7 +106,7 @@ def test_a_node_that_cannot_be_let_in_holds_nobody_up(c: Cluster, disk: Disk) ->
     disk.deaf("n1")
     c.form(config(c, disk))
     c.wait("n2 writes", lambda: disk.writers() == ["n2"])
-    says(c, "n1 cannot be let in to the storage (disks: exit code 1")
+    says(c, "unfencing-failed", node="n1", cause="disks: exit code 1")
     disk.deaf("n1", False)
     c.wait("it gets the service", lambda: disk.writers() == ["n2", "n1"])
 

@@ -9,6 +9,7 @@ import tempfile
 import pytest
 
 from lab import systemd_machine
+from lab.findings import select
 from lab.cluster import Answer
 from lab.events import events
 from lab.network import free_ports
@@ -293,7 +294,7 @@ def test_early_start(n):
     assert (call.stderr, n.show("trouped", "MainPID")) == ("", daemon)
     status = n.troupe("status")
     assert status.status == 1
-    assert "the cluster's commands are missing: no crm_attribute in /run/none" in status.out, status
+    assert select(n.troupe("status", "--json").json, "agent-commands-missing") and "/run/none" in status.out, status
 
 
 def test_who_only_looks(n):
@@ -338,12 +339,13 @@ def test_started_at_boot(n):
     """The node says so when it has joined, and no more when that is mended."""
     n.systemctl("enable", "--runtime", "eager")
     n.form(eager="", web="")
-    said = "eager.service is enabled: systemd starts it at boot, although the cluster manages it as resource eager"
-    out = n.wait("it is told", lambda: (a := n.troupe("status")) and said in a.out and a.out)
-    assert "`systemctl disable eager` on n1 ends that" in out and "web.service is enabled" not in out, out
-    assert said in (n.folder / "trouped.log").read_text(errors="replace")
+
+    def enabled_units():
+        return select(n.troupe("status", "--json").json, "unit-enabled")
+    (found,) = n.wait("it is told", enabled_units)
+    assert (found["resource"], found["command"]) == ("eager", "systemctl disable eager.service")
+    assert found["what"] in (n.folder / "trouped.log").read_text(errors="replace")
     n.await_phase("eager", "running")
-    told = n.troupe("status", "--json").json
-    assert any(said in line for line in told["notices"]) and not any(said in line for line in told["pending"]), told
+    assert [each["severity"] for each in enabled_units()] == ["remark"]
     n.systemctl("disable", "--runtime", "eager")
-    n.wait("it is told no more", lambda: said not in n.troupe("status").out)
+    n.wait("it is told no more", lambda: not enabled_units())

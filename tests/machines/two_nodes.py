@@ -11,6 +11,7 @@ import time
 import pytest
 
 from lab.cluster import toml
+from lab.findings import select
 from lab.events import events
 from project import SOURCE
 
@@ -113,7 +114,7 @@ def lose_what_accepts_only_power(c):
 
 def test_a_device_proves_what_a_word_could_not(c):
     lose_what_accepts_only_power(c)
-    c.wait("status names the way", lambda: "`troupe fence n2` has a device prove it" in str(c["n1"].says()["pending"]))
+    c.wait("status names the way", lambda: c["n1"].findings("power-fencing-needed", command="troupe fence n2"))
     c.power.broken.clear()
     c["n1"].order("fence", "n2")
     c.wait("db is started", lambda: where(c, c["n1"]) == ["n1"])
@@ -121,7 +122,7 @@ def test_a_device_proves_what_a_word_could_not(c):
 
 def test_an_operator_lets_a_service_accept_his_word(c):
     path = lose_what_accepts_only_power(c)
-    c.wait("status names the way", lambda: 'add "operator" to its `accepts`' in " ".join(c["n1"].says()["pending"]))
+    c.wait("status names the way", lambda: c["n1"].findings("power-fencing-needed", node="n2"))
     path.write_text(path.read_text().replace('["power"]', '["power", "operator"]'))
     c["n1"].order("apply", path)
     assert vouch_for_n2(c)
@@ -166,7 +167,7 @@ def test_after_a_power_cut(c):
     c.wait("n1 answers", lambda: c["n1"].status())
     starts = len(c.run_log.starts("db"))
     c.wait("it says for whom it waits",
-           lambda: "n2 may have gone on without this node" in str(c["n1"].says()["pending"]))
+           lambda: c["n1"].findings("quorum-needs-peer", nodes=["n2"]))
     assert shots(c) == [], shots(c)  # who has just booted shoots nobody
     c["n1"].machine.crash()
 
@@ -197,7 +198,7 @@ def test_a_daemon_that_starts_anew_gives_up_the_first_shot(c):
     c["n1"].order("maintenance", "on", "--expires", "8s")
     c.wait("neither is behind", lambda: c["n1"].says()["cluster"]["index"] == c["n2"].says()["cluster"]["index"])
     c["n2"].cable.cut()
-    c.wait("it holds its fire", lambda: any("fencing is suspended" in line for line in c["n1"].says()["pending"]))
+    c.wait("it holds its fire", lambda: c["n1"].findings("fencing-delayed", cause="maintenance"))
     c["n1"].machine.restart_daemon()
     c.wait("one has gone on", lambda: shots(c) and any(voters(n) == {n.name} for n in c.up()))
     assert shots(c) == ["n1"], shots(c)
@@ -223,9 +224,9 @@ def test_the_shot_lands_after_the_link_is_back(c):
         c["n2"].cable.cut()
         c.wait("n1 shoots", asked.is_set)
         c["n2"].cable.mend()
-        c.wait("status says so", lambda: "n2 gets nothing to do" in str(c["n2"].says()["pending"]))
+        c.wait("status says so", lambda: c["n2"].findings("late-fencing-possible", node="n2"))
         c["n1"].troupe("leave", "--wait", "1")
-        c.wait("n1 leaves", lambda: "n1 leaves" in str(c["n2"].says()["pending"]))
+        c.wait("n1 leaves", lambda: c["n2"].findings("node-leaving", node="n1"))
         before = words()
         c.wait("for longer than late-margin", lambda: words() > before + 3)
         assert "n2" not in c.run_log.starts("db") and voters(c["n1"]) == {"n1", "n2"}
@@ -265,11 +266,10 @@ def test_its_board_is_lost_with_it(c):
     c.wait("site has moved", lambda: where(c, c[rest], "site") == [rest])
     c.power.broken.add("n1")
     c["n1"].machine.crash()
-    way = "troupe fence n1 --confirmed-off"
-    c.wait("status names the way out", lambda: any(way in line for line in c[rest].says()["pending"]))
+    c.wait("status names the way out", lambda: c[rest].findings("quorum-needs-fencing", node="n1"))
     c.wait("a proof is sought", lambda: "only half of the voters" in c[rest].machine.log.read_text())
     rehearsed = c[rest].troupe("rehearse")
-    assert rehearsed.status == 1 and rehearsed.out.startswith("NO LEADER IS HEARD"), rehearsed
+    assert rehearsed.status == 1 and rehearsed.out.startswith("NO QUORUM"), rehearsed
     sites = c.run_log.starts("site")
     assert c.run_log.starts("db") == ["n1"], c.run_log.starts("db")
     told = subprocess.run([c.bin / "troupe", "fence", "n1", "--confirmed-off", "--reason", "both cords are out",
@@ -309,9 +309,8 @@ def test_who_boots_alone_stops_what_its_system_has_started(c):
     c["n2"].machine.crash()  # n1 cannot tell that from a cable that is cut
     pathlib.Path(f"{c.run_log.path}.n1.enabled").touch()
     c["n1"].machine.boot()
-    c.wait("it has stopped it, and says so", lambda: c["n1"].status() and any(
-        "was stopped on n1 by the node itself: it was started outside the cluster" in line
-        for line in c["n1"].says()["pending"]))
+    c.wait("it has stopped it, and says so", lambda: c["n1"].status() and c["n1"].findings(
+        "stopped-without-quorum", node="n1", cause="started outside the cluster"))
 
 
 def test_maintenance_holds_for_a_daemon_that_starts_anew(c):
@@ -372,8 +371,7 @@ def form_with_witness(c):
 
 def says_the_link_is_cut(node, one, other):
     said = node.says()
-    link = f"the link between ({one} and {other}|{other} and {one}) is"
-    return (re.search(f"{link} cut", str(said["pending"]))
+    return (any({f["node"], f["name"]} == {one, other} for f in select(said, "link-down"))
             and said["survival"] and said["survival"]["obstacle"]["kind"] == "cut-link")
 
 
@@ -388,8 +386,7 @@ def test_witness_and_the_link_between_the_two_is_cut(c):
             c[name].order(order, "site")
             c.wait(f"site: {order}, as {name} was told", lambda: where(c, c[name], "site") == there)
     for name, other in (("n1", "n2"), ("n2", "n1")):
-        said = f"{other} is not heard by this node"
-        c.wait(f"{name} says so", lambda: said in " ".join((c[name].status() or {"pending": []})["pending"]))
+        c.wait(f"{name} says so", lambda: c[name].findings("node-unreachable", node=other))
     c.wait("all say what hangs on the witness", lambda: all(says_the_link_is_cut(n, "n1", "n2") for n in c))
     answer = c["w"].troupe("leave")
     assert answer.status == 1 and "without w they have no majority" in str(answer), answer

@@ -64,7 +64,7 @@ def test_driver_without_magic_close_gets_no_lease(c):
     run_db(c, c["n3"])
     c.wait("n3 has tried the device", lambda: logged(c["n3"], "watchdog: "))
     assert logged(c["n3"], "lacks WDIOF_MAGICCLOSE")
-    assert "no watchdog of n3" in c["n3"].troupe("status").out
+    assert c["n3"].findings("watchdog-missing", node="n3")
 
 
 @pytest.mark.slow

@@ -73,5 +73,5 @@ def test_what_was_stopped_in_maintenance_is_pending(c: Cluster) -> None:
     c.wait("n3 stops db", lambda: any((name, act) == ("db", "stop") for _, _, name, act in c.run_log.lines()))
     for n in c:
         n.cable.mend()
-    c.wait("status tells that alone", lambda: [line.split(",")[0] for line in c["n1"].says()["pending"]] in (
-        ["db does not run"], ["db on n3 does not run"]))
+    c.wait("status tells that alone", lambda: len(c["n1"].says()["pending"]) == 1
+           and c["n1"].findings("down-in-maintenance", resources=["db"]))

@@ -205,7 +205,7 @@ def test_all_down_and_one_stays_away(c):
         c[name].machine.boot()
     c.settled([c["n1"], c["n2"]])
     for name in ("n1", "n2"):
-        c.wait("n3 is said to be missed", lambda: "n3 is suspected (nobody has heard it since" in c[name].troupe("status").out)
+        c.wait("n3 is said to be missed", lambda: c[name].findings("node-suspected", node="n3", cause="boot-grace"))
     assert "db may still be active on n3" in c["n1"].troupe("why", "db").out
     assert "fence n3 with power" in c["n2"].troupe("plan").out
     subprocess.run([c.bin / "troupe", "fence", "n3", "--confirmed-off", "--reason", "its plug is pulled", "--socket",
@@ -334,8 +334,8 @@ def test_services_wait_for_a_reboot(c):
 
     def leave():
         assert c[node].machine.signal_daemon(signal.SIGTERM) == 0
-        c.wait("the status tells who waits", lambda: any(p.startswith(f"down until {node} is back") and "site" in p
-                                                         for p in other.says()["pending"]))
+        c.wait("the status tells who waits", lambda: any(
+            "site" in f["resources"] for f in other.findings("shutdown-locked", node=node)))
         assert f"it waits for {node}" in other.troupe("why", "site").out
     leave()
     c[node].machine.crash()
@@ -374,13 +374,11 @@ def test_leaves_although_its_standby_is_lifted(c):
     hold.touch()
     other.order("standby", node)
 
-    def pending(what):
-        return any(p.startswith(what) for p in other.says()["pending"])
-    c.wait("its stop is under way", lambda: pending(f"db on {node}: stop"))
+    c.wait("its stop is under way", lambda: other.findings("action-running", resource="db", node=node, action="stop"))
     c[node].machine.tell(str(int(signal.SIGTERM)))
     c.wait("it has begun to leave", lambda: "leaving the cluster" in c[node].machine.log.read_text())
     other.order("unstandby", node)
-    c.wait("it leaves all the same", lambda: pending(f"{node} leaves"))
+    c.wait("it leaves all the same", lambda: other.findings("node-leaving", node=node))
     hold.unlink()
     assert int(c[node].machine.expect("ended")) == 0
     c.wait("it has left", lambda: {m["node"]: m["state"] for m in other.says()["cluster"]["members"]}[node] == "left")
@@ -481,7 +479,7 @@ def test_full_disk(c):
     def history_is_told_off():
         for state in ("on", "off"):  # each is a line of the history
             c[other].order("maintenance", state, "cache")
-        return f"the history of {node} is not written any more: " in c[node].troupe("status").out
+        return c[node].findings("history-not-written", node=node)
     c.wait("its status says that the history ends", history_is_told_off)
     assert c[node].troupe("status").status == 1
     grow_journals(c, other)
@@ -492,7 +490,7 @@ def test_full_disk(c):
     assert "data disk is full" in rest[0].troupe("why", node).out
     said = rest[0].troupe("status")
     assert said.status == 1
-    assert f"{node} has left: data disk is full" in said.out and "one more loss stops the cluster" in said.out, said
+    assert rest[0].findings("node-left", node=node, cause="data disk is full") and rest[0].findings("quorum-at-risk"), said
     (c[node].folder / "data/fill").unlink()
     c[node].machine.start_daemon()
     leader = c.settled()  # who votes, it knows
@@ -511,7 +509,7 @@ def test_broken_configuration(c):
     leader.order("apply", config(c, more=service(c, "broken", "ocf:troupe-test:broken")))
     c.wait("one was fenced", lambda: shots(c))
     spared = c.wait("the next one is spared", lambda: next(
-        (n.name for n in c.up() if "is not fenced for it: mend broken" in n.troupe("status").out), None))
+        (n.name for n in c.up() if n.findings("fencing-withheld", resources=["broken"])), None))
     c.wait("the strip switched it on again", c[shots(c)[0]].machine.on)
     leader = c[c.settled()]
     c.wait("all else runs", lambda: {s: len(on) for s, on in c.run_log.running().items()} ==
@@ -531,9 +529,8 @@ def test_agent_gone(c):
     c.wait("it runs everywhere", lambda: len((c.holders() or {}).get("worker", [])) == 3)
     pathlib.Path(f"{c.run_log.path}.gone").touch()
     c.wait("one was fenced", lambda: shots(c))
-    held = "worker could not be stopped on "
     c.wait("the other two are spared", lambda: any(
-        sum(line.strip().startswith(held) and "is not fenced for it" in line for line in n.troupe("status").out.splitlines()) == 2
+        len(n.findings("fencing-withheld", resources=["worker"])) == 2
         for n in c.up()))
     c.wait("the strip switched it on again", c[shots(c)[0]].machine.on)
     c.settled()

@@ -56,7 +56,7 @@ class Troupe(Manager):
         return self.c.holders(node) or {}
 
     def status(self, node: Any) -> str:
-        return str(node.troupe("status").out)
+        return str(node.troupe("status", "--verbose").out)
 
     def standby(self, node: Any, on: bool) -> None:
         node.order("standby" if on else "unstandby", node.name)

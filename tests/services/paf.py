@@ -39,7 +39,7 @@ class Paf(Postgres):
     def go_on_without(self, c: Any, status: str, newest: Any, behind: Any) -> str | None:
         """The agent notes no position: the servers are asked."""
         places = [self.ask(n, "SELECT pg_last_wal_replay_lsn() - '0/0'") for n in (newest, behind)]
-        if "is promoted nowhere" not in status or not (places[0] and places[1]):
+        if "[not-promoted]" not in status or not (places[0] and places[1]):
             return None
         assert int(places[0][0]) > int(places[1][0]), places
         return advice.follow(status, newest)

@@ -43,7 +43,7 @@ class Redis(Service):
     def go_on_without(self, c: Any, status: str, newest: Any, behind: Any) -> str | None:
         """The agent notes no position: the servers are asked."""
         counts = [self.ask(n, "SCARD", "written") for n in (newest, behind)]
-        if "is promoted nowhere" not in status or not all(count and count[0].isdigit() for count in counts):
+        if "[not-promoted]" not in status or not all(count and count[0].isdigit() for count in counts):
             return None
         assert int(counts[0][0]) > int(counts[1][0]), counts
         return advice.follow(status, newest)

@@ -12,6 +12,7 @@ import sys
 import tempfile
 
 from . import machine, network, power, run_log, waiting, watchdog
+from .findings import select
 
 DEADLINE = 60  # seconds for anything that is awaited
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
@@ -81,6 +82,9 @@ class Node:
         """None: it cannot say."""
         answer = self.troupe("status", "--json")
         return answer.json if answer.status in (0, 1) and answer.out else None
+
+    def findings(self, kind, **subjects):
+        return select(self.status(), kind, **subjects)
 
     def says(self):
         """The status of a daemon that is there. It may be too busy to answer at once."""

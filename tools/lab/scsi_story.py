@@ -72,7 +72,7 @@ def run(c: Cluster, guests: dict[str, guest.Guest], file: pathlib.Path) -> None:
     step("the disk refuses n1 again and again", lambda: refusals() >= before + 3)
 
     c["n1"].cable.mend()
-    step("n1 is back, and stays shut out", lambda: "n1 is shut out of the storage" in c["w"].troupe("status").out
+    step("n1 is back, and stays shut out", lambda: c["w"].findings("storage-fenced", node="n1")
          and any(m["node"] == "n1" and m["state"] == "joined" for m in c["w"].says()["cluster"]["members"]))
     step("what was left there is stopped", lambda: b" stopped on n1 (took" in c["n1"].machine.log.read_bytes())
     assert written_by("n1") == last, "n1 has written after n2 had begun"

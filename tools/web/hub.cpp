@@ -117,9 +117,8 @@ void hub::listen_to(question q, const std::shared_ptr<viewer>& v) {
   auto same = std::ranges::find(feeds_, q, &feed::what);
   if (same != feeds_.end()) return same->add(v);
   if (feeds_.size() == max_feeds)
-    return v->put(std::make_shared<const std::string>(event_text(
-        "full",
-        {{"trouble", "others look at so many things here that there is no room for this one; try again later"}})));
+    return v->put(std::make_shared<const std::string>(
+        event_text("full", {{"trouble", "Too many detail pages are open. Try again later."}})));
   feeds_.emplace_back(std::move(q)).add(v);
 }
 

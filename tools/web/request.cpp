@@ -72,13 +72,13 @@ std::string host_of(std::string_view header) {
 
 verdict judge(const request& r, const std::vector<std::string>& names) {
   using namespace request_detail;
-  if (r.method != "GET" && r.method != "HEAD") return {405, "this page only looks: GET is all it answers"};
+  if (r.method != "GET" && r.method != "HEAD") return {405, "This page is read-only. Use GET or HEAD."};
   auto host = lower(host_of(r.host));
   bool ours = is_address(host) || host == "localhost" ||
               std::ranges::any_of(names, [&](const std::string& name) { return lower(name) == host; });
-  if (!ours) return {421, "call it by its address, or start troupe-web with --name and the name that you used"};
+  if (!ours) return {421, "Unknown host name. Use the IP address, or start troupe-web with --name HOSTNAME."};
   bool foreign = r.site == "cross-site" || r.site == "same-site";
-  if (foreign) return {403, "another site's page asks for this; type the address yourself"};
+  if (foreign) return {403, "Cross-site request rejected. Enter the address in the browser."};
   return {};
 }
 
@@ -92,7 +92,7 @@ result<wanted_page> place_of(std::string_view query) {
     auto equals = part.find('=');
     auto key = part.substr(0, equals);
     auto value = decoded(equals == std::string_view::npos ? std::string_view() : part.substr(equals + 1));
-    if (!value || value->size() > console::max_subject) return failure("no value that a name can have");
+    if (!value || value->size() > console::max_subject) return failure("a parameter is malformed or too long");
     if (key == "page") {
       found = std::ranges::find(pages, std::string_view(*value), &known_page::word);
       if (found == pages.end()) return failure("there is no such page");
@@ -102,10 +102,10 @@ result<wanted_page> place_of(std::string_view query) {
       out.detail = *value;
     } else if (key == "tab") {
       auto read = tab_in(*value);
-      if (!read) return failure("a `tab` is a name, a dot and a number");
+      if (!read) return failure("`tab` must have the form NAME.NUMBER");
       out.in = *read;
     } else {
-      return failure("a page has `page`, `subject`, `detail` and `tab`");
+      return failure("unknown parameter; use `page`, `subject`, `detail` or `tab`");
     }
   }
   out.at = found->is;

@@ -51,7 +51,7 @@ int stream(mg_connection* to, hub& pages, std::string_view query) {
   auto where = place_of(query);
   if (!where) return refuse(to, 400, where.error().text);
   auto self = pages.open(*where);
-  if (!self) return refuse(to, 503, "as many look as it can serve; close a page, or try again later");
+  if (!self) return refuse(to, 503, "Too many pages are open. Close one, or try again later.");
   bool good = ::mg_printf(to, "HTTP/1.1 200 OK\r\n%sContent-Type: text/event-stream\r\n\r\n", headers) > 0;
   while (good) {
     auto next = self->take(heartbeat);
@@ -78,7 +78,7 @@ struct server_calls {
     std::string_view path = or_empty(r->local_uri);
     if (path == "/live" && asked.method == "GET") return stream(c, me.pages_, or_empty(r->query_string));
     auto found = std::ranges::find(assets(), path, &asset::path);
-    if (found == assets().end()) return refuse(c, 404, "there is no such page; begin at /");
+    if (found == assets().end()) return refuse(c, 404, "Page not found. The overview is at /.");
     return respond(c, 200, found->type, found->bytes, asked.method == "GET");
   }
 };
@@ -102,7 +102,7 @@ server::server(const server_options& o, hub& pages)
   calls.begin_request = server_calls::answer;
   ::mg_init_library(0);
   context_ = ::mg_start(&calls, this, const_cast<const char**>(options.data()));
-  if (context_ == nullptr) trouble_ = "the port is taken, or the address is not one of this machine";
+  if (context_ == nullptr) trouble_ = "the port is in use, or this machine does not have that address";
 }
 
 server::~server() {

@@ -38,15 +38,26 @@ TEST_CASE("the page is told how well each thing is, by the words of its style") 
   auto told = web::cluster_json(two_nodes());
   CHECK(told["name"] == "shop");
   CHECK(told["leader"] == "n1");
-  CHECK(told["is"] == "bad");
+  CHECK(told["is"] == "danger");
   CHECK(told["services"][0]["is"] == "good");
   CHECK(told["services"][0]["runs_on"] == "n2");
   CHECK(told["services"][0]["nowhere"] == false);
-  CHECK(told["services"][1]["state"] == "no node may run it");
+  CHECK(told["services"][1]["state"] == "STOPPED (no eligible node)");
   CHECK(told["services"][1]["nowhere"] == true);
   CHECK(told["nodes"][1]["holds"] ==
         ordered_json::array({{{"service", "db"}, {"ordinal", 0}, {"how", "running"}, {"is", "good"}}}));
   CHECK_FALSE(told.contains("folded"));
+}
+
+TEST_CASE("the page shows a lost node as one problem, with nothing running on it") {
+  auto k = two_nodes();
+  k.status->cluster->services.pop_back();
+  k.status->cluster->members[1].here = presence::lost;
+  auto told = web::cluster_json(k);
+  CHECK(told["headline"] == "CRITICAL: 1 problem");
+  CHECK(told["findings"][0]["kind"] == "node-unclean");
+  CHECK(told["services"][0]["runs_on"] == "-");
+  CHECK(told["nodes"][1]["holds"][0]["how"] == "unknown");
 }
 
 TEST_CASE("who cannot be reached is told as trouble, with what was known before") {
@@ -90,7 +101,7 @@ TEST_CASE("what nodes say of themselves has its judgement with it") {
   told = web::facts_json(k, devices);
   CHECK(told["devices"][0]["is"] == "bad");
   CHECK(told["devices"][0]["notes"][0]["text"] == "cannot be used from n1: no route");
-  CHECK(told["seen"][0]["when"] == "not rehearsed yet");
+  CHECK(told["seen"][0]["when"] == "not checked yet");
 }
 
 } // namespace troupe::web_told_test

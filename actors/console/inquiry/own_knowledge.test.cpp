@@ -53,7 +53,7 @@ TEST_CASE("who was not heard since the cluster came back is not spoken of as if 
   auto shown = status(s, known);
   CHECK(shown.members.at(2).here == presence::suspected);
   CHECK(shown.members.at(2).evidence ==
-        "nobody has heard it since the cluster came back; it has 120s (boot-grace) before it is lost");
+        "no contact since the cluster restarted; it is declared lost after 120s (boot-grace)");
   CHECK(shown.holders.at(0).now == phase::unknown);
   CHECK(shown.services.at(0).now == service_state::waits);
   CHECK(explain(s, {}, "db", known)->now.at(0) ==

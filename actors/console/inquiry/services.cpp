@@ -297,12 +297,15 @@ void add_services(cluster_status& out, const cluster::state& s, stamp now) {
 }
 
 void add_stopped(cluster_status& out, const own_knowledge& known) {
+  finding stopped{.kind = finding_kind::stopped_without_quorum, .node = known.self, .cause = known.stopped.why};
   for (auto& [resource, ordinal] : known.stopped.instances) {
+    stopped.resources.push_back(resource);
     auto line = std::ranges::find(out.services, resource, &service_line::resource);
     if (line != out.services.end()) line->now = service_state::waits;
     append(out.waits, out.left_out,
            {resource, ordinal, known.self, wait_reason::alone, stopped_text(resource, known.self, known.stopped.why)});
   }
+  if (!stopped.resources.empty()) add(out.findings, std::move(stopped));
 }
 
 } // namespace troupe::console

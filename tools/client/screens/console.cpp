@@ -52,8 +52,8 @@ public:
 
 private:
   void start(const errand& e) {
-    if (runs_.runs()) return say("another command is still under way");
-    if (auto why = runs_.start(e, options_.socket); !why.empty()) return say("cannot run it: " + why);
+    if (runs_.runs()) return say("Another command is still running");
+    if (auto why = runs_.start(e, options_.socket); !why.empty()) return say("Cannot run the command: " + why);
     screen_.message = "...";
     screen_.message_how = look::busy;
   }
@@ -145,10 +145,10 @@ private:
 std::string run_console(const console_options& o) {
   using namespace console_detail;
   if (::isatty(STDIN_FILENO) != 1 || ::isatty(STDOUT_FILENO) != 1)
-    return "the console needs a terminal; `troupe status --follow` does without";
+    return "the console needs a terminal. Use `troupe status --follow` instead.";
   for (auto signal : {SIGTERM, SIGHUP, SIGINT}) end_on(signal);
   terminal shown;
-  if (!shown.is_open()) return "this kind of terminal (TERM) is not known here; `troupe status --follow` does without";
+  if (!shown.is_open()) return "unknown terminal type in TERM. Use `troupe status --follow` instead.";
   session(o).run(shown);
   return {};
 }

@@ -81,7 +81,7 @@ reaction answer(screen& s, prompt given) {
   case prompt::is::command: return run_typed(s, given.text);
   case prompt::is::name: break;
   }
-  if (given.text != given.next.arguments[1]) return say(s, "not confirmed; nothing was done"), reaction{};
+  if (given.text != given.next.arguments[1]) return say(s, "Not confirmed. Nothing was changed."), reaction{};
   given.next.input = given.text + "\n";
   return {false, std::move(given.next)};
 }
@@ -127,9 +127,9 @@ reaction press_letter(screen& s, const known& k, const std::string& c) {
   if (c == "/") return s.asks = prompt{prompt::is::filter, s.here().filter, {}}, reaction{};
   constexpr std::string_view actions = ":bcmstwF";
   if (c.size() != 1 || actions.find(c) == std::string_view::npos) return {};
-  if (s.readonly) return say(s, "--readonly: nothing is changed from here"), reaction{};
+  if (s.readonly) return say(s, "Actions are disabled by --readonly"), reaction{};
   auto command = c == ":" ? "troupe " : command_for(c, s, k);
-  if (command.empty()) return say(s, "that key does nothing for what is chosen", look::faint), reaction{};
+  if (command.empty()) return say(s, "This key has no action for the selected line", look::faint), reaction{};
   s.asks = prompt{prompt::is::command, std::move(command), {}};
   return {};
 }

@@ -5,11 +5,11 @@ import { eventRows } from "./timeline.js";
 const CELL = 76, NAMES = 120; // pixels that a matrix needs
 
 function missing(told) {
-  if (!told) return el("p", { class: "faint" }, "Asks the nodes ...");
+  if (!told) return el("p", { class: "faint" }, "Loading ...");
   return [
     told.why_not && el("p", { class: "bad" }, told.why_not),
     told.silent && el("p", { class: "bad" }, `No answer from ${told.silent}.`),
-    told.left_out > 0 && el("p", { class: "faint" }, `${told.left_out} lines are left out.`),
+    told.left_out > 0 && el("p", { class: "faint" }, `${told.left_out} entries omitted.`),
   ];
 }
 
@@ -19,13 +19,14 @@ export function fencing(known) {
   return [
     el("h1", {}, "Fencing"),
     wrong.length > 0 && el("ul", { class: "texts" }, wrong.map((finding) =>
-      el("li", {}, mark(finding.is), prose([finding.what, finding.way_out].filter(Boolean).join(": "))))),
+      el("li", {}, mark(finding.is), prose(finding.what),
+        finding.details.map((line) => el("span", { class: "detail" }, prose(line)))))),
     section("Devices", missing(told),
-      told?.devices?.length === 0 && el("p", { class: "faint" }, "None is configured."),
+      told?.devices?.length === 0 && el("p", { class: "faint" }, "No fence device is configured."),
       el("ul", { class: "plain" }, told?.devices?.map((device) => el("li", {}, mark(device.is), el("b", {}, device.name),
-        ` for ${device.targets} `, el("span", { class: "faint" }, `rehearsed from ${device.rehearsed}`),
+        ` for ${device.targets} `, el("span", { class: "faint" }, `checked from ${device.rehearsed}`),
         device.notes.map((note) => el("p", { class: note.is }, note.text)))) ?? [])),
-    section("What happened", eventRows(known.events.filter((event) => event.fencing).reverse())),
+    section("Fencing history", eventRows(known.events.filter((event) => event.fencing).reverse())),
   ];
 }
 
@@ -49,9 +50,9 @@ export function actor(known, subject, path) {
   return [
     el("h1", {}, path), el("p", {}, el("a", { href: to("actors", subject) }, `Actors of ${subject}`)), missing(told),
     told && !told.why_not && el("p", {}, self ? [mark(self.is), `${self.kind}: ${self.waiting} waiting, ${self.handled} handled`]
-      : "It has ended."),
-    section("Messages as they pass, the newest first",
-      (told?.passed ?? []).length === 0 && el("p", { class: "faint" }, "None since somebody looks."),
+      : "This actor has exited."),
+    section("Messages, newest first",
+      (told?.passed ?? []).length === 0 && el("p", { class: "faint" }, "No messages since this page was opened."),
       el("ol", { class: "events" }, [...(told?.passed ?? [])].reverse().map((message) =>
         el("li", { "data-key": `${message.number}` }, el("span", { class: "faint" }, `${message.number}`),
           el("span", {}, message.what, el("span", { class: "faint" }, message.from && ` from ${message.from}`)))))),
@@ -61,7 +62,7 @@ export function actor(known, subject, path) {
 function matrix(told) {
   const path = (from, other) => told.paths.find((each) => each.from === from && each.to === other);
   return el("table", { class: "matrix" },
-    el("thead", {}, el("tr", {}, el("th", { scope: "col" }, "Who hears"), told.nodes.map((name) => el("th", { scope: "col" }, name)))),
+    el("thead", {}, el("tr", {}, el("th", { scope: "col" }, "From / to"), told.nodes.map((name) => el("th", { scope: "col" }, name)))),
     el("tbody", {}, told.nodes.map((from) => el("tr", {},
       el("th", { scope: "row" }, el("a", { href: to("node", from) }, from)), told.nodes.map((other) => {
         const found = path(from, other);
@@ -72,8 +73,8 @@ function matrix(told) {
 function list(told) {
   const wrong = told.paths.filter((path) => path.is !== "good");
   return [
-    el("ul", { class: "plain" }, wrong.map((path) => el("li", {}, mark(path.is), `${path.from} hears ${path.to}: ${path.text}`))),
-    el("p", {}, `${told.paths.length - wrong.length} of ${told.paths.length} paths are good.`),
+    el("ul", { class: "plain" }, wrong.map((path) => el("li", {}, mark(path.is), `${path.from} to ${path.to}: ${path.text}`))),
+    el("p", {}, `${told.paths.length - wrong.length} of ${told.paths.length} links are OK.`),
   ];
 }
 
@@ -82,6 +83,6 @@ export function links(known, width) {
   return [
     el("h1", {}, "Links"), missing(told),
     told?.nodes && (NAMES + CELL * told.nodes.length <= width ? matrix(told) : list(told)),
-    el("p", { class: "faint" }, "Round trips are measured while somebody looks: a short message a second each way."),
+    el("p", { class: "faint" }, "Round-trip times are measured once a second while this page is open."),
   ];
 }

@@ -52,32 +52,33 @@ function connect() {
       show();
     });
   stream.onerror = () => {
-    known.trouble = "This page hears nothing from troupe-web: what it shows is old";
+    known.trouble = "No connection to troupe-web. The data shown is out of date.";
     show();
   };
 }
 
 setInterval(() => {
   if (document.hidden || (Date.now() - heard < PATIENCE && stream?.readyState !== EventSource.CLOSED)) return;
-  known.trouble = "This page hears nothing from troupe-web: what it shows is old";
+  known.trouble = "No connection to troupe-web. The data shown is out of date.";
   show();
   connect();
 }, 2000);
 
 // --- what is shown ---
 function finding(each, more) {
-  return el("p", { class: `finding ${each.is}` }, mark(each.is), el("span", {}, el("b", {}, prose(each.what)),
-    each.way_out && el("span", { class: "way" }, " → ", prose(each.way_out)),
-    more > 0 && [" · ", el("a", { href: "#/" }, `and ${more} more`)]));
+  return el("p", { class: `finding ${each.is}` }, mark(each.is), el("span", {},
+    el("b", {}, each.label && `${each.label}: `, prose(each.what)),
+    more > 0 && [" · ", el("a", { href: "#/" }, `and ${more} more`)],
+    (each.details ?? []).map((line) => el("span", { class: "detail" }, prose(line)))));
 }
 
 function state() {
   const { cluster } = known, trouble = known.trouble || cluster?.trouble;
   if (trouble) return finding({ is: "danger", what: trouble });
-  if (!cluster) return finding({ is: "off", what: "Asks the cluster ..." });
+  if (!cluster) return finding({ is: "off", what: "Loading ..." });
   const wrong = cluster.findings.filter((each) => each.wrong);
-  if (wrong.length === 0 || (cluster.name && !cluster.led)) wrong.unshift({ is: cluster.is, what: cluster.headline });
-  if (place.page !== "overview") return finding(wrong[0], wrong.length - 1);
+  if (wrong.length === 0) return finding({ is: cluster.is, what: `Health: ${cluster.headline}` });
+  if (place.page !== "overview") return finding({ ...wrong[0], details: [] }, wrong.length - 1);
   const rest = wrong.slice(MOST_FINDINGS);
   return [wrong.slice(0, MOST_FINDINGS).map((each) => finding(each)),
     rest.length > 0 && el("details", { class: "finding bad" }, el("summary", {}, `and ${rest.length} more`),
@@ -117,7 +118,7 @@ function show() { // at most once for each picture of the screen
     const { cluster } = known;
     draw(at("state"), state());
     draw(at("where"), el("b", {}, cluster?.name || "Troupe"), cluster?.seen_by
-      && ` ${cluster.leader ? `${cluster.leader} leads` : "nobody leads"}, seen from ${cluster.seen_by}`);
+      && ` ${cluster.leader ? `leader ${cluster.leader}` : "no leader"}, connected to ${cluster.seen_by}`);
     draw(at("pages"), pages(cluster));
     draw(at("main"), content(at("main").clientWidth - MARGINS));
     document.title = `${cluster?.is === "good" ? "" : "! "}${place.subject || cluster?.name || "Troupe"}${

@@ -90,7 +90,7 @@ export function map(cluster, width) {
   const nowhere = cluster.services.filter((service) => service.nowhere)
     .map((service) => ({ service: service.name, ordinal: 0, how: "", is: service.is }));
   if (nowhere.length > 0) {
-    const box = boxOf("runs nowhere", nowhere, width, { is: "bad nowhere", x: 0, y: height });
+    const box = boxOf("not running", nowhere, width, { is: "bad nowhere", x: 0, y: height });
     boxes.push(box);
     height += box.height + GAP;
   }

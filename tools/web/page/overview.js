@@ -30,15 +30,15 @@ export function serviceRows(services) {
 function services(cluster, view) {
   const folds = cluster.folded && !view.unfolded && !view.filter;
   const shown = folds ? cluster.folded : cluster.services.filter((service) => matches(service, view.filter));
-  return section("Services",
+  return section("Resources",
     cluster.services.length > 8 && el("div", { class: "tools" },
-      el("input", { type: "search", id: "filter", placeholder: "Filter by name, node or state", "aria-label": "Filter services" }),
+      el("input", { type: "search", id: "filter", placeholder: "Filter by name, node or state", "aria-label": "Filter resources" }),
       cluster.folded && !view.filter && el("button", { type: "button", "data-do": "unfold" },
-        folds ? `Show all ${cluster.services.length}` : "Fold what is well")),
+        folds ? `Show all ${cluster.services.length}` : "Collapse healthy resources")),
     el("table", { class: "services" },
-      el("thead", {}, el("tr", {}, ["Service", "Runs on", "State"].map((name) => el("th", { scope: "col" }, name)))),
+      el("thead", {}, el("tr", {}, ["Resource", "Runs on", "State"].map((name) => el("th", { scope: "col" }, name)))),
       el("tbody", {}, serviceRows(shown))),
-    shown.length === 0 && el("p", { class: "faint" }, cluster.services.length === 0 ? "None is configured." : "Nothing of that."));
+    shown.length === 0 && el("p", { class: "faint" }, cluster.services.length === 0 ? "No resources are configured." : "No matches."));
 }
 
 // On a wide window two columns: what is the shorter one by far gets the picture of the last failover.
@@ -53,9 +53,9 @@ export function overview(known, view, width) {
     el("div", { "data-key": "left" }, services(cluster, view), left && last),
     el("div", { "data-key": "right" },
       cluster.nodes.length > 0 && section("Nodes", map(cluster, side),
-        el("p", { class: "survives" }, cluster.survives)),
+        el("p", { class: "summary" }, cluster.summary), el("p", { class: "survives" }, prose(cluster.survives))),
       remarks.length > 0 && el("ul", { class: "texts faint" },
-        remarks.map((remark) => el("li", {}, prose([remark.what, remark.way_out].filter(Boolean).join(": "))))),
+        remarks.map((remark) => el("li", {}, prose([`${remark.what}.`, ...remark.details].join(" "))))),
       !left && last,
-      section("Latest", eventRows(known.events.slice(-LATEST).reverse()))));
+      section("Recent events", eventRows(known.events.slice(-LATEST).reverse()))));
 }

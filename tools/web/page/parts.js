@@ -2,7 +2,7 @@
 
 const SVG = "http://www.w3.org/2000/svg";
 const SIGNS = { good: "●", off: "○", busy: "~", bad: "!", danger: "!" }; // as in the console: never colour alone
-const WORDS = { good: "well", off: "off", busy: "under way", bad: "wrong", danger: "danger" };
+const WORDS = { good: "OK", off: "off", busy: "in progress", bad: "problem", danger: "critical" };
 
 function fill(element, attributes, children) {
   for (const [name, value] of Object.entries(attributes ?? {})) {

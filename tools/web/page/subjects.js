@@ -8,18 +8,18 @@ function why(known) {
   if (!told) return el("p", { class: "faint" }, "...");
   if (told.why_not) return el("p", { class: "bad" }, told.why_not);
   return [
-    section("How it stands", (told.now ?? []).map((line) => el("p", {}, prose(line)))),
-    texts("It waits", told.waits, "bad"),
+    section("State", (told.now ?? []).map((line) => el("p", {}, prose(line)))),
+    texts("Waiting", told.waits, "bad"),
   ];
 }
 
-const history = (known) => known.why?.chain?.length > 0 && section("How it came to that", eventRows(known.why.chain));
+const history = (known) => known.why?.chain?.length > 0 && section("History", eventRows(known.why.chain));
 
 function outputs(told) {
-  return told?.outputs?.length > 0 && section("What its agent said", told.outputs.map((output) =>
+  return told?.outputs?.length > 0 && section("Agent output", told.outputs.map((output) =>
     el("details", { class: "output", "data-key": output.call, open: output.is !== "good" },
       el("summary", {}, mark(output.is), `${output.call}, ${output.ago} ago: ${output.answer}`),
-      el("pre", {}, output.text || "(nothing)"))));
+      el("pre", {}, output.text || "(no output)"))));
 }
 
 export function service(known, subject) {
@@ -27,21 +27,21 @@ export function service(known, subject) {
   return [
     el("h1", {}, subject),
     rows.length > 0 ? el("table", { class: "services" }, el("tbody", {}, serviceRows(rows)))
-      : el("p", { class: "bad" }, "It is not configured any more."),
-    why(known), outputs(known.facts.outputs), texts("Why here", known.why?.placement), history(known),
+      : el("p", { class: "bad" }, `${subject} is no longer configured.`),
+    why(known), outputs(known.facts.outputs), texts("Placement", known.why?.placement), history(known),
   ];
 }
 
 function devices(told, subject) {
   if (!told?.seen) return false;
   const rows = told.seen.filter((device) => device.targets.includes(subject) && device.node !== subject);
-  return section("Fence devices for it", rows.length === 0 && el("p", { class: "bad" }, told.none_for_it),
+  return section("Fence devices", rows.length === 0 && el("p", { class: "bad" }, told.none_for_it),
     el("ul", { class: "plain" }, rows.map((device) => el("li", {}, mark(device.is), `${device.device} from ${device.node}: `,
       el("span", { class: "faint" }, device.when), device.trouble && el("span", { class: "bad" }, ` ${device.trouble}`)))));
 }
 
 function hears(told) {
-  return told?.paths?.length > 0 && section("Whom it hears", el("ul", { class: "plain" }, told.paths.map((path) =>
+  return told?.paths?.length > 0 && section("Links", el("ul", { class: "plain" }, told.paths.map((path) =>
     el("li", {}, mark(path.is), el("a", { href: to("node", path.to) }, path.to), ` ${path.text}`))));
 }
 
@@ -51,9 +51,9 @@ export function node(known, subject) {
   return [
     el("h1", {}, subject),
     self ? el("p", {}, mark(self.is), [self.state, self.part, self.more].filter(Boolean).join("; "))
-      : el("p", { class: "bad" }, "It does not belong to the cluster any more."),
+      : el("p", { class: "bad" }, `${subject} is no longer in the cluster.`),
     why(known),
-    holds.length > 0 && section("Services", el("ul", { class: "plain" }, holds.map((held) =>
+    holds.length > 0 && section("Resources", el("ul", { class: "plain" }, holds.map((held) =>
       el("li", {}, mark(held.is), el("a", { href: to("service", held.service) }, held.service), ` ${held.how}`)))),
     hears(known.facts.links), devices(known.facts.devices, subject), history(known),
   ];

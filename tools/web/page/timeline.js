@@ -9,7 +9,7 @@ export function eventRows(events) {
     el("li", { class: event.refused ? "refused" : event.user ? "ordered" : "", "data-key": `${event.index}` },
       el("time", { datetime: event.at.replace(" ", "T") }, clock(event.at)),
       el("a", { href: to("event", `${event.index}`) }, event.user && `${event.user}: `, event.what,
-        event.refused && ` (refused: ${event.refused})`))));
+        event.refused && ` (rejected: ${event.refused})`))));
 }
 
 export function timeline(known, view, width) {
@@ -19,26 +19,26 @@ export function timeline(known, view, width) {
   const days = [...new Set(shown.map((event) => day(event.at)))];
   return [
     known.failovers.length > 0 && section("Failovers", known.failovers.map((failover) => picture(failover, width))),
-    section("What happened",
+    section("History",
       el("div", { class: "tools" },
         el("input", { type: "search", id: "filter", placeholder: "Filter", "aria-label": "Filter events" })),
       days.map((each) => el("div", { "data-key": each }, el("h3", {}, `${each}, UTC`),
         eventRows(shown.filter((event) => day(event.at) === each)))),
-      shown.length === 0 && el("p", { class: "faint" }, wanted ? "Nothing of that." : "Nothing has happened yet.")),
+      shown.length === 0 && el("p", { class: "faint" }, wanted ? "No matches." : "No events yet.")),
   ];
 }
 
 export function event(known, subject) {
   const self = known.events.find((each) => `${each.index}` === subject);
-  if (!self) return el("p", { class: "faint" }, "This is older than what is known here: `troupe history` has more.");
+  if (!self) return el("p", { class: "faint" }, "This event is no longer available here. Run `troupe history`.");
   const before = known.events.filter((each) => self.causes.includes(each.index));
   const after = known.events.filter((each) => each.causes.includes(self.index));
   const who = self.user ? `${self.user} at ${self.node}` : self.node;
   return [
-    section(`Command ${self.index}`, el("p", {}, self.what),
-      self.refused && el("p", { class: "bad" }, `refused: ${self.refused}`),
+    section(`Event ${self.index}`, el("p", {}, self.what),
+      self.refused && el("p", { class: "bad" }, `rejected: ${self.refused}`),
       el("p", { class: "faint" }, `${self.at}  ${who}${self.why ? ` (${self.why})` : ""}`)),
-    before.length > 0 && section("Because", eventRows(before)),
-    after.length > 0 && section("What followed", eventRows(after)),
+    before.length > 0 && section("Causes", eventRows(before)),
+    after.length > 0 && section("Consequences", eventRows(after)),
   ];
 }

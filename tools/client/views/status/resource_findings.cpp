@@ -129,14 +129,14 @@ void add_resource_findings(const console::cluster_status& c, finding_list& out) 
       out.push_back({.kind = finding_kind::not_promoted, .resource = s.resource});
     if (s.now == service_state::due) out.push_back({.kind = finding_kind::action_scheduled, .resource = s.resource});
   }
-  finding stopped{.kind = finding_kind::stopped_without_quorum};
+  // A daemon up to level 8 reports these stops only as waits.
+  const bool stops_reported = std::ranges::count(c.findings, finding_kind::stopped_without_quorum, &finding::kind) > 0;
   for (const auto& w : c.waits) {
     if (w.why == wait_reason::unmanaged) add_unmanaged(c, w, out);
-    if (w.why != wait_reason::alone) continue;
-    stopped.node = w.node;
-    stopped.resources.push_back(w.resource);
+    if (w.why == wait_reason::alone && !stops_reported)
+      out.push_back(
+          {.kind = finding_kind::stopped_without_quorum, .node = w.node, .resources = {w.resource}, .what = w.what});
   }
-  if (!stopped.resources.empty()) out.push_back(std::move(stopped));
   for (const auto& d : c.directives)
     if (d.kind == directive_kind::move) add_move(c, d, out);
 }
