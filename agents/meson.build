@@ -47,6 +47,10 @@ agents_lib = static_library('agents',
   include_directories: root_inc, dependencies: [exit_codes_dep, processes_dep, conf_dep, conf_secrets_dep, pugixml_dep, json_dep, fmt_dep])
 agents_dep = declare_dependency(link_with: agents_lib, include_directories: root_inc,
   dependencies: [exit_codes_dep, processes_dep, conf_dep, pugixml_dep, fmt_dep])
+# Advice for particular replicated services; pure.
+service_advice_lib = static_library('service_advice', 'services/cold_start.cpp', 'services/postgresql.cpp',
+  include_directories: root_inc, dependencies: [console_codec_dep, fmt_dep])
+service_advice_dep = declare_dependency(link_with: service_advice_lib, dependencies: [console_codec_dep, fmt_dep])
 
 unit_tests += [['agents',
   files(

@@ -4,8 +4,7 @@
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/new_faults.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
-#include "actors/console/inquiry/positions.hpp"
-#include "actors/console/inquiry/postgresql.hpp"
+#include "actors/console/inquiry/service_advice.hpp"
 #include "actors/console/inquiry/services.hpp"
 #include "actors/console/inquiry/unreadable_secrets.hpp"
 #include "actors/console/inquiry/versions.hpp"
@@ -25,8 +24,7 @@ cluster_status status(const inquire_status& asked) {
   add_stopped(out, asked.known);
   cluster::show_dates(out, *s, now);
   add_weaknesses(out, *s, now);
-  add_positions(out, *s, now);
-  add_postgresql_steps(out, *s);
+  add_service_advice(out, *s, now);
   add_unreadable_secrets(out, *s);
   add_ordered_fencings(out, *s);
   if (asked.survives && !asked.known.unled) out.survives = asked.survives->of(*s, asked.known, now);

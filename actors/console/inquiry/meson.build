@@ -10,8 +10,7 @@ inquiry_core_lib = static_library('inquiry_core',
     'own_knowledge.cpp',
     'plan_view.cpp',
     'survival_check.cpp',
-    'postgresql.cpp',
-    'positions.cpp',
+    'service_advice.cpp',
     'services.cpp',
     'unreadable_secrets.cpp',
     'versions.cpp',
@@ -19,9 +18,9 @@ inquiry_core_lib = static_library('inquiry_core',
     'why.cpp',
     'storage_view.cpp',
     'stall_findings.cpp',
-  include_directories: root_inc, dependencies: [supervisor_core_dep, transport_dep, conf_difference_dep, conf_sealed_dep, console_codec_dep, fmt_dep])
+  include_directories: root_inc, dependencies: [supervisor_core_dep, service_advice_dep, transport_dep, conf_difference_dep, conf_sealed_dep, console_codec_dep, fmt_dep])
 inquiry_core_dep = declare_dependency(link_with: inquiry_core_lib, include_directories: root_inc,
-  dependencies: [supervisor_core_dep, transport_dep, conf_difference_dep, conf_sealed_dep, console_codec_dep, fmt_dep])
+  dependencies: [supervisor_core_dep, service_advice_dep, transport_dep, conf_difference_dep, conf_sealed_dep, console_codec_dep, fmt_dep])
 actor_sources += files('inquiry.cpp')
 
 unit_tests += [['console',

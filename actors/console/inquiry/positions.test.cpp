@@ -1,6 +1,5 @@
-#include "actors/console/inquiry/positions.hpp"
-
 #include "actors/cluster/testing/script.hpp"
+#include "actors/console/inquiry/service_advice.hpp"
 
 #include <doctest/doctest.h>
 
@@ -25,7 +24,7 @@ struct replicas : cluster::test::script {
     out.services.emplace_back().resource = resource_name{"redis"};
     out.services.back().now = now;
     out.services.back().cloned = true;
-    add_positions(out, s, clock);
+    add_service_advice(out, s, clock);
     return out.findings.empty() ? std::string() : text_of(out.findings[0]);
   }
 };
@@ -40,20 +39,20 @@ TEST_CASE("who is to choose a primary sees what its agent has noted of each node
   c.note("n2", "secret/of-redis", "sealed");
   c.note("", "redis_REPL_INFO", "n3");
   CHECK(c.told(service_state::good).empty());
-  CHECK(c.told() == "what the agent of redis has noted: n1: lsn-redis = 1#4, redis-position = 17; "
-                    "n2: redis-position = 19; n3: nothing; all: redis_REPL_INFO = n3; if that stays so, and no other "
-                    "node has newer data, choose the "
-                    "most advanced NODE: `troupe attribute set NODE master-redis 100 --until-reboot`");
+  CHECK(c.told() ==
+        "The agent of redis has not chosen a primary. Agent attributes: n1: lsn-redis = 1#4, redis-position = 17; n2: "
+        "redis-position = 19; n3: none; cluster: redis_REPL_INFO = n3. If this persists and no other node has newer "
+        "data, choose the most advanced NODE: `troupe attribute set NODE master-redis 100 --until-reboot`");
 }
 
 TEST_CASE("who is away may be the most advanced; Galera must be told to begin") {
   replicas c("galera");
   c.assemble();
   c.lose("n3");
-  CHECK(c.told() == "what the agent of redis has noted: n1: nothing; n2: nothing; n3 (away): nothing; bring back n3; "
-                    "or, if what is only there may be lost, choose the most advanced NODE: "
-                    "`troupe attribute set NODE redis-bootstrap true --until-reboot`, then "
-                    "`troupe attribute set NODE master-redis 100 --until-reboot`");
+  CHECK(c.told() ==
+        "The agent of redis has not chosen a primary. Agent attributes: n1: none; n2: none; n3 (offline): none. Bring "
+        "n3 online. Only if you accept losing newer data there, choose the most advanced NODE: `troupe attribute set "
+        "NODE redis-bootstrap true --until-reboot`, then `troupe attribute set NODE master-redis 100 --until-reboot`");
 }
 
 TEST_CASE("so may who is on standby, or where it has failed") {
@@ -66,9 +65,10 @@ TEST_CASE("so may who is on standby, or where it has failed") {
   c.done("redis", "n2");
   REQUIRE(c.operator_says(command::directive{.kind = command::directive_kind::standby, .subject = "n3"}) ==
           refusal::none);
-  CHECK(c.told() == "what the agent of redis has noted: n1: nothing; n2 (failed): nothing; n3 (on standby): "
-                    "nothing; mend it on n2, `troupe unstandby n3`; or, if what is only there may be lost, choose "
-                    "the most advanced NODE: `troupe attribute set NODE master-redis 100 --until-reboot`");
+  CHECK(c.told() ==
+        "The agent of redis has not chosen a primary. Agent attributes: n1: none; n2 (failed): none; n3 (standby): "
+        "none. Fix the failure on n2. Run `troupe unstandby n3`. Only if you accept losing newer data there, choose "
+        "the most advanced NODE: `troupe attribute set NODE master-redis 100 --until-reboot`");
 }
 
 TEST_CASE("a clone that does not come up while a node is away may wait for that") {
@@ -79,8 +79,8 @@ TEST_CASE("a clone that does not come up while a node is away may wait for that"
   CHECK(c.told(service_state::under_way).empty());
   c.clock += long_start;
   CHECK(c.told(service_state::under_way) ==
-        "no instance of redis has come up yet: it may wait for n3; bring back n3; or, if what is only there may be "
-        "lost, say `rabbitmqctl force_boot` where it ran last, and end that broker");
+        "redis may be waiting for n3. Bring n3 online. Only if you accept losing newer data there, run `rabbitmqctl "
+        "force_boot` on the node that ran last, and stop that broker.");
   c.done("redis", "n1");
   c.start("redis", "n2");
   c.clock += long_start;

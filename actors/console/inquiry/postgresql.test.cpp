@@ -1,8 +1,9 @@
-#include "actors/console/inquiry/postgresql.hpp"
-
 #include "actors/cluster/testing/script.hpp"
+#include "actors/console/inquiry/service_advice.hpp"
+#include "messages/findings/kinds.hpp"
 
 #include <doctest/doctest.h>
+#include <fmt/format.h>
 
 namespace troupe::postgresql_test {
 
@@ -35,9 +36,11 @@ struct database : cluster::test::script {
   }
   [[nodiscard]] std::string told() const {
     cluster_status out;
-    add_postgresql_steps(out, s);
+    add_service_advice(out, s, clock);
     std::string all;
-    for (const auto& f : out.findings) all += text_of(f);
+    for (const auto& f : out.findings)
+      all += fmt::format("{} {} others={}{}", entry_of(f.kind).name, f.node.text, f.nodes.size(),
+                         f.how == severity::remark ? " remark" : "");
     return all;
   }
 };
@@ -55,9 +58,7 @@ TEST_CASE("a replica that its agent calls disconnected is named, once there is a
   }
   CHECK(c.told().empty());
   c.promote("n1");
-  CHECK(c.told() == "redis runs on n2, but does not follow its primary on n1: if that stays so, read the server's log "
-                    "there. Where it says \"forked off\", or misses WAL: `troupe standby n2`, copy its data anew, "
-                    "`troupe unstandby n2`");
+  CHECK(c.told() == "replica-disconnected n2 others=0");
   c.note("n2", "redis-data-status", "STREAMING|ASYNC");
   c.note("n2", "master-redis", "-INFINITY");
   CHECK(c.told().empty());
@@ -69,8 +70,7 @@ TEST_CASE("under pgsqlms who may have died as the primary needs a new copy befor
   c.dies("n1");
   CHECK(c.told().empty());
   c.promote("n2");
-  CHECK(c.told() == "if n1 has died as the primary of redis, it is fenced again when it is back: before trouped "
-                    "starts there, copy its data anew if `pg_controldata` calls them \"in production\"");
+  CHECK(c.told() == "former-primary n1 others=0 remark");
   REQUIRE(c.join("n1", 2) == refusal::none);
   CHECK(c.told().empty());
   c.probe("n1", "redis", command::finding::failed);
@@ -78,8 +78,7 @@ TEST_CASE("under pgsqlms who may have died as the primary needs a new copy befor
   REQUIRE(c.stop("redis", "n1") == refusal::none);
   c.report("n1", {command::act_done{resource_name{"redis"}, 0, c.open_act("redis", "n1"), command::act_end::failed, 1,
                                     "Unexpected state (returned 9)"}});
-  CHECK(c.told() == "n1 has died as the primary of redis, and the agent cannot stop such a one: copy its data anew, "
-                    "and only then `troupe cleanup redis`");
+  CHECK(c.told() == "former-primary n1 others=0");
 }
 
 TEST_CASE("under pgsql the lock of the last primary may go, where no replica takes over") {
@@ -90,16 +89,14 @@ TEST_CASE("under pgsql the lock of the last primary may go, where no replica tak
   c.note("n3", "redis-data-status", "DISCONNECT");
   CHECK(c.told().empty());
   c.note("n3", "redis-data-status", "LATEST");
-  CHECK(c.told() == "n3 was the last primary of redis, and no replica here has all of its data: remove the lock "
-                    "file on n3 alone, then `troupe cleanup redis`");
+  CHECK(c.told() == "primary-locked n3 others=0");
   c.note("n2", "redis-data-status", "STREAMING|SYNC");
   c.stop("redis", "n2"); // it is on its way up again
   CHECK(c.told().empty());
   c.lose("n2");
   CHECK_FALSE(c.told().empty());
   c.note("n2", "redis-data-status", "LATEST");
-  CHECK(c.told() == "n3 is one of several that were the primary of redis: remove the lock file only on the one with "
-                    "the newest timeline in pg_wal, then `troupe cleanup redis`");
+  CHECK(c.told() == "primary-locked n3 others=1");
 }
 
 TEST_CASE("other agents speak for themselves") {
