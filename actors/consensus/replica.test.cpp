@@ -392,7 +392,7 @@ TEST_CASE("a journal that cannot be read is an error, never a guess") {
   CHECK(why({}) == "accepted");
   CHECK(why({id, accepted_record(slot_number{1}, {1, journal_id{7}}, one), chosen_record(slot_number{1})}) ==
         "accepted");
-  CHECK(why({promise_record({1, journal_id{7}})}).find("whose journal") != std::string::npos);
+  CHECK(why({promise_record({1, journal_id{7}})}).find("identity record is missing") != std::string::npos);
   CHECK(why({id, chosen_record(slot_number{2})}).find("missing (slot 2)") != std::string::npos);
   for (auto kind : {record_kind::identity, record_kind::promise, record_kind::accepted, record_kind::chosen})
     CHECK(why({id, {kind, slot_number{1}, byte_buffer(3)}}) != "accepted");

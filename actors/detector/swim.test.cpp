@@ -172,7 +172,7 @@ TEST_CASE("what it decides is told to who looks") {
                 "n2 did not answer any ping\n"
                 "me also suspects n2\n"
                 "pinging n1\n"
-                "takes n2 for faulty, by itself\n");
+                "n2 marked as faulty, detected locally\n");
 }
 
 TEST_CASE("a ping is answered with its number and this life") {

@@ -220,7 +220,7 @@ TEST_CASE("only the level's devices, only those that have the target; none is a 
   scene d({device("ipmi")});
   d.lose_n1();
   d.attempt_on_n1(3);
-  CHECK(d.told() == "FAILED(no device of level 3 has n1 among its targets) ");
+  CHECK(d.told() == "FAILED(no fence device of level 3 targets n1) ");
   CHECK(d.commit() == refusal::none);
   CHECK(d.mine.open() == 0);
 }

@@ -86,7 +86,7 @@ TEST_CASE("disks that have forgotten all keys prove nothing") {
   c.begin();
   c.answer();
   CHECK(c.answer("the device reports the node as off") ==
-        "failed: disks: the key of n2 itself: the device reports the node as off; ");
+        "failed: disks: reservation key of n2: the device reports the node as off; ");
   CHECK(c.held("db", "n1") != nullptr);
 }
 

@@ -60,7 +60,8 @@ caf::behavior keeping(history_actor* self) {
         auto lost = s.book.lost();
         if (!s.book.note(event_of(n.at, n.what, n.refused, n.context))) return;
         write_history(self);
-        if (const auto& added = s.book.kept().back(); auto level = log_level_of(added))
+        const auto& added = s.book.kept().back();
+        if (auto level = log_level_of(added))
           s.env->log.write(*level, "history", log_text_of(added, s.env->calendar.now()));
         if (s.book.lost() > lost && lost == 0 && s.failed.empty())
           s.env->log.write(env::log_level::warning, "history", "history entries were not saved: the disk is too slow");

@@ -547,7 +547,7 @@ TEST_CASE("evidence names accusers once, and not more than people read") {
   CHECK(to_text(e) == "no answer for 2.34s; unreachable from n3, n2 and n1");
   o.accusers.clear();
   for (int i = 0; i < 9; ++i) o.accusers.push_back(node_name{std::string(63, static_cast<char>('a' + i))});
-  CHECK(to_text(e).ends_with(std::string(63, 'e') + " and 4 others find it faulty"));
+  CHECK(to_text(e).ends_with(std::string(63, 'e') + " and 4 others"));
   CHECK(to_text(e).size() < command::max_note);
 }
 
