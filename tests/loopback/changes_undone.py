@@ -72,7 +72,7 @@ def test_what_cannot_be_set_or_brought_back(c):
     for args, why in ((["set", "cluster.tolerate", "soon"], "cluster.tolerate"),
                       (["set", "cluster.tolerat", "3s"], "did you mean 'tolerate'"),
                       (["set", "resource.db.target", "stopped"], "there is no resource"),
-                      (["rollback"], "no other configuration is kept"),
+                      (["rollback"], "no earlier configuration is stored"),
                       (["rollback", "77"], "version 77 is not stored"),
                       (["config", "--version", "77"], "version 77 is not stored"),
                       (["diff", "/nonexistent"], "/nonexistent")):

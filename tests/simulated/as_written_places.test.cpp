@@ -12,7 +12,7 @@ TEST_CASE("capacity: no node gets more than it has, and what does not fit says s
   c.go();
   CHECK(c.at({"a", "b", "c", "d", "e"}) == "n1, n2, n3, -, n1");
   CHECK(has(c.why("d"), "n2: -infinity (not enough capacity: cpu 2 with 1 left"));
-  CHECK(has(said_of(three() + uses("a", 1)), "resource.a.uses: no node has as much"));
+  CHECK(has(said_of(three() + uses("a", 1)), "resource.a.uses: no node has enough capacity"));
 }
 
 TEST_CASE("capacity: what has priority takes the room of another, and starts when that has stopped") {
@@ -81,7 +81,7 @@ TEST_CASE("numbered clones: with another number of them each has another share, 
   c.go();
   CHECK(c.go({.configuration = read_text(whole(of(1), {}))}) ==
         lines{"stop ip:0 on n1 + stop ip:1 on n2", "start ip:0 on n1"});
-  CHECK(has(said_of(three() + dummy("ip", "clone = { numbered = true }\n")), "add max = 2"));
+  CHECK(has(said_of(three() + dummy("ip", "clone = { numbered = true }\n")), "for example max = 2"));
   CHECK(has(said_of(of(2) + "promotable = {}\n"), "resource.ip.promotable: a numbered clone cannot be promotable"));
 }
 
