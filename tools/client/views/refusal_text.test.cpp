@@ -23,7 +23,7 @@ TEST_CASE("a refusal names what was wrong") {
         "there is no node 'n9'. Run `troupe status` to list the names.");
   CHECK(said(command::cleanup{resource_name{"x"}, {}}, refusal::unknown_resource) ==
         "there is no resource or group 'x'. Run `troupe status` to list the names.");
-  CHECK(said(command::cleanup{}, refusal::too_large) == "a limit is exceeded");
+  CHECK(said(command::cleanup{}, refusal::too_large) == "a size limit is exceeded");
 }
 
 TEST_CASE("a move of a clone to where it has an instance among others changes nothing") {
