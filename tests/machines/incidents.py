@@ -16,12 +16,12 @@ esac
 """
 
 
-def resources(c, agent="troupe:service", run="/run"):
+def resources(c, agent="troupe:service", log=None):
     """db prefers the last node. A group and a colocated resource depend on it."""
-    def one(name, its_agent="troupe:service", its_run="/run"):
+    def one(name, its_agent="troupe:service", its_log=None):
         return (f'[resource.{name}]\nagent = "ocf:{its_agent}"\n'
-                f'params = {{ log = {toml(c.run_log.path)}, run = "{its_run}" }}\n')
-    return (one("db", agent, run) + one("vip") + one("site") + one("backup") +
+                f'params = {{ log = {toml(its_log or c.run_log.path)}, run = "/run" }}\n')
+    return (one("db", agent, log) + one("vip") + one("site") + one("backup") +
             '[group.web]\nmembers = ["vip", "site"]\n[[order]]\nfirst = "db"\nthen = "web"\n'
             '[[order]]\nfirst = "db"\nthen = "backup"\n[[colocation]]\nresource = "backup"\nwith = "db"\n'
             f'[[location]]\nresource = "db"\nnode = "{list(c.nodes)[-1]}"\nscore = 100\n')
@@ -114,7 +114,7 @@ def test_fencing_fails_with_two_nodes(make_lab, folder):
 
 def test_a_start_fails(make_lab):
     c = make_lab()
-    c.form(c.config(resources(c, run="/nonexistent"), tolerate="3s"))
+    c.form(c.config(resources(c, log="/nonexistent/log"), tolerate="3s"))
     c.wait("db has failed on all nodes", lambda: len(c["n1"].says()["cluster"]["failures"]) == 3)
     status = expect(c["n1"], "start-failed", "db failed to start on", "/nonexistent", "troupe cleanup db")
     assert sorted(select(status, "resources-blocked", resource="db")[0]["resources"]) == ["backup", "site", "vip"]

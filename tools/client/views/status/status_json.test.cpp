@@ -46,6 +46,8 @@ paths printed() {
                                                       c.holders, c.waits, c.overdue, c.failures, c.attempts, c.proofs,
                                                       c.directives);
   c.services[0].places.emplace_back();
+  s.replica.leader = node_name{"n1"};
+  c.survives.emplace().obstacle.emplace();
   paths out;
   collect(cli::status_json(s), "status", out);
   return out;
