@@ -94,7 +94,9 @@ enum class feature : std::uint32_t {
   alert_options = 9, // severity filter, folding of repeats and webhook options
   device_alerts = 9, // an unusable fence device is sent as an alert
   call_details = 9, // reports carry the duration and output of agent calls
-  failure_records = 9, // failures keep their date and operation, and are removed with their resource or node
+  failure_records = 9, // a failure names its operation, and is removed with its resource or node
+  fence_failure_counts = 9, // a fence attempt remembers the failures before it
+  stable_dates = 9, // past events keep their dates after a cold start
 };
 
 constexpr std::uint32_t level_for(feature f) {

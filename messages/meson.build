@@ -32,7 +32,7 @@ capnp_guard_lib = static_library('capnp_guard', 'capnp_guard.cpp', 'wire_format.
 capnp_guard_dep = declare_dependency(link_with: capnp_guard_lib, include_directories: root_inc,
   dependencies: [types_dep, schema_dep])
 
-command_values_lib = static_library('command_values', 'command/command.cpp', 'command/outcome.cpp',
+command_values_lib = static_library('command_values', 'command/attribute_forms.cpp', 'command/command.cpp', 'command/outcome.cpp',
   include_directories: root_inc, dependencies: config_values_dep)
 command_values_dep = declare_dependency(link_with: command_values_lib, dependencies: config_values_dep)
 
@@ -46,7 +46,7 @@ packed_lib = static_library('packed', 'packed.cpp', include_directories: root_in
 packed_dep = declare_dependency(link_with: packed_lib, include_directories: root_inc, dependencies: types_dep)
 
 command_lib = static_library('command', 'command/command_codec.cpp', 'command/command_pieces.cpp', 'command/genesis_codec.cpp',
-  'command/record_decode.cpp', 'command/record_encode.cpp',
+  'command/record_decode.cpp', 'command/record_encode.cpp', 'command/updates_wire.cpp',
   include_directories: root_inc, dependencies: [config_codec_dep, packed_dep])
 command_dep = declare_dependency(link_with: command_lib, include_directories: root_inc,
   dependencies: [config_codec_dep, packed_dep])

@@ -23,11 +23,11 @@ namespace {
 
 constexpr std::string_view trouble_prefix = "trouble/alert/";
 
-void submit(alerts_actor* self, command::attribute_item item) {
+void submit(alerts_actor* self, command::body what) {
   command::command c;
   c.from.why = reason::result;
   c.from.by.node = self->state.set.self;
-  c.what = command::attributes{{std::move(item)}};
+  c.what = std::move(what);
   self->request(self->state.set.ledger, caf::infinite, cluster::submit{"alerts", std::move(c)})
       .then([](const cluster::told_outcome&) {}, [](const caf::error&) {}); // the mailroom says it again
 }
@@ -46,8 +46,9 @@ void carry_out(alerts_actor* self, const mailroom::call& c) {
 }
 
 void carry_out(alerts_actor* self, const mailroom::note& n) {
-  auto value = n.up_to ? std::optional(text_of(*n.up_to)) : std::nullopt;
-  submit(self, {{}, command::lifetime::forever, std::string(progress_attribute) + n.alert, value});
+  command::alert_progress progress{n.alert};
+  if (n.up_to) progress.position = {n.up_to->all, n.up_to->waits, n.up_to->ahead};
+  submit(self, std::move(progress));
 }
 
 // As other troubles that a node alone can see (actors/console/inquiry/weakness.hpp).
@@ -56,7 +57,8 @@ void carry_out(alerts_actor* self, const mailroom::trouble& t) {
   auto value = t.text.empty() ? std::nullopt
                               : std::optional(console::shortened(t.text, 2 * console::max_noted) +
                                               "; `troupe alert test " + t.alert + "` tries it");
-  submit(self, {self->state.set.self, command::lifetime::reboot, std::string(trouble_prefix) + t.alert, value});
+  submit(self, command::attributes{
+                   {{self->state.set.self, command::lifetime::reboot, std::string(trouble_prefix) + t.alert, value}}});
 }
 
 void go_on(alerts_actor* self) {
@@ -68,9 +70,11 @@ void go_on(alerts_actor* self) {
 void follow(alerts_actor* self, const cluster::attribute_key& key, const std::string* value) {
   if (key.node == self->state.set.self && key.name.starts_with(trouble_prefix) && value == nullptr)
     self->state.room.forgotten(key.name.substr(trouble_prefix.size()));
-  if (!key.node.empty() || !key.name.starts_with(progress_attribute)) return;
-  auto alert = key.name.substr(progress_attribute.size());
-  self->state.room.progress(alert, value != nullptr ? mark_from(*value) : std::nullopt);
+}
+
+void follow(alerts_actor* self, const cluster::alert_progress_key& key, const command::alert_position* at) {
+  self->state.room.progress(key.alert,
+                            at != nullptr ? std::optional(mark{at->all, at->waits, at->ahead}) : std::nullopt);
 }
 
 void configure(alerts_actor* self, const config::cluster& c, log_index version) {
@@ -89,7 +93,7 @@ void begin(alerts_actor* self, const cluster::state& s) {
   const auto& news = s.all<cluster::news_key>();
   bool gap = !news.empty() && news.begin()->second.value.after_gap;
   self->state.room.hears_from(gap ? news.begin()->first.at : log_index{});
-  for (const auto& [key, found] : s.all<cluster::attribute_key>()) follow(self, key, &found.value.value);
+  for (const auto& [key, found] : s.all<cluster::alert_progress_key>()) follow(self, key, &found.value);
   configure(self, s.config().value, s.version_of(cluster::configuration_key{}));
   for (const auto& [key, found] : news) take(self, key.at, found.value);
 }
@@ -98,6 +102,8 @@ void follow(alerts_actor* self, const cluster::delta& d) {
   for (const auto& each : d.changes) {
     if (const auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&each))
       follow(self, a->key, a->now ? &a->now->value.value : nullptr);
+    if (const auto* p = std::get_if<cluster::row_change<cluster::alert_progress_key>>(&each))
+      follow(self, p->key, p->now ? &p->now->value : nullptr);
     const auto* c = std::get_if<cluster::row_change<cluster::configuration_key>>(&each);
     if (c != nullptr && c->now) configure(self, c->now->value.value, c->now->version);
   }

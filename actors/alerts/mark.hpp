@@ -1,4 +1,4 @@
-// How far an alert has come, as it stands in the log: an attribute of the cluster. Pure.
+// How far an alert has come, as it stands in the log. Pure.
 //
 // Recipients that are further than the slowest one have positions of their own, so that a new leader does not tell them
 // again what only a broken one has missed.
@@ -21,9 +21,5 @@ struct mark {
 };
 
 std::string key_of(const std::string& recipient); // short, whatever its name
-
-// "12", or "12 waits 0a1b2c3d4e5f6071:40". What is no such text: nothing.
-std::string text_of(const mark& m);
-std::optional<mark> mark_from(const std::string& text);
 
 } // namespace troupe::alerts

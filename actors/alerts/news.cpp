@@ -1,9 +1,9 @@
 #include "actors/alerts/news.hpp"
 
-#include "actors/cluster/fork_report.hpp"
+#include "actors/cluster/record_text.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/command/command_codec.hpp"
-#include "messages/command/late_shot.hpp"
+#include "messages/config/ticket.hpp"
 
 #include <fmt/format.h>
 
@@ -69,16 +69,19 @@ struct news::maker {
     if (kept.rests) text += "; that makes three times within an hour, so services keep off it for the next one";
     add_node(c.node, "lost", std::move(text));
   }
-  void operator()(const command::fence_failed& c) {
-    if (!command::is_late_shot(c)) add_fencing(c.target, false, c.note);
-  }
+  void operator()(const command::fence_failed& c) { add_fencing(c.target, false, c.note); }
   void operator()(const command::fence_proof& c) {
     if (c.kind != config::proof_kind::assumed) return add_fencing(c.target, true, c.note);
     add_node(c.target, "lost", c.target.text + " is taken for dead, without a proof: fencing is off");
   }
+  void operator()(const command::fork_report& c) {
+    add_node(c.node, "forked", cluster::fork_text(c.node, c.journal.value()));
+  }
+  void operator()(const command::ticket_set& c) {
+    (*this)(command::attributes{
+        {{{}, command::lifetime::forever, config::ticket_attribute(c.name), std::string(name_of(c.state))}}});
+  }
   void operator()(const command::attributes& c) {
-    if (c.items.size() == 1 && c.items.front().name == cluster::fork_attribute)
-      return add_node(c.items.front().node, "forked", c.items.front().value.value_or(""));
     for (const auto& item : c.items)
       add(config::alert_event::attribute, item.node,
           fmt::format("{} of {} is {}", item.name, item.node.empty() ? "the cluster" : item.node.text,

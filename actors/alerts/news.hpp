@@ -15,9 +15,6 @@ namespace troupe::alerts {
 
 using agents::alert::event;
 
-// Names of our own among the attributes of the cluster: how far each alert has come. Nobody is told of them.
-inline constexpr std::string_view progress_attribute = cluster::alert_progress_attribute;
-
 class news {
 public:
   // `nodes`: as configured, for Pacemaker's numbers of nodes.

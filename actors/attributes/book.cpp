@@ -1,5 +1,9 @@
 #include "actors/attributes/book.hpp"
 
+#include "actors/cluster/attribute_records.hpp"
+#include "actors/cluster/record_text.hpp"
+#include "messages/console/console.hpp"
+
 #include <iterator>
 #include <strings.h>
 
@@ -9,6 +13,7 @@ using cluster::attribute_key;
 
 void book::take(const cluster::state& whole) {
   said_.clear();
+  of_records_.clear();
   configured_.clear();
   whole.for_each([this](const auto& key, const auto& entry) {
     using key_type = std::remove_cvref_t<decltype(key)>;
@@ -40,6 +45,23 @@ void book::row(const cluster::row_change<cluster::configuration_key>& c) {
     for (auto& [name, value] : n.attributes) configured_[{n.name, command::lifetime::forever, name}] = value;
 }
 
+static std::string listed_text(const auto& record) { return compat::attribute_text(record); }
+static std::string listed_text(const cluster::recovery_record& record) { return cluster::recovery_text(record); }
+
+template <class Key>
+static void list_record(std::map<attribute_key, std::string>& list, const cluster::row_change<Key>& c) {
+  auto key = compat::attribute_key_of(c.key);
+  if (c.now)
+    list[key] = console::cut(listed_text(c.now->value), command::max_attribute_value);
+  else
+    list.erase(key);
+}
+
+void book::row(const cluster::row_change<cluster::storage_key>& c) { list_record(of_records_, c); }
+void book::row(const cluster::row_change<cluster::ticket_key>& c) { list_record(of_records_, c); }
+void book::row(const cluster::row_change<cluster::cleanup_key>& c) { list_record(of_records_, c); }
+void book::row(const cluster::row_change<cluster::recovery_key>& c) { list_record(of_records_, c); }
+
 void book::forget_landed() {
   if (index_ >= landing_at_) landing_.clear();
 }
@@ -55,13 +77,14 @@ std::optional<std::string> book::read(const attribute_key& asked) const {
   auto key = as_configured(asked);
   for (auto* known : {&waiting_, &on_its_way_, &singly_, &landing_})
     if (auto found = known->find(key); found != known->end()) return found->second.value;
-  for (auto* known : {&said_, &configured_})
+  for (auto* known : {&said_, &of_records_, &configured_})
     if (auto found = known->find(key); found != known->end()) return found->second;
   return {};
 }
 
 std::map<attribute_key, std::string> book::all() const {
   auto out = said_;
+  out.insert(of_records_.begin(), of_records_.end());
   out.insert(configured_.begin(), configured_.end());
   for (auto* changed : {&landing_, &singly_, &on_its_way_, &waiting_}) // the last word last
     for (auto& [key, change] : *changed)

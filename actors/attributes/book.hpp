@@ -56,12 +56,17 @@ private:
   using changes = std::map<cluster::attribute_key, pending_change>;
   void row(const cluster::row_change<cluster::attribute_key>& c);
   void row(const cluster::row_change<cluster::configuration_key>& c);
+  // Records that `troupe attributes` lists.
+  void row(const cluster::row_change<cluster::storage_key>& c);
+  void row(const cluster::row_change<cluster::ticket_key>& c);
+  void row(const cluster::row_change<cluster::cleanup_key>& c);
+  void row(const cluster::row_change<cluster::recovery_key>& c);
   template <class Key>
   void row(const cluster::row_change<Key>&) {} // none of ours
   void forget_landed();
   [[nodiscard]] cluster::attribute_key as_configured(cluster::attribute_key key) const;
 
-  std::map<cluster::attribute_key, std::string> said_, configured_;
+  std::map<cluster::attribute_key, std::string> said_, of_records_, configured_;
   std::set<node_name> nodes_; // configured
   changes waiting_, on_its_way_;
   changes singly_;       // refused together with others; they go before what waits

@@ -13,9 +13,6 @@ namespace troupe::cluster {
 
 inline constexpr std::size_t max_attributes = 4096; // of one node, and of the cluster
 
-// Of the cluster, level 8: the last cleanup, as "INDEX" or "INDEX RESOURCE". Nodes look then for what they do not hold.
-inline constexpr std::string_view cleanup_attribute = "troupe-cleaned-up";
-
 // The resource whose promotion score has this name; nullptr: none that is configured and promotable.
 const standing* promoted_by(const state& s, const std::string& attribute);
 

@@ -8,13 +8,9 @@
 namespace troupe::cluster {
 
 // Of the cluster, whatever the node. A ticket in standby counts as none.
-static const std::string* granted(const state& s, const std::string& name) {
-  auto* said = s.find(attribute_key{{}, command::lifetime::forever, config::attribute_meant(name)});
-  return said && said->value.value == config::ticket_granted ? &said->value.value : nullptr;
-}
-
 bool is_granted(const state& s, const std::string& ticket) {
-  return granted(s, config::ticket_attribute(ticket)) != nullptr;
+  auto* found = s.find(ticket_key{ticket});
+  return found && found->value.state == command::ticket_state::granted;
 }
 
 std::map<std::pair<std::string, bool>, std::string> missed_tickets(const state& s) {
@@ -31,7 +27,10 @@ const std::string* known_of(const state& s, const node_name& node, const std::st
     auto* n = config::find_node(s.config().value, node);
     return !n || !n->light ? &full : n->runs_in.empty() ? &light : &guest;
   }
-  if (attribute.starts_with(config::ticket_prefix)) return granted(s, attribute);
+  if (attribute.starts_with(config::ticket_prefix)) {
+    static const std::string granted{name_of(command::ticket_state::granted)};
+    return is_granted(s, config::attribute_meant(attribute).substr(config::ticket_prefix.size())) ? &granted : nullptr;
+  }
   for (auto lasts : {command::lifetime::reboot, command::lifetime::forever})
     if (auto* said = attribute_of(s, node, lasts, attribute)) return said;
   return nullptr;

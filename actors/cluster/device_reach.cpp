@@ -24,7 +24,7 @@ bool death_can_be_proved_again(const state& s, const node_name& node) {
   auto ended = [&](attempt::end how) {
     return last != nullptr && last->value.boot == m.boot && last->value.ended == how;
   };
-  bool device_told = ended(attempt::end::proved) && last->value.note.empty(); // else the note says who did
+  bool device_told = ended(attempt::end::proved) && !last->value.by_operator;
   if (std::holds_alternative<down>(m.here) ? !device_told : ended(attempt::end::failed)) return false;
   auto would_tell = [&](const config::fence_device& d) {
     return config::switches_power_of(d, node) && std::ranges::any_of(s.constitution().voters, [&](const voter& v) {

@@ -427,4 +427,8 @@ log_index version_of(const state& s, const command::relies_on& what) {
   return log_index{};
 }
 
+bool is_orphaned(const state& s, const failure_key& key) {
+  return !member_of(s, key.node) || (!standing_of(s, key.resource) && !is_held(s, key.resource));
+}
+
 } // namespace troupe::cluster

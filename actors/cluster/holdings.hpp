@@ -180,4 +180,7 @@ bool failed_stops_are_left_alone(const state& s, const node_name& node);
 // The version of what an act may rely on [K5].
 log_index version_of(const state& s, const command::relies_on& what);
 
+// The node was removed from the configuration, or the resource was removed and no instance of it is left.
+bool is_orphaned(const state& s, const failure_key& key);
+
 } // namespace troupe::cluster

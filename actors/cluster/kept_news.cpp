@@ -1,14 +1,12 @@
 #include "actors/cluster/kept_news.hpp"
 
+#include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/calendars.hpp"
-#include "actors/cluster/fork_report.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/reserved_attributes.hpp"
 #include "messages/command/command_codec.hpp"
-#include "messages/command/late_shot.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 namespace troupe::cluster {
 
@@ -18,15 +16,23 @@ using config::alert_event;
 
 constexpr std::size_t small_news = max_kept_news_bytes / max_kept_news / 2; // so many of these are never too many bytes
 
-std::optional<alert_event> kind_of(const command::body& what) {
+// Both sides of a fork report it. Only the first report is sent as an alert.
+bool is_new_fork(const state& s, const command::body& what) {
+  const auto* report = std::get_if<command::fork_report>(&what);
+  if (report == nullptr || !report->journal || !s.has(feature::fork_reports)) return false;
+  const auto* before = s.find(fork_key{report->node});
+  return before == nullptr || before->value.journal != *report->journal;
+}
+
+std::optional<alert_event> kind_of(const state& s, const command::body& what) {
   if (std::holds_alternative<command::node_joined>(what) || std::holds_alternative<command::node_left>(what) ||
-      std::holds_alternative<command::node_lost>(what))
+      std::holds_alternative<command::node_lost>(what) || is_new_fork(s, what))
     return alert_event::node;
-  auto* failed = std::get_if<command::fence_failed>(&what);
-  if ((failed && !command::is_late_shot(*failed)) || std::holds_alternative<command::fence_proof>(what))
+  if (std::holds_alternative<command::fence_failed>(what) || std::holds_alternative<command::fence_proof>(what))
     return alert_event::fencing;
   if (std::holds_alternative<command::report>(what)) return alert_event::resource;
-  if (std::holds_alternative<command::attributes>(what)) return alert_event::attribute;
+  if (std::holds_alternative<command::attributes>(what) || std::holds_alternative<command::ticket_set>(what))
+    return alert_event::attribute;
   return std::nullopt;
 }
 
@@ -64,21 +70,11 @@ void drop_beyond_limits(transaction& t, bool count_bytes) {
   }
 }
 
-log_index told_up_to(const state& s, const config::alert& a) {
-  log_index out;
-  const auto* said =
-      s.find(attribute_key{{}, command::lifetime::forever, std::string(alert_progress_attribute) + a.name.text});
-  if (said != nullptr)
-    std::from_chars(said->value.value.data(), said->value.value.data() + said->value.value.size(), out.value);
-  return out;
-}
-
 } // namespace news_detail
 
 void keep_news(transaction& t, const command::command& c) {
   const auto& s = t.now();
-  bool fork = is_new_fork_report(s, c.what);
-  auto kind = fork ? config::alert_event::node : news_detail::kind_of(c.what);
+  auto kind = news_detail::kind_of(s, c.what);
   auto wants_it = [&](const config::alert& a) { return a.events.contains(*kind); };
   if (!kind || std::ranges::none_of(s.config().value.alerts, wants_it)) return;
   command::command told;
@@ -90,7 +86,7 @@ void keep_news(transaction& t, const command::command& c) {
     kept.actions = news_detail::sift(s, *r);
     if (r->items.empty()) return;
   }
-  if (auto* a = std::get_if<command::attributes>(&told.what); a != nullptr && !fork) {
+  if (auto* a = std::get_if<command::attributes>(&told.what)) {
     std::erase_if(a->items, [&](const auto& item) { return news_detail::is_own(s, item); });
     if (a->items.empty()) return;
   }
@@ -109,13 +105,14 @@ void note_rest(transaction& t, const command::command& c) {
 void forget_told_news(transaction& t, const command::command& c) {
   const auto& s = t.now();
   const auto* noted = std::get_if<command::attributes>(&c.what);
-  auto is_progress = [](const command::attribute_item& i) { return i.name.starts_with(alert_progress_attribute); };
+  auto is_progress = [](const command::attribute_item& i) { return i.name.starts_with(compat::alert_progress_prefix); };
   bool concerns = noted != nullptr ? std::ranges::any_of(noted->items, is_progress)
-                                   : std::holds_alternative<command::config_set>(c.what);
+                                   : std::holds_alternative<command::config_set>(c.what) ||
+                                         std::holds_alternative<command::alert_progress>(c.what);
   if (!concerns || s.all<news_key>().empty()) return;
   std::map<config::alert_event, log_index> told; // by the slowest of those who want it
   for (const auto& a : s.config().value.alerts)
-    for (auto up_to = news_detail::told_up_to(s, a); auto kind : a.events) {
+    for (auto up_to = delivered_up_to(s, a.name.text); auto kind : a.events) {
       auto& least = told.try_emplace(kind, up_to).first->second;
       least = std::min(least, up_to);
     }

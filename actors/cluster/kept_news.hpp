@@ -6,15 +6,10 @@
 
 #include "actors/cluster/state.hpp"
 
-#include <string_view>
-
 namespace troupe::cluster {
 
 inline constexpr std::size_t max_kept_news = 4096;                       // commands; beyond, the oldest is dropped
 inline constexpr std::size_t max_kept_news_bytes = std::size_t{8} << 20; // of all of them, roughly
-
-// Of the cluster, and the name of an alert behind it. Its value begins with the command up to which that has told all.
-inline constexpr std::string_view alert_progress_attribute = "alerts/";
 
 // Of a command that the rules have accepted: the first one before its effect, the others after it.
 void keep_news(transaction& t, const command::command& c);

@@ -2,10 +2,9 @@
 // proof, make two nodes fence each other, or start a resource in two clusters.
 #pragma once
 
+#include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/attributes.hpp"
-#include "actors/cluster/kept_news.hpp"
 #include "messages/config/secret_reference.hpp"
-#include "messages/config/storage_fencing.hpp"
 #include "messages/config/ticket.hpp"
 #include "messages/level.hpp"
 
@@ -23,12 +22,12 @@ struct reserved_attribute {
 };
 
 inline constexpr std::array reserved_attributes{
-    reserved_attribute{.name = alert_progress_attribute, .is_prefix = true, .no_alert_since = feature::base},
+    reserved_attribute{.name = compat::alert_progress_prefix, .is_prefix = true, .no_alert_since = feature::base},
     reserved_attribute{.name = "trouble/", .is_prefix = true, .no_alert_since = feature::base},
     reserved_attribute{.name = config::secret_attribute, .is_prefix = true, .no_alert_since = feature::base},
-    reserved_attribute{.name = config::storage_attribute, .no_alert_since = feature::base},
+    reserved_attribute{.name = compat::storage_attribute, .no_alert_since = feature::base},
     reserved_attribute{.name = sbd_attribute, .is_prefix = true, .no_alert_since = feature::reserved_attributes},
-    reserved_attribute{.name = cleanup_attribute, .no_alert_since = feature::reserved_attributes},
+    reserved_attribute{.name = compat::cleanup_attribute, .no_alert_since = feature::reserved_attributes},
     reserved_attribute{.name = slowest_off_attribute},
     reserved_attribute{.name = config::ticket_prefix, .is_prefix = true},
 };

@@ -3,26 +3,10 @@
 #include "actors/cluster/holdings.hpp"
 
 #include <algorithm>
-#include <array>
-#include <sstream>
 
 namespace troupe::cluster {
 
 namespace access_detail {
-
-constexpr std::array<std::string_view, 9> stages{"needless", "unasked", "asked",   "early", "again",
-                                                 "failed",   "in",      "doubted", "out"};
-
-// Not the number of the boot: a machine that was only assumed to be dead gets another one without starting anew.
-std::string start_of(const member& m) {
-  constexpr std::string_view digits = "0123456789abcdef";
-  std::string out;
-  for (auto b : m.boot_mark.bytes) {
-    out += digits[std::to_integer<unsigned>(b) / 16];
-    out += digits[std::to_integer<unsigned>(b) % 16];
-  }
-  return out;
-}
 
 bool accepts_storage(const definition* d) {
   return d != nullptr && d->accepts.contains(config::proof_kind::storage);
@@ -35,35 +19,9 @@ bool rests_on_storage(const state& s, const resource_name& resource) {
 
 } // namespace access_detail
 
-attribute_key storage_key(const node_name& node) {
-  return {node, command::lifetime::forever, std::string(config::storage_attribute)};
-}
-
-bool is_storage_key(const attribute_key& key) {
-  return key.name == config::storage_attribute;
-}
-
-attribute record_of_access(const member& m, const storage_access& a) {
-  return {access_detail::start_of(m) + " " + std::string(access_detail::stages.at(static_cast<std::size_t>(a.is))) +
-          " " + a.devices + " " + std::to_string(a.attempt.value) + (a.note.empty() ? "" : " " + a.note)};
-}
-
-std::optional<storage_access> recorded_access(const attribute& noted) {
-  using access_detail::stages;
-  std::istringstream in{noted.value};
-  std::string boot, stage;
-  storage_access out;
-  if (!(in >> boot >> stage >> out.devices >> out.attempt.value)) return std::nullopt;
-  const auto* known = std::ranges::find(stages, stage);
-  if (known == stages.end()) return std::nullopt;
-  out.is = static_cast<access>(known - stages.begin());
-  std::getline(in >> std::ws, out.note);
-  return out;
-}
-
-storage_access access_of(const config::cluster& c, const node_name& node, const member& m, const attribute* noted) {
-  bool of_this_boot = noted != nullptr && noted->value.starts_with(access_detail::start_of(m));
-  auto said = of_this_boot ? recorded_access(*noted) : std::nullopt;
+storage_access access_of(const config::cluster& c, const node_name& node, const member& m,
+                         const storage_record* noted) {
+  const auto* said = noted != nullptr && noted->boot == m.boot_mark ? &noted->status : nullptr;
   if (said && said->is == access::out) return *said; // also when the device has gone that took its key
   auto devices = config::storage_fingerprint(c, node);
   if (devices.empty()) return {};
@@ -74,7 +32,7 @@ storage_access access_of(const config::cluster& c, const node_name& node, const 
 storage_access access_of(const state& s, const node_name& node) {
   const auto* m = member_of(s, node);
   if (m == nullptr) return {};
-  const auto* noted = s.find(storage_key(node));
+  const auto* noted = s.find(storage_key{node});
   return access_of(s.config().value, node, *m, noted == nullptr ? nullptr : &noted->value);
 }
 

@@ -13,28 +13,28 @@ TEST_CASE("what rests on the storage starts only where the node is let in") {
   c.assemble();
   CHECK(c.start("db", "n1") == refusal::gated);
   CHECK(c.start("redis", "n1") == refusal::none);
-  CHECK(c.tell("n1", says::in) == refusal::wrong_phase); // it has not asked
-  CHECK(c.tell("n1", says::ask) == refusal::none);
+  CHECK(c.tell("n1", says::granted) == refusal::wrong_phase); // it has not asked
+  CHECK(c.tell("n1", says::request) == refusal::none);
   CHECK(probes_wait(c.is("n1")));
   CHECK(c.tell("n1", says::failed, "no such disk") == refusal::none);
   CHECK_FALSE(probes_wait(c.is("n1"))); // or nothing would start anywhere
-  CHECK(c.tell("n1", says::ask) == refusal::none);
+  CHECK(c.tell("n1", says::request) == refusal::none);
   CHECK(access_of(c.s, node_name{"n1"}).note == "no such disk");
   CHECK(c.start("db", "n1") == refusal::gated);
-  CHECK(c.tell("n1", says::in) == refusal::none);
+  CHECK(c.tell("n1", says::granted) == refusal::none);
   CHECK(c.start("db", "n1") == refusal::none);
 }
 
 TEST_CASE("only the node itself says that it is let in, in its present session") {
   storage_script c;
   c.assemble();
-  auto asks = c.word("n1", says::ask);
+  auto asks = c.word("n1", says::request);
   CHECK(c.say(asks, "n2") == refusal::not_its_own);
   CHECK(c.operator_says(asks) == refusal::not_its_own);
   c.join("n1");
   CHECK(c.say(asks, "n1") == refusal::stale_session);
-  asks.items[0].value.reset();
-  CHECK(c.say(asks, "n1") == refusal::not_its_own);
+  command::attributes unset{{{asks.node, command::lifetime::forever, "fencing/storage", std::nullopt}}};
+  CHECK(c.say(unset, "n1") == refusal::not_its_own);
 }
 
 TEST_CASE("the proof frees what accepts it, and the node stays lost") {
@@ -78,15 +78,15 @@ TEST_CASE("a boot that was shut out is never let in again; the next one is") {
   c.shut_out("n1");
   c.pass(1h);
   CHECK(c.join("n1") == refusal::none);
-  CHECK(c.tell("n1", says::ask) == refusal::boot_is_dead);
-  CHECK(c.tell("n1", says::in) == refusal::wrong_phase);
+  CHECK(c.tell("n1", says::request) == refusal::boot_is_dead);
+  CHECK(c.tell("n1", says::granted) == refusal::wrong_phase);
   CHECK_FALSE(probes_wait(c.is("n1"))); // what is left there is found, and stopped
   c.probe("n1", "db");
   CHECK(c.start("db", "n1") == refusal::gated);
   SUBCASE("nor by other devices") {
     CHECK(c.configure(on_storage({})) == refusal::none);
     CHECK(c.configure(on_storage({disks("others")})) == refusal::none);
-    CHECK(c.tell("n1", says::ask) == refusal::boot_is_dead);
+    CHECK(c.tell("n1", says::request) == refusal::boot_is_dead);
   }
   c.join("n1", 2);
   CHECK(c.is("n1") == access::unasked);
@@ -99,10 +99,10 @@ TEST_CASE("while an `on` may be under way, 'off' proves nothing") {
   storage_script c;
   c.db_runs();
   SUBCASE("it has asked") {
-    c.tell("n1", says::ask);
+    c.tell("n1", says::request);
   }
   SUBCASE("it has failed, and tries again") {
-    c.tell("n1", says::ask);
+    c.tell("n1", says::request);
     c.tell("n1", says::failed);
   }
   SUBCASE("it has never been let in on this boot") {
@@ -119,11 +119,11 @@ TEST_CASE("who comes back during its fencing asks only when no `off` can land an
   c.lose("n1");
   c.attempt("n1");
   c.join("n1");
-  CHECK(c.tell("n1", says::ask) == refusal::gated);
+  CHECK(c.tell("n1", says::request) == refusal::gated);
   CHECK(c.shut_out("n1") == refusal::none);
   CHECK(c.held("db", "n1") != nullptr); // it can be asked
   CHECK(c.is("n1") == access::doubted);
-  CHECK(c.tell("n1", says::ask) == refusal::gated);
+  CHECK(c.tell("n1", says::request) == refusal::gated);
   c.pass(10s);
   CHECK(c.let_in("n1") == refusal::none);
   CHECK(c.is("n1") == access::in);
@@ -135,9 +135,9 @@ TEST_CASE("a new boot is let in at once for its probes, and again when the gate 
   c.lose("n1");
   c.attempt("n1");
   c.join("n1", 2);
-  CHECK(c.tell("n1", says::ask) == refusal::none);
+  CHECK(c.tell("n1", says::request) == refusal::none);
   c.pass(1h); // the late `off` may have landed after this `on`
-  CHECK(c.tell("n1", says::in) == refusal::none);
+  CHECK(c.tell("n1", says::granted) == refusal::none);
   CHECK(c.is("n1") == access::again);
   CHECK_FALSE(probes_wait(c.is("n1")));
   CHECK(c.let_in("n1") == refusal::none);

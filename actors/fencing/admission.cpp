@@ -9,7 +9,7 @@
 
 namespace troupe::fencing {
 
-using says = config::storage_word::says;
+using command::storage_step;
 
 orders::outputs admission::look(instant now, const cluster::state& s, stamp time, session_id session) {
   using cluster::access;
@@ -43,7 +43,7 @@ orders::outputs admission::look(instant now, const cluster::state& s, stamp time
   look_at_ = not_before_;
   if (now < not_before_) return out;
   at_ = step::asking;
-  out.emplace_back(word(text_of(config::storage_word{says::ask, session_, fingerprint_})));
+  out.emplace_back(report(storage_step::request, {}));
   return out;
 }
 
@@ -84,8 +84,8 @@ void admission::tell(instant now, orders::outputs& out) {
   pause_ = good ? first_admission_pause : std::min(2 * pause_, longest_admission_pause);
   at_ = step::telling;
   out.emplace_back(orders::remark{!good, good ? "unfenced: storage access granted" : "unfencing failed: " + why_not_});
-  out.emplace_back(word(text_of(config::storage_word{good ? says::in : says::failed, session_, fingerprint_,
-                                                     console::cut(why_not_, console::max_noted)})));
+  out.emplace_back(
+      report(good ? storage_step::granted : storage_step::failed, console::cut(why_not_, console::max_noted)));
 }
 
 void admission::order_all(step next, aim what, orders::outputs& out) {
@@ -100,12 +100,11 @@ void admission::rest(instant until) {
   look_at_ = until;
 }
 
-orders::say admission::word(std::string text) const {
-  auto key = cluster::storage_key(self_);
+orders::say admission::report(storage_step step_done, std::string note) const {
   command::command c;
   c.from.why = reason::result;
   c.from.by.node = self_;
-  c.what = command::attributes{{{key.node, key.lasts, key.name, std::move(text)}}};
+  c.what = command::storage_report{self_, session_, step_done, fingerprint_, std::move(note)};
   return {std::move(c)};
 }
 

@@ -43,7 +43,7 @@ private:
   void order_all(step next, aim what, orders::outputs& out);
   void tell(instant now, orders::outputs& out);
   void rest(instant until);
-  [[nodiscard]] orders::say word(std::string text) const;
+  [[nodiscard]] orders::say report(command::storage_step step_done, std::string note) const;
 
   node_name self_;
   bool asks_nobody_;

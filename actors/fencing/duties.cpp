@@ -27,7 +27,7 @@ duties::outputs duties::whole(const cluster::state& s, bool more) {
   attempts_.clear();
   for (const auto& [key, found] : s.all<cluster::member_key>()) members_[key.node] = found.value;
   for (const auto& [key, found] : s.all<cluster::attempt_key>()) attempts_[key.target] = found;
-  for (const auto& [key, found] : s.all<cluster::attribute_key>()) note_access(key, &found.value);
+  for (const auto& [key, found] : s.all<cluster::storage_key>()) to_shut_out_[key.node] = found.value.status.attempt;
   outputs out;
   reconsider(out);
   return out;
@@ -53,19 +53,13 @@ duties::outputs duties::changed(const cluster::delta& d, bool more) {
       keep(members_, m->key.node, m->now ? std::optional(m->now->value) : std::nullopt);
     } else if (const auto* a = std::get_if<cluster::row_change<cluster::attempt_key>>(&one)) {
       keep(attempts_, a->key.target, a->now);
-    } else if (const auto* noted = std::get_if<cluster::row_change<cluster::attribute_key>>(&one)) {
-      note_access(noted->key, noted->now ? &noted->now->value : nullptr);
+    } else if (const auto* noted = std::get_if<cluster::row_change<cluster::storage_key>>(&one)) {
+      to_shut_out_[noted->key.node] = noted->now ? noted->now->value.status.attempt : log_index{};
     }
   }
   outputs out;
   if (concerns_us) reconsider(out);
   return out;
-}
-
-void duties::note_access(const cluster::attribute_key& key, const cluster::attribute* record) {
-  if (!cluster::is_storage_key(key)) return;
-  auto said = record == nullptr ? std::nullopt : cluster::recorded_access(*record);
-  to_shut_out_[key.node] = said ? said->attempt : log_index{};
 }
 
 duties::outputs duties::over(const device_name& device, const job_over& said) {

@@ -102,7 +102,6 @@ private:
   };
 
   void reconsider(outputs& out);
-  void note_access(const cluster::attribute_key& key, const cluster::attribute* record);
   void pass_on_words(outputs& out);
   void tell_losses(outputs& out);
   void take_back(log_index id, duty& d, outputs& out);

@@ -8,7 +8,6 @@
 #include "actors/fencing/slowest_off.hpp"
 #include "actors/history/describe.hpp"
 #include "agents/alert/call.hpp"
-#include "messages/command/late_shot.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/secret_reference.hpp"
 
@@ -145,14 +144,14 @@ void carry_out_one(fencing_actor* self, const duties::remark& r) {
 
 const node_name& target_of(const command::command& c) {
   if (const auto* failed = std::get_if<command::fence_failed>(&c.what)) return failed->target;
+  if (const auto* late = std::get_if<command::late_power_off>(&c.what)) return late->target;
   if (const auto* lost = std::get_if<command::node_lost>(&c.what)) return lost->node;
   return std::get<command::fence_proof>(c.what).target;
 }
 
 void heard(fencing_actor* self, const command::command& said, const outcome& answer) {
   if (std::holds_alternative<command::node_lost>(said.what)) return; // if it is refused, the leader was faster
-  const auto* failed = std::get_if<command::fence_failed>(&said.what);
-  if (failed != nullptr && command::is_late_shot(*failed)) return;
+  if (std::holds_alternative<command::late_power_off>(said.what)) return;
   if (answer.refused == refusal::none) return; // the history logs it on every node
   // Another way to close it was faster: it came back, or an operator spoke.
   remark_on(self, answer.refused != refusal::attempt_closed,
@@ -254,8 +253,7 @@ void look_at_entry(fencing_actor* self) {
 
 bool concerns_entry(const cluster::change& one, const node_name& us) {
   if (const auto* a = std::get_if<cluster::row_change<cluster::attempt_key>>(&one)) return a->key.target == us;
-  if (const auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&one))
-    return a->key.node == us && cluster::is_storage_key(a->key);
+  if (const auto* a = std::get_if<cluster::row_change<cluster::storage_key>>(&one)) return a->key.node == us;
   return std::holds_alternative<cluster::row_change<cluster::configuration_key>>(one);
 }
 

@@ -3,7 +3,6 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/fencing/precedence.hpp"
 #include "actors/fencing/slowest_off.hpp"
-#include "messages/command/late_shot.hpp"
 #include "messages/config/storage_fencing.hpp"
 
 #include <fmt/format.h>
@@ -40,7 +39,7 @@ void do_for_half(fencing_actor* self, const split_duties::may_land& m) {
   command::command c;
   c.from.why = reason::result;
   c.from.by.node = self->state.set.self;
-  c.what = command::late_shot_at(m.target);
+  c.what = command::late_power_off{m.target};
   carry_out(self, duties::outputs{duties::say{std::move(c)}});
 }
 

@@ -19,7 +19,7 @@
 // A round that ends, because it was won or because a voter of the other half was heard, ends its calls. What may have
 // gone off by them is switched on again, unless the next round wants it dead as well. The attempt in the log that
 // follows a round that was won is told which boot was off, and asks nobody a second time. Of an `off` that has proved
-// nothing the log is told, for as long as it may still land (messages/command/late_shot.hpp).
+// nothing the log is told, for as long as it may still land (command::late_power_off).
 //
 // After all levels have failed there is a pause. From then on nobody holds on to what runs here for the sake of a proof
 // (seeks()): the policy `no-quorum` counts.

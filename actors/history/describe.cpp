@@ -1,7 +1,5 @@
 #include "actors/history/describe.hpp"
 
-#include "messages/command/late_shot.hpp"
-#include "messages/command/migration.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/events/released.hpp"
@@ -145,7 +143,7 @@ struct of_command {
   }
   event_data operator()(const command::act& c) {
     auto d = of_cell(kind::action_requested, c.at);
-    auto to = destination_of(c);
+    auto to = c.migrate_to;
     d.action = to ? event_action::migrate : action_of(c.action);
     if (to) d.nodes = {*to};
     return d;
@@ -162,8 +160,8 @@ struct of_command {
   event_data operator()(const command::fence_attempt& c) {
     return {.kind = kind::fence_started, .node = c.target, .nodes = {c.executor}, .level = c.level};
   }
+  event_data operator()(const command::late_power_off& c) { return {.kind = kind::fence_may_complete, .node = c.target}; }
   event_data operator()(const command::fence_failed& c) {
-    if (command::is_late_shot(c)) return {.kind = kind::fence_may_complete, .node = c.target};
     return {.kind = kind::fence_failed,
             .result = event_result::failed,
             .node = c.target,
@@ -188,12 +186,19 @@ struct of_command {
   event_data operator()(const command::level_set& c) { return {.kind = kind::level_raised, .level = c.level}; }
   event_data operator()(const command::denied& c) { return {.kind = kind::request_denied, .cause = c.what}; }
   event_data operator()(const command::tick&) { return {.kind = kind::timer_expired}; }
-  event_data operator()(const command::attributes& c) {
+  event_data operator()(const command::storage_report& c) {
     static constexpr std::array steps{kind::storage_access_requested, kind::storage_access_granted,
                                       kind::storage_access_failed};
-    if (c.items.size() == 1 && c.items[0].name == config::storage_attribute)
-      if (auto word = config::storage_word_in(c.items[0].value.value_or("")))
-        return {.kind = steps.at(static_cast<std::size_t>(word->what)), .node = c.items[0].node, .cause = word->note};
+    return {.kind = steps.at(static_cast<std::size_t>(c.step)), .node = c.node, .cause = c.note};
+  }
+  event_data operator()(const command::ticket_set& c) {
+    return {.kind = kind::ticket_changed, .name = c.name, .value = std::string(name_of(c.state))};
+  }
+  event_data operator()(const command::fork_report& c) {
+    return {.kind = kind::log_forked, .result = c.journal ? event_result::failed : event_result::ok, .node = c.node};
+  }
+  event_data operator()(const command::alert_progress&) { return {.kind = kind::attributes}; } // see is_for_people()
+  event_data operator()(const command::attributes& c) {
     for (const auto& item : c.items) add(of_attribute(item));
     return {.kind = kind::attributes};
   }
@@ -237,8 +242,7 @@ event_data data_of(const command::report_item& item, const node_name& node) {
 }
 
 bool is_for_people(const command::command& c) {
-  const auto* noted = std::get_if<command::attributes>(&c.what);
-  return noted == nullptr || c.from.by.user || !std::ranges::all_of(noted->items, is_bookkeeping);
+  return c.from.by.user || !std::holds_alternative<command::alert_progress>(c.what);
 }
 
 event event_of(log_index at, const command::command& c, refusal refused, const command_context& context) {

@@ -11,13 +11,8 @@ using namespace troupe::command;
 TEST_CASE("a migration is not told as a stop") {
   node_name n1{"n1"}, n2{"n2"};
   resource_name vm{"vm"};
-  auto stop = [&](const node_name& empty, log_index version) {
-    relies_on nothing_there{.kind = relies_on::what::cell, .resource = vm, .node = empty, .version = version};
-    return describe(act{{vm, 0, n1}, config::action::stop, {}, {nothing_there}});
-  };
-  CHECK(stop(n2, {}) == "beginning live migration of vm from n1 to n2");
-  CHECK(stop(n2, log_index{4}) == "stopping vm on n1");
-  CHECK(stop(n1, {}) == "stopping vm on n1");
+  CHECK(describe(act{{vm, 0, n1}, config::action::stop, {}, {}, n2}) == "beginning live migration of vm from n1 to n2");
+  CHECK(describe(act{{vm, 0, n1}, config::action::stop}) == "stopping vm on n1");
 }
 
 TEST_CASE("what a command says, in one line") {

@@ -2,12 +2,13 @@
 // the latest fork is kept. Files are renamed, so the copy needs almost no free space.
 #pragma once
 
+#include "actors/cluster/record_text.hpp"
 #include "actors/env/disk.hpp"
 #include "messages/command/genesis.hpp"
 
 namespace troupe::node {
 
-inline const std::string fork_prefix = "forked.";
+inline const std::string fork_prefix{cluster::forked_file_prefix};
 inline const std::string fork_marker_file = fork_prefix + "id"; // holds the id of the journal that was given up
 
 // `listing` is the answer to env::list_files. Afterwards the replica starts with an empty journal, also after a crash

@@ -1,6 +1,6 @@
 #include "actors/node/root_fork.hpp"
 
-#include "actors/cluster/fork_report.hpp"
+#include "actors/cluster/record_text.hpp"
 #include "actors/history/history.hpp"
 #include "actors/node/fork_files.hpp"
 #include "actors/watchdog/watchdog.hpp"
@@ -19,14 +19,6 @@ std::string comma_separated(const std::vector<node_name>& nodes) {
   return out;
 }
 
-std::string fork_text(const node_name& stale, journal_id journal) {
-  return fmt::format(
-      "Split brain: the log of {0} forked from the cluster's log, probably after a restore from a "
-      "snapshot. Changes made only on {0} are discarded (journal {1:016x}). Resources may have run twice: "
-      "check their data. Then delete {2}* in the data directory of {0}.",
-      stale.text, journal.value, fork_prefix);
-}
-
 void ask_fork_disk(root_actor* self, fork_disk_result::step step, env::disk_request request) {
   auto here = caf::actor_cast<caf::actor_addr>(self);
   self->state.env->disk.submit(std::move(request), [here, step](env::disk_result r) {
@@ -36,15 +28,13 @@ void ask_fork_disk(root_actor* self, fork_disk_result::step step, env::disk_requ
 
 // Sets or removes the report, unless the log already agrees. The stale node repeats this after each join.
 void report_fork(root_actor* self, const node_name& stale, std::optional<journal_id> journal) {
-  command::attribute_item item{stale, command::lifetime::forever, std::string(cluster::fork_attribute), std::nullopt};
-  if (journal) item.value = fork_text(stale, *journal);
-  auto submit_if_new = [self, item](const cluster::state_is& s) {
-    const auto* present = s.whole->find(cluster::attribute_key{item.node, item.lasts, item.name});
-    if (!self->state.ledger || (present != nullptr ? item.value == present->value.value : !item.value)) return;
+  auto submit_if_new = [self, stale, journal](const cluster::state_is& s) {
+    const auto* present = s.whole->find(cluster::fork_key{stale});
+    if (!self->state.ledger || (present != nullptr ? journal == present->value.journal : !journal)) return;
     command::command c;
     c.from.why = reason::result;
     c.from.by.node = self->state.options.name;
-    c.what = command::attributes{{item}};
+    c.what = command::fork_report{stale, journal};
     self->request(self->state.ledger, caf::infinite, cluster::submit{"fork", std::move(c)})
         .then([](const cluster::told_outcome&) {}, [](const caf::error&) {});
   };
@@ -99,7 +89,7 @@ void on_start_blocked(root_actor* self, const consensus::start_is_blocked& block
 void on_fork_decided(root_actor* self, const consensus::fork_decided& fork) {
   auto& state = self->state;
   if (!state.ledger || state.yielding) return;
-  say(self, env::log_level::error, fork_text(fork.stale, fork.journal));
+  say(self, env::log_level::error, cluster::fork_text(fork.stale, fork.journal));
   if (fork.stale != state.options.name) return report_fork(self, fork.stale, fork.journal);
   state.yielding = stale_log{fork.journal};
   state.kept_out = "its log has forked and is stale. It is stopping its resources and will then rejoin";

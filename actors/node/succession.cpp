@@ -116,11 +116,7 @@ bool must_reboot(const estate& e, const cluster::heir& h, const std::vector<clus
 
 result<genesis> begin_anew(estate e, const cluster::heir& h, const std::vector<cluster::gone_node>& gone,
                            const operator_word& by) {
-  std::string lost;
-  for (const auto& g : gone) lost += (lost.empty() ? "" : ", ") + g.node.text + " (" + g.why + ")";
-  auto story = "recovered " + by.when + " by " + by.user + " on " + h.node.text +
-               (lost.empty() ? "" : "; permanently lost: " + lost);
-  if (auto why = cluster::begin_lineage(e.state, by.fresh, h, gone, by.user, story); !why.empty())
+  if (auto why = cluster::begin_lineage(e.state, by.fresh, h, gone, by.user, by.at); !why.empty())
     return failure(std::move(why));
   genesis g;
   g.lineage = by.fresh;

@@ -43,7 +43,6 @@ bool must_reboot(const estate& e, const cluster::heir& h, const std::vector<clus
 
 struct operator_word {
   std::string user;
-  std::string when; // for people
   stamp at{};
   lineage_id fresh{}; // random
 };

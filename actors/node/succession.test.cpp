@@ -128,8 +128,7 @@ TEST_CASE("who gives up its own present boot has to be rebooted") {
 
 TEST_CASE("a node that was never seen is given up, too") {
   auto s = cluster::form(formed());
-  CHECK(
-      cluster::begin_lineage(s, fresh, heir(), {{n("n2"), "burnt"}, {n("n3"), "sold"}}, "root (0)", "a story").empty());
+  CHECK(cluster::begin_lineage(s, fresh, heir(), {{n("n2"), "burnt"}, {n("n3"), "sold"}}, "root (0)", stamp{}).empty());
   CHECK(s.constitution().voters == std::vector<voter>{{n("n1"), journal_id{77}}});
 }
 
@@ -143,7 +142,7 @@ TEST_CASE("a copy on another machine: what was there is gone as well") {
                          "is lost"));
   gone.push_back({n("n1"), "burnt"});
   CHECK(why_not(f, gone, other).empty());
-  auto g = begin_anew(f.read(), other, gone, {"root (0)", "today", stamp{2000s}, fresh});
+  auto g = begin_anew(f.read(), other, gone, {"root (0)", stamp{2000s}, fresh});
   REQUIRE(g);
   auto s = cluster::form(*g);
   CHECK(cluster::member_of(s, n("n1"))->machine == other.machine);
@@ -154,7 +153,7 @@ TEST_CASE("a copy on another machine: what was there is gone as well") {
 TEST_CASE("the new lineage begins with the old state, one voter, and nothing held by who is gone") {
   auto e = folder{}.read();
   CHECK(cluster::is_held(e.state, resource_name{"db"}));
-  auto g = begin_anew(e, heir(), {{n("n2"), "burnt"}, {n("n3"), "sold"}}, {"root (0)", "today", stamp{2000s}, fresh});
+  auto g = begin_anew(e, heir(), {{n("n2"), "burnt"}, {n("n3"), "sold"}}, {"root (0)", stamp{2000s}, fresh});
   REQUIRE(g);
   CHECK(g->voters == std::vector<voter>{{n("n1"), journal_id{77}}});
   CHECK(g->recovered->after == std::vector{old_lineage});
@@ -164,9 +163,10 @@ TEST_CASE("the new lineage begins with the old state, one voter, and nothing hel
   CHECK(s.constitution().voters == g->voters);
   CHECK_FALSE(cluster::is_held(s, resource_name{"db"}));
   CHECK(s.index() > e.state.index());
-  auto* story = s.find(cluster::attribute_key{{}, command::lifetime::forever, cluster::recovery_attribute});
-  REQUIRE(story);
-  CHECK(story->value.value == "recovered today by root (0) on n1; gone for good: n2 (burnt), n3 (sold)");
+  const auto* recovery = cluster::recovery_of(s);
+  REQUIRE(recovery);
+  CHECK(recovery->value ==
+        cluster::recovery_record{stamp{2000s}, "root (0)", n("n1"), {{n("n2"), "burnt"}, {n("n3"), "sold"}}});
 
   auto wrong = *g;
   wrong.lineage = old_lineage;

@@ -174,17 +174,18 @@ void node_view::row(const cluster::row_change<cluster::charter_key>& c) {
   all_dirty_ = true;
 }
 
-void node_view::row(const cluster::row_change<cluster::attribute_key>& c) {
-  if (c.key.node == self_ && cluster::is_storage_key(c.key)) {
-    storage_ = c.now ? std::optional(c.now->value) : std::nullopt;
-    all_dirty_ = true;
-  }
-  if (!c.now || !c.key.node.empty() || c.key.name != cluster::cleanup_attribute) return;
-  auto& said = c.now->value.value;
-  if (auto gap = said.find(' '); gap != std::string::npos)
-    unglanced_.emplace(said.substr(gap + 1));
-  else
+void node_view::row(const cluster::row_change<cluster::storage_key>& c) {
+  if (c.key.node != self_) return;
+  storage_ = c.now ? std::optional(c.now->value) : std::nullopt;
+  all_dirty_ = true;
+}
+
+void node_view::row(const cluster::row_change<cluster::cleanup_key>& c) {
+  if (!c.now) return;
+  if (c.now->value.resource.empty())
     glance_at_all();
+  else
+    unglanced_.insert(c.now->value.resource);
 }
 
 void node_view::glance_at_all() {

@@ -95,7 +95,8 @@ private:
   void row(const cluster::row_change<cluster::charter_key>& c);
   void row(const cluster::row_change<cluster::lease_key>& c);
   void row(const cluster::row_change<cluster::assignment_key>& c);
-  void row(const cluster::row_change<cluster::attribute_key>& c);
+  void row(const cluster::row_change<cluster::storage_key>& c);
+  void row(const cluster::row_change<cluster::cleanup_key>& c);
   template <class Key>
   void row(const cluster::row_change<Key>&) {} // none of ours
   void handed_over(const cluster::row_change<cluster::holder_key>& c); // to another node
@@ -124,7 +125,7 @@ private:
   log_index index_;
 
   std::optional<cluster::member> member_;                  // ours
-  std::optional<cluster::attribute> storage_;              // ours
+  std::optional<cluster::storage_record> storage_;         // ours
   std::set<resource_name> pending_;                        // not yet probed
   std::map<resource_name, log_index> reported_;            // further on in the log than this view
   std::map<resource_name, log_index> asked_again_;         // pending, though they were reported there

@@ -412,7 +412,7 @@ TEST_CASE("nothing is handed to a node where it is being stopped") {
     return view.changes().at(0).now.to;
   };
   const node_name n2{"n2"};
-  REQUIRE(s.act(action::stop, "db", "n1", {{command::relies_on::what::cell, resource_name{"db"}, 0, n2, {}}}) ==
+  REQUIRE(s.migrate("db", "n1", "n2") ==
           refusal::none);
   CHECK(goes_to() == n2);
   s.join("n1"); // its daemon has started anew, and that act is over

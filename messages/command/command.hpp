@@ -4,6 +4,8 @@
 // An equal value is no command. A command means what its level says; new bodies come with a new level.
 #pragma once
 
+#include "messages/command/call_details.hpp"
+#include "messages/command/updates.hpp"
 #include "messages/config/config.hpp"
 #include "messages/level.hpp"
 #include "messages/command/outcome.hpp"
@@ -79,6 +81,7 @@ struct node_lost {
   node_name node{};
   session_id session{};                // 0: it was configured at formation and never seen
   std::string evidence{};
+  std::chrono::milliseconds silence{}; // how long it had not answered; only for the history
   bool operator==(const node_lost&) const = default;
 };
 
@@ -96,7 +99,7 @@ enum class directive_kind : std::uint8_t {
   maintenance,
   target_role,
   move,
-  fence,    // level 6. The boot that it is meant for is its first cause; it stands until that is dead
+  fence,    // level 6. It stands until `boot` is fenced
   shutdown, // level 6. Every member that is here is to stop what it runs, and leave; what stands of it are their standbys
 };
 inline constexpr directive_kind last_directive = directive_kind::shutdown;
@@ -109,6 +112,8 @@ struct directive {
   node_name to{};                      // move
   std::string note{};                  // why, in the operator's words
   std::optional<stamp> expires{};
+  std::optional<log_index> boot{};     // fence: the boot that the request is meant for
+  std::string ticket{};                // maintenance: the ticket whose revocation caused it
   bool operator==(const directive&) const = default;
 };
 struct cleanup { // forgets failures; an empty name means all
@@ -167,6 +172,7 @@ struct act {
   config::action action{};
   session_id session{};
   std::vector<relies_on> ifs{};
+  std::optional<node_name> migrate_to{}; // of a stop: the instance moves there by live migration
   bool operator==(const act&) const = default;
 };
 struct withdraw { // the node answers `not_run`, or with a result
@@ -191,6 +197,7 @@ struct act_done {
   act_end end{};
   std::int32_t exit_code = 0;
   std::string note{};                  // the agent's exit reason
+  call_details call{};
   bool operator==(const act_done&) const = default;
 };
 enum class finding : std::uint8_t { not_held, started, promoted, failed };
@@ -199,6 +206,7 @@ struct probed { // the inventory: what a session found of one instance
   std::uint32_t ordinal = 0;
   finding found{};
   std::int32_t exit_code = 0;
+  call_details call{};
   bool operator==(const probed&) const = default;
 };
 struct monitored { // a recurring monitor's answer has changed
@@ -208,6 +216,7 @@ struct monitored { // a recurring monitor's answer has changed
   std::int32_t exit_code = 0;
   std::string note{};
   config::consequence on_fail = config::consequence::usual; // as that monitor's definition says; level 8
+  call_details call{};
   bool operator==(const monitored&) const = default;
 };
 // --- notices: instances of a clone with notify = true are told before something is done to one of them, and after it.
@@ -243,6 +252,14 @@ struct fence_failed {
   log_index attempt{};
   std::string note{};
   bool operator==(const fence_failed&) const = default;
+};
+// In an even split, half of the voters fences without a log, so no attempt stands for its `off`. If the split heals
+// first, that `off` may still take effect, and the target gets no actions for `late-margin` [K7]. The executor repeats
+// this command while its call runs, and once more at the end. Rejected: one command that blocks the target for the
+// device's whole `timeout`. If a broken link hides both devices, nothing could start for that long.
+struct late_power_off {
+  node_name target{};
+  bool operator==(const late_power_off&) const = default;
 };
 struct fence_proof {
   node_name target{};
@@ -327,7 +344,8 @@ struct tick { // a deadline in the state is due
 using any_body =
     std::variant<node_joined, node_left, detach, suspected, node_lost, config_set, directive, cleanup, assigned, act,
                  withdraw, report, fence_attempt, fence_failed, fence_proof, level_set, tick, attributes, notice_begun,
-                 notice_turned, voters_elected, calendars, lease, denied>;
+                 notice_turned, voters_elected, calendars, lease, denied, late_power_off, storage_report, ticket_set,
+                 fork_report, alert_progress>;
 // A class of its own, so that what copies, moves and compares all kinds is compiled once, in command.cpp, and not in every
 // source that touches a command.
 struct body : any_body {

@@ -1,9 +1,12 @@
 #include "messages/command/command_codec.hpp"
 
 #include "messages/command/command_wire.hpp"
+#include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/legacy/legacy.hpp"
 #include "messages/wire_format.hpp"
+
+#include <algorithm>
 
 namespace troupe::command {
 
@@ -12,6 +15,10 @@ namespace {
 using wire_command = wire::command::Command;
 
 // --- to the wire: one function a body ---
+
+std::uint32_t saturated(std::chrono::milliseconds span) {
+  return static_cast<std::uint32_t>(std::clamp<std::int64_t>(span.count(), 0, UINT32_MAX));
+}
 
 void fill(wire_command::Builder b, const node_joined& c) {
   auto j = b.initNodeJoined();
@@ -41,21 +48,16 @@ void fill(wire_command::Builder b, const suspected& c) {
 }
 void fill(wire_command::Builder b, const node_lost& c) {
   auto w = b.initNodeLost();
+  w.setSilence(saturated(c.silence));
   w.setNode(c.node.text);
   w.setSession(c.session.value);
   w.setEvidence(c.evidence);
 }
 void fill(wire_command::Builder b, const config_set& c) {
-  if (!c.note.empty()) {
-    auto w = b.initConfigSetNoted();
-    w.setReplaces(c.replaces.value);
-    config::fill(w.initConfiguration(), c.configuration);
-    w.setNote(c.note);
-    return;
-  }
   auto w = b.initConfigSet();
   w.setReplaces(c.replaces.value);
   config::fill(w.initConfiguration(), c.configuration);
+  w.setNote(c.note);
 }
 void fill(wire_command::Builder b, const directive& c) {
   auto w = b.initDirective();
@@ -67,6 +69,9 @@ void fill(wire_command::Builder b, const directive& c) {
   w.setNote(c.note);
   w.setHasExpiry(c.expires.has_value());
   w.setExpires(c.expires ? to_wire(*c.expires) : 0);
+  w.setHasBoot(c.boot.has_value());
+  if (c.boot) w.setBoot(c.boot->value);
+  w.setTicket(c.ticket);
 }
 void fill(wire_command::Builder b, const cleanup& c) {
   auto w = b.initCleanup();
@@ -90,6 +95,7 @@ void fill(wire_command::Builder b, const act& c) {
   fill(w.initAt(), c.at);
   w.setAction(to_wire(c.action));
   w.setSession(c.session.value);
+  if (c.migrate_to) w.setMigrateTo(c.migrate_to->text);
   auto ifs = w.initIfs(list_size(c.ifs));
   for (unsigned i = 0; i < ifs.size(); ++i) {
     ifs[i].setKind(to_wire(c.ifs[i].kind));
@@ -105,10 +111,20 @@ void fill(wire_command::Builder b, const withdraw& c) {
   w.setAct(c.act.value);
 }
 
+void fill_call(wire::command::ReportItem::Builder item, const call_details& c) {
+  if (c == call_details{}) return;
+  auto w = item.initCall();
+  w.setEnd(to_wire(c.end));
+  w.setElapsed(saturated(c.elapsed));
+  w.setInterval(saturated(c.interval));
+  w.setExpectedExitCode(c.expected_exit_code);
+  if (!c.output.empty()) w.setOutput(c.output);
+}
 void fill_item(wire::command::ReportItem::Builder w, const act_done& c) {
   w.setResource(c.resource.text);
   w.setOrdinal(c.ordinal);
   w.setExitCode(c.exit_code);
+  fill_call(w, c.call);
   w.setNote(c.note);
   auto done = w.initActDone();
   done.setAct(c.act.value);
@@ -118,12 +134,14 @@ void fill_item(wire::command::ReportItem::Builder w, const probed& c) {
   w.setResource(c.resource.text);
   w.setOrdinal(c.ordinal);
   w.setExitCode(c.exit_code);
+  fill_call(w, c.call);
   w.setProbed(to_wire(c.found));
 }
 void fill_item(wire::command::ReportItem::Builder w, const monitored& c) {
   w.setResource(c.resource.text);
   w.setOrdinal(c.ordinal);
   w.setExitCode(c.exit_code);
+  fill_call(w, c.call);
   w.setNote(c.note);
   w.setMonitored(c.healthy);
   w.setOnFail(to_wire(c.on_fail));
@@ -201,10 +219,14 @@ void fill(wire_command::Builder b, const voters_elected& c) {
 }
 void fill(wire_command::Builder b, const tick&) { b.setTick(); }
 void fill(wire_command::Builder b, const denied& c) { c.lapsed ? b.setLapsed(c.what) : b.setDenied(c.what); }
+void fill(wire_command::Builder b, const late_power_off& c) { b.setLatePowerOff(c.target.text); }
+void fill(wire_command::Builder b, const storage_report& c) { updates_wire::write(b.initStorageReport(), c); }
+void fill(wire_command::Builder b, const ticket_set& c) { updates_wire::write(b.initTicketSet(), c); }
+void fill(wire_command::Builder b, const fork_report& c) { updates_wire::write(b.initForkReport(), c); }
+void fill(wire_command::Builder b, const alert_progress& c) { updates_wire::write(b.initAlertProgress(), c); }
 
-// Of a Provenance, or of what begins like one.
-template <class Builder>
-void fill_provenance(Builder w, const provenance& p) {
+void fill(wire_command::Builder b, const provenance& p) {
+  auto w = b.initFrom();
   w.setLevel(p.level);
   w.setAt(to_wire(p.at));
   auto causes = w.initCauses(list_size(p.causes));
@@ -216,13 +238,6 @@ void fill_provenance(Builder w, const provenance& p) {
   by.setUser(p.by.user.value_or(""));
   w.setClient(p.client.value);
   w.setSequence(p.sequence);
-}
-
-// The first pointer of a command is that to its provenance.
-void fill(wire_command::Builder b, const provenance& p) {
-  if (p.patience.count() == 0 && p.read_to == log_index{}) return fill_provenance(b.initFrom(), p);
-  auto w = capnp::AnyStruct::Builder(wire_command::Builder(b)).getPointerSection()[0].initAs<wire::command::CarriedProvenance>();
-  fill_provenance(w, p);
   w.setPatience(static_cast<std::uint32_t>(p.patience.count()));
   w.setReadTo(p.read_to.value);
 }
@@ -230,9 +245,7 @@ void fill(wire_command::Builder b, const provenance& p) {
 // --- from the wire ---
 
 provenance provenance_from(wire_command::Reader command) {
-  auto pointers = capnp::AnyStruct::Reader(command).getPointerSection();
-  wire::command::CarriedProvenance::Reader r; // of one that says nothing
-  if (pointers.size() > 0) r = pointers[0].getAs<wire::command::CarriedProvenance>();
+  auto r = command.getFrom();
   provenance p;
   p.level = r.getLevel();
   p.at = stamp_from(r.getAt());
@@ -263,6 +276,8 @@ directive directive_from(wire::command::Directive::Reader r) {
   d.to = name_from<node_name>(r.getTo(), "node");
   d.note = text_from(r.getNote(), max_note, "note");
   if (r.getHasExpiry()) d.expires = stamp_from(r.getExpires());
+  if (r.getHasBoot()) d.boot = log_index{r.getBoot()};
+  d.ticket = text_from(r.getTicket(), max_note, "ticket");
   return d;
 }
 
@@ -279,6 +294,7 @@ act act_from(wire::command::Act::Reader r) {
   a.at = cell_from(r.getAt());
   a.action = enum_from(r.getAction(), config::action::demote, "action");
   a.session = session_id{r.getSession()};
+  if (r.hasMigrateTo()) a.migrate_to = name_from<node_name>(r.getMigrateTo(), "node");
   bounded(r.getIfs().size(), max_ifs, "conditions");
   for (auto w : r.getIfs())
     a.ifs.push_back({enum_from(w.getKind(), relies_on::what::standby, "condition"),
@@ -287,19 +303,27 @@ act act_from(wire::command::Act::Reader r) {
   return a;
 }
 
+call_details call_from(wire::command::CallDetails::Reader r) {
+  return {enum_from(r.getEnd(), call_end::error, "end of a call"), std::chrono::milliseconds{r.getElapsed()},
+          std::chrono::milliseconds{r.getInterval()}, r.getExpectedExitCode(),
+          text_from(r.getOutput(), max_agent_output, "agent output")};
+}
+
 report_item item_from(wire::command::ReportItem::Reader r) {
   auto resource = name_from<resource_name>(r.getResource(), "resource");
   auto note = text_from(r.getNote(), max_note, "note");
+  auto call = call_from(r.getCall());
   switch (r.which()) {
   case wire::command::ReportItem::ACT_DONE:
     return act_done{resource, r.getOrdinal(), log_index{r.getActDone().getAct()},
-                    enum_from(r.getActDone().getEnd(), act_end::stuck, "end of an act"), r.getExitCode(), note};
+                    enum_from(r.getActDone().getEnd(), act_end::stuck, "end of an act"), r.getExitCode(), note, call};
   case wire::command::ReportItem::PROBED:
-    return probed{resource, r.getOrdinal(), enum_from(r.getProbed(), finding::failed, "finding"), r.getExitCode()};
+    return probed{resource, r.getOrdinal(), enum_from(r.getProbed(), finding::failed, "finding"), r.getExitCode(),
+                  call};
   case wire::command::ReportItem::MONITORED:
     return monitored{
         resource,        r.getOrdinal(), r.getMonitored(),
-        r.getExitCode(), note,           enum_from(r.getOnFail(), config::last_consequence, "consequence")};
+        r.getExitCode(), note,           enum_from(r.getOnFail(), config::last_consequence, "consequence"), call};
   case wire::command::ReportItem::NOTIFIED:
     return notified{resource, r.getOrdinal(), log_index{r.getNotified().getRound()},
                     enum_from(r.getNotified().getStage(), notice_stage::after, "stage")};
@@ -335,7 +359,7 @@ body membership_from(wire_command::Reader r) {
   default: {
     auto l = r.getNodeLost();
     return node_lost{name_from<node_name>(l.getNode(), "node"), session_id{l.getSession()},
-                     text_from(l.getEvidence(), max_note, "evidence")};
+                     text_from(l.getEvidence(), max_note, "evidence"), std::chrono::milliseconds{l.getSilence()}};
   }
   }
 }
@@ -401,11 +425,7 @@ body body_from(wire_command::Reader r) {
   case wire_command::CONFIG_SET:
     return config_set{log_index{r.getConfigSet().getReplaces()},
                       config::cluster_from(r.getConfigSet().getConfiguration()),
-                      {}};
-  case wire_command::CONFIG_SET_NOTED:
-    return config_set{log_index{r.getConfigSetNoted().getReplaces()},
-                      config::cluster_from(r.getConfigSetNoted().getConfiguration()),
-                      text_from(r.getConfigSetNoted().getNote(), max_note, "note")};
+                      text_from(r.getConfigSet().getNote(), max_note, "note")};
   case wire_command::DIRECTIVE: return directive_from(r.getDirective());
   case wire_command::CLEANUP:
     return cleanup{name_from<resource_name>(r.getCleanup().getResource(), "resource"),
@@ -425,6 +445,11 @@ body body_from(wire_command::Reader r) {
   case wire_command::VOTERS_ELECTED: return voters_from(r.getVotersElected());
   case wire_command::CALENDARS: return calendars_from(r.getCalendars());
   case wire_command::LEASE: return lease_from(r.getLease());
+  case wire_command::LATE_POWER_OFF: return late_power_off{name_from<node_name>(r.getLatePowerOff(), "node")};
+  case wire_command::STORAGE_REPORT: return updates_wire::read(r.getStorageReport());
+  case wire_command::TICKET_SET: return updates_wire::read(r.getTicketSet());
+  case wire_command::FORK_REPORT: return updates_wire::read(r.getForkReport());
+  case wire_command::ALERT_PROGRESS: return updates_wire::read(r.getAlertProgress());
   case wire_command::DENIED: return denied{text_from(r.getDenied(), max_note, "order")};
   case wire_command::LAPSED: return denied{text_from(r.getLapsed(), max_note, "order"), true};
   }
@@ -453,7 +478,8 @@ byte_buffer encode_compatible(const body& what) {
 }
 
 bool can_encode(const body& what, std::uint32_t level) {
-  if (has(level, feature::typed_schema)) return true;
+  // Other commands lose only details for people, such as call_details. They must never be held back for that.
+  if (has(level, feature::typed_schema) || !std::holds_alternative<config_set>(what)) return true;
   auto back = legacy::decode(legacy::encode({{.level = level}, what}));
   // A command that no level can decode is not a question of the level. The receiver's decoder reports what is wrong.
   return back ? back->what == what : !decode(encode({{}, what}));

@@ -1,5 +1,6 @@
 #include "messages/command/command_wire.hpp"
 #include "messages/command/record_codec.hpp"
+#include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/wire_format.hpp"
 
@@ -35,7 +36,7 @@ presence presence_from(wire::state::Member::Reader r) {
   switch (r.getPresence()) {
   case 0: return never_seen{};
   case 1: return joined{};
-  case 2: return detached{since};
+  case 2: return detached{stamp_from(r.getDetachedUntil())};
   case 3: return under_suspicion{since, evidence};
   case 4: return lost{since, evidence};
   case 5: return down{since};
@@ -63,12 +64,12 @@ member member_from(wire::state::Member::Reader r) {
 
 phase phase_from(wire::state::Holder::Reader r) {
   switch (r.getPhase()) {
-  case 0: return starting{r.getFlag()};
-  case 1: return running{r.getFlag(), r.getExitCode(), r.getInstead() == to_wire(config::consequence::demote)};
-  case 2: return failed{r.getExitCode(), r.getFlag()};
+  case 0: return starting{r.getArriving()};
+  case 1: return running{r.getHealthy(), r.getExitCode(), r.getToDemote()};
+  case 2: return failed{r.getExitCode(), r.getDemoteFailed()};
   case 3:
-    return stop_failed{r.getExitCode(), r.getFlag(),
-                       enum_from(r.getInstead(), config::last_consequence, "consequence")};
+    return stop_failed{r.getExitCode(), r.getStuck(),
+                       enum_from(r.getOnFail(), config::last_consequence, "consequence")};
   case 4: return unknown{};
   default: throw malformed{"unknown phase"};
   }
@@ -95,7 +96,10 @@ attempt attempt_from(wire::state::Attempt::Reader r) {
           r.getLevel(),
           stamp_from(r.getOpenedAt()),
           enum_from(r.getEnded(), attempt::end::executor_lost, "end of an attempt"),
-          text_from(r.getNote(), command::max_note, "note")};
+          text_from(r.getNote(), command::max_note, "note"),
+          r.getByOperator(),
+          r.getFailures(),
+          text_from(r.getLastError(), command::max_note, "error")};
 }
 
 charter charter_from(wire::state::Charter::Reader r) {
@@ -139,6 +143,7 @@ directive stored_directive_from(wire::state::StoredDirective::Reader r) {
   directive d{enum_from(r.getRole(), config::role::promoted, "role"), node_from(r.getTo()),
               text_from(r.getOwner(), command::max_note, "owner"), text_from(r.getNote(), command::max_note, "note"),
               std::nullopt};
+  d.ticket = text_from(r.getTicket(), command::max_note, "ticket");
   if (r.getHasExpiry()) d.expires = stamp_from(r.getExpires());
   return d;
 }
@@ -153,10 +158,24 @@ kept_version kept_version_from(wire::state::KeptVersion::Reader r) {
   return v;
 }
 
-// The wire has the lower 32 bits of it, which last until 2106: the newest such moment that is not after `now`.
-std::chrono::sys_seconds moment_from(std::uint32_t low, stamp now) {
-  auto newest = std::chrono::floor<std::chrono::seconds>(now);
-  return newest - std::chrono::seconds{static_cast<std::uint32_t>(newest.time_since_epoch().count()) - low};
+failures failures_from(wire::state::Failures::Reader r) {
+  if (r.getBygone() > r.getCount()) throw malformed{"the count of earlier failures exceeds the fail count"};
+  bounded(std::max(r.getFailedStarts(), r.getFailedPromotes()), max_in_a_row, "consecutive failures");
+  failures f{r.getCount(), stamp_from(r.getLast()), r.getExitCode(), text_from(r.getNote(), command::max_note, "note")};
+  f.failed_starts = r.getFailedStarts();
+  f.failed_promotes = r.getFailedPromotes();
+  f.bygone = r.getBygone();
+  if (r.getWasFenced()) f.died_with_it = std::chrono::floor<std::chrono::seconds>(stamp_from(r.getFencedAt()));
+  f.operation = enum_from(r.getOperation(), failed_operation::probe, "operation");
+  f.output = text_from(r.getOutput(), command::max_agent_output, "agent output");
+  return f;
+}
+
+clock_history clock_history_from(capnp::List<wire::state::ClockPeriod>::Reader list) {
+  clock_history history;
+  bounded(list.size(), max_clock_periods, "clock periods");
+  for (auto r : list) history.periods.push_back({stamp_from(r.getUntil()), std::chrono::milliseconds{r.getAhead()}});
+  return history;
 }
 
 kept_news news_from(wire::state::News::Reader r) {
@@ -171,9 +190,9 @@ kept_news news_from(wire::state::News::Reader r) {
   return n;
 }
 
-// Calls `put(key, value)` with the record of this entry; `now` is the state's.
+// Calls `put(key, value)` with the record of this entry.
 template <class Put>
-void read_entry(wire_entry::Reader e, stamp now, Put put) {
+void read_entry(wire_entry::Reader e, Put put) {
   switch (e.which()) {
   case wire_entry::CONFIGURATION: return put(configuration_key{}, configuration_from(e.getConfiguration()));
   case wire_entry::DEFINITION: {
@@ -195,18 +214,28 @@ void read_entry(wire_entry::Reader e, stamp now, Put put) {
                assignment{places_from(e.getAssignment().getPlaces())});
   case wire_entry::ATTEMPT:
     return put(attempt_key{node_from(e.getAttempt().getTarget())}, attempt_from(e.getAttempt()));
-  case wire_entry::FAILURES:
-  case wire_entry::FAILURES_WITH_PAST: {
-    auto f = e.isFailures() ? e.getFailures() : e.getFailuresWithPast().getAll();
-    auto bygone = e.isFailures() ? 0 : e.getFailuresWithPast().getBygone();
-    if (bygone > f.getCount()) throw malformed{"more failures are bygone than there were"};
-    std::optional<std::chrono::sys_seconds> died;
-    if (auto at = f.getDiedWithIt(); at != 0) died = moment_from(at, now);
-    return put(failure_key{resource_from(f.getResource()), node_from(f.getNode())},
-               failures{f.getCount(), stamp_from(f.getLast()), f.getExitCode(),
-                        text_from(f.getNote(), command::max_note, "note"), f.getFailedStarts(), died,
-                        f.getFailedPromotes(), bygone});
+  case wire_entry::FAILURES: {
+    auto f = e.getFailures();
+    return put(failure_key{resource_from(f.getResource()), node_from(f.getNode())}, failures_from(f));
   }
+  case wire_entry::STORAGE:
+    return put(storage_key{node_from(e.getStorage().getNode())}, updates_wire::read(e.getStorage()));
+  case wire_entry::TICKET: {
+    auto ticket = updates_wire::read(e.getTicket());
+    return put(ticket_key{ticket.name}, ticket_record{ticket.state});
+  }
+  case wire_entry::FORK:
+    return put(fork_key{node_from(e.getFork().getNode())}, fork_record{journal_id{e.getFork().getJournal()}});
+  case wire_entry::ALERT_PROGRESS: {
+    auto progress = updates_wire::read(e.getAlertProgress());
+    if (!progress.position) throw malformed{"the progress of an alert has no position"};
+    return put(alert_progress_key{progress.alert}, *progress.position);
+  }
+  case wire_entry::CLEANUP:
+    return put(cleanup_key{},
+               last_cleanup{log_index{e.getCleanup().getAt()}, resource_from(e.getCleanup().getResource())});
+  case wire_entry::RECOVERY: return put(recovery_key{}, updates_wire::read(e.getRecovery()));
+  case wire_entry::CLOCK_HISTORY: return put(clock_history_key{}, clock_history_from(e.getClockHistory()));
   case wire_entry::DIRECTIVE: {
     auto d = e.getDirective();
     return put(directive_key{enum_from(d.getKind(), command::last_directive, "directive"),
@@ -255,7 +284,7 @@ result<snapshot_header> decode_entries(byte_view bytes, const entry_sink& sink) 
   return decode_canonical<wire_snapshot>(bytes, {.max_bytes = max_snapshot}, [&](wire_snapshot::Reader r) {
     snapshot_header header{log_index{r.getIndex()}, stamp_from(r.getNow()), bytes_from<32>(r.getDigest(), "digest")};
     for (auto e : r.getEntries())
-      read_entry(e, header.now, [&](const auto& key, const auto& value) {
+      read_entry(e, [&](const auto& key, const auto& value) {
         sink({std::pair{&key, &value}, log_index{e.getVersion()}, enum_from(e.getWhy(), reason::formation, "reason"),
               log_index{e.getCause()}});
       });

@@ -1,5 +1,6 @@
 #include "messages/command/command_wire.hpp"
 #include "messages/command/record_codec.hpp"
+#include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/wire_format.hpp"
 
@@ -38,7 +39,7 @@ void fill(wire_entry::Builder e, const definition_key& key, const definition& va
 // Presence: its number on the wire is its place in the variant.
 void fill_presence(wire::state::Member::Builder w, const presence& here) {
   w.setPresence(static_cast<std::uint8_t>(here.index()));
-  if (auto* d = std::get_if<detached>(&here)) w.setSince(to_wire(d->until));
+  if (auto* d = std::get_if<detached>(&here)) w.setDetachedUntil(to_wire(d->until));
   if (auto* u = std::get_if<under_suspicion>(&here)) w.setSince(to_wire(u->since)), w.setEvidence(u->evidence);
   if (auto* l = std::get_if<lost>(&here)) w.setSince(to_wire(l->since)), w.setEvidence(l->evidence);
   if (auto* d = std::get_if<down>(&here)) w.setSince(to_wire(d->since));
@@ -78,14 +79,14 @@ void fill(wire_entry::Builder e, const holder_key& key, const holder& h) {
   w.setNode(key.node.text);
   w.setBoot(key.boot.value);
   w.setPhase(static_cast<std::uint8_t>(h.now.index()));
-  if (auto* s = std::get_if<starting>(&h.now)) w.setFlag(s->arriving);
+  if (auto* s = std::get_if<starting>(&h.now)) w.setArriving(s->arriving);
   if (auto* r = std::get_if<running>(&h.now)) {
-    w.setExitCode(r->exit_code), w.setFlag(r->healthy);
-    if (r->to_demote) w.setInstead(to_wire(config::consequence::demote));
+    w.setExitCode(r->exit_code), w.setHealthy(r->healthy);
+    w.setToDemote(r->to_demote);
   }
-  if (auto* f = std::get_if<failed>(&h.now)) w.setExitCode(f->exit_code), w.setFlag(f->demote);
+  if (auto* f = std::get_if<failed>(&h.now)) w.setExitCode(f->exit_code), w.setDemoteFailed(f->demote);
   if (auto* f = std::get_if<stop_failed>(&h.now))
-    w.setExitCode(f->exit_code), w.setFlag(f->stuck), w.setInstead(to_wire(f->instead));
+    w.setExitCode(f->exit_code), w.setStuck(f->stuck), w.setOnFail(to_wire(f->instead));
   w.setRole(to_wire(h.role));
   if (h.open) {
     w.setOpenAct(h.open->id.value);
@@ -115,11 +116,13 @@ void fill(wire_entry::Builder e, const attempt_key& key, const attempt& a) {
   w.setOpenedAt(to_wire(a.opened_at));
   w.setEnded(to_wire(a.ended));
   w.setNote(a.note);
+  w.setByOperator(a.by_operator);
+  w.setFailures(a.failures);
+  w.setLastError(a.last_error);
 }
 
 void fill(wire_entry::Builder e, const failure_key& key, const failures& f) {
-  auto w = f.bygone == 0 ? e.initFailures() : e.initFailuresWithPast().initAll();
-  if (f.bygone != 0) e.getFailuresWithPast().setBygone(f.bygone);
+  auto w = e.initFailures();
   w.setResource(key.resource.text);
   w.setNode(key.node.text);
   w.setCount(f.count);
@@ -127,9 +130,13 @@ void fill(wire_entry::Builder e, const failure_key& key, const failures& f) {
   w.setExitCode(f.exit_code);
   w.setNote(f.note);
   TROUPE_ASSERT(f.failed_starts <= max_in_a_row && f.failed_promotes <= max_in_a_row, "more are not counted");
-  w.setFailedStarts(static_cast<std::uint16_t>(f.failed_starts));
-  w.setFailedPromotes(static_cast<std::uint16_t>(f.failed_promotes));
-  if (f.died_with_it) w.setDiedWithIt(static_cast<std::uint32_t>(f.died_with_it->time_since_epoch().count()));
+  w.setFailedStarts(f.failed_starts);
+  w.setFailedPromotes(f.failed_promotes);
+  w.setBygone(f.bygone);
+  w.setWasFenced(f.died_with_it.has_value());
+  if (f.died_with_it) w.setFencedAt(to_wire(stamp{*f.died_with_it}));
+  w.setOperation(to_wire(f.operation));
+  w.setOutput(f.output);
 }
 
 void fill(wire_entry::Builder e, const directive_key& key, const directive& d) {
@@ -140,6 +147,7 @@ void fill(wire_entry::Builder e, const directive_key& key, const directive& d) {
   w.setTo(d.to.text);
   w.setOwner(d.owner);
   w.setNote(d.note);
+  w.setTicket(d.ticket);
   w.setHasExpiry(d.expires.has_value());
   w.setExpires(d.expires ? to_wire(*d.expires) : 0);
 }
@@ -238,6 +246,42 @@ void fill(wire_entry::Builder e, const news_key& key, const kept_news& n) {
   for (unsigned i = 0; i < actions.size(); ++i) actions.set(i, to_wire(n.actions[i]));
   w.setAfterGap(n.after_gap);
   w.setRests(n.rests);
+}
+
+void fill(wire_entry::Builder e, const storage_key& key, const storage_record& record) {
+  updates_wire::write(e.initStorage(), key.node, record);
+}
+
+void fill(wire_entry::Builder e, const ticket_key& key, const ticket_record& record) {
+  updates_wire::write(e.initTicket(), {key.name, record.state});
+}
+
+void fill(wire_entry::Builder e, const fork_key& key, const fork_record& record) {
+  auto w = e.initFork();
+  w.setNode(key.node.text);
+  w.setJournal(record.journal.value);
+}
+
+void fill(wire_entry::Builder e, const alert_progress_key& key, const command::alert_position& position) {
+  updates_wire::write(e.initAlertProgress(), {key.alert, position});
+}
+
+void fill(wire_entry::Builder e, const cleanup_key&, const last_cleanup& record) {
+  auto w = e.initCleanup();
+  w.setAt(record.at.value);
+  w.setResource(record.resource.text);
+}
+
+void fill(wire_entry::Builder e, const recovery_key&, const recovery_record& record) {
+  updates_wire::write(e.initRecovery(), record);
+}
+
+void fill(wire_entry::Builder e, const clock_history_key&, const clock_history& record) {
+  auto list = e.initClockHistory(list_size(record.periods));
+  for (unsigned i = 0; i < list.size(); ++i) {
+    list[i].setUntil(to_wire(record.periods[i].until));
+    list[i].setAhead(record.periods[i].ahead.count());
+  }
 }
 
 void fill_record(wire_entry::Builder e, const record_view& record) {

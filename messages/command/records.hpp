@@ -5,6 +5,7 @@
 
 #include "messages/command/command.hpp"
 #include "messages/command/genesis.hpp"
+#include "messages/command/update_records.hpp"
 
 #include <compare>
 #include <map>
@@ -195,6 +196,9 @@ struct attempt {
   stamp opened_at{};
   enum class end : std::uint8_t { open, proved, failed, executor_lost } ended = end::open;
   std::string note{};
+  bool by_operator = false; // proved: an operator confirmed that it is off; failed: an operator cancelled it
+  std::uint32_t failures = 0; // consecutive failed attempts, including this one (feature::fence_failure_counts)
+  std::string last_error{};   // of the latest of them
   bool operator==(const attempt&) const = default;
 };
 
@@ -217,6 +221,7 @@ struct failure_key {
   auto operator<=>(const failure_key&) const = default;
 };
 inline constexpr std::uint32_t max_in_a_row = 65535; // of failed starts, of failed promotes: more are not counted
+enum class failed_operation : std::uint8_t { unknown, start, stop, promote, demote, monitor, probe };
 struct failures {
   std::uint32_t count = 0;
   stamp last{};
@@ -228,6 +233,8 @@ struct failures {
   std::optional<std::chrono::sys_seconds> died_with_it{};
   std::uint32_t failed_promotes = 0; // since the last one that succeeded here; also after a start that did
   std::uint32_t bygone = 0;          // of `count`: it has been well for a while after these (level 8)
+  failed_operation operation{};      // of the last failure (feature::failure_records)
+  std::string output{};              // of its agent call (feature::call_details)
   [[nodiscard]] std::uint32_t in_a_row() const { return count - bygone; }
   bool operator==(const failures&) const = default;
 };
@@ -243,6 +250,7 @@ struct directive {
   std::string owner{};
   std::string note{};
   std::optional<stamp> expires{};
+  std::string ticket{}; // maintenance: the ticket whose revocation caused it
   bool operator==(const directive&) const = default;
 };
 
@@ -300,6 +308,22 @@ struct calendars_key {
   auto operator<=>(const calendars_key&) const = default;
 };
 using calendars = command::calendars;
+
+// Earlier values of calendars::ahead (feature::stable_dates). Cluster time stands still while all nodes are off, so the
+// offset grows at each cold start. A past moment keeps its date only if it is converted with the offset of its time.
+inline constexpr std::size_t max_clock_periods = 512; // the oldest is dropped
+struct clock_history_key {
+  auto operator<=>(const clock_history_key&) const = default;
+};
+struct clock_period {
+  stamp until{}; // cluster time, inclusive
+  std::chrono::milliseconds ahead{};
+  bool operator==(const clock_period&) const = default;
+};
+struct clock_history {
+  std::vector<clock_period> periods{}; // oldest first
+  bool operator==(const clock_history&) const = default;
+};
 
 // --- configurations that are or were in force (level 8). No rule reads them: they are for who wants one back ---
 inline constexpr std::size_t max_kept_versions = 20;
@@ -369,7 +393,9 @@ struct charter { // what makes it this cluster
   each(failure_key, failures) each(directive_key, directive) each(client_key, last_answer) each(charter_key, charter)  \
   each(attribute_key, attribute) each(notices_key, notices) each(calendars_key, calendars) each(lease_key, lease)      \
   each(untold_key, untold) each(kept_version_key, kept_version) each(news_key, kept_news) \
-  each(succession_key, succession)
+  each(succession_key, succession) each(storage_key, storage_record) each(ticket_key, ticket_record)                   \
+  each(fork_key, fork_record) each(alert_progress_key, command::alert_position) each(cleanup_key, last_cleanup)        \
+  each(recovery_key, recovery_record) each(clock_history_key, clock_history)
 
 template <class Key>
 struct record_of;

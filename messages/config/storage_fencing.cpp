@@ -4,13 +4,10 @@
 
 #include <algorithm>
 #include <array>
-#include <sstream>
 
 namespace troupe::config {
 
 namespace storage_detail {
-
-constexpr std::array<std::string_view, 3> words{"ask", "in", "failed"};
 
 // FNV-1a. Keys on disks and records in the log are made of it: it never changes.
 std::uint64_t hash_of(std::string_view text) {
@@ -60,24 +57,6 @@ bool goes_by_keys(const fence_device& d) {
 std::string reservation_key(const fence_device& d, const node_name& n) {
   if (auto given = d.plugs.find(n); given != d.plugs.end()) return given->second;
   return fmt::format("7{:015x}", storage_detail::hash_of(n.text) & 0x0fffffffffffffff); // agents compare it as text
-}
-
-std::string text_of(const storage_word& w) {
-  return fmt::format("{} {} {}{}{}", storage_detail::words.at(static_cast<std::size_t>(w.what)), w.session.value,
-                     w.devices, w.note.empty() ? "" : " ", w.note);
-}
-
-std::optional<storage_word> storage_word_in(std::string_view text) {
-  using storage_detail::words;
-  std::istringstream in{std::string(text)};
-  std::string what;
-  storage_word out;
-  if (!(in >> what >> out.session.value >> out.devices)) return std::nullopt;
-  const auto* known = std::ranges::find(words, what);
-  if (known == words.end()) return std::nullopt;
-  out.what = static_cast<storage_word::says>(known - words.begin());
-  std::getline(in >> std::ws, out.note);
-  return out;
 }
 
 } // namespace troupe::config

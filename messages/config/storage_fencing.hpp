@@ -27,18 +27,4 @@ bool goes_by_keys(const fence_device& d);
 // Its entry in `plugs`, else one that is made of its name.
 std::string reservation_key(const fence_device& d, const node_name& n);
 
-// --- a node's word ---
-inline constexpr std::string_view storage_attribute = "fencing/storage"; // of the node, for ever
-
-struct storage_word {
-  enum class says : std::uint8_t { ask, in, failed }; // may I call `on`? It reads back as on. It does not
-  says what{};
-  session_id session{};
-  std::string devices{}; // their fingerprint
-  std::string note{};    // why it failed
-  bool operator==(const storage_word&) const = default;
-};
-std::string text_of(const storage_word& w);
-std::optional<storage_word> storage_word_in(std::string_view text);
-
 } // namespace troupe::config

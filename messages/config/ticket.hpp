@@ -10,7 +10,6 @@
 namespace troupe::config {
 
 inline constexpr std::string_view ticket_prefix = "ticket:"; // in a condition; no attribute name has a colon
-inline constexpr std::string_view ticket_granted = "granted", ticket_standby = "standby", ticket_revoked = "revoked";
 
 inline std::string ticket_attribute(std::string_view name) {
   return std::string(ticket_prefix) + std::string(name);

@@ -139,9 +139,6 @@ std::string lifting(command::directive_kind kind, const std::string& subject);
 // What operators may put into the log. All else is said by nodes, on grounds that nobody can type.
 bool may_order(const command::body& what);
 
-// How far an alert has come (actors/alerts/mark.hpp). It changes with every event, and means nothing to people.
-bool is_bookkeeping(const command::attribute_item& a);
-
 // --- answers ---
 struct failed { // there is no answer, or nothing was done; says what to do
   std::string why{};
@@ -304,6 +301,7 @@ struct directive_line {
   std::string note{};
   std::optional<stamp> expires{};
   std::optional<duration> left{}; // until then, when it was asked
+  std::string ticket{};           // maintenance: the ticket whose revocation caused it
   bool operator==(const directive_line&) const = default;
 };
 struct calendar_line { // one that is off by more than a second

@@ -2,6 +2,7 @@
 #include "messages/console/console_fields.hpp"
 
 #include "messages/command/command_codec.hpp"
+#include "messages/command/released_notes.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/events/event_fields.hpp"
 #include "messages/findings/kinds.hpp"
@@ -284,6 +285,8 @@ static void fields(wire_fields& w, directive_line& x) {
   w("note", x.note, command::max_note);
   w.maybe("hasExpiry", "expires", x.expires);
   w.unless(duration{-1}, "left", x.left);
+  w("ticket", x.ticket, command::max_note);
+  if (w.reads() && x.ticket.empty()) x.ticket = compat::ticket_in_note(x.kind, x.note); // from a released daemon
 }
 static void fields(wire_fields& w, calendar_line& x) {
   w("node", x.node);

@@ -1,4 +1,5 @@
 #include "messages/command/command_codec.hpp"
+#include "messages/legacy/command_forms.hpp"
 #include "messages/legacy/command_parts.hpp"
 #include "messages/legacy/config_wire.hpp"
 #include "messages/legacy/legacy.hpp"
@@ -220,7 +221,7 @@ body body_from(wire_command::Reader r) {
 
 result<command> decode(byte_view bytes) {
   return decode_message<wire_command>(bytes, {.max_bytes = max_encoded}, [](wire_command::Reader r) {
-    return command{provenance_from(r), body_from(r)};
+    return compat::typed_command({provenance_from(r), body_from(r)});
   });
 }
 

@@ -1,3 +1,4 @@
+#include "messages/legacy/command_forms.hpp"
 #include "messages/legacy/command_parts.hpp"
 #include "messages/legacy/config_wire.hpp"
 #include "messages/legacy/legacy.hpp"
@@ -60,7 +61,7 @@ void fill(wire_command::Builder b, const directive& c) {
   w.setLifted(c.lifted);
   w.setRole(to_wire(c.role));
   w.setTo(c.to.text);
-  w.setNote(c.note);
+  w.setNote(compat::stored_note(c));
   w.setHasExpiry(c.expires.has_value());
   w.setExpires(c.expires ? to_wire(*c.expires) : 0);
 }
@@ -86,13 +87,14 @@ void fill(wire_command::Builder b, const act& c) {
   fill(w.initAt(), c.at);
   w.setAction(to_wire(c.action));
   w.setSession(c.session.value);
-  auto ifs = w.initIfs(list_size(c.ifs));
+  auto stored = compat::stored_preconditions(c);
+  auto ifs = w.initIfs(list_size(stored));
   for (unsigned i = 0; i < ifs.size(); ++i) {
-    ifs[i].setKind(to_wire(c.ifs[i].kind));
-    ifs[i].setResource(c.ifs[i].resource.text);
-    ifs[i].setOrdinal(c.ifs[i].ordinal);
-    ifs[i].setNode(c.ifs[i].node.text);
-    ifs[i].setVersion(c.ifs[i].version.value);
+    ifs[i].setKind(to_wire(stored[i].kind));
+    ifs[i].setResource(stored[i].resource.text);
+    ifs[i].setOrdinal(stored[i].ordinal);
+    ifs[i].setNode(stored[i].node.text);
+    ifs[i].setVersion(stored[i].version.value);
   }
 }
 void fill(wire_command::Builder b, const withdraw& c) {
@@ -205,6 +207,14 @@ void fill(wire_command::Builder b, const denied& c) {
   c.lapsed ? b.setLapsed(c.what) : b.setDenied(c.what);
 }
 
+template <class Body>
+requires requires(const Body& typed) {
+  compat::stored_form(typed);
+}
+void fill(wire_command::Builder b, const Body& c) {
+  fill(b, compat::stored_form(c));
+}
+
 // Of a Provenance, or of what begins like one.
 template <class Builder>
 void fill_provenance(Builder w, const provenance& p) {
@@ -236,7 +246,7 @@ void fill(wire_command::Builder b, const provenance& p) {
 
 byte_buffer encode(const command& c) {
   return encode_message<wire_command>([&](wire_command::Builder b) {
-    fill(b, c.from);
+    fill(b, compat::stored_provenance(c));
     std::visit([&](auto& what) { fill(b, what); }, c.what);
   });
 }

@@ -19,6 +19,7 @@ legacy_schema_lib = static_library('legacy_schema', legacy_code, dependencies: c
 legacy_lib = static_library('legacy', legacy_headers,
   'command_decode.cpp',
   'command_encode.cpp',
+  'command_forms.cpp',
   'config_decode.cpp',
   'config_encode.cpp',
   'config_more.cpp',

@@ -1,3 +1,6 @@
+#include "messages/command/attribute_forms.hpp"
+#include "messages/command/released_notes.hpp"
+#include "messages/legacy/attempt_note.hpp"
 #include "messages/legacy/command_parts.hpp"
 #include "messages/legacy/config_wire.hpp"
 #include "messages/legacy/legacy.hpp"
@@ -139,6 +142,7 @@ directive stored_directive_from(wire::legacy_state::StoredDirective::Reader r) {
   directive d{enum_from(r.getRole(), config::role::promoted, "role"), node_from(r.getTo()),
               text_from(r.getOwner(), command::max_note, "owner"), text_from(r.getNote(), command::max_note, "note"),
               std::nullopt};
+  d.ticket = compat::ticket_in_note(static_cast<command::directive_kind>(r.getKind()), d.note);
   if (r.getHasExpiry()) d.expires = stamp_from(r.getExpires());
   return d;
 }
@@ -194,7 +198,7 @@ void read_entry(wire_entry::Reader e, stamp now, Put put) {
     return put(assignment_key{resource_from(e.getAssignment().getResource())},
                assignment{places_from(e.getAssignment().getPlaces())});
   case wire_entry::ATTEMPT:
-    return put(attempt_key{node_from(e.getAttempt().getTarget())}, attempt_from(e.getAttempt()));
+    return put(attempt_key{node_from(e.getAttempt().getTarget())}, typed_attempt(attempt_from(e.getAttempt())));
   case wire_entry::FAILURES:
   case wire_entry::FAILURES_WITH_PAST: {
     auto f = e.isFailures() ? e.getFailures() : e.getFailuresWithPast().getAll();
@@ -222,9 +226,10 @@ void read_entry(wire_entry::Reader e, stamp now, Put put) {
   case wire_entry::CHARTER: return put(charter_key{}, charter_from(e.getCharter()));
   case wire_entry::ATTRIBUTE: {
     auto a = e.getAttribute();
-    return put(attribute_key{node_from(a.getNode()), enum_from(a.getLasts(), command::lifetime::forever, "lifetime"),
-                             text_from(a.getName(), command::max_attribute_name, "attribute")},
-               attribute{text_from(a.getValue(), command::max_attribute_value, "value")});
+    return compat::read_attribute({node_from(a.getNode()),
+                                   enum_from(a.getLasts(), command::lifetime::forever, "lifetime"),
+                                   text_from(a.getName(), command::max_attribute_name, "attribute")},
+                                  text_from(a.getValue(), command::max_attribute_value, "value"), put);
   }
   case wire_entry::NOTICES:
     return put(notices_key{resource_from(e.getNotices().getResource())}, notices_from(e.getNotices()));

@@ -1,3 +1,5 @@
+#include "messages/command/attribute_forms.hpp"
+#include "messages/legacy/attempt_note.hpp"
 #include "messages/legacy/command_parts.hpp"
 #include "messages/legacy/config_wire.hpp"
 #include "messages/legacy/legacy.hpp"
@@ -114,7 +116,7 @@ void fill(wire_entry::Builder e, const attempt_key& key, const attempt& a) {
   w.setLevel(a.level);
   w.setOpenedAt(to_wire(a.opened_at));
   w.setEnded(to_wire(a.ended));
-  w.setNote(a.note);
+  w.setNote(attempt_note(a));
 }
 
 void fill(wire_entry::Builder e, const failure_key& key, const failures& f) {
@@ -238,6 +240,15 @@ void fill(wire_entry::Builder e, const news_key& key, const kept_news& n) {
   for (unsigned i = 0; i < actions.size(); ++i) actions.set(i, to_wire(n.actions[i]));
   w.setAfterGap(n.after_gap);
   w.setRests(n.rests);
+}
+
+template <compat::has_attribute_form Key>
+void fill(wire_entry::Builder e, const Key& key, const record_of_t<Key>& record) {
+  fill(e, compat::attribute_key_of(key), attribute{compat::attribute_text(record)});
+}
+
+void fill(wire_entry::Builder, const clock_history_key&, const clock_history&) {
+  TROUPE_ASSERT(false, "the clock history needs feature::stable_dates");
 }
 
 void fill_record(wire_entry::Builder e, const record_view& record) {

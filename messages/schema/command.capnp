@@ -20,19 +20,7 @@ struct Provenance {
   by @4 :Principal;
   client @5 :UInt64;
   sequence @6 :UInt64;
-}
-
-# An operator's order on its way to the leader has one of these in the place of its Provenance, which it begins like:
-# whoever knows no more reads that. Nothing of the log has one, so that its bytes stay as they were.
-struct CarriedProvenance {
-  level @0 :UInt32;
-  at @1 :Int64;
-  causes @2 :List(UInt64);
-  why @3 :UInt8;
-  by @4 :Principal;
-  client @5 :UInt64;
-  sequence @6 :UInt64;
-  patience @7 :UInt32;      # milliseconds
+  patience @7 :UInt32;      # milliseconds; this and readTo only on the way to the leader
   readTo @8 :UInt64;
 }
 
@@ -80,9 +68,13 @@ struct Command {
     votersElected @25 :List(Voter);
     calendars @26 :Calendars;
     lease @27 :Lease;
-    configSetNoted @28 :ConfigSetNoted; # a configSet with a note; level 8
+    latePowerOff @28 :Text;   # the target
     denied @29 :Text;
     lapsed @30 :Text;
+    storageReport @31 :StorageReport;
+    ticketSet @32 :Ticket;
+    forkReport @33 :ForkReport;
+    alertProgress @34 :AlertProgress;
   }
 }
 
@@ -123,14 +115,10 @@ struct NodeLost {
   node @0 :Text;
   session @1 :UInt64;
   evidence @2 :Text;
+  silence @3 :UInt32;       # milliseconds
 }
 
 struct ConfigSet {
-  replaces @0 :UInt64;
-  configuration @1 :Config.Cluster;
-}
-
-struct ConfigSetNoted {
   replaces @0 :UInt64;
   configuration @1 :Config.Cluster;
   note @2 :Text;
@@ -145,6 +133,9 @@ struct Directive {
   note @5 :Text;
   hasExpiry @6 :Bool;
   expires @7 :Int64;
+  hasBoot @8 :Bool;
+  boot @9 :UInt64;
+  ticket @10 :Text;
 }
 
 struct Cleanup {
@@ -170,6 +161,7 @@ struct Act {
   action @1 :UInt8;
   session @2 :UInt64;
   ifs @3 :List(ReliesOn);
+  migrateTo @4 :Text;       # absent: not a live migration
 }
 
 struct Withdraw {
@@ -195,6 +187,7 @@ struct ReportItem {
     }
   }
   onFail @10 :UInt8;          # monitored: what its definition wants to follow; level 8
+  call @11 :CallDetails;
 }
 
 struct Report {
@@ -258,4 +251,47 @@ struct NoticeTurned {
   resource @0 :Text;
   round @1 :UInt64;
   from @2 :UInt8;
+}
+
+struct CallDetails {
+  end @0 :UInt8;
+  elapsed @1 :UInt32;       # milliseconds
+  interval @2 :UInt32;      # milliseconds
+  expectedExitCode @3 :Int32;
+  output @4 :Text;
+}
+
+struct StorageReport {
+  node @0 :Text;
+  session @1 :UInt64;
+  step @2 :UInt8;
+  devices @3 :Text;
+  note @4 :Text;
+}
+
+struct Ticket {
+  name @0 :Text;
+  state @1 :UInt8;
+}
+
+struct ForkReport {
+  node @0 :Text;
+  cleared @1 :Bool;
+  journal @2 :UInt64;
+}
+
+struct RecipientPosition {
+  recipient @0 :Text;
+  at @1 :UInt64;
+}
+
+struct AlertPosition {
+  all @0 :UInt64;
+  waits @1 :Bool;
+  ahead @2 :List(RecipientPosition);
+}
+
+struct AlertProgress {
+  alert @0 :Text;
+  position @1 :AlertPosition; # absent: the alert was removed
 }

@@ -165,6 +165,7 @@ struct Directive @0xcb2d06a7f8591ec3 {
   hasExpiry @6 :Bool;
   expires @7 :Int64;
   left @8 :Int64 = -1;      # nanoseconds; -1: not told
+  ticket @9 :Text;
 }
 
 struct Calendar @0xc5d3500bdb3fd390 {

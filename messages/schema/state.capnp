@@ -32,7 +32,13 @@ struct Entry {
     keptVersion @19 :KeptVersion;
     news @20 :News;
     succession @21 :Succession;
-    failuresWithPast @22 :FailuresWithPast;
+    storage @22 :StorageAccess;
+    ticket @23 :Command.Ticket;
+    fork @24 :Fork;
+    alertProgress @25 :Command.AlertProgress;
+    cleanup @26 :LastCleanup;
+    recovery @27 :Recovery;
+    clockHistory @28 :List(ClockPeriod);
   }
 }
 
@@ -71,7 +77,7 @@ struct Member {
   boot @4 :UInt64;
   session @5 :UInt64;
   presence @6 :UInt8;
-  since @7 :Int64;          # or until, of a detached one
+  since @7 :Int64;
   evidence @8 :Text;
   hasDead @9 :Bool;
   deadUpTo @10 :UInt64;
@@ -79,6 +85,7 @@ struct Member {
   reports @12 :UInt64;
   actsFrom @13 :Int64;
   maxLevel @14 :UInt32;
+  detachedUntil @15 :Int64;
 }
 
 struct Inventory {
@@ -94,16 +101,20 @@ struct Holder {
   boot @3 :UInt64;
   phase @4 :UInt8;
   exitCode @5 :Int32;
-  flag @6 :Bool;            # starting: arriving; running: healthy; failed: its demote; stop failed: stuck
+  healthy @6 :Bool;         # running
   role @7 :UInt8;
   openAct @8 :UInt64;       # 0: none
   openAction @9 :UInt8;
   withdrawn @10 :Bool;
   definition @11 :UInt64;
   openSince @12 :Int64;
-  found @13 :Bool;          # until level 6 never; it lies beside `flag`, so that what is false takes no room
-  instead @14 :UInt8;       # stop failed, running: the consequence; until level 8 always 0, in a gap
-  doubtful @15 :Bool;       # until level 8 never; beside `found`
+  found @13 :Bool;
+  onFail @14 :UInt8;        # stop failed
+  doubtful @15 :Bool;
+  arriving @16 :Bool;       # starting
+  toDemote @17 :Bool;       # running
+  demoteFailed @18 :Bool;   # failed
+  stuck @19 :Bool;          # stop failed
 }
 
 struct Attempt {
@@ -116,6 +127,9 @@ struct Attempt {
   openedAt @6 :Int64;
   ended @7 :UInt8;
   note @8 :Text;
+  byOperator @9 :Bool;
+  failures @10 :UInt32;
+  lastError @11 :Text;
 }
 
 struct Failures {
@@ -125,14 +139,13 @@ struct Failures {
   last @3 :Int64;
   exitCode @4 :Int32;
   note @5 :Text;
-  failedStarts @6 :UInt16; # at most 65535
-  diedWithIt @7 :UInt32; # seconds; 0: it did not
-  failedPromotes @8 :UInt16; # lies where the upper half of failedStarts was until level 3: 0, like its
-}
-
-struct FailuresWithPast { # where some are bygone; Failures has no room left, and its bytes are digested
-  all @0 :Failures;
-  bygone @1 :UInt32;
+  failedStarts @6 :UInt32;
+  failedPromotes @7 :UInt32;
+  bygone @8 :UInt32;
+  wasFenced @9 :Bool;
+  fencedAt @10 :Int64;
+  operation @11 :UInt8;
+  output @12 :Text;
 }
 
 struct StoredDirective {
@@ -144,6 +157,7 @@ struct StoredDirective {
   note @5 :Text;
   hasExpiry @6 :Bool;
   expires @7 :Int64;
+  ticket @8 :Text;
 }
 
 struct Answer {
@@ -227,4 +241,41 @@ struct Succession {
 struct Untold {
   resource @0 :Text;
   gone @1 :List(Text);
+}
+
+struct StorageAccess {
+  node @0 :Text;
+  boot @1 :Data;
+  access @2 :UInt8;
+  devices @3 :Text;
+  attempt @4 :UInt64;
+  note @5 :Text;
+}
+
+struct Fork {
+  node @0 :Text;
+  journal @1 :UInt64;
+}
+
+struct LastCleanup {
+  at @0 :UInt64;
+  resource @1 :Text;
+}
+
+struct GoneNode {
+  node @0 :Text;
+  reason @1 :Text;
+}
+
+struct Recovery {
+  at @0 :Int64;
+  user @1 :Text;
+  node @2 :Text;
+  gone @3 :List(GoneNode);
+  summary @4 :Text;
+}
+
+struct ClockPeriod {
+  until @0 :Int64;
+  ahead @1 :Int64;          # milliseconds
 }

@@ -4,6 +4,7 @@
 #include "actors/cluster/ledger/log_history.hpp"
 #include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/cluster/ledger/status_view.hpp"
+#include "actors/cluster/record_text.hpp"
 #include "actors/history/messages.hpp"
 #include "messages/command/command_codec.hpp"
 
@@ -101,7 +102,7 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
     std::erase_if(self->state.watchers, [&](auto& w) { return w.asked.who.address() == down.source; });
   });
   if (const auto* told = recovery_of(state.content); told != nullptr && state.set.history)
-    self->send(state.set.history, history::note_recovery{told->version, state.set.formed.at, told->value.value});
+    self->send(state.set.history, history::note_recovery{told->version, state.set.formed.at, recovery_text(told->value)});
   self->send(state.set.replica, consensus::applied_up_to{{}, state.content.index(), whole_history(state.content)});
   tell_root(self, true);
 

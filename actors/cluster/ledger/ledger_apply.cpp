@@ -6,7 +6,6 @@
 #include "actors/cluster/ledger/log_history.hpp"
 #include "actors/cluster/rules/unreadable.hpp"
 #include "actors/cluster/state_codec.hpp"
-#include "actors/cluster/storage_access.hpp"
 #include "actors/consensus/forks/fork_messages.hpp"
 #include "actors/history/messages.hpp"
 #include "messages/command/command_codec.hpp"
@@ -94,7 +93,7 @@ static void tell_watchers(ledger_actor* self, slot_effects& of, bool commands) {
   auto changed = std::make_shared<const delta>(
       delta{state.content.index(), state.content.now(), changes_of(state.content, of.touched), std::move(of.told)});
   bool of_nodes = std::ranges::any_of(of.touched, [](const record_key& key) {
-    if (auto* noted = std::get_if<attribute_key>(&key)) return is_storage_key(*noted);
+    if (std::holds_alternative<storage_key>(key)) return true;
     return std::holds_alternative<member_key>(key) || std::holds_alternative<attempt_key>(key) ||
            std::holds_alternative<configuration_key>(key) || std::holds_alternative<charter_key>(key);
   });

@@ -1,8 +1,11 @@
 #include "actors/cluster/ledger/new_lineage.hpp"
 
+#include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/record_text.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "messages/console/console.hpp"
 
 #include <algorithm>
 
@@ -37,8 +40,8 @@ refusal give_up(state& s, const heir& h, const std::string& user, const gone_nod
 
 } // namespace
 
-const entry<attribute>* recovery_of(const state& s) {
-  return s.find(attribute_key{{}, command::lifetime::forever, recovery_attribute});
+const entry<recovery_record>* recovery_of(const state& s) {
+  return s.find(recovery_key{});
 }
 
 // A session has the number of its join.
@@ -52,7 +55,7 @@ bool is_given_up(const state& s, const node_name& node) {
 }
 
 std::string begin_lineage(state& s, const lineage_id& fresh, const heir& h, const std::vector<gone_node>& gone,
-                          const std::string& user, const std::string& story) {
+                          const std::string& user, stamp date) {
   for (const auto& g : gone)
     if (auto bad = give_up(s, h, user, g); bad != refusal::none)
       return g.node.text + " cannot be given up: " + std::string(name_of(bad));
@@ -78,7 +81,10 @@ std::string begin_lineage(state& s, const lineage_id& fresh, const heir& h, cons
       m.dead_marks.clear();
     });
   t.erase(directive_key{command::directive_kind::shutdown, ""});
-  t.put(attribute_key{{}, command::lifetime::forever, recovery_attribute}, {story});
+  recovery_record recovery{date, user, h.node, gone};
+  if (!s.has(feature::typed_schema))
+    recovery = {.summary = console::cut(recovery_text(recovery), command::max_attribute_value)};
+  set_record(t, recovery_key{}, std::move(recovery));
   t.commit();
   return {};
 }

@@ -10,10 +10,7 @@
 
 namespace troupe::cluster {
 
-// An attribute of the cluster, of this name, tells for ever that it was recovered, and on whose word.
-inline const std::string recovery_attribute = "troupe-recovered";
-
-const entry<attribute>* recovery_of(const state& s); // that attribute; nullptr: it never was
+const entry<recovery_record>* recovery_of(const state& s); // nullptr: the cluster was never recovered
 
 // An operator has called it gone for good, and it has not come back since.
 bool is_given_up(const state& s, const node_name& node);
@@ -25,13 +22,9 @@ struct heir { // the node that goes on
   public_key key;
   std::vector<config::address> addresses;
 };
-struct gone_node {
-  node_name node;
-  std::string why; // in the operator's words
-};
 
 // Empty: done. Else why not; then `s` is good for nothing. All named nodes are configured.
 std::string begin_lineage(state& s, const lineage_id& fresh, const heir& h, const std::vector<gone_node>& gone,
-                          const std::string& user, const std::string& story);
+                          const std::string& user, stamp date);
 
 } // namespace troupe::cluster

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/record_text.hpp"
 #include "messages/config/node_kinds.hpp"
 
 namespace troupe::cluster {
@@ -77,9 +78,10 @@ void fill_services(const state& s, console::cluster_status& out) {
     append(out.holders, out.left_out, std::move(line));
   }
   for (auto& [key, found] : s.all<failure_key>()) {
+    if (is_orphaned(s, key)) continue; // kept in the state without feature::failure_records
     auto& f = found.value;
     append(out.failures, out.left_out,
-           {key.resource, key.node, f.count, f.last, f.exit_code, console::shortened(f.note, max_noted),
+           {key.resource, key.node, f.count, f.last, f.exit_code, console::shortened(failure_detail(f), max_noted),
             f.failed_starts, f.failed_promotes});
   }
 }
@@ -111,12 +113,13 @@ console::cluster_status status_of(const state& s) {
     bool failed = a.ended == attempt::end::failed && target && target->boot == a.boot;
     if (a.ended == attempt::end::open || failed)
       append(out.attempts, out.left_out,
-             {key.target, a.executor, a.opened_at, console::shortened(a.note, max_noted), failed});
+             {key.target, a.executor, a.opened_at, console::shortened(attempt_detail(a), max_noted), failed, {},
+              a.failures, console::shortened(a.last_error, max_noted)});
   }
   for (auto& [key, found] : s.all<directive_key>()) {
     auto& d = found.value;
     append(out.directives, out.left_out,
-           {key.kind, key.subject, d.role, d.to, cut(d.owner, max_noted), cut(d.note, max_noted), d.expires, {}});
+           {key.kind, key.subject, d.role, d.to, cut(d.owner, max_noted), cut(d.note, max_noted), d.expires, {}, d.ticket});
   }
   return out;
 }

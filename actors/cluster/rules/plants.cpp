@@ -75,7 +75,7 @@ void plants::after(state& s, const command::command& c, applied& done) const {
   if (auto* proof = std::get_if<command::fence_proof>(&c.what); proof && good && has(plant::storage_for_death))
     if (proof->kind == config::proof_kind::storage) free_all(t, proof->target);
   if (auto* join = std::get_if<command::node_joined>(&c.what); join && good && has(plant::forget_shut_out))
-    if (access_of(t.now(), join->node).is == access::out) t.erase(storage_key(join->node));
+    if (access_of(t.now(), join->node).is == access::out) t.erase(storage_key{join->node});
   if (auto* proof = std::get_if<command::fence_proof>(&c.what); proof && good && has(plant::watchdog_for_death))
     if (proof->kind == config::proof_kind::watchdog) free_all(t, proof->target);
   if (auto* join = std::get_if<command::node_joined>(&c.what); join && good && has(plant::witness_looks))

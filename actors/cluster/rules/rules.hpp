@@ -63,6 +63,7 @@ void effect(transaction& t, const provenance& from, const command::report& c);
 config::consequence consequence_of(const state& s, const resource_name& resource, log_index defined_at,
                                    config::action failed);
 void answer_failure(transaction& t, const holder_key& at, config::consequence then, std::int32_t exit_code);
+void forget_orphaned_failures(transaction& t); // see is_orphaned()
 
 void answer_twice(transaction& t, const resource_name& resource); // a look has just found it where it was not known
 
@@ -72,6 +73,18 @@ void effect(transaction& t, const provenance& from, const command::attributes& c
 void forget_outdated_scores(transaction& t, const resource_name& resource); // of nodes on which it is not
 void forget_transient(transaction& t, const node_name& node); // what was noted of it until it starts anew
 void forget_attributes(transaction& t, const node_name& node); // all of it
+
+// rules_updates.cpp
+refusal check(const state& s, const provenance& from, const command::ticket_set& c);
+refusal check(const state& s, const provenance& from, const command::fork_report& c);
+refusal check(const state& s, const provenance& from, const command::alert_progress& c);
+void effect(transaction& t, const provenance& from, const command::ticket_set& c);
+void effect(transaction& t, const provenance& from, const command::fork_report& c);
+void effect(transaction& t, const provenance& from, const command::alert_progress& c);
+
+// rules_storage.cpp
+refusal check(const state& s, const provenance& from, const command::storage_report& c);
+void effect(transaction& t, const provenance& from, const command::storage_report& c);
 
 // rules_maintenance.cpp
 bool in_watched_maintenance(const state& s, const resource_name& resource, const node_name& node);
@@ -101,6 +114,8 @@ refusal check_watchdog(const state& s, const command::fence_proof& c); // is tha
 void free_leased(transaction& t, const node_name& node);               // what it frees
 
 // rules_fencing.cpp
+refusal check(const state& s, const provenance& from, const command::late_power_off& c);
+void effect(transaction& t, const provenance& from, const command::late_power_off& c);
 refusal check(const state& s, const provenance& from, const command::fence_attempt& c);
 refusal check(const state& s, const provenance& from, const command::fence_failed& c);
 refusal check(const state& s, const provenance& from, const command::fence_proof& c);
@@ -120,6 +135,7 @@ std::optional<stamp> forgotten_at(const state& s, const failure_key& key, const 
 // to; others close it while the power may still be switched.
 enum class device_call : std::uint8_t { has_ended, may_go_on };
 // The session is over: what it executed for others will not be reported.
+void end_attempt_by_operator(transaction& t, const node_name& target, attempt::end how);
 void end_attempts_of(transaction& t, const node_name& executor, device_call its);
 // Ends the open attempt on the target, and closes the gate behind it [K7]: for late-margin; from level 6 on, where a call
 // may go on, after as long as one may take.

@@ -5,7 +5,6 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
-#include "messages/command/migration.hpp"
 
 #include <algorithm>
 
@@ -83,7 +82,7 @@ bool may_be_on_its_way(const state& s, const command::cell& target) {
 refusal check_stop(const state& s, const command::act& c, const holder* here) {
   if (!here) return refusal::not_held;
   if (arrives(*here) && may_be_on_its_way(s, c.at)) return refusal::stale_if;
-  auto to = destination_of(c);
+  auto& to = c.migrate_to;
   if (!to) return refusal::none;
   auto* m = member_of(s, *to);
   if (!s.has(feature::live_migration)) return refusal::bad_level;
@@ -101,7 +100,7 @@ refusal check_stop(const state& s, const command::act& c, const holder* here) {
 bool is_overtaken_by_maintenance(const state& s, const command::act& c) {
   if (!s.has(feature::maintenance_blocks_actions)) return false;
   auto group = s.all<directive_key>().empty() ? std::string{} : group_of(s, c.at.resource);
-  auto to = c.action == config::action::stop ? destination_of(c) : std::nullopt;
+  auto& to = c.migrate_to;
   return left_alone(s, c.at.resource, c.at.node, group) || (to && left_alone(s, c.at.resource, *to, group));
 }
 
@@ -115,6 +114,7 @@ refusal check_demote(const holder* here) {
 
 refusal check(const state& s, const provenance&, const command::act& c) {
   if (c.ifs.size() > command::max_ifs) return refusal::too_large;
+  if (c.migrate_to && (c.action != config::action::stop || *c.migrate_to == c.at.node)) return refusal::wrong_phase;
   if (auto bad = check_target(s, c); bad != refusal::none) return bad;
   auto* here = present_holder(s, c.at);
   if (here && here->open) return refusal::act_open;
@@ -143,7 +143,7 @@ void effect(transaction& t, const provenance&, const command::act& c) {
     t.put(key, {starting{before && arrives(before->value)}, config::role::started, open, defined_at});
     return;
   }
-  if (auto to = c.action == config::action::stop ? destination_of(c) : std::nullopt)
+  if (auto& to = c.migrate_to)
     t.put(holder_key{c.at.resource, 0, *to, member_of(t.now(), *to)->boot},
           {starting{true}, config::role::started, std::nullopt, t.now().find(key)->value.definition});
   t.update(key, [&](holder& h) {

@@ -1,20 +1,12 @@
 // Attributes of nodes and of the cluster: noted, never judged. Promotion scores among them are an input of place().
-// The one that the kernel depends on has rules of its own (rules_storage.cpp).
+#include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
-#include "actors/cluster/storage_access.hpp"
 
 namespace troupe::cluster::rules {
 
 namespace {
-
-std::size_t count_of(const state& s, const node_name& node) {
-  std::size_t count = 0;
-  auto& all = s.all<attribute_key>();
-  for (auto at = all.lower_bound({node, {}, {}}); at != all.end() && at->first.node == node; ++at) ++count;
-  return count;
-}
 
 refusal check_item(const state& s, const command::attribute_item& item) {
   bool too_long = item.name.size() > command::max_attribute_name ||
@@ -23,10 +15,6 @@ refusal check_item(const state& s, const command::attribute_item& item) {
   if (item.node.empty()) return item.lasts == command::lifetime::forever ? refusal::none : refusal::unknown_node;
   auto* m = member_of(s, item.node);
   return m && m->configured ? refusal::none : refusal::unknown_node;
-}
-
-bool is_storage_word(const state& s, const command::attribute_item& item) {
-  return item.name == config::storage_attribute && s.has(feature::storage_fencing);
 }
 
 template <class Which>
@@ -40,29 +28,21 @@ void forget(transaction& t, const node_name& node, Which which) {
 
 } // namespace
 
-refusal check(const state& s, const provenance& from, const command::attributes& c) {
+refusal check(const state& s, const provenance&, const command::attributes& c) {
   if (c.items.size() > command::max_attribute_items) return refusal::too_large;
   std::map<node_name, std::size_t> more;
   for (auto& item : c.items) {
     if (auto bad = check_item(s, item); bad != refusal::none) return bad;
-    if (is_storage_word(s, item)) return c.items.size() == 1 ? check_storage_word(s, from, item) : refusal::not_its_own;
-    if (item.value && !s.find(attribute_key{item.node, item.lasts, item.name})) ++more[item.node];
+    if (item.name == compat::storage_attribute && s.has(feature::storage_fencing)) return refusal::not_its_own;
+    if (item.value && !attribute_exists(s, {item.node, item.lasts, item.name})) ++more[item.node];
   }
   for (auto& [node, count] : more)
-    if (count_of(s, node) + count > max_attributes) return refusal::too_large;
+    if (attribute_count(s, node) + count > max_attributes) return refusal::too_large;
   return refusal::none;
 }
 
 void effect(transaction& t, const provenance&, const command::attributes& c) {
-  for (auto& item : c.items) {
-    attribute_key key{item.node, item.lasts, item.name};
-    if (is_storage_word(t.now(), item))
-      take_storage_word(t, item);
-    else if (item.value)
-      t.put(key, {*item.value});
-    else
-      t.erase(key);
-  }
+  for (auto& item : c.items) set_attribute(t, {item.node, item.lasts, item.name}, item.value);
 }
 
 void forget_transient(transaction& t, const node_name& node) {
@@ -96,6 +76,8 @@ void forget_outdated_scores(transaction& t, const resource_name& resource) {
 
 void forget_attributes(transaction& t, const node_name& node) {
   if (!node.empty()) forget(t, node, [](const attribute_key&) { return true; });
+  t.erase(storage_key{node});
+  t.erase(fork_key{node});
 }
 
 } // namespace troupe::cluster::rules

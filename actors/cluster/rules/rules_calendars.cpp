@@ -24,12 +24,25 @@ refusal check(const state& s, const provenance&, const command::calendars& c) {
 }
 
 void effect(transaction& t, const provenance&, const command::calendars& c) {
+  const auto& s = t.now();
+  auto before = date_of(s, s.now()) - s.now();
+  if (s.has(feature::stable_dates) && before != c.ahead) {
+    auto* found = s.find(clock_history_key{});
+    auto periods = found ? found->value.periods : std::vector<clock_period>{};
+    if (periods.size() == max_clock_periods) periods.erase(periods.begin());
+    periods.push_back({s.now(), before});
+    t.put(clock_history_key{}, {std::move(periods)});
+  }
   t.put(calendars_key{}, c);
 }
 
 } // namespace rules
 
 stamp date_of(const state& s, stamp cluster_time) {
+  if (auto* past = s.find(clock_history_key{}); past && cluster_time < s.now()) {
+    auto period = std::ranges::lower_bound(past->value.periods, cluster_time, {}, &clock_period::until);
+    if (period != past->value.periods.end()) return cluster_time + period->ahead;
+  }
   auto* found = s.find(calendars_key{});
   return found ? cluster_time + found->value.ahead : cluster_time;
 }

@@ -1,4 +1,5 @@
 // What should run: configuration, directives of operators, assignments of the planner; the level; deadlines.
+#include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -215,11 +216,13 @@ void free_holder(transaction& t, const holder_key& key) {
   t.erase(key);
   forget_definition(t, key.resource, defined_at);
   forget_outdated_scores(t, key.resource);
+  if (!standing_of(t.now(), key.resource)) forget_orphaned_failures(t);
 }
 
 void install_configuration(transaction& t, const config::cluster& next) {
   install_resources(t, next);
   install_members(t, next);
+  forget_orphaned_failures(t);
 }
 
 refusal check(const state& s, const provenance&, const command::config_set& c) {
@@ -290,13 +293,13 @@ void effect(transaction& t, const provenance& from, const command::directive& c)
     end_directive(t, key);
   else if (t.now().has(feature::renewed_directives))
     t.erase(key);
-  if (!c.lifted) t.put(key, {c.role, c.to, from.by.user.value_or(from.by.node.text), c.note, c.expires});
+  if (!c.lifted) t.put(key, {c.role, c.to, from.by.user.value_or(from.by.node.text), c.note, c.expires, c.ticket});
   if (c.kind == command::directive_kind::fence && c.lifted) take_back_fencing(t, node_name{c.subject});
   if (c.kind == command::directive_kind::shutdown) shut_down(t, c);
   if (c.kind == command::directive_kind::standby) lock_by_standby(t, from, c);
 }
 
-// Also of what is no longer configured: its failures outlive it.
+// Also of what is no longer configured: it may have failed to stop.
 refusal check(const state& s, const provenance&, const command::cleanup& c) {
   auto& failed = s.all<failure_key>();
   bool known = c.resource.empty() || standing_of(s, c.resource) ||
@@ -310,9 +313,7 @@ void effect(transaction& t, const provenance&, const command::cleanup& c) {
     bool meant = (c.resource.empty() || key.resource == c.resource) && (c.node.empty() || key.node == c.node);
     if (meant) t.erase(key);
   }
-  if (t.now().has(feature::background_probes))
-    t.put(attribute_key{{}, command::lifetime::forever, std::string(cleanup_attribute)},
-        {std::to_string(t.at().value) + (c.resource.empty() ? "" : " " + c.resource.text)});
+  if (t.now().has(feature::background_probes)) set_record(t, cleanup_key{}, last_cleanup{t.at(), c.resource});
   if (!c.resource.empty() || !t.now().has(feature::flapping_penalty)) return;
   // A node that was lost too often rests no more. Its last loss still counts for the brake [K8].
   std::vector<loss> kept;
@@ -349,6 +350,7 @@ refusal check(const state& s, const provenance&, const command::level_set& c) {
 
 void effect(transaction& t, const provenance&, const command::level_set& c) {
   t.update(charter_key{}, [&](charter& ch) { ch.level = c.level; });
+  forget_orphaned_failures(t);
 }
 
 // The consensus has gone over to them already: whatever the level is by now, or who said it.

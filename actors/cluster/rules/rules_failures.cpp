@@ -43,6 +43,14 @@ void answer_failure(transaction& t, const holder_key& at, consequence then, std:
   }
 }
 
+void forget_orphaned_failures(transaction& t) {
+  if (!t.now().has(feature::failure_records)) return;
+  std::vector<failure_key> orphaned;
+  for (const auto& [key, found] : t.now().all<failure_key>())
+    if (is_orphaned(t.now(), key)) orphaned.push_back(key);
+  for (const auto& key : orphaned) t.erase(key);
+}
+
 void answer_twice(transaction& t, const resource_name& resource) {
   auto* configured = standing_of(t.now(), resource);
   auto* d = configured ? definition_of(t.now(), resource, configured->defined_at) : nullptr;

@@ -8,7 +8,6 @@
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
-#include "messages/command/late_shot.hpp"
 #include "messages/level.hpp"
 
 #include <algorithm>
@@ -69,12 +68,18 @@ void end_attempt(transaction& t, const node_name& target, attempt::end how, cons
   t.update(member_key{target}, [&](member& m) { m.acts_from = follows_calls ? std::max(m.acts_from, opens) : opens; });
 }
 
+void end_attempt_by_operator(transaction& t, const node_name& target, attempt::end how) {
+  if (!open_attempt(t.now(), target)) return;
+  end_attempt(t, target, how, {}, device_call::may_go_on);
+  t.update(attempt_key{target}, [](attempt& a) { a.by_operator = true; });
+}
+
 void end_attempts_of(transaction& t, const node_name& executor, device_call its) {
   std::vector<node_name> targets;
   for (auto& [key, found] : t.now().all<attempt_key>())
     if (found.value.executor == executor && found.value.ended == attempt::end::open) targets.push_back(key.target);
   for (auto& target : targets)
-    end_attempt(t, target, attempt::end::executor_lost, "the executor's session is over", its);
+    end_attempt(t, target, attempt::end::executor_lost, {}, its);
 }
 
 // Also what had failed and was still to be stopped, or was being stopped: it might have been the reason as well.
@@ -124,9 +129,13 @@ void prove_dead(transaction& t, const node_name& node, log_index boot, config::p
   auto* before = member_of(t.now(), node);
   auto present_dies = before->boot <= boot;
   bool by_word = kind == config::proof_kind::operator_word && t.now().has(feature::confirmed_attempts);
-  if (auto* open = open_attempt(t.now(), node); open && open->boot <= boot)
-    end_attempt(t, node, attempt::end::proved, by_word ? "an operator's word" : "",
-                kind == config::proof_kind::power ? device_call::has_ended : device_call::may_go_on);
+  if (auto* open = open_attempt(t.now(), node); open && open->boot <= boot) {
+    if (by_word)
+      end_attempt_by_operator(t, node, attempt::end::proved);
+    else
+      end_attempt(t, node, attempt::end::proved, {},
+                  kind == config::proof_kind::power ? device_call::has_ended : device_call::may_go_on);
+  }
   if (present_dies) end_attempts_of(t, node, device_call::has_ended); // its processes have died with it
   if (present_dies) t.erase(directive_key{command::directive_kind::fence, node.text}); // it was meant for this boot
   if (present_dies && t.now().has(feature::fencing_clears_attributes)) forget_transient(t, node); // if it was never lost
@@ -160,26 +169,43 @@ refusal check(const state& s, const provenance& from, const command::fence_attem
 }
 
 void effect(transaction& t, const provenance&, const command::fence_attempt& c) {
-  t.put(attempt_key{c.target}, {t.at(), c.boot, c.executor, c.session, c.level, t.now().now(), attempt::end::open, {}});
+  attempt opened{t.at(), c.boot, c.executor, c.session, c.level, t.now().now(), attempt::end::open, {}};
+  auto* last = t.now().find(attempt_key{c.target});
+  bool is_retry = last && last->value.boot == c.boot && last->value.ended != attempt::end::proved &&
+                  last->value.id.value > member_of(t.now(), c.target)->session.value; // it has not rejoined since
+  if (is_retry) {
+    opened.failures = last->value.failures;
+    opened.last_error = last->value.last_error;
+  }
+  t.put(attempt_key{c.target}, std::move(opened));
   doubt_access(t, c);
+}
+
+refusal check(const state& s, const provenance&, const command::late_power_off& c) {
+  if (!s.has(feature::late_power_off)) return refusal::attempt_closed; // as released versions answer
+  return member_of(s, c.target) ? refusal::none : refusal::unknown_node;
+}
+
+void effect(transaction& t, const provenance&, const command::late_power_off& c) {
+  auto opens = t.now().now() + std::chrono::ceil<std::chrono::milliseconds>(t.now().config().value.late_margin);
+  t.update(member_key{c.target}, [&](member& m) { m.acts_from = std::max(m.acts_from, opens); });
 }
 
 refusal check(const state& s, const provenance&, const command::fence_failed& c) {
   if (c.note.size() > command::max_note) return refusal::too_large;
-  if (command::is_late_shot(c) && s.has(feature::late_power_off))
-    return member_of(s, c.target) ? refusal::none : refusal::unknown_node;
   auto* open = open_attempt(s, c.target);
   return open && open->id == c.attempt ? refusal::none : refusal::attempt_closed;
 }
 
 void effect(transaction& t, const provenance& from, const command::fence_failed& c) {
-  if (command::is_late_shot(c)) {
-    auto opens = t.now().now() + std::chrono::ceil<std::chrono::milliseconds>(t.now().config().value.late_margin);
-    return t.update(member_key{c.target}, [&](member& m) { m.acts_from = std::max(m.acts_from, opens); });
-  }
   bool its_own = from.by.node == open_attempt(t.now(), c.target)->executor;
   end_attempt(t, c.target, attempt::end::failed, c.note,
               its_own ? device_call::has_ended : device_call::may_go_on);
+  if (!t.now().has(feature::fence_failure_counts)) return;
+  t.update(attempt_key{c.target}, [&](attempt& a) {
+    ++a.failures;
+    a.last_error = c.note;
+  });
 }
 
 refusal check(const state& s, const provenance& from, const command::fence_proof& c) {

@@ -5,6 +5,7 @@
 // Rejected: to keep the assignment to a node that is gone. Every reader of assignments would have to know of that.
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "messages/command/released_notes.hpp"
 
 #include <algorithm>
 #include <vector>
@@ -30,6 +31,8 @@ void put_all(transaction& t, const node_name& node) {
   const auto& s = t.now();
   const auto& c = s.config().value;
   auto ends = s.now() + std::chrono::ceil<stamp::duration>(*c.shutdown_lock);
+  auto note =
+      s.has(feature::typed_schema) ? "waiting for " + node.text + " to rejoin" : compat::shutdown_lock_note(node);
   for (const auto& r : c.resources) {
     const auto* assigned = s.find(assignment_key{r.name});
     if (!assigned || assigned->value.places.size() != 1 || assigned->value.places[0].node != node) continue;
@@ -38,7 +41,7 @@ void put_all(transaction& t, const node_name& node) {
     if (!runs_once(c, r, group) || left_alone(s, r, node, group)) continue;
     if (wanted_role(s, r, group) == config::role::stopped || !runs_without_own_order(s, r, group)) continue;
     t.put(directive_key{directive_kind::target_role, r.name.text},
-          {config::role::stopped, node, std::string(command::lock_owner), "it waits for " + node.text, ends});
+          {config::role::stopped, node, std::string(command::lock_owner), note, ends});
   }
 }
 

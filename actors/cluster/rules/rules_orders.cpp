@@ -11,26 +11,24 @@ namespace troupe::cluster::rules {
 using kind = command::directive_kind;
 
 // An order may come late, by a leader that was lost with it in its journal. By then the node may have been mended.
-static refusal check_fencing(const state& s, const provenance& from, const command::directive& c) {
+static refusal check_fencing(const state& s, const command::directive& c) {
   auto* m = member_of(s, node_name{c.subject});
   if (!m) return refusal::unknown_node;
   if (c.lifted) return fencing_ordered(s, node_name{c.subject}) ? refusal::none : refusal::no_directive;
-  bool meant = !from.causes.empty() && from.causes.front() == m->boot;
-  return meant && !is_past_fencing(s, node_name{c.subject}) ? refusal::none : refusal::boot_gone;
+  return c.boot == m->boot && !is_past_fencing(s, node_name{c.subject}) ? refusal::none : refusal::boot_gone;
 }
 
 refusal check_order(const state& s, const provenance& from, const command::directive& c) {
   if (!s.has(feature::fence_and_shutdown_requests)) return refusal::bad_level;
   if (!from.by.user) return refusal::not_its_own;
-  if (c.kind == kind::fence) return check_fencing(s, from, c);
+  if (c.kind == kind::fence) return check_fencing(s, c);
   if (!c.subject.empty()) return refusal::unknown_node;
   return c.lifted ? refusal::no_directive : refusal::none;
 }
 
 // An attempt that nothing else waits for ends with the order; what it has switched off already is switched on again.
 void take_back_fencing(transaction& t, const node_name& node) {
-  if (!needs_proof(t.now(), node))
-    end_attempt(t, node, attempt::end::failed, "the order was taken back", device_call::may_go_on);
+  if (!needs_proof(t.now(), node)) end_attempt_by_operator(t, node, attempt::end::failed);
 }
 
 // All at once: one after the other, each would be given what the one before has stopped. An operator's own standby

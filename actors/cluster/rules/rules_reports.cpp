@@ -7,6 +7,7 @@
 #include "actors/cluster/rules/rules.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "messages/command/released_notes.hpp"
 
 #include <algorithm>
 #include <set>
@@ -30,28 +31,42 @@ const holder* find_open(const state& s, const command::report& r, const command:
   return open ? &found->value : nullptr;
 }
 
-// Of what, unless it was another act, or none.
-struct failed_act {
-  bool start = false;
-  bool promote = false;
-};
+failed_operation operation_of(config::action action) {
+  switch (action) {
+  case config::action::start: return failed_operation::start;
+  case config::action::stop: return failed_operation::stop;
+  case config::action::promote: return failed_operation::promote;
+  case config::action::demote: return failed_operation::demote;
+  }
+  return failed_operation::unknown;
+}
 
 std::uint32_t up_one(std::uint32_t in_a_row, bool more) {
   return std::min(in_a_row + (more ? 1 : 0), max_in_a_row);
 }
 
-void count_failure(transaction& t, const resource_name& resource, const node_name& node, std::int32_t exit_code,
-                   const std::string& note, failed_act of = {}) {
-  auto* found = t.now().find(failure_key{resource, node});
-  auto before = found ? found->value : failures{};
-  bool anew = t.now().has(feature::failure_streaks) && has_been_well(before, t.now().now());
-  t.put(failure_key{resource, node},
-        {before.count + 1, t.now().now(), exit_code, note, up_one(before.failed_starts, of.start), before.died_with_it,
-         up_one(before.failed_promotes, of.promote), anew ? before.count : before.bygone});
+template <class Item>
+void count_failure(transaction& t, const node_name& node, const Item& reported, failed_operation operation,
+                   const std::string& note) {
+  const auto& s = t.now();
+  failure_key key{reported.resource, node};
+  auto* found = s.find(key);
+  auto f = found ? found->value : failures{};
+  if (s.has(feature::failure_streaks) && has_been_well(f, s.now())) f.bygone = f.count;
+  ++f.count;
+  f.last = s.now();
+  f.exit_code = reported.exit_code;
+  f.note = note;
+  f.failed_starts = up_one(f.failed_starts, operation == failed_operation::start);
+  if (s.has(feature::promote_failure_counts))
+    f.failed_promotes = up_one(f.failed_promotes, operation == failed_operation::promote);
+  if (s.has(feature::failure_records)) f.operation = operation;
+  if (s.has(feature::call_details)) f.output = reported.call.output;
+  t.put(key, std::move(f));
 }
 
-bool counts_promotes(const state& s) {
-  return s.has(feature::promote_failure_counts);
+void count_failed_probe(transaction& t, const node_name& node, const command::probed& p) {
+  count_failure(t, node, p, failed_operation::probe, t.now().has(feature::failure_records) ? "" : compat::probe_note(p));
 }
 
 // It can be promoted here after all.
@@ -97,7 +112,7 @@ void note_whether_usable(transaction& t, const command::probed& p, const node_na
   if (agents::ocf::reach_of(p.exit_code) == agents::ocf::reach::node) {
     bool told = p.found == command::finding::failed; // with the holder
     if (!told && standing_of(t.now(), p.resource) && !is_kept_away(t.now(), p.resource, node))
-      count_failure(t, p.resource, node, p.exit_code, "found when it was looked for");
+      count_failed_probe(t, node, p);
     return;
   }
   auto* before = t.now().find(key);
@@ -127,13 +142,12 @@ void item(reading& in, const command::act_done& done) {
     // From level 6 on a start that could not even begin comes so, with the reason: nothing was started, so nothing is to
     // be stopped.
     if (done.exit_code != 0 && bans_nodes_alone(t.now()))
-      count_failure(t, done.resource, r.node, done.exit_code, done.note, {.start = true});
+      count_failure(t, r.node, done, failed_operation::start, done.note);
     if (action == action::stop) reprobe_after_stop(t, key);
     return free_holder(t, key);
   }
   bool went_wrong = done.end == act_end::failed || done.end == act_end::stuck;
-  failed_act of{action == action::start, action == action::promote && counts_promotes(t.now())};
-  if (went_wrong) count_failure(t, done.resource, r.node, done.exit_code, done.note, of);
+  if (went_wrong) count_failure(t, r.node, done, operation_of(action), done.note);
   if (done.end == act_end::ok && action == action::start) clear_failed_starts(t, done.resource, r.node);
   if (done.end == act_end::ok && action == action::promote) clear_failed_promotes(t, done.resource, r.node);
   // Half of the way: nobody knows where it is, so it is to be stopped on both nodes.
@@ -205,7 +219,7 @@ void item(reading& in, const command::probed& p) {
     bool doubtful = p.found == command::finding::failed &&
                     (before ? before->value.doubtful : t.now().has(feature::failed_probe_tracking));
     t.put(key, {now, role, std::nullopt, defined_at, found, doubtful});
-    if (p.found == command::finding::failed) count_failure(t, p.resource, r.node, p.exit_code, "found failed");
+    if (p.found == command::finding::failed) count_failed_probe(t, r.node, p);
     if (!before) answer_twice(t, p.resource);
   }
   note_whether_usable(t, p, r.node);
@@ -225,7 +239,7 @@ void item(reading& in, const command::monitored& m) {
   auto* found = t.now().find(key);
   if (!found || !std::holds_alternative<running>(found->value.now)) return; // overtaken by an act
   bool failed = !m.healthy && !in_watched_maintenance(t.now(), m.resource, r.node);
-  if (failed) count_failure(t, m.resource, r.node, m.exit_code, m.note);
+  if (failed) count_failure(t, r.node, m, failed_operation::monitor, m.note);
   // Found promoted where it should not be: nobody else is promoted until that is undone [K2].
   auto* configured = standing_of(t.now(), m.resource);
   bool promoted = configured && configured->may.promoted_max > 0 && !m.healthy &&

@@ -1,5 +1,6 @@
 // Who is let in by the devices that shut nodes out of a storage, and what it proves that one is shut out: see
 // storage_access.hpp.
+#include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
@@ -10,7 +11,7 @@ namespace troupe::cluster::rules {
 
 namespace storage_rules {
 
-using says = config::storage_word::says;
+using command::storage_step;
 
 bool off_may_land(const state& s, const node_name& node) {
   const auto* shot = s.find(attempt_key{node});
@@ -28,40 +29,39 @@ bool has_asked(access now) {
   return now == access::asked || now == access::early || now == access::again || now == access::failed;
 }
 
-access after(const state& s, const node_name& node, access now, says word) {
-  if (word == says::failed) return access::failed;
-  if (word == says::in) return now == access::early || off_may_land(s, node) ? access::again : access::in;
+access after(const state& s, const node_name& node, access now, storage_step step) {
+  if (step == storage_step::failed) return access::failed;
+  if (step == storage_step::granted) return now == access::early || off_may_land(s, node) ? access::again : access::in;
   if (probes_wait(now)) return off_may_land(s, node) ? access::early : access::asked;
   return now == access::failed ? now : access::again;
 }
 
 void put_access(transaction& t, const node_name& node, const storage_access& a) {
-  t.put(storage_key(node), record_of_access(*member_of(t.now(), node), a));
+  set_record(t, storage_key{node}, storage_record{member_of(t.now(), node)->boot_mark, a});
 }
 
 } // namespace storage_rules
 
-refusal check_storage_word(const state& s, const provenance& from, const command::attribute_item& item) {
+refusal check(const state& s, const provenance& from, const command::storage_report& c) {
   using namespace storage_rules;
-  auto word = item.value ? config::storage_word_in(*item.value) : std::nullopt;
-  if (!word || from.by.user || from.by.node != item.node) return refusal::not_its_own;
-  const auto* m = member_of(s, item.node);
-  if (m == nullptr) return refusal::unknown_node;
-  if (m->session != word->session) return refusal::stale_session;
+  if (!s.has(feature::storage_fencing)) return refusal::bad_level;
+  const auto* m = member_of(s, c.node);
+  if (m == nullptr || !m->configured) return refusal::unknown_node;
+  if (from.by.user || from.by.node != c.node) return refusal::not_its_own;
+  if (m->session != c.session) return refusal::stale_session;
   if (!is_present(*m)) return refusal::not_joined;
-  auto now = access_of(s, item.node);
-  if (word->devices != config::storage_fingerprint(s.config().value, item.node)) return refusal::stale_config;
-  if (word->what == says::ask) return check_asking(s, item.node, now.is);
-  return has_asked(now.is) && now.devices == word->devices ? refusal::none : refusal::wrong_phase;
+  auto now = access_of(s, c.node);
+  if (c.devices != config::storage_fingerprint(s.config().value, c.node)) return refusal::stale_config;
+  if (c.step == storage_step::request) return check_asking(s, c.node, now.is);
+  return has_asked(now.is) && now.devices == c.devices ? refusal::none : refusal::wrong_phase;
 }
 
-void take_storage_word(transaction& t, const command::attribute_item& item) {
+void effect(transaction& t, const provenance&, const command::storage_report& c) {
   using namespace storage_rules;
-  auto word = config::storage_word_in(item.value.value_or("")).value_or(config::storage_word{});
-  auto now = access_of(t.now(), item.node);
-  auto next = after(t.now(), item.node, now.is, word.what);
-  auto why = word.what == says::failed ? word.note : now.note;
-  put_access(t, item.node, {next, word.devices, {}, next == access::failed ? why : std::string()});
+  auto now = access_of(t.now(), c.node);
+  auto next = after(t.now(), c.node, now.is, c.step);
+  auto why = c.step == storage_step::failed ? c.note : now.note;
+  put_access(t, c.node, {next, c.devices, {}, next == access::failed ? why : std::string()});
 }
 
 void doubt_access(transaction& t, const command::fence_attempt& opened) {

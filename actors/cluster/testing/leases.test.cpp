@@ -139,8 +139,7 @@ struct leased : script {
   void renew(log_index seen) { REQUIRE(say(command::lease{n1, session("n1"), seen, 12s}) == refusal::none); }
   void migrate_db_to_n1() {
     run("db", "n2");
-    REQUIRE(act(config::action::stop, "db", "n2", {{command::relies_on::what::cell, resource_name{"db"}, 0, n1, {}}}) ==
-            refusal::none);
+    REQUIRE(migrate("db", "n2", "n1") == refusal::none);
   }
   std::string covered() const {
     std::string names;

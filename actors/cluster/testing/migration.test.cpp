@@ -21,9 +21,7 @@ struct moving : script {
     assemble();
     run("db", "n1");
   }
-  refusal move(const char* from, const char* to) {
-    return act(action::stop, "db", from, {{command::relies_on::what::cell, db, 0, node_name{to}, {}}});
-  }
+  refusal move(const char* from, const char* to) { return script::migrate("db", from, to); }
   std::string places() {
     std::string out;
     for_each_holder_of(s, db, [&](const holder_key& key, const holder& h) {

@@ -13,18 +13,17 @@ using command::directive_kind;
 struct orders : script {
   using script::script;
 
-  refusal order(command::directive d, std::vector<log_index> causes = {}) {
+  refusal order(command::directive d) {
     command::command c;
     c.from.at = clock;
     c.from.level = s.constitution().level;
     c.from.by = {node_name{"n1"}, "alice (1000)"};
-    c.from.causes = std::move(causes);
     c.what = std::move(d);
     last = apply(s, s.index().next(), c);
     return last.answer.refused;
   }
   refusal fence(const char* name, log_index boot) {
-    return order({.kind = directive_kind::fence, .subject = name}, {boot});
+    return order({.kind = directive_kind::fence, .subject = name, .boot = boot});
   }
   refusal take_back(const char* name) {
     return order({.kind = directive_kind::fence, .subject = name, .lifted = true});

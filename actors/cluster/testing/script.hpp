@@ -93,6 +93,10 @@ public:
   refusal act(config::action action, const char* resource, const char* name, std::vector<command::relies_on> ifs = {}) {
     return say(command::act{cell(resource, name), action, session(name), std::move(ifs)});
   }
+  refusal migrate(const char* resource, const char* from, const char* to) {
+    command::relies_on vacant{command::relies_on::what::cell, resource_name{resource}, 0, node_name{to}, {}};
+    return say(command::act{cell(resource, from), config::action::stop, session(from), {vacant}, node_name{to}});
+  }
   refusal start(const char* resource, const char* name) { return act(config::action::start, resource, name); }
   refusal stop(const char* resource, const char* name) { return act(config::action::stop, resource, name); }
 

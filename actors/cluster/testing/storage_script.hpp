@@ -37,21 +37,18 @@ inline config::cluster on_storage(std::vector<config::fence_device> devices = {d
 
 class storage_script : public script {
 public:
-  using says = config::storage_word::says;
+  using says = command::storage_step;
   explicit storage_script(config::cluster c = on_storage())
     : script(std::move(c)) {}
 
-  [[nodiscard]] command::attributes word(const char* name, says what, const std::string& note = {}) const {
+  [[nodiscard]] command::storage_report word(const char* name, says what, const std::string& note = {}) const {
     node_name n{name};
-    auto key = storage_key(n);
-    auto text =
-        text_of(config::storage_word{what, session(name), config::storage_fingerprint(s.config().value, n), note});
-    return {{{n, key.lasts, key.name, text}}};
+    return {n, session(name), what, config::storage_fingerprint(s.config().value, n), note};
   }
   refusal tell(const char* name, says what, const std::string& note = {}) { return say(word(name, what, note), name); }
   refusal let_in(const char* name) {
-    auto asked = tell(name, says::ask);
-    return asked == refusal::none ? tell(name, says::in) : asked;
+    auto asked = tell(name, says::request);
+    return asked == refusal::none ? tell(name, says::granted) : asked;
   }
   // All are let in, and db runs on n1.
   void db_runs() {

@@ -3,6 +3,7 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
+#include "actors/cluster/record_text.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "messages/config/storage_fencing.hpp"
 
@@ -55,7 +56,8 @@ result<fence_order> attempt(const state& s, const node_name& target, const membe
   auto by = executor_for(s, target, self);
   if (!by) return failure("no other node is online to fence " + target.text);
   if (s.has(feature::fence_and_shutdown_requests)) // the leader goes on with it until that boot is dead
-    return fence_order{command::directive{.kind = command::directive_kind::fence, .subject = target.text}, {m.boot}};
+    return fence_order{command::directive{.kind = command::directive_kind::fence, .subject = target.text, .boot = m.boot},
+                       {m.boot}};
   return fence_order{command::fence_attempt{target, m.boot, *by, *cluster::acting_session(s, *by), *level},
                      grounds(s, target)};
 }
@@ -101,7 +103,7 @@ void add_ordered_fencings(cluster_status& out, const cluster::state& s) {
            {{}, 0, w.target, wait_reason::fence_ordered,
             cut(fmt::format("fencing of {0} was requested by {1}: {2}{3}. To cancel, run `troupe fence {0} --take-back`",
                             w.target.text, order->value.owner, w.text,
-                            failed ? "; the last attempt failed: " + last->value.note : ""),
+                            failed ? "; the last attempt failed: " + cluster::attempt_detail(last->value) : ""),
                 max_shown)});
   }
 }

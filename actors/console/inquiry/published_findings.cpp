@@ -1,6 +1,7 @@
 #include "actors/console/inquiry/published_findings.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/record_text.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/types/assert.hpp"
 
@@ -25,7 +26,6 @@ constexpr attribute_kind attribute_kinds[] = {
     {"trouble/data/inodes", finding_kind::disk_inodes_low},
     {"trouble/data/space", finding_kind::disk_space_low},
     {cluster::failed_disk_attribute, finding_kind::fence_disk_failed},
-    {"trouble/fork", finding_kind::log_forked},
     {"trouble/history", finding_kind::history_not_written},
     {"trouble/network/ethernet-mtu", finding_kind::mtu_below_ethernet},
     {"trouble/network/mtu", finding_kind::mtu_too_small},
@@ -81,6 +81,12 @@ std::string attribute_name_of(const finding& f) {
 
 void add_published_findings(cluster_status& out, const cluster::state& s) {
   using namespace published;
+  for (const auto& [key, forked] : s.all<cluster::fork_key>()) {
+    if (!is_online(s, key.node)) continue;
+    add(out.findings, {.kind = finding_kind::log_forked,
+                       .node = key.node,
+                       .what = cluster::fork_text(key.node, forked.value.journal)});
+  }
   std::map<device_name, std::vector<finding>> devices;
   for (const auto& [key, a] : s.all<cluster::attribute_key>()) {
     if (!key.name.starts_with(trouble_attribute) || !is_online(s, key.node)) continue;

@@ -6,6 +6,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
 #include "actors/cluster/power_cycle.hpp"
+#include "actors/cluster/record_text.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/missing_needs.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
@@ -269,7 +270,7 @@ void proofs(cluster_status& out, const cluster::state& s) {
     if (auto* a = s.find(cluster::attempt_key{key.node})) {
       line.attempt = a->value.ended == cluster::attempt::end::open;
       bool failed = !line.attempt && a->value.boot == line.boot && a->value.ended != cluster::attempt::end::proved;
-      if (failed) line.last_failure = shortened(a->value.note, max_noted);
+      if (failed) line.last_failure = shortened(cluster::attempt_detail(a->value), max_noted);
     }
     for (auto& d : s.config().value.devices)
       if (config::switches_power_of(d, key.node)) line.devices.push_back(d.name);

@@ -6,6 +6,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/cluster/left_over.hpp"
+#include "actors/cluster/record_text.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/published_findings.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
@@ -103,7 +104,7 @@ private:
   void recovered() {
     auto* told = cluster::recovery_of(s_);
     if (!told) return;
-    finding f{.kind = finding_kind::cluster_recovered, .cause = told->value.value};
+    finding f{.kind = finding_kind::cluster_recovered, .cause = cluster::recovery_text(told->value)};
     for (auto& [key, m] : s_.all<member_key>())
       if (cluster::is_given_up(s_, key.node)) f.nodes.push_back(key.node);
     say(std::move(f));
@@ -229,7 +230,7 @@ private:
              .count = f.count,
              .exit_code = f.exit_code,
              .result = agents::ocf::exit_text(f.exit_code),
-             .cause = shortened(f.note, max_noted)});
+             .cause = shortened(cluster::failure_detail(f), max_noted)});
       };
       if (of_promoted > 0 && f.count >= of_promoted) report(finding_kind::promotion_banned);
       if (is_there(key)) continue;

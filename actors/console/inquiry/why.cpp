@@ -4,6 +4,7 @@
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/new_lineage.hpp"
+#include "actors/cluster/record_text.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/causes.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
@@ -221,7 +222,7 @@ private:
       if (key.resource == r)
         say(fmt::format("{} failed {} on {}, last {}{}{}", r.text,
                         f.value.count == 1 ? "once" : fmt::format("{} times", f.value.count), key.node.text,
-                        when(s_, f.value.last), note_of(f.value.note), gone),
+                        when(s_, f.value.last), note_of(cluster::failure_detail(f.value)), gone),
             f.version);
   }
 
@@ -263,17 +264,17 @@ private:
     // A member's record is written by its reports as well: who has joined is explained by the join.
     bool here = std::holds_alternative<cluster::joined>(m->value.here);
     say(std::visit(presence_text{n, s_}, m->value.here), here ? log_index{m->value.session.value} : m->version);
-    if (auto found = storage_finding(s_, n)) say(found->what, s_.version_of(cluster::storage_key(n)));
+    if (auto found = storage_finding(s_, n)) say(found->what, s_.version_of(cluster::storage_key{n}));
     auto* a = s_.find(cluster::attempt_key{n});
     if (!a || a->value.boot != m->value.boot) return;
     bool dead = m->value.dead_up_to && m->value.boot <= *m->value.dead_up_to;
     using end = cluster::attempt::end;
     auto ended = a->value.ended;
     auto text = ended == end::open     ? "in progress"
-                : ended == end::proved ? (dead ? "succeeded" + note_of(a->value.note)
+                : ended == end::proved ? (dead ? "succeeded" + note_of(cluster::attempt_detail(a->value))
                                                : "storage access revoked")
-                : ended == end::failed ? "failed" + note_of(a->value.note)
-                                       : "no result: " + a->value.note;
+                : ended == end::failed ? "failed" + note_of(cluster::attempt_detail(a->value))
+                                       : "no result: " + cluster::attempt_detail(a->value);
     say(fmt::format("fencing of {} by {} (attempt {}, level {}): {}", n.text, a->value.executor.text, a->value.id.value,
                     a->value.level, text),
         a->version);

@@ -3,7 +3,6 @@
 #include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/cluster/testing/script.hpp"
 #include "actors/history/describe.hpp"
-#include "messages/command/late_shot.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -167,7 +166,7 @@ TEST_CASE("why a node that is here gets less than others") {
   auto says = [&](const char* node, const char* words) {
     return std::ranges::any_of(explain(c.s, c.history, node).value().now, [&](auto& l) { return l.starts_with(words); });
   };
-  c.with(command::late_shot_at(node_name{"n3"}), reason::result, {});
+  c.with(command::late_power_off{node_name{"n3"}}, reason::result, {});
   CHECK(says("n3", "n3 gets nothing to do until "));
   c.clock += 11s; // late-margin
   for (unsigned boot : {2U, 3U, 4U}) {
@@ -183,7 +182,7 @@ TEST_CASE("why a node is away that was called gone for good, until it is back") 
   told c;
   cluster::heir n1{node_name{"n1"}, journal_id{7}, c.node("n1").machine, c.s.config().value.nodes[0].key,
                    c.s.config().value.nodes[0].addresses};
-  REQUIRE(cluster::begin_lineage(c.s, {}, n1, {{node_name{"n2"}, "burnt"}, {node_name{"n3"}, "sold"}}, "root", "so") == "");
+  REQUIRE(cluster::begin_lineage(c.s, {}, n1, {{node_name{"n2"}, "burnt"}, {node_name{"n3"}, "sold"}}, "root", {}) == "");
   c.history.push_back({.index = c.s.index(), .what = "the recovery"});
   auto why = explain(c.s, c.history, "n2").value();
   CHECK(why.now == lines{"n2 was declared permanently lost by `troupe recover`"});

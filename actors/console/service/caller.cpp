@@ -423,10 +423,7 @@ void carry_out(caller_actor* self, const ask_attribute& asked) {
 }
 
 void carry_out(caller_actor* self, const ask_attributes&) {
-  ask_book<attribute_list>(self, attributes::list_attributes{}, [](attribute_list& told) {
-    std::erase_if(told.items, is_bookkeeping);
-    return std::move(told);
-  });
+  ask_book<attribute_list>(self, attributes::list_attributes{}, [](attribute_list& told) { return std::move(told); });
 }
 
 // What agents note goes to the log together, and in the name of the node. Who has a right to it is an operator.

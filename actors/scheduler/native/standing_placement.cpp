@@ -50,12 +50,14 @@ void standing_placement::note(const cluster::delta& changed) {
     }
     // Of the attributes promotion scores are in the input, and what locations speak of.
     void operator()(const cluster::row_change<cluster::attribute_key>& row) {
-      if (cluster::is_storage_key(row.key) || row.key.name.starts_with(cluster::health_prefix)) return to.mark_all();
+      if (row.key.name.starts_with(cluster::health_prefix)) return to.mark_all();
       to.mark(std::string(promoted_resource(row.key.name)));
       if (!to.known_) return;
       if (auto at = to.known_->spoken_of.find(row.key.name); at != to.known_->spoken_of.end())
         for (auto part : at->second) to.known_->parts[part].stale = true;
     }
+    void operator()(const cluster::row_change<cluster::storage_key>&) { to.mark_all(); }
+    void operator()(const cluster::row_change<cluster::ticket_key>&) { to.mark_all(); }
     // What they mean for placing shows in what a node is good for.
     void operator()(const cluster::row_change<cluster::member_key>&) {}
     void operator()(const cluster::row_change<cluster::attempt_key>&) {}
@@ -73,6 +75,11 @@ void standing_placement::note(const cluster::delta& changed) {
     void operator()(const cluster::row_change<cluster::succession_key>&) {}
     void operator()(const cluster::row_change<cluster::kept_version_key>&) {}
     void operator()(const cluster::row_change<cluster::news_key>&) {}
+    void operator()(const cluster::row_change<cluster::fork_key>&) {}
+    void operator()(const cluster::row_change<cluster::alert_progress_key>&) {}
+    void operator()(const cluster::row_change<cluster::cleanup_key>&) {}
+    void operator()(const cluster::row_change<cluster::recovery_key>&) {}
+    void operator()(const cluster::row_change<cluster::clock_history_key>&) {}
   };
   for (auto& one : changed.changes) std::visit(visitor{*this}, one);
 }

@@ -9,7 +9,6 @@
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/actions/undone.hpp"
-#include "messages/command/migration.hpp"
 #include "messages/events/text.hpp"
 
 #include <fmt/format.h>
@@ -251,19 +250,18 @@ private:
 
   // Who has failed at it is not supposed to do better.
   void let_in() {
-    using says = config::storage_word::says;
+    using command::storage_step;
     using cluster::access;
     for (auto& n : s_.config().value.nodes) {
       auto session = cluster::acting_session(s_, n.name);
       auto is = cluster::access_of(s_, n.name).is;
       bool due = cluster::probes_wait(is) || is == access::again || is == access::doubted;
       if (!session || !due || !room()) continue;
-      auto word = [&](says what) {
-        auto text = config::text_of(config::storage_word{what, *session, config::storage_fingerprint(s_.config().value, n.name)});
-        auto key = cluster::storage_key(n.name);
-        return say(command::attributes{{{key.node, key.lasts, key.name, text}}}, n.name) == refusal::none;
+      auto word = [&](storage_step what) {
+        auto devices = config::storage_fingerprint(s_.config().value, n.name);
+        return say(command::storage_report{n.name, *session, what, devices}, n.name) == refusal::none;
       };
-      if (word(says::ask) && word(says::in))
+      if (word(storage_step::request) && word(storage_step::granted))
         note(step_kind::look, {}, n.name, fmt::format("grant {} storage access", n.name.text), "access not confirmed");
     }
   }
@@ -405,7 +403,7 @@ private:
   }
 
   [[nodiscard]] step_action action_of(const command::act& act) const {
-    if (command::destination_of(act)) return step_action::migrate_to;
+    if (act.migrate_to) return step_action::migrate_to;
     auto* h = s_.find(holder_key{act.at.resource, act.at.ordinal, act.at.node, cluster::member_of(s_, act.at.node)->boot});
     bool arrives = act.action == config::action::start && h && cluster::arrives(h->value);
     return arrives ? step_action::migrate_from : console::step_action_of(act.action);
@@ -413,7 +411,7 @@ private:
 
   [[nodiscard]] std::string text_of(const step& one, const command::act* act) const {
     auto &r = one.at.resource.text, &n = one.at.node.text;
-    if (auto to = act ? command::destination_of(*act) : std::nullopt)
+    if (auto to = act ? act->migrate_to : std::nullopt)
       return fmt::format("live-migrate {} from {} to {}", r, n, to->text);
     if (act && action_of(*act) == step_action::migrate_from)
       return fmt::format("complete the migration of {} to {}", r, n);

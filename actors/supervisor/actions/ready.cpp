@@ -261,13 +261,13 @@ private:
     }
   }
 
-  // `to`: it is handed over to that node (command::destination_of).
+  // `to`: it is handed over to that node.
   void act(const cell& at, action what, reason why, const std::optional<node_name>& to = {}) {
     auto session = cluster::acting_session(s_, at.node);
     if (!session) return hold_on(at, hold::not_joined, at.node);
     auto ifs = grounds(at, what);
     if (to) ifs.resize(std::min(ifs.size(), command::max_ifs - 1)), rely_on_cells(ifs, r_, *to);
-    step one{at, command::act{at, what, *session, std::move(ifs)}, why, {}};
+    step one{at, command::act{at, what, *session, std::move(ifs), to}, why, {}};
     auto cause = [&](log_index index) {
       if (index.value != 0) one.causes.push_back(index);
     };
@@ -376,12 +376,10 @@ void readiness::note(const cluster::state& s, const cluster::delta& changed) {
             all_of(s); // also what is configured no more
             know(s.config().value);
           }
-          if constexpr (is_any<Key, configuration_key, directive_key, attempt_key>) all_of(s);
+          if constexpr (is_any<Key, configuration_key, directive_key, attempt_key, storage_key>) all_of(s);
           if constexpr (is_any<Key, member_key, inventory_key>) note_one(s, row);
           if constexpr (is_any<Key, holder_key, assignment_key, failure_key>) changed_.insert(row.key.resource);
           if constexpr (is_any<Key, notices_key, untold_key>) again(row.key.resource);
-          if constexpr (is_any<Key, attribute_key>)
-            if (is_storage_key(row.key)) all_of(s);
         },
         one);
   // A gate that opens by time changes no record.

@@ -2,7 +2,6 @@
 
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/testing/script.hpp"
-#include "messages/command/late_shot.hpp"
 
 #include <doctest/doctest.h>
 
@@ -195,7 +194,7 @@ TEST_CASE("who leaves in order gives up his vote first, where the others bear no
 TEST_CASE("of two, nobody leaves his vote to one at whom a shot may still land") {
   auto c = two_nodes();
   REQUIRE(c.operator_says(command::voters_elected{{v("n1", 1), v("n2", 2)}}) == refusal::none);
-  REQUIRE(c.say(command::late_shot_at(node_name{"n2"}), "n1") == refusal::none);
+  REQUIRE(c.say(command::late_power_off{node_name{"n2"}}, "n1") == refusal::none);
   auto opens = c.s.now() + c.s.config().value.late_margin;
   CHECK(cluster::member_of(c.s, node_name{"n2"})->acts_from == opens);
   REQUIRE(c.say(own_standby("n1"), "n1") == refusal::none);

@@ -8,7 +8,7 @@ refusal order(scene& c, const char* name) {
   said.from.at = c.s.clock;
   said.from.by = {node_name{"n2"}, "alice (1000)"};
   said.from.causes = {c.s.node(name).boot};
-  said.what = command::directive{.kind = command::directive_kind::fence, .subject = name};
+  said.what = command::directive{.kind = command::directive_kind::fence, .subject = name, .boot = c.s.node(name).boot};
   return apply(c.s.s, c.s.s.index().next(), said).answer.refused;
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/power_cycle.hpp"
+#include "actors/cluster/record_text.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/supervisor/node_loss/fence_queue.hpp"
 #include "agents/fence/attempt.hpp"
@@ -113,8 +114,8 @@ std::string seconds_of(duration d) {
 }
 
 std::string last_words(const entry<attempt>* last) {
-  if (last == nullptr || last->value.note.empty()) return {};
-  return fmt::format(". Last error: {}", last->value.note);
+  if (last == nullptr || cluster::attempt_detail(last->value).empty()) return {};
+  return fmt::format(". Last error: {}", cluster::attempt_detail(last->value));
 }
 
 std::string or_confirm(const node_name& target) {

@@ -272,7 +272,7 @@ TEST_CASE("as long as the whole cluster is in maintenance only an operator has s
   CHECK(c.text("n2") == "not fenced: the cluster is in maintenance. Run `troupe fence n2` to fence it now");
   SUBCASE("he does") {
     command::command order;
-    order.what = command::directive{.kind = command::directive_kind::fence, .subject = "n2"};
+    order.what = command::directive{.kind = command::directive_kind::fence, .subject = "n2", .boot = c.s.node("n2").boot};
     order.from.by = {node_name{"n1"}, "alice (1000)"};
     order.from.at = c.s.clock;
     order.from.causes = {c.s.node("n2").boot};

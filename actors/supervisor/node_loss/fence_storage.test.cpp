@@ -47,7 +47,7 @@ TEST_CASE("nobody is shut out for what does not accept that") {
 
 TEST_CASE("who has a key shuts out before who has none") {
   led c({disks()});
-  c.tell("n3", led::says::ask);
+  c.tell("n3", led::says::request);
   c.lose("n1");
   CHECK(c.look() == "n1 by n2 level 1");
 }

@@ -103,10 +103,14 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       if (running_ || machines_.contains(to->key.resource)) dirty(changed.at);
     } else if (auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&one)) {
       // Of the attributes promotion scores matter to a place, and what locations speak of.
-      if (cluster::promoted_by(s, a->key.name) || spoken_of_.contains(a->key.name) || cluster::is_storage_key(a->key) ||
+      if (cluster::promoted_by(s, a->key.name) || spoken_of_.contains(a->key.name) ||
           a->key.name.starts_with(cluster::fence_trouble_attribute) || // it postpones a drain
           (s.config().value.health && a->key.name.starts_with(cluster::health_prefix)))
         dirty(a->now ? a->now->version : changed.at);
+    } else if (auto* storage = std::get_if<cluster::row_change<cluster::storage_key>>(&one)) {
+      dirty(storage->now ? storage->now->version : changed.at);
+    } else if (auto* ticket = std::get_if<cluster::row_change<cluster::ticket_key>>(&one)) {
+      dirty(ticket->now ? ticket->now->version : changed.at);
     } else if (std::holds_alternative<cluster::row_change<cluster::calendars_key>>(one)) {
       if (turns_at_) turns_at_ = s.now(); // people's clocks show something else
     } else if (std::holds_alternative<cluster::row_change<cluster::configuration_key>>(one)) {

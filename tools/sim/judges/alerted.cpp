@@ -60,14 +60,12 @@ private:
   };
 
   void fact(instant at, const command::command& what, const cluster::state&) override {
-    if (auto* a = std::get_if<command::attributes>(&what.what))
-      for (auto& item : a->items)
-        if (item.node.empty() && item.name.starts_with(alerts::progress_attribute) && item.value) {
-          if (noted_at_ + known_everywhere_after <= at) {
-            known_ = std::exchange(noted_, alerts::mark_from(*item.value));
-            noted_at_ = at;
-          }
-        }
+    auto* progress = std::get_if<command::alert_progress>(&what.what);
+    if (progress && progress->position && noted_at_ + known_everywhere_after <= at) {
+      const auto& to = *progress->position;
+      known_ = std::exchange(noted_, alerts::mark{to.all, to.waits, to.ahead});
+      noted_at_ = at;
+    }
     std::string text;
     if (auto* l = std::get_if<command::node_lost>(&what.what)) text = l->node.text + " is lost";
     if (auto* j = std::get_if<command::node_joined>(&what.what)) text = j->node.text + " has joined";

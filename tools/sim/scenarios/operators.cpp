@@ -196,7 +196,7 @@ void operators::say_fence() {
   auto m = members_.begin();
   if (m == members_.end()) return;
   std::advance(m, static_cast<std::ptrdiff_t>(random_.below(members_.size())));
-  command::directive order{.kind = directive_kind::fence, .subject = m->first.text};
+  command::directive order{.kind = directive_kind::fence, .subject = m->first.text, .boot = m->second.boot};
   order.note = unique_note();
   say(somebody(), order, {m->second.boot});
   if (spans_.below(3) != 0) return;

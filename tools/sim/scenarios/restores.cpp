@@ -53,7 +53,7 @@ void disk_restorer::recover(const node_name& name) {
       gone.push_back({n.name, "destroyed"});
   }
   if (auto why = node::why_not_recover(*estate, heir, gone); !why.empty()) return refuse(why);
-  node::operator_word by{"root", show_time(k.now()), estate->state.now()};
+  node::operator_word by{"root", estate->state.now()};
   for (auto& b : by.fresh.bytes) b = static_cast<std::byte>(random.below(256));
   auto made = node::begin_anew(std::move(*estate), heir, gone, by);
   if (!made) return refuse(made.error().text);

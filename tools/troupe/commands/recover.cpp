@@ -202,9 +202,8 @@ int begin(const options& o, const here& us, env::posix_folder& to, node::estate 
           const std::vector<cluster::gone_node>& gone) {
   auto name = e.state.config().value.name;
   if (!typed(question(us, e, gone), name)) return fail(o, "not confirmed; nothing was done");
-  node::operator_word by{user(), {}, {}, {}};
+  node::operator_word by{user(), {}, {}};
   by.at = env::posix_calendar{}.now();
-  by.when = text_of(by.at);
   fill_random(by.fresh.bytes);
   bool reboot = node::must_reboot(e, us.who, gone, us.boot);
   auto made = node::begin_anew(std::move(e), us.who, gone, by);

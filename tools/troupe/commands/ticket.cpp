@@ -3,6 +3,7 @@
 #include "messages/config/ticket.hpp"
 
 #include "conf/toml/nearest.hpp"
+#include "messages/command/released_notes.hpp"
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/commands.hpp"
@@ -41,10 +42,6 @@ std::set<node_name> holders_of(const config::ticket& t, const console::cluster_s
   return out;
 }
 
-std::string reason_of(const std::string& ticket) {
-  return "ticket " + ticket + " was taken back";
-}
-
 struct consequences {
   std::set<std::string> frozen; // in maintenance, until the ticket is granted or on standby
   std::set<node_name> fenced;
@@ -66,10 +63,10 @@ consequences of_loss(const std::vector<config::ticket>& needed, const console::c
   return out;
 }
 
-int note(const options& o, std::string_view is, const consequences& after) {
-  command::attribute_item item{{}, command::lifetime::forever, config::ticket_attribute(o.name), std::string(is)};
+int note(const options& o, command::ticket_state state, const consequences& after) {
+  auto is = command::name_of(state);
   // An order, so that the history has who gave it.
-  if (auto why = ordered(o, console::order{command::attributes{{std::move(item)}}}); !why.empty()) return fail(o, why);
+  if (auto why = ordered(o, console::order{command::ticket_set{o.name, state}}); !why.empty()) return fail(o, why);
   std::vector<std::string> fenced;
   for (const auto& n : after.fenced) {
     if (auto why = ordered(o, console::fence{n, {}, {}}); !why.empty())
@@ -87,8 +84,12 @@ int note(const options& o, std::string_view is, const consequences& after) {
   return good;
 }
 
-command::directive maintenance(const std::string& what, bool lifted, const std::string& why) {
-  return {.kind = command::directive_kind::maintenance, .subject = what, .lifted = lifted, .note = why};
+command::directive maintenance(const std::string& what, bool lifted, const std::string& ticket) {
+  return {.kind = command::directive_kind::maintenance,
+          .subject = what,
+          .lifted = lifted,
+          .note = lifted ? "" : compat::ticket_note(ticket),
+          .ticket = ticket};
 }
 
 // First what keeps who runs from being stopped, then the word.
@@ -103,16 +104,16 @@ int revoke(const options& o, const std::vector<config::ticket>& needed, const co
              o.name))
     return fail(o, "not confirmed; nothing was done");
   for (const auto& what : after.frozen)
-    if (auto why = ordered(o, console::order{maintenance(what, false, reason_of(o.name))}); !why.empty())
+    if (auto why = ordered(o, console::order{maintenance(what, false, o.name)}); !why.empty())
       return fail(o, fmt::format("{} cannot be put into maintenance, so nothing was done: {}", what, why));
-  return note(o, config::ticket_revoked, after);
+  return note(o, command::ticket_state::revoked, after);
 }
 
 // Granted, or on standby: what was frozen for it goes on, or is stopped.
-int thaw(const options& o, std::string_view is, const console::cluster_status& c) {
+int thaw(const options& o, command::ticket_state is, const console::cluster_status& c) {
   auto done = note(o, is, {});
   for (const auto& d : c.directives)
-    if (done == good && d.kind == command::directive_kind::maintenance && d.note == reason_of(o.name))
+    if (done == good && d.kind == command::directive_kind::maintenance && d.ticket == o.name)
       if (auto why = ordered(o, console::order{maintenance(d.subject, true, {})}); !why.empty())
         return fail(o, fmt::format("{} is still in maintenance: {}", d.subject, why));
   return done;
@@ -158,7 +159,7 @@ int run(const options& o) {
     return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
       if (!s.cluster) return fail(o, "this node is not in a cluster yet. Run `troupe init` to create one.");
       if (o.what == "revoke") return revoke(o, needed, *s.cluster);
-      return thaw(o, o.what == "grant" ? config::ticket_granted : config::ticket_standby, *s.cluster);
+      return thaw(o, o.what == "grant" ? command::ticket_state::granted : command::ticket_state::standby, *s.cluster);
     });
   });
 }

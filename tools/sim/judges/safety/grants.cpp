@@ -1,7 +1,6 @@
 // I3, I5 and I9 as the log alone shows them: what the kernel has let pass is counted here once more, by who is there
 // and nothing else. So a planner whose mistake the kernel would forgive is told from a kernel that makes it.
 #include "actors/cluster/holdings.hpp"
-#include "messages/command/migration.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 
@@ -34,7 +33,7 @@ class grant_observer final : public log_observer {
       report(at, "I5", fmt::format("{} in session {}, which is over", named(), a.session.value));
     for (auto& relied : a.ifs) {
       bool itself = relied.kind == command::relies_on::what::cell && relied.resource == a.at.resource &&
-                    (relied.node == a.at.node || relied.node == command::destination_of(a));
+                    (relied.node == a.at.node || relied.node == a.migrate_to);
       if (!itself && cluster::version_of(after, relied) != relied.version)
         report(at, "I5", named() + " for a reason that has changed since");
     }

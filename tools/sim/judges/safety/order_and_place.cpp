@@ -7,7 +7,6 @@
 // Stops are judged when they are granted: whoever comes after is gone by then, in truth. What a node stops by itself,
 // because it is alone, is judged when it begins.
 #include "actors/cluster/holdings.hpp"
-#include "messages/command/migration.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/last_read.hpp"
 #include "tools/sim/judges/log_observer.hpp"
@@ -255,7 +254,7 @@ private:
   // The act is a migration, and this one can move in the same way behind it.
   static bool follows_live(const command::act& a, const place& behind, const cluster::state& after) {
     auto node = name_of(behind.second);
-    return command::destination_of(a) &&
+    return a.migrate_to &&
            cluster::can_migrate(after, {resource_name{behind.first}, 0, node, cluster::member_of(after, node)->boot});
   }
   // One more than may be, which the cluster did not start: it goes, and whoever needs one has the other, or would as

@@ -82,7 +82,7 @@ TEST_CASE("I14: somebody is to be told of losses") {
   SUBCASE("and is told again") {
     auto index = c.log.last.answer.index;
     auto notes = [&](log_index up_to) {
-      command::attributes mark{{{{}, command::lifetime::forever, "alerts/duty", std::to_string(up_to.value)}}};
+      command::alert_progress mark{"duty", command::alert_position{up_to}};
       c.log.say(mark);
       c.tell(mark);
       c.now += 21s;

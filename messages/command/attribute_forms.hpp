@@ -1,0 +1,59 @@
+// Records that also have an attribute name and a text. Released programs set and list them in this form at every
+// level, and levels up to 8 store them in it, so the texts must not change.
+//
+// An attribute becomes a record only if the record converts back to the same text. Any other value stays an ordinary
+// attribute, so the conversion never changes a digest.
+#pragma once
+
+#include "messages/command/records.hpp"
+
+namespace troupe::compat {
+
+inline constexpr std::string_view storage_attribute = "fencing/storage";
+inline constexpr std::string_view cleanup_attribute = "troupe-cleaned-up";
+inline constexpr std::string_view alert_progress_prefix = "alerts/";
+
+using attribute_record_key = std::variant<cluster::storage_key, cluster::ticket_key, cluster::fork_key,
+                                          cluster::alert_progress_key, cluster::cleanup_key, cluster::recovery_key>;
+
+cluster::attribute_key attribute_key_of(const cluster::storage_key& key);
+cluster::attribute_key attribute_key_of(const cluster::ticket_key& key);
+cluster::attribute_key attribute_key_of(const cluster::fork_key& key);
+cluster::attribute_key attribute_key_of(const cluster::alert_progress_key& key);
+cluster::attribute_key attribute_key_of(const cluster::cleanup_key& key);
+cluster::attribute_key attribute_key_of(const cluster::recovery_key& key);
+// Unset: the attribute stands for no record.
+std::optional<attribute_record_key> record_key_of(const cluster::attribute_key& key);
+
+template <class Key>
+concept has_attribute_form = requires(const Key& key) {
+  attribute_key_of(key);
+};
+
+std::string attribute_text(const cluster::storage_record& record);
+std::string attribute_text(const cluster::ticket_record& record);
+std::string attribute_text(const cluster::fork_record& record);
+std::string attribute_text(const command::alert_position& record);
+std::string attribute_text(const cluster::last_cleanup& record);
+std::string attribute_text(const cluster::recovery_record& record);
+
+// The inverse of attribute_text(). Unset: no record has this text.
+template <has_attribute_form Key>
+std::optional<cluster::record_of_t<Key>> record_from(const Key& key, const std::string& text);
+
+// The number at the start of a progress attribute that is not a valid position; 0 if there is none.
+log_index leading_index(std::string_view text);
+
+// Calls `put(key, record)` with the record that the attribute stands for, or with the attribute itself.
+template <class Put>
+void read_attribute(const cluster::attribute_key& key, const std::string& text, Put put) {
+  auto put_typed = [&](const auto& typed_key) {
+    auto record = record_from(typed_key, text);
+    if (record) put(typed_key, *record);
+    return record.has_value();
+  };
+  auto typed = record_key_of(key);
+  if (!typed || !std::visit(put_typed, *typed)) put(key, cluster::attribute{text});
+}
+
+} // namespace troupe::compat

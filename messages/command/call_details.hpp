@@ -1,0 +1,23 @@
+// What a report says about one agent call, in addition to its exit code (feature::call_details).
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <string>
+
+namespace troupe::command {
+
+inline constexpr std::size_t max_agent_output = 1024; // bytes
+
+enum class call_end : std::uint8_t { unknown, exited, timed_out, not_installed, error };
+
+struct call_details {
+  call_end end{};
+  std::chrono::milliseconds elapsed{};
+  std::chrono::milliseconds interval{}; // of a monitor
+  std::int32_t expected_exit_code = 0;
+  std::string output{}; // the last lines; only of a failed call
+  bool operator==(const call_details&) const = default;
+};
+
+} // namespace troupe::command

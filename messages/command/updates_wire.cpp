@@ -1,0 +1,102 @@
+#include "messages/command/updates_wire.hpp"
+
+namespace troupe::updates_wire {
+
+// Whatever fitted into an attribute at level 8 must still be readable after the level is raised.
+constexpr std::size_t max_text = command::max_attribute_value;
+
+void write(wire::command::StorageReport::Builder w, const command::storage_report& c) {
+  w.setNode(c.node.text);
+  w.setSession(c.session.value);
+  w.setStep(to_wire(c.step));
+  w.setDevices(c.devices);
+  w.setNote(c.note);
+}
+command::storage_report read(wire::command::StorageReport::Reader r) {
+  return {name_from<node_name>(r.getNode(), "node"), session_id{r.getSession()},
+          enum_from(r.getStep(), command::storage_step::failed, "step"), text_from(r.getDevices(), max_text, "devices"),
+          text_from(r.getNote(), max_text, "note")};
+}
+
+void write(wire::command::Ticket::Builder w, const command::ticket_set& c) {
+  w.setName(c.name);
+  w.setState(to_wire(c.state));
+}
+command::ticket_set read(wire::command::Ticket::Reader r) {
+  return {text_from(r.getName(), command::max_attribute_name, "ticket"),
+          enum_from(r.getState(), command::ticket_state::granted, "ticket state")};
+}
+
+void write(wire::command::ForkReport::Builder w, const command::fork_report& c) {
+  w.setNode(c.node.text);
+  w.setCleared(!c.journal);
+  if (c.journal) w.setJournal(c.journal->value);
+}
+command::fork_report read(wire::command::ForkReport::Reader r) {
+  command::fork_report c{name_from<node_name>(r.getNode(), "node")};
+  if (!r.getCleared()) c.journal = journal_id{r.getJournal()};
+  return c;
+}
+
+void write(wire::command::AlertProgress::Builder w, const command::alert_progress& c) {
+  w.setAlert(c.alert);
+  if (!c.position) return;
+  auto position = w.initPosition();
+  position.setAll(c.position->all.value);
+  position.setWaits(c.position->waits);
+  auto ahead = position.initAhead(list_size(c.position->ahead));
+  unsigned i = 0;
+  for (const auto& [recipient, at] : c.position->ahead) {
+    ahead[i].setRecipient(recipient);
+    ahead[i++].setAt(at.value);
+  }
+}
+command::alert_progress read(wire::command::AlertProgress::Reader r) {
+  command::alert_progress c{text_from(r.getAlert(), command::max_attribute_name, "alert")};
+  if (!r.hasPosition()) return c;
+  auto position = r.getPosition();
+  c.position = {log_index{position.getAll()}, position.getWaits(), {}};
+  bounded(position.getAhead().size(), max_text, "recipients");
+  for (auto each : position.getAhead())
+    c.position->ahead[text_from(each.getRecipient(), max_text, "recipient")] = log_index{each.getAt()};
+  return c;
+}
+
+void write(wire::state::StorageAccess::Builder w, const node_name& node, const cluster::storage_record& record) {
+  w.setNode(node.text);
+  set_bytes(w.initBoot(16), record.boot.bytes);
+  w.setAccess(to_wire(record.status.is));
+  w.setDevices(record.status.devices);
+  w.setAttempt(record.status.attempt.value);
+  w.setNote(record.status.note);
+}
+cluster::storage_record read(wire::state::StorageAccess::Reader r) {
+  return {boot_id{bytes_from<16>(r.getBoot(), "boot")},
+          {enum_from(r.getAccess(), cluster::access::out, "storage access"),
+           text_from(r.getDevices(), max_text, "devices"), log_index{r.getAttempt()},
+           text_from(r.getNote(), max_text, "note")}};
+}
+
+void write(wire::state::Recovery::Builder w, const cluster::recovery_record& record) {
+  w.setAt(to_wire(record.at));
+  w.setUser(record.user);
+  w.setNode(record.node.text);
+  auto gone = w.initGone(list_size(record.gone));
+  for (unsigned i = 0; i < gone.size(); ++i) {
+    gone[i].setNode(record.gone[i].node.text);
+    gone[i].setReason(record.gone[i].why);
+  }
+  w.setSummary(record.summary);
+}
+cluster::recovery_record read(wire::state::Recovery::Reader r) {
+  cluster::recovery_record record{stamp_from(r.getAt()), text_from(r.getUser(), max_text, "user"),
+                                  name_from<node_name>(r.getNode(), "node")};
+  bounded(r.getGone().size(), config::max_nodes, "nodes");
+  for (auto each : r.getGone())
+    record.gone.push_back(
+        {name_from<node_name>(each.getNode(), "node"), text_from(each.getReason(), max_text, "reason")});
+  record.summary = text_from(r.getSummary(), max_text, "summary");
+  return record;
+}
+
+} // namespace troupe::updates_wire
