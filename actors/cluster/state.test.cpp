@@ -174,7 +174,7 @@ TEST_CASE("genesis: what may not be formed") {
   CHECK(why_not(g).empty());
   auto bad = g;
   bad.lineage = {};
-  CHECK(why_not(bad) == "a cluster needs a lineage");
+  CHECK(why_not(bad) == "the cluster ID (lineage) is missing");
   bad = g;
   bad.voters = {};
   CHECK(why_not(bad) == "nobody votes");

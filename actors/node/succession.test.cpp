@@ -170,7 +170,7 @@ TEST_CASE("the new lineage begins with the old state, one voter, and nothing hel
 
   auto wrong = *g;
   wrong.lineage = old_lineage;
-  CHECK(cluster::why_not(wrong) == "what it was recovered with belongs to another lineage");
+  CHECK(cluster::why_not(wrong) == "the recovered state belongs to another cluster");
 }
 
 } // namespace troupe::node::succession_test

@@ -2,6 +2,7 @@
 
 namespace troupe {
 
+// These names are released JSON values and must not change. People get plain_text() of messages/events/text.hpp.
 std::string_view name_of(refusal r) {
   switch (r) {
   case refusal::none: return "applied";

@@ -112,26 +112,27 @@ std::optional<stamp> next_deadline(const state& s) {
   return first;
 }
 
+static std::string unsupported_level(std::uint32_t level) {
+  return "the cluster is at level " + std::to_string(level) + ", but this trouped supports only levels up to " +
+         std::to_string(known_level) + ". Install a newer version";
+}
+
 std::string why_not_on(const state& s) {
   auto level = s.constitution().level;
-  if (level <= known_level) return {};
-  return "the cluster is at level " + std::to_string(level) + ", and this trouped knows those up to " +
-         std::to_string(known_level) + ": install a newer one";
+  return level <= known_level ? std::string{} : unsupported_level(level);
 }
 
 static std::string why_not_from(const genesis& g) {
   auto read = decode_snapshot(g.recovered->state);
-  if (!read) return "what it was recovered with: " + read.error().text;
+  if (!read) return "cannot read the recovered state: " + read.error().text;
   auto& c = read->constitution();
-  if (c.lineage != g.lineage || c.voters != g.voters) return "what it was recovered with belongs to another lineage";
+  if (c.lineage != g.lineage || c.voters != g.voters) return "the recovered state belongs to another cluster";
   return why_not_on(*read);
 }
 
 std::string why_not(const genesis& g) {
-  if (g.lineage.none()) return "a cluster needs a lineage";
-  if (!has(g.level, feature::base) || g.level > known_level)
-    return "its level is " + std::to_string(g.level) + ", and this trouped knows those up to " +
-           std::to_string(known_level) + ": install a newer one";
+  if (g.lineage.none()) return "the cluster ID (lineage) is missing";
+  if (!has(g.level, feature::base) || g.level > known_level) return unsupported_level(g.level);
   if (auto wrong = rules::unsound(g.configuration); !wrong.empty()) return wrong;
   if (has(g.level, feature::configuration_limits))
     if (auto wrong = rules::beyond_limits(g.configuration); !wrong.empty()) return wrong;

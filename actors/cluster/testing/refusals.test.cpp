@@ -210,8 +210,8 @@ TEST_CASE("a program that the cluster has outgrown sees so, and applies nothing 
                   n) == refusal::none);
   CHECK(c.operator_says(command::level_set{known_level + 1}) == refusal::none);
   CHECK(why_not_on(c.s) == "the cluster is at level " + std::to_string(known_level + 1) +
-                               ", and this trouped knows those up to " + std::to_string(known_level) +
-                               ": install a newer one");
+                               ", but this trouped supports only levels up to " + std::to_string(known_level) +
+                               ". Install a newer version");
 }
 
 TEST_CASE("times that nobody could live by are refused, from level 6 on") {
@@ -390,7 +390,7 @@ TEST_CASE("what cannot be read moves the index and nothing else, on every replic
   for (auto* c : {&one, &other}) {
     auto done = apply_unreadable(c->s, c->s.index().next(), "it is noise");
     CHECK(done.answer == outcome{c->s.index(), refusal::broken});
-    CHECK(done.bug == "it cannot be read: it is noise");
+    CHECK(done.bug == "cannot decode the command: it is noise");
   }
   CHECK(one.s.size() == before);
   CHECK(one.s.content() == other.s.content());
