@@ -17,7 +17,7 @@ std::string names(const std::vector<node_name>& missing) {
 founder::founder(config::cluster c, lineage_id lineage, std::uint64_t round, stamp at, instant now, founding_options o)
   : round_(round)
   , options_(o)
-  , genesis_{lineage, at, std::move(c), {}}
+  , genesis_{lineage, at, std::move(c), {}, o.level}
   , voters_(config::voters(genesis_.configuration))
   , give_up_(now + o.patience)
   , ask_again_(now) {

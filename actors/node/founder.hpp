@@ -26,6 +26,7 @@ namespace troupe::node {
 struct founding_options {
   duration retry = std::chrono::milliseconds{200};
   duration patience = std::chrono::seconds{10}; // for all answers of one kind
+  std::uint32_t level = known_level;
 };
 
 // Whom a voter has answered last. A founder asks again and again until its genesis is fixed, and then says that at once.

@@ -46,6 +46,7 @@ struct node_options {
   agents::fence::installation fence_agents;
   std::size_t operations_at_once = 0; // of resources; resource::least_operations if that is more
   tuning sizes;
+  std::uint32_t founding_level = known_level; // of a cluster that this node creates
   std::set<std::string> plants;              // bugs to show on purpose (troupe-sim --list-plants); empty in trouped
   std::function<void(const applied_command&)> on_applied; // the keyring of trouped; called from the actor that applies
   watching::directory_ptr directory;                      // of this node's actors; unset: the node makes its own

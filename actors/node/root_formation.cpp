@@ -132,7 +132,8 @@ void begin_founding(root_actor* self, init_cluster& order, caf::response_promise
   lineage_id lineage;
   state.env->entropy.fill(lineage.bytes);
   state.founding = std::make_unique<founder>(std::move(order.configuration), lineage, state.env->entropy.number(),
-                                             state.env->calendar.now(), env::now_of(self));
+                                             state.env->calendar.now(), env::now_of(self),
+                                             founding_options{.level = state.options.founding_level});
   state.founding_asked = std::move(promise);
   carry_out_founding(self);
 }

@@ -17,7 +17,7 @@ SWEEPS = [(61, 130, "5"), (1001, 1032, "3")]  # (first, last, nodes)
 # What no seed draws by itself: (seed, nodes, draw).
 ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
              for nodes, draw in (("5", "guests"), ("3", "capacity"), ("3", "convoys"), ("3", "shutdown-lock"),
-                                 ("2", "long-stall"), ("2", "disk-freezes"),
+                                 ("2", "long-stall"), ("2", "disk-freezes"), ("3", "raise-level"),
                                  ("2", "promised-loss"), ("3", "promised-loss"), ("5", "promised-loss"),
                                  ("2", "forked-snapshot"), ("3", "forked-snapshot"), ("3", "recover"),
                                  ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"))]

@@ -88,6 +88,7 @@ world::world(world_options options)
       for (auto& seed : how.seeds) seed.addresses.push_back(on_network(seed.addresses.front(), true));
     }
     how.sizes = sizes;
+    if (options_.drawn.has("raise-level")) how.founding_level = known_level - 1;
     how.plants = options_.plants;
     how.on_applied = [this, m](const node::applied_command& what) {
       write_down(what);
@@ -211,6 +212,10 @@ void world::let_operators_in() {
 }
 
 void world::let_others_in() {
+  if (options_.drawn.has("raise-level")) // repeated, because a fault may swallow the request
+    for (int quarter = 2; quarter <= 4; ++quarter)
+      kernel_.at(instant{options_.plan.faults_for * quarter / 4}, kernel_.world(),
+                 [this] { operators_->order(command::level_set{known_level}); });
   if (options_.drawn.has(draw::upgrades))
     upgrades_ = std::make_unique<upgrades>(
         kernel_,

@@ -51,6 +51,9 @@ std::vector<optional_draw> optional_draws() {
       {"late-node", plan_late_node},
       {"slow-dependent", plan_no_faults},
 
+      // Upgrades
+      {"raise-level"},
+
       // The survival forecast
       {"promised-loss", plan_no_faults},
 
