@@ -9,3 +9,4 @@ TROUPE, TROUPED, SIM = (str(BIN / name) for name in ("troupe", "trouped", "troup
 TEST_AGENTS = SOURCE / "tests/resource.d"
 PACKAGES = SOURCE / os.environ.get("TROUPE_PACKAGES", "build-package")
 SCHEDULER_CASES = SOURCE / os.environ.get("TROUPE_SCHEDULER_CASES", "../shared/scheduler-cases")
+RELEASED_BIN = SOURCE / os.environ.get("TROUPE_RELEASED_BIN", "build-release/084a5d7/build/bin")

@@ -1,52 +1,239 @@
-"""A rolling upgrade from a released daemon. TROUPE_OLD_DAEMON is the path of its trouped."""
-import os
+"""Rolling upgrades from the programs of commit 084a5d7 (level 8).
+
+`tools/build-release` builds them from git. TROUPE_RELEASED_BIN selects another directory that contains them.
+"""
+import concurrent.futures
 import signal
+import subprocess
 
 import pytest
 
-from lab.cluster import toml
-from project import TROUPED
+from lab.cluster import DEADLINE, Answer, toml
+from project import BIN, RELEASED_BIN
 
-pytestmark = pytest.mark.manual
+OLD_LEVEL, NEW_LEVEL = 8, 9
+RESOURCES = ["app", "db", "spare", "vm"]
+
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(not (RELEASED_BIN / "trouped").exists(), reason="run tools/build-release first"),
+]
+
+# Level 8 stores each of these settings in a field that was meant for something else.
+CONFIGURATION = """
+[resource.db]
+{service}
+[resource.spare]
+{service}
+[resource.app]
+{service}
+[resource.vm]
+agent = "ocf:troupe-test:guest"
+params = {{ file = "{folder}/vm" }}
+migrate = {{ timeout = "2m" }}
+[[order]]
+first = "db"
+or = ["spare"]
+then = "app"
+[[location]]
+resource = "app"
+where = "rack == cold"
+score = "-infinity"
+[[ticket]]
+name = "site"
+resource = "spare"
+on-loss = "freeze"
+[alert.log]
+program = "{folder}/alert"
+events = ["node", "fencing", "resource", "attribute"]
+[access]
+standby = ["nobody"]
+"""
+
+
+def troupe(programs, node, *args):
+    """Runs the `troupe` of this directory against the node's daemon. It must succeed."""
+    answer = Answer(subprocess.run([programs / "troupe", *args, "--socket", node.control], capture_output=True,
+                                   text=True, timeout=2 * DEADLINE))
+    assert answer.status == 0, f"{programs}/troupe {args} on {node.name}: {answer}"
+    return answer
+
+
+class Upgrade:
+    """A cluster that the released programs have formed."""
+
+    def __init__(self, c):
+        self.c = c
+        self.alerts = c.folder / "alerts"
+        self.alerts.touch()
+        program = c.folder / "alert"
+        program.write_text(f'#!/bin/sh\necho "$CRM_alert_kind $CRM_alert_node$CRM_alert_attribute_value" '
+                           f'>> {self.alerts}\n')
+        program.chmod(0o755)
+        for node in c:
+            node.machine.program[0] = str(node.folder / "trouped")
+            node.machine.on_death = self.on_death
+            self.install(node, RELEASED_BIN)
+        service = f'agent = "ocf:troupe:service"\nparams = {{ log = {toml(c.run_log.path)}, run = "/run" }}'
+        c.boot()
+        text = CONFIGURATION.format(service=service, folder=c.folder)
+        troupe(RELEASED_BIN, c["n1"], "init", c.config(text, late_margin="1s", tolerate="3s"))
+        c.settled()
+        troupe(RELEASED_BIN, c["n1"], "ticket", "grant", "site")
+        self.wait_healthy()
+        self.wait_level(OLD_LEVEL)
+        self.configuration = self.read_configuration(c["n1"])
+
+    def on_death(self, name):
+        self.c.run_log.dead(name)
+        vm = self.c.folder / "vm"
+        if vm.exists() and vm.read_text().strip() == name:
+            vm.unlink()
+
+    @staticmethod
+    def install(node, programs):
+        (node.folder / "trouped").unlink(missing_ok=True)
+        (node.folder / "trouped").symlink_to(programs / "trouped")
+
+    @staticmethod
+    def read_configuration(node):
+        """As both versions print it. Comments are left out: they name the state of the cluster."""
+        return [[line for line in troupe(programs, node, "config").out.splitlines() if not line.startswith("#")]
+                for programs in (RELEASED_BIN, BIN)]
+
+    def actions(self):
+        return self.c.run_log.path.read_text(), (self.c.folder / "vm.log").read_text()
+
+    def wait_healthy(self):
+        c = self.c
+        c.settled()
+        c.wait("all resources run and status reports no problem",
+               lambda: sorted(c.holders() or ()) == RESOURCES and all(n.troupe("status").status == 0 for n in c))
+
+    def wait_level(self, level, nodes=None):
+        self.c.wait(f"the level is {level}",
+                    lambda: all(n.says()["cluster"]["level"] == level for n in nodes or self.c))
+
+    def wait_alert(self, line, action):
+        seen = len(self.alerts.read_text())
+        action()
+        self.c.wait(f"the alert '{line}'", lambda: line in self.alerts.read_text()[seen:].splitlines())
+
+    def upgrade(self, node):
+        """The procedure of docs/UPGRADES.md."""
+        before = self.actions()
+        self.install(node, BIN)
+        node.order("maintenance", "on", node.name)
+        assert node.machine.signal_daemon(signal.SIGTERM) == 0
+        node.machine.start_daemon()
+        self.c.settled()
+        node.order("maintenance", "off", node.name)
+        self.wait_healthy()
+        assert self.actions() == before
+
+    def move(self, programs, resource, node):
+        troupe(programs, node, "move", resource, node.name)
+        self.c.wait(f"{resource} runs on {node.name}", lambda: (self.c.holders() or {}).get(resource) == [node.name])
+        troupe(programs, node, "unmove", resource)
+        self.wait_healthy()
+
+    def migrate(self, programs, source, target):
+        self.move(programs, "vm", source)
+        seen = len(self.actions()[1])
+        self.move(programs, "vm", target)
+        assert self.actions()[1][seen:].splitlines() == [
+            f"migrate_to on {source.name}", f"stop on {source.name}", f"migrate_from on {target.name}"]
+
+    def fail_over_from(self, node):
+        self.move(BIN, "db", node)
+        starts = len(self.c.run_log.starts("db"))
+        self.wait_alert(f"node {node.name}", node.machine.crash)
+        self.c.wait("db starts again", lambda: self.c.run_log.starts("db")[starts:])
+        self.wait_healthy()
+
+    def check_clients(self, node):
+        """Each version reads what the other has written. A grant ends the freeze of the other's revoke."""
+        before = self.actions()
+        for writer, reader in ((RELEASED_BIN, BIN), (BIN, RELEASED_BIN)):
+            self.wait_alert("attribute revoked", lambda: troupe(writer, node, "ticket", "revoke", "site"))
+            assert troupe(reader, node, "ticket", "--json").json["tickets"][0]["is"] == "revoked"
+            assert [d["subject"] for d in node.says()["cluster"]["directives"]] == ["spare"]
+            troupe(reader, node, "ticket", "grant", "site")
+            assert node.says()["cluster"]["directives"] == []
+            self.wait_healthy()
+            for question in (["status"], ["history"], ["why", "app"], ["attributes"], ["plan"], ["cleanup", "db"]):
+                troupe(reader, node, *question)
+        assert self.read_configuration(node) == self.configuration
+        assert self.actions() == before
+
+    def check_raised(self):
+        """The settings are unchanged and still take effect."""
+        c = self.c
+        self.wait_level(NEW_LEVEL)
+        self.wait_healthy()
+        for node in c:
+            assert self.read_configuration(node) == self.configuration
+        [host] = c.wait("app runs", c.holders)["app"]
+        self.wait_alert(f"attribute {host}cold", lambda: c["n1"].order("attribute", "set", host, "rack", "cold"))
+        c.wait(f"app leaves {host}", lambda: (c.holders() or {}).get("app", [host]) != [host])
+        c["n1"].order("set", "resource.vm.migrate.timeout", "90s", "--no-agents")
 
 
 @pytest.mark.parametrize("names", [("n1", "n2"), ("n1", "n2", "n3")], ids=len)
 def test_mixed_versions_fail_over_and_raise_the_level(make_lab, names):
     c = make_lab(names=names)
-    for node in c:
-        node.machine.program[0] = os.environ["TROUPE_OLD_DAEMON"]
-    db = f'[resource.db]\nagent = "ocf:troupe:service"\nparams = {{ log = {toml(c.run_log.path)}, run = "/run" }}\n'
-    c.form(c.config(db, late_margin="1s"))
-
-    def healthy():
-        c.settled()
-        c.wait("status reports no problem", lambda: all(n.troupe("status").status == 0 for n in c))
-
-    def upgrade(node):
-        healthy()
-        assert node.machine.signal_daemon(signal.SIGTERM) == 0
-        node.machine.crash()
-        node.machine.program[0] = TROUPED
-        node.machine.boot()
-
-    def fail_over_from(node):
-        healthy()
-        node.order("move", "db", node.name)
-        c.wait(f"db runs on {node.name}", lambda: c.holders() == {"db": [node.name]})
-        starts = len(c.run_log.starts("db"))
-        node.machine.crash()
-        c.wait("db starts again", lambda: c.run_log.starts("db")[starts:])
-
-    old_level = c["n1"].says()["cluster"]["level"]
-    upgrade(c["n1"])
-    fail_over_from(c["n1"])
-    fail_over_from(c["n2"])
-    healthy()
-    assert c["n1"].troupe("raise-level").status == 1
+    cluster = Upgrade(c)
+    new, old = c["n1"], c["n2"]
+    cluster.upgrade(new)
+    for node, other, programs in ((new, old, BIN), (old, new, RELEASED_BIN)):
+        cluster.check_clients(node)
+        cluster.migrate(programs, node, other)
+        cluster.fail_over_from(node)
+        assert node.troupe("raise-level").status == 1
+        assert node.troupe("set", "resource.vm.migrate.timeout", "90s", "--no-agents").status != 0
     for name in names[1:]:
-        upgrade(c[name])
-    healthy()
-    c["n1"].order("raise-level")
-    fail_over_from(c["n1"])
-    healthy()
-    assert all(n.says()["cluster"]["level"] > old_level for n in c)
+        cluster.upgrade(c[name])
+
+    before = cluster.actions()
+    new.order("raise-level")
+    cluster.wait_level(NEW_LEVEL)
+    cluster.check_clients(new)
+    assert cluster.actions() == before
+    cluster.migrate(RELEASED_BIN, new, old)
+    cluster.fail_over_from(new)
+    cluster.check_raised()
+
+
+@pytest.mark.parametrize("cut_off", [2, 1, 0], ids=["before-commit", "one-node-behind", "after-commit"])
+def test_power_cut_during_raise_level(make_lab, cut_off):
+    c = make_lab()
+    cluster = Upgrade(c)
+    for node in c:
+        cluster.upgrade(node)
+    leader = c[c.leader()]
+    commits = cut_off < 2
+
+    def last_write():
+        return max(file.stat().st_mtime_ns for file in (leader.folder / "data").glob("journal*"))
+
+    behind = [node for node in c if node is not leader][:cut_off]
+    for node in behind:
+        node.cable.cut()
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        written = last_write()
+        request = pool.submit(leader.troupe, "raise-level")
+        if commits:
+            assert request.result().status == 0
+        else:
+            c.wait("the leader writes to its journal", lambda: last_write() > written or request.done())
+        cluster.wait_level(NEW_LEVEL if commits else OLD_LEVEL, [leader])
+        assert all(node.says()["cluster"]["level"] == OLD_LEVEL for node in behind)
+        for node in c:
+            node.machine.crash()
+    c.boot()
+    cluster.wait_healthy()
+    if not commits:
+        assert request.result().status != 0
+        cluster.wait_level(OLD_LEVEL)
+        leader.order("raise-level")
+    cluster.check_raised()
