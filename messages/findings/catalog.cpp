@@ -49,8 +49,9 @@ constexpr kind_entry entries[] = {
     {cluster_starting, "cluster-starting", progress, scope::quorum, general, "Cluster is starting: electing a leader"},
     {leader_election, "leader-election", progress, scope::quorum, general, "Electing a leader"},
     {quorum_needs_fencing, "quorum-needs-fencing", critical, scope::quorum, fencing,
-     "No quorum< for {time}>: {count} of {total} votes. Quorum returns when fencing of {nodes} succeeds",
-     "No resource can be started or moved. An earlier fencing does not count, because the node may have booted since",
+     "No quorum< for {time}>: {count} of {total} votes. Quorum returns when fencing of {nodes} succeeds<. Fence device "
+     "{device} failed: {cause}>",
+     "No resource can be started or moved",
      "If fencing does not succeed, power {node} off and run {command}. Run all confirmations on the same node",
      confirm_off},
     {quorum_needs_peer, "quorum-needs-peer", critical, scope::quorum, general,

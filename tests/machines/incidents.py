@@ -106,7 +106,7 @@ def test_fencing_fails_with_two_nodes(make_lab, folder):
 
     def sample():
         status = c["n1"].says()
-        assert select(status, "fence-device-failing", cause=LOGIN_ERROR), status["pending"]
+        assert select(status, "quorum-needs-fencing", cause=LOGIN_ERROR), status["pending"]
         return status["unled_ms"] > first["unled_ms"] + 30_000
     c.poll_interval = 0.5
     c.wait("several retries have passed", sample)
@@ -122,10 +122,7 @@ def test_a_start_fails(make_lab):
 
 def test_a_stop_fails(make_lab):
     c = make_lab()
-    path = c.config(resources(c, agent="troupe-test:stubborn"), fencing="", tolerate="3s")
-    path.write_text(path.read_text().replace("[cluster]\n", '[cluster]\nfencing = "none"\n'))
-    c.form(path)
-    c.wait("all resources run", lambda: len(c.holders() or ()) == 4)
+    form(c, resources(c, agent="troupe-test:stubborn"), fencing="")
     refusal = c["n3"].machine.path("/run/refuse-stop")
     refusal.touch()
     c["n1"].order("standby", "n3")

@@ -27,7 +27,7 @@ TEST_CASE("it only looks, and not for other sites' pages") {
   CHECK(status("GET", "localhost", "same-origin") == 200);
   CHECK(status("GET", "localhost", "none") == 200);
   CHECK(status("GET", "localhost", "cross-site") == 403);
-  CHECK(web::judge({"POST", "localhost", ""}, {}).why == "this page only looks: GET is all it answers");
+  CHECK(web::judge({"POST", "localhost", ""}, {}).why == "This page is read-only. Use GET or HEAD.");
 }
 
 TEST_CASE("a page's address names what is shown") {
@@ -45,14 +45,15 @@ TEST_CASE("a page's address names what is shown") {
   CHECK(fault("page=shell") == "there is no such page");
   CHECK(fault("page=service") == "this page needs a `subject`");
   CHECK(fault("page=links&subject=n1") == "this page has no `subject`");
-  CHECK(fault("pages=links") == "a page has `page`, `subject`, `detail` and `tab`");
+  CHECK(fault("pages=links") == "unknown parameter; use `page`, `subject`, `detail` or `tab`");
   CHECK(web::place_of("tab=0.5x.12")->in.name == "0.5x");
   CHECK(web::place_of("tab=0.5x.12")->in.turn == 12);
   for (const auto* wrong : {"tab=a", "tab=a.", "tab=a.1x"})
-    CHECK_MESSAGE(fault(wrong) == "a `tab` is a name, a dot and a number", wrong);
+    CHECK_MESSAGE(fault(wrong) == "`tab` must have the form NAME.NUMBER", wrong);
   for (const auto* wrong : {"subject=%", "subject=%4", "subject=%zz", "subject=%+1"})
-    CHECK_MESSAGE(fault(wrong) == "no value that a name can have", wrong);
-  CHECK(fault("page=service&subject=" + std::string(console::max_subject + 1, 'a')) == "no value that a name can have");
+    CHECK_MESSAGE(fault(wrong) == "a parameter is malformed or too long", wrong);
+  CHECK(fault("page=service&subject=" + std::string(console::max_subject + 1, 'a')) ==
+        "a parameter is malformed or too long");
 }
 
 } // namespace troupe::web_request_test

@@ -270,6 +270,7 @@ void proofs(cluster_status& out, const cluster::state& s) {
     if (auto* a = s.find(cluster::attempt_key{key.node})) {
       line.attempt = a->value.ended == cluster::attempt::end::open;
       bool failed = !line.attempt && a->value.boot == line.boot && a->value.ended != cluster::attempt::end::proved;
+      if (line.attempt) line.last_failure = shortened(a->value.last_error, max_noted);
       if (failed) line.last_failure = shortened(cluster::attempt_detail(a->value), max_noted);
     }
     for (auto& d : s.config().value.devices)

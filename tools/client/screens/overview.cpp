@@ -153,7 +153,7 @@ std::vector<row> overview_rows(const place& p, const known& k, extent room) {
     add_nodes(rest, v, names, room.columns, p.unfolded ? SIZE_MAX : std::max<std::size_t>(room.lines / 3, 3));
   }
   rest.push_back({{{{"   " + v.summary, look::plain}}}, {}});
-  rest.push_back({{{{"   " + clean(v.survives), v.led ? look::plain : look::bad}}}, {}});
+  add_text(rest, v.survives, room.columns, v.led ? look::plain : look::bad, 3);
   for (const auto& each : v.problems)
     if (each.label == console::urgency::notice) rest.push_back(problem_row(each, room.columns, 1));
   if (!v.services.empty()) {

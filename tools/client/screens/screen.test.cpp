@@ -59,6 +59,7 @@ known healthy() {
   k.status = node_status{};
   k.status->node = node_name{"n2"};
   k.status->session = session_id{4};
+  c.survives = console::survival{1};
   k.status->cluster = c;
   k.status->replica = {part::follower, node_name{"n1"}, slot_number{30}, slot_number{30}, {}};
   k.hear(event_list{{event_at(30, "standby n3", {}, "alice (1000)"), event_at(31, "assigned: db -> n2", {30}),
@@ -72,11 +73,12 @@ known troubled() {
   auto& c = *k.status->cluster;
   c.members[2] = member("n3", presence::lost);
   c.members[2].since = stamp{12h};
+  c.survives.reset();
   c.members[2].evidence = "no answer for 2.1s";
   c.services[0] = service("db", {"n2"}, service_state::waits);
   c.holders = {held("db", "n3", phase::unknown), held("haproxy", "n1"), held("vip", "n1")};
-  c.waits = {{resource_name{"db"}, 0, node_name{"n2"}, console::wait_reason::unclean,
-              "db on n2 waits until n3 is proved dead"}};
+  c.waits = {
+      {resource_name{"db"}, 0, node_name{"n2"}, console::wait_reason::unclean, "db on n2 waits until n3 is fenced"}};
   c.proofs = {{node_name{"n3"}, log_index{4}, false, false, false, {}, "", {resource_name{"db"}}, 0}};
   return k;
 }
@@ -101,87 +103,87 @@ screens::reaction hit(screen& s, const known& k, key::is what, extent size = {})
 
 TEST_CASE("all is well") {
   CHECK(shown({}, healthy(), {80, 24}) == R"(
- shop  all is well                                       n1 leads, seen from n2
+ shop  OK                                            leader n1, connected to n2
   1 Overview  2 Timeline  3 Fencing  4 Actors  5 Links
- ● nothing is wrong
+ ● No problems
 
- SERVICES
- ● db             n2               running
+ RESOURCES
+ ● db              n2               running
    front (group)
- ●   vip          n1               running
- ●   haproxy      n1               running
+ ●   vip           n1               running
+ ●   haproxy       n1               running
 
  NODES
- ● n1             joined           voter, leads   2 services
- ● n2             joined           voter          1 service
- ● n3             joined           voter          0 services
-   survives the loss of any one node
+ ● n1              online           voter, leader  2 resources
+ ● n2              online           voter          1 resource
+ ● n3              online           voter          0 resources
+   Quorum: yes (3 of 3 votes)    Fencing: OK
+   Failover: survives the loss of any one node
 
- LATEST
+ RECENT EVENTS
  12:00:32  start db on n2
  12:00:31  assigned: db -> n2
  12:00:30  alice: standby n3
 
 
-
- Enter open  m move  s stop  c clean up  t maintain  / filter  ? help  q quit
+ Enter open  m move  s stop  c cleanup  t maint.  / filter  ? help  q quit
 )");
 }
 
 TEST_CASE("what is wrong comes first, with its way out") {
   CHECK(shown({}, troubled(), {80, 24}) == R"(
- shop  4 things are wrong                                n1 leads, seen from n2
+ shop  CRITICAL: 1 problem                           leader n1, connected to n2
   1 Overview  2 Timeline  3 Fencing  4 Actors  5 Links
- WHAT IS WRONG
- ! one more loss stops the cluster: 2 of 3 voters are here, and 2 must be;
-   bring back n3
- ! n3 is lost (no answer for 2.1s): what ran there waits for a proof of its
-   death, or for its return
- ! n3 is not proved dead, and may still run db; no fence device has it as a
-   target: if you know that it is off: `troupe fence n3 --confirmed-off
-   --reason TEXT`
- ! db on n2 waits until n3 is proved dead
- SERVICES
- ! db             -                waits, unknown on n3
+ PROBLEMS
+ ! n3 cannot be fenced: no fence device is configured for it
+   db is blocked until n3 is fenced.
+   Power n3 off, then run `troupe fence n3 --confirmed-off --reason TEXT`.
+   - n3 is offline and unclean: no answer for 2.1s
+   - Quorum at risk: 2 of 3 votes, 2 needed
+
+ RESOURCES
+ ! db              -                BLOCKED (last on n3; waiting for fencing)
    front (group)
- ●   vip          n1               running
- ●   haproxy      n1               running
+ ●   vip           n1               running
+ ●   haproxy       n1               running
+
  NODES
- ● n1             joined           voter, leads   2 services
- ● n2             joined           voter          0 services
- ! n3             lost             voter          0 services   no answer for 2.…
-   one more loss stops it: n3 is to come back first
+ ● n1              online           voter, leader  2 resources
+ ● n2              online           voter          0 resources
+ ! n3              UNCLEAN          voter          0 resources   no answer for …
+   Quorum: yes (2 of 3 votes)    Fencing: DEGRADED
+   Failover: survives the loss of any one node
 
 
- Enter open  w way out  / filter  ? help  q quit
+ Enter open  w suggested command  / filter  ? help  q quit
 )");
 }
 
 TEST_CASE("a wide screen has room aside") {
   CHECK(shown({}, troubled(), {120, 16}) == R"(
- shop  4 things are wrong                                                                        n1 leads, seen from n2
+ shop  CRITICAL: 1 problem                                                                   leader n1, connected to n2
   1 Overview  2 Timeline  3 Fencing  4 Actors  5 Links
- WHAT IS WRONG                                                          │ CHOSEN
- ! one more loss stops the cluster: 2 of 3 voters are here, and 2 must… │ one more loss stops the cluster: 2 of 3
- ! n3 is lost (no answer for 2.1s): what ran there waits for a proof o… │ voters are here, and 2 must be; bring back n3
- ! n3 is not proved dead, and may still run db; no fence device has it… │
- ! db on n2 waits until n3 is proved dead                               │ LATEST
- SERVICES                                                               │ 12:00:32  start db on n2
- ! db             -                waits, unknown on n3                 │ 12:00:31  assigned: db -> n2
- ● 2 services     n1               running                              │ 12:00:30  alice: standby n3
- NODES                                                                  │
- ● n1             joined           voter, leads   2 services            │
- ● n2             joined           voter          0 services            │
- ! n3             lost             voter          0 services   no answe…│
+ PROBLEMS                                                               │ SELECTED
+ ! n3 cannot be fenced: no fence device is configured for it            │ n3 cannot be fenced: no fence device is
+   db is blocked until n3 is fenced.                                    │ configured for it
+   Power n3 off, then run `troupe fence n3 --confirmed-off --reason     │ db is blocked until n3 is fenced.
+   TEXT`.                                                               │ Power n3 off, then run `troupe fence n3
+   - n3 is offline and unclean: no answer for 2.1s                      │ --confirmed-off --reason TEXT`.
+   - Quorum at risk: 2 of 3 votes, 2 needed                             │ - n3 is offline and unclean: no answer for
+ RESOURCES                                                              │ 2.1s
+ ! db              -                BLOCKED (last on n3; waiting for fe…│ - Quorum at risk: 2 of 3 votes, 2 needed
+ ● 2 resources     n1               running                             │
+ NODES                                                                  │ RECENT EVENTS
+ ● n1              online           voter, leader  2 resources          │ 12:00:32  start db on n2
 
- Enter open  w way out  / filter  ? help  q quit
+ Enter open  w suggested command  / filter  ? help  q quit
 )");
 }
 
 TEST_CASE("before the daemon has answered, and when it is away") {
   known k;
   CHECK(shown({}, k, {50, 6}) == R"(
- troupe  asks the daemon ...
+ troupe  Connecting to the daemon ...
   1 Overview  2 Timeline  3 Fencing  4 Actors  5 …
 
 
@@ -212,7 +214,7 @@ TEST_CASE("Enter opens what is chosen, Escape goes back") {
   CHECK(s.here().at == page::node);
   CHECK(s.here().subject == "n3");
   hit(s, k, key::is::escape);
-  for (int i = 0; i < 4; ++i) hit(s, k, key::is::down);
+  hit(s, k, key::is::down);
   CHECK(s.here().chosen == "service/db");
   hit(s, k, key::is::enter);
   CHECK(s.here().at == page::service);
@@ -222,30 +224,30 @@ TEST_CASE("Enter opens what is chosen, Escape goes back") {
       ask_node{{}, about::outputs, "db", 0},
       node_facts{.outputs = {{node_name{"n2"}, resource_name{"db"}, 0, "monitor", 3s, 7, "no pid file\nnot running"}}});
   CHECK(shown(s, k, {80, 24}) == R"(
- shop  4 things are wrong                                n1 leads, seen from n2
+ shop  CRITICAL: 1 problem                           leader n1, connected to n2
   1 Overview  2 Timeline  3 Fencing  4 Actors  5 Links   › db
- ! db  -  waits, unknown on n3
+ ! db  -  BLOCKED (last on n3; waiting for fencing)
    db runs nowhere
 
- IT WAITS
-   db on n2 waits until n3 is proved dead
+ WAITING
+   db on n2 waits until n3 is fenced
 
- WHAT ITS AGENT SAID
+ AGENT OUTPUT
    monitor on n2, 3s ago: exit code 7, not running
      no pid file
      not running
 
- WHY HERE
+ PLACEMENT
    db: on n2
 
- HOW IT CAME TO THAT
+ HISTORY
  12:00:32  start db on n2
 
 
 
 
 
- Enter open  m move  s stop  c clean up  t maintain  ? help  q back
+ Enter open  m move  s stop  c cleanup  t maint.  ? help  q back
 )");
   type(s, k, "q");
   CHECK(s.here().at == page::overview);
@@ -261,8 +263,8 @@ TEST_CASE("an action shows its command first, and runs it when it is told to") {
   hit(s, k, key::is::up);
   CHECK(s.here().chosen == "service/db");
   type(s, k, "s");
-  CHECK(shown(s, k, {80, 5})
-            .ends_with(" This is run. Change it as you like; Enter runs it, Esc does not.\n $ troupe stop db\n"));
+  CHECK(
+      shown(s, k, {80, 5}).ends_with(" Edit the command if needed. Enter runs it, Esc cancels.\n $ troupe stop db\n"));
   type(s, k, " --reason 'new disk'");
   auto run = hit(s, k, key::is::enter).run;
   REQUIRE(run);
@@ -289,7 +291,7 @@ TEST_CASE("a node is switched off by who types its name") {
   REQUIRE(s.asks);
   type(s, k, "n2");
   CHECK_FALSE(hit(s, k, key::is::enter).run);
-  CHECK(s.message == "not confirmed; nothing was done");
+  CHECK(s.message == "Not confirmed. Nothing was changed.");
   type(s, k, "F");
   hit(s, k, key::is::enter);
   type(s, k, "n1");
@@ -303,8 +305,8 @@ TEST_CASE("a way out is a key away") {
   auto k = troubled();
   screen s;
   hit(s, k, key::is::down);
-  hit(s, k, key::is::down);
-  CHECK(s.here().chosen.starts_with("finding/n3 is not proved dead"));
+  hit(s, k, key::is::up);
+  CHECK(s.here().chosen.starts_with("finding/no-fence-device/n3"));
   type(s, k, "w");
   REQUIRE(s.asks);
   CHECK(s.asks->text == "troupe fence n3 --confirmed-off --reason TEXT");
@@ -317,7 +319,7 @@ TEST_CASE("readonly has no actions") {
   for (const auto* c : {"s", ":", "F", "m", "w"}) {
     type(s, k, c);
     CHECK_FALSE(s.asks);
-    CHECK(s.message == "--readonly: nothing is changed from here");
+    CHECK(s.message == "Actions are disabled by --readonly");
   }
   CHECK(shown(s, k, {80, 24}).find("s stop") == std::string::npos);
 }
@@ -333,7 +335,7 @@ TEST_CASE("a long answer has a page") {
 TEST_CASE("words of a command") {
   CHECK(*screens::words_of("troupe stop  db --reason 'a \"b\" $(c)' \"\"") ==
         texts{"troupe", "stop", "db", "--reason", "a \"b\" $(c)", ""});
-  CHECK(screens::words_of("a 'b").error().text == "a quote is open: '");
+  CHECK(screens::words_of("a 'b").error().text == "Missing closing quote: '");
   CHECK(screens::words_of("  ")->empty());
 }
 
@@ -342,7 +344,7 @@ TEST_CASE("the timeline: who did what, and what followed") {
   screen s;
   type(s, k, "2");
   CHECK(shown(s, k, {60, 9}) == R"(
- shop  all is well                   n1 leads, seen from n2
+ shop  OK                        leader n1, connected to n2
   1 Overview  2 Timeline  3 Fencing  4 Actors  5 Links
  1970-01-01
  12:00:32  start db on n2
@@ -355,7 +357,7 @@ TEST_CASE("the timeline: who did what, and what followed") {
   hit(s, k, key::is::down);
   hit(s, k, key::is::enter);
   CHECK(shown(s, k, {60, 15}) == R"(
- shop  all is well                   n1 leads, seen from n2
+ shop  OK                        leader n1, connected to n2
   1 Overview  2 Timeline  3 Fencing  4 Actors  5 Links   › …
  EVENT 31
  assigned: db -> n2
@@ -390,7 +392,7 @@ TEST_CASE("actors of any node, and the messages that one is sent") {
   CHECK(s.here().subject == "n3");
   k.hear(asked[0], node_facts{.actors = {{"node/ledger", "ledger", 1, 1234, {}}, {"node/links", "links", 7, 99, 3s}}});
   CHECK(shown(s, k, {80, 8}) == R"(
- shop  all is well                                       n1 leads, seen from n2
+ shop  OK                                            leader n1, connected to n2
   1 Overview  2 Timeline  3 Fencing  4 Actors  5 Links
  ACTORS OF n3                              WAITING      HANDLED    BUSY FOR
  node/ledger                                     1         1234           -
@@ -407,12 +409,12 @@ TEST_CASE("actors of any node, and the messages that one is sent") {
          node_facts{.actors = {{"node/ledger", "ledger", 1, 1234, {}}},
                     .passed = {{1, "", "troupe::env::wake", 2s}, {2, "node/links", "troupe::links::delivered", 1s}}});
   CHECK(shown(s, k, {80, 12}) == R"(
- shop  all is well                                       n1 leads, seen from n2
+ shop  OK                                            leader n1, connected to n2
   1 Overview  2 Timeline  3 Fencing  4 Actors  5 Links   › node/ledger
  node/ledger
  ledger: 1 waiting, 1234 handled
 
- MESSAGES AS THEY PASS, THE NEWEST FIRST
+ MESSAGES, NEWEST FIRST
         2 troupe::links::delivered  from node/links
         1 troupe::env::wake
 
@@ -432,15 +434,15 @@ TEST_CASE("fence devices with their last rehearsal") {
                     .devices = {{n1, device_name{"power"}, {n1, n2}, true, "", 8min, ""},
                                 {n2, device_name{"power"}, {n1, n2}, false, "no route to 10.0.0.9", 3s, "off n1"}}});
   CHECK(shown(s, k, {80, 12}) == R"(
- shop  all is well                                       n1 leads, seen from n2
+ shop  OK                                            leader n1, connected to n2
   1 Overview  2 Timeline  3 Fencing  4 Actors  5 Links
  DEVICES
- ! power for n1, n2  rehearsed from n1 8min ago, n2 3s ago
-     n2 is at it: off n1
+ ! power for n1, n2  checked from n1 8min ago, n2 3s ago
+     in progress on n2: off n1
      cannot be used from n2: no route to 10.0.0.9
- no answer from n3
+ No answer from n3
 
- WHAT HAPPENED
+ FENCING HISTORY
 
 
  ? help  q back
@@ -456,21 +458,21 @@ TEST_CASE("who hears whom") {
          node_facts{.silent = {node_name{"n3"}},
                     .paths = {{n1, n2, true, true, 300us, 20, 0}, {n2, n1, true, true, 400us, 20, 3}}});
   CHECK(shown(s, k, {80, 12}) == R"(
- shop  all is well                                       n1 leads, seen from n2
+ shop  OK                                            leader n1, connected to n2
   1 Overview  2 Timeline  3 Fencing  4 Actors  5 Links
- WHO HEARS             n1         n2
+ FROM / TO             n1         n2
  n1                     ·      0.3ms
  n2              15% lost          ·
 
- Round trips are measured while you look: a short message a second each way.
- no answer from n3
+ Round-trip times are measured once a second while this page is open.
+ No answer from n3
 
 
 
- Enter open  b standby  t maintain  F fence  ? help  q back
+ Enter open  b standby  t maint.  F fence  ? help  q back
 )");
   k.facts[about::links].paths.push_back({n2, node_name{"n3"}, false, false, {}, 0, 0});
-  CHECK(shown(s, k, {40, 12}).find(" ! n2 hears n3: silent\n") != std::string::npos); // no room for a table
+  CHECK(shown(s, k, {40, 12}).find(" ! n2 to n3: down\n") != std::string::npos); // no room for a table
 }
 
 TEST_CASE("a hundred services fit") {
@@ -485,34 +487,34 @@ TEST_CASE("a hundred services fit") {
   c.services[50].now = service_state::nowhere;
   screen s;
   CHECK(shown(s, k, {80, 24}) == R"(
- shop  1 thing is wrong                                  n1 leads, seen from n2
+ shop  CRITICAL: 1 problem                           leader n1, connected to n2
   1 Overview  2 Timeline  3 Fencing  4 Actors  5 Links
- WHAT IS WRONG
- ! web-147 runs nowhere: no node may run it; `troupe why web-147` tells for
-   each
-
- SERVICES
- ! web-147        n2               no node may run it
- ● 52 services    n1               running
- ● 50 services    n2               running
-
+ PROBLEMS
+ ! web-147 is stopped: no node is eligible
+   Run `troupe why web-147` to see the reason for each node.
+ RESOURCES
+ ! web-147         n2               STOPPED (no eligible node)
+ ● 52 resources    n1               running
+ ● 50 resources    n2               running
  NODES
- ● n1             joined           voter, leads   52 services
- ● n2             joined           voter          51 services
- ● n3             joined           voter          0 services
-   survives the loss of any one node
-
- LATEST
+ ● n1              online           voter, leader  52 resources
+ ● n2              online           voter          51 resources
+ ● n3              online           voter          0 resources
+   Quorum: yes (3 of 3 votes)    Fencing: OK
+   Failover: survives the loss of any one node
+ RECENT EVENTS
  12:00:32  start db on n2
  12:00:31  assigned: db -> n2
  12:00:30  alice: standby n3
 
 
- Enter open  w way out  / filter  ? help  q quit
+
+
+ Enter open  w suggested command  / filter  ? help  q quit
 )");
   type(s, k, "f");
   hit(s, k, key::is::end);
-  CHECK(shown(s, k, {80, 24}).find("joined") != std::string::npos); // the last line that can be chosen is seen
+  CHECK(shown(s, k, {80, 24}).find("online") != std::string::npos); // the last line that can be chosen is seen
   CHECK(s.here().top > 80);
   hit(s, k, key::is::home);
   CHECK(s.here().top == 0);

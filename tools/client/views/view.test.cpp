@@ -26,6 +26,7 @@ holder_line held(const std::string& name, const char* node, phase now = phase::r
 node_status hundred() {
   cluster_status c;
   c.name = "shop";
+  c.survives = survival{1};
   for (const auto* n : {"n1", "n2", "n3"}) {
     member_line m;
     m.node = node_name{n};
@@ -150,14 +151,14 @@ TEST_CASE("what somebody wants to see") {
 
 TEST_CASE("the view's one sentence, also where nobody leads or there is no cluster") {
   auto s = hundred();
-  CHECK(cli::view_of(s).survives == "survives the loss of any one node");
+  CHECK(cli::view_of(s).survives == "Failover: survives the loss of any one node");
   CHECK(cli::view_of(s).nodes[0].running == 34);
   s.replica.leader = {};
   s.unled = std::chrono::milliseconds{11'200};
-  CHECK(cli::view_of(s).survives == "no leader is heard for 12 s: nothing is started, moved or recovered");
+  CHECK(cli::view_of(s).survives == "NO QUORUM: the data shown may be out of date");
   s.cluster.reset();
   s.replica = {};
-  CHECK(cli::view_of(s).survives == "this node belongs to no cluster; see `troupe init`");
+  CHECK(cli::view_of(s).problems.at(0).cause.kind == finding_kind::no_cluster);
   CHECK(cli::view_of(s).nodes.empty());
 }
 
@@ -165,7 +166,7 @@ TEST_CASE("colours are around words, and on a terminal alone") {
   auto s = hundred();
   CHECK(cli::status_text(s).find('\x1b') == std::string::npos);
   auto text = cli::status_text(s, {.only = {.name = "r05*"}, .colours = true});
-  CHECK(text.find("\x1b[31m  r050      -        waits\x1b[0m\n") != std::string::npos);
+  CHECK(text.find("\x1b[31m  r050      -        waiting\x1b[0m\n") != std::string::npos);
   CHECK(text.find("\n  r051      n1       running\n") != std::string::npos);
 }
 

@@ -39,6 +39,6 @@ export function event(known, subject) {
       self.refused && el("p", { class: "bad" }, `rejected: ${self.refused}`),
       el("p", { class: "faint" }, `${self.at}  ${who}${self.why ? ` (${self.why})` : ""}`)),
     before.length > 0 && section("Causes", eventRows(before)),
-    after.length > 0 && section("Consequences", eventRows(after)),
+    after.length > 0 && section("Effects", eventRows(after)),
   ];
 }

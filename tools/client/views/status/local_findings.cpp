@@ -35,6 +35,11 @@ finding lost_quorum(const node_status& s, const quorum_view& q) {
     if (even_split) {
       const auto& unfenced = s.unproved.empty() ? silent : s.unproved;
       f.node = unfenced.front();
+      const auto broken = std::ranges::find(s.findings, finding_kind::fence_device_failing, &finding::kind);
+      if (broken != s.findings.end()) {
+        f.device = broken->device;
+        f.cause = broken->cause;
+      }
       return as(finding_kind::quorum_needs_fencing, unfenced);
     }
   }
