@@ -23,6 +23,12 @@ pytestmark = pytest.mark.skipif(not KEPT.is_dir() or os.geteuid() != 0, reason="
 
 CLONES = ("cache",)
 STANDBY_LASTS = datetime.timedelta(hours=100)
+MIGRATE_IN_SECONDS = """
+[resource.vm]
+agent = "ocf:heartbeat:Dummy"
+target = "stopped"
+migrate = { timeout = "90s" }
+"""
 
 
 def unpack(archive, c):
@@ -63,7 +69,13 @@ def test_opens(name):
         if stands:
             c["n1"].order("unstandby", "n3")
         c.wait("n3 serves again", lambda: (h := c.holders()) and len(h.get("cache", [])) == 3)
+        in_seconds = c.folder / "migrate.toml"
+        in_seconds.write_text(config + MIGRATE_IN_SECONDS)
+        refused = c["n1"].troupe("apply", "--yes", in_seconds)
+        assert refused.status != 0 and "raise-level" in refused.err, refused
         c["n1"].order("raise-level")
+        c["n1"].order("apply", "--yes", in_seconds)
+        c.wait("n2 has the timeout", lambda: '"90s"' in c["n2"].troupe("config").out)
         c["n2"].order("standby", "n1", "--expires", "1h")
         c.wait("n1 has nothing", lambda: (h := c.holders()) and all("n1" not in nodes for nodes in h.values()))
         assert not c.run_log.faults(CLONES), c.run_log.faults(CLONES)
