@@ -1,6 +1,7 @@
-# The usual alerts of a Troupe cluster. In prometheus.yml:
+# Alerting rules for Troupe. In prometheus.yml:
 #   rule_files: ["/usr/share/troupe/prometheus/troupe.rules.yml"]
-# Every node tells of the whole cluster, so an alert comes once, and not once a node. Give each cluster a job of its own.
+# Every node reports on the whole cluster, so the rules aggregate over instances. Use one job per cluster.
+# Rules on the state of nodes and resources ignore instances without quorum while another instance has quorum.
 groups:
   - name: troupe
     rules:
@@ -10,48 +11,51 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "The daemon of {{ $labels.instance }} does not answer"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#a-node-does-not-join"
+          summary: "trouped on {{ $labels.instance }} does not respond. Check `systemctl status trouped` there."
+          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#nodes"
       - alert: TroupeExporterAway
         expr: >-
           up == 0 and on (job, instance) count_over_time(troupe_up[7d])
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} gives no metrics: its machine or its troupe-metrics is down"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#prometheus"
+          summary: "No metrics from {{ $labels.instance }}. Check the node and its troupe-metrics service."
+          runbook: "/usr/share/doc/troupe/MONITORING.md#alerting-rules"
       - alert: TroupeNoLeader
         expr: >-
           ha_cluster_corosync_quorate == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} hears no leader: nothing is started, moved or recovered"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#quorum-is-lost"
+          summary: "{{ $labels.instance }} has no quorum and cannot start or recover resources. Run `troupe status` there."
+          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#quorum"
       - alert: TroupeDamage
         expr: >-
           max without (instance) (troupe_findings{severity="danger"}) > 0
         for: 0m
         labels: {severity: critical}
         annotations:
-          summary: "Data or services are being damaged: `troupe status` says which"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#a-service-runs-twice"
+          summary: "Data or services are at risk. Run `troupe status`."
+          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#resources"
       - alert: TroupeNodeOffline
         expr: >-
-          min without (instance) (ha_cluster_pacemaker_nodes{status="online"}) == 0 and ignoring (status) max without (instance) (ha_cluster_pacemaker_nodes{status="expected_up"}) == 1
+          min without (instance) (ha_cluster_pacemaker_nodes{status="online"}
+            unless on (job, instance) (ha_cluster_corosync_quorate == 0 and on (job) ha_cluster_corosync_quorate == 1)) == 0
+          and ignoring (status) max without (instance) (ha_cluster_pacemaker_nodes{status="expected_up"}) == 1
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: "Node {{ $labels.node }} is offline"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#a-node-does-not-join"
+          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#nodes"
       - alert: TroupeNodeUnclean
         expr: >-
-          max without (instance) (ha_cluster_pacemaker_nodes{status="unclean"}) == 1
+          max without (instance) (ha_cluster_pacemaker_nodes{status="unclean"}
+            unless on (job, instance) (ha_cluster_corosync_quorate == 0 and on (job) ha_cluster_corosync_quorate == 1)) == 1
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "Node {{ $labels.node }} is not proved dead: what ran there waits"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#fencing-fails"
+          summary: "Node {{ $labels.node }} is lost and not yet fenced. Its resources are blocked. Run `troupe status`."
+          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#fencing-and-failed-stops"
       - alert: TroupeFencingAbsent
         expr: >-
           max without (instance) (ha_cluster_pacemaker_stonith_enabled) == 0
@@ -59,75 +63,82 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "No fence device is configured, or fencing is off"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#fencing-fails"
+          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#fence-devices-watchdogs-and-secrets"
       - alert: TroupeFencingDegraded
         expr: >-
-          min without (instance) (troupe_fence_device_usable) == 0
+          min without (instance) (troupe_fence_device_usable
+            unless on (job, instance) (ha_cluster_corosync_quorate == 0 and on (job) ha_cluster_corosync_quorate == 1)) == 0
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "Fence device {{ $labels.device }} cannot be used from {{ $labels.node }}"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#fencing-fails"
+          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#fence-devices-watchdogs-and-secrets"
+      # A failed instance is stopped within moments, so a scrape rarely sees status="failed". The fail count stays.
       - alert: TroupeServiceFailed
         expr: >-
-          max without (instance) (ha_cluster_pacemaker_resources{status="failed"}) == 1
+          max without (instance, agent, clone, group, managed, role, status) (
+            (ha_cluster_pacemaker_resources{status="failed"} == 1
+              or (ha_cluster_pacemaker_fail_count > 0 and ignoring (node) troupe_service_as_wanted == 0)
+              or ha_cluster_pacemaker_fail_count - min_over_time(ha_cluster_pacemaker_fail_count[10m]) >= 3)
+            unless on (job, instance) (ha_cluster_corosync_quorate == 0 and on (job) ha_cluster_corosync_quorate == 1))
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "Service {{ $labels.resource }} has failed on {{ $labels.node }}"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#a-service-keeps-failing"
+          summary: "Resource {{ $labels.resource }} has failed on {{ $labels.node }}. Run `troupe why {{ $labels.resource }}`."
+          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#resources"
       - alert: TroupeServiceNotAsWanted
         expr: >-
-          min without (instance) (troupe_service_as_wanted) == 0
+          min without (instance) (troupe_service_as_wanted
+            unless on (job, instance) (ha_cluster_corosync_quorate == 0 and on (job) ha_cluster_corosync_quorate == 1)) == 0
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "Service {{ $labels.resource }} is not where or as it is wanted: `troupe why {{ $labels.resource }}`"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#a-service-keeps-failing"
+          summary: "Resource {{ $labels.resource }} is not in its target state. Run `troupe why {{ $labels.resource }}`."
+          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#resources"
       - alert: TroupeWeak
         expr: >-
           max without (instance) (troupe_findings{severity="pending"}) > 0
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "Something is pending for half an hour: `troupe status` says what, and the way out"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#read-status"
+          summary: "The cluster has had a problem for 30 minutes. Run `troupe status`."
+          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#troubleshooting"
       - alert: TroupeNodeRests
         expr: >-
           max without (instance) (troupe_node_rests) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} was lost three times within an hour: services keep off it"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#read-status"
+          summary: "Node {{ $labels.node }} was lost three times within an hour. Resources avoid it."
+          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#nodes"
       - alert: TroupeInMaintenance
         expr: >-
           max without (instance) (ha_cluster_pacemaker_maintenance_mode_enabled) == 1 or max without (instance) (ha_cluster_pacemaker_nodes{status="maintenance"}) == 1
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "Maintenance lasts for an hour: nothing is recovered meanwhile"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#maintenance-and-upgrades"
+          summary: "Maintenance mode has been on for an hour. Failed resources are not recovered."
+          runbook: "/usr/share/doc/troupe/MONITORING.md#alerting-rules"
       - alert: TroupeNodeInStandby
         expr: >-
           max without (instance) (ha_cluster_pacemaker_nodes{status="standby"}) == 1
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "Node {{ $labels.node }} is on standby for an hour"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#maintenance-and-upgrades"
+          summary: "Node {{ $labels.node }} has been in standby for an hour"
+          runbook: "/usr/share/doc/troupe/MONITORING.md#alerting-rules"
       - alert: TroupeServiceUnmanaged
         expr: >-
           max without (instance) (ha_cluster_pacemaker_resources{managed="false",status="active"}) == 1
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "Service {{ $labels.resource }} is not managed: nobody recovers it"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#maintenance-and-upgrades"
+          summary: "Resource {{ $labels.resource }} is unmanaged and will not be recovered"
+          runbook: "/usr/share/doc/troupe/MONITORING.md#alerting-rules"
       - alert: TroupeServiceStoppedByOrder
         expr: >-
           max without (instance) (troupe_directive{kind="target role"}) == 1
         for: 1h
         labels: {severity: info}
         annotations:
-          summary: "An order stands for {{ $labels.subject }}: it is started or stopped whatever the configuration says"
-          runbook: "/usr/share/doc/troupe/OPERATING.md#commands"
+          summary: "A `troupe start` or `troupe stop` request overrides the configuration of {{ $labels.subject }}"
+          runbook: "/usr/share/doc/troupe/MONITORING.md#alerting-rules"

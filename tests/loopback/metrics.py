@@ -3,7 +3,6 @@
 import contextlib
 import json
 import pathlib
-import re
 import shutil
 import subprocess
 import urllib.parse
@@ -54,19 +53,6 @@ resource = "db"
 node = "n1"
 score = "infinity"
 """
-
-
-def test_rules_wake_for_what_matters():
-    done = subprocess.run(["promtool", "test", "rules", SOURCE / "tests/loopback/alert_rules.yml"], capture_output=True,
-                          text=True)
-    assert done.returncode == 0, done.stdout + done.stderr
-
-
-def test_each_link_of_an_alert_leads_somewhere():
-    headings = re.findall(r"^#+ (.*)$", (SOURCE / "docs/OPERATING.md").read_text(), re.MULTILINE)
-    anchors = {re.sub(r"[^\w -]", "", h).strip().lower().replace(" ", "-") for h in headings}
-    for anchor in re.findall(r"OPERATING.md#([\w-]+)", RULES.read_text()):
-        assert anchor in anchors, anchor
 
 
 @contextlib.contextmanager

@@ -32,7 +32,8 @@ void add_own(const answers& of, collector& to);       // troupe_...
 
 // What several of them ask.
 bool is_directed(const console::cluster_status& c, command::directive_kind kind, const std::string& subject);
-std::size_t votes_here(const console::cluster_status& c);
+// Without quorum the membership is out of date, so a node must also be reachable.
+bool is_online(const console::node_status& s, const console::member_line& m);
 // Whether a node says with this attribute that it cannot use the device.
 bool is_trouble_of(const device_name& device, const command::attribute_item& said);
 

@@ -1,3 +1,4 @@
+#include "tools/client/views/status/quorum.hpp"
 #include "tools/metrics/collector.hpp"
 
 #include <algorithm>
@@ -29,7 +30,7 @@ void add_disks(const answers& of, collector& to) {
     std::istringstream all(disks->second);
     for (std::string disk; std::getline(all, disk, ',');)
       if (seen.insert(disk).second)
-        to.add("ha_cluster_sbd_devices", "The disks of fence devices, each with its status; always 1",
+        to.add("ha_cluster_sbd_devices", "SBD disks, with their health as a label; always 1",
                {{"device", disk}, {"status", well ? "healthy" : "unhealthy"}}, 1);
   }
 }
@@ -41,14 +42,13 @@ void add_corosync(const answers& of, collector& to) {
   if (!of.status || !of.status->cluster) return;
   const auto& s = *of.status;
   auto all = static_cast<double>(s.cluster->voters.size());
-  to.add("ha_cluster_corosync_quorate", "Whether a leader is heard: 1, or 0", {},
-         s.replica.leader.text.empty() ? 0 : 1);
-  const auto* help = "Votes: how many there are, are here, and have to be here";
+  to.add("ha_cluster_corosync_quorate", "1 if this node has quorum", {}, s.replica.leader.text.empty() ? 0 : 1);
+  const auto* help = "Votes that are expected, present (total_votes) and needed (quorum)";
   for (const auto& [type, value] : {std::pair{"expected_votes", all}, std::pair{"highest_expected", all},
                                     std::pair{"quorum", static_cast<double>(s.cluster->voters.size() / 2 + 1)},
-                                    std::pair{"total_votes", static_cast<double>(votes_here(*s.cluster))}})
+                                    std::pair{"total_votes", static_cast<double>(cli::quorum_of(s).votes)}})
     to.add("ha_cluster_corosync_quorum_votes", help, {{"type", type}}, value);
-  to.add("ha_cluster_corosync_ring_errors", "Nodes that have joined and are not heard by this one", {},
+  to.add("ha_cluster_corosync_ring_errors", "Number of members that this node cannot reach", {},
          static_cast<double>(silent_links(s)));
 }
 

@@ -34,6 +34,6 @@ struct answers {
   std::optional<console::attribute_list> attributes{};
 };
 
-std::vector<family> families(const answers& of); // by name
+std::vector<family> families(answers of); // by name
 
 } // namespace troupe::metrics

@@ -43,6 +43,7 @@ answers three() {
   s.node = node_name{"n1"};
   s.session = session_id{4};
   s.cluster = c;
+  s.links = {{node_name{"n3"}, true, true}};
   s.replica = {part::leader, node_name{"n1"}, slot_number{30}, slot_number{30}, {}};
 
   config_answer a;
@@ -134,6 +135,29 @@ TEST_CASE("no series has two values, and a silent daemon has one metric") {
   REQUIRE(silent.size() == 1);
   CHECK(silent[0].name == "troupe_up");
   CHECK(silent[0].samples == std::vector<metrics::sample>{{{}, 0}});
+}
+
+TEST_CASE("an unreachable node is not online, and its resources are not active") {
+  auto now = three();
+  auto& s = *now.status;
+  s.cluster->holders[0].node = node_name{"n3"};
+  s.links.clear();
+  SUBCASE("no quorum") {
+    s.replica = {.as = part::follower};
+    s.unled = 60s;
+  }
+  SUBCASE("lost") {
+    s.cluster->members[2].here = presence::lost;
+  }
+  SUBCASE("suspected") {
+    s.cluster->members[2].here = presence::suspected;
+  }
+  CHECK(value(now, "ha_cluster_pacemaker_nodes", {{"node", "n1"}, {"status", "online"}}) == 1);
+  CHECK(value(now, "ha_cluster_pacemaker_nodes", {{"node", "n3"}, {"status", "online"}}) == 0);
+  CHECK(value(now, "ha_cluster_corosync_quorum_votes", {{"type", "total_votes"}}) == 1);
+  CHECK(value(now, "ha_cluster_pacemaker_resources", {{"resource", "db"}, {"status", "active"}}) == 0);
+  CHECK(value(now, "ha_cluster_pacemaker_resources", {{"resource", "db"}, {"status", "blocked"}}) == 1);
+  CHECK(value(now, "troupe_service_as_wanted", {{"resource", "db"}}) == 0);
 }
 
 } // namespace troupe::metrics_test

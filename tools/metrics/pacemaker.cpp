@@ -26,22 +26,22 @@ void add_nodes(const console::node_status& s, collector& to) {
   for (const auto& m : c.members) {
     if (!m.configured) continue;
     const auto& name = m.node.text;
-    bool joined = m.here == presence::joined;
+    bool online = is_online(s, m);
     bool standby = is_directed(c, command::directive_kind::standby, name);
     bool unclean = (m.here == presence::lost || m.here == presence::suspected) && cli::is_waited_for(c, m.node);
     const std::array<std::pair<const char*, bool>, 9> all_states{{
         {"dc", s.replica.leader == m.node},
         {"expected_up", m.here != presence::left},
         {"maintenance", all || is_directed(c, command::directive_kind::maintenance, name)},
-        {"online", joined},
-        {"pending", joined && m.not_probed > 0},
+        {"online", online},
+        {"pending", online && m.not_probed > 0},
         {"shutdown", m.here == presence::left},
         {"standby", standby},
         {"standby_onfail", false},
         {"unclean", unclean},
     }};
     for (const auto& [status, so] : all_states)
-      to.add("ha_cluster_pacemaker_nodes", "The status of each node: 1 for those that it has, 0 for the others",
+      to.add("ha_cluster_pacemaker_nodes", "1 if the node has this status",
              {{"node", name}, {"status", status}, {"type", "member"}}, number(so));
   }
 }
@@ -71,13 +71,15 @@ struct instance {
   bool active = false, blocked = false, failed = false;
 };
 
-std::vector<instance> instances_of(const console::cluster_status& c, const resource_name& name) {
+std::vector<instance> instances_of(const console::cluster_status& c, const resource_name& name,
+                                   const std::set<node_name>& reporting) {
   std::vector<instance> out;
   for (const auto& h : c.holders) {
     if (h.resource != name) continue;
     bool stuck = h.now == console::phase::stop_failed;
-    out.push_back(
-        {h.node.text, h.role, h.now != console::phase::starting, stuck, stuck || h.now == console::phase::failed});
+    bool unknown = h.now == console::phase::unknown || !reporting.contains(h.node);
+    bool active = h.now != console::phase::starting && !unknown;
+    out.push_back({h.node.text, h.role, active, stuck || unknown, stuck || h.now == console::phase::failed});
   }
   if (out.empty()) out.emplace_back(); // stopped, and on no node
   return out;
@@ -86,9 +88,12 @@ std::vector<instance> instances_of(const console::cluster_status& c, const resou
 void add_resources(const answers& of, collector& to) {
   const auto& c = *of.status->cluster;
   auto known = described_by(of);
+  std::set<node_name> reporting; // a detached daemon is restarting while its resources run
+  for (const auto& m : c.members)
+    if (is_online(*of.status, m) || m.here == presence::detached) reporting.insert(m.node);
   for (const auto& r : c.services) {
     const auto& what = known[r.resource];
-    for (const auto& i : instances_of(c, r.resource)) {
+    for (const auto& i : instances_of(c, r.resource, reporting)) {
       const std::array<std::pair<const char*, bool>, 5> all_states{
           {{"active", i.active},
            {"blocked", i.blocked},
@@ -96,8 +101,7 @@ void add_resources(const answers& of, collector& to) {
            {"failure_ignored", false},
            {"orphaned", r.now == console::service_state::removed}}};
       for (const auto& [status, so] : all_states)
-        to.add("ha_cluster_pacemaker_resources",
-               "The status of each instance of a resource: 1 for those that it has, 0 for the others",
+        to.add("ha_cluster_pacemaker_resources", "1 if the resource instance has this status",
                {{"agent", what.agent},
                 {"clone", r.cloned ? r.resource.text : ""},
                 {"group", what.group},
@@ -123,9 +127,9 @@ void add_failures(const answers& of, collector& to) {
       thresholds[r.name.text] = r.failure_threshold == 0 ? never : r.failure_threshold;
   for (const auto& [where, count] : counts) {
     labels both{{"node", where.first}, {"resource", where.second}};
-    to.add("ha_cluster_pacemaker_fail_count", "Failures of a resource on a node", both, count);
+    to.add("ha_cluster_pacemaker_fail_count", "Fail count of a resource on a node", both, count);
     if (auto found = thresholds.find(where.second); found != thresholds.end())
-      to.add("ha_cluster_pacemaker_migration_threshold", "Failures after which a resource leaves a node", both,
+      to.add("ha_cluster_pacemaker_migration_threshold", "Fail count at which a resource leaves a node", both,
              found->second);
   }
 }
@@ -137,7 +141,7 @@ double value_of(score s) {
 
 void add_configuration(const console::config_answer& a, collector& to) {
   const auto& c = a.configuration;
-  to.add("ha_cluster_pacemaker_stonith_enabled", "Whether fence devices prove lost nodes dead", {},
+  to.add("ha_cluster_pacemaker_stonith_enabled", "1 if fence devices are in use", {},
          number(c.fencing == config::fencing_policy::devices));
   if (a.applied)
     to.add("ha_cluster_pacemaker_config_last_change", "When the configuration was last changed, as Unix time", {},
