@@ -27,8 +27,8 @@ sbd_lib = static_library('sbd', 'fence/sbd/disk.cpp', 'fence/sbd/layout.cpp', in
 sbd_dep = declare_dependency(link_with: sbd_lib, include_directories: root_inc, dependencies: [types_dep, fmt_dep])
 # What agents expect and say; pure.
 agents_lib = static_library('agents',
-    'alert/call.cpp',
-    'metadata.cpp',
+    'alert/call.cpp', 'alert/event.cpp',
+    'metadata.cpp', 'output_tail.cpp',
     'parameter_check.cpp',
     'secret_processes.cpp',
     'text.cpp',
@@ -71,5 +71,5 @@ unit_tests += [['agents',
     'secret_processes.test.cpp',
     'systemd/boot_units.test.cpp',
     'systemd/systemd.test.cpp',
-    'text.test.cpp'),
+    'output_tail.test.cpp', 'text.test.cpp'),
   [agents_dep, sbd_dep, json_dep, runner_dep]]]

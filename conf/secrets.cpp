@@ -115,6 +115,12 @@ void secrets::add_address(const std::string& url) {
   add(host + std::string(token), host + std::string(mask));
 }
 
+static void hide_address(std::string& url) {
+  for (auto part_of : {login_in, token_in})
+    if (auto part = part_of(url); !part.empty())
+      url.replace(static_cast<std::size_t>(part.data() - url.data()), part.size(), mask);
+}
+
 config::cluster without_secrets(config::cluster c) {
   auto hide = [](config::parameters& params) {
     for (auto& [name, value] : params)
@@ -124,9 +130,9 @@ config::cluster without_secrets(config::cluster c) {
   for (auto& d : c.devices) hide(d.params);
   for (auto& a : c.alerts) {
     hide(a.params);
-    for (auto part_of : {login_in, token_in})
-      if (auto part = part_of(a.url); !part.empty())
-        a.url.replace(static_cast<std::size_t>(part.data() - a.url.data()), part.size(), mask);
+    hide_address(a.url);
+    hide_address(a.proxy);
+    for (auto& recipient : a.recipients) hide_address(recipient);
   }
   return c;
 }
@@ -138,10 +144,15 @@ void secrets::learn(const config::cluster& c) {
   };
   for (const auto& r : c.resources) look(r.params);
   for (const auto& d : c.devices) look(d.params);
-  for (const auto& a : c.alerts) {
-    look(a.params);
-    add_address(a.url);
-  }
+  for (const auto& a : c.alerts) learn(a);
+}
+
+void secrets::learn(const config::alert& a) {
+  for (const auto& [name, value] : a.params)
+    if (is_secret_name(name)) add(value);
+  add_address(a.url);
+  add_address(a.proxy);
+  for (const auto& recipient : a.recipients) add_address(recipient);
 }
 
 std::string secrets::masked(const std::string& text) const {

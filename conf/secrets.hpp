@@ -19,6 +19,7 @@ config::cluster without_secrets(config::cluster c); // `mask` stands in their pl
 class secrets {
 public:
   void learn(const config::cluster& c); // also how its values are written in JSON and TOML
+  void learn(const config::alert& a);
   [[nodiscard]] std::string masked(const std::string& text) const;
 
 private:

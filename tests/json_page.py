@@ -5,10 +5,10 @@ import re
 PAGE = pathlib.Path(__file__).resolve().parents[1] / "docs/JSON.md"
 
 
-def fields_under(heading):
-    section = re.search(rf"^#+ `?{re.escape(heading)}`?\n(.*?)(?=^#|\Z)", PAGE.read_text(), re.MULTILINE | re.DOTALL)[1]
+def fields_under(heading, page=PAGE):
+    section = re.search(rf"^#+ `?{re.escape(heading)}`?\n(.*?)(?=^#|\Z)", page.read_text(), re.MULTILINE | re.DOTALL)[1]
     return {name for first in re.findall(r"^\|(.*?)\|", section, re.MULTILINE) for name in re.findall("`(.*?)`", first)}
 
 
-def assert_documented(heading, value):
-    assert set(value) == fields_under(heading), (heading, set(value) ^ fields_under(heading))
+def assert_documented(heading, value, page=PAGE):
+    assert set(value) == fields_under(heading, page), (heading, set(value) ^ fields_under(heading, page))

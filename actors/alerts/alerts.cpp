@@ -1,7 +1,8 @@
 #include "actors/alerts/alerts.hpp"
 
 #include "actors/cluster/ledger/messages.hpp"
-#include "agents/fence/protocol.hpp"
+#include "actors/consensus/quorum_messages.hpp"
+#include "messages/config/node_kinds.hpp"
 
 namespace troupe::alerts {
 
@@ -9,7 +10,7 @@ namespace {
 
 struct told_somebody {
   std::uint64_t number = 0;
-  agents::outcome how;
+  call_result result;
 };
 
 } // namespace
@@ -39,9 +40,9 @@ void carry_out(alerts_actor* self, const mailroom::call& c) {
   auto scope = std::to_string(state.life) + "-" + std::to_string(c.number);
   state.env->processes.run({std::string(agents::alert::slices) + c.how.name.text, scope},
                            call_of(c.how, c.recipient, *c.what, state.cluster, state.set.commands),
-                           [here, number = c.number](agents::outcome how) {
+                           [here, number = c.number, alert = c.how](const agents::outcome& how) {
                              if (auto alive = caf::actor_cast<caf::actor>(here))
-                               caf::anon_send(alive, told_somebody{number, std::move(how)});
+                               caf::anon_send(alive, told_somebody{number, agents::alert::result_of(alert, how)});
                            });
 }
 
@@ -53,10 +54,12 @@ void carry_out(alerts_actor* self, const mailroom::note& n) {
 
 // As other troubles that a node alone can see (actors/console/inquiry/weakness.hpp).
 void carry_out(alerts_actor* self, const mailroom::trouble& t) {
-  if (!t.text.empty()) self->state.env->log.write(env::log_level::warning, "alerts", t.text);
-  auto value = t.text.empty() ? std::nullopt
-                              : std::optional(console::shortened(t.text, 2 * console::max_noted) +
-                                              "; `troupe alert test " + t.alert + "` tries it");
+  auto kind = t.lost_events ? env::log_kind::alerts_dropped : env::log_kind::none;
+  if (!t.text.empty()) self->state.env->log.signal({kind}, env::log_level::warning, "alerts", t.text);
+  auto value = t.text.empty()
+                   ? std::nullopt
+                   : std::optional(console::shortened(t.text, 2 * console::max_noted) + ". Run `troupe alert test " +
+                                   t.alert + "` on " + self->state.set.self.text);
   submit(self, command::attributes{
                    {{self->state.set.self, command::lifetime::reboot, std::string(trouble_prefix) + t.alert, value}}});
 }
@@ -80,7 +83,8 @@ void follow(alerts_actor* self, const cluster::alert_progress_key& key, const co
 void configure(alerts_actor* self, const config::cluster& c, log_index version) {
   auto& state = self->state;
   state.cluster = c.name;
-  state.reader.configure(c.nodes);
+  state.reader.configure(c);
+  state.light = config::is_light(c, state.set.self);
   state.room.configure(c.alerts, version);
 }
 
@@ -96,9 +100,28 @@ void begin(alerts_actor* self, const cluster::state& s) {
   for (const auto& [key, found] : s.all<cluster::alert_progress_key>()) follow(self, key, &found.value);
   configure(self, s.config().value, s.version_of(cluster::configuration_key{}));
   for (const auto& [key, found] : news) take(self, key.at, found.value);
+  self->state.applied = s.index();
+  if (!std::exchange(self->state.watches_quorum, true)) // only now are there recipients
+    self->send(self->state.set.replica, consensus::watch_quorum{caf::actor_cast<caf::actor>(self)});
+}
+
+void take(alerts_actor* self, const consensus::quorum_change& change) {
+  using enum agents::alert::event_type;
+  auto& state = self->state;
+  bool lost = !change.quorate;
+  if (std::exchange(state.quorum_lost, lost) == lost || state.light) return;
+  auto e = state.reader.about_node(lost ? quorum_lost : quorum_regained, state.set.self,
+                                   lost ? "quorum lost" : "quorum regained",
+                                   "Node " + state.set.self.text + ": " + text_of(change));
+  e.at = state.applied;
+  // No log numbers this event. A random part keeps it distinct for recipients that drop duplicates.
+  e.part = command::max_report_items + state.env->entropy.number() % (1U << 30);
+  e.when = state.env->calendar.now();
+  state.room.take(e);
 }
 
 void follow(alerts_actor* self, const cluster::delta& d) {
+  self->state.applied = d.at;
   for (const auto& each : d.changes) {
     if (const auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&each))
       follow(self, a->key, a->now ? &a->now->value.value : nullptr);
@@ -127,8 +150,9 @@ caf::behavior alerts(alerts_actor* self, env::environment* env, const watching::
       [=](const cluster::state_is& s) { begin(self, *s.whole), go_on(self); },
       [=](const cluster::state_changed& s) { follow(self, *s.what), go_on(self); },
       [=](const cluster::leader_is& l) { self->state.room.lead(l.ours), go_on(self); },
+      [=](const consensus::quorum_change& q) { take(self, q), go_on(self); },
       [=](const told_somebody& t) {
-        self->state.room.ended(env::now_of(self), t.number, agents::fence::failure_of(t.how));
+        self->state.room.ended(env::now_of(self), t.number, t.result);
         go_on(self);
       },
       [=](env::wake w) {

@@ -1,4 +1,5 @@
 // The alerts' actor: reads the news that the state keeps, and tells people of them as long as this node leads.
+// It also reports when this node loses or regains quorum, which no leader can do.
 // It runs while alerts are configured (actors/node/root_services.cpp).
 #pragma once
 
@@ -13,6 +14,7 @@ namespace troupe::alerts {
 struct alerts_settings {
   node_name self;
   caf::actor ledger;
+  caf::actor replica;
   agents::alert::cluster_commands commands;
 };
 
@@ -22,7 +24,11 @@ struct alerts_state {
   news reader;
   mailroom room;
   std::string cluster;
-  std::uint64_t life = 0; // of this actor; random
+  log_index applied{};
+  bool light = false; // there may be thousands of light nodes, so they send nothing
+  bool watches_quorum = false;
+  bool quorum_lost = false; // as last reported
+  std::uint64_t life = 0;   // of this actor; random
   env::alarm alarm;
 };
 using alerts_actor = caf::stateful_actor<alerts_state, watching::observed<caf::event_based_actor>>;

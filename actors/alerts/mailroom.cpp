@@ -1,5 +1,7 @@
 #include "actors/alerts/mailroom.hpp"
 
+#include "conf/secrets.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -7,6 +9,16 @@
 namespace troupe::alerts {
 
 static constexpr std::uint64_t last_part = ~std::uint64_t{0};
+
+static bool is_severe_enough(const config::alert& a, const event& e) {
+  return traits_of(e.type).severity >= a.min_severity;
+}
+
+void mailroom::skip_to(lane& l, position last) {
+  l.done = std::max(l.done, last);
+  l.taken = std::max(l.taken, last);
+  l.queue.forget_up_to(last);
+}
 
 void mailroom::configure(const std::vector<config::alert>& alerts, log_index since) {
   std::set<std::string> configured;
@@ -24,12 +36,11 @@ void mailroom::configure(const std::vector<config::alert>& alerts, log_index sin
       auto known = std::ranges::find(d.lanes, name, &lane::recipient);
       lane next;
       if (known == d.lanes.end())
-        next.done = {fresh ? told.of(name) : since, last_part}; // who is new is told nothing old
+        skip_to(next, {fresh ? told.of(name) : since, last_part}); // who is new is told nothing old
       else
         next = *known;
       next.recipient = name;
-      next.failures = 0; // what was mended is tried at once
-      next.again = {};
+      next.queue.retry_now();
       lanes.push_back(std::move(next));
     }
     d.lanes = std::move(lanes);
@@ -50,7 +61,7 @@ void mailroom::progress(const std::string& alert, const std::optional<mark>& to)
   auto found = desks_.find(alert);
   if (found == desks_.end()) return;
   auto& d = found->second;
-  for (auto& l : d.lanes) l.done = std::max(l.done, position{to->of(l.recipient), last_part});
+  for (auto& l : d.lanes) skip_to(l, {to->of(l.recipient), last_part});
   if (!leads_ && d.last_dropped.at <= to->all) d.dropped = 0; // somebody else has told them
   forget_done(d);
 }
@@ -69,7 +80,13 @@ void mailroom::lead(bool ours) {
   for (auto& [name, d] : desks_) {
     d.asked.reset();
     d.may_note = {};
-    if (!ours) d.unheard.reset();
+    if (!ours) {
+      d.unheard.reset();
+      for (auto& l : d.lanes) { // the next leader sends these
+        l.queue.forget_up_to(std::exchange(l.taken, l.done));
+        l.repeats = {};
+      }
+    }
     auto noted = noted_.find(name);
     if (!begins || noted == noted_.end() || !noted->second.waits) continue;
     auto next = noted->second.all.next();
@@ -78,20 +95,25 @@ void mailroom::lead(bool ours) {
 }
 
 void mailroom::take(const event& e) {
-  event_ptr shared;
+  auto shared = std::make_shared<const event>(e);
   for (auto& [name, d] : desks_) {
+    if (!d.how.events.contains(e.kind)) continue;
+    if (traits_of(e.type).local) {
+      for (auto& l : d.lanes)
+        if (is_severe_enough(d.how, e)) l.queue.push(shared);
+      continue;
+    }
     auto noted = noted_.find(name);
     auto begin = noted == noted_.end() ? d.since : std::max(d.since, noted->second.all);
-    if (!d.how.events.contains(e.kind) || e.at <= begin) continue;
-    if (!d.waits.empty() && of(e) <= of(*d.waits.back())) continue; // the log is read anew
-    if (!shared) shared = std::make_shared<const event>(e);
+    if (e.at <= begin) continue;
+    if (!d.waits.empty() && e.position() <= d.waits.back()->position()) continue; // the log is read anew
     d.waits.push_back(shared);
-    if (d.waits.size() > max_kept) drop(d, of(*d.waits.front()));
+    if (d.waits.size() > max_kept) drop(d, d.waits.front()->position());
   }
 }
 
 void mailroom::drop(desk& d, position what) {
-  for (auto& l : d.lanes) l.done = std::max(l.done, what);
+  for (auto& l : d.lanes) skip_to(l, what);
   ++d.dropped;
   d.last_dropped = what;
   d.dropped_told.reset();
@@ -99,7 +121,7 @@ void mailroom::drop(desk& d, position what) {
 }
 
 event_ptr mailroom::next_of(const desk& d, const lane& l) {
-  auto found = std::ranges::find_if(d.waits, [&](const auto& e) { return of(*e) > l.done; });
+  auto found = std::ranges::find_if(d.waits, [&](const auto& e) { return e->position() > l.done; });
   return found == d.waits.end() ? nullptr : *found;
 }
 
@@ -107,7 +129,7 @@ event_ptr mailroom::next_of(const desk& d, const lane& l) {
 // told, it is the next one, so that whoever leads then can say whether it knows that one.
 log_index mailroom::up_to(const desk& d, const lane& l) {
   auto next = next_of(d, l);
-  return next && (next->at == l.done.at || l.failures > 0) ? log_index{next->at.value - 1} : l.done.at;
+  return next && (next->at == l.done.at || l.queue.has_failed()) ? log_index{next->at.value - 1} : l.done.at;
 }
 
 mark mailroom::mark_of(const std::string& alert, const desk& d) const {
@@ -118,42 +140,52 @@ mark mailroom::mark_of(const std::string& alert, const desk& d) const {
   for (const auto& l : d.lanes) {
     auto at = up_to(d, l);
     if (at > out.all) out.ahead.emplace(key_of(l.recipient), at);
-    if (at == out.all && next_of(d, l)) out.waits = out.waits || waited || l.failures > 0;
+    if (at == out.all && next_of(d, l)) out.waits = out.waits || waited || l.queue.has_failed();
   }
   return out;
 }
 
 void mailroom::forget_done(desk& d) {
   auto slowest = std::ranges::min_element(d.lanes, {}, &lane::done);
-  while (!d.waits.empty() && of(*d.waits.front()) <= slowest->done) d.waits.pop_front();
+  while (!d.waits.empty() && d.waits.front()->position() <= slowest->done) d.waits.pop_front();
 }
 
-void mailroom::ended(instant now, std::uint64_t number, const std::string& why) {
+void mailroom::ended(instant now, std::uint64_t number, const call_result& result) {
   for (auto& [name, d] : desks_)
     for (auto& l : d.lanes) {
       if (l.open != number) continue;
       l.open = 0;
-      l.why = why;
-      bool given_up = !why.empty() && now - l.first_tried >= told_for;
-      if (!why.empty() && !given_up) {
-        l.again = now + std::min<duration>(first_pause * (1U << std::min(l.failures, 10U)), longest_pause);
-        ++l.failures;
-        return;
-      }
-      l.done = std::max(l.done, l.open_at);
-      l.failures = 0;
-      if (given_up) ++d.dropped, d.last_dropped = l.open_at, d.dropped_told.reset();
-      return forget_done(d);
+      l.queue.ended(now, result);
     }
 }
 
+void mailroom::feed(instant now, const desk& d, lane& l) {
+  // A held event keeps all later ones in the backlog. Release it before the backlog overflows.
+  auto held = l.repeats.first_held();
+  bool crowded = held && d.waits.size() > max_kept / 2 && *held < d.waits[d.waits.size() - max_kept / 2]->position();
+  for (auto& e : l.repeats.close_due(now, crowded ? duration{} : d.how.fold_repeats)) l.queue.push(std::move(e));
+  auto fresh = std::ranges::upper_bound(d.waits, l.taken, {}, [](const event_ptr& e) { return e->position(); });
+  for (; fresh != d.waits.end(); ++fresh) {
+    l.taken = (*fresh)->position();
+    if (!is_severe_enough(d.how, **fresh)) continue;
+    for (auto& e : l.repeats.take(now, d.how.fold_repeats, *fresh)) l.queue.push(std::move(e));
+  }
+}
+
 void mailroom::call_next(instant now, desk& d, lane& l, outputs& out) {
-  auto next = l.open == 0 && l.again <= now ? next_of(d, l) : nullptr;
-  if (!next) return;
-  if (l.failures == 0) l.first_tried = now;
-  l.open = ++calls_;
-  l.open_at = of(*next);
-  out.emplace_back(call{l.open, d.how, l.recipient, next});
+  if (leads_) feed(now, d, l);
+  if (auto next = l.queue.next(now)) out.emplace_back(call{l.open = ++calls_, d.how, l.recipient, next});
+  if (auto dropped = l.queue.take_dropped(); dropped > 0) {
+    d.dropped += dropped;
+    d.last_dropped = l.taken;
+    d.dropped_told.reset();
+  }
+  auto queued = l.queue.first_logged(), held = l.repeats.first_held();
+  for (const auto& e : d.waits) {
+    auto at = e->position();
+    if (at > l.taken || (queued && at >= *queued) || (held && at >= *held)) break;
+    l.done = std::max(l.done, at);
+  }
 }
 
 // When the log is to hear how far it has come; nothing: it knows.
@@ -164,40 +196,55 @@ std::optional<instant> mailroom::note_due(const std::string& alert, const desk& 
   return d.asked == to ? d.may_note - note_every + note_again : d.may_note;
 }
 
-std::string mailroom::trouble_of(instant now, desk& d) {
-  std::string out;
-  for (const auto& l : d.lanes)
-    if (l.failures > 2)
-      out = fmt::format("alert {} does not reach {}: {}", d.how.name.text,
-                        l.recipient.empty() ? "its recipient" : l.recipient, l.why);
+std::string mailroom::failure_of(const desk& d) {
+  for (const auto& l : d.lanes) {
+    auto why = l.queue.lasting_failure();
+    if (why.empty()) continue;
+    conf::secrets known;
+    known.learn(d.how);
+    return known.masked(fmt::format("Alert {} does not reach {}: {}", d.how.name.text,
+                                    l.recipient.empty() ? "its recipient" : l.recipient, why));
+  }
+  return {};
+}
+
+std::string mailroom::losses_of(instant now, desk& d) {
+  if (d.dropped_told && now - *d.dropped_told >= report_losses_for) {
+    d.dropped = 0;
+    d.unheard.reset();
+  }
   if (d.dropped == 0 && !d.unheard)
     d.dropped_told.reset();
   else if (!d.dropped_told)
     d.dropped_told = now;
-  if (d.dropped_told && now - *d.dropped_told >= told_for) d.dropped = 0, d.unheard.reset(), d.dropped_told.reset();
+  std::string out;
   if (d.dropped > 0)
-    out += fmt::format("{}{} events were never told by alert {}", out.empty() ? "" : "; ", d.dropped, d.how.name.text);
+    out = fmt::format("Alert {} dropped {} undelivered event{}", d.how.name.text, d.dropped, d.dropped == 1 ? "" : "s");
   if (d.unheard)
-    out += fmt::format("{}alert {} may not have told what happened from command {} on, before this node was started",
-                       out.empty() ? "" : "; ", d.how.name.text, d.unheard->value);
+    out += fmt::format("{}Alert {} may have missed events from history entry {} until this node started",
+                       out.empty() ? "" : ". ", d.how.name.text, d.unheard->value);
   return out;
 }
 
-// Only the leader knows of any.
 void mailroom::tell_trouble(instant now, outputs& out) {
   for (const auto& name : std::exchange(over_, {})) out.emplace_back(trouble{name, {}});
   for (auto& [name, d] : desks_) {
-    auto text = leads_ ? trouble_of(now, d) : std::string();
+    auto text = failure_of(d), losses = leads_ ? losses_of(now, d) : std::string();
+    text += (text.empty() || losses.empty() ? "" : ". ") + losses;
     d.tells_later = !text.empty() && !d.told.empty() && text != d.told && now < d.may_tell;
     if (text == d.told || d.tells_later) continue;
     d.told = text;
     d.may_tell = now + trouble_every;
-    out.emplace_back(trouble{name, std::move(text)});
+    out.emplace_back(trouble{name, std::move(text), !losses.empty()});
   }
 }
 
 mailroom::outputs mailroom::step(instant now) {
   outputs out;
+  for (auto& [name, d] : desks_) {
+    for (auto& l : d.lanes) call_next(now, d, l, out);
+    forget_done(d);
+  }
   tell_trouble(now, out);
   if (!leads_) return out;
   for (auto at = noted_.begin(); at != noted_.end();) {
@@ -206,7 +253,6 @@ mailroom::outputs mailroom::step(instant now) {
     at = gone ? noted_.erase(at) : std::next(at);
   }
   for (auto& [name, d] : desks_) {
-    for (auto& l : d.lanes) call_next(now, d, l, out);
     if (auto due = note_due(name, d); !due || *due > now) continue;
     d.asked = mark_of(name, d);
     d.may_note = now + note_every;
@@ -219,12 +265,13 @@ std::optional<instant> mailroom::next_deadline() const {
   std::optional<instant> out;
   auto at = [&](instant when) { out = out ? std::min(*out, when) : when; };
   for (const auto& [name, d] : desks_) {
-    if (!leads_) continue;
     for (const auto& l : d.lanes)
-      if (l.open == 0 && next_of(d, l)) at(l.again);
-    if (auto due = note_due(name, d)) at(*due);
+      for (auto due : {l.queue.next_deadline(), l.repeats.next_deadline(d.how.fold_repeats)})
+        if (due) at(*due);
     if (d.tells_later) at(d.may_tell);
-    if (d.dropped_told) at(*d.dropped_told + told_for);
+    if (!leads_) continue;
+    if (auto due = note_due(name, d)) at(*due);
+    if (d.dropped_told) at(*d.dropped_told + report_losses_for);
   }
   return out;
 }

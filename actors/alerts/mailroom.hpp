@@ -5,12 +5,13 @@
 // more those that were told and not noted when the leader died. Where the state has dropped older news for its limits
 // before this node began, and somebody still waits for those, it says so.
 //
-// Each recipient has a lane of its own: one call at a time, in the order of the log. So whoever hangs delays nobody
-// else. A call that fails is made again, with growing pauses, for a day.
+// Each recipient has its own lane, so a slow one does not delay the others. On the leader, events pass the severity
+// filter and the repeat filter into the lane's delivery queue. Local events, which are not in the log, go straight into
+// the queues of the node that observed them.
 #pragma once
 
 #include "actors/alerts/mark.hpp"
-#include "agents/alert/call.hpp"
+#include "actors/alerts/repeat_filter.hpp"
 
 #include <deque>
 #include <map>
@@ -22,13 +23,7 @@
 
 namespace troupe::alerts {
 
-using agents::alert::event;
-using event_ptr = std::shared_ptr<const event>;
-
-inline constexpr std::size_t max_kept = 4096; // events of one alert that wait; beyond it the oldest is dropped
-inline constexpr duration told_for = std::chrono::hours{24};     // so long an event is tried, from the first time on
-inline constexpr duration first_pause = std::chrono::seconds{1}; // after a call that failed; doubled each time
-inline constexpr duration longest_pause = std::chrono::minutes{5};
+inline constexpr duration report_losses_for = std::chrono::hours{24};
 inline constexpr duration note_every =
     std::chrono::seconds{1}; // how far an alert has come: each is a command in the log
 inline constexpr duration note_again = std::chrono::seconds{10};    // what the log has not taken
@@ -50,6 +45,7 @@ public:
   struct trouble { // for operators; an empty text: it is over
     std::string alert{};
     std::string text{};
+    bool lost_events = false;
     bool operator==(const trouble&) const = default;
   };
   using output = std::variant<call, note, trouble>;
@@ -62,27 +58,20 @@ public:
   void forgotten(const std::string& alert); // the log has its trouble no more, say because this node was lost meanwhile
   void lead(bool ours);
   void take(const event& e);
-  // The call is over; `why`: it failed.
-  void ended(instant now, std::uint64_t number, const std::string& why);
+  void ended(instant now, std::uint64_t number, const call_result& result);
 
   outputs step(instant now); // all that is due
   [[nodiscard]] std::optional<instant> next_deadline() const;
 
 private:
-  struct position { // of an event in the log
-    log_index at{};
-    std::uint64_t part = 0;
-    auto operator<=>(const position&) const = default;
-  };
+  using position = event_position;
   struct lane {
     std::string recipient;
-    position done{};
-    std::uint64_t open = 0; // the call that runs; 0: none
-    position open_at{};
-    std::uint32_t failures = 0;
-    instant first_tried{};
-    instant again{};
-    std::string why; // the last failure
+    position done{};  // nothing up to here remains to be sent
+    position taken{}; // events up to here have entered the filters
+    repeat_filter repeats;
+    delivery_queue queue;
+    std::uint64_t open = 0; // the running call; 0: none
   };
   struct desk {
     config::alert how;
@@ -100,14 +89,16 @@ private:
     bool tells_later = false;
   };
 
-  static position of(const event& e) { return {e.at, e.part}; }
+  static void skip_to(lane& l, position last);
+  static void feed(instant now, const desk& d, lane& l);
   [[nodiscard]] static event_ptr next_of(const desk& d, const lane& l);
   [[nodiscard]] static log_index up_to(const desk& d, const lane& l);
   [[nodiscard]] mark mark_of(const std::string& alert, const desk& d) const;
   [[nodiscard]] std::optional<instant> note_due(const std::string& alert, const desk& d) const;
   static void forget_done(desk& d);
   static void drop(desk& d, position what);
-  static std::string trouble_of(instant now, desk& d);
+  static std::string failure_of(const desk& d);
+  static std::string losses_of(instant now, desk& d);
   void call_next(instant now, desk& d, lane& l, outputs& out);
   void tell_trouble(instant now, outputs& out);
 

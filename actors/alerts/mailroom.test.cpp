@@ -58,7 +58,7 @@ struct node {
     }
     return out;
   }
-  void end(const std::string& whom, const std::string& why = {}) { room.ended(now, open.at(whom), why); }
+  void end(const std::string& whom, const std::string& why = {}) { room.ended(now, open.at(whom), {why}); }
 };
 using lines = std::vector<std::string>;
 
@@ -103,6 +103,8 @@ TEST_CASE("who hangs delays nobody, and who fails is tried again more and more s
   CHECK(n.step() == lines{"mail/me 13.0"});
   n.end("mail/me");
   n.end("mail/boss", "exit status 1");
+  CHECK(n.step() == lines{"mail/boss 13.0"});
+  n.end("mail/boss", "exit status 1");
   CHECK(n.step().empty());
   CHECK(n.room.next_deadline() == n.now + first_pause);
   CHECK(n.step(1s) == lines{"mail/boss 12.0", "mail up to 11 waits (13)"});
@@ -110,12 +112,12 @@ TEST_CASE("who hangs delays nobody, and who fails is tried again more and more s
   CHECK(n.step(1s).empty());
   CHECK(n.step(1s) == lines{"mail/boss 12.0"});
   n.end("mail/boss", "exit status 1");
-  CHECK(n.step() == lines{"mail: alert mail does not reach boss: exit status 1"});
+  CHECK(n.step() == lines{"mail: Alert mail does not reach boss: exit status 1"});
   n.room.forgotten("mail");
-  CHECK(n.step() == lines{"mail: alert mail does not reach boss: exit status 1"});
+  CHECK(n.step() == lines{"mail: Alert mail does not reach boss: exit status 1"});
   CHECK(n.step(4s) == lines{"mail/boss 12.0"});
   n.end("mail/boss");
-  CHECK(n.step(1s) == lines{"mail: ", "mail/boss 13.0", "mail up to 12 (13)"});
+  CHECK(n.step(1s) == lines{"mail/boss 13.0", "mail: ", "mail up to 12 (13)"});
 }
 
 TEST_CASE("a new leader does not repeat to all what one has missed") {
@@ -134,22 +136,20 @@ TEST_CASE("a new leader that never heard what somebody waits for says so") {
   n.room.take(lost(21));
   n.room.lead(true);
   CHECK(n.step() ==
-        lines{"mail: alert mail may not have told what happened from command 12 on, before this node was started",
-              "mail 21.0"});
+        lines{"mail 21.0", "mail: Alert mail may have missed events from history entry 12 until this node started"});
 }
 
 TEST_CASE("after a day it is given up, and told") {
   node n;
   n.step();
   n.room.take(lost(12));
-  for (auto end = n.now + told_for; n.now < end; n.step(longest_pause))
+  for (auto end = n.now + retry_for; n.now < end; n.step(longest_pause))
     if (n.open.contains("mail")) n.end("mail", "no route");
-  n.step(longest_pause);
   n.end("mail", "no route");
-  auto said = n.step();
+  auto said = n.step(longest_pause);
   REQUIRE(!said.empty());
-  CHECK(said.front() == "mail: 1 events were never told by alert mail");
-  CHECK(n.step(told_for + 1s).front() == "mail: "); // nobody has to do anything about it any more
+  CHECK(said.front() == "mail: Alert mail dropped 1 undelivered event");
+  CHECK(n.step(report_losses_for + 1s).front() == "mail: "); // nobody has to do anything about it any more
 }
 
 TEST_CASE("only so many are kept") {
@@ -157,11 +157,11 @@ TEST_CASE("only so many are kept") {
   n.step();
   for (std::uint64_t at = 11; at <= 11 + max_kept; ++at) n.room.take(lost(at));
   auto said = n.step(1s);
-  CHECK(said == lines{"mail: 1 events were never told by alert mail", "mail 12.0", "mail up to 11"});
+  CHECK(said == lines{"mail 12.0", "mail: Alert mail dropped 1 undelivered event", "mail up to 11"});
   n.room.take(lost(12 + max_kept));
   CHECK(n.step().empty()); // each word of it is a command in the log
   CHECK(n.room.next_deadline() <= n.now + trouble_every);
-  CHECK(n.step(trouble_every).front() == "mail: 2 events were never told by alert mail");
+  CHECK(n.step(trouble_every).front() == "mail: Alert mail dropped 2 undelivered events");
 }
 
 TEST_CASE("an alert that is gone leaves nothing in the log; one that is new is told nothing old") {
@@ -170,7 +170,48 @@ TEST_CASE("an alert that is gone leaves nothing in the log; one that is new is t
   n.room.configure({alert("mail", {"boss"})}, log_index{20});
   n.room.take(lost(15));
   n.room.take(lost(21));
-  CHECK(n.step(1s) == lines{"sms is gone", "mail/boss 21.0", "mail up to 20"});
+  CHECK(n.step(1s) == lines{"mail/boss 21.0", "sms is gone", "mail up to 20"});
+}
+
+TEST_CASE("a node sends and retries its loss of quorum without leading") {
+  node n;
+  n.step();
+  n.room.take(lost(12));
+  auto e = lost(10, 77);
+  e.type = agents::alert::event_type::quorum_lost;
+  n.room.take(e);
+  n.room.lead(false);
+  CHECK(n.step() == lines{"mail 10.77"});
+  n.end("mail", "no route");
+  n.room.progress("mail", told(12));
+  CHECK(n.room.next_deadline() == n.now + first_pause);
+  CHECK(n.step(first_pause) == lines{"mail 10.77"});
+}
+
+TEST_CASE("filtered events count as done, and a held repeat does not") {
+  auto a = alert("mail");
+  a.min_severity = config::alert_severity::warning;
+  a.fold_repeats = 1min;
+  node n({a});
+  n.step();
+  n.room.take({.at = log_index{11}, .type = agents::alert::event_type::node_joined});
+  CHECK(n.step(1s) == lines{"mail up to 11"});
+  for (auto at : {12U, 13U, 14U}) n.room.take({.at = log_index{at}, .type = agents::alert::event_type::fence_failed});
+  CHECK(n.step() == lines{"mail 12.0"});
+  n.end("mail");
+  CHECK(n.step(1s) == lines{"mail up to 13"});
+  CHECK(n.step(1min) == lines{"mail 14.0"});
+}
+
+TEST_CASE("a failure does not reveal the token in a recipient's URL") {
+  const std::string url = "https://chat.example/T0/B0/TOKENTOKEN";
+  node n({alert("chat", {url})});
+  n.room.take(lost(12));
+  for (int i = 0; i < 3; ++i) {
+    n.step(longest_pause);
+    n.end("chat/" + url, "no route");
+  }
+  CHECK(n.step() == lines{"chat: Alert chat does not reach https://chat.example/(secret): no route"});
 }
 
 } // namespace troupe::mailroom_test

@@ -1,8 +1,10 @@
 #include "actors/alerts/news.hpp"
 
+#include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/command/command_codec.hpp"
+#include "messages/config/storage_fencing.hpp"
 #include "messages/config/ticket.hpp"
 
 #include <fmt/format.h>
@@ -15,8 +17,26 @@ namespace {
 
 using facts = std::map<std::string, std::string>;
 
-// Pacemaker's words for how an operation ended.
-constexpr const char *status_done = "0", *status_timed_out = "2", *status_error = "4";
+using agents::alert::event_type;
+using command::call_end;
+
+struct action_result {
+  resource_name resource;
+  std::string task;
+  event_type type{};
+  std::int32_t exit_code = 0;
+  std::string note;
+  command::call_details call;
+};
+
+// Pacemaker's `status` (enum pcmk_exec_status) says whether the agent ran to its end, not whether it succeeded.
+facts outcome_of(const action_result& r) {
+  bool good = r.type == event_type::action_succeeded;
+  if (good) return {{"status", "0"}, {"rc", std::to_string(r.call.expected_exit_code)}, {"desc", "ok"}};
+  if (r.call.end == call_end::timed_out) return {{"status", "2"}, {"rc", "1"}, {"desc", "Timed Out"}};
+  const char* status = r.call.end == call_end::exited ? "0" : r.call.end == call_end::not_installed ? "7" : "4";
+  return {{"status", status}, {"rc", std::to_string(r.exit_code)}, {"desc", agents::ocf::meaning_of(r.exit_code)}};
+}
 
 std::string with_note(std::string text, const std::string& note) {
   return note.empty() ? text : std::move(text) + ": " + note;
@@ -32,50 +52,70 @@ struct news::maker {
   std::size_t acts_ended = 0;
   std::vector<event> out{};
 
-  void add(config::alert_event kind, const node_name& node, std::string text, facts more) {
-    out.push_back({kind, at, out.size(), from.from.at, node.text, std::move(text), std::move(more)});
+  void add(event e) {
+    e.at = at;
+    e.part = out.size();
+    e.when = from.from.at;
+    out.push_back(std::move(e));
   }
-  void add_node(const node_name& node, const char* desc, std::string text) {
-    auto number = to.numbers_.find(node);
-    add(config::alert_event::node, node, std::move(text),
-        {{"desc", desc}, {"nodeid", number == to.numbers_.end() ? "0" : std::to_string(number->second)}});
+  void add(config::alert_event kind, event_type type, const node_name& node, std::string text, facts more) {
+    add({.kind = kind, .node = node.text, .text = std::move(text), .facts = std::move(more), .type = type});
+  }
+  void add_node(event_type type, const node_name& node, const char* desc, const std::string& what) {
+    add(to.about_node(type, node, desc, "Node " + node.text + " " + what));
   }
   void add_fencing(const node_name& target, bool good, const std::string& note) {
     auto text = with_note(fmt::format("Fencing of {} {}", target.text, good ? "succeeded" : "failed"), note);
-    add(config::alert_event::fencing, target, text, {{"task", "reboot"}, {"rc", good ? "0" : "1"}, {"desc", text}});
+    const char* task = to.stay_off_.contains(target) ? "off" : "reboot";
+    add(config::alert_event::fencing, good ? event_type::fenced : event_type::fence_failed, target, text,
+        {{"task", task}, {"rc", good ? "0" : "1"}, {"desc", text}});
   }
-  void add_operation(const node_name& node, const resource_name& resource, const std::string& task, int exit_code,
-                     const char* status, const std::string& note) {
-    bool good = exit_code == 0 && status == status_done;
-    auto desc = good                         ? std::string("ok")
-                : status == status_timed_out ? "Timed Out"
-                                             : agents::ocf::meaning_of(exit_code);
-    add(config::alert_event::resource, node,
-        with_note(fmt::format("{} of {} on {}: {}", task, resource.text, node.text, desc), note),
-        {{"rsc", resource.text},
-         {"task", task},
-         {"interval", "0"},
-         {"target_rc", "0"},
-         {"rc", std::to_string(exit_code)},
-         {"status", status},
-         {"exec_time", "0"},
-         {"desc", desc}});
+  // The event has no node: a script must not conclude that the checking node was fenced.
+  void add_device(const command::attribute_item& item) {
+    auto device = item.name.substr(cluster::fence_trouble_attribute.size());
+    auto text = item.value
+                    ? fmt::format("Fence device {} cannot be used from {}: {}", device, item.node.text, *item.value)
+                    : fmt::format("Fence device {} works again from {}", device, item.node.text);
+    add(config::alert_event::fencing, item.value ? event_type::device_unusable : event_type::device_usable, {}, text,
+        {{"task", "monitor"},
+         {"rc", item.value ? "1" : "0"},
+         {"desc", text},
+         {"device", device},
+         {"checked_from", item.node.text}});
+  }
+  void add_attribute(const command::attribute_item& item) {
+    add(config::alert_event::attribute, event_type::attribute_changed, item.node,
+        fmt::format("Attribute {} of {} {}", item.name, item.node.empty() ? "the cluster" : item.node.text,
+                    item.value ? "set to " + *item.value : "removed"),
+        {{"attribute_name", item.name}, {"attribute_value", item.value.value_or("")}});
+  }
+  void add_action(const node_name& node, const action_result& r) {
+    bool good = r.type == event_type::action_succeeded;
+    auto all = outcome_of(r);
+    all.insert({{"rsc", r.resource.text},
+                {"task", r.task},
+                {"interval", std::to_string(r.call.interval.count())},
+                {"target_rc", std::to_string(r.call.expected_exit_code)},
+                {"exec_time", std::to_string(r.call.elapsed.count())}});
+    auto text = fmt::format("{} of {} {} on {}", r.task, r.resource.text, good ? "succeeded" : "failed", node.text);
+    text = with_note(text, good || !r.note.empty() ? r.note : all.at("desc"));
+    add(config::alert_event::resource, r.type, node, std::move(text), std::move(all));
   }
 
-  void operator()(const command::node_joined& c) { add_node(c.node, "member", c.node.text + " has joined"); }
-  void operator()(const command::node_left& c) { add_node(c.node, "lost", c.node.text + " has left in order"); }
+  void operator()(const command::node_joined& c) { add_node(event_type::node_joined, c.node, "member", "is online"); }
+  void operator()(const command::node_left& c) { add_node(event_type::node_left, c.node, "lost", "left gracefully"); }
   void operator()(const command::node_lost& c) {
-    auto text = with_note(c.node.text + " is lost", c.evidence);
-    if (kept.rests) text += "; that makes three times within an hour, so services keep off it for the next one";
-    add_node(c.node, "lost", std::move(text));
+    auto text = with_note("is lost", c.evidence);
+    if (kept.rests) text += ". This is its third loss within an hour, so resources avoid it for one hour";
+    add_node(event_type::node_lost, c.node, "lost", text);
   }
   void operator()(const command::fence_failed& c) { add_fencing(c.target, false, c.note); }
   void operator()(const command::fence_proof& c) {
     if (c.kind != config::proof_kind::assumed) return add_fencing(c.target, true, c.note);
-    add_node(c.target, "lost", c.target.text + " is taken for dead, without a proof: fencing is off");
+    add_node(event_type::node_assumed_off, c.target, "lost", "is assumed to be off, because fencing is disabled");
   }
   void operator()(const command::fork_report& c) {
-    add_node(c.node, "forked", cluster::fork_text(c.node, c.journal.value()));
+    add(to.about_node(event_type::fork_resolved, c.node, "forked", cluster::fork_text(c.node, c.journal.value())));
   }
   void operator()(const command::ticket_set& c) {
     (*this)(command::attributes{
@@ -83,34 +123,44 @@ struct news::maker {
   }
   void operator()(const command::attributes& c) {
     for (const auto& item : c.items)
-      add(config::alert_event::attribute, item.node,
-          fmt::format("{} of {} is {}", item.name, item.node.empty() ? "the cluster" : item.node.text,
-                      item.value.value_or("gone")),
-          {{"attribute_name", item.name}, {"attribute_value", item.value.value_or("")}});
+      item.name.starts_with(cluster::fence_trouble_attribute) ? add_device(item) : add_attribute(item);
   }
   void operator()(const command::report& c) {
     for (const auto& item : c.items) {
       if (const auto* done = std::get_if<command::act_done>(&item)) ended(c.node, *done);
-      if (const auto* seen = std::get_if<command::monitored>(&item))
-        add_operation(c.node, seen->resource, "monitor", seen->healthy ? 0 : seen->exit_code,
-                      seen->healthy ? status_done : status_error, seen->note);
+      if (const auto* seen = std::get_if<command::monitored>(&item)) {
+        auto type = seen->healthy ? event_type::action_succeeded : event_type::action_failed;
+        add_action(c.node, {seen->resource, "monitor", type, seen->exit_code, seen->note, seen->call});
+      }
     }
   }
   void ended(const node_name& node, const command::act_done& d) {
-    auto task = std::string(config::name_of(kept.actions.at(acts_ended++)));
-    auto status = d.end == command::act_end::ok      ? status_done
-                  : d.end == command::act_end::stuck ? status_timed_out
-                                                     : status_error;
-    add_operation(node, d.resource, task, d.end == command::act_end::stuck ? std::max(1, d.exit_code) : d.exit_code,
-                  status, d.note);
+    auto action = kept.actions.at(acts_ended++);
+    auto failure = action == config::action::stop ? event_type::stop_failed : event_type::action_failed;
+    auto type = d.end == command::act_end::ok ? event_type::action_succeeded : failure;
+    action_result r{d.resource, std::string(config::name_of(action)), type, d.exit_code, d.note, d.call};
+    if (d.end == command::act_end::stuck) r.call.end = call_end::timed_out;
+    add_action(node, r);
   }
   template <class Other>
   void operator()(const Other&) {} // an operator's word, or a step on the way
 };
 
-void news::configure(const std::vector<config::node>& nodes) {
+void news::configure(const config::cluster& c) {
   numbers_.clear();
-  for (const auto& n : nodes) numbers_.emplace(n.name, numbers_.size() + 1);
+  for (const auto& n : c.nodes) numbers_.emplace(n.name, numbers_.size() + 1);
+  stay_off_.clear();
+  for (const auto& d : c.devices)
+    if (!d.reboot && !config::shuts_out(d)) stay_off_.insert(d.targets.begin(), d.targets.end());
+}
+
+event news::about_node(event_type type, const node_name& node, const char* desc, std::string text) const {
+  auto number = numbers_.find(node);
+  return {.kind = config::alert_event::node,
+          .node = node.text,
+          .text = std::move(text),
+          .facts = {{"desc", desc}, {"nodeid", number == numbers_.end() ? "0" : std::to_string(number->second)}},
+          .type = type};
 }
 
 std::vector<event> news::of(log_index at, const cluster::kept_news& kept) const {

@@ -9,6 +9,7 @@
 #include "messages/command/command.hpp"
 
 #include <map>
+#include <set>
 #include <vector>
 
 namespace troupe::alerts {
@@ -17,14 +18,16 @@ using agents::alert::event;
 
 class news {
 public:
-  // `nodes`: as configured, for Pacemaker's numbers of nodes.
-  void configure(const std::vector<config::node>& nodes);
+  void configure(const config::cluster& c);
   std::vector<event> of(log_index at, const cluster::kept_news& kept) const;
+  // Without a position and a time.
+  event about_node(agents::alert::event_type type, const node_name& node, const char* desc, std::string text) const;
 
 private:
   struct maker;
 
   std::map<node_name, std::size_t> numbers_;
+  std::set<node_name> stay_off_; // after they are fenced
 };
 
 } // namespace troupe::alerts

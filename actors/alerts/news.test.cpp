@@ -33,7 +33,7 @@ struct listener : cluster::test::script {
 
   listener()
     : script(with_alerts()) {
-    reader.configure(s.config().value.nodes);
+    reader.configure(s.config().value);
     assemble();
   }
   // Of the last command, as a node sees it that has only a snapshot.
@@ -58,7 +58,7 @@ TEST_CASE("nodes come and go") {
   listener l;
   l.lose("n2");
   auto e = l.one();
-  CHECK(e.text == "n2 is lost: silent");
+  CHECK(e.text == "Node n2 is lost: silent");
   CHECK(e.kind == node);
   CHECK(e.facts == facts{{"desc", "lost"}, {"nodeid", "2"}});
   l.join("n2");
@@ -69,14 +69,14 @@ TEST_CASE("the loss after which services keep off a node says so") {
   listener l;
   for (unsigned boot : {2U, 3U}) {
     l.lose("n2");
-    CHECK(l.one().text == "n2 is lost: silent");
+    CHECK(l.one().text == "Node n2 is lost: silent");
     l.join("n2", boot);
   }
   l.lose("n2");
   CHECK(l.one().text ==
-        "n2 is lost: silent; that makes three times within an hour, so services keep off it for the next one");
+        "Node n2 is lost: silent. This is its third loss within an hour, so resources avoid it for one hour");
   l.lose("n3");
-  CHECK(l.one().text == "n3 is lost: silent");
+  CHECK(l.one().text == "Node n3 is lost: silent");
 }
 
 TEST_CASE("an operation is told with the words of its act") {
@@ -86,7 +86,7 @@ TEST_CASE("an operation is told with the words of its act") {
   l.report("n1",
            {command::act_done{resource_name{"db"}, 0, l.open_act("db", "n1"), act_end::failed, 5, "no database"}});
   auto e = l.one();
-  CHECK(e.text == "start of db on n1: not installed: no database");
+  CHECK(e.text == "start of db failed on n1: no database");
   CHECK(e.node == "n1");
   CHECK(e.facts.at("task") == "start");
   CHECK(e.facts.at("rc") == "5");
@@ -101,17 +101,17 @@ TEST_CASE("an operation is told with the words of its act") {
   l.start("redis", "n3"); // its agent has refused, and left nothing to stop
   l.report("n3",
            {command::act_done{resource_name{"redis"}, 0, l.open_act("redis", "n3"), act_end::not_run, 6, "no ip"}});
-  CHECK(l.one().text == "start of redis on n3: not configured: no ip");
+  CHECK(l.one().text == "start of redis failed on n3: no ip");
   l.stop("db", "n1");
   l.done("db", "n1", act_end::stuck);
-  CHECK(l.one().text == "stop of db on n1: Timed Out");
+  CHECK(l.one().text == "stop of db failed on n1: Timed Out");
 }
 
 TEST_CASE("a monitor tells when its answer changes") {
   listener l;
   l.run("db", "n1");
   l.report("n1", {command::monitored{resource_name{"db"}, 0, false, 7, "it is gone"}});
-  CHECK(l.one().text == "monitor of db on n1: not running: it is gone");
+  CHECK(l.one().text == "monitor of db failed on n1: it is gone");
   CHECK(l.one().facts.at("task") == "monitor");
 }
 
@@ -144,7 +144,7 @@ TEST_CASE("a death that is only assumed is told as no fencing") {
   REQUIRE(l.say(command::config_set{l.s.version_of(cluster::configuration_key{}), unfenced}) == refusal::none);
   l.lose("n3");
   l.say(command::fence_proof{node_name{"n3"}, l.node("n3").boot, config::proof_kind::assumed, {}, ""});
-  CHECK(l.one().text == "n3 is taken for dead, without a proof: fencing is off");
+  CHECK(l.one().text == "Node n3 is assumed to be off, because fencing is disabled");
   CHECK(l.one().kind == node);
 }
 
@@ -166,6 +166,20 @@ TEST_CASE("beyond their limit the oldest go, and the gap is marked") {
   more();
   CHECK(l.kept().size() == cluster::max_kept_news);
   CHECK(l.kept().begin()->second.value.after_gap);
+}
+
+TEST_CASE("a fence device is reported when it fails and when it works again") {
+  listener l;
+  auto name = "trouble/fence/" + l.s.config().value.devices.at(0).name.text;
+  auto note = [&](std::optional<std::string> cause) {
+    l.say(command::attributes{{{node_name{"n1"}, command::lifetime::reboot, name, std::move(cause)}}});
+  };
+  note("no route");
+  CHECK(l.one().type == agents::alert::event_type::device_unusable);
+  note("no login");
+  CHECK(l.heard().empty());
+  note({});
+  CHECK(l.one().type == agents::alert::event_type::device_usable);
 }
 
 } // namespace troupe::news_test

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/calendars.hpp"
+#include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/reserved_attributes.hpp"
 #include "messages/command/command_codec.hpp"
@@ -24,11 +25,27 @@ bool is_new_fork(const state& s, const command::body& what) {
   return before == nullptr || before->value.journal != *report->journal;
 }
 
+bool is_wanted(const state& s, alert_event kind) {
+  return std::ranges::any_of(s.config().value.alerts, [&](const config::alert& a) { return a.events.contains(kind); });
+}
+
+// A node can no longer use a fence device, or can again. A different error from the same device is not news.
+bool is_device_news(const state& s, const command::attribute_item& i) {
+  if (!i.name.starts_with(fence_trouble_attribute) || !s.has(feature::device_alerts)) return false;
+  device_name device{i.name.substr(fence_trouble_attribute.size())};
+  bool had_failed = s.find(attribute_key{i.node, i.lasts, i.name}) != nullptr;
+  return had_failed != i.value.has_value() && is_wanted(s, alert_event::fencing) &&
+         std::ranges::count(s.config().value.devices, device, &config::fence_device::name) > 0;
+}
+
 std::optional<alert_event> kind_of(const state& s, const command::body& what) {
   if (std::holds_alternative<command::node_joined>(what) || std::holds_alternative<command::node_left>(what) ||
       std::holds_alternative<command::node_lost>(what) || is_new_fork(s, what))
     return alert_event::node;
   if (std::holds_alternative<command::fence_failed>(what) || std::holds_alternative<command::fence_proof>(what))
+    return alert_event::fencing;
+  const auto* noted = std::get_if<command::attributes>(&what);
+  if (noted != nullptr && std::ranges::any_of(noted->items, [&](const auto& i) { return is_device_news(s, i); }))
     return alert_event::fencing;
   if (std::holds_alternative<command::report>(what)) return alert_event::resource;
   if (std::holds_alternative<command::attributes>(what) || std::holds_alternative<command::ticket_set>(what))
@@ -38,7 +55,7 @@ std::optional<alert_event> kind_of(const state& s, const command::body& what) {
 
 bool is_own(const state& s, const command::attribute_item& i) {
   const auto* reserved = find_reserved_attribute(i.name);
-  return reserved != nullptr && reserved->no_alert_since && s.has(*reserved->no_alert_since);
+  return reserved != nullptr && reserved->no_alert_since && s.has(*reserved->no_alert_since) && !is_device_news(s, i);
 }
 
 // Leaves of a report the ends of acts that were tried, and what monitors say.
@@ -75,8 +92,7 @@ void drop_beyond_limits(transaction& t, bool count_bytes) {
 void keep_news(transaction& t, const command::command& c) {
   const auto& s = t.now();
   auto kind = news_detail::kind_of(s, c.what);
-  auto wants_it = [&](const config::alert& a) { return a.events.contains(*kind); };
-  if (!kind || std::ranges::none_of(s.config().value.alerts, wants_it)) return;
+  if (!kind || !news_detail::is_wanted(s, *kind)) return;
   command::command told;
   told.from.level = c.from.level; // and not that of this program
   told.from.at = date_of(s, c.from.at);

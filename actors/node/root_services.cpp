@@ -92,7 +92,7 @@ caf::actor spawn_alerts(root_actor* self) {
   const auto& here = state.options.resource_agents;
   return self->spawn<caf::monitored>(
       alerts::alerts, state.env, state.directory,
-      alerts::alerts_settings{state.options.name, state.ledger, {here.commands, here.control}});
+      alerts::alerts_settings{state.options.name, state.ledger, state.replica, {here.commands, here.control}});
 }
 
 caf::actor spawn_director(root_actor* self) {

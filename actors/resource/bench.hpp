@@ -2,6 +2,7 @@
 // pictures.
 #pragma once
 
+#include "actors/resource/call_details.hpp"
 #include "actors/resource/lifecycle.hpp"
 
 #include <fmt/format.h>
@@ -79,6 +80,7 @@ public:
   instant now{1000s};
   call_number last;          // of the call that is under way
   agents::command last_call; // of run_program
+  command::call_details last_details;
   hear_of_ends heard;        // the last one
 
   // What was put out since the last look, one word or a few each: "turn? act", "run 12 start", "end 12", "empty", ...
@@ -171,7 +173,10 @@ private:
     if (auto* s = std::get_if<end_scope>(&e)) return last = s->number, "end " + s->scope.scope;
     if (auto* s = std::get_if<end_slice>(&e)) return last = s->number, (s->at_once ? "kill " : "empty ") + s->slice;
     if (auto* l = std::get_if<list_processes>(&e)) return last = l->number, "list";
-    if (auto* t = std::get_if<tell>(&e)) return test::words(t->item);
+    if (auto* t = std::get_if<tell>(&e)) {
+      if (auto* call = details_in(t->item)) last_details = *call;
+      return test::words(t->item);
+    }
     auto& l = std::get<lone_stop_ended>(e);
     if (!l.found) return "alone: not here";
     return l.stopped ? "alone: stopped" : "alone: not stopped, " + l.note;

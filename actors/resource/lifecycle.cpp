@@ -207,6 +207,7 @@ agents::scope_name lifecycle::scope_of(const job& j) {
 
 void lifecycle::begin(const job& j, instant now, effects& out) {
   since_ = now;
+  details_ = {};
   // Neither configured nor held, and yet to be looked at: nobody can ask for it any more, but its slice can be emptied.
   if (!wanted_.how && std::holds_alternative<probe_job>(j)) return empty(j, 0, out);
   bool waits_for_it = std::holds_alternative<notice_job>(j) || std::holds_alternative<act_job>(j);
@@ -271,6 +272,7 @@ void lifecycle::call(instant now, effects& out) {
 void lifecycle::call_for_unit(instant now, effects& out) {
   auto& c = std::get<calling>(state_);
   c.again.reset();
+  if (c.failure) return out.push_back(run_program{next_call(), c.scope, c.call.unit->read_journal()});
   if (now >= c.until) return ended(next_call(), agents::exited{128 + SIGTERM, true, {}, {}}, now, out);
   auto run = c.call.unit->next();
   run.timeout = c.until - now;
@@ -281,7 +283,17 @@ void lifecycle::call_for_unit(instant now, effects& out) {
 // None: another program is to be run, for which `c` is ready.
 std::optional<agents::outcome> lifecycle::answer_of(calling& c, const agents::outcome& how, instant now) {
   if (auto& unit = c.call.unit) {
+    if (c.failure) {
+      if (auto* journal = std::get_if<agents::exited>(&how)) c.failure->output = journal->output;
+      return *c.failure;
+    }
     auto answer = unit->ended(how);
+    auto* end = answer ? std::get_if<agents::exited>(&*answer) : nullptr;
+    bool reported = std::holds_alternative<act_job>(c.what) || std::holds_alternative<monitor_job>(c.what);
+    if (reported && end && end->status != 0 && end->status != exit_not_installed) {
+      c.failure = *end;
+      return {};
+    }
     if (!answer && unit->on_its_way()) c.again = std::min(now + agents::systemd::look_again, c.until);
     return answer;
   }

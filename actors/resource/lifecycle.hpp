@@ -120,7 +120,10 @@ public:
     std::string next; // what waits for its turn; empty: nothing
   };
   [[nodiscard]] activity doing() const;
-  [[nodiscard]] bool calls() const { return std::holds_alternative<calling>(state_); } // its agent
+  [[nodiscard]] bool calls() const { // its agent
+    auto* c = std::get_if<calling>(&state_);
+    return c != nullptr && !c->failure;
+  }
   [[nodiscard]] instant busy_since() const { return since_; } // with what is under way, or was last
 
 private:
@@ -163,6 +166,7 @@ private:
     instant until{};                // of a unit: the end of its time
     std::optional<instant> again{}; // and when to look at it again; nothing runs until then
     bool hands_over = false;        // it is `migrate_to`
+    std::optional<agents::exited> failure{}; // of a unit, while its journal is being read
   };
   struct looking {
     job what;
@@ -235,6 +239,7 @@ private:
     checks::ends to = checks::ends::none;    // none: the last one has been answered
     std::optional<agents::generation> ended; // while a call was under way, which may have looked before that
   } listens_;
+  command::call_details details_;  // of the call whose result is reported next
   std::vector<std::string> units_; // cgroups of systemd in which it runs
   bool hangs_ = false;             // and has not been killed for it yet
   pulse pulse_;

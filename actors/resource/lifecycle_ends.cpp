@@ -1,4 +1,5 @@
 // The other half of the lifecycle: what follows from how a call ended.
+#include "actors/resource/call_details.hpp"
 #include "actors/resource/lifecycle.hpp"
 #include "agents/text.hpp"
 
@@ -31,8 +32,9 @@ static bool refuses(const agent_call& call, const agents::outcome& how) {
   return lacks_agent(call, how) || (said && agents::ocf::reach_of(*said) == agents::ocf::reach::node);
 }
 
-void lifecycle::judge(const calling& c, const probe_job& j, const agents::outcome& how, instant, effects& out) {
+void lifecycle::judge(const calling& c, const probe_job& j, const agents::outcome& how, instant now, effects& out) {
   auto v = of_probe(how);
+  details_ = details_of(how, now - since_, v.found == finding::failed);
   // Then what lives in its slice is all there can be of it; but a unit of systemd does not live there.
   if (!c.call.unit && finds_nothing(c.call, how) && !j.held) return look(j, {false, false, v.exit_code, {}}, out);
   if (v.found == finding::not_held && j.held) return empty(j, v.exit_code, out);
@@ -49,6 +51,7 @@ void lifecycle::judge(const calling&, const glance_job&, const agents::outcome& 
 void lifecycle::judge(const calling& c, const act_job& j, const agents::outcome& how, instant now, effects& out) {
   if (!is_late(how)) pulse_.felt(now);
   auto v = of_action(how, c.call.agent, c.call.call.timeout);
+  details_ = details_of(how, now - since_, !v.good);
   if (std::holds_alternative<agents::stuck>(how)) return act_is_done(j, act_end::stuck, v, out);
   bool stop = j.action == config::action::stop;
   if (v.good && c.hands_over && wanted_.how) return stop_what_has_left(j, now, out);
@@ -67,9 +70,15 @@ void lifecycle::started_nothing(const act_job& j, const verdict& v, effects& out
 
 void lifecycle::judge(const calling& c, const monitor_job& j, const agents::outcome& how, instant now, effects& out) {
   auto v = of_monitor(how, c.call.agent, c.call.call.timeout, checks_.role());
-  if (auto told = checks_.answered(j.index, v, now))
+  if (auto told = checks_.answered(j.index, v, now)) {
+    const auto& monitor = checks_.definition()->monitors[j.index];
+    auto details = details_of(how, now - since_, !told->good);
+    details.interval = std::chrono::floor<std::chrono::milliseconds>(monitor.interval);
+    if (checks_.role() == config::role::promoted)
+      details.expected_exit_code = static_cast<std::int32_t>(agents::ocf::code::running_promoted);
     out.push_back(tell{command::monitored{what_.resource, what_.ordinal, told->good, told->exit_code, told->note,
-                                          checks_.definition()->monitors[j.index].on_fail}});
+                                          monitor.on_fail, std::move(details)}});
+  }
   hangs_ = checks_.hangs() && !c.call.unit && (hangs_ || is_late(how));
   if (is_late(how))
     pulse_.missed();
@@ -146,13 +155,19 @@ void lifecycle::emptied(const emptying& e, const agents::outcome& how, effects& 
 void lifecycle::act_is_done(const act_job& j, act_end end, const verdict& v, effects& out) {
   done_up_to_ = std::max(done_up_to_, j.id);
   if (!wanted_.act || wanted_.act->id != j.id) return;
-  out.push_back(tell{command::act_done{what_.resource, what_.ordinal, j.id, end, v.exit_code, v.note}});
+  command::act_done done{what_.resource, what_.ordinal, j.id, end, v.exit_code, v.note};
+  bool withdrawn = end == act_end::not_run && v.exit_code == 0;
+  if (!withdrawn) done.call = details_;
+  if (end == act_end::ok) done.call.output.clear();
+  out.push_back(tell{std::move(done)});
 }
 
 void lifecycle::probe_is_done(finding found, std::int32_t exit_code, effects& out) {
   if (!wanted_.probe) return; // nobody is told, so it does not count for the next one that is wanted
   probed_ = {wanted_.session, wanted_.how ? wanted_.how->defined_at : log_index{}};
-  out.push_back(tell{command::probed{what_.resource, what_.ordinal, found, exit_code}});
+  command::probed probe{what_.resource, what_.ordinal, found, exit_code};
+  if (found == finding::failed) probe.call = details_;
+  out.push_back(tell{std::move(probe)});
 }
 
 void lifecycle::lone_stop_is_done(bool stopped, std::string note, effects& out) {

@@ -1,7 +1,7 @@
 # The node side that runs services. resource_core: pure, no CAF; resource: the executor and an actor per instance.
 resource_core_lib = static_library('resource_core',
     'act_text.cpp',
-    'calls.cpp',
+    'call_details.cpp', 'calls.cpp',
     'checks.cpp',
     'effect_text.cpp',
     'kept_down.cpp',

@@ -1,5 +1,6 @@
 #include "actors/resource/reporter.hpp"
 
+#include "actors/resource/call_details.hpp"
 #include "messages/types/assert.hpp"
 
 #include <algorithm>
@@ -17,6 +18,7 @@ std::size_t size_of(const command::report_item& item) {
   auto size = fixed + subject_of(item).resource.text.size();
   if (auto* done = std::get_if<command::act_done>(&item)) size += done->note.size();
   if (auto* m = std::get_if<command::monitored>(&item)) size += m->note.size();
+  if (auto* call = details_in(item); call && *call != command::call_details{}) size += fixed + call->output.size();
   return size;
 }
 

@@ -1,8 +1,11 @@
 #include "actors/resource/resource_actor.hpp"
 
+#include "actors/resource/call_details.hpp"
 #include "actors/resource/effect_text.hpp"
 #include "agents/text.hpp"
 #include "messages/console/console.hpp"
+
+#include <sstream>
 
 namespace troupe::resource {
 
@@ -49,6 +52,11 @@ void carry_out_one(instance_actor* self, give_turn_back&) {
   self->send(set.executor, turn_returned{set.self});
 }
 void carry_out_one(instance_actor* self, tell& e) {
+  if (auto* call = details_in(e.item)) {
+    std::istringstream lines(call->output);
+    for (std::string line; std::getline(lines, line);)
+      self->state.env->log.write(env::log_level::warning, "agent", slice_of(self->state.set.self.who) + ": " + line);
+  }
   self->send(self->state.set.executor,
              happened{self->state.core->wants().session, std::move(e.item), self->state.took});
 }

@@ -57,7 +57,8 @@ TEST_CASE("what is on its way is looked at each second, and not beyond its time"
     CHECK(b.after(500ms) == "");
   }
   SUBCASE("its time is over") {
-    CHECK(b.after(1s) == "done 12 failed 143: timed out after 40000ms: postgresql.service is deactivating; turn back");
+    CHECK(b.after(1s) == "run 12 --unit=postgresql.service");
+    CHECK(b.ends(no_such_file()) == "done 12 failed 143: timed out after 40000ms: postgresql.service is deactivating; turn back");
     CHECK(b.core.next_deadline() == std::nullopt);
   }
 }
@@ -134,7 +135,13 @@ TEST_CASE("a monitor says in systemd's words what has failed") {
   b.after(10s);
   b.turn(urgency::monitor);
   CHECK(b.ends(shown("failed", "SubState=failed\nResult=signal\nExecMainStatus=9\n")) ==
+        "run monitor-7.1.1 --unit=postgresql.service");
+  CHECK(b.last_call.timeout == agents::systemd::journal_timeout);
+  CHECK_FALSE(b.core.calls()); // the journal is not kept where read-only users see it
+  CHECK(b.ends(agents::exited{0, false, "out of memory\n", {}}) ==
         "monitored failed 1: postgresql.service is in the failed state (signal 9); turn back");
+  CHECK(b.last_details.output.starts_with("out of memory\n"));
+  CHECK(b.last_details.interval == 10s);
 }
 
 TEST_CASE("in a group that is told of others, a unit has been told without any program") {

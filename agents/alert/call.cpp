@@ -1,5 +1,7 @@
 #include "agents/alert/call.hpp"
 
+#include "agents/fence/protocol.hpp"
+
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
@@ -19,10 +21,18 @@ std::int64_t microseconds_of(stamp when) {
   return std::chrono::duration_cast<std::chrono::microseconds>(when.time_since_epoch()).count();
 }
 
+std::string full_text(const event& e) {
+  return e.repeats == 0 ? e.text : fmt::format("{} (repeated {} time{})", e.text, e.repeats, e.repeats == 1 ? "" : "s");
+}
+
 std::map<std::string, std::string> told(const config::alert& a, const std::string& recipient, const event& e) {
   auto out = e.facts;
   auto micro = microseconds_of(e.when);
   out["kind"] = config::name_of(e.kind);
+  out["event"] = traits_of(e.type).name;
+  out["severity"] = config::name_of(traits_of(e.type).severity);
+  out["text"] = full_text(e);
+  out["repeats"] = std::to_string(e.repeats);
   out["version"] = speaks_as;
   out["recipient"] = recipient;
   out["node"] = e.node;
@@ -61,12 +71,29 @@ std::string quoted(const std::string& text) {
   return out + "\"";
 }
 
-command hook_call(const config::alert& a, const std::string& recipient, const event& e, const std::string& cluster) {
-  nlohmann::ordered_json body{{"alert", a.name.text},  {"cluster", cluster}, {"kind", config::name_of(e.kind)},
-                              {"node", e.node},        {"text", e.text},     {"time", microseconds_of(e.when) / 1000},
+nlohmann::ordered_json json_body(const config::alert& a, const std::string& recipient, const event& e,
+                                 const std::string& cluster) {
+  nlohmann::ordered_json body{{"alert", a.name.text},  {"cluster", cluster},   {"kind", config::name_of(e.kind)},
+                              {"node", e.node},        {"text", full_text(e)}, {"time", microseconds_of(e.when) / 1000},
                               {"command", e.at.value}, {"part", e.part}};
   if (!recipient.empty()) body["recipient"] = recipient;
+  body["event"] = traits_of(e.type).name;
+  body["severity"] = config::name_of(traits_of(e.type).severity);
+  body["repeats"] = e.repeats;
   body["facts"] = e.facts;
+  return body;
+}
+
+// Only `text`: some receivers reject unknown fields. Slack reads <...> as links and mentions.
+nlohmann::ordered_json slack_body(const event& e, const std::string& cluster) {
+  std::string text;
+  for (char c : fmt::format("[{}] {}: {}", cluster, config::name_of(traits_of(e.type).severity), full_text(e)))
+    text += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '>' ? "&gt;" : std::string(1, c);
+  return {{"text", text}};
+}
+
+command hook_call(const config::alert& a, const std::string& recipient, const event& e, const std::string& cluster) {
+  auto body = a.format == config::alert_format::slack ? slack_body(e, cluster) : json_body(a, recipient, e, cluster);
   command out;
   out.arguments = {web_client, "--disable", "--config", "-"}; // nobody's .curlrc
   out.environment = {{"PATH", "/usr/bin:/bin"}};
@@ -75,6 +102,10 @@ command hook_call(const config::alert& a, const std::string& recipient, const ev
                           "proto = \"=http,https\"\nmax-time = {}\n"
                           "header = \"Content-Type: application/json\"\n",
                           quoted(a.url), std::chrono::ceil<std::chrono::seconds>(a.timeout).count());
+  // Without capath, Debian's curl would also trust the system's directory of certificates.
+  if (!a.ca_file.empty()) out.input += "cacert = " + quoted(a.ca_file) + "\ncapath = \"/dev/null\"\n";
+  if (!a.proxy.empty()) out.input += "proxy = " + quoted(a.proxy) + "\n";
+  out.input += "write-out = \"%{http_code}\"\n";
   for (const auto& [name, value] : a.params)
     out.input += "header = " + quoted(value.empty() ? name + ";" : name + ": " + value) + "\n";
   out.input += "data-binary = " + quoted(body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)) + "\n";
@@ -116,12 +147,26 @@ command call_of(const config::alert& a, const std::string& recipient, const even
   return out;
 }
 
+call_result result_of(const config::alert& a, const outcome& how) {
+  constexpr int temporary_failure = 75; // EX_TEMPFAIL
+  constexpr int cannot_execute = 126;   // from here on: the shell could not run a command, or a signal
+  call_result out{fence::failure_of(how)};
+  const auto* ended = std::get_if<exited>(&how);
+  if (out.failure.empty() || ended == nullptr || ended->timed_out) return out;
+  if (a.program.empty()) // the output is the HTTP status
+    out.refused = ended->output.starts_with('4') && ended->output != "408" && ended->output != "429";
+  else
+    out.refused = ended->status != temporary_failure && ended->status < cannot_execute;
+  return out;
+}
+
 event trial(const config::alert& a, stamp now) {
   event e;
   e.kind = a.events.empty() ? config::alert_event::node : *a.events.begin();
+  e.type = event_type::test;
   e.when = now;
   e.node = "no-node";
-  e.text = "This is a trial of the alert " + a.name.text + "; nothing has happened";
+  e.text = "Test of alert " + a.name.text + ". No action is needed.";
   e.facts = {{"desc", e.text}};
   using enum config::alert_event;
   if (e.kind == node) e.facts["nodeid"] = "0";

@@ -5,6 +5,7 @@
 // processes shows a password. Rejected: an HTTP client in the daemon, whose time-outs and certificates would be ours.
 #pragma once
 
+#include "agents/alert/event.hpp"
 #include "agents/processes.hpp"
 #include "messages/config/config.hpp"
 
@@ -20,17 +21,6 @@ inline constexpr const char* web_client = "/usr/bin/curl";
 // the daemon left there is ended with them.
 inline constexpr std::string_view slices = "fence::alert::";
 
-struct event {
-  config::alert_event kind{};
-  log_index at{};         // the command that says it
-  std::uint64_t part = 0; // of that command; with `at` it is the same on every node
-  stamp when{};
-  std::string node{};
-  std::string text{};                         // one line, for people
-  std::map<std::string, std::string> facts{}; // by the names of Pacemaker's contract: "desc", "rc", "task" ...
-  bool operator==(const event&) const = default;
-};
-
 // Programs call them as agents do: Pacemaker's sample for mail asks crm_attribute for the cluster's name.
 struct cluster_commands {
   std::string folder{};  // empty: there are none
@@ -40,6 +30,12 @@ struct cluster_commands {
 // `recipient`: one of the alert's; empty: it has none.
 command call_of(const config::alert& a, const std::string& recipient, const event& e, const std::string& cluster,
                 const cluster_commands& commands = {});
+
+struct call_result {
+  std::string failure{}; // empty: delivered
+  bool refused = false;  // the recipient answered and declined, so the failure may be specific to this event
+};
+call_result result_of(const config::alert& a, const outcome& how);
 
 // An event that says of itself that it is a trial; of a kind that the alert is told of.
 event trial(const config::alert& a, stamp now);

@@ -81,4 +81,16 @@ TEST_CASE("a trial has what its kind needs") {
   CHECK(call_of(a, "", trial(a, noon), "shop").environment.at("CRM_alert_interval") == "0");
 }
 
+TEST_CASE("a refusal is an answer about the event, not an outage") {
+  using agents::exited;
+  auto a = mail();
+  CHECK(result_of(a, exited{}).failure.empty());
+  CHECK(result_of(a, exited{1, false, "", ""}).refused);
+  for (int status : {75, 127, 137}) CHECK_FALSE(result_of(a, exited{status, false, "", ""}).refused);
+  CHECK_FALSE(result_of(a, exited{1, true, "", ""}).refused);
+  a.program.clear();
+  CHECK(result_of(a, exited{22, false, "400", ""}).refused);
+  for (const char* http : {"000", "408", "429", "503"}) CHECK_FALSE(result_of(a, exited{22, false, http, ""}).refused);
+}
+
 } // namespace troupe::alert_call_test

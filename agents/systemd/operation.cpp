@@ -2,6 +2,7 @@
 
 #include "agents/ocf/exit_codes.hpp"
 #include "agents/ocf/operation.hpp"
+#include "agents/output_tail.hpp"
 #include "agents/text.hpp"
 
 #include <algorithm>
@@ -68,6 +69,13 @@ command operation::order_to_stop() const {
   all.push_back(unit_);
   all.insert(all.end(), up_.begin(), up_.end());
   return program(std::move(all));
+}
+
+command operation::read_journal() const {
+  auto out = program({"/usr/bin/journalctl", "--unit=" + unit_, "--lines=" + std::to_string(max_tail_lines), "--boot",
+                      "--output=cat", "--quiet", "--no-pager"});
+  out.timeout = journal_timeout;
+  return out;
 }
 
 command operation::next() const {

@@ -36,6 +36,7 @@ namespace troupe::agents::systemd {
 
 inline constexpr const char* systemctl = "/usr/bin/systemctl";
 inline constexpr const char* daemon_unit = "trouped.service"; // what the daemon's own unit is called
+inline constexpr duration journal_timeout = std::chrono::seconds{1};
 inline constexpr duration look_again = std::chrono::seconds{1};
 inline constexpr std::chrono::seconds order_again{10}; // a stop that has not ended within this time
 inline constexpr std::size_t max_parts = 500;          // that one unit may stand for
@@ -61,6 +62,8 @@ public:
   // How that has ended. The outcome of the whole; none: next() is to be run, after `look_again` if the unit is on its
   // way.
   std::optional<outcome> ended(const outcome& how);
+  // Prints the unit's last journal lines, to explain a failure. It has its own short timeout, as recovery waits for it.
+  [[nodiscard]] command read_journal() const;
   [[nodiscard]] bool on_its_way() const { return pause_; }
   // The cgroups in which it, and what it stands for, was last seen to run.
   [[nodiscard]] const std::vector<std::string>& groups() const { return groups_; }

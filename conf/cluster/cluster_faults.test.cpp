@@ -40,14 +40,20 @@ TEST_CASE("alerts") {
        ""},
       {"neither, and both",
        "[alert.a]\nrecipients = [\"x\", \"x\"]\n[alert.b]\nprogram = \"/b\"\nurl = \"example.com\"\n" + with_rest(""),
-       "f:1:8: error: alert.a: says not how to tell it; name one of them: program = \"/usr/local/bin/alert\", or url = "
+       "f:1:8: error: alert.a: has neither program nor url; set one of them: program = \"/usr/local/bin/alert\", or url = "
        "\"https://...\"\n"
-       "f:2:20: error: alert.a.recipients[1]: the same recipient again; remove it\n"
-       "f:3:8: error: alert.b: names a program and a web address; name one of them: program = "
+       "f:2:20: error: alert.a.recipients[1]: duplicate recipient; remove it\n"
+       "f:3:8: error: alert.b: has both program and url; set one of them: program = "
        "\"/usr/local/bin/alert\", or url = \"https://...\"\n"
-       "f:5:1: error: alert.b.url: no address of a web server; it begins with https:// or http://\n"},
+       "f:5:1: error: alert.b.url: not an HTTP URL; start it with https:// or http://\n"},
+      {"a webhook key on a program", "[alert.a]\nprogram = \"/a\"\nformat = \"slack\"\n" + with_rest(""),
+       "f:3:1: error: alert.a.format: applies only to webhooks; remove it, or use url instead of program\n"},
+      {"a CA file without TLS, and a proxy without a scheme",
+       "[alert.a]\nurl = \"http://a\"\nca-file = \"/ca\"\nproxy = \"b:3128\"\n" + with_rest(""),
+       "f:3:1: error: alert.a.ca-file: has no effect on an http:// URL; use https://, or remove ca-file\n"
+       "f:4:1: error: alert.a.proxy: not a proxy URL; use http://HOST:PORT, or https://, socks5:// or socks5h://\n"},
       {"a header of two lines", "[alert.a]\nurl = \"https://a\"\nparams = { a = \"b\\nc\" }\n" + with_rest(""),
-       "f:3:12: error: alert.a.params.a: more than one line, which no header has; write one line\n"},
+       "f:3:12: error: alert.a.params.a: an HTTP header cannot contain a line break; use one line\n"},
       {"an event that is none", "[alert.a]\nprogram = \"/a\"\nevents = [\"nodes\"]\n" + with_rest(""),
        "f:3:11: error: alert.a.events[0]: 'nodes' is not a valid value; did you mean 'node'?\n"},
   };
@@ -199,9 +205,8 @@ TEST_CASE("values: ranges, units, choices") {
        with_rest(dummy("a", "params = { a = { secret = \"x\" }, b = \"\\u0001secret:x\" }\n")),
        "f:4:38: error: resource.a.params.b: begins with a control character; remove \\u0001\n"},
       {"a secret for an alert", "[alert.a]\nprogram = \"/a\"\nparams = { a = { secret = \"x\" } }\n" + with_rest(""),
-       "f:3:12: error: alert.a.params.a: secrets are for resources and fence devices; have the program read a file "
-       "that "
-       "is root's alone\n"},
+       "f:3:12: error: alert.a.params.a: alerts cannot use secrets; let the program read a file that "
+       "only root can read\n"},
       {"a huge parameter", with_rest(dummy("a", "params = { a = \"" + std::string(65537, 'x') + "\" }\n")),
        "f:4:16: error: resource.a.params.a: 65537 bytes; at most 65536 are allowed\n"},
       {"agents", with_rest("[resource.a]\nagent = \"ocf:../../bin/sh\"\nmonitor = []\naccepts = [\"silence\"]\n"),

@@ -483,6 +483,7 @@ struct explanation {
   std::vector<wait_line> waits{};
   std::vector<std::string> others{}; // what else waits: a sentence each
   std::optional<stamp> unled{};      // no leader is heard: so old is the state that this rests on
+  std::vector<output_line> outputs{}; // of the last failure on each node, newest first; not for read-only users
   bool operator==(const explanation&) const = default;
 };
 

@@ -442,6 +442,7 @@ static void fields(wire_fields& w, explanation& x) {
   w("waits", x.waits);
   w("others", x.others);
   w.maybe("unled", "asOf", x.unled);
+  w("outputs", x.outputs);
 }
 static void fields(wire_fields& w, change_line& x) {
   w("kind", x.kind);

@@ -363,6 +363,7 @@ struct Explanation @0xda3f7160c814b9de {
   others @8 :List(Text);
   unled @9 :Bool;
   asOf @10 :Int64;
+  outputs @11 :List(Output);
 }
 
 struct Change @0xeb408271d925caef {

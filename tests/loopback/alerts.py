@@ -8,6 +8,7 @@ import threading
 import pytest
 
 from json_page import assert_documented
+from project import SOURCE
 
 SAMPLE = pathlib.Path("/usr/share/pacemaker/alerts/alert_file.sh.sample")
 # As that sample does it, where Pacemaker's package is not installed.
@@ -81,7 +82,7 @@ def test_programs_and_hooks_are_told(cluster):
     token, body = hook.told[0]
     got = token, body["kind"], body["node"], body["facts"]["desc"]
     assert got == ("secret", "node", gone.name, "lost"), hook.told
-    assert_documented("Web hook", {**body, "recipient": None})
+    assert_documented("Webhook body", {**body, "recipient": None}, SOURCE / "docs/ALERTS.md")
     hook.shutdown()
 
 
@@ -130,4 +131,4 @@ def test_a_trial_says_who_cannot_be_told(cluster):
     tried = node.troupe("alert", "test")
     assert tried.status == 1 and f"file to {log}: sent\n" in tried.out, tried
     assert "/nowhere/log: exit status" in tried.out, tried
-    assert "trial of the alert file" in log.read_text()
+    assert "Test of alert file" in log.read_text()

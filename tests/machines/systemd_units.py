@@ -24,6 +24,8 @@ UNITS = {
     "slow.service": "[Service]\nExecStart=/bin/sh -c 'trap \"sleep 2; exit 0\" TERM; while :; do sleep 0.1; done'\n"
                     "KillMode=mixed\n",
     "broken.service": "[Service]\nExecStart=/nonexistent\n",
+    "picky.service": "[Service]\nExecStartPre=/bin/sh -c 'echo syntax error in line 7; sleep 1; exit 1'\n"
+                     "ExecStart=/bin/sleep infinity\nStandardOutput=journal\n",
     "eager.service": "[Service]\nExecStart=/bin/sleep infinity\nTimeoutStopSec=5min\n"
                      "[Install]\nWantedBy=machine.target\n",
     # As Debian's postgresql.service and postfix.service are: the service itself is an instance that is part of it.
@@ -201,12 +203,22 @@ def test_daemon_killed(n):
 
 def test_what_cannot_start_says_why(n):
     n.form(broken="")
-    said = n.wait("the reason is told", lambda: (out := n.troupe("status").out) and "exit-code 203" in out and out)
+    said = n.wait("the reason is told", lambda: (out := n.troupe("status").out) and "exit code 203" in out and out)
     assert "broken.service failed to start (exit code 203)" in said, said
 
 
+def test_why_shows_the_journal_of_a_failed_unit(n):
+    (n.folder / "start-journal").write_text(
+        f"mount -t tmpfs tmpfs /var/log; mount --bind {n.folder}/machine-id /etc/machine-id\n"
+        "setsid /lib/systemd/systemd-journald </dev/null >/dev/null 2>&1 &\n")
+    assert n.run("sh", "-e", n.folder / "start-journal").returncode == 0
+    n.wait("journald listens", lambda: n.run("test", "-S", "/run/systemd/journal/stdout").returncode == 0)
+    n.form(picky="")
+    n.wait("why has the journal", lambda: "syntax error in line 7" in n.troupe("why", "picky").out)
+
+
 def test_systemd_is_executed_anew(n):
-    """As by an upgrade: the disk does not respond meanwhile, and nothing is restarted for that."""
+    """As by an upgrade: it does not answer meanwhile, and nothing is restarted for that."""
     n.form(web="")
     n.await_phase("web", "running")
     unit = n.show("web", "MainPID")

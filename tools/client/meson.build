@@ -37,7 +37,8 @@ cli_text_lib = static_library('cli_text',
     'views/versions_text.cpp',
     'views/view.cpp',
     'views/vouch_text.cpp',
-    'views/why_text.cpp',
+    'views/agent_output.cpp',
+  'views/why_text.cpp',
   include_directories: root_inc, dependencies: [exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 cli_text_dep = declare_dependency(link_with: cli_text_lib, include_directories: root_inc,
   dependencies: [exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])

@@ -15,7 +15,7 @@ inquiry_core_lib = static_library('inquiry_core',
     'unreadable_secrets.cpp',
     'versions.cpp',
     'weakness.cpp',
-    'why.cpp',
+    'failure_outputs.cpp', 'why.cpp',
     'storage_view.cpp',
     'stall_findings.cpp',
   include_directories: root_inc, dependencies: [supervisor_core_dep, service_advice_dep, transport_dep, conf_difference_dep, conf_sealed_dep, console_codec_dep, fmt_dep])

@@ -7,6 +7,7 @@
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/causes.hpp"
+#include "actors/console/inquiry/failure_outputs.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/explain.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
@@ -381,6 +382,7 @@ std::optional<explanation> explain(const cluster::state_ptr& s, const std::vecto
                                    const std::string& subject, const own_knowledge& known) {
   auto found = explain(*as_known_here(s, known), history, subject);
   if (!found) return found;
+  found->outputs = failure_outputs(*s, subject);
   if (known.unled) found->unled = cluster::date_of(*s, s->now());
   std::vector<std::string> first;
   for (auto& [resource, ordinal] : known.stopped.instances) {

@@ -103,6 +103,7 @@ void look(troubles_actor* self, const node::node_parts& parts) {
   self->request(parts.fencing, patience_with_parts, fencing::ask_troubles{})
       .then(
           [self, parts](const fencing::device_troubles& devices) {
+            self->state.failed_devices = devices.why;
             self->request(parts.history, patience_with_parts, history::ask_history_trouble{})
                 .then(
                     [self, parts, devices](const history::history_trouble& history) {
@@ -125,11 +126,22 @@ bool update_warnings(troubles_state& state, const links::links_status& status) {
   return std::exchange(state.warnings, current) != current;
 }
 
+void check_devices(troubles_actor* self, const node::node_parts& parts) {
+  if (!parts.session || !parts.fencing) return;
+  self->request(parts.fencing, patience_with_parts, fencing::ask_troubles{})
+      .then(
+          [self, parts](const fencing::device_troubles& devices) {
+            if (devices.why != self->state.failed_devices) look(self, parts);
+          },
+          [](const caf::error&) {});
+}
+
 void check_host(troubles_actor* self, const node::node_parts& parts, bool look_due) {
   self->request(parts.links, patience_with_parts, links::probe_paths{})
       .then(
           [self, parts, look_due](const links::links_status& status) {
-            if (update_warnings(self->state, status) || look_due) look(self, parts);
+            if (update_warnings(self->state, status) || look_due) return look(self, parts);
+            check_devices(self, parts);
           },
           [](const caf::error&) {});
 }

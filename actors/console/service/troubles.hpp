@@ -40,6 +40,7 @@ struct troubles_state {
   env::log_sink* log = nullptr;
   env::disk_space_reader data_space;
   host_warnings warnings;
+  std::map<device_name, std::string> failed_devices; // at the last look
   instant next_look{};
   env::alarm alarm;
 };

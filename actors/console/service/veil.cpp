@@ -39,6 +39,7 @@ struct veil {
   void operator()(explanation& a) const {
     for (auto& e : a.chain) hide(e);
     for (auto& now : a.now) hide(now);
+    a.outputs.clear(); // raw output and journal lines may hold secrets that the cluster does not know
   }
   void operator()(node_status& a) const {
     for (auto& f : a.findings) hide(f);

@@ -35,4 +35,10 @@ TEST_CASE("who may only look sees no password, neither in the configuration nor 
   CHECK(std::get<event_list>(a).events[0].parts[0] == event_data{.value = "(secret)", .cause = "(secret)"});
 }
 
+TEST_CASE("read-only users do not get the output of failed agents") {
+  answer a = explanation{.outputs = {{.text = "a line of the journal"}}};
+  hide_secrets(a, {});
+  CHECK(std::get<explanation>(a).outputs.empty());
+}
+
 } // namespace troupe::veil_test

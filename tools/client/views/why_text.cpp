@@ -1,6 +1,7 @@
 #include "tools/client/views/why_text.hpp"
 
 #include "messages/events/text.hpp"
+#include "tools/client/views/agent_output.hpp"
 #include "tools/client/views/event_json.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/status/services_text.hpp"
@@ -12,6 +13,8 @@
 namespace troupe::cli {
 
 namespace why_detail {
+
+constexpr std::size_t max_outputs_shown = 3;
 
 constexpr std::size_t max_causes_shown = 20; // the newest; what it waits for shall be in sight
 
@@ -63,6 +66,10 @@ std::string why_text(const console::explanation& e) {
   std::string out;
   if (e.unled) out += unled_text(*e.unled) + "\n";
   for (auto& line : e.now) out += line + "\n";
+  for (std::size_t i = 0; i < std::min(e.outputs.size(), max_outputs_shown); ++i)
+    out += "\n" + agent_output_text(e.outputs[i]);
+  if (e.outputs.size() > max_outputs_shown)
+    out += fmt::format("and the output of {} earlier failures; see `--json`\n", e.outputs.size() - max_outputs_shown);
   if (!e.chain.empty()) {
     out += "\nCauses, newest first\n";
     std::vector<table_row> rows;
@@ -102,7 +109,8 @@ nlohmann::ordered_json why_json(const console::explanation& e) {
           {"longer", e.longer},
           {"placement", {{"text", e.placement}, {"nodes", list_of(e.nodes)}}},
           {"waits", list_of(e.waits)},
-          {"others", e.others}};
+          {"others", e.others},
+          {"outputs", agent_outputs_json(e.outputs)}};
 }
 
 } // namespace troupe::cli

@@ -35,9 +35,7 @@ public:
           fmt::format("{} is told of command {}, and the log says that he was told before", op.target, index->value));
   }
   void logged(const log_line& line) override {
-    bool unheard = line.where == "alerts" && (line.text.find(" may not have told ") != std::string_view::npos ||
-                                              line.text.find(" were never told ") != std::string_view::npos);
-    if (unheard) forget_before(line.at);
+    if (line.signal.kind == env::log_kind::alerts_dropped) forget_before(line.at);
   }
   void actors(instant at, machine_index, const std::vector<watching::actor_row>&) override {
     if (!all_well(at, well_and_alerted)) return;

@@ -79,8 +79,10 @@ call_summary about_call(const command& call) {
     auto found = call.environment.find(name);
     return found == call.environment.end() ? std::string{} : found->second;
   };
-  if (call.arguments[0] == alert_program)
-    return {std::string(tells), meta("CRM_alert_recipient"), meta("CRM_alert_node_sequence")};
+  if (call.arguments[0] == alert_program) {
+    bool in_log = !meta("CRM_alert_event").starts_with("quorum-");
+    return {std::string(tells), meta("CRM_alert_recipient"), in_log ? meta("CRM_alert_node_sequence") : ""};
+  }
   if (!file_of(call.arguments[0]).starts_with("fence_") && file_of(call.arguments[0]) != sbd_agent) {
     call_summary about{call.arguments.size() > 1 ? call.arguments[1] : std::string{}, {}, {}};
     if (about.action == "notify")

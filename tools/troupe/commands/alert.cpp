@@ -26,7 +26,8 @@ struct line {
 
 // As the daemon shows it to who may only look.
 bool is_masked(const config::alert& a) {
-  return a.url.find(conf::mask) != std::string::npos ||
+  auto has_mask = [](const std::string& text) { return text.find(conf::mask) != std::string::npos; };
+  return has_mask(a.url) || has_mask(a.proxy) || std::ranges::any_of(a.recipients, has_mask) ||
          std::ranges::any_of(a.params, [](const auto& each) { return each.second == conf::mask; });
 }
 

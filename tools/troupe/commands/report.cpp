@@ -1,6 +1,7 @@
 // troupe report: one archive of what somebody needs who is to help, without passwords.
 #include "conf/file.hpp"
 #include "conf/secrets.hpp"
+#include "tools/client/views/agent_output.hpp"
 #include "tools/client/views/facts_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -12,6 +13,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
+#include <set>
 #include <unistd.h>
 
 namespace troupe::cli {
@@ -113,6 +115,20 @@ conf::secrets all_secrets(const options& o) {
   return out;
 }
 
+std::string outputs_of_failures(const options& o) {
+  std::set<node_name> nodes;
+  auto status = ask(o, console::ask_status{});
+  if (const auto* s = std::get_if<console::node_status>(std::get_if<console::answer>(&status)); s && s->cluster)
+    for (const auto& f : s->cluster->failures) nodes.insert(f.node);
+  std::string out;
+  for (const auto& node : nodes) {
+    auto heard = ask(o, console::ask_why{node.text});
+    if (const auto* why = std::get_if<console::explanation>(std::get_if<console::answer>(&heard)))
+      for (const auto& output : why->outputs) out += agent_output_text(output) + "\n";
+  }
+  return out;
+}
+
 std::string facts_of_all(const options& o) {
   std::string out;
   for (auto what : {console::about::links, console::about::devices, console::about::actors, console::about::outputs}) {
@@ -146,6 +162,7 @@ std::string collect(const options& o, const fs::path& into, const conf::secrets&
     if (!ran) said += "\n" + ran.error().text;
     if (auto why = keep(at, said, known); !why.empty()) return why;
   }
+  if (auto why = keep(into / "failures.txt", outputs_of_failures(o), known); !why.empty()) return why;
   return keep(into / "nodes.txt", facts_of_all(o), known);
 }
 

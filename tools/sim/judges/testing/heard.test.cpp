@@ -71,7 +71,7 @@ TEST_CASE("I14: somebody is to be told of losses") {
     auto index = std::to_string(c.log.last.answer.index.value);
     c.judge->operation({c.now, n1, 1, "fence::alert::duty", "1-1", std::string(tells), "pager", 0, index});
   };
-  c.logged("alerts", "3 events were never told to pager", n1); // the joins: what is dropped with a word is not owed
+  c.logged(env::log_kind::alerts_dropped, n1); // the joins: what is dropped with a word is not owed
   c.lose("n3");
   SUBCASE("and is") {
     told();
