@@ -53,7 +53,7 @@ TEST_CASE("a public key as text: back and forth, and what is none") {
     CHECK_MESSAGE(!parse_public_key(bad), bad);
   auto secret = identity_file_text(example());
   secret = secret.substr(secret.find("troupe-ed25519-secret:"), 22 + 44);
-  CHECK(why(parse_public_key(secret)).starts_with("this is a secret key: make a new one"));
+  CHECK(why(parse_public_key(secret)).starts_with("this is a secret key: generate a new one"));
 }
 
 TEST_CASE("an identity file: written, read, and refused when damaged") {
@@ -61,12 +61,12 @@ TEST_CASE("an identity file: written, read, and refused when damaged") {
   CHECK(parse_identity(text)->public_key() == example().public_key());
   CHECK(parse_identity("\n# more\n" + text)->public_key() == example().public_key());
   CHECK(why(parse_identity("")) == "is not an identity file; create one with `troupe keygen FILE`");
-  CHECK(why(parse_identity(text + "more\n")).starts_with("is no identity file"));
-  CHECK(why(parse_identity(text_of(example().public_key()))).starts_with("is no identity file"));
+  CHECK(why(parse_identity(text + "more\n")).starts_with("is not an identity file"));
+  CHECK(why(parse_identity(text_of(example().public_key()))).starts_with("is not an identity file"));
   auto at = text.find("secret:") + 10;
   auto other = text;
   other[at] = other[at] == 'A' ? 'B' : 'A';
-  CHECK(why(parse_identity(other)).starts_with("secret and public key do not belong together"));
+  CHECK(why(parse_identity(other)).starts_with("the secret key does not match the public key"));
   other[at] = '!';
   CHECK(why(parse_identity(other)).starts_with("the secret key is damaged"));
   CHECK(why(parse_identity(other)).find(other.substr(at, 20)) == std::string::npos);
@@ -84,7 +84,7 @@ TEST_CASE("key files: mode 0600, never overwritten, refused when others may read
   CHECK(read_identity(path)->public_key() == example().public_key());
   for (mode_t open : {0640u, 0604u, 0620u, 0601u}) {
     REQUIRE(::chmod(path.c_str(), open) == 0);
-    CHECK(why(read_identity(path)).starts_with(path + ": may be read by others; chmod 600 it"));
+    CHECK(why(read_identity(path)).starts_with(path + ": is readable by other users; run chmod 600 on it"));
   }
   REQUIRE(::chmod(path.c_str(), 0400) == 0);
   CHECK(read_identity(path).has_value());

@@ -77,16 +77,16 @@ TEST_CASE("node.toml: what is wrong, where, and the way out") {
        "f:1:1: error: listen: missing; add it, for example listen = [\"10.0.0.1:5410\"]\n"},
       {"unknown keys, all at once", least + "idenity = \"/x\"\ncolour = 1\n" + seed2 + "adresses = 1\n",
        "f:3:1: error: idenity: unknown key; did you mean 'identity'?\n"
-       "f:4:1: error: colour: unknown key; known here: name, listen, identity, machine-id, data, control, "
+       "f:4:1: error: colour: unknown key; valid keys: name, listen, identity, machine-id, data, control, "
        "resource-agents, agent-commands, fence-agents, cgroup, watchdog, seed and 1 more\n"
        "f:8:1: error: seed.n2.adresses: unknown key; did you mean 'addresses'?\n"},
       {"wrong kinds", "name = 1\nlisten = \"10.0.0.1:5410\"\ndata = true\nseed = []\n",
        "f:1:1: warning: seed: no seed is configured, so this node cannot find the cluster by itself; add at least "
        "one other node as [seed.NAME]\n"
-       "f:1:8: error: name: must be a string, is an integer; put it in quotes\n"
-       "f:2:10: error: listen: must be a list, is a string; write [ ... ]\n"
-       "f:3:8: error: data: must be a string, is true or false; put it in quotes\n"
-       "f:4:8: error: seed: must be named tables, is a list; write [seed.NAME]\n"},
+       "f:1:8: error: name: must be a string, not an integer; put it in quotes\n"
+       "f:2:10: error: listen: must be a list, not a string; write [ ... ]\n"
+       "f:3:8: error: data: must be a string, not true or false; put it in quotes\n"
+       "f:4:8: error: seed: must be named tables, not a list; write [seed.NAME]\n"},
       {"values out of their range",
        "name = \"a b\"\nlisten = [\"10.0.0.1\", \"10.0.0.1:99999\"]\nidentity = \"key\"\ndata = \"\"\ncontrol = \"/" +
            std::string(107, 'c') + "\"\n" + seed2,
@@ -105,17 +105,16 @@ TEST_CASE("node.toml: what is wrong, where, and the way out") {
            "\"1.1.1.1:8\", "
            "\"1.1.1.1:9\"]\n" +
            key3,
-       "f:2:1: error: listen: 10.0.0.1:1 twice; name each address once\n"
-       "f:4:13: error: seed.a.addresses: is empty; from 1 to 8 are allowed\n"
-       "f:7:13: error: seed.b.addresses: 9 of them; from 1 to 8 are allowed\n"},
+       "f:2:1: error: listen: 10.0.0.1:1 is listed twice; name each address once\n"
+       "f:4:13: error: seed.a.addresses: is empty; list 1 to 8 entries\n"
+       "f:7:13: error: seed.b.addresses: 9 entries are too many; list 1 to 8 entries\n"},
       {"seeds: a copy that was not finished, an address that nobody reaches, a wrong key",
        least + seed2 + "[seed.n3]\naddresses = [\"10.0.0.2:5410\", \"0.0.0.0:5410\"]\n" + key2 +
            "[seed.n4]\naddresses = [\"10.0.0.4:5410\"]\nkey = \"ssh-ed25519:AAAA\"\n",
-       "f:7:1: error: seed.n3.addresses: 10.0.0.2:5410 is also an address of seed 'n2' too; use each address only "
-       "once\n"
+       "f:7:1: error: seed.n3.addresses: 10.0.0.2:5410 is also an address of seed 'n2'; use each address only once\n"
        "f:7:31: error: seed.n3.addresses[1]: other nodes cannot connect to a wildcard address; write the node's "
        "real address\n"
-       "f:8:1: error: seed.n3.key: duplicate of the key of seed 'n2' again; give each node its own key\n"
+       "f:8:1: error: seed.n3.key: duplicate of the key of seed 'n2'; give each node its own key\n"
        "f:11:7: error: seed.n4.key: invalid public key; copy the output of `troupe keygen`: troupe-ed25519: "
        "followed by 44 characters\n"},
   };

@@ -69,11 +69,11 @@ TEST_CASE("who may do what") {
       {"a right that there is none, names that are none",
        "[access]\nstandbye = [\"alice\"]\nmove = [\"%\", \"a:b\"]\nstart = \"alice\"\n" + with_rest(""),
        "f:2:1: error: access.standbye: unknown key; did you mean 'standby'?\n"
-       "f:3:9: error: access.move[0]: no name of a user or group; write \"alice\", or \"%ops\" for all of the group "
-       "ops\n"
-       "f:3:14: error: access.move[1]: no name of a user or group; write \"alice\", or \"%ops\" for all of the group "
-       "ops\n"
-       "f:4:9: error: access.start: must be a list, is a string; write [ ... ]\n"},
+       "f:3:9: error: access.move[0]: invalid user or group name; write \"alice\" for a user or \"%ops\" for a "
+       "group\n"
+       "f:3:14: error: access.move[1]: invalid user or group name; write \"alice\" for a user or \"%ops\" for a "
+       "group\n"
+       "f:4:9: error: access.start: must be a list, not a string; write [ ... ]\n"},
   };
   check(table);
 }
@@ -82,8 +82,8 @@ TEST_CASE("keys: unknown, missing, of a wrong kind; tables that are none") {
   const bad_file table[] = {
       {"nothing wrong", with_rest(dummy("a")), ""},
       {"an empty file", "",
-       "f:1:1: error: cluster: missing; begin with [cluster] and a name\n"
-       "f:1:1: error: node: no node; add [node.NAME] with its key and addresses\n"
+       "f:1:1: error: cluster: missing; add a [cluster] section\n"
+       "f:1:1: error: node: no nodes are configured; add [node.NAME] with its key and addresses\n"
        "f:1:1: warning: fence: NO FENCING: if a node fails, there is no failover until you confirm that it is off; "
        "add [fence.NAME], or accept the risk of split brain with fencing = \"off\" in [cluster]\n"},
       {"a node.toml: told once, not key by key",
@@ -91,38 +91,38 @@ TEST_CASE("keys: unknown, missing, of a wrong kind; tables that are none") {
        "f:1:1: error: this looks like a node.toml (it has 'name', 'listen', 'seed'), but a cluster.toml is "
        "expected; use the file that has the [cluster] section; see cluster.toml(5)\n"},
       {"a few keys of a node.toml: they were misplaced", with_rest("[seed.n2]\n[data]\n"),
-       "f:1:2: error: seed: unknown key; known here: cluster, node, resource, group, location, ticket, colocation, "
+       "f:1:2: error: seed: unknown key; valid keys: cluster, node, resource, group, location, ticket, colocation, "
        "order, fence, alert, access\n"
-       "f:2:2: error: data: unknown key; known here: cluster, node, resource, group, location, ticket, colocation, "
+       "f:2:2: error: data: unknown key; valid keys: cluster, node, resource, group, location, ticket, colocation, "
        "order, fence, alert, access\n"},
       {"unknown keys at every depth",
        with_rest("[resource.a]\nagnet = \"ocf:heartbeat:Dummy\"\nmonitor = { intervall = \"1s\" }\n[resorce.b]\n"),
-       "f:1:1: error: resource.a.agent: missing; name it: agent = \"ocf:heartbeat:IPaddr2\"\n"
+       "f:1:1: error: resource.a.agent: missing; add it, for example agent = \"ocf:heartbeat:IPaddr2\"\n"
        "f:2:1: error: resource.a.agnet: unknown key; did you mean 'agent'?\n"
-       "f:3:11: error: resource.a.monitor.interval: missing; how often: interval = \"10s\"\n"
+       "f:3:11: error: resource.a.monitor.interval: missing; add it, for example interval = \"10s\"\n"
        "f:3:13: error: resource.a.monitor.intervall: unknown key; did you mean 'interval'?\n"
        "f:4:2: error: resorce: unknown key; did you mean 'resource'?\n"},
       {"wrong kinds",
        with_rest(dummy("a", "managed = \"yes\"\nstart = \"60s\"\npriority = 1.5\nclone = true\nparams = "
                             "[1]\nstickiness = 1979-05-27\n")),
-       "f:4:11: error: resource.a.managed: must be true or false, is a string; write true or false, without quotes\n"
-       "f:5:9: error: resource.a.start: must be a table, is a string; write { key = value } or a [section]\n"
-       "f:6:12: error: resource.a.priority: must be an integer, is a number; use an integer from -1000000 to "
+       "f:4:11: error: resource.a.managed: must be true or false, not a string; write true or false, without quotes\n"
+       "f:5:9: error: resource.a.start: must be a table, not a string; write { key = value } or a [section]\n"
+       "f:6:12: error: resource.a.priority: must be an integer, not a fraction; use an integer from -1000000 to "
        "1000000\n"
-       "f:7:9: error: resource.a.clone: must be a table, is true or false; write { key = value } or a [section]\n"
-       "f:8:10: error: resource.a.params: must be a table, is a list; write { name = value, ... }\n"
-       "f:9:14: error: resource.a.stickiness: must be an integer, is a date or time; use an integer from -1000000 "
+       "f:7:9: error: resource.a.clone: must be a table, not true or false; write { key = value } or a [section]\n"
+       "f:8:10: error: resource.a.params: must be a table, not a list; write { name = value, ... }\n"
+       "f:9:14: error: resource.a.stickiness: must be an integer, not a date or time; use an integer from -1000000 "
        "to 1000000\n"},
       {"tables in the wrong brackets",
        "group = 5\norder = { first = \"a\" }\n[[resource]]\nagent = \"x\"\n" + head + nodes + device,
-       "f:1:9: error: group: must be named tables, is an integer; write [group.NAME]\n"
-       "f:2:9: error: order: must be a list of tables, is a table; write [[order]]\n"
-       "f:3:1: error: resource: must be named tables, is a list; write [resource.NAME]\n"},
+       "f:1:9: error: group: must be named tables, not an integer; write [group.NAME]\n"
+       "f:2:9: error: order: must be a list of tables, not a table; write [[order]]\n"
+       "f:3:1: error: resource: must be named tables, not a list; write [resource.NAME]\n"},
       {"names", with_rest(dummy("\"a b\"") + dummy(std::string(64, 'x'))),
        "f:1:11: error: resource.\"a b\": a name must start with a letter or digit and contain only letters, digits, "
        "'.', '_' and '-'; rename it\n"
        "f:4:11: error: resource." +
-           std::string(64, 'x') + ": a name of 64 bytes, and the limit is 63; rename it\n"},
+           std::string(64, 'x') + ": the name has 64 bytes, and the limit is 63; rename it\n"},
   };
   check(table);
 }
@@ -132,9 +132,9 @@ TEST_CASE("words of Pacemaker's: ours instead, or that it is not carried out") {
       {"of the cluster",
        "[cluster]\nname = \"c\"\nno-quorum-policy = \"freeze\"\nstonith_enabled = false\nsymmetric-cluster = false\n" +
            nodes + device,
-       "f:3:1: error: cluster.no-quorum-policy: this is a Pacemaker option; here: no-quorum = \"stop\" or "
-       "\"freeze\" in [cluster]\n"
-       "f:4:1: error: cluster.stonith_enabled: this is a Pacemaker option; here: a [fence.NAME] for each fence "
+       "f:3:1: error: cluster.no-quorum-policy: this is a Pacemaker option; use no-quorum = \"stop\" or \"freeze\" "
+       "in [cluster]\n"
+       "f:4:1: error: cluster.stonith_enabled: this is a Pacemaker option; use a [fence.NAME] for each fence "
        "device, or fencing = \"off\" in [cluster]\n"
        "f:5:1: error: cluster.symmetric-cluster: unsupported Pacemaker option; remove it: a node is allowed unless "
        "a [[location]] with score = \"-infinity\" forbids it\n"},
@@ -142,25 +142,25 @@ TEST_CASE("words of Pacemaker's: ours instead, or that it is not carried out") {
        with_rest(dummy("a", "target-role = \"Stopped\"\nresource-stickiness = 1\nstart = { on-fail = \"block\" "
                             "}\nclone = { promoted-max = 1, interleave = true }\n"
                             "interleave = true\n")),
-       "f:4:1: error: resource.a.target-role: this is a Pacemaker option; here: target = \"started\", \"stopped\" "
-       "or \"promoted\" in [resource.NAME]\n"
-       "f:5:1: error: resource.a.resource-stickiness: this is a Pacemaker option; here: stickiness in "
+       "f:4:1: error: resource.a.target-role: this is a Pacemaker option; use target = \"started\", \"stopped\" or "
+       "\"promoted\" in [resource.NAME]\n"
+       "f:5:1: error: resource.a.resource-stickiness: this is a Pacemaker option; use stickiness in "
        "[resource.NAME], or for all in [cluster]\n"
-       "f:7:11: error: resource.a.clone.promoted-max: this is a Pacemaker option; here: promotable = { max = N }\n"
-       "f:8:1: error: resource.a.interleave: this is a Pacemaker option; here: clone = { interleave = true }\n"},
+       "f:7:11: error: resource.a.clone.promoted-max: this is a Pacemaker option; use promotable = { max = N }\n"
+       "f:8:1: error: resource.a.interleave: this is a Pacemaker option; use clone = { interleave = true }\n"},
       {"of rules, and whole tables",
        with_rest("[[colocation]]\nresource = \"a\"\nwith-rsc = \"b\"\n[[ticket]]\nrsc-ticket = 1\n[template.t]\n"
                  "[tag]\n") +
            dummy("a") + dummy("b") + "[resource.b.meta]\n",
-       "f:1:1: error: colocation[0].with: missing; with which one: with = \"db\" or { promoted = \"db\" }\n"
-       "f:3:1: error: colocation[0].with-rsc: this is a Pacemaker option; here: with = \"NAME\" in [[colocation]]\n"
-       "f:4:1: error: ticket[0].name: missing; which one, as `troupe ticket grant` will call it\n"
-       "f:4:1: error: ticket[0].resource: missing; which resource or group needs it\n"
-       "f:5:1: error: ticket[0].rsc-ticket: this is a Pacemaker option; here: [[ticket]]\n"
+       "f:1:1: error: colocation[0].with: missing; add it, for example with = \"db\"\n"
+       "f:3:1: error: colocation[0].with-rsc: this is a Pacemaker option; use with = \"NAME\" in [[colocation]]\n"
+       "f:4:1: error: ticket[0].name: missing; add it, for example name = \"billing\"\n"
+       "f:4:1: error: ticket[0].resource: missing; add it, for example resource = \"web\"\n"
+       "f:5:1: error: ticket[0].rsc-ticket: this is a Pacemaker option; use [[ticket]]\n"
        "f:6:2: error: template: unsupported Pacemaker option; remove it: define each resource in full\n"
        "f:7:2: error: tag: unsupported Pacemaker option; remove it: list the resources individually\n"
-       "f:28:13: error: resource.b.meta: this is a Pacemaker option; here: target, managed, priority, stickiness "
-       "and similar keys directly in [resource.NAME]\n"},
+       "f:28:13: error: resource.b.meta: this is a Pacemaker option; use target, managed, priority, stickiness and "
+       "similar keys directly in [resource.NAME]\n"},
   };
   check(table);
 }
@@ -172,28 +172,28 @@ TEST_CASE("values: ranges, units, choices") {
        "\"on\"\nstickiness = \"inf\"\n" +
            nodes + device,
        "f:2:8: error: cluster.name: the name is empty; rename it\n"
-       "f:3:12: error: cluster.tolerate: 10ms is out of range; from 200ms to 1m\n"
-       "f:4:17: error: cluster.restart-grace: must be a string, is an integer; write a duration with a unit, such "
+       "f:3:12: error: cluster.tolerate: 10ms is out of range; use a duration from 200ms to 1m\n"
+       "f:4:17: error: cluster.restart-grace: must be a string, not an integer; write a duration with a unit, such "
        "as \"10s\"\n"
        "f:5:13: error: cluster.no-quorum: 'stpo' is not a valid value; did you mean 'stop'?\n"
-       "f:6:11: error: cluster.fencing: 'on' is not a valid value; one of: off\n"
+       "f:6:11: error: cluster.fencing: 'on' is not a valid value; use one of: off\n"
        "f:7:14: error: cluster.stickiness: 'inf' is not a valid score; write a number from -1000000 to 1000000, "
        "\"infinity\" or \"-infinity\"\n"},
       {"times and numbers",
        with_rest("[resource.a]\nagent = \"ocf:heartbeat:Dummy\"\nmonitor = { interval = \"20x\", timeout = \"0s\", "
                  "tolerate-failures = -1 }\npriority = 99999999999\nfailure-timeout = \"0s\"\n"),
-       "f:3:24: error: resource.a.monitor.interval: not a time; write a whole number and ms, s, m or h, such as "
-       "\"500ms\", \"10s\" or \"2m\"\n"
-       "f:3:41: error: resource.a.monitor.timeout: 0s is out of range; from 100ms to 24h\n"
+       "f:3:24: error: resource.a.monitor.interval: invalid duration; write a whole number and ms, s, m or h, such "
+       "as \"500ms\", \"10s\" or \"2m\"\n"
+       "f:3:41: error: resource.a.monitor.timeout: 0s is out of range; use a duration from 100ms to 24h\n"
        "f:3:67: error: resource.a.monitor.tolerate-failures: -1 is out of range; use an integer from 0 to 1000\n"
        "f:4:12: error: resource.a.priority: 99999999999 is out of range; use an integer from -1000000 to 1000000\n"
-       "f:5:19: error: resource.a.failure-timeout: 0s is out of range; from 1s to 168h\n"},
+       "f:5:19: error: resource.a.failure-timeout: 0s is out of range; use a duration from 1s to 168h\n"},
       {"parameters",
        with_rest(
            dummy("a", "params = { a = 1.5, b = [1], c = { sceret = \"x\" }, \"d e\" = \"f\", g = \"\\u0000\" }\n")),
-       "f:4:16: error: resource.a.params.a: must be a string, an integer, true or false, is a number; write the "
+       "f:4:16: error: resource.a.params.a: must be a string, an integer, true or false, not a fraction; write the "
        "text that the agent expects, in quotes\n"
-       "f:4:25: error: resource.a.params.b: must be a string, an integer, true or false, is a list; write the text "
+       "f:4:25: error: resource.a.params.b: must be a string, an integer, true or false, not a list; write the text "
        "that the agent expects, in quotes\n"
        "f:4:34: error: resource.a.params.c.secret: missing; write { secret = \"ipmi\" } and set the value with "
        "`troupe secret set ipmi`\n"
@@ -208,12 +208,12 @@ TEST_CASE("values: ranges, units, choices") {
        "f:3:12: error: alert.a.params.a: alerts cannot use secrets; let the program read a file that "
        "only root can read\n"},
       {"a huge parameter", with_rest(dummy("a", "params = { a = \"" + std::string(65537, 'x') + "\" }\n")),
-       "f:4:16: error: resource.a.params.a: 65537 bytes; at most 65536 are allowed\n"},
+       "f:4:16: error: resource.a.params.a: 65537 bytes are too many; at most 65536 are allowed\n"},
       {"agents", with_rest("[resource.a]\nagent = \"ocf:../../bin/sh\"\nmonitor = []\naccepts = [\"silence\"]\n"),
-       "f:2:9: error: resource.a.agent: not an agent; write STANDARD:PROVIDER:TYPE, such as "
+       "f:2:9: error: resource.a.agent: invalid agent name; write STANDARD:PROVIDER:TYPE, such as "
        "\"ocf:heartbeat:IPaddr2\"\n"
-       "f:3:11: error: resource.a.monitor: is empty; from 1 to 16 are allowed\n"
-       "f:4:12: error: resource.a.accepts[0]: 'silence' is not a valid value; one of: power, reboot, storage, "
+       "f:3:11: error: resource.a.monitor: is empty; list 1 to 16 entries\n"
+       "f:4:12: error: resource.a.accepts[0]: 'silence' is not a valid value; use one of: power, reboot, storage, "
        "watchdog, operator, assumed\n"},
   };
   check(table);
@@ -224,7 +224,7 @@ TEST_CASE("what this version does not carry out is refused by name") {
       {"many on a node, promoted or not; another standard",
        with_rest("[resource.a]\nagent = \"upstart:keystone\"\nmonitor = { interval = \"10s\" }\nclone = { "
                  "node-max = 2 }\npromotable = { node-max = 2 }\n"),
-       "f:2:1: error: resource.a.agent: agent class 'upstart' is not supported; it runs: ocf, systemd, lsb\n"
+       "f:2:1: error: resource.a.agent: agent class 'upstart' is not supported; use one of: ocf, systemd, lsb\n"
        "f:4:11: error: resource.a.clone.node-max: only a numbered clone can have several instances on one node; "
        "remove it, or set numbered = true in the clone of a resource\n"
        "f:5:16: error: resource.a.promotable.node-max: more than one promoted instance on a node; remove this key, "
@@ -277,9 +277,9 @@ TEST_CASE("nodes and voters") {
       {"one key, one address, for two; a wildcard",
        "[node.n4]\nkey = \"" + key1 + "\"\naddresses = [\"10.0.0.1:5410\", \"[::]:5410\"]\nvoter = false\n" + head +
            nodes + "[fence.f]\nagent = \"fence_x\"\ntargets = [\"n1\", \"n2\", \"n3\", \"n4\"]\n",
-       "f:2:1: error: node.n4.key: duplicate of the key of node 'n1' again; run `troupe keygen` on each node\n"
-       "f:3:14: error: node.n4.addresses[0]: 10.0.0.1:5410 is already an address of node 'n1' already; use each "
-       "address only once\n"
+       "f:2:1: error: node.n4.key: duplicate of the key of node 'n1'; run `troupe keygen` on each node\n"
+       "f:3:14: error: node.n4.addresses[0]: 10.0.0.1:5410 is already an address of node 'n1'; use each address "
+       "only once\n"
        "f:3:31: error: node.n4.addresses[1]: other nodes cannot connect to a wildcard address; write the node's "
        "real address\n"},
       {"two nodes that can be proved dead: both vote", node("a", 1) + node("b", 2) + fenced("\"a\", \"b\""), ""},
@@ -294,7 +294,8 @@ TEST_CASE("nodes and voters") {
       {"an even number",
        node("a", 1, "voter = true\n") + node("b", 2, "voter = true\n") + node("c", 3, "voter = true\n") +
            node("d", 4, "voter = true\n") + fenced("\"a\", \"b\", \"c\""),
-       "f:1:2: warning: node: 4 voters (a, b, c, d) tolerate the loss of 1, as 3 would; use an odd number of voters\n" +
+       "f:1:2: warning: node: 4 voters (a, b, c, d) tolerate the loss of 1, no more than 3 would; use an odd number "
+       "of voters\n" +
            unfenced(13, "d")},
       {"too many", eight + fenced("\"v0\", \"v1\", \"v2\", \"v3\", \"v4\", \"v5\", \"v6\", \"v7\""),
        "f:1:2: error: node: 8 voters: v0, v1, v2, v3, v4, v5, v6, v7; at most 7 are allowed, so remove voter = true "
@@ -340,12 +341,12 @@ TEST_CASE("resources and groups") {
        "f:9:17: error: group.g.members[1]: 'c' is a clone and cannot be a group member; remove its clone, or clone "
        "the group: [group.g] clone = {}\n"
        "f:9:22: error: group.g.members[2]: unknown resource or group 'aa'; did you mean 'a'?\n"
-       "f:9:28: error: group.g.members[3]: 'a' is already a member of group 'g' already; list each resource once, "
-       "in one group\n"
-       "f:11:12: error: group.h.members[0]: 'a' is already a member of group 'g' already; list each resource once, "
-       "in one group\n"
+       "f:9:28: error: group.g.members[3]: 'a' is already a member of group 'g'; list each resource once, in one "
+       "group\n"
+       "f:11:12: error: group.h.members[0]: 'a' is already a member of group 'g'; list each resource once, in one "
+       "group\n"
        "f:11:17: error: group.h.members[1]: 'g' is a group; list its members instead: groups do not nest\n"
-       "f:13:11: error: group.i.members: is empty; from 1 to 20000 are allowed\n"},
+       "f:13:11: error: group.i.members: is empty; list 1 to 20000 entries\n"},
       {"members that cannot be promoted as often as others, or as there are instances",
        with_rest(dummy("a", "promotable = {}\n") + dummy("b", "promotable = { max = 2 }\n") + g_of_a_b +
                  "clone = {}\n" + dummy("c", "promotable = { max = 2 }\n") +
@@ -373,7 +374,7 @@ TEST_CASE("references and doubles in constraints") {
            dummy("a") + cluster_text::nodes,
        "f:1:1: warning: fence: NO FENCING: if a node fails, there is no failover until you confirm that it is off; "
        "add [fence.NAME], or accept the risk of split brain with fencing = \"off\" in [cluster]\n"
-       "f:5:1: error: ticket[0].resource: unknown resource or group 'b'; there are: a\n"
+       "f:5:1: error: ticket[0].resource: unknown resource or group 'b'; configured: a\n"
        "f:8:1: error: ticket[1].resource: 'a' is not promotable; write only the name, or add promotable = {} to the "
        "resource\n"
        "f:13:1: warning: ticket[2].on-loss: there is no fence device; add [fence.NAME], or write \"stop\"\n"},
@@ -382,9 +383,9 @@ TEST_CASE("references and doubles in constraints") {
                  "[[location]]\nresource = \"vpi\"\nnode = \"m1\"\nscore = 5\n[[order]]\nfirst = \"vip\"\nthen = { "
                  "start = \"web\" }\n[[colocation]]\nresource = \"vip\"\nwith = { promted = \"x\" }\n"),
        "f:5:1: error: location[0].resource: unknown resource or group 'vpi'; did you mean 'vip'?\n"
-       "f:6:1: error: location[0].node: no node 'm1'; did you mean 'n1'?\n"
-       "f:10:1: error: order[0].then: unknown resource or group 'web'; there are: vip\n"
-       "f:13:8: error: colocation[0].with: names nothing; write \"NAME\" or { started = \"NAME\" }\n"
+       "f:6:1: error: location[0].node: unknown node 'm1'; did you mean 'n1'?\n"
+       "f:10:1: error: order[0].then: unknown resource or group 'web'; configured: vip\n"
+       "f:13:8: error: colocation[0].with: must name exactly one resource; write \"NAME\" or { started = \"NAME\" }\n"
        "f:13:10: error: colocation[0].with.promted: unknown key; did you mean 'promoted'?\n"},
       {"conditions",
        with_rest("[[location]]\nresource = \"vip\"\nwhere = \"pingd >\"\nscore = 5\n"
@@ -394,22 +395,22 @@ TEST_CASE("references and doubles in constraints") {
        "f:3:9: error: location[0].where: invalid condition; nothing to compare 'pingd' with; write a value\n"
        "f:6:1: error: location[1].resource: 'vip' is not promotable; write only the name, or add promotable = {} to "
        "the resource\n"
-       "f:7:1: warning: location[1].where: no node 'n9'; name a configured node, or remove that comparison\n"
-       "f:8:8: error: location[1].node: stands beside `where`; say it there: where = \"node == n1\"\n"
+       "f:7:1: warning: location[1].where: unknown node 'n9'; name a configured node, or remove that comparison\n"
+       "f:8:8: error: location[1].node: cannot be combined with `where`; move it into the condition: where = \"node "
+       "== n1\"\n"
        "f:13:1: error: location[2].score: a score from an attribute needs `where`; replace `node` with where = "
        "\"anywhere\" or another condition\n"
-       "f:17:21: error: resource.vip.start.on-fail: 'ignore' is not a valid value; one of: restart, block, stop, "
-       "standby, fence\n"
-       "f:18:20: error: resource.vip.stop.on-fail: 'standby' is not a valid value; one of: fence, block\n"},
+       "f:17:21: error: resource.vip.start.on-fail: 'ignore' is not a valid value; use one of: restart, block, "
+       "stop, standby, fence\n"
+       "f:18:20: error: resource.vip.stop.on-fail: 'standby' is not a valid value; use one of: fence, block\n"},
       {"what is missing", with_rest("[[order]]\n[[location]]\n[[colocation]]\n"),
-       "f:1:1: error: order[0].first: missing; what comes first: first = \"db\" or { promote = \"db\" }\n"
-       "f:1:1: error: order[0].then: missing; what comes then: then = \"web\"\n"
-       "f:2:1: error: location[0].resource: missing; which resource or group\n"
-       "f:2:1: error: location[0].node: missing; which node\n"
-       "f:2:1: error: location[0].score: missing; how much it is wanted there: a number, \"infinity\" or "
-       "\"-infinity\"\n"
-       "f:3:1: error: colocation[0].resource: missing; which resource or group goes where the other is\n"
-       "f:3:1: error: colocation[0].with: missing; with which one: with = \"db\" or { promoted = \"db\" }\n"},
+       "f:1:1: error: order[0].first: missing; add it, for example first = \"db\"\n"
+       "f:1:1: error: order[0].then: missing; add it, for example then = \"web\"\n"
+       "f:2:1: error: location[0].resource: missing; add it, for example resource = \"web\"\n"
+       "f:2:1: error: location[0].score: missing; add it, for example score = 50\n"
+       "f:2:1: error: location[0].node: missing; add node = \"NAME\" or where = \"CONDITION\"\n"
+       "f:3:1: error: colocation[0].resource: missing; add it, for example resource = \"web\"\n"
+       "f:3:1: error: colocation[0].with: missing; add it, for example with = \"db\"\n"},
       {"itself, and twice",
        with_rest(dummy("a") + dummy("b") +
                  "[[order]]\nfirst = \"a\"\nthen = \"a\"\n[[order]]\nfirst = \"a\"\nthen = \"b\"\n[[order]]\nfirst = "
@@ -417,16 +418,16 @@ TEST_CASE("references and doubles in constraints") {
                  "[[location]]\nresource = \"a\"\nnode = \"n1\"\nscore = 1\n[[location]]\nresource = \"a\"\nnode = "
                  "\"n1\"\nscore = 2\n"),
        "f:9:1: error: order[0].then: 'a' cannot be ordered after itself; name a different resource\n"
-       "f:13:1: error: order[2]: duplicate order of 'a' before 'b' already; keep one of them\n"
+       "f:13:1: error: order[2]: duplicate order of 'a' before 'b'; keep one of them\n"
        "f:19:1: error: colocation[0].with: 'a' cannot be colocated with itself; name a different resource\n"
-       "f:24:1: error: location[1]: duplicate location for 'a' on 'n1' already; keep one of them\n"},
+       "f:24:1: error: location[1]: duplicate location for 'a' on 'n1'; keep one of them\n"},
       {"promotions of what is not promotable",
        with_rest(dummy("a") + dummy("b") +
                  "[[order]]\nfirst = { promote = \"a\" }\nthen = { start = \"b\", stop = \"b\" "
                  "}\n[[colocation]]\nresource = \"a\"\nwith = { promoted = \"b\" }\n"),
        "f:8:1: error: order[0].first: 'a' is not promotable; write only the name, or add promotable = {} to the "
        "resource\n"
-       "f:9:8: error: order[0].then: names more than one; write \"NAME\" or { start = \"NAME\" }\n"
+       "f:9:8: error: order[0].then: must name exactly one resource; write \"NAME\" or { start = \"NAME\" }\n"
        "f:12:1: error: colocation[0].with: 'b' is not promotable; write only the name, or add promotable = {} to "
        "the resource\n"},
   };
@@ -522,9 +523,10 @@ TEST_CASE("fencing: devices, none, off") {
            head + nodes,
        "f:1:8: error: fence.f.budget: 1m is shorter than the timeout of 2m for one call; raise budget or lower "
        "timeout\n"
-       "f:2:9: error: fence.f.agent: not a fence agent; name a program of /usr/sbin, such as \"fence_ipmilan\"\n"
-       "f:3:1: error: fence.f.targets: node 'n1' twice; name each node once\n"
-       "f:3:1: error: fence.f.targets: no node 'n9'; did you mean 'n1'?\n"
+       "f:2:9: error: fence.f.agent: invalid fence agent name; name a program in /usr/sbin, such as "
+       "\"fence_ipmilan\"\n"
+       "f:3:1: error: fence.f.targets: node 'n1' is listed twice; name each node once\n"
+       "f:3:1: error: fence.f.targets: unknown node 'n9'; did you mean 'n1'?\n"
        "f:4:11: error: fence.f.plugs.n2: node 'n2' is not a target of this device; add it to targets, or remove it "
        "here\n"
        "f:6:9: error: fence.f.level: 0 is out of range; use an integer from 1 to 9\n"

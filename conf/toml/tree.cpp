@@ -22,7 +22,7 @@ const entry* find(const table& t, std::string_view key) {
 }
 
 std::string_view kind_of(const value& v) {
-  static constexpr std::string_view names[] = {"a string",       "an integer", "a number", "true or false",
+  static constexpr std::string_view names[] = {"a string",       "an integer", "a fraction", "true or false",
                                                "a date or time", "a list",     "a table"};
   return names[v.content.index()];
 }

@@ -43,10 +43,10 @@ TEST_CASE("what is absent is said where the nearest thing around it begins") {
 }
 
 TEST_CASE("what is not TOML is said with its place") {
-  CHECK(fault_of("a = 1\na = 2\n").starts_with("f:2:5: error: not TOML: "));
-  CHECK(fault_of("[a]\n[a]\n").starts_with("f:2:1: error: not TOML: "));
-  CHECK(fault_of("a = \"\xff\"\n").starts_with("f:1:5: error: not TOML: Encountered invalid utf-8"));
-  CHECK(fault_of("a = 99999999999999999999").starts_with("f:1:25: error: not TOML: "));
+  CHECK(fault_of("a = 1\na = 2\n").starts_with("f:2:5: error: invalid TOML: "));
+  CHECK(fault_of("[a]\n[a]\n").starts_with("f:2:1: error: invalid TOML: "));
+  CHECK(fault_of("a = \"\xff\"\n").starts_with("f:1:5: error: invalid TOML: Encountered invalid utf-8"));
+  CHECK(fault_of("a = 99999999999999999999").starts_with("f:1:25: error: invalid TOML: "));
   CHECK(fault_of("a = [1, 2\nb = 3").starts_with("f:2:"));
   CHECK(fault_of("a = \"x").starts_with("f:1:"));
   CHECK(fault_of(std::string_view("a\0b = 1", 7)).starts_with("f:1:"));
@@ -81,7 +81,8 @@ TEST_CASE("depth is not what stands in strings and comments") {
 }
 
 TEST_CASE("a file beyond the limit is not read") {
-  CHECK(fault_of(std::string(max_file + 1, '#')) == "f: error: the file has 8388609 bytes; at most 8388608 are read\n");
+  CHECK(fault_of(std::string(max_file + 1, '#')) == "f: error: the file has 8388609 bytes; at most 8388608 are "
+                                                    "allowed\n");
 }
 
 } // namespace troupe::conf::tree_test

@@ -20,9 +20,9 @@ TEST_CASE("times: a whole number and its unit, and back in the largest one that 
 TEST_CASE("times: what is none") {
   for (const char* text : {"", "s", "10", "10 s", " 10s", "-1s", "+1s", "1.5s", "10sec", "1d", "5us", "0x10s", "1s1s"})
     CHECK_MESSAGE(!parse_duration(text), text);
-  CHECK(parse_duration("169h").error().text == "at most 168h");
-  CHECK(parse_duration("18446744073709551615h").error().text == "at most 168h");
-  CHECK(parse_duration("99999999999999999999s").error().text == "at most 168h");
+  CHECK(parse_duration("169h").error().text == "use at most 168h");
+  CHECK(parse_duration("18446744073709551615h").error().text == "use at most 168h");
+  CHECK(parse_duration("99999999999999999999s").error().text == "use at most 168h");
 }
 
 TEST_CASE("addresses: literal, with a port, in one form") {
@@ -54,7 +54,7 @@ TEST_CASE("agents") {
 TEST_CASE("names") {
   for (const char* name : {"n1", "a", "0", "web-front_2.x", "N"}) CHECK(name_fault(name).empty());
   CHECK(name_fault(std::string(63, 'a')).empty());
-  CHECK(name_fault(std::string(64, 'a')) == "a name of 64 bytes, and the limit is 63");
+  CHECK(name_fault(std::string(64, 'a')) == "the name has 64 bytes, and the limit is 63");
   CHECK(name_fault("") == "the name is empty");
   for (const char* name : {"-a", ".a", "a b", "a:0", "a/b", "\xc3\xa4", "a\n"}) CHECK_FALSE(name_fault(name).empty());
 }

@@ -53,10 +53,10 @@ TEST_CASE("faults of keys") {
         "f:5:11: error: fence.disks.plugs.n1: invalid reservation key; write up to 16 lowercase hexadecimal digits, "
         "without 0x or a leading 0\n");
   CHECK(with("fence_scsi", std::string("plugs = { n1 = \"1\", n2 = \"1\" }\n") + disk) ==
-        "f:5:21: error: fence.disks.plugs.n2: the key of 'n1'; give each node its own key\n");
+        "f:5:21: error: fence.disks.plugs.n2: same reservation key as 'n1'; give each node its own key\n");
   CHECK(with("fence_mpath", std::string("plugs = { n1 = \"1\", n2 = \"2\" }\n") + disk) ==
-        "f:5:1: error: fence.disks.plugs: no key of 'n3'; write the reservation_key of its multipath.conf, without 0x: "
-        "plugs = { n3 = \"a1\" }\n");
+        "f:5:1: error: fence.disks.plugs: no reservation key for 'n3'; write the reservation_key of its "
+        "multipath.conf, without 0x: plugs = { n3 = \"a1\" }\n");
   CHECK(faults_of(with_rest(shutter("fence_scsi", std::string("targets = [\"n1\"]\n") + disk) + data())) ==
         "f:4:1: error: fence.disks.targets: at least two targets are needed, because only a registered node can "
         "remove another node's key; list all nodes that use these disks\n");

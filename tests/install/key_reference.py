@@ -54,7 +54,7 @@ def test_the_man_page_has_every_key_and_renders_without_warnings(schema):
     assert (page.returncode, page.stderr) == (0, "")
     for name, section in schema["properties"].items():
         text = page.stdout.replace("[[", "[").split(f"\n[{name}")[1].split("\n[")[0]
-        entries = {paragraph.split()[0].split(".")[0] for paragraph in text.strip().split("\n\n")}
+        entries = {paragraph.split()[0].split(".")[0] for paragraph in text.strip().split("\n\n") if paragraph}
         keys = (section.get("items") or section["additionalProperties"] or section)["properties"]
         assert set(keys) <= entries
 
