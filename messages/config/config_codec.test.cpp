@@ -2,6 +2,7 @@
 
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/ticket.hpp"
+#include "messages/types/digest.hpp"
 #include "messages/types/random.hpp"
 #include "messages/wire_format.hpp"
 
@@ -311,6 +312,10 @@ TEST_CASE("the generated reader finds each setting in the field of its name") {
     return true;
   };
   CHECK(decode_canonical<schema::Cluster>(encode(one_of_each()), {.max_bytes = max_encoded}, inspect));
+}
+
+TEST_CASE("the golden digest of a configuration at level 9, which a new key must not change") {
+  CHECK(to_hex(byte_view(digest_of({encode(one_of_each(), 9)})).first(4)) == "00000003");
 }
 
 TEST_CASE("a setting that level 8 cannot hold is never dropped") {

@@ -168,6 +168,30 @@ TEST_CASE("the golden log of what a user had no right to") {
   CHECK(apply(c.s, c.s.index().next(), denied).answer.refused == refusal::lapsed);
 }
 
+TEST_CASE("the golden log in the canonical encoding of level 9") {
+  script c(three_nodes(), 9);
+  digest commands{}, states{};
+  for (std::size_t step = 0; step < 7; ++step) {
+    for (auto& body : story(c, step)) {
+      command::command written{{.level = 9, .at = c.clock, .by = {node_name{"n1"}, {}}}, body};
+      if (auto* j = std::get_if<command::node_joined>(&written.what)) {
+        j->max_level = 9;
+        written.from.by.node = j->node;
+      }
+      if (auto* r = std::get_if<command::report>(&body)) written.from.by.node = r->node;
+      if (std::holds_alternative<command::fence_proof>(body)) written.from.by.user = "alice (1000)";
+      auto bytes = command::encode(written);
+      CHECK(command::decode(bytes).value() == written);
+      apply(c.s, c.s.index().next(), written);
+      commands = digest_of({commands, bytes});
+      states = digest_of({states, c.s.content()});
+    }
+    c.clock += 1s;
+  }
+  CHECK(to_hex(byte_view(commands).first(4)) == "00000001");
+  CHECK(to_hex(byte_view(states).first(4)) == "00000002");
+}
+
 TEST_CASE("what is no command is refused, whatever was changed in one that is") {
   script c;
   c.assemble();
