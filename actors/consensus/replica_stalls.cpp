@@ -1,5 +1,5 @@
 // How a replica handles partial failures: its own stall, stalled peers, and a one-way path to the leader.
-// docs/SAFETY.md, "A stalled node", gives the reason for each rule.
+// docs/SAFETY_CONSENSUS.md#a-stalled-node gives the reason for each rule.
 #include "actors/consensus/replica.hpp"
 
 #include <algorithm>

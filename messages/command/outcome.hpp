@@ -9,7 +9,7 @@
 
 namespace troupe {
 
-// Why apply() refused. The kernel's rule is in brackets (docs/ARCHITECTURE.md, "The kernel").
+// Why apply() refused. The kernel's rule is in brackets (docs/SAFETY.md#the-kernel).
 enum class refusal : std::uint8_t {
   none = 0, // applied
   unknown_node = 1,

@@ -1,6 +1,6 @@
 // I1, I2, I3 and I7 after a restored snapshot or a recovery.
 //
-// Logs may differ and db may run twice only in the interval that SAFETY.md allows: from the moment a restored quorum
+// Logs may differ and db may run twice only in the interval that the manual allows: from the moment a restored quorum
 // may start alone until shortly after the network has returned. Logs are never merged, also not in that interval.
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/scenarios/restore_plans.hpp"
