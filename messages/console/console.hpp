@@ -279,6 +279,7 @@ struct failure_line {
   std::int32_t exit_code = 0;
   std::string note{};
   std::uint32_t failed_starts = 0, failed_promotes = 0; // since the last success on this node
+  std::string operation{}; // of the last failure, such as "start" or "monitor"; empty if it is not recorded
   bool operator==(const failure_line&) const = default;
 };
 struct attempt_line { // an open fence attempt, or one that failed in this boot of its target

@@ -265,6 +265,7 @@ static void fields(wire_fields& w, failure_line& x) {
   w("note", x.note, command::max_note);
   w("failedStarts", x.failed_starts);
   w("failedPromotes", x.failed_promotes);
+  w("operation", x.operation);
 }
 static void fields(wire_fields& w, attempt_line& x) {
   w("target", x.target);

@@ -142,6 +142,7 @@ struct Failure @0xa90be485d637fca1 {
   note @5 :Text;
   failedStarts @6 :UInt32;
   failedPromotes @7 :UInt32;
+  operation @8 :Text;
 }
 
 struct Attempt @0xba1cf596e7480db2 {

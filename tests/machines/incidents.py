@@ -127,6 +127,7 @@ def test_a_stop_fails(make_lab):
     refusal.touch()
     c["n1"].order("standby", "n3")
     status = expect(c["n1"], "stop-failed", "db failed to stop on n3", "it will not stop", "troupe cleanup db")
+    assert [f["operation"] for f in status["cluster"]["failures"]] == ["stop"]
     refusal.unlink()
     c["n1"].order(*status["findings"][0]["command"].split()[1:])
     c.wait("the suggested command has helped", lambda: c["n1"].says()["health"] == "ok")

@@ -70,6 +70,19 @@ console::holder_line line_of(const holder_key& key, const holder& h) {
   return out;
 }
 
+const char* operation_name(failed_operation operation) {
+  switch (operation) {
+  case failed_operation::start: return "start";
+  case failed_operation::stop: return "stop";
+  case failed_operation::promote: return "promote";
+  case failed_operation::demote: return "demote";
+  case failed_operation::monitor: return "monitor";
+  case failed_operation::probe: return "probe";
+  case failed_operation::unknown: break;
+  }
+  return "";
+}
+
 void fill_services(const state& s, console::cluster_status& out) {
   for (auto& [key, found] : s.all<holder_key>()) {
     auto line = line_of(key, found.value);
@@ -82,7 +95,7 @@ void fill_services(const state& s, console::cluster_status& out) {
     auto& f = found.value;
     append(out.failures, out.left_out,
            {key.resource, key.node, f.count, f.last, f.exit_code, console::shortened(failure_detail(f), max_noted),
-            f.failed_starts, f.failed_promotes});
+            f.failed_starts, f.failed_promotes, operation_name(f.operation)});
   }
 }
 

@@ -105,8 +105,7 @@ private:
     auto* told = cluster::recovery_of(s_);
     if (!told) return;
     finding f{.kind = finding_kind::cluster_recovered, .cause = cluster::recovery_text(told->value)};
-    for (auto& [key, m] : s_.all<member_key>())
-      if (cluster::is_given_up(s_, key.node)) f.nodes.push_back(key.node);
+    for (auto& gone : told->value.gone) f.nodes.push_back(gone.node);
     say(std::move(f));
   }
 

@@ -73,7 +73,7 @@ known troubled() {
   auto& c = *k.status->cluster;
   c.members[2] = member("n3", presence::lost);
   c.members[2].since = stamp{12h};
-  c.survives.reset();
+  c.survives.emplace().obstacle.emplace().resources = {resource_name{"db"}};
   c.members[2].evidence = "no answer for 2.1s";
   c.services[0] = service("db", {"n2"}, service_state::waits);
   c.holders = {held("db", "n3", phase::unknown), held("haproxy", "n1"), held("vip", "n1")};
@@ -152,7 +152,7 @@ TEST_CASE("what is wrong comes first, with its way out") {
  ● n2              online           voter          0 resources
  ! n3              UNCLEAN          voter          0 resources   no answer for …
    Quorum: yes (2 of 3 votes)    Fencing: DEGRADED
-   Failover: survives the loss of any one node
+   Failover: not assured: db is not running as configured. See `troupe why db`.
 
 
  Enter open  w suggested command  / filter  ? help  q quit

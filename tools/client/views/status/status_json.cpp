@@ -108,8 +108,13 @@ ordered_json cluster_json(const console::cluster_status& c) {
                         {"open_act", h.open ? ordered_json(name_of(*h.open)) : ordered_json()}};
   });
   out["failures"] = list_of(c.failures, [](auto& f) {
-    return ordered_json{{"resource", f.resource.text}, {"node", f.node.text},      {"count", f.count},
-                        {"last", text_of(f.last)},     {"exit_code", f.exit_code}, {"note", f.note}};
+    return ordered_json{{"resource", f.resource.text},
+                        {"node", f.node.text},
+                        {"count", f.count},
+                        {"last", text_of(f.last)},
+                        {"exit_code", f.exit_code},
+                        {"note", f.note},
+                        {"operation", or_null(!f.operation.empty(), f.operation)}};
   });
   out["fence_attempts"] = list_of(c.attempts, [](auto& a) {
     return ordered_json{{"target", a.target.text},

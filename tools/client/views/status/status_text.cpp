@@ -104,7 +104,8 @@ std::string failures_text(const console::cluster_status& c) {
                           f.resource.text);
     rows.push_back(
         {f.resource.text, f.node.text,
-         fmt::format("fail count {}", f.count), "last error: " + agents::ocf::exit_text(f.exit_code),
+         fmt::format("fail count {}", f.count),
+         (f.operation.empty() ? "last error: " : f.operation + " failed: ") + agents::ocf::exit_text(f.exit_code),
          text_of(f.last), more});
   }
   return rows.empty() ? "" : "\nFailed actions\n" + table_of(rows, "  ");
