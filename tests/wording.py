@@ -32,6 +32,8 @@ SEARCH_TERMS = ("quorum", "quorate", "failover", "failback", "switchover", "spli
 PROGRAMS = ("actors", "agents", "conf", "messages", "transport", "tools")
 PAGES = ("README.md", "docs/**/*.md", "conf/examples/*", "conf/systemd/*", "conf/prometheus/*", "debian/control")
 NOT_FOR_USERS = re.compile(r"\.test\.cpp$|/testing/|^tools/sim/(?!main|storms/)")
+# Text that released versions store or print as JSON values.
+RELEASED = ("messages/legacy/", "messages/events/released.cpp", "messages/command/outcome.cpp")
 LITERAL = r'"(?:[^"\\\n]|\\.)*"'
 # Comments, character literals and assertions are matched only to skip them.
 TOKEN = re.compile(rf"""//[^\n]*|'(?:[^'\\\n]|\\.)'|TROUPE_ASSERT\(.*?"\);|((?:{LITERAL}\s*)+)""", re.DOTALL)
@@ -68,7 +70,7 @@ def test_the_rule_reads_split_strings_and_skips_comments():
 
 def test_messages_use_standard_terms():
     names = [str(path.relative_to(SOURCE)) for top in PROGRAMS for path in sorted((SOURCE / top).rglob("*.[ch]pp"))]
-    found = [f"{name}:{line}: {fault}" for name in names if not NOT_FOR_USERS.search(name)
+    found = [f"{name}:{line}: {fault}" for name in names if not (NOT_FOR_USERS.search(name) or name.startswith(RELEASED))
              for line, text in messages_in((SOURCE / name).read_text()) for fault in faults_in(text)]
     assert not found, "\n".join(found)
 

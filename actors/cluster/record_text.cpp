@@ -30,7 +30,7 @@ std::string recovery_text(const recovery_record& r) {
   auto text = fmt::format("recovered {}-{:02}-{:02} {:02}:{:02}:{:02}Z by {} on {}", at.year, at.month, at.monthday,
                           at.hour, at.minute, at.second, r.user, r.node.text);
   for (const auto& g : r.gone)
-    text += fmt::format("{}{} ({})", &g == r.gone.data() ? "; gone for good: " : ", ", g.node.text, g.why);
+    text += fmt::format("{}{} ({})", &g == r.gone.data() ? "; permanently lost: " : ", ", g.node.text, g.why);
   return text;
 }
 

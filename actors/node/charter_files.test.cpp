@@ -56,7 +56,7 @@ TEST_CASE("damage at any byte is seen, and the file is as good as none") {
     auto read = parse_charter(answer(bad, good_reservation));
     CHECK_FALSE(read.formed);
     CHECK(read.reserved == journal_id{9});
-    CHECK(read.damage == "the file genesis is damaged: its digest does not fit");
+    CHECK(read.damage == "the file genesis is damaged: checksum mismatch");
   }
   for (std::size_t i = 0; i < good_reservation.size(); ++i) {
     auto bad = good_reservation;
@@ -67,7 +67,7 @@ TEST_CASE("damage at any byte is seen, and the file is as good as none") {
     CHECK(read.damage == "the file reservation is damaged");
   }
   CHECK(parse_charter(answer({std::byte{1}}, {std::byte{1}})).damage ==
-        "the file genesis is damaged: its digest does not fit; so is the file reservation");
+        "the file genesis is damaged: checksum mismatch; so is the file reservation");
 }
 
 } // namespace troupe::node::charter_files_test

@@ -138,7 +138,7 @@ TEST_CASE("after the genesis is fixed a silent node leaves the cluster possibly 
   }
   SUBCASE("refusal") {
     f.receive(node_name{"n2"}, formation::refused{lineage, "its disk is full"}, start);
-    CHECK(std::get<founder::failed>(*f.ended()).why == "n2 refused to take part: its disk is full");
+    CHECK(std::get<founder::failed>(*f.ended()).why == "n2 refused to join: its disk is full");
   }
 }
 

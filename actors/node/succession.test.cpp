@@ -100,12 +100,12 @@ TEST_CASE("nobody goes on while the old cluster could") {
   CHECK(why_not(f, {{n("n1"), "burnt"}}) == "n1 is this node. Remove its --gone option.");
   folder two(formed(2));
   CHECK(why_not(two, {{n("n3"), "burnt"}}).starts_with("Enough voting nodes remain for quorum: n2 and this node."));
-  CHECK(why_not(folder(formed(1)), {}).starts_with("n1 has the only vote."));
+  CHECK(why_not(folder(formed(1)), {}).starts_with("n1 has the only vote,"));
 }
 
 TEST_CASE("who did not vote as far as this node knows may have been elected since, and lead alone") {
   folder two(formed(2));
-  CHECK(why_not(two, {{n("n2"), "burnt"}}).starts_with("n3 may have gone on without this node."));
+  CHECK(why_not(two, {{n("n2"), "burnt"}}).starts_with("n3 may have newer data."));
   CHECK(why_not(two, {{n("n2"), "burnt"}, {n("n3"), "wiped"}}).empty());
 }
 

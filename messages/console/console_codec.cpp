@@ -52,7 +52,7 @@ result<call> decode_request(byte_view bytes) {
   return decode_message<wire::console::Request>(bytes, {.max_bytes = max_request}, [](wire::console::Request::Reader in) {
     if (in.getProtocol() != protocol && in.getProtocol() != canonical_protocol)
       throw malformed{"the daemon speaks protocol " + std::to_string(protocol) + ", the command " +
-                      std::to_string(in.getProtocol()) + "; use those of one version"};
+                      std::to_string(in.getProtocol()) + "; use the same version for both"};
     return call{read<request>(in), std::chrono::milliseconds{in.getWait()}};
   });
 }

@@ -35,7 +35,7 @@ def run(*args, user=None):
 
 def check_story(text):
     for part in (r"troupe status", r"troupe apply cluster.toml", r"curl", r"runs the web server and loses power",
-                 r"\d\.\d\d  n\d is lost", r"\d\.\d\d  boot \d+ of n\d is dead \(power\)", r"\d\.\d\d  start site on n\d",
+                 r"\d\.\d\d  n\d is lost", r"\d\.\d\d  n\d fenced: ", r"\d\.\d\d  starting site on n\d",
                  r"\d\.\d\d  http://127\.0\.0\.1:\d+/ answers: n\d", r"troupe why", r"nothing ran twice"):
         assert re.search(part, text), f"'{part}' is not told:\n{text}"
 

@@ -95,10 +95,10 @@ def test_orders_without_a_leader(c):
     first, last = void.err.strip().split("\n")
     assert first.startswith("troupe: no quorum for ") and first.endswith("; waiting up to 2 s more"), void
     assert last.startswith("troupe: no answer within 2s: "), last
-    assert 'he order "standby n3" ' in last and "void" in last, last
+    assert "request expired" in last, last
     vouched = n3.troupe("fence", "n2", "--confirmed-off", "--reason", "seen")
     assert vouched.status == 1
-    assert "cannot be recorded. Last state that n3 recorded for n2: joined" in vouched.err, vouched
+    assert "cannot be recorded. Last state that n3 recorded for n2: online" in vouched.err, vouched
     stays = n3.troupe("leave")
     assert stays.status == 1
     assert "refused: no quorum, so resources cannot be moved" in stays.err, stays
@@ -122,7 +122,7 @@ def test_leave(c):
                                    if (m["node"], m["state"]) == ("n1", "left")])
     refused = n3.troupe("leave")
     assert refused.status == 1
-    assert "refused: without n3 only 1 of 3 votes remain, which is no majority" in refused.err, refused
+    assert "refused: without n3 only 1 of 3 votes remain, so the cluster loses quorum" in refused.err, refused
     assert n3.end() == 0  # whoever has it end by a signal is not asked, but can read it
     assert "without n3 only 1 of 3 votes remain" in n3.log.read_text()
     n3.start()

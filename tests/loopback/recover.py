@@ -81,7 +81,7 @@ def test_who_runs_something_does_not_follow(c):
     for name in ("n1", "n2"):
         c[name].kill()
     status, out = recover(c["n1"], "--gone", "n2=burnt", "--gone", "n3=burnt, they say")
-    assert status == 0 and "plate may start elsewhere at once" in out, out
+    assert status == 0 and "plate may start elsewhere immediately" in out, out
     c["n1"].start()
     c.wait("n3 has turned it away twice", lambda: c["n3"].log.read_text().count("wrong lineage") >= 2)
     assert "checking whether" not in c["n3"].log.read_text()

@@ -252,7 +252,7 @@ TEST_CASE("a node's number stays with it, whoever comes or goes") {
   members.erase(members.begin());
   CHECK(number_of("n2") == n2);
   members.push_back(members.front());
-  CHECK(numbers_of(s).error().text.starts_with("n2 and n2 have the same number"));
+  CHECK(numbers_of(s).error().text.starts_with("n2 and n2 have the same node ID"));
 }
 
 TEST_CASE("what an agent asks of its own configuration") {

@@ -34,7 +34,7 @@ exec env -i container=lab /usr/bin/setpriv --bounding-set -sys_time,-sys_module,
 """
 ENVIRONMENT = {"PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME": "/root",
                "LANG": "C.UTF-8", "TERM": "xterm"}
-QUESTIONS = {"[Y/n] ": "y", "type yes: ": "yes"}  # that who types agrees to
+QUESTIONS = {"[Y/n] ": "y", "Type yes to apply the change: ": "yes"}  # prompts and their answers
 T = TypeVar("T")
 
 

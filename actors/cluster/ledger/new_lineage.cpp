@@ -28,7 +28,7 @@ refusal give_up(state& s, const heir& h, const std::string& user, const gone_nod
   auto m = *member_of(s, g.node);
   if (std::holds_alternative<never_seen>(m.here)) return refusal::none; // no boot of it is known
   if (!is_written_off(m))
-    if (auto bad = say(s, h, user, command::node_lost{g.node, m.session, "gone for good: " + g.why});
+    if (auto bad = say(s, h, user, command::node_lost{g.node, m.session, "permanently lost: " + g.why});
         bad != refusal::none)
       return bad;
   bool dead = m.dead_up_to && m.boot <= *m.dead_up_to;

@@ -79,7 +79,7 @@ TEST_CASE("what an attempt is refused for, with the way out") {
   c.run("db", "n1");
   c.lose("n1");
   REQUIRE(c.operator_says(order_fence(c.s, {node_name{"n1"}, {}, {}}, node_name{"n2"})->what) == refusal::none);
-  CHECK(refused(c, {node_name{"n1"}, {}, {}}).starts_with("n1 is being fenced by n2 already (attempt "));
+  CHECK(refused(c, {node_name{"n1"}, {}, {}}).starts_with("n1 is already being fenced by n2 (attempt "));
   REQUIRE(c.prove("n1") == refusal::none);
   CHECK(refused(c, {node_name{"n1"}, {}, {}}) == "n1 is already fenced");
   CHECK(refused(c, {node_name{"n1"}, c.node("n1").boot, "x"}) == "n1 is already fenced");

@@ -14,6 +14,19 @@ std::string text_of(stamp at) {
   return fmt::format("{:%Y-%m-%d %H:%M:%S}.{:03}Z", fmt::gmtime(seconds.time_since_epoch().count()), part);
 }
 
+std::string_view last_state_text(console::presence p) {
+  switch (p) {
+  case console::presence::never_seen: return "never joined";
+  case console::presence::joined: return "online";
+  case console::presence::detached: return "restarting";
+  case console::presence::suspected: return "unreachable";
+  case console::presence::lost: return "unclean";
+  case console::presence::down:
+  case console::presence::left: break;
+  }
+  return "offline";
+}
+
 std::string_view name_of(console::presence p) {
   switch (p) {
   case console::presence::never_seen: return "never seen";

@@ -39,11 +39,11 @@ std::string vouch_text(const console::cluster_status& c, const console::member_l
   auto seen = m.since ? fmt::format(" since {}", text_of(*m.since)) : std::string();
   auto evidence = m.evidence.empty() ? std::string() : " (" + m.evidence + ")";
   return fmt::format(
-      "{} is {}{}{}.\n"
+      "Last known state of {}: {}{}{}.\n"
       "{}Confirm only if {} is powered off, or has rebooted and runs no cluster resources.\n"
       "No fence device verifies this.\n"
       "Type the node's name to confirm: ",
-      n, name_of(m.here), seen, evidence, vouch_detail::at_stake(c, m.node, boot), n);
+      n, last_state_text(m.here), seen, evidence, vouch_detail::at_stake(c, m.node, boot), n);
 }
 
 std::string word_for_half_text(const console::node_status& s, const node_name& target) {

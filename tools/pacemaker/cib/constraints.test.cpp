@@ -40,7 +40,7 @@ TEST_CASE("constraints: one that names what is missing is ignored; a set or tag 
   CHECK(said(i) == "t: " + ghost);
   CHECK(i.input.ticket_dependencies.size() == 2);
 
-  const std::string in_tag = "the tag t names ghost, which is no resource: ignored\n";
+  const std::string in_tag = "the tag t names ghost, which is not a resource: ignored\n";
   i = with_tag(R"(<rsc_order id="o" first="t" then="c"/>)");
   CHECK(said(i) == "o: " + in_tag);
   CHECK(i.input.orders.empty());

@@ -257,8 +257,8 @@ TEST_CASE("what it cannot say is told by name, and what refers to it goes with i
       R"(<nvpair id="x" name="symmetric-cluster" value="false"/><nvpair id="y" name="cluster-delay" value="60s"/>)");
   CHECK(notes(drafted(from)) == "note: option: option cluster-delay=60s: not supported\n"
                                 "differs: agent standard: old: agent class 'upstart' is not supported; left out\n"
-                                "differs: refers to what is left out: l: of old, which was not imported; left out\n"
-                                "differs: refers to what is left out: c: of old, which was not imported; left out\n");
+                                "differs: missing dependency: l: refers to old, which was not imported; left out\n"
+                                "differs: missing dependency: c: refers to old, which was not imported; left out\n");
 }
 
 TEST_CASE(

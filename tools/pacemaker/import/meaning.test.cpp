@@ -179,7 +179,7 @@ TEST_CASE("an optional order that restarts is a mandatory one, and that is told"
       cib_with(db + agent_with("app", "Dummy", set_of("meta_attributes", "m", option("restart-type", "restart"))),
                R"(<rsc_order id="o" first="db" then="app" kind="Optional"/>)"));
   CHECK(d.cluster.orders.at(0).kind == config::order_kind::mandatory);
-  CHECK(tells(d, "differs: restart-type: o: mandatory here"));
+  CHECK(tells(d, "differs: restart-type: o: made mandatory"));
 }
 
 TEST_CASE("what is said alike of all containers of a bundle holds anywhere") {

@@ -121,7 +121,7 @@ bool votes(const node::estate& e, const node_name& n) {
 }
 
 std::string state_text(const cluster::member& m) {
-  constexpr std::array words{"never seen", "online", "restarting", "suspected", "unclean", "fenced", "offline"};
+  constexpr std::array words{"never joined", "online", "restarting", "unreachable", "unclean", "offline", "offline"};
   return words.at(m.here.index());
 }
 

@@ -111,7 +111,7 @@ std::string unled_refusal(const console::node_status& s, const node_name& about)
   for (auto& v : c.voters) voters += (voters.empty() ? "" : ", ") + v.node.text;
   for (auto& m : c.members)
     if (m.node == about)
-      known = fmt::format(". Last state that {} recorded for {}: {}", s.node.text, about.text, name_of(m.here));
+      known = fmt::format(". Last state that {} recorded for {}: {}", s.node.text, about.text, last_state_text(m.here));
   return fmt::format("no quorum{}, so the confirmation cannot be recorded{}. Restore quorum first: start and connect a "
                      "majority of {}.",
                      s.unled ? " for " + seconds(*s.unled) : "", known, voters);

@@ -91,7 +91,7 @@ TEST_CASE("without a leader a refusal says what is known, and how old that is") 
   auto s = three();
   s.unled = 12s;
   CHECK(unled_refusal(s, n2) ==
-        "no quorum for 12 s, so the confirmation cannot be recorded. Last state that n1 recorded for n2: joined. "
+        "no quorum for 12 s, so the confirmation cannot be recorded. Last state that n1 recorded for n2: online. "
         "Restore quorum first: start and connect a majority of n1, n2, n3.");
 }
 
