@@ -90,6 +90,7 @@ enum class feature : std::uint32_t {
   fork_reports = 9, // a forked log is recorded and sent as an alert
   typed_schema = 9, // commands and records have their own fields and canonical digests
   commands_across_raise = 9, // a command that was proposed before the level was raised still applies
+  health_checks = 9,   // resource key `check`
   migrate_seconds = 9, // a `migrate` timeout need not be whole minutes
   alert_options = 9, // severity filter, folding of repeats and webhook options
   device_alerts = 9, // an unusable fence device is sent as an alert

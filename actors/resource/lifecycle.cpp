@@ -261,6 +261,7 @@ void lifecycle::launch(calling c, instant now, effects& out) {
 
 void lifecycle::call(instant now, effects& out) {
   auto& c = std::get<calling>(state_);
+  if (c.health) return call_health_check(now, out);
   if (c.call.unit) return call_for_unit(now, out);
   auto run = c.call.call;
   run.arguments[0] = c.call.programs[c.candidate];
@@ -307,7 +308,7 @@ void lifecycle::ended(call_number number, const agents::outcome& how, instant no
   if (number != last_call_) return;
   auto before = std::exchange(state_, resting{});
   if (auto* c = std::get_if<calling>(&before)) {
-    auto answer = answer_of(*c, how, now);
+    auto answer = checked_answer_of(*c, how, now);
     if (!answer) {
       bool pause = c->again.has_value();
       state_ = std::move(*c);
@@ -334,7 +335,7 @@ void lifecycle::empty(const job& j, std::int32_t exit_code, effects& out) {
 lifecycle::activity lifecycle::doing() const {
   activity out;
   if (auto* c = std::get_if<calling>(&state_))
-    out.what = name_of(c->what);
+    out.what = (c->health ? "health check after " : "") + name_of(c->what);
   else if (auto* l = std::get_if<looking>(&state_))
     out.what = name_of(l->what) + ": listing processes";
   else if (auto* e = std::get_if<emptying>(&state_))

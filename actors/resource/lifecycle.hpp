@@ -158,6 +158,11 @@ private:
   using job = std::variant<probe_job, glance_job, act_job, monitor_job, lone_job, notice_job, pulse_job>;
 
   struct resting {};
+  struct health_attempt {
+    config::health_check check;
+    std::string address;
+    agents::outcome of_agent; // the result if the check passes
+  };
   struct calling {
     job what;
     agents::scope_name scope;
@@ -167,6 +172,7 @@ private:
     std::optional<instant> again{}; // and when to look at it again; nothing runs until then
     bool hands_over = false;        // it is `migrate_to`
     std::optional<agents::exited> failure{}; // of a unit, while its journal is being read
+    std::optional<health_attempt> health{};  // the agent has succeeded; `until` and `again` apply to the check
   };
   struct looking {
     job what;
@@ -202,6 +208,10 @@ private:
   void call(instant now, effects& out);
   void call_for_unit(instant now, effects& out);
   static std::optional<agents::outcome> answer_of(calling& c, const agents::outcome& how, instant now);
+  // As answer_of(), but a success of the agent is followed by the health check (lifecycle_health.cpp).
+  std::optional<agents::outcome> checked_answer_of(calling& c, const agents::outcome& how, instant now) const;
+  [[nodiscard]] const config::health_check* health_check_after(const calling& c, const agents::outcome& of_agent) const;
+  void call_health_check(instant now, effects& out);
   void look(const job& j, verdict so_far, effects& out);
   void empty(const job& j, std::int32_t exit_code, effects& out);
 

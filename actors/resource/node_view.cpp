@@ -315,7 +315,11 @@ std::optional<blueprint> node_view::blueprint_of(const instance& what, const clu
   TROUPE_ASSERT(found != definitions_.end(), "a definition lives as long as somebody refers to it");
   auto group = group_of_.find(what.resource);
   bool told = notifies(*found->second, configuration_.get(), group == group_of_.end() ? std::string{} : group->second);
-  return blueprint{defined_at, found->second, copies_of(*found->second, configured), told};
+  blueprint out{defined_at, found->second, copies_of(*found->second, configured), told};
+  if (out.definition->check && configuration_)
+    for (const auto& n : configuration().nodes)
+      if (n.name == self_ && !n.addresses.empty()) out.address = n.addresses.front().host;
+  return out;
 }
 
 bool node_view::maintained(const resource_name& resource) const {

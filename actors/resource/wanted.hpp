@@ -32,6 +32,7 @@ struct blueprint {
   std::shared_ptr<const config::resource> definition; // one object a definition: compared by identity
   std::optional<cluster::allowance> copies;           // set: one of several alike
   bool notify = false;                                // its instances are told of what is done to the others
+  std::string address{};                              // this node's first IP address, if there is a health check
   bool operator==(const blueprint&) const = default;
 };
 

@@ -86,7 +86,7 @@ static row<resource> monitor_key() {
           .if_unset("any role"),
   };
   return key_group("monitor", &resource::monitors, config::max_monitors,
-                   "Recurring health check. Without a monitor, failures are not detected.", keys);
+                   "Recurring status call of the agent. Without a monitor, failures are not detected.", keys);
 }
 
 static row<resource> migrate_key() {
@@ -220,6 +220,7 @@ section_spec resource_section() {
           "Passed to the agent as `OCF_RESKEY_*`. A change restarts the resource.")
           .since(feature::secrets, has_secret),
       monitor_key(),
+      check_key(),
       operation_key(action::start, &resource::start_timeout, "Options of the start operation."),
       operation_key(action::stop, &resource::stop_timeout, "Options of the stop operation."),
       operation_key(action::promote, &resource::promote_timeout, "Options of the promote operation."),

@@ -12,6 +12,8 @@ section_spec access_section();
 // resource_keys.cpp
 section_spec resource_section();
 section_spec group_section();
+// check_keys.cpp
+row<config::resource> check_key();
 // constraint_keys.cpp
 section_spec location_section();
 section_spec ticket_section();

@@ -119,6 +119,7 @@ void check_resources(subject& s) {
     check_promotable(s, at, r);
     check_migration(s, at, r);
     check_monitors(s, at, r);
+    if (r.check) check_health_check(s, at / "check", r);
     check_proofs(s, at, r);
   }
 }

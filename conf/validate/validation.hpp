@@ -58,6 +58,7 @@ void check_nodes(subject& s);
 void check_light_nodes(subject& s); // and guests
 void check_capacity(subject& s);
 void check_resources(subject& s);
+void check_health_check(subject& s, const key_path& at, const config::resource& r);
 void check_groups(subject& s);
 void check_constraints(subject& s); // references, roles, duplicates
 void check_order_circles(subject& s);

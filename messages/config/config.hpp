@@ -148,6 +148,17 @@ struct instance_number {
   bool operator==(const instance_number&) const = default;
 };
 
+// Tests the service itself after its agent has reported success. Exactly one of `http`, `tcp` and `command` is set.
+inline constexpr std::size_t max_check_arguments = 64;
+struct health_check {
+  std::string http; // URL
+  std::string tcp;  // HOST:PORT
+  std::vector<std::string> command;
+  duration timeout = std::chrono::seconds{10};
+  std::optional<role> only_in; // unset: in any role
+  bool operator==(const health_check&) const = default;
+};
+
 struct resource {
   resource_name name;
   agent_ref agent;
@@ -174,6 +185,7 @@ struct resource {
   bool any_health = false;                // its node's health does not count for it
   bool critical = true;                   // false: what it is with does not move for its sake
   std::optional<instance_number> numbered{};
+  std::optional<health_check> check{};
   bool operator==(const resource&) const = default;
 };
 

@@ -50,6 +50,8 @@ static_assert(schema::MAX_TEXT == max_text);
 static_assert(schema::MAX_FAILURES == max_failures);
 static_assert(schema::MAX_TIMEOUTS == max_timeouts);
 static_assert(schema::MAX_DEPTH == max_depth);
+static_assert(schema::MAX_URL == max_url);
+static_assert(schema::MAX_CHECK_ARGUMENTS == max_check_arguments);
 static_assert(schema::MAX_FENCE_LEVEL == max_fence_level);
 static_assert(schema::MAX_FENCE_RETRIES == max_fence_retries);
 static_assert(schema::MAX_ALERTS == max_alerts);

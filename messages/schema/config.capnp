@@ -27,6 +27,8 @@ const maxName :Int64 = 63;
 const maxText :Int64 = 65536;
 const maxFailures :Int64 = 1000;
 const maxTimeouts :Int64 = 100;
+const maxUrl :Int64 = 2048;
+const maxCheckArguments :Int64 = 64;
 const maxDepth :Int64 = 255;
 const maxFenceLevel :Int64 = 9;
 const maxFenceRetries :Int64 = 20;
@@ -128,6 +130,14 @@ struct OnFail {
   consequence @1 :Consequence;
 }
 
+struct HealthCheck {
+  http @0 :Text $max(.maxUrl);
+  tcp @1 :Text $max(.maxUrl);
+  command @2 :List(Text) $max(.maxText) $maxItems(.maxCheckArguments);
+  timeout @3 :Int64 = 10000000000 $min(1);
+  onlyIn :union { unset @4 :Void; value @5 :Role $max(.lastTargetRole); }
+}
+
 struct Resource {
   name @0 :Text $min(1) $max(.maxName);
   agent @1 :Agent;
@@ -153,6 +163,7 @@ struct Resource {
   anyHealth @24 :Bool;
   critical @25 :Bool = true;
   numbered @26 :InstanceNumber;
+  check @27 :HealthCheck;
 }
 
 struct Group {

@@ -17,6 +17,7 @@ config::cluster stand_in(config::cluster real, const measured_times& times) {
   for (auto& r : real.resources) {
     auto start = times.starts.find(r.name);
     r.agent = {"ocf", "troupe", "simulated"};
+    r.check.reset();
     r.params = taking(start == times.starts.end() ? duration{} : start->second,
                       std::min({r.start_timeout, 2 * r.stop_timeout, 3 * r.promote_timeout, 3 * r.demote_timeout}));
     if (r.promotable && !r.promotable->score) r.params["notes"] = "scores"; // as the real agent must

@@ -1,0 +1,67 @@
+// The health check within the lifecycle. It runs only after the agent has reported success for a start, a promotion or
+// a recurring monitor, and can only turn that success into a generic error. It therefore never makes a resource count
+// as stopped, never bans a node as exit codes 2 to 6 do, and never affects a probe, a demotion or a stop.
+#include "actors/resource/lifecycle.hpp"
+#include "agents/health/check.hpp"
+#include "messages/actions.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::resource {
+
+static constexpr duration health_retry_pause = std::chrono::milliseconds{500};
+// An agent that has used nearly all of the operation's time still leaves this long for the check.
+static constexpr duration shortest_health_attempt = std::chrono::seconds{1};
+
+const config::health_check* lifecycle::health_check_after(const calling& c, const agents::outcome& of_agent) const {
+  if (!wanted_.how || !wanted_.how->definition->check) return nullptr;
+  auto role = config::role::started;
+  if (const auto* act = std::get_if<act_job>(&c.what)) {
+    if (!brings_up(act->action) || !of_action(of_agent, {}, {}).good) return nullptr;
+    if (act->action == config::action::promote) role = config::role::promoted;
+  } else {
+    role = checks_.role();
+    if (!std::holds_alternative<monitor_job>(c.what) || !of_monitor(of_agent, {}, {}, role).good) return nullptr;
+  }
+  const auto& check = *wanted_.how->definition->check;
+  return check.only_in.value_or(role) == role ? &check : nullptr;
+}
+
+// Each attempt has its own scope: a timeout kills the scope, and that of a start contains the service.
+void lifecycle::call_health_check(instant now, effects& out) {
+  auto& c = std::get<calling>(state_);
+  c.again.reset();
+  c.scope.scope = fmt::format("check-{}.{}.{}", wanted_.session.value, series_, ++last_scope_);
+  c.call.call.environment.emplace("PATH", here_.where.path); // the call for a systemd unit has no environment
+  auto run =
+      agents::health::program_for(c.health->check, {here_.self.text, c.health->address}, c.call.call.environment);
+  if (std::holds_alternative<act_job>(c.what))
+    run.timeout = std::min(run.timeout, std::max(c.until - now, shortest_health_attempt));
+  c.call.call.timeout = run.timeout; // for the report of a timeout
+  out.push_back(run_program{next_call(), c.scope, std::move(run)});
+}
+
+std::optional<agents::outcome> lifecycle::checked_answer_of(calling& c, const agents::outcome& how, instant now) const {
+  // The check is looked up for each attempt, so a corrected configuration also helps a start that is waiting.
+  auto next_attempt = [&](agents::outcome of_agent) -> std::optional<agents::outcome> {
+    const auto* check = health_check_after(c, of_agent);
+    if (check == nullptr) return of_agent;
+    c.health = health_attempt{*check, wanted_.how->address, std::move(of_agent)};
+    return std::nullopt;
+  };
+  if (!c.health) {
+    auto of_agent = answer_of(c, how, now);
+    return of_agent ? next_attempt(std::move(*of_agent)) : std::nullopt;
+  }
+  auto failed = agents::health::failure_in(c.health->check, how);
+  if (!failed) return c.health->of_agent;
+  bool action = std::holds_alternative<act_job>(c.what);
+  if (action && failed->can_retry && now + health_retry_pause < c.until) {
+    c.again = now + health_retry_pause;
+    return next_attempt(c.health->of_agent);
+  }
+  return agents::exited{exit_generic, failed->timed_out && !action, failed->output,
+                        std::string(agents::ocf::exit_reason_prefix) + failed->cause + "\n"};
+}
+
+} // namespace troupe::resource

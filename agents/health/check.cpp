@@ -1,0 +1,65 @@
+#include "agents/health/check.hpp"
+
+#include "agents/text.hpp"
+
+#include <cerrno>
+
+namespace troupe::agents::health {
+
+static constexpr duration kill_grace = std::chrono::seconds{1};
+static constexpr const char *curl = "/usr/bin/curl", *bash = "/bin/bash";
+
+static std::string expanded(std::string text, const local_node& node) {
+  auto replace = [&](std::string_view mark, const std::string& with) {
+    for (auto at = text.find(mark); at != std::string::npos; at = text.find(mark, at + with.size()))
+      text.replace(at, mark.size(), with);
+  };
+  replace("{node}", node.name);
+  replace("{address}", node.address);
+  return text;
+}
+
+static std::vector<std::string> http_arguments(const std::string& url, local_node node) {
+  if (node.address.find(':') != std::string::npos) node.address = "[" + node.address + "]";
+  // --disable ignores .curlrc. The environment is empty, so no proxy applies.
+  return {curl,      "--disable",   "--silent", "--show-error", "--fail", "--globoff",
+          "--proto", "=http,https", "--output", "/dev/null",    "--url",  expanded(url, node)};
+}
+
+static std::vector<std::string> tcp_arguments(const std::string& endpoint, const local_node& node) {
+  auto colon = endpoint.rfind(':');
+  auto host = expanded(endpoint.substr(0, colon), node);
+  std::erase_if(host, [](char c) { return c == '[' || c == ']'; });
+  return {bash, "--norc", "-c", R"(: <>"/dev/tcp/$1/$2")", "tcp", host, endpoint.substr(colon + 1)};
+}
+
+command program_for(const config::health_check& check, const local_node& node,
+                    const std::map<std::string, std::string>& agent_environment) {
+  command out{{}, {}, {}, check.timeout, kill_grace};
+  if (check.command.empty()) {
+    out.arguments = check.http.empty() ? tcp_arguments(check.tcp, node) : http_arguments(check.http, node);
+    return out;
+  }
+  for (const auto& argument : check.command) out.arguments.push_back(expanded(argument, node));
+  out.environment = agent_environment;
+  return out;
+}
+
+std::optional<check_failure> failure_in(const config::health_check& check, const outcome& how) {
+  auto target = check.command.empty() ? check.http.substr(0, check.http.find('?')) + check.tcp : check.command.front();
+  auto cause = [&](const std::string& detail) { return sentence("health check " + target + " failed: " + detail); };
+  if (const auto* left = std::get_if<stuck>(&how)) return check_failure{true, false, cause(left->what)};
+  if (const auto* refused = std::get_if<not_started>(&how)) {
+    bool transient = refused->error_number == EAGAIN || refused->error_number == ENOMEM;
+    std::string program = !check.command.empty() ? "the command" : check.http.empty() ? bash : curl;
+    return check_failure{false, transient, cause("cannot run " + program + ": " + refused->reason)};
+  }
+  const auto& end = std::get<exited>(how);
+  if (end.status == 0 && !end.timed_out) return std::nullopt;
+  auto output = end.error_output + end.output;
+  auto detail = end.timed_out ? "no response" : output.substr(0, output.find('\n'));
+  if (detail.empty()) detail = "exit code " + std::to_string(end.status);
+  return check_failure{end.timed_out, true, cause(detail), output};
+}
+
+} // namespace troupe::agents::health

@@ -1,0 +1,29 @@
+// The health check of a resource: which program performs it, and what its result means. Pure.
+//
+// Every kind of check is a child process (curl, bash's /dev/tcp, or the user's command), so name lookups, TLS and a
+// frozen peer cannot block the daemon, and the runner's timeout ends all of them.
+#pragma once
+
+#include "agents/processes.hpp"
+#include "messages/config/config.hpp"
+
+namespace troupe::agents::health {
+
+struct local_node {
+  std::string name, address; // replace {node} and {address}
+};
+
+// Only a `command` check gets `agent_environment`, which may contain secrets.
+command program_for(const config::health_check& check, const local_node& node,
+                    const std::map<std::string, std::string>& agent_environment);
+
+struct check_failure {
+  bool timed_out = false;
+  bool can_retry = true; // false: the program is missing or cannot be killed
+  std::string cause;
+  std::string output{};
+};
+// nullopt: the check has passed.
+std::optional<check_failure> failure_in(const config::health_check& check, const outcome& how);
+
+} // namespace troupe::agents::health

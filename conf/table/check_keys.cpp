@@ -1,0 +1,29 @@
+// The keys of a resource's health check. validate_checks.cpp has the rules for their values.
+#include "conf/table/sections.hpp"
+
+namespace troupe::conf::rows {
+
+row<config::resource> check_key() {
+  using check = config::health_check;
+  using config::role;
+  row_list<check> keys{
+      key("http", &check::http, text(config::max_url, {"http://{address}:5000/v3"}),
+          "URL for a GET request. A status below 400 passes. Needs `curl`."),
+      key("tcp", &check::tcp, text(config::max_url, {"127.0.0.1:11211"}),
+          "`HOST:PORT`. An accepted connection passes."),
+      key("command", &check::command,
+          list_of(text(config::max_text, {"/usr/bin/pg_isready"}), 1, config::max_check_arguments),
+          "The absolute path of a program, and its arguments. Exit code 0 passes."),
+      key("timeout", &check::timeout, time_span(100ms, 1h), "Time limit of one check."),
+      key("role", &check::only_in, one_of<role>({{"started", role::started}, {"promoted", role::promoted}}),
+          "Check a promotable resource only in this role.")
+          .if_unset("any role"),
+  };
+  return key_group("check", &config::resource::check,
+                   "Health check that must pass after each start, promotion and monitor. Set one of `http`, `tcp` and "
+                   "`command`. In them, `{node}` is the node's name and `{address}` its first IP address.",
+                   keys)
+      .since(feature::health_checks);
+}
+
+} // namespace troupe::conf::rows
