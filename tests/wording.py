@@ -70,7 +70,8 @@ def test_the_rule_reads_split_strings_and_skips_comments():
 
 def test_messages_use_standard_terms():
     names = [str(path.relative_to(SOURCE)) for top in PROGRAMS for path in sorted((SOURCE / top).rglob("*.[ch]pp"))]
-    found = [f"{name}:{line}: {fault}" for name in names if not (NOT_FOR_USERS.search(name) or name.startswith(RELEASED))
+    found = [f"{name}:{line}: {fault}" for name in names
+             if not (NOT_FOR_USERS.search(name) or name.startswith(RELEASED))
              for line, text in messages_in((SOURCE / name).read_text()) for fault in faults_in(text)]
     assert not found, "\n".join(found)
 

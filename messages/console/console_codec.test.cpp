@@ -255,7 +255,7 @@ TEST_CASE("what only a node may say is refused, and another protocol as well") {
     if (b != std::byte{protocol}) continue;
     auto kept = std::exchange(b, std::byte{9});
     auto answer = decode_request(other);
-    refused |= !answer && answer.error().text.find("the command 9; use those of one version") != std::string::npos;
+    refused |= !answer && answer.error().text.find("the command 9; use the same version for both") != std::string::npos;
     b = kept;
   }
   CHECK(refused);

@@ -120,7 +120,7 @@ def be_told(machines):
         file.write("\n" + section)
     type_at(n1, apply)
     for m in machines.values():
-        assert "trial of the alert log" in type_at(m, trial)
+        assert "Test of alert log" in type_at(m, trial)
 
 
 def change_and_undo(n1):
