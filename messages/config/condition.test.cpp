@@ -82,14 +82,14 @@ TEST_CASE("dates and the calendar, and when they turn") {
 
 TEST_CASE("what cannot be read says why") {
   std::pair<const char*, const char*> cases[] = {
-      {"", "it ends where an attribute name is expected, as in `pingd > 0`"},
+      {"", "the condition ends where an attribute name is expected, as in `pingd > 0`"},
       {"pingd >", "nothing to compare 'pingd' with; write a value"},
-      {"pingd > 0 and", "it ends where an attribute name is expected, as in `pingd > 0`"},
+      {"pingd > 0 and", "the condition ends where an attribute name is expected, as in `pingd > 0`"},
       {"pingd > 0 site", "'site' is unexpected here; join conditions with `and` or `or`"},
       {"(pingd > 0", "a '(' is not closed; add ')'"},
-      {"pingd = 0", "'=' means nothing here; put text in quotes"},
-      {"a == 'x", "a quote (') is open at the end; close it"},
-      {"hour > 5", "write `hour in 1-5`; an attribute of that name: `` `hour` ``"},
+      {"pingd = 0", "'=' is not allowed here; put text in quotes"},
+      {"a == 'x", "a quote (') is not closed; add the closing quote"},
+      {"hour > 5", "write `hour in 1-5`, or for an attribute with that name `` `hour` ``"},
       {"hour in x", "'x' is not an integer"},
       {"date < yesterday", "'yesterday' is not a valid date; write '2030-12-24 18:00' (UTC)"},
       {"date < 2026-02-30", "'2026-02-30' is not a valid date; write '2030-12-24 18:00' (UTC)"},

@@ -44,6 +44,9 @@ def test_it_is_complete(root):
 
 def test_shells_and_man_find_their_files(root):
     top = install(root)
+    for name in ("man5/cluster.toml.5", "share/troupe/cluster.schema.json"):
+        reference, = top.glob(f"**/{name}")
+        assert "stickiness" in reference.read_text()
     page, = top.glob("**/man1/troupe.1")
     assert ".SS \\fBtroupe status\\fR" in page.read_text()
     complete, = top.glob("**/bash-completion/completions/troupe.bash")

@@ -73,6 +73,7 @@ def test_opens(name):
         in_seconds.write_text(config + MIGRATE_IN_SECONDS)
         refused = c["n1"].troupe("apply", "--yes", in_seconds)
         assert refused.status != 0 and "raise-level" in refused.err, refused
+        assert ".migrate.timeout" in refused.err, refused
         c["n1"].order("raise-level")
         c["n1"].order("apply", "--yes", in_seconds)
         c.wait("n2 has the timeout", lambda: '"90s"' in c["n2"].troupe("config").out)

@@ -36,8 +36,8 @@ targets = ["n1"]
 TEST_CASE("config: a file that says which version it is, since when and by whom") {
   CHECK(config_text(answered()) == R"(# The configuration of cluster shop: version 17.
 # Applied 1970-01-01 00:00:00.000Z by root (0) at n2.
-# Comments of the file that was applied are not kept.
-# To change it: edit, then `troupe apply FILE --version 17`.
+# Comments from the applied file are not stored.
+# To change it, edit this file and run `troupe apply FILE --version 17`.
 
 [cluster]
 name = "shop"

@@ -33,6 +33,7 @@ void add_set(CLI::App& troupe, work& chosen) {
       "  troupe set cluster.tolerate 3s -m 'a slow switch'\n"
       "  troupe set resource.site.params.port --unset\n"
       "  troupe set 'resource.db.monitor[1].on-fail' fence\n"
+      "  troupe set cluster.health.yellow -- -infinity\n"
       "KEY is a key of cluster.toml(5) with its section. Monitors are counted from 0. The command shows the plan\n"
       "and, on a terminal, asks for confirmation. `troupe rollback` undoes the change.");
   auto o = std::make_shared<set_command::options>();
