@@ -11,7 +11,7 @@ TEST_CASE("capacity: no node gets more than it has, and what does not fit says s
   world c(three("capacity = { cpu = 4 }\n") + uses("a", 3) + uses("b", 3) + uses("c", 3) + uses("d", 2) + uses("e", 1));
   c.go();
   CHECK(c.at({"a", "b", "c", "d", "e"}) == "n1, n2, n3, -, n1");
-  CHECK(has(c.why("d"), "n2: -infinity (not enough capacity: cpu 2 with 1 left"));
+  CHECK(has(c.why("d"), "n2: not allowed (not enough capacity: cpu 2 with 1 left"));
   CHECK(has(said_of(three() + uses("a", 1)), "resource.a.uses: no node has enough capacity"));
 }
 
@@ -42,7 +42,7 @@ TEST_CASE("health: a red node is left by all but what heeds no health, and a yel
   c.go();
   c.note("n1", "#health-disk", "red");
   CHECK(c.go() == lines{"stop a on n1", "start a on n2"});
-  CHECK(has(c.why("a"), "health of n1 -infinity"));
+  CHECK(has(c.why("a"), "not allowed (health of n1"));
   c.note("n1", "#health-disk", "yellow");
   CHECK(c.go().empty());
   c.note("n1", "#health-cpu", "40");

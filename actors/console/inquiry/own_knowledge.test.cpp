@@ -43,8 +43,8 @@ TEST_CASE("what a node has stopped by itself is not said to run there") {
   CHECK(shown.services.at(0).now == service_state::waits);
   CHECK(shown.waits.back().what == sentence);
   CHECK(explain(s, {}, "db", known)->now == lines{sentence, "db is assigned to n3"});
-  CHECK(explain(s, {}, "n3", known)->now == lines{sentence, "n3 has joined"});
-  CHECK(explain(s, {}, "n1", known)->now == lines{"n1 has joined"});
+  CHECK(explain(s, {}, "n3", known)->now == lines{sentence, "n3 is online"});
+  CHECK(explain(s, {}, "n1", known)->now == lines{"n1 is online"});
 }
 
 TEST_CASE("who was not heard since the cluster came back is not spoken of as if it were here") {
@@ -56,8 +56,7 @@ TEST_CASE("who was not heard since the cluster came back is not spoken of as if 
         "no contact since the cluster restarted; it is declared lost after 120s (boot-grace)");
   CHECK(shown.holders.at(0).now == phase::unknown);
   CHECK(shown.services.at(0).now == service_state::waits);
-  CHECK(explain(s, {}, "db", known)->now.at(0) ==
-        "db may still be active on n3: its state is unknown (when it was last heard)");
+  CHECK(explain(s, {}, "db", known)->now.at(0) == "db may still be active on n3: its state is unknown (last report)");
 
   auto plan = answer_plan(s, {}, known);
   CHECK(plan.steps.at(0).what == "fence n3 with power, executed by n1");

@@ -44,6 +44,27 @@ TEST_CASE("a promotion that only the agent can decide is said to come") {
   }
 }
 
+TEST_CASE("a stop that maintenance defers is named") {
+  auto c = cluster_of(3, {cloned("cache")});
+  world w(c);
+  w.commit();
+  w.log.run("cache", "n1");
+  c.resources[0].target = config::role::stopped;
+  CHECK(answer_plan(w.log.s, {c}, node_name{"n1"}).deferred_stops.empty());
+  w.direct(command::directive_kind::maintenance, "cache");
+  CHECK(answer_plan(w.log.s, {c}, node_name{"n1"}).deferred_stops == std::vector{resource_name{"cache"}});
+}
+
+TEST_CASE("an unreachable address is reported by its network") {
+  auto c = cluster_of(3, {});
+  c.nodes[1].addresses.push_back({"10.1.0.2", 5410});
+  own_knowledge known;
+  known.self = node_name{"n1"};
+  known.unreachable = {{node_name{"n2"}, transport::make_endpoint("10.1.0.2", 5410).value()}};
+  auto s = std::make_shared<const cluster::state>(world(c).log.s);
+  CHECK(answer_plan(s, {}, known).dead_addresses == std::vector<dead_address>{{node_name{"n2"}, 1}});
+}
+
 TEST_CASE("a score that is configured decides now") {
   world w(promoting(5));
   auto steps = steps_of(w.log.s);

@@ -122,7 +122,7 @@ TEST_CASE("why a service does not run: what it waits for, what an operator has s
   CHECK(why->now[2] == "db is assigned to n2");
   CHECK(why->now[3] == "db is requested to run on n3, by alice (1000): disk");
   REQUIRE(why->waits.size() == 2);
-  CHECK(why->waits[1].what == "db on n2 waits: what runs on n1 is not known until it is proved dead or returns");
+  CHECK(why->waits[1].what == "db on n2 is blocked until n1 is fenced or rejoins");
   CHECK(at < c.clock);
 }
 
@@ -156,8 +156,8 @@ TEST_CASE("why a node was gone that is back: what its last boot died of") {
   auto why = explain(c.s, c.history, "n1");
   REQUIRE(why);
   REQUIRE(why->now.size() >= 2);
-  CHECK(why->now[0] == "n1 has joined");
-  CHECK(why->now[1] == fmt::format("its boot {} was fenced: fencing of n1 by n2 (attempt {})", boot.value, attempt.value));
+  CHECK(why->now[0] == "n1 is online");
+  CHECK(why->now[1] == fmt::format("its earlier boot {} was fenced: fencing of n1 by n2 (attempt {})", boot.value, attempt.value));
   CHECK(c.chain(*why, zero) == lines{"+3 boot 1 of n1 is dead (power) <- 2", "+2 fencing of n1 by n2, level 1 <- 1", "+1 n1 is lost: silent"});
 }
 
@@ -167,15 +167,15 @@ TEST_CASE("why a node that is here gets less than others") {
     return std::ranges::any_of(explain(c.s, c.history, node).value().now, [&](auto& l) { return l.starts_with(words); });
   };
   c.with(command::late_power_off{node_name{"n3"}}, reason::result, {});
-  CHECK(says("n3", "n3 gets nothing to do until "));
+  CHECK(says("n3", "n3 runs no actions until "));
   c.clock += 11s; // late-margin
   for (unsigned boot : {2U, 3U, 4U}) {
     CHECK_FALSE(says("n1", "n1 was lost three times"));
     c.lose("n1");
     c.join("n1", boot);
   }
-  CHECK(says("n1", "n1 was lost three times within an hour: until "));
-  CHECK(explain(c.s, c.history, "n3")->now == lines{"n3 has joined"});
+  CHECK(says("n1", "n1 was lost three times within an hour, so resources avoid it until "));
+  CHECK(explain(c.s, c.history, "n3")->now == lines{"n3 is online"});
 }
 
 TEST_CASE("why a node is away that was called gone for good, until it is back") {
@@ -188,7 +188,7 @@ TEST_CASE("why a node is away that was called gone for good, until it is back") 
   CHECK(why.now == lines{"n2 was declared permanently lost by `troupe recover`"});
   REQUIRE(why.chain.size() == 1);
   CHECK(why.chain[0].what == "the recovery");
-  CHECK(explain(c.s, c.history, "n1")->now == lines{"n1 has joined"});
+  CHECK(explain(c.s, c.history, "n1")->now == lines{"n1 is online"});
   REQUIRE(c.join("n2", 2) == refusal::none);
   c.lose("n2");
   CHECK(explain(c.s, c.history, "n2")->now.at(0).starts_with("n2 is unclean (lost, not yet fenced) since "));
@@ -207,7 +207,7 @@ TEST_CASE("and if no device could prove it dead") {
   auto why = explain(c.s, c.history, "n1");
   REQUIRE(why);
   REQUIRE(why->now.size() >= 2);
-  CHECK(why->now[1] == fmt::format("its boot {} could not be fenced: fencing of n1 by n2 (attempt {})", boot.value,
+  CHECK(why->now[1] == fmt::format("its earlier boot {} could not be fenced: fencing of n1 by n2 (attempt {})", boot.value,
                                    attempt.value));
   CHECK(c.chain(*why, zero).back() == "+1 n1 is lost: silent");
 }
@@ -255,7 +255,7 @@ TEST_CASE("why a group is as it is: its members, one after the other") {
 
 TEST_CASE("what no node may run belongs nowhere, also if it never had a place") {
   told c;
-  CHECK(explain(c.s, c.history, "db")->now == lines{"nobody has decided yet where db belongs"});
+  CHECK(explain(c.s, c.history, "db")->now == lines{"db is not placed yet"});
   for (auto n : {"n1", "n2", "n3"})
     c.operator_says(command::directive{.kind = command::directive_kind::standby, .subject = n});
   CHECK(explain(c.s, c.history, "db")->now == lines{"db is not assigned to any node"});
@@ -280,7 +280,7 @@ TEST_CASE("what is no longer configured: what has failed and what was said of it
     auto& failed = why.now[why.now.size() - 2];
     CHECK(failed.starts_with("db failed once on n1, last "));
     CHECK(failed.ends_with(" (no longer configured; run `troupe cleanup db` to clear it)"));
-    CHECK(why.now.back() == "db is requested to run on n3, by alice (1000) (no longer configured; `troupe unmove db` lifts it)");
+    CHECK(why.now.back() == "db is requested to run on n3, by alice (1000) (no longer configured; run `troupe unmove db` to clear it)");
   };
   auto held = explain(c.s, c.history, "db"); // what has failed has to be stopped there
   REQUIRE(held);
@@ -298,7 +298,7 @@ TEST_CASE("what is no longer configured: what has failed and what was said of it
   auto group = explain(c.s, c.history, "front");
   REQUIRE(group);
   CHECK(group->now == lines{"front is no longer configured", "front is requested to run on n3, by alice (1000) (no longer "
-                                                             "configured; `troupe unmove front` lifts it)"});
+                                                             "configured; run `troupe unmove front` to clear it)"});
 }
 
 TEST_CASE("what the history has lost is named; what is nowhere is nothing") {

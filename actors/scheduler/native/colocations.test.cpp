@@ -15,14 +15,14 @@ TEST_CASE("colocations that run in a circle: what must be apart is, and what mus
   world w(c);
   CHECK(w.at("c") == "n1"); // the last one of the chain that begins with a
   CHECK(w.places("b a") == "n1, n2");
-  CHECK(lines_of(w.why("a"))[1] == "  n1: -infinity (apart from c, which is on n1 -infinity)");
+  CHECK(lines_of(w.why("a"))[1] == "  n1: not allowed (must not run with c, which is on n1)");
   w.commit();
   CHECK_FALSE(w.commit());
   c.colocations = {with("a", "b", 39), with("b", "c"), with("c", "a")};
   c.locations = {prefers("a", "n2", 1000), prefers("c", "n1", 5000)};
   world v(c);
   CHECK(v.places("c b a") == "n1, n1, n1");
-  CHECK(lines_of(v.why("a"))[2] == "  n2: -infinity (location of a on n2 1000, with c, which is on n1 -infinity)");
+  CHECK(lines_of(v.why("a"))[2] == "  n2: not allowed (location of a on n2: 1000; must run with c, which is on n1)");
 }
 
 TEST_CASE("in a circle, where the one that is placed first would also have liked to be forbids nobody else that node") {

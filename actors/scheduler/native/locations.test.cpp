@@ -35,7 +35,7 @@ TEST_CASE("a service goes where its condition holds, and follows what agents say
   CHECK(w.at("vip") == "n3"); // by its configured site
   auto why = lines_of(w.why("vip"));
   CHECK(why.at(1).find("location of vip where") == std::string::npos);
-  CHECK(why.at(3).find("location of vip where site == berlin 10") != std::string::npos);
+  CHECK(why.at(3).find("location of vip where site == berlin: 10") != std::string::npos);
   w.commit();
   says(w, "n3", "site", "paris"); // an agent's word goes before the configuration's
   says(w, "n3", "pingd", "0");
@@ -53,7 +53,7 @@ TEST_CASE("who needs a ticket runs, or is promoted, only while it is granted") {
     w.log.say(command::attributes{{{{}, command::lifetime::forever, "ticket:berlin", std::move(is)}}});
   };
   CHECK(w.places("vip db") == "-, n1 n2");
-  CHECK(lines_of(w.why("vip")).at(1).find("ticket berlin is not granted -infinity") != std::string::npos);
+  CHECK(lines_of(w.why("vip")).at(1).find("not allowed (ticket berlin is not granted") != std::string::npos);
   CHECK(cluster::missed_tickets(w.log.s).size() == 2);
   says("granted");
   CHECK(w.places("vip db") == "n1, n1* n2");

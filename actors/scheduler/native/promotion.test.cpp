@@ -217,8 +217,8 @@ TEST_CASE("promotable: what is with it counts as well, and why says how much") {
   w.scores("n2", "2"); // not so much better that vip, which is there, would go
   CHECK(w.at("redis") == "n1* n2");
   auto said = lines_of(w.why("redis"));
-  CHECK(said[1] == "* n1: 2, promotion score 1, in all 3 (stickiness 1, promotion score 1)");
-  CHECK(said[2] == "* n2: 3, promotion score 2 (stickiness 1, promotion score 2)");
+  CHECK(said[1] == "* n1: score 2, promotion score 1, with constraints 3 (stickiness: 1; promotion score: 1)");
+  CHECK(said[2] == "* n2: score 3, promotion score 2 (stickiness: 1; promotion score: 2)");
   w.scores("n2", "10");
   CHECK(w.at("redis") == "n1 n2*");
 }

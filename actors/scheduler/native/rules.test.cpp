@@ -48,7 +48,7 @@ TEST_CASE("priority decides who is placed first, and so who gets the only place"
   world w(c);
   CHECK(w.places("b a") == "n1, -");
   CHECK(w.why("a").rule == decided_by::no_node);
-  CHECK(lines_of(w.why("a"))[1] == "  n1: -infinity (apart from b, which is on n1 -infinity)");
+  CHECK(lines_of(w.why("a"))[1] == "  n1: not allowed (must not run with b, which is on n1)");
 }
 
 TEST_CASE("what is unmanaged stays where it may be active, else it is nowhere") {
@@ -151,9 +151,9 @@ TEST_CASE("the text of a decision") {
   std::string text;
   for (auto& line : lines_of(w.why("db"))) text += line + "\n";
   CHECK(text == "db: on n2: highest score\n"
-                "  n1: 1 (stickiness 1)\n"
-                "* n2: 50 (location of db on n2 50)\n"
-                "  n3: -infinity (location of db on n3 -infinity)\n");
+                "  n1: score 1 (stickiness: 1)\n"
+                "* n2: score 50 (location of db on n2: 50)\n"
+                "  n3: not allowed (location of db on n3)\n");
   CHECK_FALSE(explain(w.placed(), resource_name{"nobody"}));
 }
 

@@ -141,7 +141,7 @@ TEST_CASE("a promotion waits until all have been told, and the round until it is
   CHECK(c.ready.waiting().at(redis).front().why == hold::notices);
   c.told("n1");
   CHECK(c.go().empty());
-  CHECK(text_of(c.ready.waiting().at(redis).front()).ends_with("are told first; the instance on n2 has not answered yet"));
+  CHECK(text_of(c.ready.waiting().at(redis).front()).ends_with("are being notified; the instance on n2 has not answered yet"));
   c.told("n2");
   CHECK(c.go() == lines{"turn before"});
   CHECK(c.go() == lines{"promote n2"});

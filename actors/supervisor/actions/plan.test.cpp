@@ -82,7 +82,7 @@ TEST_CASE("what if a node fails: it is fenced, and what it ran comes up elsewher
   auto p = plan_of(w.log.s, {.configuration = {}, .failing = {node_name{"n1"}}, .standby = {}});
   CHECK(text(p) == lines{"1 fence n1 with ipmi-n1, executed by n2", "1 db: n1 -> n2", "1 redis: n1, n2, n3 -> n2, n3",
                          "1 web: n1 -> n2", "2 start db on n2", "3 start web on n2"});
-  CHECK(p.steps[0].because == "may still run there");
+  CHECK(p.steps[0].because == "node unclean");
 }
 
 TEST_CASE("what returns after its fencing gets its part again when no fencing may still land there") {
@@ -129,9 +129,9 @@ TEST_CASE("what if a node fails that nothing can fence: what waits, and for what
   auto said = text(p);
   REQUIRE(said.size() == 9);
   CHECK(said[0] == "1 db: n1 -> n2");
-  CHECK(said[3] == "- db on n1 waits: what runs on n1 is not known until it is proved dead or returns");
-  CHECK(said[4] == "- db on n2 waits: what runs on n1 is not known until it is proved dead or returns");
-  CHECK(said[7] == "- web on n2 waits: what runs on n1 is not known until it is proved dead or returns");
+  CHECK(said[3] == "- db on n1 is blocked until n1 is fenced or rejoins");
+  CHECK(said[4] == "- db on n2 is blocked until n1 is fenced or rejoins");
+  CHECK(said[7] == "- web on n2 is blocked until n1 is fenced or rejoins");
   CHECK(said[8] == "- n1: no fence device is configured. To continue, power the node off and run `troupe fence n1 --confirmed-off --reason TEXT`");
 }
 
@@ -161,7 +161,7 @@ TEST_CASE("fencing is off: it is taken for dead") {
   }());
   auto p = plan_of(w.log.s, {.configuration = {}, .failing = {node_name{"n1"}}, .standby = {}});
   CHECK(text(p)[0] == "1 treat n1 as fenced");
-  CHECK(p.steps[0].because == "fencing is off");
+  CHECK(p.steps[0].because == "fencing disabled");
   CHECK(p.waits.empty());
 }
 
@@ -239,7 +239,7 @@ TEST_CASE("what is under way is assumed to succeed") {
   w.log.stop("redis", "n3");
   auto p = plan_of(w.log.s);
   CHECK(text(p) == lines{"0 stop redis on n3"});
-  CHECK(p.steps[0].because == "under way");
+  CHECK(p.steps[0].because == "in progress");
 }
 
 TEST_CASE("the first steps of a plan, and the state after them") {
@@ -285,8 +285,8 @@ TEST_CASE("a new target that an operator's word goes before is said to change no
   for (auto& r : next.resources) r.target = config::role::stopped;
   auto p = plan_of(w.log.s, {.configuration = next, .failing = {}, .standby = {}});
   CHECK(p.others ==
-        lines{"redis stays started, by an operator's word that goes before its target (stopped): `troupe start "
-              "redis --as-configured` lifts it"});
+        lines{"redis stays started: a request overrides its target (stopped). Run `troupe start "
+              "redis --as-configured` to clear it"});
   CHECK(plan_of(w.log.s).others.empty());
 }
 

@@ -23,8 +23,7 @@ TEST_CASE("what can be neither started nor stopped has one node fenced, and not 
     CHECK(c.why("n2") == fence_wait::broken_resource);
     CHECK(
         c.text() ==
-        "redis failed to stop on n2, and it also failed to start there and on n1. n2 is not fenced for it: "
-        "mend redis, then `troupe cleanup redis` stops it once more (n2 is fenced if it fails again); or `troupe fence "
+        "redis failed to stop on n2, and it also failed to start there and on n1. n2 is not fenced for it. Fix redis, then run `troupe cleanup redis` to retry the stop (n2 is fenced if it fails again). Or run `troupe fence "
         "n2`");
     SUBCASE("an operator may have it fenced") {
       command::fence_attempt order{node_name{"n2"}, c.s.node("n2").boot, node_name{"n3"}, c.s.session("n3"), 1};
@@ -118,8 +117,7 @@ TEST_CASE("what cannot be stopped here and there has one node fenced, and not th
     CHECK(c.look().empty());
     CHECK(c.why("n2") == fence_wait::broken_resource);
     CHECK(c.text() ==
-          "redis failed to stop on n2, as it just did on n1. n2 is not fenced for it: mend redis, then "
-          "`troupe cleanup redis` stops it once more (n2 is fenced if it fails again); or `troupe fence n2`");
+          "redis failed to stop on n2, as it just did on n1. n2 is not fenced for it. Fix redis, then run `troupe cleanup redis` to retry the stop (n2 is fenced if it fails again). Or run `troupe fence n2`");
   }
   SUBCASE("its agent is gone: no node is fenced for another of the same agent either") {
     breaks_on("db", "n1", 5);
@@ -167,8 +165,7 @@ TEST_CASE("what another boot has not mended has its node fenced no second time")
     CHECK(c.why("n2") == fence_wait::broken_resource);
     CHECK(c.text("n2") ==
           "redis failed to stop on n2, although n2 was just fenced for the same failure. n2 is not fenced for "
-          "it: mend redis, then `troupe cleanup redis` stops it once more (n2 is fenced if it fails again); or `troupe "
-          "fence n2`");
+          "it. Fix redis, then run `troupe cleanup redis` to retry the stop (n2 is fenced if it fails again). Or run `troupe fence n2`");
     SUBCASE("nor is another node, where it is so") {
       c.s.run("redis", "n4");
       cannot_be_stopped("n4");
@@ -227,8 +224,7 @@ TEST_CASE("one that dies with something that is still to be stopped has died wit
     CHECK(c.why("n2") == fence_wait::broken_resource);
   }
   CHECK(c.text("n2") ==
-        "db2 failed to stop on n2, although n2 was just fenced for the same failure; so did db3, although n2 was just fenced for the same failure; so did redis, although n2 was just fenced for the same failure. n2 is not fenced for them: mend them, "
-        "then `troupe cleanup --node n2` stops them once more (n2 is fenced if it fails again); or `troupe fence n2`");
+        "db2 failed to stop on n2, although n2 was just fenced for the same failure; so did db3, although n2 was just fenced for the same failure; so did redis, although n2 was just fenced for the same failure. n2 is not fenced for them. Fix them, then run `troupe cleanup --node n2` to retry the stop (n2 is fenced if it fails again). Or run `troupe fence n2`");
 }
 
 TEST_CASE("nobody is fenced for what the cluster did not start, as long as nothing waits for its end") {
@@ -243,7 +239,7 @@ TEST_CASE("nobody is fenced for what the cluster did not start, as long as nothi
   CHECK(c.why("n2") == fence_wait::broken_resource);
   CHECK(c.text("n2") ==
         "db failed to stop on n2, where the cluster did not start it; it runs on n1 as planned. n2 is not "
-        "fenced for it: mend db, then `troupe cleanup db` stops it once more; or `troupe fence n2`");
+        "fenced for it. Fix db, then run `troupe cleanup db` to retry the stop. Or run `troupe fence n2`");
   SUBCASE("it is to start elsewhere, and may not while it runs there") {
     c.s.stop("db", "n1");
     c.s.done("db", "n1");

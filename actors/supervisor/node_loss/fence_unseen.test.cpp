@@ -23,9 +23,9 @@ TEST_CASE("a new resource whose agent is broken has no node fenced, not after a 
   for (const auto* node : {"n1", "n3", "n4"}) c.s.probe(node, "web");
   agent_fails(c, "web", "n2");
   CHECK(c.look().empty());
-  CHECK(c.text() == "web failed to stop on n2, where its probe also failed and it has never joined running. n2 is not "
-                    "fenced for it: mend web, then `troupe cleanup web` stops it once more; or `troupe "
-                    "fence n2`");
+  CHECK(c.text() ==
+        "web failed to stop on n2, where its probe also failed and it was never seen running. n2 is not "
+        "fenced for it. Fix web, then run `troupe cleanup web` to retry the stop. Or run `troupe fence n2`");
   c.s.operator_says(command::cleanup{});
   c.s.stop("web", "n2");
   c.s.done("web", "n2", command::act_end::failed, 1);

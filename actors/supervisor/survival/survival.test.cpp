@@ -132,6 +132,7 @@ TEST_CASE("no promise when the configuration prevents a failover") {
 TEST_CASE("a promoted instance needs a successor") {
   auto c = fenced(3);
   c.resources[0].promotable.emplace();
+  c.resources[0].target = config::role::promoted;
   settled w(c);
   CHECK(w.obstacle().kind == kind::resources_down);
   w.note("n1", promotion_attribute(resource_name{"db"}), "10");

@@ -46,18 +46,18 @@ TEST_CASE("why: how it stands, the chain, the place, what waits") {
   CHECK(cli::why_text(e) == R"(db runs on n2
 it is assigned to n2
 
-because
+Causes, newest first
   1970-01-01 00:01:11.000Z  #71  start db on n2 (recovery)  <- #69, #70
   1970-01-01 00:01:10.000Z  #70  boot 4 of n1 is dead (power) (result)
-  1970-01-01 00:00:07.000Z  #7   standby n3 -- alice (1000) at n2 -- refused: unknown node
+  1970-01-01 00:00:07.000Z  #7   REJECTED: standby n3 (unknown node) -- alice (1000) at n2
   #69, #3 are no longer in this node's history. Try another node.
 
-place
+Placement
   db: on n2: highest score
   * n2: 101 (stickiness 1)
     n3: standby
 
-waits
+Waiting
   db on n2 waits: for a gate
   n1: no device
 )");
@@ -83,10 +83,10 @@ TEST_CASE("plan: what changes, what would be done, what would not") {
   auto p = small_plan();
   CHECK(cli::ends_well(p));
   CHECK(cli::plan_text(p) == R"(Planned steps
-  -  stop redis on n3                   under way
+  -  stop redis on n3                       under way
   1  fence n1 with ipmi-n1, executed by n2  may still run there
-     db: n1 -> n2                       highest score
-  2  start db on n2                     placement
+     db: n1 -> n2                           highest score
+  2  start db on n2                         placement
 )");
   p.fencing = config::fencing_policy::none;
   p.changes = {{change_kind::added, "resource zed", {}, false},
@@ -96,7 +96,7 @@ TEST_CASE("plan: what changes, what would be done, what would not") {
   p.others = {"n1: no fence device"};
   p.left_out = 3;
   CHECK_FALSE(cli::ends_well(p));
-  CHECK(cli::plan_text(p) == R"(NO FENCING is configured: what may still run on a lost node waits for an operator
+  CHECK(cli::plan_text(p) == R"(NO FENCING is configured: if a node is lost, you must confirm that it is off before its resources fail over
 
 Changes to configuration version 12
   + resource zed

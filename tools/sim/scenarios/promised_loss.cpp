@@ -78,6 +78,7 @@ private:
       if (watchdogs) r.accepts.insert(config::proof_kind::watchdog);
     }
     cluster_.resources[1].promotable.emplace().score = 1;
+    cluster_.resources[1].target = config::role::promoted;
     auto& order = cluster_.orders.emplace_back();
     order.first = "db";
     order.then = "app";
@@ -90,13 +91,14 @@ private:
     const auto* running = world_->daemon_of(world_->inside().find(node));
     if (running == nullptr) return;
     console::status_place where{node, running->root(), std::make_shared<watching::actor_directory>(), "drill", check_};
-    running->root()->home_system().spawn([this, where](caf::event_based_actor* self) {
-      console::gather_status(self, where, [this](const console::answer& answer) {
+    auto ask = [this](caf::event_based_actor* self, const console::status_place& place) {
+      console::gather_status(self, place, [this](const console::answer& answer) {
         const auto* status = std::get_if<console::node_status>(&answer);
         if (status != nullptr && status->cluster && status->cluster->survives)
           promised_ = status->cluster->survives->tolerated_losses;
       });
-    });
+    };
+    running->root()->home_system().spawn(ask, where);
   }
 
   void inject_loss() {
