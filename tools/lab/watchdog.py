@@ -42,6 +42,7 @@ class Watchdog:
         self.timeout = USUAL
         self.due: float | None = None  # armed
         self.may_stop = False          # it was told so before it was closed
+        self.is_open = False
         DEVICE.touch()
         self.fuse = os.open("/dev/fuse", os.O_RDWR | os.O_CLOEXEC)
         options = f"fd={self.fuse},rootmode={MODE:o},user_id=0,group_id=0".encode()
@@ -72,6 +73,9 @@ class Watchdog:
         if what == GETATTR:
             return struct.pack("=QIIQQQQQQIIIIIIIIII", 1, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, MODE, 1, 0, 0, 0, 512, 0)
         if what == OPEN:
+            if self.is_open:
+                return errno.EBUSY
+            self.is_open = True
             if self.due is None:
                 self.due = time.monotonic() + self.timeout
             return struct.pack("=QII", 0, 1, 0)  # what is written comes here at once
@@ -81,6 +85,7 @@ class Watchdog:
             self.feed()
             return struct.pack("=II", size, 0)
         if what == RELEASE:
+            self.is_open = False
             self.release()
         if what in (RELEASE, FLUSH):
             return b""
