@@ -11,7 +11,7 @@ from lab.cluster import Cluster
 from project import BIN, TEST_AGENTS, TROUPE, TROUPED
 
 pytest_plugins = ["suite_plugin"]
-collect_ignore = ["readme_picture.py", "bench", "migration", "model", "services"]  # programs, not tests
+collect_ignore = ["readme_picture.py", "bench", "migration", "model", "services", "storage"]  # programs, not tests
 LABS = pytest.StashKey()
 
 

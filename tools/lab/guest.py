@@ -60,8 +60,8 @@ def debian_kernel(cache: pathlib.Path) -> pathlib.Path:
     return unpacked
 
 
-def initramfs(kernel: pathlib.Path, folder: pathlib.Path, more: tuple[str, ...] = ()) -> pathlib.Path:
-    """busybox, INIT, and the modules in the order in which they are loaded."""
+def initramfs(kernel: pathlib.Path, folder: pathlib.Path, more: tuple[str, ...] = (), init: str = INIT) -> pathlib.Path:
+    """busybox, `init`, and the modules in the order in which they are loaded."""
     root = folder / "initramfs"
     (root / "modules").mkdir(parents=True)
     known = {path.name.partition(".")[0].replace("-", "_"): path for path in kernel.rglob("*.ko*")}
@@ -80,7 +80,7 @@ def initramfs(kernel: pathlib.Path, folder: pathlib.Path, more: tuple[str, ...] 
     for name in MODULES + more:
         take(name)
     shutil.copy("/bin/busybox", root)
-    (root / "init").write_text(INIT)
+    (root / "init").write_text(init)
     (root / "init").chmod(0o755)
     packed = folder / "initramfs.cpio"
     subprocess.run(f"find . | cpio --quiet -o -H newc > {packed}", shell=True, check=True, cwd=root)

@@ -1,0 +1,1 @@
+"""Storage tests on emulated machines with real kernels. tools/test-storage runs them."""
