@@ -43,6 +43,7 @@ struct told : script {
     last = cluster::apply(s, s.index().next(), c);
     REQUIRE_MESSAGE(last.answer.refused == refusal::none, name_of(last.answer.refused));
     history.push_back(history::event_of(s.index(), c, last.answer.refused));
+    link_results(history.back(), history);
     return s.index();
   }
   log_index assigned(const char* r, const char* n, std::vector<log_index> causes) {
@@ -88,11 +89,10 @@ TEST_CASE("why a service runs where it runs: from its start to the node that was
   auto why = explain(c.s, c.history, "db");
   REQUIRE(why);
   CHECK(why->now == lines{"db runs on n2", "db is assigned to n2"});
-  auto boot = c.node("n1").boot.value;
-  CHECK(c.chain(*why, zero) == lines{"+9 n2 reports: db act " + std::to_string(zero.value + 8) + " done <- 8",
-                                     "+8 start db on n2 <- 5 7",
-                                     fmt::format("+7 boot {} of n1 is dead (power): off, read back as off <- 6", boot),
-                                     "+6 fencing of n1 by n2, level 1 <- 4", "+5 assigned: db -> n2 <- 4",
+  CHECK(c.chain(*why, zero) == lines{"+9 db started on n2 <- 8",
+                                     "+8 starting db on n2 <- 5 7",
+                                     "+7 n1 fenced: off, read back as off <- 6",
+                                     "+6 fencing of n1 started by n2 <- 4", "+5 db assigned to n2 <- 4",
                                      "+4 n1 is lost: no answer for 2.1s"});
   CHECK(why->forgotten.empty());
   CHECK(why->placement.at(0) == "db: on n2: only allowed node");
@@ -158,7 +158,7 @@ TEST_CASE("why a node was gone that is back: what its last boot died of") {
   REQUIRE(why->now.size() >= 2);
   CHECK(why->now[0] == "n1 is online");
   CHECK(why->now[1] == fmt::format("its earlier boot {} was fenced: fencing of n1 by n2 (attempt {})", boot.value, attempt.value));
-  CHECK(c.chain(*why, zero) == lines{"+3 boot 1 of n1 is dead (power) <- 2", "+2 fencing of n1 by n2, level 1 <- 1", "+1 n1 is lost: silent"});
+  CHECK(c.chain(*why, zero) == lines{"+3 n1 fenced <- 2", "+2 fencing of n1 started by n2 <- 1", "+1 n1 is lost: silent"});
 }
 
 TEST_CASE("why a node that is here gets less than others") {
@@ -183,11 +183,11 @@ TEST_CASE("why a node is away that was called gone for good, until it is back") 
   cluster::heir n1{node_name{"n1"}, journal_id{7}, c.node("n1").machine, c.s.config().value.nodes[0].key,
                    c.s.config().value.nodes[0].addresses};
   REQUIRE(cluster::begin_lineage(c.s, {}, n1, {{node_name{"n2"}, "burnt"}, {node_name{"n3"}, "sold"}}, "root", {}) == "");
-  c.history.push_back({.index = c.s.index(), .what = "the recovery"});
+  c.history.push_back({.index = c.s.index(), .data = {.kind = event_kind::cluster_recovered}});
   auto why = explain(c.s, c.history, "n2").value();
   CHECK(why.now == lines{"n2 was declared permanently lost by `troupe recover`"});
   REQUIRE(why.chain.size() == 1);
-  CHECK(why.chain[0].what == "the recovery");
+  CHECK(why.chain[0].data.kind == event_kind::cluster_recovered);
   CHECK(explain(c.s, c.history, "n1")->now == lines{"n1 is online"});
   REQUIRE(c.join("n2", 2) == refusal::none);
   c.lose("n2");
@@ -248,7 +248,7 @@ TEST_CASE("why a group is as it is: its members, one after the other") {
   REQUIRE(why);
   CHECK(why->subject == "front");
   CHECK(why->now == lines{"db runs on n2", "db is assigned to n2", "redis is assigned to n2"});
-  CHECK(c.chain(*why, zero).back() == "+1 assigned: db -> n2; redis -> n2");
+  CHECK(c.chain(*why, zero).back() == "+1 db assigned to n2; redis assigned to n2");
   CHECK(why->placement.at(0).starts_with("db: on n2: "));
   CHECK(std::any_of(why->placement.begin(), why->placement.end(), [](auto& l) { return l.starts_with("redis: on n2: "); }));
 }

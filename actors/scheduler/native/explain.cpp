@@ -183,6 +183,13 @@ std::string_view state_text(node_use u) {
   return "";
 }
 
+// JSON keeps the engine's own names for these rules.
+std::string rule_text(const std::string& rule) {
+  if (rule == "migration-threshold") return "failure-threshold reached";
+  if (rule == "not_managed_default") return "unmanaged";
+  return rule == "keeps-only" ? "not running there yet" : rule;
+}
+
 std::string line_of(const node_reasons& n) {
   std::string text = fmt::format("{} {}: ", n.chosen ? "*" : " ", n.node.text);
   bool banned = n.total <= -score::limit;
@@ -200,7 +207,7 @@ std::string line_of(const node_reasons& n) {
   if (n.promotion && n.rank != *n.promotion && n.rank >= 0) text += ", with constraints " + score_text(n.rank);
   std::string parts;
   for (auto& p : n.parts) {
-    parts += (parts.empty() ? "" : "; ") + p.rule;
+    parts += (parts.empty() ? "" : "; ") + rule_text(p.rule);
     if (!banned || n.out == ruled_out::by_use || p.value > -score::limit) parts += ": " + score_text(p.value);
   }
   return parts.empty() ? text : text + " (" + parts + ")";

@@ -118,7 +118,7 @@ TEST_CASE("a node that was fenced gets nothing new while the fencing may still l
   CHECK(here.use == node_use::gated);
   CHECK(here.out == ruled_out::by_score);
   CHECK(lines_of(w.why("only"))[1] ==
-        "  n1: not allowed, takes no new resources while a fence action may take effect (keeps-only)");
+        "  n1: not allowed, takes no new resources while a fence action may take effect (not running there yet)");
   w.log.clock += 11s; // late-margin
   w.log.say(command::tick{});
   CHECK(w.places("a only") == "n1, n1");

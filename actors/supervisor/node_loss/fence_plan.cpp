@@ -143,7 +143,8 @@ std::string breakage_text(const broken_resource& why, const node_name& node) {
 
 using namespace fence_detail;
 
-std::string spared_text(const std::vector<broken_resource>& why, const node_name& node) {
+// Why the node is not fenced for its failed stops, and what the operator can do.
+static std::string spared_text(const std::vector<broken_resource>& why, const node_name& node) {
   TROUPE_ASSERT(!why.empty(), "only what could not be stopped is spared");
   auto& first = why.front().resource.text;
   auto out = fmt::format("{} failed to stop on {}, {}", first, node.text, breakage_text(why.front(), node));

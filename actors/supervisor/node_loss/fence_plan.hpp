@@ -82,8 +82,6 @@ enum class fence_wait : std::uint8_t {
   costs_quorum,    // the node would stay off, and quorum depends on it
   draining,        // its resources are moved away before a power cycle
 };
-// Why the node is not fenced for the stops that failed there, of which there are some, and what an operator can do.
-std::string spared_text(const std::vector<cluster::broken_resource>& why, const node_name& node);
 
 struct fence_standing {
   node_name target;

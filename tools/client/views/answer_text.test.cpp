@@ -48,7 +48,7 @@ it is assigned to n2
 
 Causes, newest first
   1970-01-01 00:01:11.000Z  #71  start db on n2 (recovery)  <- #69, #70
-  1970-01-01 00:01:10.000Z  #70  boot 4 of n1 is dead (power) (result)
+  1970-01-01 00:01:10.000Z  #70  boot 4 of n1 is dead (power)
   1970-01-01 00:00:07.000Z  #7   REJECTED: standby n3 (unknown node) -- alice (1000) at n2
   #69, #3 are no longer in this node's history. Try another node.
 

@@ -30,7 +30,7 @@ std::string what_of(const console::event& e) {
   auto text = console::display_text(e);
   if (!e.user.empty())
     text += " -- " + e.user + " at " + e.node;
-  else if (e.why != reason::none)
+  else if (e.why != reason::none && e.why != reason::result)
     text += " (" + std::string(plain_text(e.why)) + ")";
   if (!e.causes.empty()) text += "  <- " + numbers(e.causes);
   return text;

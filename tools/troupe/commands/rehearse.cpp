@@ -62,7 +62,7 @@ public:
     for (const auto& n : config_.nodes) out.push_back(without(lost_thing::node, n.name.text, {n.name}));
     pairs(out);
     for (const auto& d : config_.devices) out.push_back(without_device(d, out));
-    for (const auto& n : networks_of(config_, calm_.dead_addresses)) out.push_back(without_network(n));
+    for (const auto& n : networks_of(config_, calm_.dead_addresses)) out.push_back(without_network(n, out));
     return out;
   }
 
@@ -111,7 +111,14 @@ private:
                               {nodes[i].name, nodes[j].name}));
   }
 
-  // `known`: the losses of all nodes come first.
+  // `known`: the losses of all nodes come first. That of an offline node was not rehearsed.
+  static std::vector<node_name> online_among(std::vector<node_name> nodes, const std::vector<loss>& known) {
+    std::erase_if(nodes, [&](const node_name& n) {
+      return !std::ranges::find(known, n.text, &loss::name)->not_rehearsed.empty();
+    });
+    return nodes;
+  }
+
   loss without_device(const config::fence_device& d, const std::vector<loss>& known) {
     auto rest = config_;
     std::erase_if(rest.devices, [&](const config::fence_device& other) { return other.name == d.name; });
@@ -121,14 +128,12 @@ private:
                          judge_loss(lost_thing::node, t.text, rest, calm_, {{t}, plan(rest, {t})}, times_)});
     auto out = judge_device(d.name, targets);
     if (std::ranges::count(calm_.last_sbd_disks, d.name) == 0) return out;
-    auto online = d.targets;
-    std::erase_if(online, [&](const node_name& t) {
-      return !std::ranges::find(known, t.text, &loss::name)->not_rehearsed.empty();
-    });
+    auto online = online_among(d.targets, known);
     auto reset = judge_loss(lost_thing::device, d.name.text, rest, calm_, {online, plan(rest, online)}, times_);
     reset.resets = true;
     reset.waiting = out.waiting;
-    reset.why = "if one disk fails, sbd resets every node that uses it (use three working disks)";
+    reset.why = "if one disk fails, sbd resets every node that uses it";
+    reset.remedy = "Use three working disks.";
     return reset;
   }
 
@@ -147,15 +152,16 @@ private:
     return worse;
   }
 
-  loss without_network(const network& n) {
+  loss without_network(const network& n, const std::vector<loss>& known) {
     if (n.only_here.empty() && !n.unreachable.empty())
       return {lost_thing::network, n.name, {}, 0, "already down: this node cannot reach " + n.unreachable.front().text};
     if (n.only_here.empty()) return {lost_thing::network, n.name, {}, 0, "the nodes use their other network"};
+    if (config_.nodes.size() == 2 && online_among({config_.nodes[0].name, config_.nodes[1].name}, known).size() == 1)
+      return {lost_thing::network, n.name, {}, 0, "only one node is online"};
     if (auto out = between_two(n)) return *out;
-    auto out = without(lost_thing::network, n.name, n.only_here);
+    auto out = without(lost_thing::network, n.name, online_among(n.only_here, known));
     if (count_of(out, fate::down) > 0)
-      out.why += std::string(out.why.empty() ? "" : "; ") +
-                 (calm_.dead_addresses.empty() ? "add a second network" : "repair the other network");
+      out.remedy = calm_.dead_addresses.empty() ? "Add a second network." : "Repair the other network.";
     return out;
   }
 

@@ -35,6 +35,7 @@ struct loss {
   std::vector<node_name> waiting{}; // of a device: nodes whose loss would wait for an operator without it
   std::string not_rehearsed{};      // why not; then there is nothing else
   std::optional<console::failover_obstacle> obstacle{};
+  std::string remedy{};
   bool resets = false; // of an SBD device: the loss of one disk resets its targets
 };
 

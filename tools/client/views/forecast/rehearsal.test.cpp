@@ -85,8 +85,7 @@ TEST_CASE("how long a service is away: noticed, proved dead, and its start after
   CHECK(l.harmed[2] == cli::service_fate{cache, fate::reduced, {n2}, {}});
   SUBCASE("a death that was assumed, or vouched for, says nothing of how long a device takes") {
     auto unfenced = history();
-    auto& proof = unfenced.back().what;
-    proof.replace(proof.find("(power)"), 7, "(assumed)");
+    unfenced.back().data.result = console::event_result::assumed;
     CHECK(cli::agent_times(c, unfenced).proved() == cli::length_of_time{20s, true});
   }
   SUBCASE("what stays, and is stopped because it comes after what moves, is away as well") {

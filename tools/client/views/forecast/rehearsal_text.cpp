@@ -56,7 +56,8 @@ std::string meaning_of(const loss& l) {
   if (!l.not_rehearsed.empty()) return "not rehearsed: " + l.not_rehearsed;
   std::string out = l.why;
   add(out, down_text(l));
-  if (l.obstacle && l.kind != lost_thing::network && !l.resets) add(out, "cause: " + words_of(*l.obstacle).cause);
+  bool obvious = l.obstacle && l.obstacle->kind == console::obstacle_kind::no_quorum && l.obstacle->node.empty();
+  if (l.obstacle && !obvious && l.remedy.empty()) add(out, "cause: " + words_of(*l.obstacle).cause);
   if (auto moves = those(l, fate::moves); !moves.empty())
     add(out, "moves: " + named(moves, [](const service_fate& s) {
                return fmt::format("{} to {} ({})", s.service.text, names_of(s.to), time_text(s.away));
@@ -67,6 +68,7 @@ std::string meaning_of(const loss& l) {
              }));
   if (auto reduced = those(l, fate::reduced); !reduced.empty())
     add(out, "fewer instances: " + named(reduced, [](const service_fate& s) { return s.service.text; }));
+  if (!l.remedy.empty()) out += ". " + l.remedy;
   return out.empty() ? "no resource is interrupted" : out;
 }
 
