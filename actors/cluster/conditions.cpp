@@ -21,11 +21,10 @@ std::map<std::pair<std::string, bool>, std::string> missed_tickets(const state& 
 }
 
 const std::string* known_of(const state& s, const node_name& node, const std::string& attribute) {
-  static const std::string full = "cluster", light = "remote", guest = "container"; // as the field calls them
   if (attribute == config::node_itself || attribute == "#uname") return &node.text;
   if (attribute == "#kind") {
     auto* n = config::find_node(s.config().value, node);
-    return !n || !n->light ? &full : n->runs_in.empty() ? &light : &guest;
+    return n ? &config::kind_name(*n) : &config::kind_name({});
   }
   if (attribute.starts_with(config::ticket_prefix)) {
     static const std::string granted{name_of(command::ticket_state::granted)};

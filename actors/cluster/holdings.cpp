@@ -156,6 +156,11 @@ bool holds_anything(const state& s, const node_name& node) {
   return any;
 }
 
+bool is_unclean_if_lost(const state& s, const node_name& node) {
+  auto* configured = config::find_node(s.config().value, node);
+  return (configured && configured->always_fence) || holds_anything(s, node);
+}
+
 bool fencing_rests(const state& s, stamp now) {
   auto* all = s.find(directive_key{command::directive_kind::maintenance, ""});
   return all && (!all->value.expires || now < *all->value.expires);
@@ -163,7 +168,8 @@ bool fencing_rests(const state& s, stamp now) {
 
 bool may_be_revived(const state& s, const node_name& node) {
   auto* m = member_of(s, node);
-  if (!s.has(feature::empty_node_reboot) || !m || !std::holds_alternative<lost>(m->here) || holds_anything(s, node)) return false;
+  if (!s.has(feature::empty_node_reboot) || !m || !std::holds_alternative<lost>(m->here)) return false;
+  if (is_unclean_if_lost(s, node)) return false;
   if (config::is_witness(s.config().value, node)) return false; // other clusters may need its machine
   if (m->dead_up_to && m->boot <= *m->dead_up_to) return false;
   using kind = command::directive_kind;
@@ -192,7 +198,7 @@ bool needs_proof(const state& s, const node_name& node) {
   auto* m = member_of(s, node);
   if (!m || std::holds_alternative<under_suspicion>(m->here)) return false;
   if (m->dead_up_to && m->boot <= *m->dead_up_to) return false;
-  if (std::holds_alternative<lost>(m->here)) return holds_anything(s, node);
+  if (std::holds_alternative<lost>(m->here)) return is_unclean_if_lost(s, node);
   bool stuck = false;
   for_each_holder_on(s, node, [&](const holder_key& key, const holder& h) {
     stuck = stuck || (key.boot == m->boot && needs_death(h));

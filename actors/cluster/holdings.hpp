@@ -89,6 +89,8 @@ bool needs_death(const holder& h);
 
 // True if anything may be active on the node, on whatever boot.
 bool holds_anything(const state& s, const node_name& node);
+// The node must be fenced if it is lost: it may hold a resource, or it has `always-fence`.
+bool is_unclean_if_lost(const state& s, const node_name& node);
 
 // It is lost and holds nothing, so that nobody waits for a proof of its death. But its machine may have crashed and lie
 // there until it is switched on again, which is the last part of a fencing. Not while an operator has taken the node out

@@ -101,6 +101,12 @@ section_spec node_section() {
       key("runs-in", &node::runs_in, typed<resource_name>(name_of_resource()),
           "Makes the node a guest. Names the resource that is its virtual machine.")
           .since(feature::light_nodes),
+      key("always-fence", &node::always_fence, boolean(),
+          "Fence the node when it is lost, even if it runs no resource. Use it for hypervisors.")
+          .since(feature::always_fence),
+      key("opt-in", &node::opt_in, boolean(),
+          "The node runs and probes only the resources that a location assigns to it.")
+          .since(feature::opt_in_nodes),
       key("attributes", &node::attributes, parameters(),
           "Up to 64 node attributes for conditions and agents. Values from an agent or from `troupe attribute set` "
           "override them."),

@@ -18,6 +18,15 @@ static void check_guest(subject& s, const config::node& n) {
               "'" + n.name.text + "' is a guest: it is fenced by stopping '" + n.runs_in.text + "'", "remove it here");
 }
 
+static void check_always_fence(subject& s, const config::node& n) {
+  key_path at{"node", n.name.text, "always-fence"};
+  if (n.witness)
+    s.error(at, "a witness is never fenced", "remove it");
+  else if (n.runs_in.empty() && !config::can_be_proved_dead(s.c, n.name))
+    s.warning(at, "no fence device can power off " + n.name.text,
+              "add the node to the targets of a power fence device");
+}
+
 void check_light_nodes(subject& s) {
   auto full = static_cast<std::size_t>(std::ranges::count(s.c.nodes, false, &config::node::light));
   if (full > config::max_full_nodes)
@@ -26,6 +35,7 @@ void check_light_nodes(subject& s) {
             "set light = true on nodes that only run resources");
   for (const auto& n : s.c.nodes) {
     if (!n.runs_in.empty()) check_guest(s, n);
+    if (n.always_fence) check_always_fence(s, n);
     if (n.light && (n.voter || n.witness))
       s.error(key_path{"node", n.name.text, n.witness ? "witness" : "voter"}, "a light node cannot vote", "remove it");
   }

@@ -73,6 +73,8 @@ struct node {
   bool light = false;      // runs services, and neither votes nor keeps the log; a guest is one
   resource_name runs_in{}; // of a guest: the virtual machine that it is
   amounts capacity{};
+  bool always_fence = false; // it runs things that the cluster does not manage, so it is never safe to leave unfenced
+  bool opt_in = false;       // see unassigned_on()
   bool operator==(const node&) const = default;
 };
 

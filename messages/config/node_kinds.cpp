@@ -72,8 +72,48 @@ bool is_always_of(const location& l, const node_name& node) {
   return goes_by_names(l) && holds(*read_condition(l.where), {[&](const std::string&) { return &node.text; }, {}});
 }
 
+const std::string& kind_name(const node& n) {
+  static const std::string full = "cluster", light = "remote", guest = "container";
+  if (!n.light) return full;
+  return n.runs_in.empty() ? light : guest;
+}
+
+static bool depends_on_time(const condition& c) {
+  return c.kind == condition::what::date || c.kind == condition::what::calendar ||
+         std::ranges::any_of(c.parts, depends_on_time);
+}
+
+static bool assigns(const location& l, const node& n) {
+  if (l.weight < score{} || l.promoted || !l.score_of.empty()) return false;
+  if (!l.node.empty()) return l.node == n.name;
+  auto configured = [&](const std::string& name) -> const std::string* {
+    if (name == node_itself || name == "#uname") return &n.name.text;
+    if (name == "#kind") return &kind_name(n);
+    auto found = n.attributes.find(name);
+    return found == n.attributes.end() ? nullptr : &found->second;
+  };
+  auto where = read_condition(l.where);
+  return where && !depends_on_time(*where) && holds(*where, {configured, {}});
+}
+
+std::set<resource_name> unassigned_on(const cluster& c, const node& n) {
+  if (!n.opt_in) return {};
+  std::set<std::string_view> assigned;
+  for (const auto& l : c.locations)
+    if (assigns(l, n)) assigned.insert(l.what);
+  auto is_assigned = [&](const auto& name) { return assigned.contains(name.text); };
+  for (const auto& g : c.groups)
+    if (is_assigned(g.name) || std::ranges::any_of(g.members, is_assigned))
+      for (const auto& member : g.members) assigned.insert(member.text);
+  std::set<resource_name> out;
+  for (const auto& r : c.resources)
+    if (!is_assigned(r.name)) out.insert(out.end(), r.name);
+  return out;
+}
+
 std::set<resource_name> never_on(const cluster& c, const node_name& name) {
   std::set<resource_name> out;
+  if (const auto* self = find_node(c, name)) out = unassigned_on(c, *self);
   for (const auto& l : c.locations) {
     if (l.look || !l.weight.must_not() || l.promoted || !is_always_of(l, name)) continue;
     auto named = std::ranges::find_if(c.groups, [&](const group& g) { return g.name.text == l.what; });

@@ -34,8 +34,13 @@ std::set<node_name> neighbours(const cluster& c, const node_name& self);
 // The names of nodes alone say on which ones it counts.
 bool goes_by_names(const location& l);
 bool is_always_of(const location& l, const node_name& node);
-// What is neither looked for nor started there: what a location with `look = false` forbids, and on a guest the
-// machines of guests.
+// The value of `#kind` in a condition, in Pacemaker's words.
+const std::string& kind_name(const node& n);
+// The resources that no location assigns to an opt-in node. Empty for other nodes. Only the configuration decides,
+// never the time or an attribute that is set at run time: a probe must precede any change of the answer.
+std::set<resource_name> unassigned_on(const cluster& c, const node& n);
+// The resources that are neither probed nor started on the node: the unassigned ones, those banned with
+// `look = false`, and on a guest the machines of guests.
 std::set<resource_name> never_on(const cluster& c, const node_name& name);
 
 } // namespace troupe::config

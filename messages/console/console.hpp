@@ -254,6 +254,8 @@ struct member_line {
   bool shut_out = false;   // of the storage, until it is rebooted
   bool given_up = false;   // when the cluster was recovered, and has not come back since
   node_name cut_from{};    // a voter that it reaches only through a third node; of two ends of a link one says so
+  bool always_fence = false;
+  bool boot_is_dead = false; // fenced, also after a graceful shutdown
   bool operator==(const member_line&) const = default;
 };
 struct voter_line {

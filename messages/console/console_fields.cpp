@@ -242,6 +242,8 @@ static void fields(wire_fields& w, member_line& x) {
   w("shutOut", x.shut_out);
   w("givenUp", x.given_up);
   w("cutFrom", x.cut_from);
+  w("alwaysFence", x.always_fence);
+  w("bootIsDead", x.boot_is_dead);
 }
 static void fields(wire_fields& w, voter_line& x) {
   w("node", x.node);

@@ -86,6 +86,8 @@ struct Node {
   light @7 :Bool;
   runsIn @8 :Text $max(.maxName);
   capacity @9 :List(Amount) $maxItems(.maxAmounts);
+  alwaysFence @10 :Bool;
+  optIn @11 :Bool;
 }
 
 struct Agent {

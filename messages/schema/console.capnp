@@ -115,6 +115,8 @@ struct Member @0xf6d8b152a304c97e {
   shutOut @14 :Bool;
   cutFrom @15 :Text;
   givenUp @16 :Bool;
+  alwaysFence @17 :Bool;
+  bootIsDead @18 :Bool;
 }
 
 struct Voter @0x87e9c263b415da8f {

@@ -1,6 +1,7 @@
 #include "tools/agent_commands/cib_text.hpp"
 
 #include "agents/ocf/node_number.hpp"
+#include "tools/agent_commands/cluster_text.hpp"
 
 #include <fmt/format.h>
 #include <pugixml.hpp>
@@ -67,7 +68,7 @@ std::string cib_of(const console::node_status& s, const console::attribute_list&
       state.append_attribute("id") = number.c_str();
       state.append_attribute("uname") = name.c_str();
       state.append_attribute("in_ccm") = member ? "true" : "false";
-      state.append_attribute("crmd") = member ? "online" : "offline";
+      state.append_attribute("crmd") = is_reported_online(s, m) ? "online" : "offline";
       state.append_attribute("join") = member ? "member" : "down";
       auto transient = state.append_child("transient_attributes");
       transient.append_attribute("id") = number.c_str();

@@ -61,14 +61,15 @@ bool directed(const console::node_status& s, command::directive_kind kind, const
 }
 
 std::string node_xml(const console::node_status& s, const console::member_line& m) {
-  bool online = m.here == presence::joined;
+  bool online = is_reported_online(s, m);
   bool unclean = m.here == presence::lost || m.here == presence::suspected;
   return fmt::format(
-      R"(    <node name="{0}" id="{6}" online="{1}" standby="{2}" maintenance="{3}" pending="false" unclean="{4}" expected_up="{1}" is_dc="{5}" type="member"/>)"
+      R"(    <node name="{0}" id="{6}" online="{1}" standby="{2}" maintenance="{3}" pending="false" unclean="{4}" expected_up="{1}" is_dc="{5}" type="{7}"/>)"
       "\n",
       m.node.text, flag(online), flag(directed(s, command::directive_kind::standby, m.node.text)),
       flag(directed(s, command::directive_kind::maintenance, m.node.text)), flag(unclean),
-      flag(s.replica.leader == m.node), agents::ocf::node_number(m.node.text));
+      flag(s.replica.leader == m.node), agents::ocf::node_number(m.node.text),
+      m.light && m.always_fence ? "remote" : "member"); // Masakari must watch only hosts that are always fenced
 }
 
 // Agents grep for the attributes in this order, and that of PostgreSQL wants one between id and role.
@@ -86,6 +87,21 @@ std::string resource_xml(const console::node_status& s, const console::holder_li
 
 } // namespace
 
+bool is_reported_online(const console::node_status& s, const console::member_line& m) {
+  if (!m.always_fence) return m.here == presence::joined;
+  // A daemon without a session may still be replaying its log, and show a fencing that is long past.
+  return !m.boot_is_dead || !s.session || s.cluster->fencing == config::fencing_policy::off;
+}
+
+std::optional<std::string> controller_state(const console::node_status& s, const node_name& node) {
+  auto& members = members_of(s);
+  auto m = std::ranges::find(members, node, &console::member_line::node);
+  if (m == members.end() || m->here != presence::joined) return std::nullopt;
+  if (!has_quorum(s)) return "S_ELECTION";
+  if (!s.session) return "S_PENDING";
+  return s.replica.leader == node ? "S_IDLE" : "S_NOT_DC";
+}
+
 std::string monitor_xml(const console::node_status& s) {
   std::string out =
       "<?xml version=\"1.0\"?>\n<pacemaker-result api-version=\"2.25\" request=\"crm_mon\">\n  <summary>\n";
@@ -102,7 +118,7 @@ std::string monitor_text(const console::node_status& s) {
   std::string out = fmt::format("Current DC: {}\n", s.replica.leader.empty() ? "NONE" : s.replica.leader.text);
   for (auto& m : members_of(s))
     if (m.configured)
-      out += fmt::format("Node {}: {}\n", m.node.text, m.here == presence::joined ? "online" : "OFFLINE");
+      out += fmt::format("Node {}: {}\n", m.node.text, is_reported_online(s, m) ? "online" : "OFFLINE");
   for (auto& h : holders_of(s)) out += fmt::format("{}\t{} {}\n", h.resource.text, role_of(s, h), h.node.text);
   return out;
 }

@@ -16,6 +16,12 @@ std::string monitor_text(const console::node_status& s);
 // The same as a page that is loaded anew by itself.
 std::string page_of(const std::string& text, duration every);
 
+// Masakari evacuates a host as soon as it reads "offline". A node with `always-fence` is therefore reported as online
+// until it is fenced.
+bool is_reported_online(const console::node_status& s, const console::member_line& m);
+// crmadmin -S: the state that Pacemaker's controller would have. Unset: the node is not a member.
+std::optional<std::string> controller_state(const console::node_status& s, const node_name& node);
+
 std::vector<std::string> partition_of(const console::node_status& s); // crm_node -p: members, by name
 bool has_quorum(const console::node_status& s);                       // crm_node -q
 struct numbered {                                                     // crm_node -l

@@ -268,6 +268,17 @@ int do_it(const fence_order& o, const surroundings& from) {
   return say_why(o.target.text + " is not fenced yet. The request stays active; check `troupe status`.", timed_out);
 }
 
+int do_it(const controller_question& q, const surroundings& from) {
+  int code = ok;
+  auto node = meant(q.node, from, code);
+  if (!node) return code;
+  auto s = asked<console::node_status>(console::ask_status{}, code);
+  if (!s) return code;
+  auto state = controller_state(*s, *node);
+  if (!state) return say_why(node->text + " is not an online node of this cluster", error);
+  return print("Controller on " + node->text + " in state " + *state + ": ok\n"), ok;
+}
+
 // That of the Pacemaker whose ways the agents find here; it says which words they may use.
 int do_it(const version_question&, const surroundings&) {
   return print("Pacemaker 2.1.5\n"), ok;

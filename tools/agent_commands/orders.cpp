@@ -168,6 +168,13 @@ result<order> read_fencing(const word_list& said, const surroundings&) {
   return fence_order{node_name{*target}, *patience};
 }
 
+result<order> read_controller(const word_list& said, const surroundings&) {
+  static const std::vector<option> known{{'S', "status", takes::value}};
+  auto all = read_arguments(known, said);
+  if (!all || !has(*all, 'S')) return failure("Troupe's crmadmin supports only --status NODE");
+  return controller_question{node_name{*last_of(*all, 'S')}};
+}
+
 result<order> read_version(const word_list& said, const surroundings&) {
   static const std::vector<option> known{{'$', "version"}};
   auto all = read_arguments(known, said);
@@ -192,6 +199,7 @@ constexpr command_reader readers[] = {{"attrd_updater", read_attribute<read_attr
                                       {"crm_node", read_node},
                                       {"crm_resource", read_resource},
                                       {"crm_simulate", read_simulation},
+                                      {"crmadmin", read_controller},
                                       {"pacemakerd", read_version},
                                       {"stonith_admin", read_fencing}};
 

@@ -41,10 +41,13 @@ struct fence_order {     // stonith_admin
   node_name target{};
   duration patience{};
 };
-struct version_question {}; // pacemakerd
+struct version_question {};  // pacemakerd
+struct controller_question { // crmadmin
+  node_name node{};
+};
 
 using order = std::variant<attribute_order, node_question, resource_order, monitor_order, cib_question, plan_question,
-                           fence_order, version_question>;
+                           fence_order, version_question, controller_question>;
 
 // `command`: the name under which the program was called. An error: it is not understood, or this cluster has no such
 // thing.

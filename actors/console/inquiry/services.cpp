@@ -262,7 +262,7 @@ void proofs(cluster_status& out, const cluster::state& s) {
   for (auto& [key, m] : s.all<cluster::member_key>()) {
     left_over(out, s, key.node);
     bool suspected = std::holds_alternative<cluster::under_suspicion>(m.value.here);
-    if (!cluster::needs_proof(s, key.node) && !(suspected && cluster::holds_anything(s, key.node))) continue;
+    if (!cluster::needs_proof(s, key.node) && !(suspected && cluster::is_unclean_if_lost(s, key.node))) continue;
     proof_line line;
     line.node = key.node;
     line.boot = m.value.boot;

@@ -42,6 +42,23 @@ TEST_CASE("a service goes where its condition holds, and follows what agents say
   CHECK(w.at("vip") != "n3");
 }
 
+TEST_CASE("an opt-in node gets only the resources that a location assigns to it") {
+  auto c = cluster_of(2, {plain("a"), plain("b")});
+  c.groups = {{config::group_name{"g"}, {resource_name{"a"}, resource_name{"b"}}, config::clone_options{}}};
+  c.nodes[1].opt_in = true;
+  c.nodes[1].attributes = {{"role", "compute"}};
+  auto places_with = [&](const config::location& l) {
+    c.locations = {l};
+    return world(c).places("a b");
+  };
+  CHECK(places_with(where("g", "node == n1", 5)) == "n1, n1");
+  CHECK(places_with(where("g", "node == n2", -5)) == "n1, n1");
+  CHECK(places_with(where("g", "hour in 0-23", 5)) == "n1, n1");
+  CHECK(places_with(where("g", "role == compute", 0)) == "n1 n2, n1 n2");
+  c.groups[0].clone.reset();
+  CHECK(places_with(where("b", "node == n2", 5)) == "n2, n2");
+}
+
 TEST_CASE("who needs a ticket runs, or is promoted, only while it is granted") {
   auto db = plain("db");
   db.promotable = config::promotable_options{.max = 1, .node_max = 1, .score = 1};

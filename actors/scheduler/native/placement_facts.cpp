@@ -51,6 +51,7 @@ public:
     colocations();
     add_shared_attributes(f_, state_, c_);
     guests();
+    opt_in_nodes();
     failures();
     rests();
     storage();
@@ -269,6 +270,24 @@ private:
       for (auto& other : c_.nodes) names.insert(other.runs_in.text);
       for (auto& name : names)
         if (auto what = outer_.find(name)) refused_.push_back({resource_id{*what}, node_id{n}, why});
+    }
+  }
+
+  void opt_in_nodes() {
+    for (std::size_t n = 0; n < c_.nodes.size(); ++n) {
+      auto unassigned = config::unassigned_on(c_, c_.nodes[n]);
+      if (unassigned.empty()) continue;
+      auto why = origin("no location assigns it to opt-in node " + c_.nodes[n].name.text);
+      auto refuse = [&](const std::string& name) {
+        if (auto what = outer_.find(name)) refused_.push_back({resource_id{*what}, node_id{n}, why});
+      };
+      for (auto& g : c_.groups) {
+        if (!unassigned.contains(g.members.front())) continue;
+        refuse(g.name.text);
+        if (!g.numbered)
+          for (auto& member : g.members) unassigned.erase(member);
+      }
+      for (auto& name : unassigned) refuse(name.text);
     }
   }
 

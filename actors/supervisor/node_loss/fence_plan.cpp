@@ -187,7 +187,7 @@ std::vector<command::command> fence_plan::look(const state& s, const node_name& 
 void fence_plan::consider(const view& v, instant now, std::vector<command::command>& out) {
   if (consider_off_machine(v, now, out)) return;
   if (std::holds_alternative<under_suspicion>(v.node.here) && v.order == nullptr) {
-    if (holds_anything(v.s, v.target))
+    if (is_unclean_if_lost(v.s, v.target))
       wait(v, fence_wait::suspected,
            fmt::format("not fenced: too many nodes were lost at once. Check the network, or run `troupe fence {}`", v.target.text));
     return;

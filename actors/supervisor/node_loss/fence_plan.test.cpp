@@ -305,4 +305,16 @@ TEST_CASE("an executor that cannot be heard is given up after late-margin, and a
   CHECK(c.look_and_commit() == "n1 by n2 level 1; ");
 }
 
+TEST_CASE("an empty node in standby is fenced only with always-fence") {
+  for (bool always : {false, true}) {
+    auto nodes = four_nodes({device("ipmi")});
+    nodes.devices[0].reboot = false;
+    nodes.nodes[1].always_fence = always;
+    scene c(nodes);
+    c.s.operator_says(command::directive{.kind = command::directive_kind::standby, .subject = "n2"});
+    c.s.lose("n2");
+    CHECK(c.look_and_commit() == std::string(always ? "n2 by n3 level 1; " : ""));
+  }
+}
+
 } // namespace troupe::fence_plan_test

@@ -107,6 +107,8 @@ private:
   // draft_storage.cpp
   void shutter(const cib::resource& from, config::fence_device& d);
   void lock_manager(const cib::resource& from, config::resource& to);
+  bool replaced_by_evacuation(const cib::resource& from); // true: it is left out
+  void evacuation(const cib::resource& from, config::resource& to);
   void storage(); // when all devices and resources are known
 
   // draft_devices.cpp: devices are met in the CIB's order, and written when all are known, because levels are by target

@@ -102,6 +102,7 @@ void drafter::device(const cib::resource& from) {
   if (in_.nodes.size() > 0 && nodes_that_ban(from).size() == in_.nodes.size())
     return unused("disabled device", "the device is banned from all nodes");
   if (!in_.settings.fencing) return unused("fencing is off", "the device is unused because stonith-enabled=false");
+  if (replaced_by_evacuation(from)) return;
   auto ability = no_proof_(agent);
   auto why = ability.no_proof;
   bool shuts_out = ability.shuts_nodes_out;

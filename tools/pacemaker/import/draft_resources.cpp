@@ -88,6 +88,7 @@ config::parameters drafter::parameters(const cib::resource& from) {
 
 bool drafter::primitive(const cib::resource& from) {
   if (known(from.id).remote_connection) return connection(from), false;
+  if (replaced_by_evacuation(from)) return false;
   auto name = name_for(from, names_);
   if (!name) return false;
   auto& r = known(from.id);
@@ -112,6 +113,7 @@ bool drafter::primitive(const cib::resource& from) {
   to.agent = agent;
   to.params = parameters(from);
   lock_manager(from, to);
+  evacuation(from, to);
   if (takes_no_more_than_a_name(agent.standard) && !std::exchange(to.params, {}).empty())
     remark("parameters of a unit", fmt::format("{}: a unit or an init script takes no parameters; left out", from.id));
   for (auto& set : from.params)

@@ -21,10 +21,25 @@ TEST_CASE("remote nodes are light ones, and a guest runs in its machine") {
   CHECK_FALSE(anything_differs(d));
   REQUIRE(d.cluster.nodes.size() == 4);
   CHECK((d.cluster.nodes[2].light && d.cluster.nodes[2].runs_in.empty()));
+  CHECK(d.cluster.nodes[2].always_fence);
+  CHECK_FALSE(d.cluster.nodes[3].always_fence);
   CHECK(d.cluster.nodes[3].runs_in.text == "vm");
   CHECK(d.cluster.resources.size() == 2);
   CHECK(d.cluster.locations.at(0).node.text == "shop");
   CHECK(d.cluster.devices.at(0).targets == std::vector{node_name{"far"}, node_name{"n1"}, node_name{"n2"}});
+}
+
+TEST_CASE("the agents of OpenStack instance HA become one evacuation resource") {
+  auto d = drafted(cib_with(R"(<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>
+      <primitive id="evacuate" class="ocf" provider="openstack" type="NovaEvacuate"/>
+      <clone id="waits"><primitive id="wait" class="ocf" provider="openstack" type="nova-compute-wait"/></clone>)" +
+                            fence("all", "fence_xvm", {}) + fence("nova", "fence_compute", {})));
+  CHECK(anything_differs(d));
+  REQUIRE(d.cluster.resources.size() == 1);
+  CHECK(d.cluster.resources[0].agent == config::agent_ref{"ocf", "troupe", "nova-evacuate"});
+  CHECK(d.cluster.devices.size() == 1);
+  CHECK(d.cluster.nodes.at(0).attributes.empty());
+  CHECK(d.cluster.nodes.at(2).attributes == config::parameters{{"evacuation-state", "ready"}});
 }
 
 TEST_CASE("what hangs on the connection to a remote node differs") {

@@ -1,6 +1,7 @@
 // I3: after a reboot, a resource counts as probed on a node only when its agent has been called there. The judge
 // objects to the skipped probe itself. It does not wait for the rare run in which the system has started the resource.
 #include "actors/cluster/holdings.hpp"
+#include "messages/config/node_kinds.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 
@@ -51,6 +52,8 @@ private:
       return !l.look && (l.node.empty() || l.node == node) &&
              std::ranges::count(members_of(c, l.what), resource.text) != 0;
     };
+    if (const auto* n = config::find_node(c, node); n != nullptr && config::unassigned_on(c, *n).contains(resource))
+      return false;
     auto is_guest = [&](const config::node& n) { return n.name == node && !n.runs_in.empty(); };
     bool machine_in_guest =
         std::ranges::any_of(c.nodes, is_guest) && std::ranges::count(c.nodes, resource, &config::node::runs_in) != 0;
