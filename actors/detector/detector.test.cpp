@@ -235,7 +235,7 @@ TEST_CASE("a silent node: replica and watchers are told once that it is faulty, 
   CHECK(n1.opinions.back().is == standing::faulty);
   CHECK(n1.opinions.back().session == session_id{13});
   CHECK(n1.opinions.back().since > died);
-  CHECK(std::ranges::any_of(s.log.lines, [](auto& l) { return l.starts_with("n3 does not answer: n"); }));
+  CHECK(std::ranges::any_of(s.log.lines, [](auto& l) { return l.starts_with("n3 is not responding (reported by n"); }));
   s.nodes.at("n3").cut = false;
   s.run_for(5s);
   REQUIRE(n1.said.size() == 2);

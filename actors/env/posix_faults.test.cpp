@@ -32,7 +32,7 @@ TEST_CASE("what is no regular file is not touched") {
   CHECK(failed(*d, {sync_file{"absent"}}).what == "sync of absent: No such file or directory");
   CHECK(failed(*d, {rename_to{"absent", "b"}}).error_number == ENOENT);
   CHECK(failed(*d, {write_at{"big", max_file_size, bytes("x")}}).error_number == EFBIG);
-  CHECK(failed(*d, {set_size{"big", UINT64_MAX}}).what == "size 18446744073709551615 for big: File too large");
+  CHECK(failed(*d, {set_size{"big", UINT64_MAX}}).what == "resize of big to 18446744073709551615 bytes: File too large");
 }
 
 // Runs `body` in a child; its exit code. A test thread's limits and mounts must not be those of the other tests.
@@ -111,7 +111,7 @@ TEST_CASE("a full file system: the write fails, and what was there before is who
     if (!d) return 2;
     answer(**d, {write_at{"a", 0, bytes("kept")}, sync_file{"a"}});
     auto f = failed(**d, {set_size{"b", 128 * 1024}, sync_file{"b"}});
-    if (f.step != 0 || f.error_number != ENOSPC || f.what != "size 131072 for b: No space left on device") return 3;
+    if (f.step != 0 || f.error_number != ENOSPC || f.what != "resize of b to 131072 bytes: No space left on device") return 3;
     auto a = answer(**d, {remove_file{"b"}, read_all{"a"}, write_at{"c", 0, byte_buffer(30'000)}});
     return a.results[0] == bytes("kept") ? 0 : 4;
   });

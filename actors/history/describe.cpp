@@ -118,7 +118,7 @@ struct of_command {
     return {.kind = c.lifted ? kind::node_responding : kind::node_suspected, .node = c.node, .cause = c.evidence};
   }
   event_data operator()(const command::node_lost& c) {
-    auto silence = released_history::silence_in(c.evidence);
+    auto silence = c.silence.count() > 0 ? c.silence : released_history::silence_in(c.evidence);
     return {.kind = kind::node_lost, .node = c.node, .time = silence, .cause = c.evidence};
   }
   event_data operator()(const command::config_set& c) { return {.kind = kind::config_changed, .cause = c.note}; }

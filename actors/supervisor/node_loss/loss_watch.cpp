@@ -167,7 +167,8 @@ std::optional<verdict> loss_watch::judge_one(const cluster::state& s, const node
     return std::nullopt;
   } else if (missing <= duration{}) {
     auto code = suspended ? reason::mass_loss : why.host_answers ? reason::daemon_away : reason::node_silent;
-    out = verdict{code, command::node_lost{node, r.session, evidence_of(l, node, why)}};
+    auto silence = std::chrono::floor<std::chrono::milliseconds>(why.silence);
+    out = verdict{code, command::node_lost{node, r.session, evidence_of(l, node, why), silence}};
   } else {
     nearest_ = nearest_ ? std::min(*nearest_, missing) : missing;
   }

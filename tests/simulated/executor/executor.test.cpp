@@ -461,7 +461,7 @@ TEST_CASE("what goes on, for the console") {
   t.log([&] { t.s.start("db", "n1"); });
   t.advance(3s);
   auto said = t.console();
-  CHECK(said == "open, 1 under way; db: start (act " + std::to_string(t.s.open_act("db", "n1").value) + ") for 3s");
+  CHECK(said == "open, 1 under way; db: start (action " + std::to_string(t.s.open_act("db", "n1").value) + ") for 3s");
 }
 
 TEST_CASE("an instance's actor that crashes takes the executor with it") {

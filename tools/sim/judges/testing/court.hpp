@@ -68,9 +68,6 @@ struct court {
   void ends(machine_index m, const char* slice, const std::string& scope, const char* action) {
     judge->operation({now, m, 1, slice, scope, action, {}, 0, {}});
   }
-  void logged(const char* where, const char* text, machine_index m) {
-    judge->logged({now, m, env::log_level::info, where, text});
-  }
   void logged(env::log_kind kind, machine_index m, std::string_view instance = {}) {
     judge->logged({now, m, env::log_level::info, "test", "(text)", {kind, instance}});
   }
