@@ -1,6 +1,7 @@
 // Light nodes and guests: what they cannot be besides, and what a guest's machine must be like.
 #include "conf/validate/validation.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "messages/evacuation.hpp"
 
 #include <algorithm>
 
@@ -27,6 +28,16 @@ static void check_always_fence(subject& s, const config::node& n) {
               "add the node to the targets of a power fence device");
 }
 
+static void check_evacuation(subject& s, const config::node& n) {
+  auto found = n.attributes.find(std::string(evacuation_attribute));
+  if (found == n.attributes.end()) return;
+  key_path at{"node", n.name.text, "attributes"};
+  if (evacuation_state_named(found->second) != evacuation_state::ready)
+    s.error(at, "only the cluster may change evacuation-state", "set it to \"ready\", or remove it");
+  if (!n.always_fence)
+    s.error(at, "evacuation needs a node that is fenced whenever it is lost", "set always-fence = true");
+}
+
 void check_light_nodes(subject& s) {
   auto full = static_cast<std::size_t>(std::ranges::count(s.c.nodes, false, &config::node::light));
   if (full > config::max_full_nodes)
@@ -36,6 +47,7 @@ void check_light_nodes(subject& s) {
   for (const auto& n : s.c.nodes) {
     if (!n.runs_in.empty()) check_guest(s, n);
     if (n.always_fence) check_always_fence(s, n);
+    check_evacuation(s, n);
     if (n.light && (n.voter || n.witness))
       s.error(key_path{"node", n.name.text, n.witness ? "witness" : "voter"}, "a light node cannot vote", "remove it");
   }

@@ -56,8 +56,12 @@ std::span<const std::string_view> value_names(event_kind) {
                                                "notify_post_done",
                                                "cluster_recovered",
                                                "ticket_changed",
-                                               "log_forked"};
-  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::log_forked) + 1);
+                                               "log_forked",
+                                               "evacuation_started",
+                                               "evacuation_failed",
+                                               "evacuation_ended",
+                                               "evacuation_cleared"};
+  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::evacuation_cleared) + 1);
   return names;
 }
 

@@ -70,6 +70,10 @@ enum class event_kind : std::uint8_t {
   cluster_recovered,
   ticket_changed,
   log_forked,
+  evacuation_started,
+  evacuation_failed,
+  evacuation_ended,
+  evacuation_cleared,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };

@@ -16,7 +16,7 @@ std::string_view plain_text(refusal r) {
   case refusal::would_run_twice: return "too many instances would run";
   case refusal::would_promote_twice: return "too many instances would be promoted";
   case refusal::not_held: return "the resource is not active on the node";
-  case refusal::wrong_phase: return "the state of the resource does not allow this action";
+  case refusal::wrong_phase: return "not possible in the current state";
   case refusal::act_closed: return "the action is no longer in progress";
   case refusal::stale_join: return "the node has a newer session";
   case refusal::other_machine: return "another machine uses the same key";

@@ -164,6 +164,11 @@ std::string without_cause(const event_data& d) {
   case kind::notify_pre_done: return "pre-notifications sent to " + resource;
   case kind::notify_actions_done: return "sending post-notifications to " + resource;
   case kind::notify_post_done: return "post-notifications sent to " + resource;
+  case kind::evacuation_started: return "evacuation of " + node + " started";
+  case kind::evacuation_failed: return "evacuation of " + node + " is failing";
+  case kind::evacuation_ended:
+    return "evacuation of " + node + (d.result == event_result::ok ? " completed" : " abandoned");
+  case kind::evacuation_cleared: return node + " is back in service after its evacuation";
   case kind::ticket_changed: return "ticket " + d.name + " set to " + d.value;
   case kind::log_forked:
     return d.result == event_result::ok ? "split brain warning for " + node + " cleared"

@@ -137,6 +137,17 @@ constexpr kind_entry entries[] = {
      "To cancel, run {command}", "troupe fence {node} --take-back"},
 
     // Nodes
+    {evacuation_failing, "evacuation-failing", critical, scope::node, general,
+     "Evacuation of {node} is failing: {cause}", "{node} stays out of service",
+     "Fix the cause. To abandon the evacuation, run `troupe attribute set {node} evacuation-state done`"},
+    {evacuation_pending, "evacuation-pending", critical, scope::node, general,
+     "{node} was fenced, and its evacuation has not started",
+     "Its instances are down, and no resource starts on {node}", "Check that the evacuation resource is running"},
+    {evacuation_running, "evacuation-running", warning, scope::node, general,
+     "{node} was fenced, and its evacuation is in progress", "No resource starts on {node} until it is complete"},
+    {evacuation_done, "evacuation-done", notice, scope::none, general, "Evacuation of {node} has ended",
+     "{node} gets no instances until its compute service runs again"},
+
     {node_given_up, "node-given-up", warning, scope::node, general, "{node} was declared permanently lost", "",
      "Replace {node}, or remove it from cluster.toml. If the machine still exists, reboot it to rejoin"},
     {node_unclean, "node-unclean", warning, scope::node, fencing, "{node} is offline and unclean<: {cause}>",

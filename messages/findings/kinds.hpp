@@ -58,6 +58,12 @@ enum class finding_kind : std::uint8_t {
   fencing_pending,
   fencing_requested,
 
+  // Evacuation
+  evacuation_failing,
+  evacuation_pending,
+  evacuation_running,
+  evacuation_done,
+
   // Nodes
   node_given_up,
   node_unclean,

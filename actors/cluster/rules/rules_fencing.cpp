@@ -1,6 +1,7 @@
 // Fencing: [K6] a proof frees only boots up to the one it names, only what accepts its kind, and a device's counts only
 // for an open attempt; a watchdog's (rules_leases.cpp) and a storage's (rules_storage.cpp) free, and say nothing of the
 // machine; [K7] one open attempt per target, and no acts there until late-margin after it closed.
+#include "actors/cluster/evacuation.hpp"
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -136,6 +137,7 @@ void prove_dead(transaction& t, const node_name& node, log_index boot, config::p
       end_attempt(t, node, attempt::end::proved, {},
                   kind == config::proof_kind::power ? device_call::has_ended : device_call::may_go_on);
   }
+  if (present_dies) request_evacuation(t, node, kind);
   if (present_dies) end_attempts_of(t, node, device_call::has_ended); // its processes have died with it
   if (present_dies) t.erase(directive_key{command::directive_kind::fence, node.text}); // it was meant for this boot
   if (present_dies && t.now().has(feature::fencing_clears_attributes)) forget_transient(t, node); // if it was never lost

@@ -1,5 +1,6 @@
 #include "actors/console/inquiry/published_findings.hpp"
 
+#include "actors/cluster/evacuation.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "messages/findings/kinds.hpp"
@@ -70,6 +71,18 @@ void add_device(cluster_status& out, const cluster::state& s, const config::fenc
   for (const auto& f : reports) add(out.findings, f);
 }
 
+void add_evacuation(cluster_status& out, const cluster::state& s, const node_name& node) {
+  auto now = cluster::evacuation_of(s, node);
+  if (now == evacuation_state::ready) return;
+  const cluster::attribute_key error_key{node, command::lifetime::forever, std::string(evacuation_error_attribute)};
+  if (const auto* reported = s.find(error_key))
+    return add(out.findings, {.kind = finding_kind::evacuation_failing, .node = node, .cause = reported->value.value});
+  auto kind = now == evacuation_state::pending   ? finding_kind::evacuation_pending
+              : now == evacuation_state::running ? finding_kind::evacuation_running
+                                                 : finding_kind::evacuation_done;
+  add(out.findings, {.kind = kind, .node = node});
+}
+
 } // namespace published
 
 std::string attribute_name_of(const finding& f) {
@@ -87,6 +100,7 @@ void add_published_findings(cluster_status& out, const cluster::state& s) {
                        .node = key.node,
                        .what = cluster::fork_text(key.node, forked.value.journal)});
   }
+  for (const auto& n : s.config().value.nodes) add_evacuation(out, s, n.name);
   std::map<device_name, std::vector<finding>> devices;
   for (const auto& [key, a] : s.all<cluster::attribute_key>()) {
     if (!key.name.starts_with(trouble_attribute) || !is_online(s, key.node)) continue;

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/conditions.hpp"
+#include "actors/cluster/evacuation.hpp"
 #include "actors/cluster/health.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
@@ -291,6 +292,14 @@ private:
     }
   }
 
+  void ban_evacuating_nodes(score_sheet& s) {
+    for (auto n : ids_of(f_.nodes)) {
+      if (!cluster::awaits_evacuation(state_, c_.nodes[n.at()].name)) continue;
+      auto why = origin("evacuation of " + f_.nodes[n].name);
+      for (auto top : f_.top) s.give(f_, top, n, -score::limit, "location", why);
+    }
+  }
+
   // What heeds no health stays where all else must go: it may be what finds out that the node is well again.
   void health(score_sheet& s) {
     auto heeds = [&](unit_id top) {
@@ -355,6 +364,7 @@ private:
     for (auto& l : c_.locations) locate(s, l);
     for (auto& t : c_.tickets) require_ticket(s, t);
     health(s);
+    ban_evacuating_nodes(s);
     for (auto& [key, d] : state_.all<cluster::directive_key>()) {
       if (key.kind != command::directive_kind::move) continue;
       auto what = outer_.find(key.subject);
