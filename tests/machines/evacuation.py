@@ -1,0 +1,118 @@
+"""ocf:troupe:nova-evacuate on lab machines, with the real openstacksdk and a mock of Nova."""
+import contextlib
+import datetime
+import importlib.util
+
+import pytest
+
+from lab.cluster import toml
+from lab.events import actions, events, indexes
+from nova_mock import NovaMock
+from real_nodes import cluster_run
+
+pytestmark = pytest.mark.skipif(not importlib.util.find_spec("openstack"), reason="needs python3-openstacksdk")
+
+
+@pytest.fixture
+def nova(folder):
+    with contextlib.closing(NovaMock(folder, "x1.example.org")) as mock:
+        yield mock
+
+
+@pytest.fixture
+def c(make_lab, nova):
+    c = make_lab(names=("n1", "n2", "n3", "x1"), switched=False)
+    path = c.config(f'''
+[resource.evacuate]
+agent = "ocf:troupe:nova-evacuate"
+params = {{ cloud = "mock", clouds_file = {toml(nova.clouds)}, parallel = 2 }}
+monitor = {{ interval = "1s" }}
+[resource.compute]
+agent = "ocf:troupe:service"
+params = {{ log = {toml(c.run_log.path)}, run = "/run" }}
+[[location]]
+resource = "compute"
+where = "node != x1"
+score = "-infinity"
+[[location]]
+resource = "evacuate"
+node = "x1"
+score = "-infinity"
+''', tolerate="1s", restart_grace="2s", late_margin="1s")
+    compute = 'light = true\nalways-fence = true\nattributes = { evacuation-state = "ready" }\n'
+    path.write_text(path.read_text().replace("[node.x1]\n", "[node.x1]\n" + compute))
+    c.form(path)
+    c.wait("both resources run", lambda: len(c.holders() or {}) == 2)
+    return c
+
+
+def wait_for_problem(c, text):
+    c.wait(f"status shows '{text}'", lambda: any(
+        text in f["what"] for f in c["n1"].findings("evacuation-failing", node="x1")))
+
+
+def test_host_returns_to_service_only_after_its_evacuation(c, nova):
+    for name in "abc":
+        nova.add(name)
+    c["x1"].machine.crash()
+    c.wait("two instances are rebuilding", lambda: nova.requests == ["a", "b"])
+    c.wait("x1 is back", lambda: len(events(c["n1"], "probe_result", node="x1", resource="compute")) >= 2)
+    fenced = datetime.datetime.fromisoformat(events(c["n1"], "fenced", node="x1", result="power")[0]["at"])
+    print(f"first evacuation {nova.first_request_at - fenced.timestamp():.2f} s after fencing")
+    assert c["n1"].findings("evacuation-running", node="x1")
+    nova.finish("a")
+    nova.fail("b", "No valid host")
+    wait_for_problem(c, "instance b: No valid host")
+    c.wait("b is retried", lambda: sorted(nova.requests) == ["a", "b", "b", "c"])
+    nova.finish("b")
+    nova.finish("c", "ERROR")
+    wait_for_problem(c, "instance c")
+    nova.servers["c"]["status"] = "ACTIVE"
+    c.wait("compute starts again", lambda: len(actions(c["n1"], "start", "compute")) == 2)
+    assert indexes(c["n1"], "evacuation_ended", node="x1", result="ok")[0] < actions(c["n1"], "start", "compute")[1]
+    assert nova.service["forced_down"]
+    c.wait("x1 is in service", lambda: nova.heartbeat() or events(c["n1"], "evacuation_cleared", node="x1"))
+    assert not nova.service["forced_down"]
+
+
+def test_evacuation_survives_an_api_outage_and_the_loss_of_leader_and_worker(c, nova):
+    leader = c.settled()
+    other = next(n for n in c if n.name != leader)
+    other.order("move", "evacuate", leader)
+    c.wait("the worker runs on the leader", lambda: (c.holders() or {}).get("evacuate") == [leader])
+    other.order("unmove", "evacuate")
+    for name in "abc":
+        nova.add(name)
+    nova.available = False
+    c["x1"].machine.crash()
+    wait_for_problem(c, "503")
+    nova.available = True
+    c.wait("two instances are rebuilding", lambda: nova.requests == ["a", "b"])
+    c[leader].machine.crash()
+    nova.finish("a")
+    c.wait("another worker continues", lambda: "c" in nova.requests)
+    nova.finish("b")
+    nova.finish("c")
+    c.wait("the evacuation ends", lambda: events(other, "evacuation_ended", node="x1", result="ok"))
+    assert nova.requests == ["a", "b", "c"]
+
+
+def test_operator_abandons_instances_that_cannot_be_evacuated(c, nova):
+    nova.add("a", task="migrating")
+    nova.add("b", status="PAUSED")
+    nova.add("c")
+    assert c["n1"].troupe("attribute", "set", "x1", "evacuation-state", "pending").status == 1
+    c["x1"].machine.crash()
+    wait_for_problem(c, "may run on the destination (and 1 more)")
+    assert nova.requests == ["c"]
+    nova.finish("c")
+    c["n1"].order("attribute", "set", "x1", "evacuation-state", "done")
+    c.wait("compute starts again", lambda: len(actions(c["n1"], "start", "compute")) == 2)
+    assert events(c["n1"], "evacuation_ended", node="x1", result="cancelled")
+
+
+def test_check_refuses_a_configured_evacuation(loopback):
+    path = loopback.config()
+    path.write_text(path.read_text() + 'attributes = { evacuation-state = "running" }\n')
+    found = cluster_run(loopback.troupe, "check", path, "--json").json["diagnostics"]
+    assert [d["key"] for d in found if d["severity"] == "error"] == ["node.n3.attributes"] * 2  # and no always-fence
