@@ -49,8 +49,8 @@ constexpr kind_entry entries[] = {
     {cluster_starting, "cluster-starting", progress, scope::quorum, general, "Cluster is starting: electing a leader"},
     {leader_election, "leader-election", progress, scope::quorum, general, "Electing a leader"},
     {quorum_needs_fencing, "quorum-needs-fencing", critical, scope::quorum, fencing,
-     "No quorum< for {time}>: {count} of {total} votes. Quorum returns when fencing of {nodes} succeeds<. Fence device "
-     "{device} failed: {cause}>",
+     "No quorum< for {time}>: {count} of {total} votes. Quorum returns when fencing of {nodes} succeeds<. Error from "
+     "{device}: {cause}>",
      "No resource can be started or moved",
      "If fencing does not succeed, power {node} off and run {command}. Run all confirmations on the same node",
      confirm_off},
@@ -158,7 +158,8 @@ constexpr kind_entry entries[] = {
      "Its vote is missing", "Start trouped on {node}, or fix the network"},
     {witness_without_vote, "witness-without-vote", warning, scope::node, general,
      "Witness {node} is reachable, but cannot vote until the other nodes have quorum"},
-    {node_fenced, "node-fenced", warning, scope::node, fencing, "{node} is offline: it was fenced", "",
+    {node_fenced, "node-fenced", warning, scope::node, fencing,
+     "{node} is offline: it was fenced< after {resources} failed to stop: {error}>", "",
      "Boot {node} and start trouped there. Run {command} for the cause", "troupe why {node}"},
     {node_assumed_down, "node-assumed-down", warning, scope::node, fencing,
      "{node} is offline and assumed to be off, because fencing is disabled", "",

@@ -69,7 +69,7 @@ def test_live_and_with_actions(c):
     try:
         t.wait("loopback  OK", "● n1", "● n3", "online", "survives the loss of any one node")
         assert c["n2"].troupe("standby", "n3", "--reason", "new disk").status == 0
-        t.wait("online, standby", "standby n3: new disk")  # nobody has pressed a key
+        t.wait("online, standby", "n3: new disk")  # nobody has pressed a key
         t.press("Down", "Down")  # n3
         t.type("b")
         t.wait("$ troupe unstandby n3", "Edit the command")

@@ -95,6 +95,7 @@ void add_silent_peers(const node_status& s, finding_list& out) {
 }
 
 // After a recovery, a rejected node may be one that was given up, even if it has been removed or has a new key.
+// A recovery up to level 8 has no list of nodes, so any node may be one of them.
 void add_rejections(const node_status& s, finding_list& out) {
   const auto& c = *s.cluster;
   for (const auto& r : s.refused) {
@@ -103,7 +104,8 @@ void add_rejections(const node_status& s, finding_list& out) {
     const auto m = std::ranges::find(c.members, who, &console::member_line::node);
     const bool member = m != c.members.end();
     const bool given_up = (member && m->given_up) || std::ranges::any_of(c.findings, [&](const finding& f) {
-                            return f.kind == finding_kind::cluster_recovered && std::ranges::count(f.nodes, who) > 0;
+                            return f.kind == finding_kind::cluster_recovered &&
+                                   (f.nodes.empty() ? !who.empty() : std::ranges::count(f.nodes, who) > 0);
                           });
     if (member ? m->here == presence::joined : !given_up) continue;
     out.push_back(

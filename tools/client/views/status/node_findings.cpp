@@ -1,4 +1,5 @@
 // Findings about the members of the cluster.
+#include "agents/ocf/exit_codes.hpp"
 #include "messages/level.hpp"
 #include "tools/client/views/status/finders.hpp"
 #include "tools/client/views/status/quorum.hpp"
@@ -17,6 +18,19 @@ finding_kind kind_of_loss(const console::node_status& s, const console::member_l
                                                                        : finding_kind::witness_lost;
 }
 
+console::finding fenced_node(const console::cluster_status& c, const console::member_line& m) {
+  constexpr auto related_within = std::chrono::minutes{10};
+  console::finding out{.kind = finding_kind::node_fenced, .node = m.node};
+  for (const auto& f : c.failures) {
+    if (f.node != m.node || f.operation != "stop" || !m.since || span(f.last, *m.since) > related_within) continue;
+    out.resources.push_back(f.resource);
+    out.exit_code = f.exit_code;
+    out.result = agents::ocf::exit_text(f.exit_code);
+    out.cause = f.note;
+  }
+  return out;
+}
+
 void add_member(const console::node_status& s, const console::member_line& m, finding_list& out) {
   const auto& c = *s.cluster;
   const auto report = [&](finding_kind kind, const std::string& cause = {}) {
@@ -33,9 +47,9 @@ void add_member(const console::node_status& s, const console::member_line& m, fi
   case presence::lost: return report(kind_of_loss(s, m), m.evidence);
   case presence::detached: return report(finding_kind::node_restarting);
   case presence::down:
-    return report(c.fencing == config::fencing_policy::off && has(c.level, feature::rejoin_after_assumed_death)
-                      ? finding_kind::node_assumed_down
-                      : finding_kind::node_fenced);
+    if (c.fencing == config::fencing_policy::off && has(c.level, feature::rejoin_after_assumed_death))
+      return report(finding_kind::node_assumed_down);
+    return out.push_back(fenced_node(c, m));
   case presence::left:
     if (!m.configured) return;
     if (own_standby) return report(finding_kind::node_left, standby->note);

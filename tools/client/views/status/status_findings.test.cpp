@@ -80,6 +80,18 @@ TEST_CASE("status: each way in which a node is offline") {
   CHECK(cli::is_healthy(s));
 }
 
+TEST_CASE("status: a fenced node names the stop that failed just before") {
+  auto s = healthy();
+  auto& c = *s.cluster;
+  c.members[2].here = presence::down;
+  c.members[2].since = stamp{5s};
+  c.failures = {{.resource = db, .node = n3, .note = "busy", .operation = "stop"}};
+  CHECK(signature_of(cli::findings(s).at(0)) == "node-fenced n3 [db]");
+  CHECK(cli::findings(s).at(0).cause == "busy");
+  c.members[2].since = stamp{1h};
+  CHECK(signature_of(cli::findings(s).at(0)) == "node-fenced n3");
+}
+
 TEST_CASE("status: a rejection matters while an offline member retries") {
   auto s = healthy();
   auto& c = *s.cluster;
@@ -97,6 +109,8 @@ TEST_CASE("status: a rejected node that was given up may be a second cluster") {
   s.refused = {{"unknown node", 2, "10.0.0.9:1", "n4"}};
   CHECK(cli::is_healthy(s));
   add(c.findings, {.kind = finding_kind::cluster_recovered, .nodes = {n3, n4}});
+  CHECK(outline(s) == "second-cluster n4");
+  c.findings[0].nodes.clear();
   CHECK(outline(s) == "second-cluster n4");
   s.refused[0].last_who = "n3";
   CHECK(cli::is_healthy(s)); // its replacement is online
