@@ -21,9 +21,9 @@ TEST_CASE("without the commands that its agent calls nothing is started or promo
   bench b(mute());
   CHECK(b.act(12, action::start) == "turn? act");
   CHECK(b.turn() == "list"); // what it left of an earlier time
-  CHECK(b.lists(agents::living{}) == "done 12 not-run 5: its agent calls crm_master, and they are missing; turn back");
+  CHECK(b.lists(agents::living{}) == "done 12 not-run 5: the agent calls crm_master, and they are missing; turn back");
   b.act(13, action::promote);
-  CHECK(b.turn() == "done 13 failed 5: its agent calls crm_master, and they are missing; turn back");
+  CHECK(b.turn() == "done 13 failed 5: the agent calls crm_master, and they are missing; turn back");
 }
 
 TEST_CASE("what may run is looked at and stopped all the same") {
