@@ -188,8 +188,8 @@ TEST_CASE("the golden log in the canonical encoding of level 9") {
     }
     c.clock += 1s;
   }
-  CHECK(to_hex(byte_view(commands).first(4)) == "00000001");
-  CHECK(to_hex(byte_view(states).first(4)) == "00000002");
+  CHECK(to_hex(byte_view(commands).first(4)) == "6896c964");
+  CHECK(to_hex(byte_view(states).first(4)) == "3967bb1e");
 }
 
 TEST_CASE("what is no command is refused, whatever was changed in one that is") {
