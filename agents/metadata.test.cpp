@@ -111,20 +111,20 @@ TEST_CASE("parameters against metadata") {
   CHECK(faults({{"ip", "x"}, {"colour", "1"}}) == "error: resource.web.params.colour: not a parameter of ocf:x:Web; "
                                                   "its parameters: ip, mode, odd, port, secure, user, wait\n");
   CHECK(faults({{"ip", "x"}, {"ipaddr", "y"}}) ==
-        "warning: resource.web.params.ipaddr: ocf:x:Web has deprecated this parameter; its metadata: use ip\n");
+        "warning: resource.web.params.ipaddr: ocf:x:Web has deprecated this parameter; the agent's metadata says: use ip\n");
   CHECK(faults({{"ip", "x"}, {"port", "http"}}) ==
-        "error: resource.web.params.port: 'http' is not what ocf:x:Web takes; write a whole number\n");
+        "error: resource.web.params.port: 'http' is not a valid value for ocf:x:Web; use an integer\n");
   CHECK(faults({{"ip", "x"}, {"secure", "maybe"}}) ==
-        "error: resource.web.params.secure: 'maybe' is not what ocf:x:Web takes; write true or false\n");
+        "error: resource.web.params.secure: 'maybe' is not a valid value for ocf:x:Web; use true or false\n");
   CHECK(faults({{"ip", "x"}, {"wait", "soon"}}) ==
-        "error: resource.web.params.wait: 'soon' is not what ocf:x:Web takes; write a number of seconds\n");
+        "error: resource.web.params.wait: 'soon' is not a valid value for ocf:x:Web; use a number of seconds\n");
   CHECK(faults({{"ip", "x"}, {"mode", "c"}}) ==
-        "error: resource.web.params.mode: 'c' is not what ocf:x:Web takes; one of: 'a' 'b'\n");
+        "error: resource.web.params.mode: 'c' is not a valid value for ocf:x:Web; one of: 'a' 'b'\n");
 }
 
 TEST_CASE("a value that the text of an agent names, and its type does not, is worth a warning") {
   CHECK(faults({{"ip", "x"}, {"secure", "partly"}}) ==
-        "warning: resource.web.params.secure: 'partly' is not what ocf:x:Web takes; write true or false\n");
+        "warning: resource.web.params.secure: 'partly' is not a valid value for ocf:x:Web; use true or false\n");
   CHECK(faults({{"ip", "x"}, {"secure", "part"}}).starts_with("error: "));
   CHECK(faults({{"ip", "x"}, {"trace_ra", "1"}, {"trace_dir", "/tmp"}}).empty());
 }

@@ -298,7 +298,7 @@ TEST_CASE("fence_pid: the link goes first, and a command switches on") {
         "exit code 1: 'n1' was killed, but its link was not taken down: exit code 2 no such link");
   CHECK(s.status("n1").is == fence::power::off);
   s.params["on"] = program("exit 0");
-  CHECK(s.failure(fence::action::on, "n1") == "exit code 1: the command ended well, but 'n1' is not there");
+  CHECK(s.failure(fence::action::on, "n1") == "exit code 1: the command succeeded, but 'n1' is not running");
 }
 
 TEST_CASE("fence_pid through a switch: what a namespace cannot see, a process outside does for it") {

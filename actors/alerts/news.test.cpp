@@ -170,7 +170,15 @@ TEST_CASE("beyond their limit the oldest go, and the gap is marked") {
 
 TEST_CASE("a fence device is reported when it fails and when it works again") {
   listener l;
-  auto name = "trouble/fence/" + l.s.config().value.devices.at(0).name.text;
+  auto fenced = with_alerts();
+  fenced.fencing = config::fencing_policy::devices;
+  auto& power = fenced.devices.emplace_back();
+  power.name = device_name{"power"};
+  power.agent = "fence_x";
+  power.targets = {node_name{"n2"}};
+  power.timeout = power.budget = std::chrono::seconds{20};
+  REQUIRE(l.say(command::config_set{l.s.version_of(cluster::configuration_key{}), fenced}) == refusal::none);
+  const std::string name = "trouble/fence/power";
   auto note = [&](std::optional<std::string> cause) {
     l.say(command::attributes{{{node_name{"n1"}, command::lifetime::reboot, name, std::move(cause)}}});
   };

@@ -135,9 +135,9 @@ TEST_CASE("a program is where it can be started; then it is known") {
   b.answer(bad);
   b.answer(absent);
   b.answer(absent);
-  CHECK(b.told() ==
-        "5-status.7 5-status.8 5:failed off failed: exit code 1: Unable to connect; cannot read the power state: "
-        "fence_x is not installed: no such file; no such file (tries: 2) ");
+  const std::string why = "off failed: exit code 1: Unable to connect; cannot read the power state: "
+                          "fence_x is not installed: no such file; no such file (tries: 2) ";
+  CHECK(b.told() == "5-status.7 5-status.8 5:failed " + why + "bad:fencing of n1 failed: " + why);
 }
 
 TEST_CASE("what switches no power is never called, and its checks say so") {
@@ -408,9 +408,9 @@ TEST_CASE("a parameter that no agent can be told fails the job, without a call")
   bench b;
   b.see(b.work.configure(b.now, d, instant{1h}));
   b.take(job_of(5));
-  CHECK(b.told() == "5:failed off failed: the value of 'password' has more than one line; a fence agent cannot be told "
-                    "that; cannot read the power state: the value of 'password' has more than one line; a fence agent "
-                    "cannot be told that (tries: 1) ");
+  const std::string why =
+      "off failed: the value of 'password' has more than one line, which fence agents do not accept (tries: 1) ";
+  CHECK(b.told() == "5:failed " + why + "bad:fencing of n1 failed: " + why);
 }
 
 TEST_CASE("a failed check is retried soon, and the same error is reported once") {

@@ -51,7 +51,7 @@ TEST_CASE("where the configuration names no disks both nodes must use the same o
   CHECK(disobedience(s.s, n1, disk, "/dev/a").empty());
   auto boot = s.node("n1").boot.value;
   CHECK(disobedience(s.s, n1, disk, "/dev/b") ==
-        "the sbd of n1 reads /dev/a, and that of this node /dev/b: a message would prove nothing");
+        "sbd on n1 uses /dev/a, but this node uses /dev/b: configure the same disks on both");
   CHECK_FALSE(disobedience(s.s, n1, disk).empty());
   s.join("n1", 2);
   CHECK(s.node("n1").boot.value != boot);

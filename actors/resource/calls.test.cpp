@@ -17,7 +17,7 @@ agents::ocf::installation mute(bool has_commands = false) {
   return where;
 }
 
-TEST_CASE("without the commands that its agent calls nothing is started or promoted") {
+TEST_CASE("without the commands that the agent calls nothing is started or promoted") {
   bench b(mute());
   CHECK(b.act(12, action::start) == "turn? act");
   CHECK(b.turn() == "list"); // what it left of an earlier time

@@ -148,7 +148,7 @@ std::vector<attempt::output> attempt::read_back(instant now, std::size_t plug, c
   }
   auto why = read.is == power::on ? std::string("the device still reports the node as on") : "cannot read the power state: " + read.why;
   if (rules_.what == aim::confirm_off && read.is == power::on) return end(false, std::string(reads_as_on), true);
-  if (!off_said_.empty()) why = "off failed: " + off_said_ + "; " + why;
+  if (!off_said_.empty()) why = "off failed: " + off_said_ + (off_said_ == read.why ? "" : "; " + why);
   if (read.is == power::on && too_short_) {
     patience_ = std::max(patience_, std::min(2 * patience_, longest_off));
     return end(false, fmt::format("{} (tries: {})", why, ++failures_));

@@ -42,7 +42,7 @@ TEST_CASE("whoever cannot look does not say that a slice is empty, or that nothi
       auto how = bench::wait(s.end_slice(1ms));
       REQUIRE(std::holds_alternative<stuck>(how));
       auto what = std::get<stuck>(how).what;
-      CHECK(what.starts_with("what lives in vip cannot be told: /"));
+      CHECK(what.starts_with("cannot list the processes of vip: /"));
       CHECK(what.ends_with(reason));
       auto listed = s.b.alive();
       REQUIRE_FALSE(listed);

@@ -23,11 +23,11 @@ TEST_CASE("a folder is one daemon's, or it says why not") {
   auto below = claim_folder(folder / "file/scopes");
   REQUIRE_FALSE(below);
   CHECK(below.error().error_number == ENOTDIR);
-  CHECK(below.error().text == "cannot make the folder " + folder / "file/scopes" + ": Not a directory");
+  CHECK(below.error().text == "cannot make the directory " + folder / "file/scopes" + ": Not a directory");
   no_descriptors blind;
   auto unopened = claim_folder(path);
   REQUIRE_FALSE(unopened);
-  CHECK(unopened.error().text == "cannot open the folder " + path + ": Too many open files");
+  CHECK(unopened.error().text == "cannot open the directory " + path + ": Too many open files");
 }
 
 } // namespace troupe::runner_test

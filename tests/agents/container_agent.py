@@ -120,7 +120,7 @@ def test_commands_inside_need_those_of_the_node(c):
 
 def test_what_cannot_work_says_why(c):
     for changed, code, why in (({"image": ""}, 6, "'image' is missing"), ({"inside": "apache"}, 6, "ocf:PROVIDER:TYPE"),
-                               ({"options": "--restart always"}, 6, "would start it beside the cluster"),
+                               ({"options": "--restart always"}, 6, "outside the cluster's control"),
                                ({"engine": "no-such-engine"}, 5, "no-such-engine is not installed")):
         before = dict(c.params)
         c.params.update(changed)

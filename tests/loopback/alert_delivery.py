@@ -83,7 +83,7 @@ def test_a_node_without_quorum_sends_the_alert_itself(loopback):
     await_event(c, event="quorum-lost", node="n1")
     c["n2"].start()
     await_event(c, event="quorum-regained", node="n1")
-    await_event(c, event="node-lost", node="n3")
+    c.wait("n2 has joined", c["n2"].session)
     assert events(c) == events(c, severity="critical")
 
 

@@ -45,7 +45,7 @@ CONFIG = ('[resource.db]\nagent = "ocf:test:talkative"\nparams = {{ password = {
 def seal(node, name, value, readers=3):
     done = subprocess.run([TROUPE, "secret", "set", name, "--socket", node.control], input=value + "\n", text=True,
                           capture_output=True, timeout=DEADLINE)
-    assert done.returncode == 0 and f"secret {name} is sealed for {readers} nodes" in done.stdout, done
+    assert done.returncode == 0 and f"Secret {name} encrypted for {readers} nodes" in done.stdout, done
     return done.stdout
 
 

@@ -210,6 +210,7 @@ def test_what_cannot_start_says_why(n):
 def test_why_shows_the_journal_of_a_failed_unit(n):
     (n.folder / "start-journal").write_text(
         f"mount -t tmpfs tmpfs /var/log; mount --bind {n.folder}/machine-id /etc/machine-id\n"
+        "printf '[Journal]\\nReadKMsg=no\\nAudit=\\n' >/etc/systemd/journald.conf\n"
         "setsid /lib/systemd/systemd-journald </dev/null >/dev/null 2>&1 &\n")
     assert n.run("sh", "-e", n.folder / "start-journal").returncode == 0
     n.wait("journald listens", lambda: n.run("test", "-S", "/run/systemd/journal/stdout").returncode == 0)

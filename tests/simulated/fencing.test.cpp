@@ -206,8 +206,7 @@ TEST_CASE("a device that fails: the attempt failed, with its words; nothing is c
   CHECK(t.said == std::vector<std::string>{"applied"});
   CHECK(t.attempt().ended == cluster::attempt::end::failed);
   CHECK(t.attempt().note ==
-        "power: off failed: exit code 1: Failed: Unable to connect; cannot read the power state: exit code 1: Failed: "
-        "Unable to connect (tries: 2)");
+        "power: off failed: exit code 1: Failed: Unable to connect (tries: 2)");
   CHECK(t.story() == std::vector<std::string>{"on"});
 }
 

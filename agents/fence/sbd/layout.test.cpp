@@ -34,7 +34,7 @@ TEST_CASE("what is no disk of SBD is refused") {
   CHECK_FALSE(read_header(byte_buffer(3)));
   auto other = created();
   other[8] = std::byte{3};
-  CHECK(read_header(other).error().text == "version 3 of SBD's format is not known");
+  CHECK(read_header(other).error().text == "unsupported SBD format version 3");
   for (auto [at, value] : {std::pair{14, 0}, std::pair{15, 1}, std::pair{12, 1}, std::pair{9, 0}}) {
     auto damaged = created();
     damaged[static_cast<std::size_t>(at)] = static_cast<std::byte>(value);
@@ -45,9 +45,8 @@ TEST_CASE("what is no disk of SBD is refused") {
 
 TEST_CASE("who waits less than the watchdog needs has proved nothing") {
   CHECK(fault_of({512, 255, 5, 1, 9}).empty());
-  CHECK(fault_of({512, 255, 5, 1, 8}) ==
-        "after its msgwait of 8 s a machine may live that its watchdog ends after 5 s: "
-        "make it anew with a msgwait of at least 9 s (sbd -4)");
+  CHECK(fault_of({512, 255, 5, 1, 8}) == "msgwait (8 s) is too short for the watchdog timeout (5 s): "
+                                         "initialize the disk again with a msgwait of at least 9 s (sbd -4)");
   CHECK_FALSE(fault_of({512, 255, 0, 1, 10}).empty());
   CHECK_FALSE(fault_of({512, 255, 4294967295, 1, 3}).empty());
 }
@@ -88,7 +87,7 @@ TEST_CASE("one to three disks, and a majority of them") {
   CHECK(disks_in("").error().text == "specify one to three disks");
   CHECK_FALSE(disks_in("/a /b /c /d"));
   CHECK(disks_in("sda").error().text == "'sda' is not an absolute path; use /dev/disk/by-id/...");
-  CHECK(disks_in("/dev/a,/dev/a").error().text == "/dev/a is named twice");
+  CHECK(disks_in("/dev/a,/dev/a").error().text == "/dev/a is listed twice");
   CHECK(majority(1) == 1);
   CHECK(majority(2) == 2);
   CHECK(majority(3) == 2);
