@@ -18,7 +18,7 @@ using namespace std::chrono_literals;
 struct told : script {
   std::vector<event> history;
 
-  explicit told(std::vector<config::group> groups = {}) {
+  explicit told(std::vector<config::group> groups = {}, std::uint32_t level = known_level) {
     auto c = cluster::test::three_nodes();
     for (auto& r : c.resources)
       if (!groups.empty()) r.promotable.reset();
@@ -27,7 +27,7 @@ struct told : script {
     d.name = device_name{"ipmi-n1"};
     d.targets = {node_name{"n1"}};
     c.devices = {d};
-    static_cast<script&>(*this) = script(c);
+    static_cast<script&>(*this) = script(c, level);
     assemble();
   }
   // Says it, and keeps it; returns its index.
@@ -262,7 +262,8 @@ TEST_CASE("what no node may run belongs nowhere, also if it never had a place") 
 }
 
 TEST_CASE("what is no longer configured: what has failed and what was said of it, with what forgets it") {
-  told c({{config::group_name{"front"}, {resource_name{"db"}}, {}}});
+  // From this feature on, failures are removed with their resource.
+  told c({{config::group_name{"front"}, {resource_name{"db"}}, {}}}, level_for(feature::failure_records) - 1);
   auto first = c.assigned("db", "n1", {});
   c.with(command::act{c.cell("db", "n1"), config::action::start, c.session("n1"), {}}, reason::placement, {first});
   c.done("db", "n1", command::act_end::failed, 1);

@@ -19,6 +19,7 @@ constexpr std::string_view fence_metadata = R"(<?xml version="1.0" ?>
 <parameter name="supplies"><content type="integer" default="1"/></parameter>
 <parameter name="takes"><content type="integer" default="0"/></parameter>
 <parameter name="queues"><content type="boolean" default="0"/></parameter>
+<parameter name="monitor_logs_in"><content type="boolean" default="0"/></parameter>
 <parameter name="replaceable"><content type="boolean" default="0"/></parameter>
 </parameters>
 <actions>
@@ -88,6 +89,11 @@ program_run power_grid::plan(const agents::command& call, machine_index asked_by
     return run;
   }
   if (action == "list" || action == "monitor") {
+    if (given.contains("monitor_logs_in") && kernel_.faults().fence(asked_by, asked_by, false).fails) {
+      run.status = 1;
+      run.output = "Failed: Unable to connect\n";
+      return run;
+    }
     for (std::uint32_t i = 0; i < kernel_.machine_count() && action == "list"; ++i)
       run.output += kernel_.name(machine_index{i}) + ",\n";
     return run;

@@ -76,6 +76,7 @@ void operators::form() {
 }
 
 void operators::speak() {
+  if (sees_.k.now() < away_until_) return void(sees_.k.at(away_until_, sees_.k.world(), [this] { speak(); }));
   bool calm = sees_.k.now() >= sees_.calm_from;
   if (calm || random_.below(32) == 0) switch_on();
   if (calm)

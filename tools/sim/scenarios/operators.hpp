@@ -51,6 +51,7 @@ public:
   void begin(); // schedules the first of it
   void order(command::body what) { say(somebody(), std::move(what)); }
   void order_at(machine_index where, command::body what) { say(where, std::move(what)); }
+  void stay_away_until(instant at) { away_until_ = at; } // they lift no request and power on no machine
   void applied(const node::applied_command& what);
 
   [[nodiscard]] bool configured(const std::string& resource) const;
@@ -96,6 +97,7 @@ private:
   bool lasting_;                   // what they say; then they also work by hand on what is in maintenance
   std::optional<duration> patience_;
   std::uint64_t disruptive_;       // so many of 16 who speak want something changed
+  instant away_until_{};
   bool formed_ = false;
   std::uint64_t asked_ = 0;
   std::uint64_t answered_ = 0;

@@ -35,6 +35,7 @@ public:
   void start(world& w) override {
     world_ = &w;
     auto& k = w.inside();
+    w.people()->stay_away_until(question_at + recovers_within + 2s);
     for (auto kind : {command::directive_kind::standby, command::directive_kind::maintenance})
       if (weakened())
         k.at(directive_at, k.world(),
@@ -65,6 +66,7 @@ private:
     device.name = device_name{"power"};
     device.agent = "fence_sim";
     device.targets = machines_;
+    device.params["monitor_logs_in"] = "1";
     device.reboot = false;
     device.timeout = 5s;
     device.budget = 10s;

@@ -48,7 +48,8 @@ public:
     : before_(waits_for(c)) {
     for (const auto& s : planned.steps)
       for (auto action : {config::action::start, config::action::stop, config::action::promote, config::action::demote})
-        if (s.action == console::step_action_of(action)) acts_[s.resource][action] = times.of(action, s.resource);
+        if (s.action == console::step_action_of(action))
+          acts_[s.resource][action] = longer(acts_[s.resource][action], times.of(action, s.resource));
   }
 
   // Its own acts, after those of what it waits for.
