@@ -55,4 +55,11 @@ TEST_CASE("with them, or with an agent that calls none, it is started") {
   }
 }
 
+TEST_CASE("the last logged error is added to the exit reason, unless it repeats it") {
+  auto note = [](const char* output) { return of_action(agents::exited{6, false, {}, output}, "IPaddr2", {}).note; };
+  CHECK(note("Dec 30 05:37:00 ERROR: no eth9\nINFO: done\nocf-exit-reason:[findif] failed\n") ==
+        "[findif] failed: no eth9");
+  CHECK(note("ERROR: no disk\nocf-exit-reason:no disk\n") == "no disk");
+}
+
 } // namespace troupe::resource::calls_test

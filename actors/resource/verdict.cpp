@@ -16,9 +16,20 @@ namespace ocf = agents::ocf;
 
 static_assert(agents::max_reason <= command::max_note, "a sentence of an agent fits into a note");
 
+// An exit reason often names only the step that failed. The cause is in the last message of `ocf_log err`.
+static std::string with_last_error(const ocf::spoken& spoken) {
+  constexpr std::string_view level = "ERROR: ";
+  auto at = spoken.chatter.rfind(level);
+  if (at == std::string::npos) return spoken.reason;
+  auto rest = std::string_view(spoken.chatter).substr(at + level.size());
+  auto logged = agents::sentence(rest.substr(0, rest.find('\n')));
+  if (spoken.reason.find(logged) != std::string::npos) return spoken.reason;
+  return agents::headline(spoken.reason + ": " + logged);
+}
+
 static std::string said(const exited& e) {
   auto spoken = ocf::read_error_output(e.error_output);
-  if (!spoken.reason.empty()) return spoken.reason;
+  if (!spoken.reason.empty()) return with_last_error(spoken);
   auto chatter = agents::sentence(spoken.chatter);
   return chatter.empty() ? ocf::meaning_of(e.status) : chatter;
 }
