@@ -47,9 +47,7 @@ void carry_out(alerts_actor* self, const mailroom::call& c) {
 }
 
 void carry_out(alerts_actor* self, const mailroom::note& n) {
-  command::alert_progress progress{n.alert};
-  if (n.up_to) progress.position = {n.up_to->all, n.up_to->waits, n.up_to->ahead};
-  submit(self, std::move(progress));
+  submit(self, command::alert_progress{n.alert, n.up_to});
 }
 
 // As other troubles that a node alone can see (actors/console/inquiry/weakness.hpp).
@@ -76,8 +74,7 @@ void follow(alerts_actor* self, const cluster::attribute_key& key, const std::st
 }
 
 void follow(alerts_actor* self, const cluster::alert_progress_key& key, const command::alert_position* at) {
-  self->state.room.progress(key.alert,
-                            at != nullptr ? std::optional(mark{at->all, at->waits, at->ahead}) : std::nullopt);
+  self->state.room.progress(key.alert, at != nullptr ? std::optional(*at) : std::nullopt);
 }
 
 void configure(alerts_actor* self, const config::cluster& c, log_index version) {

@@ -36,7 +36,7 @@ void mailroom::configure(const std::vector<config::alert>& alerts, log_index sin
       auto known = std::ranges::find(d.lanes, name, &lane::recipient);
       lane next;
       if (known == d.lanes.end())
-        skip_to(next, {fresh ? told.of(name) : since, last_part}); // who is new is told nothing old
+        skip_to(next, {fresh ? position_of(told, name) : since, last_part}); // who is new is told nothing old
       else
         next = *known;
       next.recipient = name;
@@ -61,7 +61,7 @@ void mailroom::progress(const std::string& alert, const std::optional<mark>& to)
   auto found = desks_.find(alert);
   if (found == desks_.end()) return;
   auto& d = found->second;
-  for (auto& l : d.lanes) skip_to(l, {to->of(l.recipient), last_part});
+  for (auto& l : d.lanes) skip_to(l, {position_of(*to, l.recipient), last_part});
   if (!leads_ && d.last_dropped.at <= to->all) d.dropped = 0; // somebody else has told them
   forget_done(d);
 }

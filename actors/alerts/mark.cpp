@@ -6,9 +6,9 @@
 
 namespace troupe::alerts {
 
-log_index mark::of(const std::string& recipient) const {
-  auto found = ahead.find(key_of(recipient));
-  return found == ahead.end() ? all : std::max(all, found->second);
+log_index position_of(const mark& m, const std::string& recipient) {
+  auto found = m.ahead.find(key_of(recipient));
+  return found == m.ahead.end() ? m.all : std::max(m.all, found->second);
 }
 
 std::string key_of(const std::string& recipient) {

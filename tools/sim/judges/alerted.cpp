@@ -29,7 +29,7 @@ public:
     auto index = leading_number(op.notice);
     if (!index) return;
     owed_[op.target].erase(*index);
-    if (known_ && *index <= known_->of(op.target))
+    if (known_ && *index <= alerts::position_of(*known_, op.target))
       report(
           op.at, "I14",
           fmt::format("{} is told of command {}, and the log says that he was told before", op.target, index->value));
@@ -60,8 +60,7 @@ private:
   void fact(instant at, const command::command& what, const cluster::state&) override {
     auto* progress = std::get_if<command::alert_progress>(&what.what);
     if (progress && progress->position && noted_at_ + known_everywhere_after <= at) {
-      const auto& to = *progress->position;
-      known_ = std::exchange(noted_, alerts::mark{to.all, to.waits, to.ahead});
+      known_ = std::exchange(noted_, progress->position);
       noted_at_ = at;
     }
     std::string text;
