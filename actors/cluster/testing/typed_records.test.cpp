@@ -29,9 +29,17 @@ command::body round_trip(std::uint32_t level, const command::body& what) {
   return command::decode(bytes_at(level, what)).value().what;
 }
 
+digest digest_at_level_9(state s) {
+  transaction t(s, s.index().next(), s.now(), {});
+  t.update(charter_key{}, [](charter& c) { c.level = 9; });
+  t.commit();
+  return s.content();
+}
+
 // A replica that starts from a snapshot must hold the same values, or its digest would differ after raise-level.
 void check_snapshot(const state& s) {
   auto restored = decode_snapshot(encode_snapshot(s)).value();
+  CHECK(digest_at_level_9(restored) == digest_at_level_9(s));
   CHECK(restored.size() == s.size());
   s.for_each([&](const auto& key, const auto& found) {
     const auto* copy = restored.find(key);
@@ -108,6 +116,17 @@ TEST_CASE("every typed record survives a snapshot") {
       REQUIRE(answer == refusal::none);
       check_snapshot(c.s);
     };
+    auto next = c.s.config().value; // with an alert, the commands below are also kept as news
+    next.alerts.resize(1);
+    next.alerts[0].name.text = "mail";
+    next.alerts[0].program = "/bin/true";
+    next.alerts[0].events = {config::alert_event::fencing, config::alert_event::attribute};
+    next.alerts[0].timeout = 30s;
+    for (const char* ticket : {"b", "a"}) {
+      next.tickets.push_back({ticket, "db"});
+      next.locations.push_back({"db", n1, score{5}});
+      accepted(c.operator_says(round_trip(level, command::config_set{c.s.version_of(configuration_key{}), next})));
+    }
     auto devices = config::storage_fingerprint(c.s.config().value, n1);
     accepted(c.say(command::storage_report{n1, c.session("n1"), command::storage_step::request, devices}));
     accepted(c.say(command::storage_report{n1, c.session("n1"), command::storage_step::failed, devices, "no disk"}));
