@@ -24,7 +24,7 @@ def unreachable(c: Cluster) -> None:
     c["n3"].order("move", "vm", "n2")
     run_on(c, "n2", vm, boots=2)
     called(c, {"n1 migrate_to vm 1"}, {"n1 stop vm 0", "n2 stop vm 0"}, {"n2 start vm 0"})
-    assert "live migration to n2 failed" in c["n2"].troupe("status").out
+    assert any("live migration to n2 failed" in f["note"] for f in c["n2"].says()["cluster"]["failures"])
 
 
 def power(c: Cluster) -> None:

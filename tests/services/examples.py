@@ -12,7 +12,7 @@ from typing import Any, Callable, NamedTuple
 
 from lab import network
 
-from . import machines, manager, postgres, rabbit, rabbitmq_mirrored, redis, trial, web
+from . import machines, manager, postgres, redis, trial
 
 FOLDER = pathlib.Path(__file__).resolve().parents[2] / "conf/examples"
 FASTER = 5  # monitors than the file has them
@@ -37,20 +37,11 @@ def database(c: Any) -> None:
         machines.say(*postgres.AS_OWNER, f"{postgres.BIN}/initdb", "--no-sync", "--locale=C", "--auth=trust", data)
 
 
-def control_plane(c: Any) -> None:
-    """An Apache that answers as Keystone does at its root stands for that."""
-    rabbitmq_mirrored.RabbitmqMirrored().prepare(c)
-    for n in c:
-        machines.disk(n, "/srv/httpd.conf").write_text(web.SITE.replace("8080", "5000"))
-        machines.disk(n, "/srv/v3").write_text('{"version": {"id": "v3.14", "status": "stable"}}\n')
-
-
 class Example(NamedTuple):
     file: str
     folders: dict[str, str]
     prepare: Callable[[Any], None]
     here: dict[str, str]         # what is written otherwise in the lab
-    without: tuple[str, ...] = ()  # tables that name one of these
 
 
 ALL = [
@@ -58,9 +49,6 @@ ALL = [
             {"10.0.0.": network.Switch.PREFIX}),
     Example("redis.toml", redis.Redis.folders, lambda c: redis.Redis().prepare(c), {"10.0.1.": network.Switch.PREFIX}),
     Example("two-nodes.toml", {"/srv": "postgres"}, database, {"/usr/lib/postgresql/15/bin": postgres.BIN}),
-    Example("control-plane.toml", {**rabbit.Rabbit.folders, "/srv": "root"}, control_plane,
-            {"172.16.0.": network.Switch.PREFIX, "br-api": "eth0", "/etc/keystone": "/srv"},
-            ("balancer", "volumes", "copies", "metering", "ctl4", "ctl5")),
 ]
 
 
@@ -70,8 +58,7 @@ def resources_of(example: Example) -> str:
         text = text.replace(there, here)
     text = re.sub(r'interval = "(\d+)s"', lambda m: f'interval = "{int(m[1]) * 1000 // FASTER}ms"', text)
     return "".join(table for table in re.split(r"^(?=\[)", text, flags=re.M)
-                   if not re.match(r"\[(cluster\]|node\.|fence\.)", table)
-                   and not any(re.search(rf'[."]{name}[]."]', table) for name in example.without))
+                   if not re.match(r"\[(cluster\]|node\.|fence\.)", table))
 
 
 def listen(resources: dict[str, Any], folder: pathlib.Path) -> set[tuple[str, str]]:

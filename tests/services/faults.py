@@ -12,6 +12,7 @@ from typing import Any, Callable, NamedTuple
 from . import advice, machines
 from .trial import Trial, wait
 
+LATE = 20  # seconds by which the last node's boot follows the others after an outage
 LOOKS = 5  # for a write that a replica has not got yet, with further writes between them
 
 
@@ -66,14 +67,16 @@ def link(t: Trial, node: Any) -> float:
 
 
 def all_off(t: Trial, back: list[Any]) -> float:
-    """As at one moment: none hears of the end of another."""
+    """As at one moment: none hears of the end of another. The last node of `back` boots late."""
     since = time.monotonic()
     for n in t.c:
         n.cable.cut()
     for n in t.c:
         n.machine.crash()
-    for n in back:
+    for n in back[:-1]:
         n.machine.boot()
+    time.sleep(LATE)
+    back[-1].machine.boot()
     return since
 
 

@@ -1,5 +1,4 @@
 """MariaDB with Galera: three primaries, and an address where one of them is."""
-import re
 from typing import Any
 
 from . import advice
@@ -18,9 +17,5 @@ class Galera(Mysql):
         wanted = {f"wsrep_cluster_size\t{len(nodes)}", "wsrep_local_state\t4", "wsrep_cluster_status\tPrimary"}
         return all(wanted <= set(self.ask(n, "SHOW STATUS LIKE 'wsrep_%'") or []) for n in nodes)
 
-    def go_on_without(self, c: Any, status: str, newest: Any, behind: Any) -> str | None:
-        positions = {node: int(n) for node, n in re.findall(r"(n\d): [^;]*galera-last-committed = (\d+)", status)}
-        if len(positions) < 2:
-            return None
-        assert positions[newest.name] > positions[behind.name], status
-        return advice.follow(status, newest)
+    def go_on_without(self, c: Any, status: advice.Status, newest: Any, behind: Any) -> str | None:
+        return advice.follow_positions(status, self.manager.attribute(newest, "galera-last-committed"), newest, behind)

@@ -4,6 +4,8 @@ from typing import Any
 
 from lab import cluster
 
+from . import advice
+
 
 class Manager(abc.ABC):
     name: str
@@ -22,7 +24,7 @@ class Manager(abc.ABC):
         """Where each resource runs, by this node's word. Nothing, while something is under way."""
 
     @abc.abstractmethod
-    def status(self, node: Any) -> str:
+    def status(self, node: Any) -> advice.Status:
         """What an operator reads."""
 
     @abc.abstractmethod
@@ -55,8 +57,9 @@ class Troupe(Manager):
     def holders(self, node: Any) -> dict[str, list[str]]:
         return self.c.holders(node) or {}
 
-    def status(self, node: Any) -> str:
-        return str(node.troupe("status", "--verbose").out)
+    def status(self, node: Any) -> advice.Status:
+        answer = node.troupe("status", "--json").json
+        return advice.Status(answer.get("findings", []), (answer.get("cluster") or {}).get("failures", []))
 
     def standby(self, node: Any, on: bool) -> None:
         node.order("standby" if on else "unstandby", node.name)

@@ -33,19 +33,19 @@ class Mariadb(Mysql):
                 and all(self.ask(n, "SHOW STATUS LIKE 'Slave_running'") == ["Slave_running\tON"]
                         for n in nodes if n not in primaries))
 
-    def mend(self, c: Any, status: str) -> str | None:
+    def mend(self, c: Any, status: advice.Status) -> str | None:
         """Who has crashed with a write that no replica had got cannot follow."""
-        diverged = re.search(r"mariadb +(n\d) .*has diverged", status)
+        diverged = status.failed_with(self.resource, "has diverged")
         primary = next((n for n in c.up() if self.is_only_primary(n)), None)
         if not diverged or not primary:
             return None
-        node = c[diverged[1]]
+        node = c[diverged[0]]
         self.manager.standby(node, True)
         wait("it has ended", lambda: node.name not in self.manager.holders(node).get(self.resource, [node.name]))
         self.copy_anew(node, primary)
         self.manager.cleanup(node, self.resource)
         self.manager.standby(node, False)
-        return "copy the old primary anew"
+        return "copy the old primary again"
 
     def copy_anew(self, node: Any, primary: Any) -> None:
         dump = machines.say("mariadb-dump", "--no-defaults", f"--socket={primary.machine.path(SOCKET)}", "--gtid",
@@ -57,9 +57,5 @@ class Mariadb(Mysql):
         machines.say("find", str(data), "-mindepth", "1", "-delete")
         self.make_data(data, f"{self.files[1]}{POSITION.format(*position.groups())}USE app;\nBEGIN;\n{rows}COMMIT;\n")
 
-    def go_on_without(self, c: Any, status: str, newest: Any, behind: Any) -> str | None:
-        positions = {node: int(n) for node, n in re.findall(r"(n\d): [^;]*mariadb-gtid = \d+-\d+-(\d+)", status)}
-        if len(positions) < 2:
-            return None
-        assert positions[newest.name] > positions[behind.name], status
-        return advice.follow(status, newest)
+    def go_on_without(self, c: Any, status: advice.Status, newest: Any, behind: Any) -> str | None:
+        return advice.follow_positions(status, self.manager.attribute(newest, "mariadb-gtid"), newest, behind)

@@ -34,8 +34,7 @@ class Mysql(Service):
         self.make_data(first, grants)
         for number, n in enumerate(c, 1):
             machines.say("cp", "-a", f"{first}/.", str(machines.disk(n, "/var/lib/mysql")))
-            machines.disk(n, "/var/log/mysql").mkdir()
-            shutil.chown(machines.disk(n, "/var/log/mysql"), "mysql")
+            machines.say("sh", "-ec", self.files[-1].replace(" /var/", f" {machines.disk(n)}/var/"))
             own = self.files[0].replace("server_id = 1", f"server_id = {number}")
             own = own.replace("wsrep_node_address = n1", f"wsrep_node_address = {n.name}")
             machines.disk(n, "/etc/mysql/my.cnf").write_text(own + SMALL)

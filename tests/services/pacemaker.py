@@ -11,7 +11,7 @@ from typing import Any
 
 from lab import cluster
 
-from . import machines, pacemaker_cib
+from . import advice, machines, pacemaker_cib
 from .manager import Manager
 from .trial import wait
 
@@ -89,10 +89,10 @@ class Pacemaker(Manager):
             found.setdefault(each.attrib["id"].partition(":")[0], []).extend(n.attrib["name"] for n in each)
         return {name: sorted(nodes) for name, nodes in found.items()}
 
-    def status(self, node: Any) -> str:
-        """Failures in the words of `troupe status`, which the lab's operator knows: resource, node, reason."""
-        return "\n".join(f"{f.attrib['op_key'].partition('_')[0]} {f.attrib['node']} {f.get('exitreason', '')}"
-                         for f in self.look(node).findall("failures/failure"))
+    def status(self, node: Any) -> advice.Status:
+        return advice.Status(failures=[
+            {"resource": f.attrib["op_key"].partition("_")[0], "node": f.attrib["node"],
+             "note": f.get("exitreason", "")} for f in self.look(node).findall("failures/failure")])
 
     def standby(self, node: Any, on: bool) -> None:
         self.set_attribute(node, "standby", "on" if on else "off")

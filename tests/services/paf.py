@@ -36,10 +36,10 @@ class Paf(Postgres):
         node, name, value = self.files[2].removeprefix("troupe attribute set ").split()
         self.manager.set_attribute(c[node], name, value)
 
-    def go_on_without(self, c: Any, status: str, newest: Any, behind: Any) -> str | None:
+    def go_on_without(self, c: Any, status: advice.Status, newest: Any, behind: Any) -> str | None:
         """The agent notes no position: the servers are asked."""
         places = [self.ask(n, "SELECT pg_last_wal_replay_lsn() - '0/0'") for n in (newest, behind)]
-        if "[not-promoted]" not in status or not (places[0] and places[1]):
+        if not status.of_kind("primary-undecided") or not (places[0] and places[1]):
             return None
         assert int(places[0][0]) > int(places[1][0]), places
         return advice.follow(status, newest)
@@ -50,4 +50,4 @@ class Paf(Postgres):
         if "in production" not in machines.say(f"{BIN}/pg_controldata", str(data)):
             return None
         assert self.copy_anew(node), "nobody serves"
-        return "copy the old primary anew"
+        return "copy the old primary again"

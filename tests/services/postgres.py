@@ -3,14 +3,13 @@ import glob
 import shutil
 from typing import Any
 
-from . import machines, writer
+from . import machines, manual, writer
 from .service import ADDRESS, Service
 
 BIN = max(glob.glob("/usr/lib/postgresql/*/bin"), default="/usr/lib/postgresql/15/bin")
 HOME = "/var/lib/postgresql"
 AS_OWNER = ["setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups"]
 PSQL = [f"{BIN}/psql", "--no-psqlrc", "--tuples-only", "--no-align"]
-TRUST = "local all all trust\nhost all all samenet trust\nhost replication all samenet trust\n"
 TIMELINE = "SELECT ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int"
 FOLLOWED = "SELECT received_tli FROM pg_stat_wal_receiver WHERE status = 'streaming'"
 SMALL = "shared_buffers = 16MB\nlogging_collector = on\n"
@@ -32,7 +31,7 @@ class Postgres(Service):
         machines.say(*AS_OWNER, f"{BIN}/postgres", "--single", "-D", str(first), "postgres",
                      text="CREATE USER client;\nCREATE TABLE written (number bigint PRIMARY KEY);\n"
                           "GRANT INSERT ON written TO client;\n")
-        (first / "pg_hba.conf").write_text(TRUST)
+        (first / "pg_hba.conf").write_text(manual.blocks("PostgreSQL")[2])
         (first / "postgresql.conf").write_text(self.files[0] + SMALL)
         for other in others:
             machines.say("cp", "-a", str(first), str(other))

@@ -1,8 +1,7 @@
 """PostgreSQL under ocf:heartbeat:pgsql: one primary, one replica that it waits for, and one more."""
-import re
 from typing import Any
 
-from . import machines
+from . import advice, machines
 from .postgres import HOME, Postgres
 from .service import ADDRESS
 from .trial import wait
@@ -16,21 +15,21 @@ class Postgresql(Postgres):
         for n in c:
             machines.say("install", "--directory", "--owner=postgres", str(machines.disk(n, f"{HOME}/tmp")))
 
-    def mend(self, c: Any, status: str) -> str | None:
+    def mend(self, c: Any, status: advice.Status) -> str | None:
         """Who was the primary keeps a lock, because it may have what the new one has not."""
-        for name in re.findall(r"remove the lock file on (n\d) alone", status):
+        for name in (f["node"] for f in status.of_kind("primary-locked") if not f["nodes"]):
             if (lock := machines.disk(c[name], f"{HOME}/tmp/PGSQL.lock")).exists():
                 lock.unlink()
                 self.manager.cleanup(c[name], self.resource)
                 return "remove the last primary's lock"
-        for name in re.findall(r"pgsql +(n\d) .*You have to remove \S+PGSQL\.lock", status):
+        for name in status.failed_with(self.resource, "PGSQL.lock"):
             lock = machines.disk(c[name], f"{HOME}/tmp/PGSQL.lock")
             serves = any(machines.has_address(n, ADDRESS) for n in c if n.name != name)
             if lock.exists() and serves and self.copy_anew(c[name]):
                 lock.unlink()
                 self.manager.cleanup(c[name], self.resource)
-                return "copy the old primary anew"
-        alone = [c[name] for name in re.findall(r"pgsql runs on (n\d), but does not follow its primary", status)]
+                return "copy the old primary again"
+        alone = [c[f["node"]] for f in status.of_kind("replica-disconnected")]
         return next((self.take_back(n) for n in alone if self.is_ahead(n)), None)
 
     def is_ahead(self, node: Any) -> bool:
@@ -43,4 +42,4 @@ class Postgresql(Postgres):
         wait("its server has ended", lambda: not machines.processes(node, self.program))
         wait("it has a new copy", lambda: self.copy_anew(node))
         self.manager.standby(node, False)
-        return "copy a replica anew"
+        return "copy a replica again"

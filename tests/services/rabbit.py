@@ -28,7 +28,7 @@ class Rabbit(Service):
             machines.disk(n, COOKIE).write_text("OFTHELABONLY")
             machines.say("chown", "rabbitmq:", str(machines.disk(n, COOKIE)))
             machines.disk(n, COOKIE).chmod(0o400)
-            own = {"rabbitmq.conf": self.files[0] + "loopback_users = none\nlog.connection.level = none\n",
+            own = {"rabbitmq.conf": self.files[0] + "log.connection.level = none\n",
                    "rabbitmq-env.conf": f"NODENAME=rabbit@{n.name}\n{FRUGAL}", "enabled_plugins": "[rabbitmq_stomp].\n"}
             for name, text in own.items():
                 machines.disk(n, f"/etc/rabbitmq/{name}").write_text(text)

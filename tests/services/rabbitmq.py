@@ -3,7 +3,7 @@ import os
 import signal
 from typing import Any
 
-from . import machines
+from . import advice, machines
 from .rabbit import Rabbit
 
 
@@ -21,10 +21,10 @@ class Rabbitmq(Rabbit):
             self.ask(nodes[0], "rabbitmq-queues", "grow", f"rabbit@{n.name}", "all")
         return online == len(nodes)
 
-    def go_on_without(self, c: Any, status: str, newest: Any, behind: Any) -> str | None:
+    def go_on_without(self, c: Any, status: advice.Status, newest: Any, behind: Any) -> str | None:
         """The file is what `rabbitmqctl force_boot` leaves for the next start."""
         word = machines.disk(newest, f"/var/lib/rabbitmq/mnesia/rabbit@{newest.name}/force_load")
-        if word.exists() or "`rabbitmqctl force_boot`" not in status:
+        if word.exists() or not any("rabbitmqctl force_boot" in f["way_out"] for f in status.of_kind("peers-awaited")):
             return None
         word.touch()
         for pid in machines.processes(newest, self.program):

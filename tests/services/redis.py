@@ -13,7 +13,7 @@ class Redis(Service):
 
     def prepare(self, c: Any) -> None:
         for n in c:
-            machines.disk(n, "/etc/redis/redis.conf").write_text(self.files[0] + "protected-mode no\n")
+            machines.disk(n, "/etc/redis/redis.conf").write_text(self.files[0])
 
     def write(self, number: int) -> bool:
         try:
@@ -40,10 +40,10 @@ class Redis(Service):
         stored = ({int(word) for word in self.ask(n, "SMEMBERS", "written") if word.isdigit()} for n in nodes)
         return {number for its in stored for number in acknowledged - its}
 
-    def go_on_without(self, c: Any, status: str, newest: Any, behind: Any) -> str | None:
+    def go_on_without(self, c: Any, status: advice.Status, newest: Any, behind: Any) -> str | None:
         """The agent notes no position: the servers are asked."""
         counts = [self.ask(n, "SCARD", "written") for n in (newest, behind)]
-        if "[not-promoted]" not in status or not all(count and count[0].isdigit() for count in counts):
+        if not status.of_kind("primary-undecided") or not all(count and count[0].isdigit() for count in counts):
             return None
         assert int(counts[0][0]) > int(counts[1][0]), counts
         return advice.follow(status, newest)

@@ -4,7 +4,7 @@ from typing import Any
 
 from lab import network
 
-from . import manual
+from . import advice, manual
 from .manager import Manager
 
 ADDRESS = network.Switch.PREFIX + "200"  # where its clients find it
@@ -58,10 +58,10 @@ class Service(abc.ABC):
         """For a machine that is off, while the others serve."""
         return None
 
-    def mend(self, c: Any, status: str) -> str | None:
+    def mend(self, c: Any, status: advice.Status) -> str | None:
         """What `troupe status` asks for."""
         return None
 
-    def go_on_without(self, c: Any, status: str, newest: Any, behind: Any) -> str | None:
+    def go_on_without(self, c: Any, status: advice.Status, newest: Any, behind: Any) -> str | None:
         """The third node stays away, and may have had more than `newest`."""
         return None

@@ -30,7 +30,7 @@ def connect(host: str, patience: float) -> Iterator[Line]:
     with socket.create_connection((host, PORT), 1.0) as connection, connection.makefile("rb") as answers:
         connection.settimeout(patience)
         line = Line(connection, answers)
-        line.send("CONNECT", {"accept-version": "1.2", "host": "/", "login": "guest", "passcode": "guest"})
+        line.send("CONNECT", {"accept-version": "1.2", "host": "/", "login": "app", "passcode": "CHANGE-ME"})
         line.expect("CONNECTED")
         yield line
         line.send("DISCONNECT", {})

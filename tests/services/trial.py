@@ -7,7 +7,7 @@ from typing import Any, BinaryIO, Callable, Iterator
 
 from lab import cluster, network
 
-from . import machines
+from . import advice, machines
 from .manager import Manager
 from .service import ADDRESS, Service
 from .watch import Watch
@@ -34,8 +34,8 @@ class Trial:
         self.primary = Watch(c, service.is_only_primary, 1.0)
         self.by_hand: list[str] = []
 
-    def status(self) -> str:
-        return self.manager.status(self.c.up()[0]) if self.c.up() else ""
+    def status(self) -> advice.Status:
+        return self.manager.status(self.c.up()[0]) if self.c.up() else advice.Status()
 
     def did(self, step: str | None) -> None:
         if step:

@@ -5,16 +5,6 @@ from typing import Any
 from . import machines, writer
 from .service import ADDRESS, Service
 
-SITE = """ServerName localhost
-Listen 8080
-PidFile /run/site.pid
-ErrorLog /dev/null
-User www-data
-Group www-data
-DocumentRoot /srv
-LoadModule mpm_event_module /usr/lib/apache2/modules/mod_mpm_event.so
-LoadModule authz_core_module /usr/lib/apache2/modules/mod_authz_core.so
-"""
 NOTHING_STORED = "nothing is stored"
 
 
@@ -27,7 +17,7 @@ class Web(Service):
     def prepare(self, c: Any) -> None:
         for n in c:
             machines.disk(n, "/etc/haproxy/haproxy.cfg").write_text(self.files[0])
-            machines.disk(n, "/srv/site.conf").write_text(SITE)
+            machines.disk(n, "/srv/site.conf").write_text(self.files[1])
             machines.disk(n, "/srv/index.html").write_text("<html></html>\n")
 
     def write(self, number: int) -> bool:
