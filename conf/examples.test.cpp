@@ -39,22 +39,27 @@ TEST_CASE("cluster.toml: a group, a clone, a device for every node") {
   CHECK(std::count_if(c.resources.begin(), c.resources.end(), [](const auto& r) { return r.clone.has_value(); }) == 1);
 }
 
-TEST_CASE("control-plane.toml: three of five vote, a second level of fencing, storage that asks for power") {
+TEST_CASE("control-plane.toml: only the controllers vote, and cinder-volume needs power fencing") {
   diagnostics d;
   auto c = parse_cluster_file(text_of_example("control-plane.toml"), d).value();
   CHECK(config::voters(c) == std::vector{node_name("ctl1"), node_name("ctl2"), node_name("ctl3")});
-  CHECK(std::count_if(c.devices.begin(), c.devices.end(), [](const auto& f) { return f.level == 2; }) == 1);
-  auto volumes =
-      std::find_if(c.resources.begin(), c.resources.end(), [](const auto& r) { return r.name.text == "volumes"; });
+  auto volumes = std::ranges::find(c.resources, resource_name("cinder-volume"), &config::resource::name);
   REQUIRE(volumes != c.resources.end());
   CHECK(volumes->accepts == std::set{config::proof_kind::power, config::proof_kind::reboot});
+  CHECK_FALSE(c.orders.back().symmetrical);
+}
+
+TEST_CASE("sites.toml: a node without a vote, a second fencing level, and stopped and unmanaged resources") {
+  diagnostics d;
+  auto c = parse_cluster_file(text_of_example("sites.toml"), d).value();
+  CHECK(config::voters(c) == std::vector{node_name("b1"), node_name("b2"), node_name("p1")});
+  CHECK(std::count_if(c.devices.begin(), c.devices.end(), [](const auto& f) { return f.level == 2; }) == 1);
   auto is = [&](const char* name) {
     auto found = std::find_if(c.resources.begin(), c.resources.end(), [&](auto& r) { return r.name.text == name; });
     return found == c.resources.end() ? config::resource{} : *found;
   };
   CHECK(is("copies").target == config::role::stopped);
   CHECK_FALSE(is("metering").managed);
-  CHECK_FALSE(c.orders.back().symmetrical);
 }
 
 // Not fencing = "off", which nobody should copy, and node-max, which this version does not carry out.

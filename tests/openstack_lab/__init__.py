@@ -1,0 +1,1 @@
+"""docs/OPENSTACK.md on lab machines, for `tools/test-services openstack`."""
