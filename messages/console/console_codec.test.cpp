@@ -348,7 +348,7 @@ TEST_CASE("what the loss of a voter costs is said when a majority hangs on it") 
   auto voters = names({"n1", "n2", "n3"});
   CHECK(cost_of_going(voters, names({"n1", "n2", "n3", "n4"}), node_name{"n1"}).empty());
   CHECK(cost_of_going(voters, names({"n2"}), node_name{"n1"})
-            .starts_with("without n1 only 1 of 3 votes remain, so the cluster loses quorum: "));
+            .starts_with("without n1 only 1 of 3 votes remain, so the cluster loses quorum"));
   CHECK(cost_of_going(voters, names({"n1", "n2"}), node_name{"n4"}).empty()); // it does not vote
   CHECK(cost_of_going(voters, {}, node_name{"n1"}).empty());                  // there is no majority to lose
   CHECK_FALSE(cost_of_going(names({"n1"}), {}, node_name{"n1"}).empty());

@@ -85,7 +85,7 @@ def test_a_failover_is_seen(c, page):
         page.open(f"{address}#/service/db")
         page.see("db runs on")
         page.open(f"{address}#/timeline")
-        page.see(MARK, "it is taken for dead")
+        page.see(MARK, "n2 assumed to be off without fencing")
         assert "fenced" not in page.run("return document.body.innerText")  # fencing is off
         assert page.run("return document.querySelectorAll('img').length") == 0
         foreign = page.run("return performance.getEntriesByType('resource').map((e) => e.name)"

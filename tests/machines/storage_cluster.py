@@ -98,7 +98,7 @@ def test_a_disk_that_has_forgotten_its_keys_proves_nothing(c: Cluster, disk: Dis
     start(c, disk)
     disk.forget()
     c["n1"].cable.cut()
-    says(c, "fencing-failed", cause="the key of n2 itself: the device reports the node as off")
+    says(c, "fencing-failed", cause="reservation key of n2: the device reports the node as off")
     assert disk.writers() == ["n1"], disk.story()
 
 

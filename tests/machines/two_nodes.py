@@ -275,7 +275,7 @@ def test_its_board_is_lost_with_it(c):
     told = subprocess.run([c.bin / "troupe", "fence", "n1", "--confirmed-off", "--reason", "both cords are out",
                            "--socket", c[rest].control], input="n1\n", capture_output=True, text=True, timeout=60)
     assert told.returncode == 0, told
-    assert "It may still run db." in told.stdout + told.stderr, told
+    assert "n1 may still be running db." in told.stdout + told.stderr, told
     c.wait("the rest is started", lambda: where(c, c[rest]) == [rest])
     assert c.run_log.starts("site") == sites and where(c, c[rest], "site") == [rest]
 

@@ -336,7 +336,7 @@ def test_services_wait_for_a_reboot(c):
         assert c[node].machine.signal_daemon(signal.SIGTERM) == 0
         c.wait("the status tells who waits", lambda: any(
             "site" in f["resources"] for f in other.findings("shutdown-locked", node=node)))
-        assert f"it waits for {node}" in other.troupe("why", "site").out
+        assert f"waiting for {node} to rejoin" in other.troupe("why", "site").out
     leave()
     c[node].machine.crash()
     c[node].machine.boot()
