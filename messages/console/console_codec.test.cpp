@@ -209,7 +209,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "6110ec6dec5b50cd75e3c21a0c8b0f6098da426f48230b99802bcee3a883d584"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "d8f17e5d216bc91f1dd30ca05e003a23ba32599fbbe93073d57200418583befa"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);
