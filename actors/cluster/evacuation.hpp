@@ -1,19 +1,13 @@
-// The kernel's side of evacuation (messages/evacuation.hpp). Only a confirmed power-off begins one, and an agent can
-// only take the next step. So a late write cannot hide that the node was fenced again.
+// Whether a node is held for its evacuation (messages/command/evacuation.hpp).
 #pragma once
 
 #include "actors/cluster/state.hpp"
-#include "messages/evacuation.hpp"
 
 namespace troupe::cluster {
 
-evacuation_state evacuation_of(const state& s, const node_name& node);
-bool awaits_evacuation(const state& s, const node_name& node);
-
-// The node's present boot was fenced by this method.
-void request_evacuation(transaction& t, const node_name& node, config::proof_kind method);
-
-// True for all other attributes. An operator may also abandon an evacuation.
-bool is_valid_evacuation_step(const state& s, const command::attribute_item& item, bool by_operator);
+inline bool awaits_evacuation(const state& s, const node_name& node) {
+  const auto* found = s.find(evacuation_key{node});
+  return found != nullptr && found->value.state <= command::evacuation_state::running;
+}
 
 } // namespace troupe::cluster

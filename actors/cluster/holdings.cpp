@@ -158,7 +158,7 @@ bool holds_anything(const state& s, const node_name& node) {
 
 bool is_unclean_if_lost(const state& s, const node_name& node) {
   auto* configured = config::find_node(s.config().value, node);
-  return (configured && configured->always_fence) || holds_anything(s, node);
+  return (configured && configured->is_always_fenced()) || holds_anything(s, node);
 }
 
 bool fencing_rests(const state& s, stamp now) {

@@ -6,7 +6,6 @@
 #include "actors/cluster/attributes.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/ticket.hpp"
-#include "messages/evacuation.hpp"
 #include "messages/level.hpp"
 
 #include <array>
@@ -30,8 +29,6 @@ inline constexpr std::array reserved_attributes{
     reserved_attribute{.name = sbd_attribute, .is_prefix = true, .no_alert_since = feature::reserved_attributes},
     reserved_attribute{.name = compat::cleanup_attribute, .no_alert_since = feature::reserved_attributes},
     reserved_attribute{.name = slowest_off_attribute},
-    reserved_attribute{.name = evacuation_attribute},
-    reserved_attribute{.name = evacuation_error_attribute},
     reserved_attribute{.name = config::ticket_prefix, .is_prefix = true},
 };
 

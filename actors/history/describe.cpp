@@ -2,7 +2,6 @@
 
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
-#include "messages/evacuation.hpp"
 #include "messages/events/released.hpp"
 #include "messages/promotion.hpp"
 
@@ -60,15 +59,18 @@ struct of_item {
   event_data operator()(const command::notified& n) const { return {.kind = kind::notify_result, .request = n.round}; }
 };
 
-std::optional<event_data> of_evacuation(const command::attribute_item& item, bool by_operator) {
-  if (item.name == evacuation_error_attribute && item.value)
-    return event_data{.kind = kind::evacuation_failed, .node = item.node, .cause = *item.value};
-  auto next = item.name == evacuation_attribute ? evacuation_state_named(item.value.value_or("")) : std::nullopt;
-  if (next == evacuation_state::running) return event_data{.kind = kind::evacuation_started, .node = item.node};
-  if (next == evacuation_state::ready) return event_data{.kind = kind::evacuation_cleared, .node = item.node};
-  if (next != evacuation_state::done) return std::nullopt;
-  auto how = by_operator ? event_result::cancelled : event_result::ok;
-  return event_data{.kind = kind::evacuation_ended, .result = how, .node = item.node};
+event_data of_evacuation(const command::evacuation& c) {
+  using step = command::evacuation_state;
+  event_data d{.kind = kind::evacuation_started, .node = c.node, .request = c.fenced, .cause = c.problem};
+  if (!c.problem.empty()) {
+    d.kind = kind::evacuation_failed;
+  } else if (c.state == step::cleared) {
+    d.kind = kind::evacuation_cleared;
+  } else if (c.state == step::done || c.state == step::abandoned) {
+    d.kind = kind::evacuation_ended;
+    d.result = c.state == step::done ? event_result::ok : event_result::cancelled;
+  }
+  return d;
 }
 
 event_data of_attribute(const command::attribute_item& item) {
@@ -203,6 +205,7 @@ struct of_command {
                                       kind::storage_access_failed};
     return {.kind = steps.at(static_cast<std::size_t>(c.step)), .node = c.node, .cause = c.note};
   }
+  event_data operator()(const command::evacuation& c) { return of_evacuation(c); }
   event_data operator()(const command::ticket_set& c) {
     return {.kind = kind::ticket_changed, .name = c.name, .value = std::string(name_of(c.state))};
   }
@@ -211,7 +214,7 @@ struct of_command {
   }
   event_data operator()(const command::alert_progress&) { return {.kind = kind::attributes}; } // see is_for_people()
   event_data operator()(const command::attributes& c) {
-    for (const auto& item : c.items) add(of_evacuation(item, !out.user.empty()).value_or(of_attribute(item)));
+    for (const auto& item : c.items) add(of_attribute(item));
     return {.kind = kind::attributes};
   }
   event_data operator()(const command::notice_begun& c) {

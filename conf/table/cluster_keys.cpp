@@ -104,6 +104,9 @@ section_spec node_section() {
       key("always-fence", &node::always_fence, boolean(),
           "Fence the node when it is lost, even if it runs no resource. Use it for hypervisors.")
           .since(feature::always_fence),
+      key("evacuate", &node::evacuate, boolean(),
+          "After the node is fenced, start nothing on it until its instances are evacuated. Implies `always-fence`.")
+          .since(feature::evacuation),
       key("opt-in", &node::opt_in, boolean(),
           "The node runs and probes only the resources that a location assigns to it.")
           .since(feature::opt_in_nodes),

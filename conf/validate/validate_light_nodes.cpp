@@ -1,7 +1,6 @@
 // Light nodes and guests: what they cannot be besides, and what a guest's machine must be like.
 #include "conf/validate/validation.hpp"
 #include "messages/config/node_kinds.hpp"
-#include "messages/evacuation.hpp"
 
 #include <algorithm>
 
@@ -20,22 +19,12 @@ static void check_guest(subject& s, const config::node& n) {
 }
 
 static void check_always_fence(subject& s, const config::node& n) {
-  key_path at{"node", n.name.text, "always-fence"};
+  key_path at{"node", n.name.text, n.always_fence ? "always-fence" : "evacuate"};
   if (n.witness)
     s.error(at, "a witness is never fenced", "remove it");
   else if (n.runs_in.empty() && !config::can_be_proved_dead(s.c, n.name))
     s.warning(at, "no fence device can power off " + n.name.text,
               "add the node to the targets of a power fence device");
-}
-
-static void check_evacuation(subject& s, const config::node& n) {
-  auto found = n.attributes.find(std::string(evacuation_attribute));
-  if (found == n.attributes.end()) return;
-  key_path at{"node", n.name.text, "attributes"};
-  if (evacuation_state_named(found->second) != evacuation_state::ready)
-    s.error(at, "only the cluster may change evacuation-state", "set it to \"ready\", or remove it");
-  if (!n.always_fence)
-    s.error(at, "evacuation needs a node that is fenced whenever it is lost", "set always-fence = true");
 }
 
 void check_light_nodes(subject& s) {
@@ -46,8 +35,7 @@ void check_light_nodes(subject& s) {
             "set light = true on nodes that only run resources");
   for (const auto& n : s.c.nodes) {
     if (!n.runs_in.empty()) check_guest(s, n);
-    if (n.always_fence) check_always_fence(s, n);
-    check_evacuation(s, n);
+    if (n.is_always_fenced()) check_always_fence(s, n);
     if (n.light && (n.voter || n.witness))
       s.error(key_path{"node", n.name.text, n.witness ? "witness" : "voter"}, "a light node cannot vote", "remove it");
   }

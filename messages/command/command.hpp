@@ -5,10 +5,11 @@
 #pragma once
 
 #include "messages/command/call_details.hpp"
+#include "messages/command/evacuation.hpp"
+#include "messages/command/outcome.hpp"
 #include "messages/command/updates.hpp"
 #include "messages/config/config.hpp"
 #include "messages/level.hpp"
-#include "messages/command/outcome.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -345,7 +346,7 @@ using any_body =
     std::variant<node_joined, node_left, detach, suspected, node_lost, config_set, directive, cleanup, assigned, act,
                  withdraw, report, fence_attempt, fence_failed, fence_proof, level_set, tick, attributes, notice_begun,
                  notice_turned, voters_elected, calendars, lease, denied, late_power_off, storage_report, ticket_set,
-                 fork_report, alert_progress>;
+                 fork_report, alert_progress, evacuation>;
 // A class of its own, so that what copies, moves and compares all kinds is compiled once, in command.cpp, and not in every
 // source that touches a command.
 struct body : any_body {

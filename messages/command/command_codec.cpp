@@ -221,6 +221,7 @@ void fill(wire_command::Builder b, const tick&) { b.setTick(); }
 void fill(wire_command::Builder b, const denied& c) { c.lapsed ? b.setLapsed(c.what) : b.setDenied(c.what); }
 void fill(wire_command::Builder b, const late_power_off& c) { b.setLatePowerOff(c.target.text); }
 void fill(wire_command::Builder b, const storage_report& c) { updates_wire::write(b.initStorageReport(), c); }
+void fill(wire_command::Builder b, const evacuation& c) { updates_wire::write(b.initEvacuation(), c); }
 void fill(wire_command::Builder b, const ticket_set& c) { updates_wire::write(b.initTicketSet(), c); }
 void fill(wire_command::Builder b, const fork_report& c) { updates_wire::write(b.initForkReport(), c); }
 void fill(wire_command::Builder b, const alert_progress& c) { updates_wire::write(b.initAlertProgress(), c); }
@@ -447,6 +448,7 @@ body body_from(wire_command::Reader r) {
   case wire_command::LEASE: return lease_from(r.getLease());
   case wire_command::LATE_POWER_OFF: return late_power_off{name_from<node_name>(r.getLatePowerOff(), "node")};
   case wire_command::STORAGE_REPORT: return updates_wire::read(r.getStorageReport());
+  case wire_command::EVACUATION: return updates_wire::read(r.getEvacuation());
   case wire_command::TICKET_SET: return updates_wire::read(r.getTicketSet());
   case wire_command::FORK_REPORT: return updates_wire::read(r.getForkReport());
   case wire_command::ALERT_PROGRESS: return updates_wire::read(r.getAlertProgress());
@@ -478,6 +480,7 @@ byte_buffer encode_compatible(const body& what) {
 }
 
 bool can_encode(const body& what, std::uint32_t level) {
+  if (std::holds_alternative<evacuation>(what)) return has(level, feature::evacuation);
   // Other commands lose only details for people, such as call_details. They must never be held back for that.
   if (has(level, feature::typed_schema) || !std::holds_alternative<config_set>(what)) return true;
   auto back = legacy::decode(legacy::encode({{.level = level}, what}));

@@ -224,6 +224,10 @@ void read_entry(wire_entry::Reader e, Put put) {
     auto ticket = updates_wire::read(e.getTicket());
     return put(ticket_key{ticket.name}, ticket_record{ticket.state});
   }
+  case wire_entry::EVACUATION: {
+    auto record = updates_wire::read(e.getEvacuation());
+    return put(evacuation_key{record.node}, record);
+  }
   case wire_entry::FORK:
     return put(fork_key{node_from(e.getFork().getNode())}, fork_record{journal_id{e.getFork().getJournal()}});
   case wire_entry::ALERT_PROGRESS: {

@@ -252,6 +252,10 @@ void fill(wire_entry::Builder e, const storage_key& key, const storage_record& r
   updates_wire::write(e.initStorage(), key.node, record);
 }
 
+void fill(wire_entry::Builder e, const evacuation_key&, const command::evacuation& record) {
+  updates_wire::write(e.initEvacuation(), record);
+}
+
 void fill(wire_entry::Builder e, const ticket_key& key, const ticket_record& record) {
   updates_wire::write(e.initTicket(), {key.name, record.state});
 }

@@ -37,6 +37,11 @@ struct storage_record {
   bool operator==(const storage_record&) const = default;
 };
 
+struct evacuation_key {
+  node_name node{};
+  auto operator<=>(const evacuation_key&) const = default;
+};
+
 struct ticket_key {
   std::string name{};
   auto operator<=>(const ticket_key&) const = default;

@@ -18,6 +18,18 @@ command::storage_report read(wire::command::StorageReport::Reader r) {
           text_from(r.getNote(), max_text, "note")};
 }
 
+void write(wire::command::Evacuation::Builder w, const command::evacuation& c) {
+  w.setNode(c.node.text);
+  w.setFenced(c.fenced.value);
+  w.setState(to_wire(c.state));
+  w.setProblem(c.problem);
+}
+command::evacuation read(wire::command::Evacuation::Reader r) {
+  return {name_from<node_name>(r.getNode(), "node"), log_index{r.getFenced()},
+          enum_from(r.getState(), command::evacuation_state::cleared, "evacuation state"),
+          text_from(r.getProblem(), command::max_note, "problem")};
+}
+
 void write(wire::command::Ticket::Builder w, const command::ticket_set& c) {
   w.setName(c.name);
   w.setState(to_wire(c.state));

@@ -10,6 +10,8 @@ namespace troupe::updates_wire {
 
 void write(wire::command::StorageReport::Builder w, const command::storage_report& c);
 command::storage_report read(wire::command::StorageReport::Reader r);
+void write(wire::command::Evacuation::Builder w, const command::evacuation& c);
+command::evacuation read(wire::command::Evacuation::Reader r);
 void write(wire::command::Ticket::Builder w, const command::ticket_set& c);
 command::ticket_set read(wire::command::Ticket::Reader r);
 void write(wire::command::ForkReport::Builder w, const command::fork_report& c);

@@ -75,6 +75,8 @@ struct node {
   amounts capacity{};
   bool always_fence = false; // it runs things that the cluster does not manage, so it is never safe to leave unfenced
   bool opt_in = false;       // see unassigned_on()
+  bool evacuate = false;     // see messages/command/evacuation.hpp
+  [[nodiscard]] bool is_always_fenced() const { return always_fence || evacuate; }
   bool operator==(const node&) const = default;
 };
 

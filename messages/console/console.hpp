@@ -92,6 +92,9 @@ struct ask_config {
   std::optional<log_index> version{}; // one that is kept; unset: the one that is in force
   bool operator==(const ask_config&) const = default;
 };
+struct ask_evacuations { // answered with evacuation_list
+  bool operator==(const ask_evacuations&) const = default;
+};
 struct ask_versions { // the configurations that are kept; answered with version_list
   bool operator==(const ask_versions&) const = default;
 };
@@ -123,7 +126,8 @@ struct watch {
   bool operator==(const watch&) const = default;
 };
 using request = std::variant<ask_status, ask_actors, ask_history, init, order, fence, ask_why, ask_plan, ask_attribute,
-                             note_attribute, ask_attributes, ask_config, leave, ask_versions, ask_node, watch>;
+                             note_attribute, ask_attributes, ask_config, leave, ask_versions, ask_node, watch,
+                             ask_evacuations>;
 
 // So long the caller waits, as it says itself. An order whose time is over is void, and the caller is told so; before it
 // is, it may hear `waiting`. 0: it does not say, and waits until it hangs up.
@@ -555,6 +559,10 @@ struct version_line { // a configuration that was in force, or is
   std::vector<change_line> changes{}; // from the one before it; none of the oldest
   bool operator==(const version_line&) const = default;
 };
+struct evacuation_list {
+  std::vector<command::evacuation> items{}; // by node
+  bool operator==(const evacuation_list&) const = default;
+};
 struct version_list {
   std::vector<version_line> versions{}; // newest first
   std::uint64_t left_out = 0;           // lines of changes
@@ -569,7 +577,8 @@ struct waiting {
 };
 
 using answer = std::variant<failed, formed, ordered, actor_list, event_list, node_status, explanation, plan_answer,
-                            attribute_value, noted, attribute_list, config_answer, waiting, node_facts, version_list>;
+                            attribute_value, noted, attribute_list, config_answer, waiting, node_facts, version_list,
+                            evacuation_list>;
 
 // What it costs the cluster when this voter goes, in a sentence; empty: no majority hangs on it, or there is none
 // anyway. `here`: who is heard now.

@@ -35,6 +35,15 @@ static config::no_quorum_policy last_of(wire_fields&, config::no_quorum_policy) 
 static command::directive_kind last_of(wire_fields&, command::directive_kind) {
   return command::last_directive;
 }
+static command::evacuation_state last_of(wire_fields&, command::evacuation_state) {
+  return command::evacuation_state::cleared;
+}
+static void fields(wire_fields& w, command::evacuation& x) {
+  w("node", x.node);
+  w("fenced", x.fenced);
+  w("state", x.state);
+  w("problem", x.problem);
+}
 static console::about last_of(wire_fields&, console::about) {
   return console::about::decisions;
 }
@@ -115,6 +124,9 @@ static bool is(wire_fields& w, ask_actors&) {
 }
 static bool is(wire_fields& w, ask_attributes&) {
   return w.member("attributes");
+}
+static bool is(wire_fields& w, ask_evacuations&) {
+  return w.member("evacuations");
 }
 static bool is(wire_fields& w, ask_versions&) {
   return w.member("versions");
@@ -635,6 +647,9 @@ static bool is(wire_fields& w, waiting& x) {
 }
 static bool is(wire_fields& w, node_facts& x) {
   return w.member("nodeFacts", x);
+}
+static bool is(wire_fields& w, evacuation_list& x) {
+  return w.member("evacuations", x.items);
 }
 static bool is(wire_fields& w, version_list& x) {
   return w.member("versions", x);

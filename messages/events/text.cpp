@@ -164,7 +164,7 @@ std::string without_cause(const event_data& d) {
   case kind::notify_pre_done: return "pre-notifications sent to " + resource;
   case kind::notify_actions_done: return "sending post-notifications to " + resource;
   case kind::notify_post_done: return "post-notifications sent to " + resource;
-  case kind::evacuation_started: return "evacuation of " + node + " started";
+  case kind::evacuation_started: return "evacuation of " + node + " is in progress";
   case kind::evacuation_failed: return "evacuation of " + node + " is failing";
   case kind::evacuation_ended:
     return "evacuation of " + node + (d.result == event_result::ok ? " completed" : " abandoned");

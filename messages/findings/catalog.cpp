@@ -139,7 +139,7 @@ constexpr kind_entry entries[] = {
     // Nodes
     {evacuation_failing, "evacuation-failing", critical, scope::node, general,
      "Evacuation of {node} is failing: {cause}", "{node} stays out of service",
-     "Fix the cause. To abandon the evacuation, run `troupe attribute set {node} evacuation-state done`"},
+     "Fix the cause. To abandon the evacuation, run `troupe evacuation abandon {node}`"},
     {evacuation_pending, "evacuation-pending", critical, scope::node, general,
      "{node} was fenced, and its evacuation has not started",
      "Its instances are down, and no resource starts on {node}", "Check that the evacuation resource is running"},

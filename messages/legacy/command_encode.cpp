@@ -215,6 +215,10 @@ void fill(wire_command::Builder b, const Body& c) {
   fill(b, compat::stored_form(c));
 }
 
+void fill(wire_command::Builder, const evacuation&) {
+  TROUPE_ASSERT(false, "an evacuation needs feature::evacuation");
+}
+
 // Of a Provenance, or of what begins like one.
 template <class Builder>
 void fill_provenance(Builder w, const provenance& p) {

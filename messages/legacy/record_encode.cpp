@@ -251,6 +251,10 @@ void fill(wire_entry::Builder, const clock_history_key&, const clock_history&) {
   TROUPE_ASSERT(false, "the clock history needs feature::stable_dates");
 }
 
+void fill(wire_entry::Builder, const evacuation_key&, const command::evacuation&) {
+  TROUPE_ASSERT(false, "an evacuation needs feature::evacuation");
+}
+
 void fill_record(wire_entry::Builder e, const record_view& record) {
   std::visit([&](auto view) { fill(e, *view.first, *view.second); }, record);
 }

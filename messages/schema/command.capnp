@@ -75,6 +75,7 @@ struct Command {
     ticketSet @32 :Ticket;
     forkReport @33 :ForkReport;
     alertProgress @34 :AlertProgress;
+    evacuation @35 :Evacuation;
   }
 }
 
@@ -272,6 +273,13 @@ struct StorageReport {
 struct Ticket {
   name @0 :Text;
   state @1 :UInt8;
+}
+
+struct Evacuation {
+  node @0 :Text;
+  fenced @1 :UInt64;
+  state @2 :UInt8;
+  problem @3 :Text;
 }
 
 struct ForkReport {

@@ -88,6 +88,7 @@ struct Node {
   capacity @9 :List(Amount) $maxItems(.maxAmounts);
   alwaysFence @10 :Bool;
   optIn @11 :Bool;
+  evacuate @12 :Bool;
 }
 
 struct Agent {

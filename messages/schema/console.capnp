@@ -27,6 +27,7 @@ struct Request @0xc3a58e2f70d1964b {
     node @17 :NodeQuestion;
     watchCluster @18 :Void;
     watchNode @19 :NodeQuestion;
+    evacuations @23 :Void;
   }
   wait @13 :UInt32;         # milliseconds; 0: it does not say
   unlessNeeded @20 :Bool;   # of leave
@@ -534,5 +535,6 @@ struct Answer @0xb1836c0d5ebf7429 {
       versions @18 :List(Version);
       changesLeftOut @19 :UInt64;
     }
+    evacuations @20 :List(Command.Evacuation);
   }
 }

@@ -39,6 +39,7 @@ struct Entry {
     cleanup @26 :LastCleanup;
     recovery @27 :Recovery;
     clockHistory @28 :List(ClockPeriod);
+    evacuation @29 :Command.Evacuation;
   }
 }
 

@@ -8,7 +8,6 @@ import pytest
 from lab.cluster import toml
 from lab.events import actions, events, indexes
 from nova_mock import NovaMock
-from real_nodes import cluster_run
 
 pytestmark = pytest.mark.skipif(not importlib.util.find_spec("openstack"), reason="needs python3-openstacksdk")
 
@@ -39,7 +38,7 @@ resource = "evacuate"
 node = "x1"
 score = "-infinity"
 ''', tolerate="1s", restart_grace="2s", late_margin="1s")
-    compute = 'light = true\nalways-fence = true\nattributes = { evacuation-state = "ready" }\n'
+    compute = "light = true\nevacuate = true\n"
     path.write_text(path.read_text().replace("[node.x1]\n", "[node.x1]\n" + compute))
     c.form(path)
     c.wait("both resources run", lambda: len(c.holders() or {}) == 2)
@@ -101,18 +100,11 @@ def test_operator_abandons_instances_that_cannot_be_evacuated(c, nova):
     nova.add("a", task="migrating")
     nova.add("b", status="PAUSED")
     nova.add("c")
-    assert c["n1"].troupe("attribute", "set", "x1", "evacuation-state", "pending").status == 1
+    assert c["n1"].troupe("evacuation", "start", "x1").status == 1
     c["x1"].machine.crash()
     wait_for_problem(c, "may run on the destination (and 1 more)")
     assert nova.requests == ["c"]
     nova.finish("c")
-    c["n1"].order("attribute", "set", "x1", "evacuation-state", "done")
+    c["n1"].order("evacuation", "abandon", "x1")
     c.wait("compute starts again", lambda: len(actions(c["n1"], "start", "compute")) == 2)
     assert events(c["n1"], "evacuation_ended", node="x1", result="cancelled")
-
-
-def test_check_refuses_a_configured_evacuation(loopback):
-    path = loopback.config()
-    path.write_text(path.read_text() + 'attributes = { evacuation-state = "running" }\n')
-    found = cluster_run(loopback.troupe, "check", path, "--json").json["diagnostics"]
-    assert [d["key"] for d in found if d["severity"] == "error"] == ["node.n3.attributes"] * 2  # and no always-fence

@@ -23,6 +23,7 @@ void add_rollback(CLI::App& troupe, work& chosen);
 void add_history(CLI::App& troupe, work& chosen);
 void add_actors(CLI::App& troupe, work& chosen);
 void add_attribute(CLI::App& troupe, work& chosen);
+void add_evacuation(CLI::App& troupe, work& chosen);
 void add_ticket(CLI::App& troupe, work& chosen);
 void add_trace(CLI::App& troupe, work& chosen);
 void add_attributes(CLI::App& troupe, work& chosen);
@@ -58,7 +59,7 @@ inline std::vector<command_group> command_groups() {
   return {
       {"Monitor the cluster", {add_status, add_why, add_history, add_console, add_rehearse, add_alert}},
       {"Manage resources", {add_start, add_stop, add_move, add_unmove, add_cleanup, add_maintenance, add_ticket}},
-      {"Manage nodes", {add_standby, add_unstandby, add_fence, add_leave, add_shutdown, add_attribute, add_attributes}},
+      {"Manage nodes", {add_standby, add_unstandby, add_fence, add_evacuation, add_leave, add_shutdown, add_attribute, add_attributes}},
       {"Change the configuration",
        {add_config, add_check, add_diff, add_plan, add_apply, add_edit, add_set, add_rollback, add_secret}},
       {"Set up, upgrade and restore", {add_keygen, add_init, add_raise_level, add_recover}},

@@ -22,6 +22,7 @@ programs += {'troupe': [
     'commands/diff.cpp',
     'commands/directives.cpp',
     'commands/edit.cpp',
+    'commands/evacuation.cpp',
     'commands/fence.cpp',
     'commands/history.cpp',
     'commands/import_cib.cpp',

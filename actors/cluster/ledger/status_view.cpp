@@ -42,7 +42,7 @@ console::member_line line_of(const state& s, const member_key& key, const member
     out.witness = n->witness;
     out.light = n->light;
     out.runs_in = n->runs_in;
-    out.always_fence = n->always_fence;
+    out.always_fence = n->is_always_fenced();
   }
   out.boot_is_dead = m.dead_up_to && m.boot <= *m.dead_up_to;
   std::visit(presence_of{out}, m.here);

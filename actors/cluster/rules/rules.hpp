@@ -82,6 +82,11 @@ void effect(transaction& t, const provenance& from, const command::ticket_set& c
 void effect(transaction& t, const provenance& from, const command::fork_report& c);
 void effect(transaction& t, const provenance& from, const command::alert_progress& c);
 
+// rules_evacuation.cpp
+refusal check(const state& s, const provenance& from, const command::evacuation& c);
+void effect(transaction& t, const provenance& from, const command::evacuation& c);
+void request_evacuation(transaction& t, const node_name& node, config::proof_kind method); // its present boot is fenced
+
 // rules_storage.cpp
 refusal check(const state& s, const provenance& from, const command::storage_report& c);
 void effect(transaction& t, const provenance& from, const command::storage_report& c);

@@ -1,7 +1,6 @@
 // Attributes of nodes and of the cluster: noted, never judged. Promotion scores among them are an input of place().
 #include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/attributes.hpp"
-#include "actors/cluster/evacuation.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 
@@ -29,13 +28,12 @@ void forget(transaction& t, const node_name& node, Which which) {
 
 } // namespace
 
-refusal check(const state& s, const provenance& from, const command::attributes& c) {
+refusal check(const state& s, const provenance&, const command::attributes& c) {
   if (c.items.size() > command::max_attribute_items) return refusal::too_large;
   std::map<node_name, std::size_t> more;
   for (auto& item : c.items) {
     if (auto bad = check_item(s, item); bad != refusal::none) return bad;
     if (item.name == compat::storage_attribute && s.has(feature::storage_fencing)) return refusal::not_its_own;
-    if (!is_valid_evacuation_step(s, item, from.by.user.has_value())) return refusal::wrong_phase;
     if (item.value && !attribute_exists(s, {item.node, item.lasts, item.name})) ++more[item.node];
   }
   for (auto& [node, count] : more)
@@ -80,6 +78,7 @@ void forget_attributes(transaction& t, const node_name& node) {
   if (!node.empty()) forget(t, node, [](const attribute_key&) { return true; });
   t.erase(storage_key{node});
   t.erase(fork_key{node});
+  t.erase(evacuation_key{node});
 }
 
 } // namespace troupe::cluster::rules

@@ -1,7 +1,6 @@
 // Fencing: [K6] a proof frees only boots up to the one it names, only what accepts its kind, and a device's counts only
 // for an open attempt; a watchdog's (rules_leases.cpp) and a storage's (rules_storage.cpp) free, and say nothing of the
 // machine; [K7] one open attempt per target, and no acts there until late-margin after it closed.
-#include "actors/cluster/evacuation.hpp"
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"

@@ -1,5 +1,6 @@
 #include "actors/cluster/evacuation.hpp"
 
+#include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/script.hpp"
 
 #include <doctest/doctest.h>
@@ -8,11 +9,10 @@ namespace troupe::cluster::evacuation_test {
 
 const node_name host{"n3"};
 
-test::script with_lost_host(config::cluster c = test::three_nodes(), std::uint32_t level = known_level) {
-  c.nodes[2].attributes["evacuation-state"] = "ready";
-  test::script s(c, level);
+test::script with_lost_host(config::cluster c = test::three_nodes()) {
+  c.nodes[2].evacuate = true;
+  test::script s(c);
   s.assemble();
-  s.run("db", "n3");
   REQUIRE(s.lose("n3") == refusal::none);
   return s;
 }
@@ -22,15 +22,12 @@ void power_off(test::script& c) {
   REQUIRE(c.prove("n3") == refusal::none);
 }
 
-command::attributes step_to(const char* value) {
-  return {{{host, command::lifetime::forever, "evacuation-state", value}}};
-}
+using step = command::evacuation_state;
 
 TEST_CASE("only a confirmed power-off begins an evacuation") {
   auto c = with_lost_host();
   auto proof = [&](config::proof_kind kind) { return command::fence_proof{host, c.node("n3").boot, kind, {}, "seen"}; };
-  for (const auto* value : {"pending", "running", "done", "yes"})
-    CHECK(c.operator_says(step_to(value)) == refusal::wrong_phase);
+  CHECK(c.operator_says(command::evacuation{host, {}, step::running}) == refusal::stale_if);
   bool expected = false;
   SUBCASE("a device") {
     power_off(c);
@@ -49,11 +46,6 @@ TEST_CASE("only a confirmed power-off begins an evacuation") {
     c = with_lost_host(unfenced);
     REQUIRE(c.say(proof(config::proof_kind::assumed)) == refusal::none);
   }
-  SUBCASE("not at a released level") {
-    c = with_lost_host(test::three_nodes(), level_for(feature::evacuation) - 1);
-    power_off(c);
-    CHECK(c.s.all<attribute_key>().empty());
-  }
   CHECK(awaits_evacuation(c.s, host) == expected);
 }
 
@@ -62,15 +54,23 @@ TEST_CASE("nothing starts on a node that returns before it is evacuated") {
   quick.late_margin = {};
   auto c = with_lost_host(quick);
   power_off(c);
+  auto fenced = c.s.index();
+  auto step_to = [&](step next) { return command::evacuation{host, fenced, next}; };
+  CHECK(decode_snapshot(encode_snapshot(c.s)).value().content() == c.s.content());
   REQUIRE(c.join("n3", 2) == refusal::none);
   c.probe("n3", "db");
   CHECK(c.start("db", "n3") == refusal::stale_if);
-  CHECK(c.say(step_to("ready")) == refusal::wrong_phase); // late writes for an earlier evacuation
-  CHECK(c.say(step_to("done")) == refusal::wrong_phase);
-  CHECK(c.say(step_to("running")) == refusal::none);
+  CHECK(c.say(step_to(step::cleared)) == refusal::wrong_phase);
+  CHECK(c.say(step_to(step::done)) == refusal::wrong_phase);
+  CHECK(c.say(step_to(step::running)) == refusal::none);
   CHECK(c.start("db", "n3") == refusal::stale_if);
-  CHECK(c.say(step_to("done")) == refusal::none);
+  CHECK(c.say(step_to(step::done)) == refusal::none);
   CHECK(c.start("db", "n3") == refusal::none);
+
+  REQUIRE(c.lose("n3") == refusal::none);
+  power_off(c);
+  for (auto late : {step::running, step::abandoned, step::cleared}) CHECK(c.say(step_to(late)) == refusal::stale_if);
+  CHECK(awaits_evacuation(c.s, host));
 }
 
 } // namespace troupe::cluster::evacuation_test

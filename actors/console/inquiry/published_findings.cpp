@@ -1,6 +1,5 @@
 #include "actors/console/inquiry/published_findings.hpp"
 
-#include "actors/cluster/evacuation.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "messages/findings/kinds.hpp"
@@ -71,16 +70,11 @@ void add_device(cluster_status& out, const cluster::state& s, const config::fenc
   for (const auto& f : reports) add(out.findings, f);
 }
 
-void add_evacuation(cluster_status& out, const cluster::state& s, const node_name& node) {
-  auto now = cluster::evacuation_of(s, node);
-  if (now == evacuation_state::ready) return;
-  const cluster::attribute_key error_key{node, command::lifetime::forever, std::string(evacuation_error_attribute)};
-  if (const auto* reported = s.find(error_key))
-    return add(out.findings, {.kind = finding_kind::evacuation_failing, .node = node, .cause = reported->value.value});
-  auto kind = now == evacuation_state::pending   ? finding_kind::evacuation_pending
-              : now == evacuation_state::running ? finding_kind::evacuation_running
-                                                 : finding_kind::evacuation_done;
-  add(out.findings, {.kind = kind, .node = node});
+finding_kind kind_of_evacuation(const command::evacuation& e) {
+  if (!e.problem.empty()) return finding_kind::evacuation_failing;
+  if (e.state == command::evacuation_state::pending) return finding_kind::evacuation_pending;
+  return e.state == command::evacuation_state::running ? finding_kind::evacuation_running
+                                                       : finding_kind::evacuation_done;
 }
 
 } // namespace published
@@ -100,7 +94,8 @@ void add_published_findings(cluster_status& out, const cluster::state& s) {
                        .node = key.node,
                        .what = cluster::fork_text(key.node, forked.value.journal)});
   }
-  for (const auto& n : s.config().value.nodes) add_evacuation(out, s, n.name);
+  for (const auto& [key, e] : s.all<cluster::evacuation_key>())
+    add(out.findings, {.kind = kind_of_evacuation(e.value), .node = key.node, .cause = e.value.problem});
   std::map<device_name, std::vector<finding>> devices;
   for (const auto& [key, a] : s.all<cluster::attribute_key>()) {
     if (!key.name.starts_with(trouble_attribute) || !is_online(s, key.node)) continue;

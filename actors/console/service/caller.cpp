@@ -375,6 +375,16 @@ void carry_out(caller_actor* self, const ask_plan& asked) {
   });
 }
 
+// A daemon that has not joined may still replay an evacuation that ended long ago, and an agent would act on it.
+void carry_out(caller_actor* self, const ask_evacuations&) {
+  with_state(self, [self](const cluster::state_ptr& s, const node::node_parts& parts) {
+    if (!parts.session) return reply(self, failed{"this node has not joined the cluster. Run `troupe status`."});
+    evacuation_list out;
+    for (const auto& [key, found] : s->all<cluster::evacuation_key>()) out.items.push_back(found.value);
+    reply(self, std::move(out));
+  });
+}
+
 void carry_out(caller_actor* self, const ask_versions&) {
   with_state(self, [self](const cluster::state_ptr& s, const node::node_parts& parts) {
     auto told = [self, s](std::optional<stamp> at) { inquire(self, inquire_versions{s, at}); };

@@ -21,6 +21,9 @@ struct veil {
     }
   }
 
+  void operator()(evacuation_list& a) const {
+    for (auto& e : a.items) hide(e.problem);
+  }
   void operator()(version_list& a) const { // changes leave out passwords and addresses by themselves
     for (auto& v : a.versions) hide(v.note);
   }

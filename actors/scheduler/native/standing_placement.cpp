@@ -4,7 +4,6 @@
 #include "actors/cluster/health.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "messages/config/ticket.hpp"
-#include "messages/evacuation.hpp"
 #include "messages/promotion.hpp"
 
 #include <algorithm>
@@ -51,7 +50,7 @@ void standing_placement::note(const cluster::delta& changed) {
     }
     // Of the attributes promotion scores are in the input, and what locations speak of.
     void operator()(const cluster::row_change<cluster::attribute_key>& row) {
-      if (row.key.name.starts_with(cluster::health_prefix) || row.key.name == evacuation_attribute) return to.mark_all();
+      if (row.key.name.starts_with(cluster::health_prefix)) return to.mark_all();
       to.mark(std::string(promoted_resource(row.key.name)));
       if (!to.known_) return;
       if (auto at = to.known_->spoken_of.find(row.key.name); at != to.known_->spoken_of.end())
@@ -59,6 +58,7 @@ void standing_placement::note(const cluster::delta& changed) {
     }
     void operator()(const cluster::row_change<cluster::storage_key>&) { to.mark_all(); }
     void operator()(const cluster::row_change<cluster::ticket_key>&) { to.mark_all(); }
+    void operator()(const cluster::row_change<cluster::evacuation_key>&) { to.mark_all(); }
     // What they mean for placing shows in what a node is good for.
     void operator()(const cluster::row_change<cluster::member_key>&) {}
     void operator()(const cluster::row_change<cluster::attempt_key>&) {}

@@ -11,7 +11,6 @@
 #include "actors/scheduler/native/companions.hpp"
 #include "actors/supervisor/placement/adoption.hpp"
 #include "messages/config/ticket.hpp"
-#include "messages/evacuation.hpp"
 #include "messages/types/assert.hpp"
 
 #include <algorithm>
@@ -106,11 +105,12 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       // Of the attributes promotion scores matter to a place, and what locations speak of.
       if (cluster::promoted_by(s, a->key.name) || spoken_of_.contains(a->key.name) ||
           a->key.name.starts_with(cluster::fence_trouble_attribute) || // it postpones a drain
-          a->key.name == evacuation_attribute ||
           (s.config().value.health && a->key.name.starts_with(cluster::health_prefix)))
         dirty(a->now ? a->now->version : changed.at);
     } else if (auto* storage = std::get_if<cluster::row_change<cluster::storage_key>>(&one)) {
       dirty(storage->now ? storage->now->version : changed.at);
+    } else if (auto* evacuation = std::get_if<cluster::row_change<cluster::evacuation_key>>(&one)) {
+      dirty(evacuation->now ? evacuation->now->version : changed.at);
     } else if (auto* ticket = std::get_if<cluster::row_change<cluster::ticket_key>>(&one)) {
       dirty(ticket->now ? ticket->now->version : changed.at);
     } else if (std::holds_alternative<cluster::row_change<cluster::calendars_key>>(one)) {

@@ -26,8 +26,8 @@ void drafter::evacuation(const cib::resource& from, config::resource& to) {
                       "/etc/openstack/clouds.yaml. All instances are evacuated, whatever their evacuable tags",
                       from.id));
   for (auto& n : out_.cluster.nodes)
-    if (n.always_fence) n.attributes["evacuation-state"] = "ready";
-  remark("instance HA", "each compute node needs always-fence and the attribute evacuation-state; both were set on all "
+    if (n.always_fence) n.evacuate = true;
+  remark("instance HA", "each compute node needs evacuate = true; it was set on all "
                         "remote nodes, and on no others");
 }
 

@@ -39,7 +39,7 @@ TEST_CASE("the agents of OpenStack instance HA become one evacuation resource") 
   CHECK(d.cluster.resources[0].agent == config::agent_ref{"ocf", "troupe", "nova-evacuate"});
   CHECK(d.cluster.devices.size() == 1);
   CHECK(d.cluster.nodes.at(0).attributes.empty());
-  CHECK(d.cluster.nodes.at(2).attributes == config::parameters{{"evacuation-state", "ready"}});
+  CHECK(d.cluster.nodes.at(2).evacuate);
 }
 
 TEST_CASE("what hangs on the connection to a remote node differs") {

@@ -1,6 +1,6 @@
 """The process behind ocf:troupe:nova-evacuate: worker.py PID_FILE CLOUD PARALLEL REBUILD_TIMEOUT
 
-It follows the node attribute evacuation-state (messages/evacuation.hpp), with one thread for each affected host."""
+It follows `troupe evacuation`, with one thread for each affected host."""
 import contextlib
 import fcntl
 import json
@@ -12,14 +12,14 @@ import sys
 import syslog
 import threading
 import time
-from typing import NoReturn, Optional, Union
+from typing import NoReturn, Union
 
 from host_recovery import Evacuation, Progress, Return
-from nova_api import Nova
+from nova_api import Nova, Record
 
-STATE, ERROR = "evacuation-state", "evacuation-error"
+VERBS = {"running": "start", "done": "complete", "abandoned": "abandon", "cleared": "clear"}
 CLUSTER_POLL, NOVA_POLL, RETURN_POLL, TOKEN_POLL, COMMAND_TIMEOUT = 0.25, 1, 3, 60, 60  # seconds
-MAX_ERROR = 400  # characters
+MAX_ERROR = 240  # characters; the cluster stores 1024 bytes
 OCF_ERR_INSTALLED = 5
 
 
@@ -37,17 +37,6 @@ def run(*command: str) -> str:
     return done.stdout
 
 
-def set_attribute(node: str, name: str, value: Optional[str]) -> None:
-    """Returns when the change is committed. The cluster rejects a step that a new fencing has overtaken."""
-    change = [f"--update={value}"] if value else ["--delete"]
-    run("crm_attribute", "--node", node, "--name", name, "--lifetime", "forever", *change)
-
-
-def state_of(node: str) -> str:
-    return run("crm_attribute", "--node", node, "--name", STATE, "--lifetime", "forever", "--query", "--quiet",
-               "--default", "ready").strip()
-
-
 def summary(problems: list[str]) -> str:
     """Without object addresses and request ids, so that a repeated error is recorded once."""
     if not problems:
@@ -62,40 +51,42 @@ class Worker:
         # In a build directory, troupe is beside the directory of the agent commands.
         self.troupe = shutil.which("troupe", path=os.path.dirname(os.environ["HA_SBIN_DIR"])) or "troupe"
 
-    def affected_nodes(self) -> set[str]:
-        answer = json.loads(run(self.troupe, "attributes", "--json", "--socket", os.environ["TROUPE_CONTROL"]))
-        if answer["left_out"]:
-            nodes = [line.split()[1] for line in run("crm_node", "--list").splitlines()]
-            return {node for node in nodes if state_of(node) != "ready"}
-        return {a["node"] for a in answer["attributes"] if a["name"] == STATE and a["value"] != "ready" and a["node"]}
+    def command(self, *words: str) -> str:
+        return run(self.troupe, "evacuation", *words, "--json", "--socket", os.environ["TROUPE_CONTROL"])
 
-    def work_until_finished(self, node: str, state: str, job: Union[Evacuation, Return], pause: float) -> bool:
-        """False: the node was fenced again, or an operator has changed its state."""
-        reported = None
-        while state_of(node) == state:
+    def evacuations(self) -> list[Record]:
+        return list(json.loads(self.command())["evacuations"])
+
+    def report(self, task: Record, state: str, problem: str = "") -> None:
+        """Returns when the change is committed. The cluster rejects it if the node was fenced again."""
+        self.command(VERBS[state], task["node"], f"--fenced={task['fenced']}",
+                     *([f"--problem={problem}"] if problem else []))
+        task.update(state=state, problem=problem)
+
+    def work(self, task: Record, job: Union[Evacuation, Return], pause: float, then: str) -> None:
+        """Ends early if the node was fenced again, or an operator has changed the state."""
+        while task in self.evacuations():
             try:
                 progress = job.step()
             except Exception as error:  # the SDK and its libraries have no common base class
                 progress = Progress(False, [f"OpenStack API: {error}"])
-            if (problem := summary(progress.problems)) != reported:
-                set_attribute(node, ERROR, problem)
-                reported = problem
-                for each in progress.problems:
-                    syslog.syslog(syslog.LOG_ERR, f"evacuation of {node}: {each}")
             if progress.finished:
-                return True
+                return self.report(task, then)
+            if (problem := summary(progress.problems)) != task["problem"]:
+                self.report(task, task["state"], problem)
+                for each in progress.problems:
+                    syslog.syslog(syslog.LOG_ERR, f"evacuation of {task['node']}: {each}")
             time.sleep(pause)
-        return False
 
-    def recover(self, node: str) -> None:
+    def recover(self, task: Record) -> None:
+        node = task["node"]
         try:
-            if state_of(node) == "pending":
-                set_attribute(node, STATE, "running")
-            evacuation = Evacuation(self.nova, node, self.parallel, self.rebuild_timeout)
-            if self.work_until_finished(node, "running", evacuation, NOVA_POLL):
-                set_attribute(node, STATE, "done")
-            if self.work_until_finished(node, "done", Return(self.nova, node), RETURN_POLL):
-                set_attribute(node, STATE, "ready")
+            if task["state"] == "pending":
+                self.report(task, "running")
+            if task["state"] == "running":
+                self.work(task, Evacuation(self.nova, node, self.parallel, self.rebuild_timeout), NOVA_POLL, "done")
+            else:
+                self.work(task, Return(self.nova, node), RETURN_POLL, "cleared")
         except ClusterError as error:
             syslog.syslog(syslog.LOG_WARNING, f"evacuation of {node} will be retried: {error}")
             time.sleep(NOVA_POLL)
@@ -115,9 +106,10 @@ class Worker:
         while True:
             threads = {node: thread for node, thread in threads.items() if thread.is_alive()}
             with contextlib.suppress(ClusterError):  # trouped is restarting
-                for node in self.affected_nodes() - threads.keys():
-                    threads[node] = threading.Thread(target=self.recover, args=(node,), daemon=True)
-                    threads[node].start()
+                for task in self.evacuations():
+                    if task["node"] not in threads:
+                        threads[task["node"]] = threading.Thread(target=self.recover, args=(task,), daemon=True)
+                        threads[task["node"]].start()
             time.sleep(CLUSTER_POLL)
 
 
@@ -131,7 +123,7 @@ def main(pid_file: str, cloud: str, parallel: str, rebuild_timeout: str) -> None
         refuse("this agent needs trouped and its agent commands")
     try:
         worker = Worker(cloud, int(parallel), int(rebuild_timeout))
-        worker.affected_nodes()
+        worker.evacuations()
     except ImportError:
         refuse("openstacksdk is not installed. Install python3-openstacksdk.")
     except ClusterError as error:
