@@ -9,6 +9,7 @@ import subprocess
 import pytest
 
 from lab.cluster import DEADLINE, Answer, toml
+from lab.events import events
 from project import BIN, RELEASED_BIN
 
 OLD_LEVEL, NEW_LEVEL = 8, 9
@@ -237,3 +238,21 @@ def test_power_cut_during_raise_level(make_lab, cut_off):
         cluster.wait_level(OLD_LEVEL)
         leader.order("raise-level")
     cluster.check_raised()
+
+
+def test_history_across_an_upgrade_and_a_downgrade(loopback):
+    loopback.trouped = RELEASED_BIN / "trouped"
+    loopback.form()
+    node = loopback["n1"]
+    for step, programs in enumerate((BIN, RELEASED_BIN, BIN)):
+        troupe(BIN, node, "maintenance", "on", "n3", "--reason", f"step {step}")
+        troupe(BIN, node, "maintenance", "off", "n3")
+        node.kill()
+        loopback.trouped = programs / "trouped"
+        node.start()
+        loopback.settled()
+        expected = [f"step {each}" for each in range(step + 1)]
+        loopback.wait("the history has each entry once", lambda: expected == [
+            e["subjects"]["cause"] for e in events(node, "maintenance_on", name="n3")])
+        assert not events(node, "other", applied=None)
+        assert expected[-1] in troupe(RELEASED_BIN, node, "history", "--last", "100").out

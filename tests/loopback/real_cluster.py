@@ -362,7 +362,7 @@ def test_cleanup_of_a_group_is_that_of_its_members(c):
     c.wait("n2 knows the group", lambda: c["n2"].version() == version)
     done = c["n2"].troupe("cleanup", "g", "--node", "n3")
     assert done.status == 0
-    assert done.out.startswith("failures of g on n3 are forgotten"), done
+    assert done.out.startswith("Fail counts of g on n3 cleared"), done
     assert [e["subjects"] for e in events(c["n2"], "cleanup", applied=None)] == [
         {"node": "n3", "resource": "b"}, {"node": "n3", "resource": "a"}]
     for args, why in {("h",): "there is no resource or group 'h'", ("g", "--node", "n9"): "there is no node 'n9'"}.items():
