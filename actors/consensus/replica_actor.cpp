@@ -208,9 +208,9 @@ void report_quorum(replica_actor* self) {
   auto& state = self->state;
   auto change = state.quorum.check(*state.core, env::now_of(self));
   if (!change) return;
-  auto level_of_loss = change->at_start ? env::log_level::warning : env::log_level::error;
+  auto loss_severity = change->at_start ? env::log_level::warning : env::log_level::error;
   state.env->log.signal({change->quorate ? env::log_kind::quorum_gained : env::log_kind::quorum_lost},
-                        change->quorate ? env::log_level::info : level_of_loss, "cluster", text_of(*change));
+                        change->quorate ? env::log_level::info : loss_severity, "cluster", text_of(*change));
   if (state.quorum_watcher) self->send(state.quorum_watcher, std::move(*change));
 }
 

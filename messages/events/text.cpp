@@ -86,7 +86,8 @@ std::string probed(const event_data& d) {
 std::string fencing_started(const event_data& d) {
   auto text = fmt::format("fencing of {} started by {}", d.node.text, listed(d.nodes));
   if (!d.devices.empty()) text += " using " + listed(d.devices);
-  return d.level > 1 ? fmt::format("{} (fencing level {})", text, d.level) : text;
+  constexpr std::uint32_t first_fencing_level = 1;
+  return d.level > first_fencing_level ? fmt::format("{} (fencing level {})", text, d.level) : text;
 }
 
 std::string_view fenced_how(event_result how) {
