@@ -201,7 +201,7 @@ PLANTED = {
     "unprobed-is-stopped": "5",
     "trust-late-nodes": "1",
     "wait-for-any-dependent": "1",
-    "promise-without-fencing": "1",
+    "promise-without-fencing": "15",
     "trust-lease": "56",
     "storage-for-death": "8",
     "forget-shut-out": "8",

@@ -36,6 +36,7 @@ struct told : script {
     clock += 10ms;
     command::command c;
     c.from.at = clock;
+    c.from.level = s.constitution().level;
     c.from.by = {node_name{by}, std::move(user)};
     c.from.why = why;
     c.from.causes = std::move(causes);
