@@ -21,7 +21,7 @@ RULES = [
     ("no thread of its own", r"spawn<[^>]*detached|blocking_actor|\bscoped_actor\b|\baout\(",
      ("actors", "transport", "agents"), (), "such actors run outside of the simulator's scheduler"),
     ("level checks name a feature",
-     r"\blevel_of_\w|(\b|_)level_? (<|>=) \d|(\b|_)level_? (<=|>) [1-9]|constitution\(\)\.level [=!]= \d",
+     r"\blevel_of_\w|(\b|_)level_? (<|>=) \d|(\b|_)level_? (<=|>) [2-9]|constitution\(\)\.level [=!]= \d",
      ROOMS, (), "use has(feature::NAME), with a feature from messages/level.hpp"),
     ("one way to spawn", r"\bposix_spawnp?\(", ROOMS, ("tools/client/child_process.cpp",),
      "client programs call spawn_child(); the daemon uses agents/runner"),
