@@ -172,7 +172,8 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
   for (const auto& [name, p] : w.parts) {
     if (p.reached) continue;
     failures_[name] = p.note;
-    out.emplace_back(duties::remark{true, fmt::format("cannot fence {}: {}: {}", w.what.target.text, name.text, p.note)});
+    out.emplace_back(
+        duties::remark{true, fmt::format("cannot fence {}: {}: {}", w.what.target.text, name.text, p.note)});
   }
   take_level(now, w, w.level, out);
 }
@@ -252,8 +253,7 @@ void split_duties::shoot(instant now, work& w, outputs& out) {
   w.ready_at = now;
   if (now < may_shoot(w) || unread_beside(w) != nullptr) return;
   out.emplace_back(duties::remark{
-      true, fmt::format("fencing of {} started: half of the voters are unreachable",
-                        w.what.target.text)});
+      true, fmt::format("fencing of {} started: half of the voters are unreachable", w.what.target.text)});
   shots_[w.what.target].margin = round_.late_margin;
   order_all(now, w, aim::off, phase::off, out);
 }

@@ -209,8 +209,8 @@ TEST_CASE("of two, nobody is switched off while the power of the other one canno
   CHECK(last.at("n3").what == aim::confirm_off);
   CHECK(last.at("n4").what == aim::confirm_off);
   CHECK(mine.next_deadline() == now + first_split_pause);
-  CHECK(mine.waits(now) == std::vector<std::string>{
-                               "not fencing n4 until the power state of n3 can be read: quorum needs both fenced"});
+  CHECK(mine.waits(now) ==
+        std::vector<std::string>{"not fencing n4 until the power state of n3 can be read: quorum needs both fenced"});
   SUBCASE("its board answers again") {
     see(mine.tick(now += first_split_pause));
     read("n3", true);
