@@ -1,6 +1,7 @@
 """A Debian machine that the lab's power strip can switch."""
 import concurrent.futures
 import json
+import os
 import pathlib
 import threading
 from typing import Any
@@ -49,11 +50,6 @@ class Node(DebianMachine):
         return f"|-- {address}\n" in read(f"/proc/{self.first}/net/fib_trie")
 
     def processes(self, resource: str) -> set[int]:
-        """The host's process IDs in the cgroup of a unit or an OCF resource."""
-        patterns = (f"*.slice/{resource}.service", f"*.slice/*.slice/{resource}.service",
-                    f"troupe/{self.name}/{resource}*/**")
-        try:
-            return {int(pid) for pattern in patterns for group in self.cgroup.glob(pattern)
-                    for pid in read(f"{group}/cgroup.procs").split()}
-        except FileNotFoundError:  # the cgroup was removed during the search
-            return set()
+        """The host's process IDs of a service. For a unit, Troupe's own cgroup holds only its systemctl calls."""
+        group = f"troupe/{self.name}/galera.slice" if resource == "galera" else f"system.slice/{resource}.service"
+        return {int(pid) for path, _, _ in os.walk(self.cgroup / group) for pid in read(f"{path}/cgroup.procs").split()}
