@@ -14,6 +14,7 @@ class Attempt:
     not_before: float = 0.0
     pause: float = FIRST_PAUSE
     rebuilding_since: Optional[float] = None
+    rebuild_ended: bool = False
     error: str = ""
 
 
@@ -68,8 +69,11 @@ class Evacuation:
         if task_of(server).startswith(("migrating", "resize")):
             return "it was migrating, and may run on the destination"
         if attempt.rebuilding_since:
-            attempt.rebuilding_since, attempt.error = None, fault_of(server)
+            attempt.rebuilding_since, attempt.rebuild_ended = None, True
             attempt.not_before = max(attempt.not_before, now + FIRST_PAUSE)
+        # After a successful rebuild, Nova clears the task state a moment before it records the new host.
+        if attempt.rebuild_ended and ("fault" in server or now >= attempt.not_before):
+            attempt.rebuild_ended, attempt.error = False, fault_of(server)
         if now >= attempt.not_before and self.free_slots > 0:
             self.request(server, attempt)
         return attempt.error
