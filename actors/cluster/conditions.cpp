@@ -8,8 +8,8 @@
 namespace troupe::cluster {
 
 // Of the cluster, whatever the node. A ticket in standby counts as none.
-bool is_granted(const state& s, const std::string& ticket) {
-  auto* found = s.find(ticket_key{ticket});
+bool is_granted(const state& s, const std::string& name) {
+  auto* found = s.find(ticket_key{name});
   return found && found->value.state == command::ticket_state::granted;
 }
 

@@ -16,7 +16,7 @@ static std::string type_text(const value_type& type) {
   case form::integer: return "integer, " + range;
   case form::duration: return "duration, " + text_of(duration{type.least}) + " to " + text_of(duration{type.most});
   case form::string: return "string, up to " + most + " bytes";
-  case form::list: return "list of " + range + ": " + type_text(type.parts.at(0));
+  case form::array: return "list of " + range + ": " + type_text(type.parts.at(0));
   case form::map: return "table of up to " + most + ": " + type_text(type.parts.at(1));
   case form::word:
     for (const auto& word : type.words) add("`\"" + word + "\"`");

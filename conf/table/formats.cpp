@@ -16,7 +16,7 @@ value_type string_type(std::string label, std::size_t max, std::string pattern, 
 }
 
 value_type list_type(value_type item, std::size_t least, std::size_t most) {
-  return {.is = form::list,
+  return {.is = form::array,
           .least = static_cast<std::int64_t>(least),
           .most = static_cast<std::int64_t>(most),
           .parts = {std::move(item)}};

@@ -88,7 +88,7 @@ value random_config::any(const value_type& type) {
   case form::tagged: return {{}, table{entry{word(), {}, any(type.parts.at(0))}}};
   case form::duration:
     return {{}, text_of(std::chrono::floor<std::chrono::milliseconds>(duration{number(type.least, type.most)}))};
-  case form::list:
+  case form::array:
     out.content = list(static_cast<std::size_t>(size()));
     for (auto& item : std::get<list>(out.content)) item = any(type.parts.at(0));
     break;

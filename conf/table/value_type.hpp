@@ -15,7 +15,7 @@ struct value_type {
     duration, // from `least` to `most` nanoseconds
     string,   // at most `most` bytes that match `pattern`
     word,     // one of `words`
-    list,     // `least` to `most` items of parts[0]
+    array,    // `least` to `most` items of parts[0]
     map,      // at most `most` entries, with names of parts[0] and values of parts[1]
     tagged,   // { WORD = value }, with one of `words` and a value of parts[0]
     any_of,   // one of `parts`
