@@ -122,6 +122,12 @@ std::vector<stalled_node> replica::stalled(instant now) const {
   const bool follows = !std::holds_alternative<leading_state>(state_) && !watch_.lost(now);
   auto list = follows ? stalled_by_tick_ : peers_.stalled(now);
   std::erase_if(list, [&](const stalled_node& s) { return s.node == self_; });
+  // In a minority partition the log stands still for lack of votes, which is no sign of a blocked connection.
+  voter_set reachable;
+  for (const auto& v : voters_.voters())
+    if (v.node == self_ || peers_.is_reachable(v.node, now)) reachable.add(v.journal);
+  if (!follows && !voters_.quorum(reachable))
+    std::erase_if(list, [](const stalled_node& s) { return s.cause == stall_cause::network; });
   if (const auto cause = own_.cause(now); cause != stall_cause::none) list.insert(list.begin(), {self_, cause});
   if (list.size() > max_stalled) list.resize(max_stalled);
   return list;

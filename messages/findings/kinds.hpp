@@ -79,6 +79,8 @@ enum class finding_kind : std::uint8_t {
   node_leaving,
   node_unreachable,
   node_joining,
+  standby_after_failure,
+  node_not_fenceable,
   node_flapping,
   storage_fenced,
   unfencing_failed,
@@ -94,6 +96,7 @@ enum class finding_kind : std::uint8_t {
   // Resources
   multiple_active,
   multiple_active_unmanaged,
+  stopped_after_failure,
   start_failed,
   promote_failed,
   resource_failed,

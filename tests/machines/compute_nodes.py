@@ -100,3 +100,11 @@ def test_opt_in_node_probes_and_runs_only_assigned_resources(make_lab):
     assert events(c["n1"], "probe_result", node="c1")
     c["n1"].order("apply", "--yes", config(c, web))
     runs_on(CONTROLLERS)
+
+
+def test_always_fence_without_a_device_is_reported(make_lab):
+    c = make_lab(names=CONTROLLERS + ["c1"])
+    path = config(c)
+    path.write_text(path.read_text().replace(toml(list(c.nodes)), toml(CONTROLLERS)))
+    c.form(path)
+    assert [f["nodes"] for f in c["n1"].findings("node-not-fenceable")] == [["c1"]]

@@ -152,3 +152,32 @@ def test_resources_are_listed_under_the_node_or_dependency_they_need(make_lab):
     c["n3"].order("leave")
     status = expect(c["n1"], "node-left", "n3 is offline", "are blocked")
     assert sorted(select(status, "resources-blocked")[0]["resources"]) == ["backup", "db", "site", "vip"]
+
+
+@pytest.mark.parametrize("policy, kind, undo", [("stop", "stopped-after-failure", ("start", "db")),
+                                                ("standby", "standby-after-failure", ("unstandby", "n3"))])
+def test_on_fail_is_a_problem_until_an_operator_acts(make_lab, policy, kind, undo):
+    c = make_lab()
+    form(c, '[resource.db]\nagent = "ocf:troupe:service"\n'
+            f'params = {{ log = {toml(c.run_log.path)}, run = "/run" }}\n'
+            f'monitor = {{ interval = "1s", on-fail = "{policy}" }}\n'
+            'check = { command = ["/usr/bin/test", "!", "-e", "/run/broken"] }\n'
+            '[[location]]\nresource = "db"\nnode = "n3"\nscore = 100\n')
+    broken = c["n3"].machine.path("/run/broken")
+    broken.touch()
+    c.wait("db has left n3", lambda: (held := c.holders()) is not None and held.get("db") != ["n3"])
+    status = c.wait(f"{kind} is the only problem", lambda: problems(s := c["n1"].says()) == [kind] and s)
+    assert status["health"] == ("critical" if policy == "stop" else "warning")
+    broken.unlink()
+    c["n1"].order(*undo)
+    c.wait("the cluster is healthy", lambda: c["n1"].says()["health"] == "ok")
+
+
+def test_a_minority_does_not_call_its_members_stalled(make_lab):
+    c = make_lab(names=("n1", "n2", "n3", "n4", "n5"))
+    form(c, "")
+    c.network.split([c["n1"].cable, c["n2"].cable])
+    c.power.broken.update(c.nodes)
+    status = c.wait("quorum has been lost for longer than a stall takes to be reported", lambda: (
+        any(f["time_ms"] > 15_000 for f in select(s, "no-quorum")) and s) if (s := c["n1"].says()) else None)
+    assert not select(status, "network-stalled")

@@ -4,6 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/command/directive_owners.hpp"
 
 namespace troupe::cluster::rules {
 
@@ -15,7 +16,8 @@ consequence consequence_of(const state& s, const resource_name& resource, log_in
 }
 
 // An order that the cluster gives itself, in the words of `what`. Operators lift it like their own.
-static void order(transaction& t, const directive_key& key, const std::string& what, const char* by = "on-fail") {
+static void order(transaction& t, const directive_key& key, const std::string& what,
+                  const char* by = command::on_fail_owner) {
   auto* before = t.now().find(key);
   if (before && before->value.role == config::role::stopped) return;
   t.put(key, {config::role::stopped, {}, by, what, {}});
@@ -67,9 +69,9 @@ void answer_twice(transaction& t, const resource_name& resource) {
   switch (*d->on_twice) {
   case config::twice_policy::keep: return;
   case config::twice_policy::stop:
-    return order(t, {command::directive_kind::target_role, resource.text}, what, "on-twice");
+    return order(t, {command::directive_kind::target_role, resource.text}, what, command::on_twice_owner);
   case config::twice_policy::block:
-    return order(t, {command::directive_kind::maintenance, resource.text}, what, "on-twice");
+    return order(t, {command::directive_kind::maintenance, resource.text}, what, command::on_twice_owner);
   case config::twice_policy::restart:
     for (auto& key : seen) t.update(key, [](holder& h) { h.now = failed{}; });
   }

@@ -77,6 +77,15 @@ finding_kind kind_of_evacuation(const command::evacuation& e) {
                                                        : finding_kind::evacuation_done;
 }
 
+// The failover forecast covers only resources, and these nodes run a workload that the cluster does not manage.
+void add_unfenceable_nodes(cluster_status& out, const config::cluster& c) {
+  finding f{.kind = finding_kind::node_not_fenceable};
+  for (const auto& n : c.nodes)
+    if ((n.always_fence || n.evacuate) && n.runs_in.empty() && !config::can_be_proved_dead(c, n.name))
+      f.nodes.push_back(n.name);
+  if (!f.nodes.empty()) add(out.findings, std::move(f));
+}
+
 } // namespace published
 
 std::string attribute_name_of(const finding& f) {
@@ -96,6 +105,7 @@ void add_published_findings(cluster_status& out, const cluster::state& s) {
   }
   for (const auto& [key, e] : s.all<cluster::evacuation_key>())
     add(out.findings, {.kind = kind_of_evacuation(e.value), .node = key.node, .cause = e.value.problem});
+  add_unfenceable_nodes(out, s.config().value);
   std::map<device_name, std::vector<finding>> devices;
   for (const auto& [key, a] : s.all<cluster::attribute_key>()) {
     if (!key.name.starts_with(trouble_attribute) || !is_online(s, key.node)) continue;

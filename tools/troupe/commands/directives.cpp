@@ -7,6 +7,7 @@
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/client/views/progress_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
+#include "messages/command/directive_owners.hpp"
 
 #include <algorithm>
 
@@ -64,7 +65,7 @@ std::string lift_own_stops(const options& given, const console::node_status& s) 
   for (auto& d : s.cluster->directives) {
     auto line = std::ranges::find(s.cluster->services, resource_name{d.subject}, &console::service_line::resource);
     bool own = d.kind == directive_kind::target_role &&
-               (d.owner == "on-fail" || d.owner == "on-twice" || d.owner == command::lock_owner);
+               (command::is_failure_policy(d.owner) || d.owner == command::lock_owner);
     if (!own || line == s.cluster->services.end() || line->group != given.what.subject) continue;
     command::directive lifted{.kind = d.kind, .subject = d.subject, .lifted = true};
     if (auto why = ordered(given, console::order{lifted}); !why.empty()) return d.subject + " stays stopped: " + why;

@@ -1,5 +1,6 @@
 // Findings about the failures and actions of each resource. Resources that wait are handled in problems.cpp.
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/command/directive_owners.hpp"
 #include "tools/client/views/status/finders.hpp"
 #include "tools/client/views/status/services_text.hpp"
 
@@ -110,6 +111,17 @@ void add_move(const cluster_status& c, const console::directive_line& d, finding
   out.push_back({.kind = kind, .node = d.to, .resource = elsewhere->resource, .name = d.subject});
 }
 
+// No operator asked for this directive, so its effect is a problem.
+void add_failure_policy(const console::directive_line& d, finding_list& out) {
+  if (d.kind == directive_kind::target_role)
+    out.push_back({.kind = finding_kind::stopped_after_failure,
+                   .resource = resource_name{d.subject},
+                   .name = d.owner,
+                   .cause = d.note});
+  if (d.kind == directive_kind::standby)
+    out.push_back({.kind = finding_kind::standby_after_failure, .node = node_name{d.subject}, .cause = d.note});
+}
+
 } // namespace resource_finder
 
 void add_resource_findings(const console::cluster_status& c, finding_list& out) {
@@ -137,8 +149,10 @@ void add_resource_findings(const console::cluster_status& c, finding_list& out) 
       out.push_back(
           {.kind = finding_kind::stopped_without_quorum, .node = w.node, .resources = {w.resource}, .what = w.what});
   }
-  for (const auto& d : c.directives)
+  for (const auto& d : c.directives) {
     if (d.kind == directive_kind::move) add_move(c, d, out);
+    if (command::is_failure_policy(d.owner)) add_failure_policy(d, out);
+  }
 }
 
 } // namespace troupe::cli
