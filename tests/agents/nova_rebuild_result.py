@@ -1,4 +1,5 @@
 """How nova-evacuate judges a rebuild that has ended while Nova still lists the instance on the fenced host."""
+import importlib
 from unittest import mock
 
 import pytest
@@ -10,7 +11,7 @@ from project import SOURCE
 def test_a_rebuild_without_a_fault_gets_time_to_change_its_host(monkeypatch, fault):
     monkeypatch.setattr("sys.dont_write_bytecode", True)
     monkeypatch.syspath_prepend(SOURCE / "agents/resource.d/troupe/.nova-evacuate")
-    recovery = pytest.importorskip("host_recovery", reason="python3-openstacksdk is not installed")
+    recovery = importlib.import_module("host_recovery")
     clock, nova = mock.Mock(), mock.MagicMock()
     monkeypatch.setattr(recovery, "time", clock)
     evacuation = recovery.Evacuation(nova, "compute1", parallel=1, rebuild_timeout=600)
