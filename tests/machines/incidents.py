@@ -155,6 +155,7 @@ def test_resources_are_listed_under_the_node_or_dependency_they_need(make_lab):
 
 
 @pytest.mark.parametrize("policy, kind, undo", [("stop", "stopped-after-failure", ("start", "db")),
+                                                ("stop", "stopped-after-failure", None),
                                                 ("standby", "standby-after-failure", ("unstandby", "n3"))])
 def test_on_fail_is_a_problem_until_an_operator_acts(make_lab, policy, kind, undo):
     c = make_lab()
@@ -169,7 +170,7 @@ def test_on_fail_is_a_problem_until_an_operator_acts(make_lab, policy, kind, und
     status = c.wait(f"{kind} is the only problem", lambda: problems(s := c["n1"].says()) == [kind] and s)
     assert status["health"] == ("critical" if policy == "stop" else "warning")
     broken.unlink()
-    c["n1"].order(*undo)
+    c["n1"].order(*(undo or ("apply", c.config("", tolerate="3s"))))  # without `undo`, db is removed
     c.wait("the cluster is healthy", lambda: c["n1"].says()["health"] == "ok")
 
 

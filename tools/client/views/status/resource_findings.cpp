@@ -111,14 +111,15 @@ void add_move(const cluster_status& c, const console::directive_line& d, finding
   out.push_back({.kind = kind, .node = d.to, .resource = elsewhere->resource, .name = d.subject});
 }
 
-// No operator asked for this directive, so its effect is a problem.
-void add_failure_policy(const console::directive_line& d, finding_list& out) {
-  if (d.kind == directive_kind::target_role)
+// No operator asked for this directive, so its effect is a problem. A directive can outlive its subject.
+void add_failure_policy(const cluster_status& c, const console::directive_line& d, finding_list& out) {
+  if (d.kind == directive_kind::target_role &&
+      std::ranges::count(c.services, resource_name{d.subject}, &service_line::resource) > 0)
     out.push_back({.kind = finding_kind::stopped_after_failure,
                    .resource = resource_name{d.subject},
                    .name = d.owner,
                    .cause = d.note});
-  if (d.kind == directive_kind::standby)
+  if (d.kind == directive_kind::standby && has_presence(c, node_name{d.subject}, console::presence::joined))
     out.push_back({.kind = finding_kind::standby_after_failure, .node = node_name{d.subject}, .cause = d.note});
 }
 
@@ -151,7 +152,7 @@ void add_resource_findings(const console::cluster_status& c, finding_list& out) 
   }
   for (const auto& d : c.directives) {
     if (d.kind == directive_kind::move) add_move(c, d, out);
-    if (command::is_failure_policy(d.owner)) add_failure_policy(d, out);
+    if (command::is_failure_policy(d.owner)) add_failure_policy(c, d, out);
   }
 }
 
