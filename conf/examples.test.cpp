@@ -170,8 +170,8 @@ TEST_CASE("sites.toml: conditions of nodes, and what follows a failure") {
   CHECK(c.locations.at(1).where == "site == berlin");
   CHECK(c.locations.at(2).score_of == "pingd");
   CHECK(c.tickets.at(0) == config::ticket{"billing", "address", false, config::ticket_loss::freeze});
-  auto& data = c.resources.at(1);
-  CHECK(c.resources.at(3).migrate == std::chrono::minutes{10});
+  auto& data = c.resources.at(2);
+  CHECK(c.resources.at(4).migrate == std::chrono::minutes{10});
   CHECK(data.monitors.at(0).on_fail == config::consequence::fence);
   CHECK(config::on_fail(data, config::action::start) == config::consequence::block);
 }

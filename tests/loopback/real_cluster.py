@@ -533,7 +533,7 @@ def test_a_guest_moves_while_it_runs(c):
     at = vm.read_text().strip()
     to = next(n.name for n in c if n.name != at)
     plan = c[at].troupe("plan", "--standby", at, "--json").json["steps"]
-    assert any(s["what"].startswith(f"move vm from {at} to ") for s in plan), plan
+    assert any((s["action"], s["resource"], s["node"]) == ("migrate-to", "vm", at) for s in plan), plan
     assert c["n1"].troupe("move", "vm", to).status == 0
     log = pathlib.Path(f"{vm}.log")
     c.wait("it has come", lambda: f"migrate_from on {to}" in log.read_text() and
@@ -597,7 +597,7 @@ def test_what_an_apply_must_not_do(c):
     for command in ("plan", "apply"):
         refused = c["n1"].troupe(command, wrong)
         assert refused.status == 1
-        assert "changes the key of a node that is a member" in refused.out + refused.err, refused
+        assert "the key of an online node" in refused.out + refused.err, refused
     assert c["n1"].troupe("apply", "/nonexistent", "--json").json["error"] == (
         "/nonexistent cannot be used; nothing was done")
     assert c["n1"].version() == version
@@ -634,12 +634,12 @@ def test_a_device_that_proves_nothing_is_refused_where_it_is_new(c):
     path.write_text(path.read_text() + disks)
     refused = c["n2"].troupe("apply", path)
     assert refused.status == 1
-    assert "error: fence.disks.agent: fence_scsi shuts a node out of a storage or a network" in refused.err, refused
+    assert "error: fence.disks.agent: fence_scsi only cuts off storage or network access" in refused.err, refused
     assert c["n2"].troupe("apply", path, "--no-agents").status == 0  # as an earlier version has let it in
     path.write_text(c.config(tolerate="600ms").read_text() + disks)
     on = c["n2"].troupe("apply", path)
     assert on.status == 0
-    assert "warning: fence.disks.agent: fence_scsi shuts a node out of a storage or a network" in on.err, on
+    assert "warning: fence.disks.agent: fence_scsi only cuts off storage or network access" in on.err, on
 
 
 def test_a_boot_that_was_proved_dead_says_so(c):
@@ -657,7 +657,7 @@ def test_a_boot_that_was_proved_dead_says_so(c):
     assert (word.returncode, word.stderr[-200:] if word.returncode else "") == (0, "")
     other.start()
     told = c.wait("it says why it does not join", lambda: (s := other.status()) and s["kept-out"])
-    assert "proved dead" in told, told
+    assert "was fenced" in told, told
     refused = events(one, "node_joined", applied=False, node=other.name)
     assert len(refused) <= 2, refused
 
@@ -701,7 +701,7 @@ def test_start_refused(c):
     occupied = two.folder / "occupied"  # the folder of the scopes cannot be made
     occupied.mkdir()
     (occupied / "scopes").touch()
-    cases["control "] = (f'"{occupied / "control"}"', 1, f"cannot make the folder {occupied / 'scopes'}: ")
+    cases["control "] = (f'"{occupied / "control"}"', 1, f"cannot make the directory {occupied / 'scopes'}: ")
     for key, (value, status, why) in cases.items():
         two.write_config(**{key.strip(): value})
         two.log.unlink(missing_ok=True)

@@ -106,7 +106,7 @@ def test_a_report_has_all_and_no_password(c):
     for archive in (to.read_bytes(), piped):
         with tarfile.open(fileobj=io.BytesIO(archive)) as tar:
             parts = {pathlib.Path(m.name).name: tar.extractfile(m).read().decode() for m in tar if m.isfile()}
-        assert "members" in parts["status.txt"] and "n1 joined" in parts["history.txt"], parts["status.txt"]
+        assert "Nodes" in parts["status.txt"] and "n1 joined" in parts["history.txt"], parts["status.txt"]
         assert "password = " in parts["cluster.toml"] and "[fence.power]" in parts["cluster.toml"]
         assert "n3" in parts["nodes.txt"] and parts["kernel.txt"].startswith("Linux"), parts["nodes.txt"]
         for name, text in parts.items():

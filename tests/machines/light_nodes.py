@@ -55,7 +55,7 @@ def test_light_node_is_served_by_whoever_leads_and_is_fenced(c):
     with subprocess.Popen([c.bin / "troupe", "trace", "detector", "--node", "x2", "--socket", c["x1"].control],
                           stdout=subprocess.PIPE, text=True) as far:  # and reaches the other one when it has to
         try:
-            assert select.select([far.stdout], [], [], DEADLINE)[0] and "probes n" in far.stdout.readline()
+            assert select.select([far.stdout], [], [], DEADLINE)[0] and "pinging n" in far.stdout.readline()
         finally:
             far.kill()
 

@@ -302,7 +302,7 @@ def test_early_start(n):
     daemon = n.show("trouped", "MainPID")
     assert f"{LATE}:{n.port} from node.toml is not configured" in n.logged(), n.logged()
     n.run("ip", "address", "add", f"{LATE}/32", "dev", "lo")
-    n.wait("the address is seen", lambda: f"has {LATE}:{n.port} now" in n.logged())
+    n.wait("the address is seen", lambda: f"{LATE}:{n.port} is now available" in n.logged())
     call = n.run("python3", "-c", f"import socket; socket.create_connection(('{LATE}', {n.port}), 10)")
     assert (call.stderr, n.show("trouped", "MainPID")) == ("", daemon)
     status = n.troupe("status")

@@ -353,7 +353,7 @@ def test_released_and_taken_up_again(c):
     start(c)
     node = where(c)
     without = c.config(services(c).removeprefix(service(c, "db", "ocf:troupe-test:stubborn")), on_removal="release")
-    assert "it is not stopped" in c[node].order("plan", without).out
+    assert "keep running" in c[node].order("plan", without).out
     c[node].order("apply", "--yes", without)
     assert c[node].machine.signal_daemon(signal.SIGTERM) == 0
     c[node].machine.start_daemon()

@@ -112,7 +112,8 @@ TEST_CASE("guests: neither a machine nor what it needs goes there") {
           "[[order]]\nfirst = \"disk\"\nthen = \"vm\"\n");
   c.go();
   CHECK(c.at({"disk", "vm", "web"}) == "n1, n2, z1");
-  CHECK(has(c.why("disk"), "not allowed (z1 is a guest node hosted by vm"));
+  CHECK(has(c.why("disk"), "z1: not allowed"));
+  CHECK(has(c.why("disk"), "z1 is a guest node hosted by vm"));
 }
 
 TEST_CASE("guests: machines whose end proves nothing are refused") {

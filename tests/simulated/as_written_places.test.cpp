@@ -42,7 +42,8 @@ TEST_CASE("health: a red node is left by all but what heeds no health, and a yel
   c.go();
   c.note("n1", "#health-disk", "red");
   CHECK(c.go() == lines{"stop a on n1", "start a on n2"});
-  CHECK(has(c.why("a"), "not allowed (health of n1"));
+  CHECK(has(c.why("a"), "n1: not allowed"));
+  CHECK(has(c.why("a"), "health of n1"));
   c.note("n1", "#health-disk", "yellow");
   CHECK(c.go().empty());
   c.note("n1", "#health-cpu", "40");

@@ -50,14 +50,13 @@ TEST_CASE("only a confirmed power-off begins an evacuation") {
 }
 
 TEST_CASE("nothing starts on a node that returns before it is evacuated") {
-  auto quick = test::three_nodes();
-  quick.late_margin = {};
-  auto c = with_lost_host(quick);
+  auto c = with_lost_host();
   power_off(c);
   auto fenced = c.s.index();
   auto step_to = [&](step next) { return command::evacuation{host, fenced, next}; };
   CHECK(decode_snapshot(encode_snapshot(c.s)).value().content() == c.s.content());
   REQUIRE(c.join("n3", 2) == refusal::none);
+  c.clock += std::chrono::hours{1}; // past late-margin
   c.probe("n3", "db");
   CHECK(c.start("db", "n3") == refusal::stale_if);
   CHECK(c.say(step_to(step::cleared)) == refusal::wrong_phase);

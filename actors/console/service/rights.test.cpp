@@ -35,7 +35,8 @@ std::vector<std::pair<request, need>> one_of_each() {
           {leave{}, root_only{}},
           {ask_versions{}, may_look{}},
           {ask_node{}, may_look{}},
-          {watch{}, may_look{}}};
+          {watch{}, may_look{}},
+          {ask_evacuations{}, may_look{}}};
 }
 
 TEST_CASE("each kind of question needs what the table says, and none is missing") {
@@ -69,7 +70,7 @@ TEST_CASE("each kind of order: those that no right covers are root's") {
 }
 
 TEST_CASE("a refusal says what was refused, what is missing, and who gives it") {
-  CHECK(told(directed(command::directive_kind::standby)) == "standby n1");
+  CHECK(told(directed(command::directive_kind::standby)) == "standby requested for n1");
   CHECK(told(fence{node_name{"n2"}, {}, {}}) == "fencing of n2");
   CHECK(refusal_of("alice (1000)", right::standby) ==
         "alice (1000): permission denied. Ask root to grant access in cluster.toml: [access] standby = [\"alice\"]");

@@ -25,7 +25,7 @@ TEST_CASE("which configurations are kept, and what each has changed") {
   - resource old
 
 version 4
-2 changes are left out; `troupe diff` has them
+2 changes omitted. Run `troupe diff` to see them.
 )");
   auto json = cli::versions_json(list);
   CHECK(json["versions"][0]["message"] == "a new port");
