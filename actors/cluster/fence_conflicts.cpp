@@ -62,10 +62,12 @@ std::optional<stamp> failed_since(const member& m) {
 
 std::optional<fence_obstacle> rebooting_voter(const state& s, stamp time) {
   auto grace = std::chrono::ceil<stamp::duration>(s.config().value.boot_grace);
-  for (const auto& v : s.constitution().voters) {
-    const auto* m = member_of(s, v.node);
+  auto awaited = config::electors(s.config().value); // in an even split, a fenced voter has lost its vote
+  for (const auto& v : s.constitution().voters) awaited.push_back(v.node);
+  for (const auto& node : awaited) {
+    const auto* m = member_of(s, node);
     auto since = m != nullptr ? failed_since(*m) : std::nullopt;
-    if (since && time < *since + grace) return fence_obstacle{cause::voter_rebooting, v.node, *since + grace};
+    if (since && time < *since + grace) return fence_obstacle{cause::voter_rebooting, node, *since + grace};
   }
   return std::nullopt;
 }

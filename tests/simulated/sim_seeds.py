@@ -23,6 +23,7 @@ ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
                                  ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"))]
 # Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.
 ONCE_FAILED = [
+    ("1009", "3", "the only voter was fenced while the voter that it had just fenced was still off"),
     ("101004071", "3", "a lost executor was fenced while its own off was still on its way to an online voter"),
     ("8", "3+migration-lands", "a migration from a lost node counted as a new start (the judge's error)"),
     ("1032", "3", "a backlog was sent again as a whole until nothing else got through"),
