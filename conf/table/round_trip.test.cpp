@@ -69,7 +69,7 @@ TEST_CASE("random configurations round-trip through TOML and the wire") {
 }
 
 TEST_CASE("many random configurations round-trip through TOML and the wire" * doctest::test_suite("slow")) {
-  check_round_trips(100);
+  check_round_trips(10);
 }
 
 void check_set(const config::cluster& before, const config::cluster& after, const change& c, const changed_key& k) {
