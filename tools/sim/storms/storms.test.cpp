@@ -41,8 +41,8 @@ config::cluster trees(const std::string& rest, const measured_times& times = {})
 template <class Blow>
 storm_outcome storm_of(const config::cluster& c, duration at_least = 20s) {
   auto is_it = [&](const sim::fault& f) {
-    return std::holds_alternative<Blow>(f.what) && f.lasts >= at_least && told(f).find("ash") != std::string::npos &&
-           told(f).find(" from ") == std::string::npos;
+    return std::holds_alternative<Blow>(f.what) && f.lasts >= at_least &&
+           (" " + told(f)).find(" ash") != std::string::npos && told(f).find(" from ") == std::string::npos;
   };
   auto is_mild = [](const sim::fault& f) { return std::holds_alternative<sim::faults::loss>(f.what); };
   for (std::uint64_t seed = 1;; ++seed) {
