@@ -367,8 +367,9 @@ def test_check_as(folder):
         assert f"{path}: {kind} file, " in out, out
 
 
-def test_keygen(folder):
-    os.umask(0)
+def test_keygen(folder, request):
+    previous = os.umask(0)
+    request.addfinalizer(lambda: os.umask(previous))
     path = folder / "identity.key"
     status, out, err = run("keygen", path)
     assert (status, err) == (0, "")
