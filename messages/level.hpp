@@ -101,6 +101,9 @@ enum class feature : std::uint32_t {
   fence_failure_counts = 9, // a fence attempt remembers the failures before it
   evacuation = 9, // a node that was powered off starts nothing until its workload is evacuated
   stable_dates = 9, // past events keep their dates after a cold start
+  sites = 9, // node and fence key `site`
+  restricted_nodes = 9, // node key `restricted`
+  alert_user = 9, // alert key `user`
 };
 
 constexpr std::uint32_t level_for(feature f) {

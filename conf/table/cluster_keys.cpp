@@ -101,6 +101,12 @@ section_spec node_section() {
       key("runs-in", &node::runs_in, typed<resource_name>(name_of_resource()),
           "Makes the node a guest. Names the resource that is its virtual machine.")
           .since(feature::light_nodes),
+      key("site", &node::site, name({"a", "b"}),
+          "The data centre that the node is in. It is also the attribute `site`.")
+          .since(feature::sites),
+      key("restricted", &node::restricted, boolean(),
+          "The node may report on itself but not change the cluster, and gets only the secrets that it needs.")
+          .since(feature::restricted_nodes),
       key("always-fence", &node::always_fence, boolean(),
           "Fence the node when it is lost, even if it runs no resource. Use it for hypervisors.")
           .since(feature::always_fence),

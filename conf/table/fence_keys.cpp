@@ -63,6 +63,9 @@ section_spec fence_section() {
       key("proves", &fence_device::proves, one_of<proof>({{"power", proof::power}, {"storage", proof::storage}}),
           "`power`: the device powers a node off. `storage`: it revokes the node's access to storage or a network.")
           .since(feature::storage_fencing),
+      key("site", &fence_device::site, name({"a", "b"}), "The site that the device is in, and fails with.")
+          .if_unset("the site of its targets")
+          .since(feature::sites),
       key("action", &fence_device::reboot, one_of<bool>({{"reboot", true}, {"off", false}}),
           "`reboot`: power off, verify, then power on. `off`: leave the node off."),
       key("level", &fence_device::level, count(1, config::max_fence_level),

@@ -76,6 +76,8 @@ struct node {
   bool always_fence = false; // it runs things that the cluster does not manage, so it is never safe to leave unfenced
   bool opt_in = false;       // see unassigned_on()
   bool evacuate = false;     // see messages/command/evacuation.hpp
+  std::string site{};        // empty: in no site
+  bool restricted = false;   // the other nodes accept only its reports about itself
   [[nodiscard]] bool is_always_fenced() const { return always_fence || evacuate; }
   bool operator==(const node&) const = default;
 };
@@ -269,6 +271,7 @@ struct fence_device {
   duration timeout{}; // of one call of the agent
   duration budget{};  // of one attempt: all calls, retries and the read-back
   proof_kind proves = proof_kind::power; // or storage: see storage_fencing.hpp
+  std::string site{};                    // empty: the site of its targets
   bool operator==(const fence_device&) const = default;
 };
 
@@ -291,6 +294,7 @@ struct alert {
   std::string ca_file{};   // empty: the system's certificate authorities
   std::string proxy{};
   alert_format format = alert_format::json; // of a webhook's body
+  std::string user{};                       // who runs `program`; empty: the daemon's user
   bool operator==(const alert&) const = default;
 };
 

@@ -89,6 +89,8 @@ struct Node {
   alwaysFence @10 :Bool;
   optIn @11 :Bool;
   evacuate @12 :Bool;
+  site @13 :Text $max(.maxName);
+  restricted @14 :Bool;
 }
 
 struct Agent {
@@ -232,6 +234,7 @@ struct FenceDevice {
   timeout @8 :Int64 $min(1);
   budget @9 :Int64 $min(1);
   proves @10 :ProofKind;
+  site @11 :Text $max(.maxName);
 }
 
 struct Alert {
@@ -248,6 +251,7 @@ struct Alert {
   caFile @10 :Text $max(.maxText);
   proxy @11 :Text $max(.maxText);
   format @12 :AlertFormat;
+  user @13 :Text $max(.maxUserOrGroup);
 }
 
 struct Grant {
