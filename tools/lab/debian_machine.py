@@ -27,6 +27,7 @@ mount -t sysfs -o ro sysfs sys; mount -t cgroup2 cgroup2 sys/fs/cgroup
 mount -t tmpfs -o mode=755 tmpfs dev
 for each in null zero full random urandom tty; do cp -a /dev/$each dev/; done
 mkdir dev/pts; mount -t devpts -o newinstance,ptmxmode=666 devpts dev/pts; ln -s pts/ptmx dev/ptmx
+[ ! -e "$folder/shared" ] || mount --bind "$folder/shared" lab
 until ip link show eth0 >/dev/null 2>&1; do sleep 0.05; done
 ip link set lo up; ip address add "$address" dev eth0; ip link set eth0 up
 pivot_root . mnt; umount -l /mnt
