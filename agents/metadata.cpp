@@ -56,6 +56,7 @@ parameter read_parameter(const pugi::xml_node& node) {
   if (auto usual = content.attribute("default")) p.usual = text_of(usual);
   for (const auto& option : content.children("option")) p.choices.push_back(text_of(option.attribute("value")));
   p.required = flag(node.attribute("required"));
+  p.reloadable = flag(node.attribute("reloadable"));
   p.unique = flag(node.attribute("unique")) || !node.attribute("unique-group").empty();
   p.deprecated = flag(node.attribute("deprecated")) || !node.child("deprecated").empty();
   p.replaces = older_names(node.attribute("obsoletes").value());

@@ -29,6 +29,7 @@ struct parameter {
   bool unique = false; // two resources may not share a value
   bool deprecated = false;
   std::vector<std::string> replaces; // older names of the same
+  bool reloadable = false;           // `reload-agent` applies a change
 };
 
 struct described_action {

@@ -99,6 +99,7 @@ enum class feature : std::uint32_t {
   call_details = 9, // reports carry the duration and output of agent calls
   failure_records = 9, // a failure names its operation, and is removed with its resource or node
   fence_failure_counts = 9, // a fence attempt remembers the failures before it
+  reload_agent = 9, // a change of reloadable parameters needs no restart
   evacuation = 9, // a node that was powered off starts nothing until its workload is evacuated
   stable_dates = 9, // past events keep their dates after a cold start
   sites = 9, // node and fence key `site`

@@ -56,6 +56,10 @@ struct of_item {
     auto found = m.healthy ? event_result::ok : event_result::failed;
     return {.kind = kind::monitor_result, .result = found, .exit_code = m.exit_code, .cause = m.note};
   }
+  event_data operator()(const command::reloaded& r) const {
+    auto result = r.ok ? event_result::ok : event_result::failed;
+    return {.kind = kind::reload_result, .result = result, .exit_code = r.exit_code, .cause = r.note};
+  }
   event_data operator()(const command::notified& n) const { return {.kind = kind::notify_result, .request = n.round}; }
 };
 

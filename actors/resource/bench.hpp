@@ -61,6 +61,8 @@ inline std::string words(const command::report_item& item) {
   if (auto* p = std::get_if<command::probed>(&item)) return fmt::format("probed {} {}", word(p->found), p->exit_code);
   if (auto* n = std::get_if<command::notified>(&item))
     return fmt::format("notified {} {}", n->round.value, n->stage == command::notice_stage::after ? "after" : "before");
+  if (auto* r = std::get_if<command::reloaded>(&item))
+    return fmt::format("reloaded {} {}", r->definition.value, r->exit_code);
   auto& m = std::get<command::monitored>(item);
   return fmt::format("monitored {} {}{}", m.healthy ? "healthy" : "failed", m.exit_code,
                      m.note.empty() ? "" : ": " + m.note);

@@ -13,6 +13,7 @@ command::call_details details_of(const agents::outcome& how, duration elapsed, b
 inline const command::call_details* details_in(const command::report_item& item) {
   if (auto* done = std::get_if<command::act_done>(&item)) return &done->call;
   if (auto* monitor = std::get_if<command::monitored>(&item)) return &monitor->call;
+  if (auto* reload = std::get_if<command::reloaded>(&item)) return &reload->call;
   auto* probe = std::get_if<command::probed>(&item);
   return probe != nullptr ? &probe->call : nullptr;
 }

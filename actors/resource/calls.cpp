@@ -136,6 +136,13 @@ agent_call notice_of(const agent_place& here, const instance& what, const bluepr
   return made(here, op);
 }
 
+agent_call reload_of(const agent_place& here, const instance& what, const blueprint& how) {
+  auto op = operation_on(here, what, how);
+  op.action = "reload-agent";
+  op.timeout = how.definition->start_timeout;
+  return made(here, op);
+}
+
 agent_call probe_of(const agent_place& here, const instance& what, const blueprint& how) {
   auto op = operation_on(here, what, how);
   op.action = "monitor";

@@ -34,6 +34,7 @@ agent_call call_for(const agent_place& here, const instance& what, const bluepri
 // Half of a migration: this node is its source and gives it away, or sees whether it has come. Empty: not known.
 agent_call migration_of(const agent_place& here, const instance& what, const blueprint& how, const node_name& source,
                         const node_name& target);
+agent_call reload_of(const agent_place& here, const instance& what, const blueprint& how);
 agent_call probe_of(const agent_place& here, const instance& what, const blueprint& how);
 agent_call notice_of(const agent_place& here, const instance& what, const blueprint& how, const notice_round& round,
                      command::notice_stage stage);

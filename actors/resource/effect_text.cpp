@@ -23,6 +23,9 @@ struct item_text {
   std::string operator()(const command::monitored& m) const {
     return with(m.healthy ? "healthy" : "monitor failed", m.exit_code, m.note);
   }
+  std::string operator()(const command::reloaded& r) const {
+    return with(r.ok ? "reloaded" : "reload failed", r.exit_code, r.note);
+  }
   std::string operator()(const command::notified& n) const {
     return fmt::format("notification {} delivered", n.round.value);
   }

@@ -78,7 +78,7 @@ void note(executor_actor* self, const happened& h) {
     state.env->log.write(told.level, "resource/" + slice_of(what), told.text);
   } else if (auto check = history::data_of(h.item, state.set.self); check.result == console::event_result::failed) {
     say(self, env::log_level::warning, console::text_of(check));
-  } else if (check.kind == console::event_kind::monitor_result) {
+  } else if (check.kind == console::event_kind::monitor_result || check.kind == console::event_kind::reload_result) {
     say(self, env::log_level::info, console::text_of(check));
   }
 }

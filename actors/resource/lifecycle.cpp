@@ -29,6 +29,7 @@ void lifecycle::want(wanted now_wanted, instant now, effects& out) {
   if (other_session || !wanted_.held) pulse_.forget();
   if (!wanted_.held) not_started_ = false;
   if (!wanted_.probe || asked_again) probed_.reset(); // the next one is another, though nothing else may have changed
+  if (!wanted_.reload || other_session) reloaded_.reset();
   if (!wanted_.glance || other_session) glanced_ = false;
   drop_what_is_not_wanted(other_session, now, out);
   watch_again(now);
@@ -110,6 +111,7 @@ std::optional<lifecycle::job> lifecycle::choose(instant now) const {
     return act_job{wanted_.act->id, wanted_.act->action};
   if (probe_wanted()) return probe_job{wanted_.held};
   if (notice_wanted()) return notice_job{*wanted_.tell};
+  if (reload_wanted()) return reload_job{wanted_.reload->defined_at};
   if (auto monitor = checks_.due(now)) return monitor_job{*monitor};
   if (glance_wanted()) return glance_job{};
   return {};
@@ -121,7 +123,7 @@ std::optional<urgency> lifecycle::pending(instant now) const {
   if (std::holds_alternative<act_job>(*next)) return urgency::act;
   if (std::holds_alternative<notice_job>(*next)) return urgency::notice;
   if (std::holds_alternative<probe_job>(*next)) return wanted_.soon ? urgency::awaited : urgency::probe;
-  return urgency::monitor;
+  return std::holds_alternative<reload_job>(*next) ? urgency::probe : urgency::monitor;
 }
 
 void lifecycle::proceed(instant now, effects& out) {
@@ -187,7 +189,7 @@ std::optional<instant> lifecycle::next_deadline() const {
 
 bool lifecycle::at_rest() const {
   return std::holds_alternative<resting>(state_) && !lone_ && !(wanted_.act && to_do(*wanted_.act)) && !probe_wanted() &&
-         !notice_wanted() && !glance_wanted();
+         !notice_wanted() && !glance_wanted() && !reload_wanted();
 }
 
 // --- doing it ---
@@ -199,6 +201,7 @@ agents::scope_name lifecycle::scope_of(const job& j) {
   auto kind = std::holds_alternative<probe_job>(j)     ? "probe"
               : glance                                 ? "glance"
               : std::holds_alternative<notice_job>(j)  ? "notice"
+              : std::holds_alternative<reload_job>(j)  ? "reload"
               : std::holds_alternative<pulse_job>(j)   ? "pulse"
               : std::holds_alternative<monitor_job>(j) ? "monitor"
                                                        : "alone";
@@ -234,11 +237,14 @@ void lifecycle::begin(const job& j, instant now, effects& out) {
     c.call = notice_of(here_, what_, *wanted_.how, *wanted_.round, n->what.stage);
   } else if (auto* m = std::get_if<monitor_job>(&j)) {
     c.call = monitor_of(here_, what_, *wanted_.how, wanted_.how->definition->monitors[m->index]);
+  } else if (std::holds_alternative<reload_job>(j)) {
+    c.call = reload_of(here_, what_, *wanted_.reload);
   } else if (std::holds_alternative<pulse_job>(j)) {
     c.call = monitor_of(here_, what_, *wanted_.how, pulse_.monitor());
   } else {
     c.call = probe_of(here_, what_, *wanted_.how);
   }
+  if (c.call.unit && wanted_.adopt_unit) c.call.unit->adopt();
   launch(std::move(c), now, out);
 }
 
@@ -352,6 +358,7 @@ std::string lifecycle::name_of(const job& j) const {
   if (auto* act = std::get_if<act_job>(&j)) return fmt::format("{} (action {})", config::name_of(act->action), act->id.value);
   if (std::holds_alternative<probe_job>(j)) return "probe";
   if (std::holds_alternative<glance_job>(j)) return "glance";
+  if (std::holds_alternative<reload_job>(j)) return "reload";
   if (std::holds_alternative<notice_job>(j)) return "notice";
   if (std::holds_alternative<pulse_job>(j)) return "monitor (checking for a hang)";
   return std::holds_alternative<monitor_job>(j) ? "monitor" : "stop (no quorum)";

@@ -155,7 +155,11 @@ private:
   struct pulse_job {
     bool operator==(const pulse_job&) const = default;
   };
-  using job = std::variant<probe_job, glance_job, act_job, monitor_job, lone_job, notice_job, pulse_job>;
+  struct reload_job {
+    log_index definition;
+    bool operator==(const reload_job&) const = default;
+  };
+  using job = std::variant<probe_job, glance_job, act_job, monitor_job, lone_job, notice_job, pulse_job, reload_job>;
 
   struct resting {};
   struct health_attempt {
@@ -190,6 +194,7 @@ private:
   [[nodiscard]] const act_job* act_under_way() const;
   [[nodiscard]] bool probe_wanted() const;
   [[nodiscard]] bool glance_wanted() const { return wanted_.glance && !glanced_; }
+  [[nodiscard]] bool reload_wanted() const { return wanted_.reload && wanted_.reload->defined_at != reloaded_; }
   [[nodiscard]] bool notice_wanted() const { return wanted_.tell && wanted_.round && wanted_.tell != told_; }
   [[nodiscard]] std::optional<job> choose(instant now) const;
   [[nodiscard]] std::optional<urgency> pending(instant now) const;
@@ -222,6 +227,7 @@ private:
   void judge(const calling& c, const notice_job& j, const agents::outcome& how, instant now, effects& out);
   void judge(const calling& c, const lone_job& j, const agents::outcome& how, instant now, effects& out);
   void judge(const calling& c, const pulse_job& j, const agents::outcome& how, instant now, effects& out);
+  void judge(const calling& c, const reload_job& j, const agents::outcome& how, instant now, effects& out);
   void emptied(const emptying& e, const agents::outcome& how, effects& out);
   void started_nothing(const act_job& j, const verdict& v, effects& out);
   void act_is_done(const act_job& j, command::act_end end, const verdict& v, effects& out);
@@ -257,6 +263,7 @@ private:
   bool not_started_ = false;                               // the agent would not do it
   std::optional<std::pair<session_id, log_index>> probed_; // in which session, under which definition
   bool glanced_ = false;                                   // as this picture asks
+  std::optional<log_index> reloaded_;                      // the definition of the reload that was last reported
   std::optional<telling> told_;                            // the last notice that was given
   std::optional<blueprint> lone_;                          // to be stopped without having been told
   bool lone_if_found_ = false;

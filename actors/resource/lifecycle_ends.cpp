@@ -86,6 +86,13 @@ void lifecycle::judge(const calling& c, const monitor_job& j, const agents::outc
     v.good ? pulse_.answers() : pulse_.felt(now);
 }
 
+void lifecycle::judge(const calling& c, const reload_job& j, const agents::outcome& how, instant now, effects& out) {
+  auto v = of_action(how, c.call.agent, c.call.call.timeout);
+  if (wanted_.reload) reloaded_ = j.definition;
+  out.push_back(tell{command::reloaded{what_.resource, what_.ordinal, j.definition, v.good, v.exit_code, v.note,
+                                       details_of(how, now - since_, !v.good)}});
+}
+
 // A unit of systemd is not killed.
 void lifecycle::judge(const calling& c, const pulse_job&, const agents::outcome& how, instant now, effects&) {
   if (is_late(how) && !c.call.unit)

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/reload.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/resource/kept_down.hpp"
 #include "agents/ocf/exit_codes.hpp"
@@ -360,6 +361,13 @@ bool node_view::is_leaving(const instance& what, const cluster::holder& h) const
   return moves || now.agent != then.agent || now.params != then.params;
 }
 
+std::optional<blueprint> node_view::reload_for(const instance& what, const cluster::holder& h) const {
+  auto configured = configuration_->resources.find(what.resource);
+  if (configured == configuration_->resources.end() || !cluster::awaits_reload(configured->second, h)) return {};
+  auto next = blueprint_of(what, nullptr);
+  return next->definition->managed ? next : std::nullopt;
+}
+
 wanted node_view::want(const instance& what) const {
   wanted out;
   if (here() != standing::active) return out;
@@ -373,6 +381,8 @@ wanted node_view::want(const instance& what) const {
   out.glance = what == instance{glanced_at_, 0};
   out.how = blueprint_of(what, h);
   out.level = level_;
+  out.adopt_unit = out.how && out.how->definition->agent.standard == "systemd" && out.how->definition->managed &&
+                   !maintained(what.resource);
   if (!h) return out;
   auto* f = std::get_if<cluster::failed>(&h->now);
   out.unseen = h->found && f && agents::ocf::reach_of(f->exit_code) == agents::ocf::reach::node;
@@ -387,6 +397,8 @@ wanted node_view::want(const instance& what) const {
   }
   auto* r = std::get_if<cluster::running>(&h->now);
   bool rests = maintained(what.resource);
+  if (r && r->healthy && !h->open && !not_probed && !rests) out.reload = reload_for(what, *h);
+  if (out.reload) return out;
   if (r && !h->open && !not_probed && (!rests || has(level_, feature::watched_maintenance)) &&
       (rests || !is_leaving(what, *h)))
     out.watch = upkeep{h->role, r->healthy, rests};

@@ -111,6 +111,7 @@ private:
   [[nodiscard]] bool left_alone(const holding& one) const;
   [[nodiscard]] bool to_run(const resource_name& resource) const;
   [[nodiscard]] bool is_leaving(const instance& what, const cluster::holder& h) const;
+  [[nodiscard]] std::optional<blueprint> reload_for(const instance& what, const cluster::holder& h) const;
   [[nodiscard]] bool is_worth_a_glance(const resource_name& resource) const;
   void choose_glance();
   void find_asked_again();

@@ -18,6 +18,7 @@ std::size_t size_of(const command::report_item& item) {
   auto size = fixed + subject_of(item).resource.text.size();
   if (auto* done = std::get_if<command::act_done>(&item)) size += done->note.size();
   if (auto* m = std::get_if<command::monitored>(&item)) size += m->note.size();
+  if (auto* r = std::get_if<command::reloaded>(&item)) size += r->note.size();
   if (auto* call = details_in(item); call && *call != command::call_details{}) size += fixed + call->output.size();
   return size;
 }

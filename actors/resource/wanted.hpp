@@ -72,6 +72,8 @@ struct wanted {
   bool arrives = false; // the open start only sees whether it has come from another node
   node_name from;       // that one; empty: this daemon has not seen it leave
   std::optional<upkeep> watch;
+  std::optional<blueprint> reload; // call `reload-agent` with this definition; monitors pause until it is in effect
+  bool adopt_unit = false;         // the cluster manages this systemd unit now, even if it did not start it
   std::shared_ptr<const notice_round> round; // none: no round is open
   std::optional<telling> tell;
   std::uint32_t level = known_level; // of the cluster: what a report may say

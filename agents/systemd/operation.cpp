@@ -45,12 +45,12 @@ command show(const std::string& unit) {
 const std::vector<operation::step>& operation::steps() const {
   using enum step;
   static const std::vector<step> start{look, place, compare, reload, act, judge},
-      stop{look, act, judge, remove, compare, reload}, monitor{judge};
+      stop{look, act, judge, remove, compare, reload}, monitor{judge, place, compare, reload};
   return what_ == action::start ? start : what_ == action::stop ? stop : monitor;
 }
 
 std::string operation::drop_in() const {
-  return "/run/systemd/system/" + unit_ + ".d/zz-troupe.conf"; // read last, after what `systemctl edit` writes
+  return "/run/systemd/system/" + unit_ + ".d/" + drop_in_name;
 }
 
 // The unit first. Whether systemd stops the daemon matters to an order that is about to be given.
@@ -147,7 +147,9 @@ std::optional<outcome> operation::looked(const exited& said) {
   if (what_is(unit) == found::on_its_way) return wait(unit_ + " is " + text_of(unit));
   bool by_its_parts = is_down(unit) || unit.sub == "exited"; // else it has a process of its own, which counts
   if (by_its_parts && learn_parts(all)) return {};
-  return judged(all);
+  if (!adopts_ || !unit.lacks_drop_in || what_is(unit) != found::running) return judged(all);
+  answer_ = judged(all);
+  return went_on();
 }
 
 // True: there are some that have not been asked of yet.

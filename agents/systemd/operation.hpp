@@ -57,6 +57,9 @@ public:
     : what_(what)
     , unit_(unit_name(type)) {}
 
+  // Makes a monitor or probe install the drop-in if it finds the unit running without it.
+  void adopt() { adopts_ = what_ == action::monitor || what_ == action::probe; }
+
   // What is to be run now, without its timeout.
   [[nodiscard]] command next() const;
   // How that has ended. The outcome of the whole; none: next() is to be run, after `look_again` if the unit is on its
@@ -98,7 +101,8 @@ private:
   std::vector<std::string> groups_;
   std::string awaited_;            // what is waited for: the reason if the time is over
   bool pause_ = false;
-  std::optional<outcome> answer_; // known; only the drop-in is still to be removed
+  bool adopts_ = false;
+  std::optional<outcome> answer_; // known; only the drop-in is still to be removed or installed
 };
 
 } // namespace troupe::agents::systemd

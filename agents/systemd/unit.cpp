@@ -46,6 +46,7 @@ void take(unit_state& into, std::string_view key, std::string value, std::string
   if (key == "KillMode") kill_mode = std::move(value);
   if (key == "ConsistsOf" || key == "BoundBy") add_names(into.parts, value);
   if (key == "RequiredBy") add_names(into.needed_by, value);
+  if (key == "DropInPaths") into.lacks_drop_in = value.find(drop_in_name) == std::string::npos;
   if (key == "NeedDaemonReload") into.outdated = value == "yes";
 }
 

@@ -16,6 +16,8 @@ namespace troupe::agents::systemd {
 // "haproxy" is haproxy.service, as for systemctl; "x.socket" and "x.service" are what they say.
 std::string unit_name(std::string_view type);
 
+inline constexpr const char* drop_in_name = "zz-troupe.conf"; // read last, after what `systemctl edit` writes
+
 struct unit_state {
   std::string load;                      // "loaded", "not-found"
   std::string active;                    // "active", "failed"; empty: systemd did not say
@@ -30,12 +32,13 @@ struct unit_state {
   std::vector<std::string> parts{};      // units that stop with it: its PartOf=, and those that are bound to it
   std::vector<std::string> needed_by{};  // units that require it, which systemd stops with it as well
   std::string group{};                   // its cgroup; empty: it has no processes
+  bool lacks_drop_in = false;            // systemd has not loaded `drop_in_name` for it
 };
 
 // The arguments by which `show` says all that read_state() wants to know.
 inline constexpr const char* asked_properties =
     "--property=LoadState,ActiveState,SubState,UnitFileState,Result,ExecMainStatus,Job,KillMode,ControlGroup,"
-    "NeedDaemonReload,TimeoutStopUSec,ConsistsOf,BoundBy,RequiredBy";
+    "NeedDaemonReload,TimeoutStopUSec,ConsistsOf,BoundBy,RequiredBy,DropInPaths";
 unit_state read_state(std::string_view shown);               // of one unit
 std::vector<unit_state> read_states(std::string_view shown); // of several, in the order in which they were named
 

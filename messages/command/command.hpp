@@ -91,6 +91,7 @@ struct config_set {
   log_index replaces{};                // version of the configuration that this one was made from
   config::cluster configuration{};
   std::string note{};                  // why, in the operator's words; level 8
+  std::vector<resource_name> reloadable{}; // only their reloadable parameters change (actors/cluster/reload.hpp)
   bool operator==(const config_set&) const = default;
 };
 
@@ -230,7 +231,17 @@ struct notified { // told; what the agent thought of it is nobody's concern
   notice_stage stage{};
   bool operator==(const notified&) const = default;
 };
-using report_item = std::variant<act_done, probed, monitored, notified>;
+struct reloaded { // the result of `reload-agent`
+  resource_name resource{};
+  std::uint32_t ordinal = 0;
+  log_index definition{}; // whose parameters the agent was given
+  bool ok = true;
+  std::int32_t exit_code = 0;
+  std::string note{};
+  call_details call{};
+  bool operator==(const reloaded&) const = default;
+};
+using report_item = std::variant<act_done, probed, monitored, notified, reloaded>;
 struct report {
   node_name node{};
   session_id session{};

@@ -58,6 +58,9 @@ void fill(wire_command::Builder b, const config_set& c) {
   w.setReplaces(c.replaces.value);
   config::fill(w.initConfiguration(), c.configuration);
   w.setNote(c.note);
+  if (c.reloadable.empty()) return;
+  auto names = w.initReloadable(list_size(c.reloadable));
+  for (unsigned i = 0; i < names.size(); ++i) names.set(i, c.reloadable[i].text);
 }
 void fill(wire_command::Builder b, const directive& c) {
   auto w = b.initDirective();
@@ -152,6 +155,16 @@ void fill_item(wire::command::ReportItem::Builder w, const notified& c) {
   auto n = w.initNotified();
   n.setRound(c.round.value);
   n.setStage(to_wire(c.stage));
+}
+void fill_item(wire::command::ReportItem::Builder w, const reloaded& c) {
+  w.setResource(c.resource.text);
+  w.setOrdinal(c.ordinal);
+  w.setExitCode(c.exit_code);
+  fill_call(w, c.call);
+  w.setNote(c.note);
+  auto r = w.initReloaded();
+  r.setDefinition(c.definition.value);
+  r.setOk(c.ok);
 }
 void fill(wire_command::Builder b, const report& c) {
   auto w = b.initReport();
@@ -325,11 +338,22 @@ report_item item_from(wire::command::ReportItem::Reader r) {
     return monitored{
         resource,        r.getOrdinal(), r.getMonitored(),
         r.getExitCode(), note,           enum_from(r.getOnFail(), config::last_consequence, "consequence"), call};
+  case wire::command::ReportItem::RELOADED:
+    return reloaded{resource, r.getOrdinal(), log_index{r.getReloaded().getDefinition()}, r.getReloaded().getOk(),
+                    r.getExitCode(), note, call};
   case wire::command::ReportItem::NOTIFIED:
     return notified{resource, r.getOrdinal(), log_index{r.getNotified().getRound()},
                     enum_from(r.getNotified().getStage(), notice_stage::after, "stage")};
   }
   throw malformed{"unknown item of a report"};
+}
+
+config_set config_set_from(wire::command::ConfigSet::Reader r) {
+  config_set c{log_index{r.getReplaces()}, config::cluster_from(r.getConfiguration()),
+               text_from(r.getNote(), max_note, "note")};
+  bounded(r.getReloadable().size(), config::max_resources, "reloadable resources");
+  for (auto name : r.getReloadable()) c.reloadable.push_back(name_from<resource_name>(name, "resource"));
+  return c;
 }
 
 report report_from(wire::command::Report::Reader r) {
@@ -423,10 +447,7 @@ body body_from(wire_command::Reader r) {
   case wire_command::DETACH:
   case wire_command::SUSPECTED:
   case wire_command::NODE_LOST: return membership_from(r);
-  case wire_command::CONFIG_SET:
-    return config_set{log_index{r.getConfigSet().getReplaces()},
-                      config::cluster_from(r.getConfigSet().getConfiguration()),
-                      text_from(r.getConfigSet().getNote(), max_note, "note")};
+  case wire_command::CONFIG_SET: return config_set_from(r.getConfigSet());
   case wire_command::DIRECTIVE: return directive_from(r.getDirective());
   case wire_command::CLEANUP:
     return cleanup{name_from<resource_name>(r.getCleanup().getResource(), "resource"),
@@ -481,6 +502,8 @@ byte_buffer encode_compatible(const body& what) {
 
 bool can_encode(const body& what, std::uint32_t level) {
   if (std::holds_alternative<evacuation>(what)) return has(level, feature::evacuation);
+  if (const auto* r = std::get_if<report>(&what); r && !has(level, feature::reload_agent))
+    return std::ranges::none_of(r->items, [](auto& item) { return std::holds_alternative<reloaded>(item); });
   // Other commands lose only details for people, such as call_details. They must never be held back for that.
   if (has(level, feature::typed_schema) || !std::holds_alternative<config_set>(what)) return true;
   auto back = legacy::decode(legacy::encode({{.level = level}, what}));

@@ -26,7 +26,9 @@ configuration configuration_from(wire::state::Configuration::Reader r) {
   for (auto item : r.getResources())
     c.resources[resource_from(item.getResource())] = {
         log_index{item.getDefinedAt()},
-        {item.getMax(), item.getNodeMax(), item.getPromotedMax(), item.getPromotedNodeMax()}};
+        {item.getMax(), item.getNodeMax(), item.getPromotedMax(), item.getPromotedNodeMax()},
+        item.getReloadableFrom().isValue() ? std::optional(log_index{item.getReloadableFrom().getValue()})
+                                           : std::nullopt};
   return c;
 }
 
@@ -166,7 +168,7 @@ failures failures_from(wire::state::Failures::Reader r) {
   f.failed_promotes = r.getFailedPromotes();
   f.bygone = r.getBygone();
   if (r.getWasFenced()) f.died_with_it = std::chrono::floor<std::chrono::seconds>(stamp_from(r.getFencedAt()));
-  f.operation = enum_from(r.getOperation(), failed_operation::probe, "operation");
+  f.operation = enum_from(r.getOperation(), failed_operation::reload, "operation");
   f.output = text_from(r.getOutput(), command::max_agent_output, "agent output");
   return f;
 }

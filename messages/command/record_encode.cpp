@@ -26,6 +26,7 @@ void fill(wire_entry::Builder e, const configuration_key&, const configuration& 
     item.setNodeMax(standing.may.node_max);
     item.setPromotedMax(standing.may.promoted_max);
     item.setPromotedNodeMax(standing.may.promoted_node_max);
+    if (standing.reloadable_from) item.getReloadableFrom().setValue(standing.reloadable_from->value);
   }
 }
 

@@ -37,6 +37,7 @@ struct allowance {
 struct standing { // of a configured resource
   log_index defined_at{}; // when it got its present definition
   allowance may;
+  std::optional<log_index> reloadable_from{}; // instances of this definition and later ones reload instead of restarting
   bool operator==(const standing&) const = default;
 };
 struct configuration {
@@ -221,7 +222,7 @@ struct failure_key {
   auto operator<=>(const failure_key&) const = default;
 };
 inline constexpr std::uint32_t max_in_a_row = 65535; // of failed starts, of failed promotes: more are not counted
-enum class failed_operation : std::uint8_t { unknown, start, stop, promote, demote, monitor, probe };
+enum class failed_operation : std::uint8_t { unknown, start, stop, promote, demote, monitor, probe, reload };
 struct failures {
   std::uint32_t count = 0;
   stamp last{};

@@ -77,6 +77,7 @@ struct ask_plan { // what would be done; what if
   std::vector<node_name> failing{};
   std::vector<node_name> standby{};
   bool settled = false; // the configuration has been applied, its new nodes have joined and all is done: what if then
+  std::vector<resource_name> reloadable{}; // as in command::config_set
   bool operator==(const ask_plan&) const = default;
 };
 struct ask_attribute { // from agents, through their commands
@@ -501,6 +502,7 @@ struct change_line {
   std::string subject{};
   std::vector<std::string> details{};
   bool restarts = false;
+  bool reloads = false;
   bool operator==(const change_line&) const = default;
 };
 struct step_line {

@@ -102,6 +102,7 @@ static void fields(wire_fields& w, ask_plan& x) {
   w.maybe("hasConfiguration", "configuration", x.configuration);
   w("failing", x.failing, config::max_nodes);
   w("standby", x.standby, config::max_nodes);
+  w("reloadable", x.reloadable, config::max_resources);
 }
 static void fields(wire_fields& w, ask_node& x) {
   w("node", x.node);
@@ -464,6 +465,7 @@ static void fields(wire_fields& w, change_line& x) {
   w("subject", x.subject);
   w("details", x.details);
   w("restarts", x.restarts);
+  w("reloads", x.reloads);
 }
 static void fields(wire_fields& w, step_line& x) {
   w("wave", x.wave);

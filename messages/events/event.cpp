@@ -57,6 +57,7 @@ std::span<const std::string_view> value_names(event_kind) {
                                                "cluster_recovered",
                                                "ticket_changed",
                                                "log_forked",
+                                               "reload_result",
                                                "evacuation_started",
                                                "evacuation_failed",
                                                "evacuation_ended",

@@ -70,6 +70,7 @@ enum class event_kind : std::uint8_t {
   cluster_recovered,
   ticket_changed,
   log_forked,
+  reload_result,
   evacuation_started,
   evacuation_failed,
   evacuation_ended,

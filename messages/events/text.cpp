@@ -142,6 +142,9 @@ std::string without_cause(const event_data& d) {
   case kind::monitor_result:
     if (d.result == event_result::ok) return "monitor: " + instance_of(d) + " is healthy on " + node;
     return "monitor: " + instance_of(d) + " failed on " + node + exit_code_of(d);
+  case kind::reload_result:
+    if (d.result == event_result::ok) return instance_of(d) + " reloaded on " + node;
+    return instance_of(d) + " failed to reload on " + node + exit_code_of(d);
   case kind::notify_result: return instance_of(d) + " notified on " + node;
   case kind::fence_started: return fencing_started(d);
   case kind::fence_failed: return "fencing of " + node + " failed";

@@ -298,6 +298,12 @@ constexpr kind_entry entries[] = {
     {unit_conflicts, "unit-conflicts", notice, scope::none, general,
      "{name} is enabled on {node}: systemd starts it at boot, although the cluster manages {resource}", "",
      "Run {command} on {node}", "systemctl disable --now {name}"},
+    {resource_adopted, "resource-adopted", notice, scope::none, general,
+     "{resources} {is} running on {nodes} outside Troupe's cgroups: adopted, not started by Troupe",
+     "Until a restart, a process that survives the agent's stop is not killed and could run on two nodes, and a crash "
+     "is noticed only by the next monitor",
+     "When convenient, restart each with {command}, and check that no old process remains", "troupe restart NAME"},
+    {reload_pending, "reload-pending", progress, scope::none, general, "Reloading {resources} on {nodes}"},
 
     // Replicated services
     {primary_undecided, "primary-undecided", warning, scope::none, general,

@@ -128,6 +128,8 @@ enum class finding_kind : std::uint8_t {
   active_without_ticket,
   unit_enabled,
   unit_conflicts,
+  resource_adopted,
+  reload_pending,
 
   // Replicated services
   primary_undecided,

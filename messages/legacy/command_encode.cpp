@@ -133,6 +133,9 @@ void fill_item(wire::legacy_command::ReportItem::Builder w, const notified& c) {
   n.setRound(c.round.value);
   n.setStage(to_wire(c.stage));
 }
+void fill_item(wire::legacy_command::ReportItem::Builder, const reloaded&) {
+  TROUPE_ASSERT(false, "a reload needs feature::reload_agent");
+}
 void fill(wire_command::Builder b, const report& c) {
   auto w = b.initReport();
   w.setNode(c.node.text);

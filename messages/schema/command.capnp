@@ -123,6 +123,7 @@ struct ConfigSet {
   replaces @0 :UInt64;
   configuration @1 :Config.Cluster;
   note @2 :Text;
+  reloadable @3 :List(Text);
 }
 
 struct Directive {
@@ -185,6 +186,10 @@ struct ReportItem {
     notified :group {
       round @8 :UInt64;
       stage @9 :UInt8;
+    }
+    reloaded :group {
+      definition @12 :UInt64;
+      ok @13 :Bool;
     }
   }
   onFail @10 :UInt8;          # monitored: what its definition wants to follow; level 8

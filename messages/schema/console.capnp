@@ -47,6 +47,7 @@ struct PlanQuestion @0xa70c4e3d95e186ab {
   configuration @1 :AnyPointer; # see config::embed_compatible()
   failing @2 :List(Text);
   standby @3 :List(Text);
+  reloadable @4 :List(Text);
 }
 
 struct Fence @0x96fb3d2c84d0759a {
@@ -375,6 +376,7 @@ struct Change @0xeb408271d925caef {
   subject @1 :Text;
   details @2 :List(Text);
   restarts @3 :Bool;
+  reloads @4 :Bool;
 }
 
 struct Step @0xfc519382ea36dbf0 {

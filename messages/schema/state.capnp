@@ -57,6 +57,7 @@ struct Standing {
   nodeMax @3 :UInt32;
   promotedMax @4 :UInt32;
   promotedNodeMax @5 :UInt32;
+  reloadableFrom :union { unset @6 :Void; value @7 :UInt64; }
 }
 
 struct Configuration {

@@ -153,6 +153,17 @@ def test_runs_and_is_recovered(n):
     assert "web.service is in the failed state (signal 9)" in history, history
 
 
+def test_adopted_unit_gets_the_drop_in(n):
+    n.systemctl("start", "web")
+    pid = n.show("web", "MainPID")
+    n.form(web="managed = false\n")
+    n.await_phase("web", "running")
+    assert not n.path(DROP_IN).exists()
+    n.order("apply", n.config(web=""))
+    n.wait("systemd leaves restarts to the cluster", lambda: n.show("web", "Restart") == "no")
+    assert "trouped.service" in n.show("web", "Before") and n.show("web", "MainPID") == pid
+
+
 def test_stopped_and_started(n):
     n.form(web="", slow="")
     n.await_phase("slow", "running")

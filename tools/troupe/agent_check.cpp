@@ -257,6 +257,10 @@ agent_check check_agents(const config::cluster& c, const console::agent_folders&
   return std::move(all.out);
 }
 
+result<agents::metadata> read_metadata(const config::agent_ref& agent, const console::agent_folders& folders) {
+  return agent_detail::of(agent, folders);
+}
+
 agents::fence::proof_ability no_proof_of(const std::string& fence_agent) {
   auto described = agent_detail::of(fence_agent, {});
   return agents::fence::ability_of(fence_agent, described ? &*described : nullptr);

@@ -4,6 +4,7 @@
 #include "messages/types/utf8.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
+#include "tools/troupe/reloadable.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <algorithm>
@@ -48,6 +49,7 @@ int give_configuration(const talk_options& o, std::uint64_t replaces, config::cl
   std::vector<node_name> kept;
   for (const auto& n : next.nodes) kept.push_back(n.name);
   command::config_set order{log_index{replaces}, std::move(next), note};
+  order.reloadable = reloadable_resources(o, order.configuration);
   return ask_for<console::ordered>(o, console::order{std::move(order)}, [&](const console::ordered& told_of) {
     const auto& [index, refused] = told_of.what;
     bool applied = refused == refusal::none;
@@ -66,6 +68,7 @@ int give_configuration(const talk_options& o, std::uint64_t replaces, config::cl
 int change_to(const change_options& o, std::uint64_t replaces, config::cluster next, const conf::diagnostics& found) {
   console::ask_plan question;
   question.configuration = next;
+  question.reloadable = reloadable_resources(o, next);
   return ask_for<console::plan_answer>(o, question, [&](const console::plan_answer& p) -> int {
     if (p.changes.empty() && p.refused.empty()) {
       if (o.json) return give_configuration(o, replaces, std::move(next), o.note, found); // the cluster says so as well

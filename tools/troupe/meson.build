@@ -35,6 +35,7 @@ programs += {'troupe': [
     'commands/rehearse.cpp',
     'commands/report.cpp',
     'commands/rollback.cpp',
+    'reloadable.cpp',
     'run_briefly.cpp',
     'commands/schema.cpp',
     'commands/secret.cpp',

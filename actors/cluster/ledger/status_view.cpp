@@ -80,6 +80,7 @@ const char* operation_name(failed_operation operation) {
   case failed_operation::demote: return "demote";
   case failed_operation::monitor: return "monitor";
   case failed_operation::probe: return "probe";
+  case failed_operation::reload: return "reload-agent";
   case failed_operation::unknown: break;
   }
   return "";

@@ -150,7 +150,8 @@ void free_holder(transaction& t, const holder_key& key);
 // The same by a proof. What it was handing over has not let go in order, and is to be stopped where it was to arrive.
 void free_by_proof(transaction& t, const holder_key& key);
 // Replaces the configuration's record and what follows from it; at formation and at ConfigSet.
-void install_configuration(transaction& t, const config::cluster& next);
+void install_configuration(transaction& t, const config::cluster& next, const std::set<resource_name>& reloadable = {});
+void set_definition(transaction& t, const holder_key& key, log_index defined_at);
 // Empty: every reference leads somewhere and every limit is kept. Else which does not.
 std::string unsound(const config::cluster& c);
 // The same of times, from level 6 on.

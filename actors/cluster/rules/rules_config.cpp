@@ -125,7 +125,15 @@ void release(transaction& t, const resource_name& resource) {
   for (auto& key : well) free_holder(t, key);
 }
 
-void install_resources(transaction& t, const config::cluster& next) {
+std::optional<log_index> reloadable_from(const standing& before, config::resource was, const config::resource& now,
+                                         bool reloadable) {
+  if (config::is_same_service(was, now)) return before.reloadable_from;
+  was.params = now.params;
+  if (!reloadable || !config::is_same_service(was, now)) return std::nullopt;
+  return before.reloadable_from.value_or(before.defined_at);
+}
+
+void install_resources(transaction& t, const config::cluster& next, const std::set<resource_name>& reloadable) {
   auto* before = t.now().find(configuration_key{});
   auto old = before ? before->value.resources : std::map<resource_name, standing>{};
   std::set<node_name> witnesses; // before; nobody has ever looked there
@@ -147,6 +155,8 @@ void install_resources(transaction& t, const config::cluster& next) {
     if (same && defined_at == t.at())
       redefined.push_back({r.name, !config::is_same_service(same->value, r), r.managed && !same->value.managed});
     record.resources[r.name] = {defined_at, allowance_of(next, r)};
+    if (same)
+      record.resources[r.name].reloadable_from = reloadable_from(found->second, same->value, r, reloadable.contains(r.name));
   }
   t.put(configuration_key{}, record);
   for (auto& [key, waits] : std::map(t.now().all<untold_key>()))
@@ -219,8 +229,14 @@ void free_holder(transaction& t, const holder_key& key) {
   if (!standing_of(t.now(), key.resource)) forget_orphaned_failures(t);
 }
 
-void install_configuration(transaction& t, const config::cluster& next) {
-  install_resources(t, next);
+void set_definition(transaction& t, const holder_key& key, log_index defined_at) {
+  auto before = t.now().find(key)->value.definition;
+  t.update(key, [&](holder& h) { h.definition = defined_at; });
+  forget_definition(t, key.resource, before);
+}
+
+void install_configuration(transaction& t, const config::cluster& next, const std::set<resource_name>& reloadable) {
+  install_resources(t, next, reloadable);
   install_members(t, next);
   forget_orphaned_failures(t);
 }
@@ -230,6 +246,7 @@ refusal check(const state& s, const provenance&, const command::config_set& c) {
   if (!unsound(c.configuration).empty()) return refusal::bad_config;
   bool conditions = std::ranges::any_of(c.configuration.locations, [](auto& l) { return l.node.empty(); });
   if (conditions && !s.has(feature::location_conditions)) return refusal::bad_config;
+  if (!c.reloadable.empty() && !s.has(feature::reload_agent)) return refusal::bad_level;
   if (!c.configuration.tickets.empty() && !s.has(feature::tickets)) return refusal::bad_config;
   if (!c.configuration.alerts.empty() && !s.has(feature::alerts)) return refusal::bad_config;
   if (s.has(feature::configuration_limits) && !beyond_limits(c.configuration).empty()) return refusal::bad_config;
@@ -259,7 +276,7 @@ static std::vector<node_name> replaced_machines(const state& s, const config::cl
 void effect(transaction& t, const provenance& from, const command::config_set& c) {
   auto replaced = replaced_machines(t.now(), c.configuration);
   if (t.now().has(feature::configuration_versions)) keep_version(t, from, c);
-  install_configuration(t, c.configuration);
+  install_configuration(t, c.configuration, {c.reloadable.begin(), c.reloadable.end()});
   end_unconfigured_locks(t);
   for (auto& node : replaced) t.update(member_key{node}, [](member& m) { m.machine = {}; });
 }

@@ -3,6 +3,7 @@
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
+#include "actors/cluster/reload.hpp"
 #include "actors/cluster/restart_pauses.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "agents/ocf/exit_codes.hpp"
@@ -249,6 +250,24 @@ void item(reading& in, const command::monitored& m) {
     if (promoted) h.role = config::role::promoted;
   });
   if (failed) answer_failure(t, key, m.on_fail, m.exit_code);
+}
+
+void item(reading& in, command::reloaded done) {
+  auto& [t, r, _] = in;
+  holder_key key{done.resource, done.ordinal, r.node, member_of(t.now(), r.node)->boot};
+  auto* found = t.now().find(key);
+  auto* configured = standing_of(t.now(), done.resource);
+  if (!found || !configured || !awaits_reload(*configured, found->value)) return;
+  // Overtaken by an action. The node reloads again afterwards, if the instance still runs.
+  if (found->value.open || !std::holds_alternative<running>(found->value.now)) return;
+  if (done.ok) {
+    if (done.definition == configured->defined_at) set_definition(t, key, done.definition);
+    return;
+  }
+  // "Not implemented" and similar codes must not ban the node. The restart shows whether the resource can run there.
+  done.exit_code = static_cast<std::int32_t>(agents::ocf::code::generic);
+  count_failure(t, r.node, done, failed_operation::reload, done.note);
+  t.update(key, [&](holder& h) { h.now = failed{done.exit_code}; });
 }
 
 void item(reading& in, const command::notified& n) {

@@ -9,6 +9,7 @@
 #include "actors/supervisor/survival/failover.hpp"
 #include "actors/supervisor/survival/sbd_disks.hpp"
 #include "conf/cluster/difference.hpp"
+#include "messages/config/numbered.hpp"
 
 #include <algorithm>
 
@@ -75,11 +76,16 @@ void add_deferred_stops(plan_answer& out, const cluster::state& before, const co
 } // namespace plan_detail
 
 void add_changes(std::vector<change_line>& to, std::uint64_t& left_out, const config::cluster& before,
-                 const config::cluster& after) {
+                 const config::cluster& after, const std::vector<resource_name>& reloadable) {
+  std::set<resource_name> listed(reloadable.begin(), reloadable.end());
+  std::set<std::string> reloaded; // by their names in the file
+  for (auto& r : after.resources)
+    if (listed.contains(r.name)) reloaded.insert(config::written_name(r));
   for (auto& c : conf::difference(before, after)) {
+    bool reloads = c.restarts && reloaded.contains(c.name);
     for (auto& d : c.details) d = cut(std::move(d), max_noted);
     append(to, left_out,
-           {plan_detail::kind_of(c.kind), cut(c.subject, max_noted), std::move(c.details), c.restarts});
+           {plan_detail::kind_of(c.kind), cut(c.subject, max_noted), std::move(c.details), c.restarts && !reloads, reloads});
   }
 }
 
@@ -90,13 +96,14 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
   auto& before = s.config().value;
   out.version = s.version_of(cluster::configuration_key{});
   out.fencing = asked.configuration ? asked.configuration->fencing : before.fencing;
-  if (asked.configuration) add_changes(out.changes, out.left_out, before, *asked.configuration);
+  if (asked.configuration) add_changes(out.changes, out.left_out, before, *asked.configuration, asked.reloadable);
   for (auto& d : asked.configuration ? asked.configuration->devices : before.devices) {
     if (std::ranges::count(before.devices, d) == 0) faults.untested_devices.insert(d.name);
     if (supervisor::next_disk_failure_resets(s, d)) out.last_sbd_disks.push_back(d.name);
   }
   auto made = supervisor::make_plan(
-      s, {asked.configuration, asked.failing, asked.standby, supervisor::max_plan_steps, asked.settled, faults, now}, self);
+      s, {asked.configuration, asked.failing, asked.standby, supervisor::max_plan_steps, asked.settled, faults, now,
+          true, asked.reloadable}, self);
   out.refused = cut(made.refused, max_shown);
   out.cut = made.cut;
   std::ranges::stable_sort(made.steps, {}, &supervisor::planned_step::wave);

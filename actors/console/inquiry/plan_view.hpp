@@ -9,7 +9,7 @@ namespace troupe::console {
 
 // What is different between two configurations, a line each.
 void add_changes(std::vector<change_line>& to, std::uint64_t& left_out, const config::cluster& before,
-                 const config::cluster& after);
+                 const config::cluster& after, const std::vector<resource_name>& reloadable = {});
 
 // `self`: the node that is asked.
 plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const node_name& self,

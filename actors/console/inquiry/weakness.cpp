@@ -8,6 +8,7 @@
 #include "actors/cluster/left_over.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "actors/console/inquiry/instance_findings.hpp"
 #include "actors/console/inquiry/published_findings.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
@@ -47,6 +48,7 @@ public:
     locks();
     down_in_maintenance();
     add_published_findings(out_, s_);
+    add_instance_findings(out_, s_);
     tickets();
     unguarded();
     beyond_devices();

@@ -3,6 +3,7 @@
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/reload.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/explain.hpp"
 #include "actors/supervisor/node_loss/election.hpp"
@@ -51,6 +52,7 @@ public:
       places_.begin(s_);
       follow_machines();
       finish_what_is_under_way();
+      finish_reloads();
       std::size_t waves = 0;
       while (++waves <= max_waves && !out_.cut)
         if (!one_wave() && !wait_for_a_gate()) break;
@@ -102,6 +104,11 @@ private:
     return !out_.cut;
   }
 
+  void finish_reloads() {
+    for (auto& key : cluster::due_reloads(s_))
+      report(key.node, {command::reloaded{key.resource, key.ordinal, cluster::standing_of(s_, key.resource)->defined_at}});
+  }
+
   // --- what is supposed ---
 
   std::string suppose(const plan_question& asked) {
@@ -109,7 +116,7 @@ private:
     if (asked.configuration) {
       for (auto& r : s_.config().value.resources) targets_before_[r.name] = r.target;
       for (auto& n : asked.configuration->nodes) beyond_us(n);
-      command::config_set c{s_.version_of(cluster::configuration_key{}), *asked.configuration};
+      command::config_set c{s_.version_of(cluster::configuration_key{}), *asked.configuration, {}, asked.reloadable};
       auto before = s_.config().value.nodes;
       if (auto bad = say(c, self_, by); bad != refusal::none)
         return "the configuration would be rejected: " + std::string(plain_text(bad));

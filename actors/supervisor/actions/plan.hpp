@@ -35,6 +35,7 @@ struct plan_question { // what if; empty: what is still to be done
   known_faults faults{};    // only used with `failing`
   stamp now{};              // cluster time, if it is later than the newest command
   bool with_reasons = true; // false: skips the explanations of placements and of what remains undone
+  std::vector<resource_name> reloadable{}; // as in command::config_set
 };
 
 using console::step_action;

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/guests.hpp"
+#include "actors/cluster/reload.hpp"
 #include "actors/cluster/storage_access.hpp"
 
 #include <algorithm>
@@ -51,7 +52,7 @@ bool situation::undecided(const resource_name& r) const {
 
 bool situation::outdated(const resource_name& r, const cluster::holder& h) const {
   auto* configured = cluster::standing_of(s_, r);
-  if (!configured || configured->defined_at == h.definition) return false;
+  if (!configured || configured->defined_at == h.definition || cluster::awaits_reload(*configured, h)) return false;
   auto* then = s_.find(cluster::definition_key{r, h.definition});
   auto* now = s_.find(cluster::definition_key{r, configured->defined_at});
   return then && now && !config::is_same_service(then->value, now->value);

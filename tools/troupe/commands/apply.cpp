@@ -8,6 +8,7 @@
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/client/views/forecast/danger_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
+#include "tools/troupe/reloadable.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fstream>
@@ -34,6 +35,7 @@ std::optional<std::string> losses_of(const options& o, const config::cluster& ne
   if (!on_terminal()) asking.wait = std::min(o.wait, script_waits);
   console::ask_plan question;
   question.configuration = next;
+  question.reloadable = reloadable_resources(asking, next);
   auto heard = ask(asking, question);
   auto* answer = std::get_if<console::answer>(&heard);
   auto* plan = answer ? std::get_if<console::plan_answer>(answer) : nullptr;

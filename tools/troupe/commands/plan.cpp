@@ -2,6 +2,7 @@
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/reloadable.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 
 namespace troupe::cli {
@@ -19,6 +20,7 @@ int run(const options& o) {
     file = read_to_run(o);
     if (!file.cluster) return refuse(o, file);
     asked.configuration = std::move(file.cluster);
+    asked.reloadable = reloadable_resources(o, *asked.configuration);
   }
   for (auto& n : o.failing) asked.failing.push_back(node_name{n});
   for (auto& n : o.standby) asked.standby.push_back(node_name{n});

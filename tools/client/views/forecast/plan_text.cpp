@@ -41,7 +41,7 @@ std::string changes_text(const std::vector<console::change_line>& changes) {
   std::string out;
   for (auto& c : changes) {
     out += fmt::format("  {} {}{}\n", marks[static_cast<std::size_t>(c.kind)], c.subject,
-                       c.restarts ? " (requires a restart)" : "");
+                       c.restarts ? " (requires a restart)" : c.reloads ? " (reloaded without a restart)" : "");
     for (auto& d : c.details) out += "      " + d + "\n";
   }
   return out;
@@ -54,7 +54,8 @@ nlohmann::ordered_json changes_json(const std::vector<console::change_line>& cha
     out.push_back({{"kind", kinds[static_cast<std::size_t>(c.kind)]},
                    {"subject", c.subject},
                    {"details", c.details},
-                   {"restarts", c.restarts}});
+                   {"restarts", c.restarts},
+                   {"reloads", c.reloads}});
   return out;
 }
 

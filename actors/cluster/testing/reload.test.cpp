@@ -1,0 +1,54 @@
+#include "actors/cluster/reload.hpp"
+
+#include "actors/cluster/testing/script.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::cluster::reload_test {
+
+const resource_name database{"db"};
+
+refusal set_size(test::script& c, const std::string& size, bool reloadable = true) {
+  command::config_set change{c.s.version_of(configuration_key{}), c.s.config().value};
+  change.configuration.resources.at(0).params["size"] = size;
+  if (reloadable) change.reloadable = {database};
+  return c.operator_says(change);
+}
+
+TEST_CASE("an instance takes a new definition only after a reload with that definition") {
+  test::script c;
+  c.assemble();
+  c.run("db", "n1");
+  auto old = c.held("db", "n1")->definition;
+  REQUIRE(set_size(c, "2") == refusal::none);
+  command::reloaded result{database, 0, c.s.index()};
+  CHECK(due_reloads(c.s).size() == 1);
+  std::size_t still_due = 0;
+  auto expected = old;
+  SUBCASE("success") {
+    expected = result.definition;
+  }
+  SUBCASE("failure") {
+    result.ok = false;
+  }
+  SUBCASE("another reloadable change") {
+    REQUIRE(set_size(c, "3") == refusal::none);
+    still_due = 1;
+  }
+  SUBCASE("a change that needs a restart is not hidden by a later reloadable one") {
+    REQUIRE(set_size(c, "3", false) == refusal::none);
+    REQUIRE(set_size(c, "4") == refusal::none);
+  }
+  REQUIRE(c.report("n1", {result}) == refusal::none);
+  CHECK(c.held("db", "n1")->definition == expected);
+  CHECK(std::holds_alternative<running>(c.held("db", "n1")->now) == result.ok);
+  CHECK((c.s.find(definition_key{database, old}) != nullptr) == (expected == old));
+  CHECK(due_reloads(c.s).size() == still_due);
+}
+
+TEST_CASE("a released level has no reloads") {
+  test::script c(test::three_nodes(), level_for(feature::reload_agent) - 1);
+  CHECK(set_size(c, "2") == refusal::bad_level);
+}
+
+} // namespace troupe::cluster::reload_test
