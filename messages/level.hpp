@@ -103,6 +103,7 @@ enum class feature : std::uint32_t {
   evacuation = 9, // a node that was powered off starts nothing until its workload is evacuated
   stable_dates = 9, // past events keep their dates after a cold start
   sites = 9, // node and fence key `site`
+  suspected_leases = 9, // an expired watchdog lease frees the resources of a suspected node
   restricted_nodes = 9, // node key `restricted`
   alert_user = 9, // alert key `user`
 };

@@ -19,6 +19,7 @@ config_values_lib = static_library('config_values',
     'config/node_kinds.cpp',
     'config/numbered.cpp',
     'config/plugs.cpp',
+    'config/sites.cpp',
     'config/storage_fencing.cpp',
   'config/ticket.cpp',
   include_directories: root_inc, dependencies: [types_dep, fmt_dep])

@@ -166,10 +166,16 @@ bool fencing_rests(const state& s, stamp now) {
   return all && (!all->value.expires || now < *all->value.expires);
 }
 
+bool is_braked(const state& s, const member& m) {
+  const auto* gone = std::get_if<lost>(&m.here);
+  if (gone == nullptr) return std::holds_alternative<under_suspicion>(m.here);
+  return gone->braked && s.config().value.mass_loss == config::mass_loss_policy::wait;
+}
+
 bool may_be_revived(const state& s, const node_name& node) {
   auto* m = member_of(s, node);
   if (!s.has(feature::empty_node_reboot) || !m || !std::holds_alternative<lost>(m->here)) return false;
-  if (is_unclean_if_lost(s, node)) return false;
+  if (is_unclean_if_lost(s, node) || is_braked(s, *m)) return false;
   if (config::is_witness(s.config().value, node)) return false; // other clusters may need its machine
   if (m->dead_up_to && m->boot <= *m->dead_up_to) return false;
   using kind = command::directive_kind;
@@ -196,7 +202,7 @@ std::optional<stamp> rests_until(const state& s, const node_name& node) {
 
 bool needs_proof(const state& s, const node_name& node) {
   auto* m = member_of(s, node);
-  if (!m || std::holds_alternative<under_suspicion>(m->here)) return false;
+  if (!m || is_braked(s, *m)) return false;
   if (m->dead_up_to && m->boot <= *m->dead_up_to) return false;
   if (std::holds_alternative<lost>(m->here)) return is_unclean_if_lost(s, node);
   bool stuck = false;

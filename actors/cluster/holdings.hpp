@@ -110,8 +110,10 @@ std::optional<stamp> rests_until(const state& s, const node_name& node);
 // stop failed there. Not under suspicion: whatever failed there before, nothing is fenced beyond the brake [K8]. Not
 // when the boot is proved dead already: what is still held did not accept that proof, and another shot adds nothing.
 bool needs_proof(const state& s, const node_name& node);
+// The mass-loss brake forbids automatic fencing of the member [K8].
+bool is_braked(const state& s, const member& m);
 
-// Of a lost node: when, in cluster time, its watchdog has ended what it held and accepts that proof. nullopt: there is
+// Of a lost or suspected node: when, in cluster time, its watchdog has ended what it held and accepts that proof. nullopt: there is
 // nothing of that kind, or its watchdog does not answer for it.
 std::optional<stamp> watchdog_proves_at(const state& s, const node_name& node);
 // What that would free.

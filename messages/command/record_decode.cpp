@@ -40,7 +40,7 @@ presence presence_from(wire::state::Member::Reader r) {
   case 1: return joined{};
   case 2: return detached{stamp_from(r.getDetachedUntil())};
   case 3: return under_suspicion{since, evidence};
-  case 4: return lost{since, evidence};
+  case 4: return lost{since, evidence, r.getBraked()};
   case 5: return down{since};
   case 6: return left{since};
   default: throw malformed{"unknown presence"};

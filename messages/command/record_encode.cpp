@@ -43,6 +43,7 @@ void fill_presence(wire::state::Member::Builder w, const presence& here) {
   if (auto* d = std::get_if<detached>(&here)) w.setDetachedUntil(to_wire(d->until));
   if (auto* u = std::get_if<under_suspicion>(&here)) w.setSince(to_wire(u->since)), w.setEvidence(u->evidence);
   if (auto* l = std::get_if<lost>(&here)) w.setSince(to_wire(l->since)), w.setEvidence(l->evidence);
+  if (auto* l = std::get_if<lost>(&here)) w.setBraked(l->braked);
   if (auto* d = std::get_if<down>(&here)) w.setSince(to_wire(d->since));
   if (auto* l = std::get_if<left>(&here)) w.setSince(to_wire(l->since));
 }

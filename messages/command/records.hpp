@@ -78,6 +78,7 @@ struct under_suspicion { // beyond the brake [K8]: no acts, no fencing
 struct lost { // what it holds is unclean until its boot is proved dead or it joins again
   stamp since{};
   std::string evidence{};
+  bool braked = false; // it was suspected until its watchdog lease expired, so [K8] still forbids fencing (level 9)
   bool operator==(const lost&) const = default;
 };
 struct down { // proved dead

@@ -78,6 +78,7 @@ struct ask_plan { // what would be done; what if
   std::vector<node_name> standby{};
   bool settled = false; // the configuration has been applied, its new nodes have joined and all is done: what if then
   std::vector<resource_name> reloadable{}; // as in command::config_set
+  std::vector<std::string> failing_sites{}; // each is lost with its nodes and fence devices
   bool operator==(const ask_plan&) const = default;
 };
 struct ask_attribute { // from agents, through their commands
@@ -261,6 +262,7 @@ struct member_line {
   node_name cut_from{};    // a voter that it reaches only through a third node; of two ends of a link one says so
   bool always_fence = false;
   bool boot_is_dead = false; // fenced, also after a graceful shutdown
+  std::string site{};
   bool operator==(const member_line&) const = default;
 };
 struct voter_line {

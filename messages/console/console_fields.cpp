@@ -101,6 +101,7 @@ static void fields(wire_fields& w, fence& x) {
 static void fields(wire_fields& w, ask_plan& x) {
   w.maybe("hasConfiguration", "configuration", x.configuration);
   w("failing", x.failing, config::max_nodes);
+  w("failingSites", x.failing_sites, config::max_nodes);
   w("standby", x.standby, config::max_nodes);
   w("reloadable", x.reloadable, config::max_resources);
 }
@@ -200,10 +201,16 @@ static void fields(wire_fields& w, failover_obstacle& x) {
   w("directiveSubject", x.directive_subject, config::max_name);
   w("lost", x.lost);
   w("resources", x.resources, max_obstacle_resources);
+  w("lostSites", x.lost_sites, config::max_nodes);
   w("more", x.more);
+}
+static void fields(wire_fields& w, site_survival& x) {
+  w("site", x.site, config::max_name);
+  w.maybe("hasObstacle", "obstacle", x.obstacle);
 }
 static void fields(wire_fields& w, survival& x) {
   w("toleratedLosses", x.tolerated_losses);
+  w("sites", x.sites, config::max_nodes);
   w.maybe("hasObstacle", "obstacle", x.obstacle);
 }
 static void fields(wire_fields& w, dead_address& x) {
@@ -257,6 +264,7 @@ static void fields(wire_fields& w, member_line& x) {
   w("cutFrom", x.cut_from);
   w("alwaysFence", x.always_fence);
   w("bootIsDead", x.boot_is_dead);
+  w("site", x.site, config::max_name);
 }
 static void fields(wire_fields& w, voter_line& x) {
   w("node", x.node);

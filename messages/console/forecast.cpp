@@ -37,6 +37,7 @@ std::string_view name_of(obstacle_kind kind) {
   case obstacle_kind::mass_loss: return "mass-loss";
   case obstacle_kind::no_fence_device: return "no-fence-device";
   case obstacle_kind::fence_device_failing: return "fence-device-failing";
+  case obstacle_kind::fence_device_lost: return "fence-device-lost";
   case obstacle_kind::proof_not_accepted: return "proof-not-accepted";
   case obstacle_kind::maintenance: return "maintenance";
   case obstacle_kind::unmanaged: return "unmanaged";

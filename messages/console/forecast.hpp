@@ -27,6 +27,7 @@ enum class obstacle_kind : std::uint8_t {
   mass_loss,            // the mass-loss brake would keep `node` from being fenced
   no_fence_device,      // for `node`
   fence_device_failing, // `device` cannot fence `node`
+  fence_device_lost,    // `device` would fail with its site, and so cannot fence `node`
   proof_not_accepted,   // the resources do not accept the way in which `node` would be fenced
   maintenance,          // of `directive_subject`; empty: of the cluster
   unmanaged,            // a resource has managed = false
@@ -51,12 +52,20 @@ struct failover_obstacle {
   std::vector<node_name> lost{};
   std::vector<resource_name> resources{}; // empty if quorum would be lost
   std::uint32_t more = 0;                 // resources beyond max_obstacle_resources
+  std::vector<std::string> lost_sites{};  // if `lost` consists of whole sites
   bool operator==(const failover_obstacle&) const = default;
+};
+
+struct site_survival {
+  std::string site{};
+  std::optional<failover_obstacle> obstacle{}; // unset: all resources recover from the loss of the site
+  bool operator==(const site_survival&) const = default;
 };
 
 struct survival {
   std::uint32_t tolerated_losses = 0;          // all resources recover if any set of up to this many nodes fails
   std::optional<failover_obstacle> obstacle{}; // why the number is not higher
+  std::vector<site_survival> sites{};          // of the sites that have an online node
   bool operator==(const survival&) const = default;
 };
 

@@ -14,6 +14,7 @@ using enum urgency;
 using scope = finding_scope;
 
 constexpr std::string_view confirm_off = "troupe fence {node} --confirmed-off --reason TEXT";
+constexpr std::string_view confirm_site_off = "troupe fence {name} --confirmed-off --reason TEXT";
 constexpr std::string_view run_cleanup = "troupe cleanup {resource}";
 constexpr std::string_view run_why = "troupe why {resource}";
 constexpr std::string_view fix_and_retry =
@@ -48,6 +49,9 @@ constexpr kind_entry entries[] = {
      "This node is starting: reading its journal"},
     {cluster_starting, "cluster-starting", progress, scope::quorum, general, "Cluster is starting: electing a leader"},
     {leader_election, "leader-election", progress, scope::quorum, general, "Electing a leader"},
+    {quorum_needs_site, "quorum-needs-site", critical, scope::quorum, fencing,
+     "No quorum: site {name} ({nodes}) is unreachable and has half of the votes", "No resource can be started or moved",
+     "Fix the network. Or verify that all its nodes are powered off, and run {command}", confirm_site_off},
     {quorum_needs_fencing, "quorum-needs-fencing", critical, scope::quorum, fencing,
      "No quorum< for {time}>: {count} of {total} votes. Quorum returns when fencing of {nodes} succeeds<. Error from "
      "{device}: {cause}>",
@@ -82,6 +86,15 @@ constexpr kind_entry entries[] = {
      "No answer from {nodes}: offline, unreachable, or rejecting the name or key of this node", "",
      "Run {command} there to see rejected connections", "troupe status"},
     {catching_up, "catching-up", progress, scope::quorum, general, "This node is catching up with the cluster log"},
+
+    // Sites
+    {site_unclean, "site-unclean", critical, scope::node, fencing,
+     "Site {name} ({nodes}) is offline and not yet fenced", "",
+     "If no fence device or watchdog releases its resources, verify that all its nodes are powered off, and run "
+     "{command}",
+     confirm_site_off},
+    {site_offline, "site-offline", warning, scope::node, general, "Site {name} ({nodes}) is offline", "",
+     "Restore its power and network, and start trouped on its nodes"},
 
     // Fencing and failed stops
     {fencing_failed, "fencing-failed", critical, scope::node, fencing, "Fencing of {node} failed< {times}>: {cause}",

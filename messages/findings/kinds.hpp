@@ -26,6 +26,7 @@ enum class finding_kind : std::uint8_t {
   journal_loading,
   cluster_starting,
   leader_election,
+  quorum_needs_site,
   quorum_needs_fencing,
   quorum_needs_peer,
   quorum_journals_lost,
@@ -38,6 +39,10 @@ enum class finding_kind : std::uint8_t {
   no_quorum_freeze,
   peers_unreachable,
   catching_up,
+
+  // Sites
+  site_unclean,
+  site_offline,
 
   // Fencing and failed stops
   fencing_failed,

@@ -48,6 +48,7 @@ struct PlanQuestion @0xa70c4e3d95e186ab {
   failing @2 :List(Text);
   standby @3 :List(Text);
   reloadable @4 :List(Text);
+  failingSites @5 :List(Text);
 }
 
 struct Fence @0x96fb3d2c84d0759a {
@@ -119,6 +120,7 @@ struct Member @0xf6d8b152a304c97e {
   givenUp @16 :Bool;
   alwaysFence @17 :Bool;
   bootIsDead @18 :Bool;
+  site @19 :Text;
 }
 
 struct Voter @0x87e9c263b415da8f {
@@ -420,10 +422,18 @@ struct Obstacle @0xd1f3a6c48be20759 {
   lost @4 :List(Text);
   resources @5 :List(Text);
   more @6 :UInt32;
+  lostSites @7 :List(Text);
 }
 
 struct Survival @0xa94c07e5d2b8f163 {
   toleratedLosses @0 :UInt32;
+  hasObstacle @1 :Bool;
+  obstacle @2 :Obstacle;
+  sites @3 :List(SiteSurvival);
+}
+
+struct SiteSurvival @0xb6e41d7a93c25f08 {
+  site @0 :Text;
   hasObstacle @1 :Bool;
   obstacle @2 :Obstacle;
 }

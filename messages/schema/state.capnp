@@ -88,6 +88,7 @@ struct Member {
   actsFrom @13 :Int64;
   maxLevel @14 :UInt32;
   detachedUntil @15 :Int64;
+  braked @16 :Bool;
 }
 
 struct Inventory {
