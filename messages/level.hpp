@@ -106,6 +106,7 @@ enum class feature : std::uint32_t {
   suspected_leases = 9, // an expired watchdog lease frees the resources of a suspected node
   restricted_nodes = 9, // node key `restricted`
   alert_user = 9, // alert key `user`
+  clone_ids = 9, // resource and group key `clone-id`
 };
 
 constexpr std::uint32_t level_for(feature f) {

@@ -125,6 +125,14 @@ static row<Owner> clone_key(row_list<Owner> own_keys) {
   return key_group("clone", &Owner::clone, "Run instances on several nodes.", keys, own_keys);
 }
 
+template <class Owner>
+static row<Owner> clone_id_key() {
+  return key("clone-id", &Owner::clone_id, name({"ms-db", "cl-web"}),
+             "The ID of the clone in Pacemaker's commands, such as `crm_mon` and `crm_resource`.")
+      .if_unset("`NAME-clone`")
+      .since(feature::clone_ids);
+}
+
 static row<resource> numbered_key() {
   auto get = [](const resource& r) { return r.numbered.has_value(); };
   auto set = [](resource& r, bool numbered) {
@@ -227,6 +235,7 @@ section_spec resource_section() {
       operation_key(action::demote, &resource::demote_timeout, "Options of the demote operation."),
       migrate_key(),
       clone_key<resource>({numbered_key()}),
+      clone_id_key<resource>(),
       promotable_key(),
       key("target", &resource::target,
           one_of<role>({{"stopped", role::stopped}, {"started", role::started}, {"promoted", role::promoted}}),
@@ -273,6 +282,7 @@ section_spec group_section() {
           "resource only in a cloned group.")
           .required(R"(["vip", "web"])"),
       clone_key<group>({}),
+      clone_id_key<group>(),
   };
   auto out = section_by_name(
       "group", &config::cluster::groups, config::max_groups, name({"site", "backend"}),

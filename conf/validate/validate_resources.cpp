@@ -1,5 +1,6 @@
 #include "conf/toml/units.hpp"
 #include "conf/validate/validation.hpp"
+#include "messages/config/clone_id.hpp"
 #include "messages/config/numbered.hpp"
 
 #include <algorithm>
@@ -160,7 +161,31 @@ static void check_promoted_together(subject& s, const config::group& g) {
   }
 }
 
+static void check_clone_ids(subject& s) {
+  std::multiset<std::string> ids;
+  auto for_each_owner = [&](auto use) {
+    for (const auto& r : s.c.resources)
+      if (!r.numbered || r.numbered->number == 0)
+        use("resource", config::written_name(r), r.clone_id, r.clone || r.promotable || r.numbered);
+    for (const auto& g : s.c.groups) use("group", g.name.text, g.clone_id, g.clone.has_value());
+  };
+  for (const auto& d : s.c.devices) ids.insert(d.name.text);
+  for_each_owner([&](const char*, const std::string& name, const std::string& id, bool cloned) {
+    if (cloned) ids.insert(config::clone_id_of(name, id));
+  });
+  for_each_owner([&](const char* section, const std::string& name, const std::string& id, bool cloned) {
+    if (id.empty()) return;
+    key_path at{section, name, "clone-id"};
+    auto contains_it = [&](auto& g) { return std::ranges::count(g.members, resource_name{name}) > 0; };
+    if (!cloned || std::ranges::any_of(s.c.groups, contains_it))
+      s.error(at, "'" + name + "' is not a clone of its own", "remove it, or move it to the cloned group");
+    else if (ids.count(id) > 1 || s.find(id))
+      s.error(at, "the name '" + id + "' is already in use", "choose another ID");
+  });
+}
+
 void check_groups(subject& s) {
+  check_clone_ids(s);
   std::map<std::string, std::string> home; // member -> group
   for (const auto& g : s.c.groups) {
     key_path at{"group", g.name.text};

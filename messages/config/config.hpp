@@ -192,6 +192,7 @@ struct resource {
   bool critical = true;                   // false: what it is with does not move for its sake
   std::optional<instance_number> numbered{};
   std::optional<health_check> check{};
+  std::string clone_id{}; // see clone_id.hpp
   bool operator==(const resource&) const = default;
 };
 
@@ -200,6 +201,7 @@ struct group { // members run on one node, in this order
   std::vector<resource_name> members; // at least one; a resource is in one group at most
   std::optional<clone_options> clone;
   bool numbered = false; // no group at all: its members are the instances of a numbered clone (level 8)
+  std::string clone_id{}; // see clone_id.hpp
   bool operator==(const group&) const = default;
 };
 

@@ -169,6 +169,7 @@ struct Resource {
   critical @25 :Bool = true;
   numbered @26 :InstanceNumber;
   check @27 :HealthCheck;
+  cloneId @28 :Text $max(.maxName);
 }
 
 struct Group {
@@ -176,6 +177,7 @@ struct Group {
   members @1 :List(Text) $min(1) $max(.maxName) $maxItems(.maxResources);
   clone @2 :Clone;
   numbered @3 :Bool;
+  cloneId @4 :Text $max(.maxName);
 }
 
 struct Location {
