@@ -15,7 +15,8 @@ namespace troupe::transport {
 
 // At once. The next one takes the place of whoever was silent longest since he connected: a program that hangs must not
 // keep an operator out. If all have said something, the next one is closed.
-inline constexpr std::size_t max_callers = 32;
+// A node runs two operations for each processor, and each of them may call a command such as crm_attribute.
+inline constexpr std::size_t max_callers = 1024;
 inline constexpr std::size_t max_guests = 24; // of them, who are neither root nor the daemon's own user
 inline constexpr std::size_t max_caller_backlog = std::size_t{8} << 20; // answers not read; then it is closed
 

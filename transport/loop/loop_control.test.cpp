@@ -8,6 +8,7 @@
 #include <array>
 #include <cstdlib>
 #include <fstream>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/un.h>
@@ -90,6 +91,10 @@ TEST_CASE("control socket: mode 0600 whatever the umask, the caller's credential
     CHECK(events.wait<caller_gone>(1));
     CHECK(events.size() == 4); // not gone for the first: we closed it
 
+    rlimit files{};
+    REQUIRE(::getrlimit(RLIMIT_NOFILE, &files) == 0);
+    files.rlim_cur = files.rlim_max; // both ends of every connection are in this process
+    REQUIRE(::setrlimit(RLIMIT_NOFILE, &files) == 0);
     std::vector<int> many;
     for (std::size_t i = 0; i <= max_callers; ++i) many.push_back(call_socket(path));
     CHECK(read_all(many.front()).empty()); // has said nothing for longest: his place is taken
