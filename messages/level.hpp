@@ -91,6 +91,7 @@ enum class feature : std::uint32_t {
   typed_schema = 9, // commands and records have their own fields and canonical digests
   commands_across_raise = 9, // a command that was proposed before the level was raised still applies
   health_checks = 9,   // resource key `check`
+  cluster_attributes = 9, // cluster key `attributes`
   always_fence = 9, // node key `always-fence`
   opt_in_nodes = 9, // node key `opt-in`
   migrate_seconds = 9, // a `migrate` timeout need not be whole minutes

@@ -19,7 +19,8 @@ from project import SCHEDULER_CASES, TROUPE
 
 FINE = {"0", "7", "8"}  # of a probe: what it found is no failure
 PLACED = "# note: fence device: "  # only a simulation gives devices a place, and counts them where services are spread
-BEYOND = {"no fence device", "two nodes"}  # matter to a running cluster, and to no decision that is compared here
+# These matter to a running cluster, and to no decision that is compared here.
+BEYOND = {"no fence device", "two nodes", "transient attribute", "booth"}
 
 
 def failed(path):

@@ -12,6 +12,7 @@ env_posix_lib = static_library('env_posix',
     'posix_line_writer.cpp',
     'posix_log.cpp',
     'posix_host.cpp',
+    'posix_pacemaker.cpp',
     'posix_watchdog.cpp', include_directories: root_inc, dependencies: [env_dep, fmt_dep, threads_dep])
 env_posix_dep = declare_dependency(link_with: env_posix_lib, include_directories: root_inc,
   dependencies: [env_dep, fmt_dep, threads_dep])

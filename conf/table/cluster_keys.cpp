@@ -63,6 +63,11 @@ section_spec cluster_section() {
           "running; those that have failed, are in transition or are on a lost node are still stopped.")
           .since(feature::on_removal),
       health_key(),
+      key("attributes", &cluster::attributes, parameters(),
+          "Initial values of cluster attributes, which agents read with `crm_attribute --type crm_config`. A value "
+          "that "
+          "an agent sets overrides them.")
+          .since(feature::cluster_attributes),
   };
   auto out = single_section("cluster", "Settings for the whole cluster.", keys);
   out.required = true;

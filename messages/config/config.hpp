@@ -363,8 +363,9 @@ struct cluster {
   std::optional<duration> shutdown_lock; // so long services wait for a node that has left in order; unset: they move
   removal_policy on_removal = removal_policy::stop;
   std::vector<ticket> tickets;
+  parameters attributes; // initial values of cluster attributes
 
-  static constexpr std::size_t member_count = 23; // for the codec, which can count only the members of an aggregate
+  static constexpr std::size_t member_count = 24; // for the codec, which can count only the members of an aggregate
 
   // In config.cpp: every source would make them again.
   cluster();

@@ -79,6 +79,7 @@ struct ask_plan { // what would be done; what if
   bool settled = false; // the configuration has been applied, its new nodes have joined and all is done: what if then
   std::vector<resource_name> reloadable{}; // as in command::config_set
   std::vector<std::string> failing_sites{}; // each is lost with its nodes and fence devices
+  bool after_maintenance = false; // as if the maintenance of the whole cluster had ended
   bool operator==(const ask_plan&) const = default;
 };
 struct ask_attribute { // from agents, through their commands

@@ -103,6 +103,7 @@ static void fields(wire_fields& w, ask_plan& x) {
   w("failing", x.failing, config::max_nodes);
   w("failingSites", x.failing_sites, config::max_nodes);
   w("standby", x.standby, config::max_nodes);
+  w("afterMaintenance", x.after_maintenance);
   w("reloadable", x.reloadable, config::max_resources);
 }
 static void fields(wire_fields& w, ask_node& x) {

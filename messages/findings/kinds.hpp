@@ -169,6 +169,8 @@ enum class finding_kind : std::uint8_t {
   disk_inodes_low,
   history_not_written,
   agent_commands_missing,
+  pacemaker_running,
+  pacemaker_enabled,
   alert_failing,
   clock_skew,
 };

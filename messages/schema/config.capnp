@@ -292,4 +292,5 @@ struct Cluster {
   shutdownLock :union { unset @20 :Void; value @21 :Int64 $min(1) $max(.longestShutdownLock); }
   onRemoval @22 :RemovalPolicy;
   tickets @23 :List(Ticket) $maxItems(.maxConstraints);
+  attributes @24 :List(Parameter) $maxItems(.maxParameters);
 }

@@ -49,6 +49,7 @@ struct PlanQuestion @0xa70c4e3d95e186ab {
   standby @3 :List(Text);
   reloadable @4 :List(Text);
   failingSites @5 :List(Text);
+  afterMaintenance @6 :Bool;
 }
 
 struct Fence @0x96fb3d2c84d0759a {

@@ -1,6 +1,7 @@
 # All that knows Pacemaker. Each folder uses only those before it: cib/ reads the text of a CIB and makes the scheduler's input
 # of it, facts/ what its status comes to, transition/ what would be done, simulate/ and import/ are the commands.
 pacemaker_cib_lib = static_library('pacemaker_cib',
+    'cib/other_formats.cpp',
     'cib/outline.cpp',
     'cib/read.cpp',
     'cib/reading.cpp',
@@ -72,10 +73,12 @@ simulate_parts_dep = declare_dependency(link_with: simulate_parts_lib, include_d
 
 # `troupe import-cib`; and back, for `simulate --config`.
 import_cib_lib = static_library('import_cib',
+    'import/agent_data.cpp',
     'import/containers.cpp',
     'import/corosync.cpp',
     'import/draft.cpp',
     'import/draft_alerts.cpp',
+    'import/draft_attributes.cpp',
     'import/draft_nodes.cpp',
     'import/draft_operations.cpp',
     'import/draft_resources.cpp',

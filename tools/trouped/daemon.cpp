@@ -5,6 +5,7 @@
 #include "actors/env/posix_basics.hpp"
 #include "actors/env/posix_disk.hpp"
 #include "actors/env/posix_disk_space.hpp"
+#include "actors/env/posix_pacemaker.hpp"
 #include "actors/env/posix_watchdog.hpp"
 #include "actors/threads/loop_scheduler.hpp"
 #include "agents/ocf/operation.hpp"
@@ -131,7 +132,7 @@ result<claims> claim(const std::string& scopes, const std::string& cgroup) {
 }
 
 ending live(caf::actor_system& system, loop::event_loop& on, world& real, settings& what, env::log_sink& log,
-            const env::disk_space_reader& data_space) {
+            const env::disk_space_reader& data_space, const env::pacemaker_reader& pacemaker) {
   keyring keys(what.node.name, conf::identity(what.node.identity_seed));
   agents::secret_processes processes(real.processes, [&keys](const std::string& name) { return keys.find(name); });
   what.node.on_applied = [&keys](const node::applied_command& c) { keys.follow(c); };
@@ -144,7 +145,7 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
   on_end_of(root, end);
   auto talk = system.spawn(console::console, &environment, directory,
                            console::console_settings{&real.control, what.control, what.node.name, root, masters(),
-                                                     {name_of_user, number_of_group}, data_space});
+                                                     {name_of_user, number_of_group}, data_space, pacemaker});
   on_end_of(talk, end);
 
   // The first signal asks the node to leave, which takes as long as its services need; the second one ends it at once.
@@ -190,9 +191,11 @@ result<ending> run(settings what, env::posix_log& log) {
   precedence ours;
   // The event loop shares a mutex with each of these threads, so they need its priority.
   env::disk_space_reader data_space;
+  env::pacemaker_reader pacemaker;
   ours.over_others([&] {
     log.start_writer();
     data_space = env::watch_disk_space(what.data);
+    pacemaker = env::watch_pacemaker();
   });
   result<std::unique_ptr<env::posix_disk>> disk = failure("not opened");
   ours.over_others([&] { disk = env::posix_disk::open(what.data); });
@@ -221,7 +224,7 @@ result<ending> run(settings what, env::posix_log& log) {
                   real.processes.confinement());
   tell_of_shortcomings(what, ours, log);
   late_addresses late(on, what.node.listen, log);
-  auto how = live(system, on, real, what, log, data_space);
+  auto how = live(system, on, real, what, log, data_space, pacemaker);
   log.write(env::log_level::info, "trouped", how == ending::asked ? "shutdown complete" : "exiting after a fatal error");
   return how;
 }

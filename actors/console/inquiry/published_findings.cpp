@@ -31,6 +31,8 @@ constexpr attribute_kind attribute_kinds[] = {
     {"trouble/network/mtu", finding_kind::mtu_too_small},
     {"trouble/network/tcp", finding_kind::tcp_blocked},
     {"trouble/network/unreachable", finding_kind::network_down},
+    {"trouble/pacemaker/enabled/", finding_kind::pacemaker_enabled},
+    {"trouble/pacemaker/running/", finding_kind::pacemaker_running},
 };
 
 bool is_online(const cluster::state& s, const node_name& node) {

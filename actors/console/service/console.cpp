@@ -101,7 +101,8 @@ caf::behavior console(console_actor* self, env::environment* env, const watching
   }
   state.peers = state.set.peers = self->spawn(peers, directory, state.set.self, state.set.root);
   state.doorkeeper = state.set.doorkeeper = self->spawn(doorkeeper, directory, state.set.lists);
-  state.troubles = self->spawn(troubles, directory, state.set.self, state.set.root, env, state.set.data_space);
+  state.troubles = self->spawn(troubles, directory, state.set.self, state.set.root, env, state.set.data_space,
+                               state.set.pacemaker);
   return {[=](socket_said& s) { std::visit([self](auto& event) { on_socket(self, event); }, s.event); },
           [=](const refused_order& r) { on_refusal(self, r); }};
 }

@@ -8,6 +8,7 @@
 #include "actors/console/inquiry/survival_check.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/env/disk_space.hpp"
+#include "actors/env/pacemaker_presence.hpp"
 #include "actors/env/env.hpp"
 #include "actors/console/service/doorkeeper.hpp"
 #include "actors/console/service/refusals.hpp"
@@ -26,6 +27,7 @@ struct console_settings {
   std::map<std::uint32_t, std::string> masters; // who may do everything: "root (0)" and the daemon's own user
   name_lists lists;
   env::disk_space_reader data_space;
+  env::pacemaker_reader pacemaker;
   // By the console itself:
   caf::actor console{};
   caf::actor doorkeeper{};

@@ -58,4 +58,13 @@ host_warnings disk_warnings(const node_name& self, const env::disk_space& space,
   return out;
 }
 
+host_warnings pacemaker_warnings(const node_name& self, const env::pacemaker_presence& found) {
+  const bool running = !found.running.empty();
+  const finding f{.kind = running ? finding_kind::pacemaker_running : finding_kind::pacemaker_enabled,
+                  .node = self,
+                  .name = running ? found.running : found.enabled};
+  if (f.name.empty()) return {};
+  return {{attribute_name_of(f), describe(f)}};
+}
+
 } // namespace troupe::console

@@ -1,9 +1,10 @@
-// Warnings about a node's network paths and its data disk. Pure.
+// Warnings about a node's network paths, its data disk, and a second cluster manager. Pure.
 //
 // The texts contain no measured values, because each change of a text is a command in the log.
 #pragma once
 
 #include "actors/env/disk_space.hpp"
+#include "actors/env/pacemaker_presence.hpp"
 #include "messages/console/console.hpp"
 #include "transport/path_monitor.hpp"
 
@@ -25,5 +26,7 @@ inline constexpr std::uint64_t free_inode_limit = 64;
 // A warning that is in `active` stays until a quarter more than the limit is free, so that it does not flap.
 [[nodiscard]] host_warnings disk_warnings(const node_name& self, const env::disk_space& space,
                                           const host_warnings& active);
+
+[[nodiscard]] host_warnings pacemaker_warnings(const node_name& self, const env::pacemaker_presence& found);
 
 } // namespace troupe::console

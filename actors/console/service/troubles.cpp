@@ -118,6 +118,7 @@ void look(troubles_actor* self, const node::node_parts& parts) {
 bool update_warnings(troubles_state& state, const links::links_status& status) {
   auto current = path_warnings(state.self, status.problems);
   if (auto space = state.data_space()) current.merge(disk_warnings(state.self, *space, state.warnings));
+  current.merge(pacemaker_warnings(state.self, state.pacemaker()));
   for (auto& [name, warning] : current)
     if (auto old = state.warnings.find(name); old == state.warnings.end() || old->second != warning)
       state.log->write(env::log_level::warning, "host", text_of(warning));
@@ -149,12 +150,13 @@ void check_host(troubles_actor* self, const node::node_parts& parts, bool look_d
 } // namespace
 
 caf::behavior troubles(troubles_actor* self, const watching::directory_ptr& directory, node_name name, caf::actor root,
-                       env::environment* env, env::disk_space_reader data_space) {
+                       env::environment* env, env::disk_space_reader data_space, env::pacemaker_reader pacemaker) {
   self->publish(directory, "node/console/troubles", "troubles");
   self->state.self = std::move(name);
   self->state.root = std::move(root);
   self->state.log = &env->log;
   self->state.data_space = std::move(data_space);
+  self->state.pacemaker = std::move(pacemaker);
   self->state.next_look = env::now_of(self) + look_at_troubles;
   self->state.alarm.set(self, env::now_of(self) + host_check_interval);
   return {[=](env::wake w) {

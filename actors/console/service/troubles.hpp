@@ -39,6 +39,7 @@ struct troubles_state {
   bool knows_earlier = false;  // those of an earlier life are among them
   env::log_sink* log = nullptr;
   env::disk_space_reader data_space;
+  env::pacemaker_reader pacemaker;
   host_warnings warnings;
   std::map<device_name, std::string> failed_devices; // at the last look
   instant next_look{};
@@ -47,6 +48,6 @@ struct troubles_state {
 using troubles_actor = caf::stateful_actor<troubles_state, watching::observed<caf::event_based_actor>>;
 
 caf::behavior troubles(troubles_actor* self, const watching::directory_ptr& directory, node_name name, caf::actor root,
-                       env::environment* env, env::disk_space_reader data_space);
+                       env::environment* env, env::disk_space_reader data_space, env::pacemaker_reader pacemaker);
 
 } // namespace troupe::console

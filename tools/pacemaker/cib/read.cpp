@@ -1,6 +1,7 @@
 #include "tools/pacemaker/cib/read.hpp"
 
 #include "messages/types/utf8.hpp"
+#include "tools/pacemaker/cib/other_formats.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 
 #include <fmt/format.h>
@@ -119,6 +120,7 @@ result<contents> parse(std::string xml) {
   if (xml.size() > max_bytes) return failure(fmt::format("the CIB has {} bytes, more than {}", xml.size(), max_bytes));
   if (auto unpack = packed_by(xml); !unpack.empty())
     return failure(fmt::format("the file is compressed: decompress it with {}", unpack));
+  if (auto other = other_format_error(xml); !other.empty()) return failure(other);
   auto owner = std::make_shared<document>();
   auto unreadable = text_fault(xml);
   owner->source = std::move(xml);

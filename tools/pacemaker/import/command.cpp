@@ -1,5 +1,6 @@
 #include "tools/pacemaker/import/command.hpp"
 
+#include "tools/pacemaker/import/agent_data.hpp"
 #include "tools/pacemaker/import/cluster_toml.hpp"
 #include "tools/pacemaker/import/corosync.hpp"
 #include "tools/pacemaker/simulate/cib_file.hpp"
@@ -29,7 +30,11 @@ bool has_device(const std::vector<cib::resource>& resources) {
 result<corosync> corosync_of(const arguments& args) {
   if (args.corosync.empty()) return corosync{};
   std::ifstream in{args.corosync, std::ios::binary};
-  std::string text{std::istreambuf_iterator<char>{in}, {}};
+  std::string text(max_corosync_bytes + 1, '\0');
+  in.read(text.data(), static_cast<std::streamsize>(text.size()));
+  text.resize(static_cast<std::size_t>(in.gcount()));
+  if (text.size() > max_corosync_bytes)
+    return failure(fmt::format("{}: too large for a corosync.conf: more than {} bytes", args.corosync, max_corosync_bytes));
   if (!in.is_open() || in.bad()) return failure(fmt::format("{}: cannot be read", args.corosync));
   auto read = read_corosync(text);
   return read ? std::move(read) : failure(fmt::format("{}: {}", args.corosync, read.error().text));
@@ -48,25 +53,45 @@ std::vector<cib::text> nodes_spoken_of(const cib::contents& c, const corosync& k
   return {names.begin(), names.end()};
 }
 
+// They end with their node's boot. As configured values they would outlive it, and a stale replica could be promoted.
+void note_transient(const cib::node_state& state, std::vector<note>& to) {
+  for (auto& [name, value] : cib::evaluate(state.transient, {}))
+    if (!is_internal_attribute(name))
+      to.push_back({true, "transient attribute",
+                    fmt::format("{}={} on {}: not stored in this file. If the resources keep running, use `troupe "
+                                "takeover`, or `troupe attribute set --until-reboot`", name, value, state.uname)});
+}
+
 result<draft> read(const arguments& args) {
   auto beside = corosync_of(args);
   if (!beside) return tl::unexpected(beside.error());
   auto opened = simulate::open_cib(args.cib);
   if (!opened) return tl::unexpected(opened.error());
-  for (;;) { // only the configuration matters, but a text that is cut off is not to be trusted
+  std::vector<note> transient;
+  for (;;) {
     auto state = (*opened)->next();
     if (!state) return failure(fmt::format("{}: {}", args.cib, state.error().text));
     if (!*state) break;
+    note_transient(**state, transient);
   }
-  auto head = (*opened)->head();
+  return convert((*opened)->head(), *beside, args, std::move(transient));
+}
+
+std::string counted(std::size_t n, const char* thing) {
+  return fmt::format("{} {}{}", n, thing, n == 1 ? "" : "s");
+}
+
+} // namespace
+
+result<draft> convert(cib::contents head, const corosync& beside, const arguments& args, std::vector<note> more) {
   bool unnamed = head.nodes.empty();
   if (unnamed)
-    for (auto name : nodes_spoken_of(head, *beside)) head.nodes.push_back({name, name, {}, {}, {}, {}});
+    for (auto name : nodes_spoken_of(head, beside)) head.nodes.push_back({name, name, {}, {}, {}, {}});
   auto imported = simulate::from_cib(head, args.clock(), {.at = args.now, .all_reported = true});
   auto can = args.all ? all_abilities(head) : conf::abilities{};
   auto d = draft_of(head, imported.input, can, args.no_proof ? args.no_proof : known_by_name);
-  if (!args.corosync.empty()) add_corosync(*beside, head.nodes, d);
-  if (unnamed && beside->nodes.empty())
+  if (!args.corosync.empty()) add_corosync(beside, head.nodes, d);
+  if (unnamed && beside.nodes.empty())
     d.notes.push_back({false, "nodes", "the CIB has no nodes: the nodes in this file are placeholders"});
   bool guarded = std::ranges::any_of(d.cluster.resources,
                                      [](auto& r) { return r.accepts.contains(config::proof_kind::watchdog); });
@@ -85,15 +110,10 @@ result<draft> read(const arguments& args) {
                      voters.front().text)});
   for (auto& w : imported.warnings) d.notes.push_back({false, "warning", w});
   if (d.cluster.nodes.empty()) return failure(fmt::format("{}: the CIB has no usable node", args.cib));
+  std::ranges::move(more, std::back_inserter(d.notes));
   d.notes = merged(d.notes);
   return d;
 }
-
-std::string counted(std::size_t n, const char* thing) {
-  return fmt::format("{} {}{}", n, thing, n == 1 ? "" : "s");
-}
-
-} // namespace
 
 int import(const arguments& args) {
   auto d = read(args);

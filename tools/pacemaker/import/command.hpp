@@ -3,6 +3,7 @@
 
 #include "agents/fence/proof.hpp"
 #include "messages/types/time.hpp"
+#include "tools/pacemaker/import/corosync.hpp"
 
 #include <functional>
 #include <optional>
@@ -20,6 +21,9 @@ struct arguments {
   // Why a fence agent proves no death; empty: it does. None: known by its name alone.
   std::function<agents::fence::proof_ability(const std::string&)> no_proof;
 };
+
+// The conversion itself. `args` only names the files. `more`: further notes for the result.
+result<draft> convert(cib::contents head, const corosync& beside, const arguments& args, std::vector<note> more = {});
 
 // 0: written; 1: the input is unusable, or the output cannot be written (said on stderr).
 int import(const arguments& args);

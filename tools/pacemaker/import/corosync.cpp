@@ -2,6 +2,7 @@
 
 #include "conf/timers.hpp"
 #include "conf/toml/units.hpp"
+#include "tools/pacemaker/cib/values.hpp"
 
 #include <fmt/format.h>
 
@@ -14,6 +15,8 @@ namespace troupe::pacemaker::import_cib {
 namespace {
 
 constexpr std::uint16_t our_port = 5410;
+constexpr std::size_t max_section_depth = 16;
+constexpr std::size_t max_quoted = 80; // bytes of a line in an error
 
 std::string_view trimmed(std::string_view s) {
   constexpr std::string_view blank = " \t\r";
@@ -57,7 +60,7 @@ bool take(corosync& c, const std::string& path, std::string_view key, std::strin
 const corosync::node* entry_of(const node_name& ours, const corosync& c, const std::vector<cib::node>& from) {
   auto named = std::ranges::find(from, ours.text, [](auto& n) { return usable_name(n.uname); });
   for (auto& n : c.nodes) {
-    if (!n.name.empty() ? usable_name(n.name) == ours.text
+    if (!n.name.empty() ? cib::same_text(usable_name(n.name), ours.text)
                         : named != from.end() && !n.id.empty() && n.id == std::string_view{named->id})
       return &n;
     if (std::ranges::any_of(n.addresses, [&](auto& a) { return usable_name(a.second) == ours.text; })) return &n;
@@ -82,6 +85,7 @@ void add_witness(const corosync& c, draft& to) {
   w.name = node_name{"witness"};
   while (std::ranges::any_of(to.cluster.nodes, [&](auto& n) { return n.name == w.name; })) w.name.text += "-1";
   w.witness = true;
+  w.restricted = true;
   auto at = literal(c.device_host);
   w.addresses = {at.value_or(config::address{"192.0.2.254", our_port})};
   for (std::size_t i = 0; i < w.key.bytes.size(); ++i) w.key.bytes[i] = static_cast<std::byte>('w'); // a stand-in
@@ -104,17 +108,27 @@ result<corosync> read_corosync(std::string_view text) {
     for (auto& s : open) path += (path.empty() ? "" : ".") + s;
   };
   std::size_t line = 0;
+  bool recognized = false;
+  if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
+  if (text.find('\0') != std::string_view::npos) return failure("the file is UTF-16 or binary. Save it as UTF-8");
   while (!text.empty()) {
-    auto end = std::min(text.find('\n'), text.size());
+    auto end = std::min(text.find_first_of("\r\n"), text.size());
     auto said = trimmed(text.substr(0, end));
-    text.remove_prefix(std::min(end + 1, text.size()));
+    text.remove_prefix(std::min(end + (text.substr(end, 2) == "\r\n" ? 2 : 1), text.size()));
     ++line;
-    auto wrong = [&](std::string_view why) { return failure(fmt::format("line {}: {}: \"{}\"", line, why, said)); };
+    auto wrong = [&](std::string_view why) {
+      return failure(fmt::format("line {}: {}: \"{}\"", line, why, said.substr(0, max_quoted)));
+    };
     if (said.empty() || said.front() == '#') continue;
+    if (std::ranges::any_of(said.substr(0, said.find(':')), [](char c) { return static_cast<unsigned char>(c) > 127; }))
+      return wrong("the key contains a non-ASCII character, such as a no-break space");
     if (said.back() == '{') {
+      if (open.size() == max_section_depth) return wrong("sections are nested too deeply");
       open.emplace_back(trimmed(said.substr(0, said.size() - 1)));
       enter();
+      recognized = recognized || path == "totem" || path == "nodelist" || path == "quorum";
       if (path == "nodelist.node") out.nodes.emplace_back();
+      if (out.nodes.size() > config::max_nodes) return wrong("too many nodes");
     } else if (said == "}") {
       if (open.empty()) return wrong("unmatched closing brace");
       open.pop_back();
@@ -127,6 +141,7 @@ result<corosync> read_corosync(std::string_view text) {
     }
   }
   if (!open.empty()) return failure(fmt::format("line {}: the section \"{}\" is not closed", line, open.back()));
+  if (!recognized) return failure("no totem, nodelist or quorum section. Use /etc/corosync/corosync.conf of a node");
   return out;
 }
 

@@ -14,6 +14,8 @@
 
 namespace troupe::pacemaker::import_cib {
 
+inline constexpr std::size_t max_corosync_bytes = std::size_t{1} << 20;
+
 struct corosync {
   struct node {
     std::string id, name;                         // either may be missing

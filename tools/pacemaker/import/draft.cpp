@@ -4,6 +4,7 @@
 #include "conf/toml/units.hpp"
 #include "tools/pacemaker/cib/digests.hpp"
 #include "tools/pacemaker/cib/values.hpp"
+#include "tools/pacemaker/import/agent_data.hpp"
 #include "tools/pacemaker/import/notation.hpp"
 
 #include <fmt/format.h>
@@ -72,6 +73,7 @@ draft drafter::run() {
   storage();
   guests();
   stickiness();
+  booth();
   constraints();
   alerts();
   unsaid(cib::cib_element(from_.owner->xml).child("configuration"), "");
@@ -118,7 +120,9 @@ void drafter::options() {
   if (o.stop_all) remark("stop-all-resources", "stop-all-resources=true: not stored in this file; run `troupe stop` "
                                                "for each resource");
   for (auto& [option, value] : options)
-    if (known_options.find(fmt::format(" {} ", option)) == std::string_view::npos)
+    if (!is_cluster_option(option))
+      cluster_attribute(option, value);
+    else if (known_options.find(fmt::format(" {} ", option)) == std::string_view::npos)
       remark("option", fmt::format("option {}={}: not supported", option, value));
 }
 

@@ -38,6 +38,8 @@ struct draft {
   std::vector<conf::named_section> sections; // all of them, in the CIB's order
   std::vector<note> notes;
   bool addresses_known = false; // not only stand-ins
+  std::set<std::string> node_dependent{}; // ids of the resources whose parameters differ between nodes
+  std::set<std::string> booth_tickets{};
 };
 
 // Why a fence agent proves no death, one sentence; empty: it does.
@@ -73,6 +75,12 @@ private:
   void attributes(const sched::node& n, config::node& to);
   void mend();
   bool mend_one(const conf::finding& f);
+
+  // draft_attributes.cpp
+  void cluster_attribute(cib::text name, cib::text value);
+  [[nodiscard]] cib::rule_context context_on(const cib::node& node) const;
+  std::map<cib::text, cib::text> parameter_values(const cib::resource& from); // with those of its group or clone
+  void booth();
 
   // draft_resources.cpp
   void resources();
@@ -125,6 +133,7 @@ private:
   bool own_board(const cib::resource& from, config::fence_device& d);
   void one_machine(const cib::resource& from, config::fence_device& d);
   void host_map(const cib::resource& from, const std::string& text, config::fence_device& d);
+  [[nodiscard]] node_name target_named(const std::string& name) const;
   void add_target(const cib::resource& from, const std::string& name, config::fence_device& d);
   void devices();
   steps steps_of(const node_name& target);

@@ -30,6 +30,7 @@ void drafter::alerts() {
       continue;
     }
     a.program = from.path;
+    a.user = "hacluster"; // as Pacemaker runs it
     a.timeout = conf::alert_timeout;
     auto take = [&](config::alert& to, const cib::nv_sets& params, const std::map<cib::text, cib::text>& options) {
       for (const auto& [name, value] : said(params)) to.params[std::string{name}] = value;

@@ -250,7 +250,7 @@ void drafter::tickets() {
       differs("ticket", fmt::format("{}: applies to all instances of {}, not only the unpromoted ones", id, what));
     auto& list = out_.cluster.tickets;
     if (std::ranges::find(list, t) == list.end()) list.push_back(t);
-    if (ticket.granted && granted.insert(t.name).second)
+    if (ticket.granted && !out_.booth_tickets.contains(ticket.name) && granted.insert(t.name).second)
       remark("ticket",
              fmt::format("ticket {}: currently {}, which is not stored in this file; run `troupe ticket {} {}`", t.name,
                          ticket.standby ? "in standby" : "granted", ticket.standby ? "standby" : "grant", t.name));

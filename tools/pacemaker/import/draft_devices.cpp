@@ -67,8 +67,8 @@ bool is_board(std::string_view agent) {
 
 // What a level is of: a node, or what describes some.
 bool same_target(const cib::fencing_level& a, const cib::fencing_level& b) {
-  return a.target == b.target && a.target_pattern == b.target_pattern && a.target_attribute == b.target_attribute &&
-         a.target_value == b.target_value;
+  return cib::same_text(a.target, b.target) && a.target_pattern == b.target_pattern &&
+         a.target_attribute == b.target_attribute && a.target_value == b.target_value;
 }
 
 } // namespace devices_detail
@@ -193,8 +193,17 @@ void drafter::device_parameters(const cib::resource& from, const config::paramet
   if (tries > 0) d.retries = static_cast<std::uint32_t>(std::min<std::int64_t>(tries - 1, config::max_fence_retries));
 }
 
+// Pacemaker's fencer compares node names without case.
+node_name drafter::target_named(const std::string& name) const {
+  node_name given{usable_name(name)};
+  auto& nodes = out_.cluster.nodes;
+  if (std::ranges::count(nodes, given, &config::node::name) > 0) return given;
+  auto found = std::ranges::find_if(nodes, [&](auto& n) { return cib::same_text(n.name.text, given.text); });
+  return found == nodes.end() ? given : found->name;
+}
+
 void drafter::add_target(const cib::resource& from, const std::string& name, config::fence_device& d) {
-  node_name n{usable_name(name)};
+  auto n = target_named(name);
   auto& nodes = out_.cluster.nodes;
   if (std::any_of(nodes.begin(), nodes.end(), [&](auto& x) { return x.name == n; }))
     d.targets.push_back(std::move(n));
@@ -209,7 +218,7 @@ void drafter::host_map(const cib::resource& from, const std::string& text, confi
   auto close = [&] {
     if (named && !name.empty() && !piece.empty()) {
       add_target(from, name, d); // also beside those of pcmk_host_list
-      d.plugs[node_name{usable_name(name)}] = piece;
+      d.plugs[target_named(name)] = piece;
     } else if (named || !piece.empty()) {
       differs("pcmk_host_map",
               fmt::format("{}: '{}{}' is not a NODE:PLUG mapping; left out", from.id, named ? name + ":" : "", piece));
@@ -240,7 +249,7 @@ void drafter::one_machine(const cib::resource& from, config::fence_device& d) {
   for (const char* name : {"plug", "port", "domain"}) {
     auto given = d.params.find(name);
     if (given == d.params.end() || (name == std::string_view{"domain"} && !of_a_guest)) continue;
-    if (node_name named{usable_name(given->second)}; is_one_of(d.targets, named)) d.targets = {named};
+    if (auto named = target_named(given->second); is_one_of(d.targets, named)) d.targets = {named};
     if (given->second != "dynamic" && d.targets.size() == 1) {
       d.plugs.clear();
       continue;
@@ -310,7 +319,7 @@ std::vector<const cib::fencing_level*> drafter::levels_of(const node_name& targe
   if (!n) return {};
   const cib::fencing_level* first = nullptr;
   for (auto& l : from_.fencing_levels)
-    if (!l.target.empty() && l.target == n->name) first = first ? first : &l;
+    if (!l.target.empty() && cib::same_text(l.target, n->name)) first = first ? first : &l;
   for (auto& l : from_.fencing_levels)
     if (!first && l.target.empty() && is_meant(l, *n)) first = &l;
   std::vector<const cib::fencing_level*> out;

@@ -45,6 +45,7 @@ config::amounts drafter::amounts(const cib::nv_sets& said, cib::text whose) {
 
 void drafter::light_node(const sched::node& n, config::node& to) {
   to.light = true;
+  to.restricted = true;
   to.always_fence = n.kind != sched::node_kind::guest && in_.settings.fencing; // as Pacemaker treats a remote node
   remark("remote node",
          fmt::format("node {}: converted to a light node; run `trouped` instead of pacemaker-remoted", n.name));

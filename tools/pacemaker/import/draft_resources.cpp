@@ -75,10 +75,7 @@ std::optional<std::string> drafter::name_for(const cib::resource& from, std::set
 
 config::parameters drafter::parameters(const cib::resource& from) {
   config::parameters known;
-  auto all = cib::evaluate(from.params, at(in_.now));
-  if (this->known(from.id).parent.valid()) // and those of its group or clone
-    for (const auto* around : cib::with_parents(from_, from.id)) all.merge(cib::evaluate(around->params, at(in_.now)));
-  for (auto& [name, value] : all)
+  for (auto& [name, value] : parameter_values(from))
     if (conf::name_fault(name).empty())
       known.emplace(name, value);
     else

@@ -12,15 +12,23 @@ result<std::string> text_of_cib(const std::string& path) {
   if (std::filesystem::is_directory(path, fault)) return failure(fmt::format("{} is a directory, not a CIB file", path));
   std::ifstream file{path, std::ios::binary};
   if (!file) return failure(fmt::format("cannot read {}", path));
-  std::string text;
-  for (std::size_t size = 0; file && size <= cib::max_read; size += static_cast<std::size_t>(file.gcount())) {
-    constexpr std::size_t chunk = std::size_t{1} << 20;
-    text.resize(size + chunk);
-    file.read(text.data() + size, chunk);
-    text.resize(size + static_cast<std::size_t>(file.gcount()));
+  bool regular = std::filesystem::is_regular_file(path, fault);
+  auto limit = regular ? cib::max_read : cib::max_bytes;
+  auto too_large = failure(fmt::format("{}: the CIB is too large: more than {} bytes{}", path, limit,
+                                       regular ? "" : ". Save it in a regular file first"));
+  if (regular && std::filesystem::file_size(path, fault) > limit) return too_large;
+  std::vector<std::string> chunks; // a growing string would need three times the limit to reject an endless input
+  std::size_t size = 0;
+  while (file) {
+    auto& chunk = chunks.emplace_back(std::size_t{1} << 20, '\0');
+    file.read(chunk.data(), static_cast<std::streamsize>(chunk.size()));
+    chunk.resize(static_cast<std::size_t>(file.gcount()));
+    size += chunk.size();
+    if (size > limit) return too_large;
   }
-  if (text.size() > cib::max_read)
-    return failure(fmt::format("{}: the CIB is too large: more than {} bytes", path, cib::max_read));
+  std::string text;
+  text.reserve(size);
+  for (auto& chunk : chunks) text += std::exchange(chunk, {});
   return text;
 }
 

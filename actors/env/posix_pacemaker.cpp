@@ -1,0 +1,70 @@
+#include "actors/env/posix_pacemaker.hpp"
+
+#include "actors/env/posix_sampler.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <fstream>
+
+namespace troupe::env {
+
+namespace pacemaker_detail {
+
+namespace fs = std::filesystem;
+
+constexpr std::chrono::seconds min_scan_interval{10};
+
+bool any_entry(const fs::path& directory, const std::function<bool(const fs::path&)>& matches) {
+  std::error_code failed;
+  for (fs::directory_iterator at(directory, failed); !failed && at != fs::directory_iterator(); at.increment(failed))
+    if (matches(at->path())) return true;
+  return false;
+}
+
+// Empty: the process is no part of Pacemaker.
+std::string unit_of(const fs::path& process) {
+  if (process.filename().string().find_first_not_of("0123456789") != std::string::npos) return {};
+  std::string line;
+  std::getline(std::ifstream(process / "comm"), line);
+  // The kernel keeps 15 characters. The controller survives a killed pacemakerd.
+  const bool remote = line == "pacemaker-remot" || line == "pacemaker_remot";
+  if (line != "pacemakerd" && line != "pacemaker-contr" && line != "crmd" && !remote) return {};
+  for (std::ifstream status(process / "status"); std::getline(status, line);) {
+    if (line.starts_with("State:\tZ")) return {};
+    if (line.starts_with("NSpid:") && std::ranges::count(line, '\t') == 1) // one number per PID namespace
+      return remote ? "pacemaker_remote" : "pacemaker";
+  }
+  return {};
+}
+
+bool is_enabled(const fs::path& root, const std::string& unit) {
+  std::error_code ignored;
+  const auto units = root / "etc/systemd/system";
+  if (!fs::exists(root / "run/systemd/system", ignored)) return false; // see sd_booted(3)
+  if (fs::read_symlink(units / unit, ignored) == "/dev/null") return false;
+  return any_entry(units, [&](const fs::path& links) {
+    return links.stem().extension() == ".target" && fs::exists(links / unit, ignored);
+  });
+}
+
+} // namespace pacemaker_detail
+
+pacemaker_presence detect_pacemaker(const std::string& root) {
+  using namespace pacemaker_detail;
+  pacemaker_presence found;
+  any_entry(std::filesystem::path(root) / "proc", [&](const auto& process) {
+    found.running = unit_of(process);
+    return !found.running.empty();
+  });
+  for (const std::string unit : {"pacemaker_remote", "pacemaker"})
+    if (is_enabled(root, unit + ".service")) found.enabled = unit;
+  return found;
+}
+
+pacemaker_reader watch_pacemaker() {
+  return sample_in_background<pacemaker_presence>([] { return detect_pacemaker(); },
+                                                  pacemaker_detail::min_scan_interval);
+}
+
+} // namespace troupe::env
