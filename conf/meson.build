@@ -46,6 +46,7 @@ conf_lib = static_library('conf',
     'validate/validate_nodes.cpp',
     'validate/validate_order.cpp',
     'validate/validate_resources.cpp',
+    'validate/validate_sites.cpp',
     'validate/validate_storage.cpp',
   include_directories: root_inc, dependencies: [config_values_dep, conf_words_dep], link_with: toml_lib)
 conf_dep = declare_dependency(link_with: [conf_lib, toml_lib], include_directories: root_inc,

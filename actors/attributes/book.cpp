@@ -2,6 +2,7 @@
 
 #include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/record_text.hpp"
+#include "messages/config/sites.hpp"
 #include "messages/console/console.hpp"
 
 #include <iterator>
@@ -43,6 +44,8 @@ void book::row(const cluster::row_change<cluster::configuration_key>& c) {
   for (auto& n : c.now->value.value.nodes) nodes_.insert(n.name);
   for (auto& n : c.now->value.value.nodes)
     for (auto& [name, value] : n.attributes) configured_[{n.name, command::lifetime::forever, name}] = value;
+  for (auto& n : c.now->value.value.nodes)
+    if (!n.site.empty()) configured_[{n.name, command::lifetime::forever, std::string(config::site_attribute)}] = n.site;
 }
 
 static std::string listed_text(const auto& record) { return compat::attribute_text(record); }

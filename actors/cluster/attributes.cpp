@@ -1,6 +1,7 @@
 #include "actors/cluster/attributes.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "messages/config/sites.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -20,8 +21,7 @@ const std::string* attribute_of(const state& s, const node_name& node, lifetime 
   auto& nodes = s.config().value.nodes;
   auto configured = std::find_if(nodes.begin(), nodes.end(), [&](auto& n) { return n.name == node; });
   if (configured == nodes.end()) return nullptr;
-  auto value = configured->attributes.find(name);
-  return value == configured->attributes.end() ? nullptr : &value->second;
+  return config::configured_attribute(*configured, name);
 }
 
 std::optional<score> score_of(std::string_view text) {

@@ -118,6 +118,7 @@ event_data of_cell(kind is, const command::cell& at) {
 struct of_command {
   event& out;
   bool subject_is_node = false;
+  bool subject_is_site = false;
   std::size_t bytes = 0;
 
   void add(event_data part) {
@@ -142,6 +143,7 @@ struct of_command {
   event_data operator()(const command::config_set& c) { return {.kind = kind::config_changed, .cause = c.note}; }
   event_data operator()(const command::directive& c) {
     auto d = of_directive(c, subject_is_node);
+    if (subject_is_site && c.kind == command::directive_kind::standby) d = {.kind = d.kind, .name = c.subject};
     d.cause = c.note;
     return d;
   }
@@ -271,7 +273,7 @@ event event_of(log_index at, const command::command& c, refusal refused, const c
           .user = cut(c.from.by.user.value_or(""), max_noted),
           .why = c.from.why,
           .refused = refused};
-  e.data = std::visit(typed::of_command{e, context.subject_is_node}, c.what);
+  e.data = std::visit(typed::of_command{e, context.subject_is_node, context.subject_is_site}, c.what);
   e.data.devices = context.devices;
   e.data.cause = cut(std::move(e.data.cause), max_shown);
   e.causes = typed::all_causes(c, e.data.request);

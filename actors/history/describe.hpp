@@ -9,6 +9,7 @@ namespace troupe::history {
 struct command_context {
   std::vector<device_name> devices{}; // of a fencing attempt
   bool subject_is_node = false;       // of maintenance
+  bool subject_is_site = false;       // of standby
 };
 
 console::event event_of(log_index at, const command::command& c, refusal refused, const command_context& context = {});

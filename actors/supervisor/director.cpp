@@ -3,6 +3,7 @@
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/node_loss/election.hpp"
+#include "actors/supervisor/node_loss/failing_nodes.hpp"
 #include "actors/supervisor/placement/moves.hpp"
 #include "actors/supervisor/placement/planner.hpp"
 
@@ -144,6 +145,7 @@ void advise_all(director_actor* self) {
   auto late = state.late.update(seen(self), env::now_of(self));
   if (!late) return; // the replica's first list of contacts is on its way
   state.ready.set_late_nodes(std::move(*late));
+  state.ready.set_failing_nodes(failing_nodes(seen(self), state.set.self, state.responding, time_now(self)));
   for (auto& a : state.ready.take(seen(self))) {
     if (a.steps.empty() && !state.supervisors.contains(a.resource)) continue;
     if (a.steps.empty() && !cluster::standing_of(seen(self), a.resource) && !cluster::is_held(seen(self), a.resource)) {
@@ -362,6 +364,7 @@ caf::behavior director(director_actor* self, env::environment* env, const watchi
       [=](const detector::opinion_is& o) { self->state.losses->opinion(o.what), go_on(self); },
       [=](const detector::host_answer& h) { self->state.losses->host_answered(h.node, h.at), go_on(self); },
       [=](consensus::vouched_are& v) {
+        self->state.responding = v.members;
         self->state.fences.responding(v.members);
         self->state.losses->vouched(std::move(v.members));
         go_on(self);

@@ -44,6 +44,7 @@ struct director_state {
   cluster::cluster_clock time;
   readiness ready;
   late_nodes late;
+  std::vector<node_name> responding; // members that answer the heartbeat; sorted
   placing places;
   std::optional<loss_watch> losses;
   fence_plan fences;

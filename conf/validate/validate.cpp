@@ -62,6 +62,7 @@ void subject::unknown_resource(const key_path& key, const std::string& name) {
 std::vector<finding> validate(const config::cluster& c, const abilities& can) {
   validation::subject s(c, can);
   validation::check_nodes(s);
+  validation::check_sites(s);
   validation::check_light_nodes(s);
   validation::check_capacity(s);
   validation::check_resources(s);

@@ -1,5 +1,6 @@
 #include "conf/toml/units.hpp"
 #include "conf/validate/validation.hpp"
+#include "messages/config/sites.hpp"
 
 #include <algorithm>
 
@@ -45,7 +46,8 @@ static void check_witnesses(subject& s, const std::vector<node_name>& voters) {
               "voters odd");
     else if (std::ranges::find(voters, n.name) == voters.end() && !voters.empty())
       s.warning(at, "the witness has no vote, because the number of voters (" + joined(voters) + ") is already odd",
-                "remove this node, or keep it until the number is even");
+                "remove this node, or keep it until the number is even. If the other nodes are in two data "
+                "centres, give each a `site` and no `voter` instead");
   }
   for (std::size_t i = 0; i < s.c.locations.size(); ++i)
     if (const auto& l = s.c.locations[i]; l.weight.value() > 0 && config::is_witness(s.c, l.node))
@@ -69,7 +71,7 @@ static void check_voters(subject& s) {
   } else if (count == 2 && !can_be_proved_dead(s.c, voters)) {
     s.warning({"node"}, "two voters (" + joined(voters) + "): the cluster loses quorum if either fails",
               "add a fence device for each node, or add a witness");
-  } else if (count % 2 == 0 && !can_be_proved_dead(s.c, voters)) {
+  } else if (count % 2 == 0 && !can_be_proved_dead(s.c, voters) && !config::has_several_sites(s.c)) {
     s.warning({"node"},
               std::to_string(count) + " voters (" + joined(voters) + ") tolerate the loss of " +
                   std::to_string(count - majority) + ", no more than " + std::to_string(count - 1) + " would",

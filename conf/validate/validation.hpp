@@ -55,6 +55,7 @@ private:
 };
 
 void check_nodes(subject& s);
+void check_sites(subject& s);
 void check_light_nodes(subject& s); // and guests
 void check_capacity(subject& s);
 void check_resources(subject& s);

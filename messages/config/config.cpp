@@ -1,5 +1,6 @@
 #include "messages/config/config.hpp"
 
+#include "messages/config/sites.hpp"
 #include "messages/config/storage_fencing.hpp"
 
 #include <algorithm>
@@ -40,6 +41,7 @@ std::vector<node_name> voters(const cluster& c) {
     if (n.voter != false) willing.push_back(n.name);
   }
   bool chosen = named.empty();
+  if (chosen && !willing.empty() && has_several_sites(c)) return voters_across_sites(c);
   auto& all = chosen ? willing : named;
   std::sort(all.begin(), all.end());
   if (chosen) all.resize(std::min(all.size(), max_voters));

@@ -1,6 +1,7 @@
 #include "messages/config/node_kinds.hpp"
 
 #include "messages/config/condition.hpp"
+#include "messages/config/sites.hpp"
 
 #include <algorithm>
 
@@ -89,8 +90,7 @@ static bool assigns(const location& l, const node& n) {
   auto configured = [&](const std::string& name) -> const std::string* {
     if (name == node_itself || name == "#uname") return &n.name.text;
     if (name == "#kind") return &kind_name(n);
-    auto found = n.attributes.find(name);
-    return found == n.attributes.end() ? nullptr : &found->second;
+    return configured_attribute(n, name);
   };
   auto where = read_condition(l.where);
   return where && !depends_on_time(*where) && holds(*where, {configured, {}});

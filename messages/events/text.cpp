@@ -119,8 +119,8 @@ std::string without_cause(const event_data& d) {
   case kind::node_responding: return node + " is no longer suspected";
   case kind::node_lost: return node + " is lost";
   case kind::config_changed: return "configuration changed";
-  case kind::standby_on: return "standby requested for " + node;
-  case kind::standby_off: return "standby ended for " + node;
+  case kind::standby_on: return "standby requested for " + (d.name.empty() ? node : "site " + d.name);
+  case kind::standby_off: return "standby ended for " + (d.name.empty() ? node : "site " + d.name);
   case kind::maintenance_on: return "maintenance on for " + (d.name.empty() ? "the whole cluster" : d.name);
   case kind::maintenance_off: return "maintenance off for " + (d.name.empty() ? "the whole cluster" : d.name);
   case kind::target_role_set: return fmt::format("target role of {} set to {}", resource, value_name(d.result));

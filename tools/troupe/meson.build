@@ -18,6 +18,7 @@ programs += {'troupe': [
     'cluster_text.cpp',
     'command.cpp',
     'commands/console.cpp',
+    'confirm_site.cpp',
     'daemon_link.cpp',
     'commands/diff.cpp',
     'commands/directives.cpp',

@@ -38,8 +38,9 @@ ordered_json nodes_json(const std::vector<cli::node_row>& rows) {
     auto holds = list_of(n.holds, [](const cli::held_row& h) {
       return ordered_json{{"service", h.service}, {"ordinal", h.ordinal}, {"how", h.how}, {"is", word_of(h.is)}};
     });
-    return ordered_json{{"name", n.name}, {"state", n.state},    {"part", n.part},       {"more", n.more},
-                        {"why", n.why},   {"is", word_of(n.is)}, {"running", n.running}, {"holds", std::move(holds)}};
+    return ordered_json{{"name", n.name},      {"state", n.state},     {"part", n.part},
+                        {"site", n.site},      {"more", n.more},       {"why", n.why},
+                        {"is", word_of(n.is)}, {"running", n.running}, {"holds", std::move(holds)}};
   });
 }
 

@@ -1,6 +1,7 @@
 #include "actors/cluster/ledger/history_context.hpp"
 
 #include "actors/cluster/guests.hpp"
+#include "messages/config/sites.hpp"
 #include "messages/config/storage_fencing.hpp"
 
 #include <algorithm>
@@ -43,7 +44,8 @@ history::command_context history_context(const state& after, const command::body
   }
   if (const auto* request = std::get_if<command::directive>(&what))
     return {.subject_is_node =
-                std::ranges::count(after.config().value.nodes, node_name{request->subject}, &config::node::name) > 0};
+                std::ranges::count(after.config().value.nodes, node_name{request->subject}, &config::node::name) > 0,
+            .subject_is_site = config::names_site(after.config().value, request->subject)};
   return {};
 }
 

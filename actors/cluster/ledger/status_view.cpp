@@ -41,11 +41,13 @@ console::member_line line_of(const state& s, const member_key& key, const member
   if (auto* n = config::find_node(s.config().value, key.node)) {
     out.witness = n->witness;
     out.light = n->light;
+    out.site = n->site;
     out.runs_in = n->runs_in;
     out.always_fence = n->is_always_fenced();
   }
   out.boot_is_dead = m.dead_up_to && m.boot <= *m.dead_up_to;
   std::visit(presence_of{out}, m.here);
+  if (is_braked(s, m)) out.here = console::presence::suspected;
   if (auto* open = s.find(inventory_key{key.node}))
     out.not_probed = static_cast<std::uint32_t>(open->value.pending.size());
   return out;

@@ -39,6 +39,9 @@ void effect(transaction& t, const provenance& from, const command::tick& c);
 refusal check_order(const state& s, const provenance& from, const command::directive& c);
 void take_back_fencing(transaction& t, const node_name& node);
 void shut_down(transaction& t, const command::directive& c);
+// A standby request for a site applies to all its nodes at once, so that no resource moves within the site.
+bool is_site_standby(const state& s, const command::directive& c);
+std::vector<command::directive> standby_of_each_node(const state& s, const command::directive& of_site);
 void end_shutdown(transaction& t); // if all who were told to go have gone, or come back
 
 // rules_locks.cpp
@@ -133,6 +136,7 @@ void effect(transaction& t, const provenance& from, const command::fence_proof& 
 // The node's boots up to `boot` are dead, known by a proof of this kind: frees what accepts it, ends what waited for
 // it.
 void prove_dead(transaction& t, const node_name& node, log_index boot, config::proof_kind kind);
+void mark_lost(transaction& t, const node_name& node, const lost& how);
 // When its failure-timeout has passed, if that runs. At level 2 not while what it counts cannot be stopped, nor before
 // the next boot of a node that died with it can have shown whether that has mended it.
 std::optional<stamp> forgotten_at(const state& s, const failure_key& key, const failures& f);

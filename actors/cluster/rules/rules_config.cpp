@@ -285,6 +285,7 @@ refusal check(const state& s, const provenance& from, const command::directive& 
   using kind = command::directive_kind;
   if (c.note.size() > command::max_note) return refusal::too_large;
   if (c.kind == kind::fence || c.kind == kind::shutdown) return check_order(s, from, c);
+  if (is_site_standby(s, c)) return standby_of_each_node(s, c).empty() ? refusal::no_directive : refusal::none;
   if (c.lifted) return s.find(directive_key{c.kind, c.subject}) ? refusal::none : refusal::no_directive;
   bool node = configured_node(s, node_name{c.subject});
   bool service = standing_of(s, resource_name{c.subject}) || configured_group(s, c.subject);
@@ -304,6 +305,10 @@ refusal check(const state& s, const provenance& from, const command::directive& 
 }
 
 void effect(transaction& t, const provenance& from, const command::directive& c) {
+  if (is_site_standby(t.now(), c)) {
+    for (auto& of_node : standby_of_each_node(t.now(), c)) effect(t, from, of_node);
+    return;
+  }
   directive_key key{c.kind, c.subject};
   // Said again it is as young as a new one: what has failed since the first word is known now (level 2).
   if (c.lifted)

@@ -38,7 +38,9 @@ std::vector<holder_key> leased_by(const state& s, const node_name& node) {
 
 std::optional<stamp> watchdog_proves_at(const state& s, const node_name& node) {
   const auto* m = member_of(s, node);
-  if (m == nullptr || !std::holds_alternative<lost>(m->here) || leased_by(s, node).empty()) return std::nullopt;
+  if (m == nullptr) return std::nullopt;
+  bool suspected = s.has(feature::suspected_leases) && std::holds_alternative<under_suspicion>(m->here);
+  if (!(suspected || std::holds_alternative<lost>(m->here)) || leased_by(s, node).empty()) return std::nullopt;
   const auto& its = s.find(lease_key{node})->value;
   return its.renewed + its.lasts;
 }
@@ -71,6 +73,9 @@ refusal check_watchdog(const state& s, const command::fence_proof& c) {
 }
 
 void free_leased(transaction& t, const node_name& node) {
+  // A suspicion can be lifted without a probe. From now on the node must rejoin instead.
+  if (const auto* suspect = std::get_if<under_suspicion>(&member_of(t.now(), node)->here))
+    mark_lost(t, node, lost{suspect->since, suspect->evidence, true});
   for (const auto& key : leased_by(t.now(), node)) {
     free_by_proof(t, key);
     note_untold(t, key.resource, node);

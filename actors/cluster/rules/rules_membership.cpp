@@ -2,6 +2,7 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "messages/config/sites.hpp"
 
 #include <algorithm>
 #include <set>
@@ -187,14 +188,22 @@ refusal check(const state& s, const provenance& from, const command::node_lost& 
 }
 
 // From level 3 on: how many others. One that dies again and again is not a mass of them, and there is nothing else for
-// the brake to protect.
+// the brake to protect. The nodes of one site are one loss; sites exist only from level 9 on.
 static std::size_t lost_beside(const state& s, const std::vector<loss>& losses, const node_name& node) {
   if (!s.has(feature::brake_counts_nodes)) return losses.size();
-  std::set<node_name> others;
+  std::set<config::failure_domain> others;
   for (auto& l : losses)
     if (l.node != node && l.at + brake_window(s) >= s.now() && is_guest(s, l.node) == is_guest(s, node))
-      others.insert(l.node);
+      others.insert(config::domain_of(s.config().value, l.node));
+  others.erase(config::domain_of(s.config().value, node));
   return others.size();
+}
+
+void mark_lost(transaction& t, const node_name& node, const lost& how) {
+  end_attempts_of(t, node, device_call::may_go_on);
+  forget_transient(t, node);
+  end_locks(t, node);
+  t.update(member_key{node}, [&](member& m) { m.here = how; });
 }
 
 void effect(transaction& t, const provenance& from, const command::node_lost& c) {
@@ -213,10 +222,7 @@ void effect(transaction& t, const provenance& from, const command::node_lost& c)
   if (!empty) losses.push_back({c.node, now});
   if (t.now().has(feature::flapping_penalty)) forget_oldest(losses, c.node);
   t.update(charter_key{}, [&](charter& ch) { ch.recent_losses = losses; });
-  end_attempts_of(t, c.node, device_call::may_go_on);
-  forget_transient(t, c.node);
-  end_locks(t, c.node);
-  t.update(member_key{c.node}, [&](member& m) { m.here = lost{now, c.evidence}; });
+  mark_lost(t, c.node, lost{now, c.evidence});
 }
 
 } // namespace troupe::cluster::rules

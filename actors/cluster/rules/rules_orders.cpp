@@ -3,6 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "messages/config/sites.hpp"
 
 #include <algorithm>
 
@@ -41,6 +42,18 @@ void shut_down(transaction& t, const command::directive& c) {
     directive_key standby{kind::standby, node.text};
     if (!t.now().find(standby)) t.put(standby, {{}, {}, node.text, c.note, {}});
   }
+}
+
+bool is_site_standby(const state& s, const command::directive& c) {
+  return c.kind == kind::standby && s.has(feature::sites) && config::names_site(s.config().value, c.subject);
+}
+
+std::vector<command::directive> standby_of_each_node(const state& s, const command::directive& of_site) {
+  std::vector<command::directive> each;
+  for (const auto& node : config::nodes_in(s.config().value, of_site.subject))
+    if (!of_site.lifted || s.find(directive_key{kind::standby, node.text}))
+      each.emplace_back(of_site).subject = node.text;
+  return each;
 }
 
 void end_shutdown(transaction& t) {

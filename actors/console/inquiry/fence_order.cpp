@@ -5,6 +5,7 @@
 #include "actors/cluster/left_over.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
+#include "messages/config/sites.hpp"
 #include "messages/config/storage_fencing.hpp"
 
 #include <fmt/format.h>
@@ -85,6 +86,10 @@ result<fence_order> proof(const state& s, const fence& asked, const member& m) {
 
 result<fence_order> order_fence(const cluster::state& s, const fence& asked, const node_name& self) {
   auto* m = cluster::member_of(s, asked.target);
+  if (!m && config::names_site(s.config().value, asked.target.text))
+    return failure(fmt::format("{0} is a site, and fence devices power off single nodes. Name a node. If the whole site "
+                               "is off, run: troupe fence {0} --confirmed-off --reason TEXT",
+                               asked.target.text));
   if (!m) return failure("there is no node " + asked.target.text + " in this cluster. Run `troupe status` to list "
                                                                    "the nodes.");
   return asked.vouched ? fence_detail::proof(s, asked, *m) : fence_detail::attempt(s, asked.target, *m, self);

@@ -103,7 +103,7 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
   }
   auto made = supervisor::make_plan(
       s, {asked.configuration, asked.failing, asked.standby, supervisor::max_plan_steps, asked.settled, faults, now,
-          true, asked.reloadable}, self);
+          true, asked.reloadable, asked.failing_sites}, self);
   out.refused = cut(made.refused, max_shown);
   out.cut = made.cut;
   std::ranges::stable_sort(made.steps, {}, &supervisor::planned_step::wave);
@@ -116,11 +116,11 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
     append(out.waits, out.left_out, {w.at.resource, w.at.ordinal, w.at.node, w.why, text_of(w), w.other, w.resource});
   for (auto& o : made.others) append(out.others, out.left_out, cut(o, max_shown));
   out.leaderless = made.leaderless;
-  if (!asked.failing.empty() && made.refused.empty()) out.obstacle = supervisor::failover_obstacle_of(s, made);
+  if (!made.lost.empty() && made.refused.empty()) out.obstacle = supervisor::failover_obstacle_of(s, made);
   out.watchdog_wait = made.watchdog_wait;
   for (auto& [key, lease] : s.all<cluster::lease_key>())
     if (supervisor::fences_itself_without_quorum(s, key.node)) out.self_fencing.push_back(key.node);
-  runs_after(out, made.after, asked.failing);
+  runs_after(out, made.after, made.lost);
   if (asked.configuration) add_deferred_stops(out, s, *asked.configuration);
   return out;
 }

@@ -261,7 +261,7 @@ void left_over(cluster_status& out, const cluster::state& s, const node_name& no
 void proofs(cluster_status& out, const cluster::state& s) {
   for (auto& [key, m] : s.all<cluster::member_key>()) {
     left_over(out, s, key.node);
-    bool suspected = std::holds_alternative<cluster::under_suspicion>(m.value.here);
+    bool suspected = cluster::is_braked(s, m.value);
     if (!cluster::needs_proof(s, key.node) && !(suspected && cluster::is_unclean_if_lost(s, key.node))) continue;
     proof_line line;
     line.node = key.node;

@@ -157,8 +157,13 @@ std::vector<present_place> situation::present(std::size_t r) const {
   if (target(r) == config::role::stopped) return {};
   if (!assigned_[r]) return held(r);
   std::vector<present_place> places;
+  // A suspected node keeps what it holds, but not what was only on its way there.
+  auto never_arrived = [&](std::size_t n) {
+    if (uses_[n] != node_use::keeps_only || std::ranges::count(held_[r], n, &present_place::node) > 0) return false;
+    return std::holds_alternative<cluster::under_suspicion>(cluster::member_of(state_, config_.nodes[n].name)->here);
+  };
   for (auto& p : *assigned_[r])
-    if (auto n = node(p.node)) places.push_back({*n, p.role});
+    if (auto n = node(p.node); n && !never_arrived(*n)) places.push_back({*n, p.role});
   return places;
 }
 

@@ -10,6 +10,7 @@
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/actions/undone.hpp"
+#include "actors/supervisor/survival/site_loss.hpp"
 #include "messages/events/text.hpp"
 
 #include <fmt/format.h>
@@ -42,7 +43,7 @@ public:
     enough_ = std::min(asked.steps, max_plan_steps);
     clock_ = std::max(clock_, asked.now);
     with_reasons_ = asked.with_reasons;
-    if (!asked.failing.empty()) faults_ = asked.faults;
+    if (!asked.failing.empty() || !asked.failing_sites.empty()) faults_ = asked.faults;
     out_.refused = suppose(asked);
     if (out_.refused.empty() && out_.quorum_obstacle) {
       out_.leaderless = true;
@@ -125,12 +126,18 @@ private:
     for (auto& n : asked.standby)
       if (auto bad = say(command::directive{.subject = n.text, .note = "what if"}, self_, by); bad != refusal::none)
         return fmt::format("cannot put {} in standby: {}", n.text, plain_text(bad));
-    auto refused = faults_ ? lose(asked.failing) : std::string{};
+    auto refused = faults_ ? lose(asked) : std::string{};
     begun_ = true;
     return refused;
   }
 
-  std::string lose(std::vector<node_name> nodes) {
+  std::string lose(const plan_question& asked) {
+    auto loss = loss_with_sites(s_, asked.failing, asked.failing_sites);
+    if (!loss) return loss.error().text;
+    out_.lost_sites = faults_->lost_sites = loss->sites;
+    out_.only_whole_sites = loss->only_whole_sites;
+    for (auto& n : loss->reset) out_.others.push_back(n.text + " is reset by sbd, because its disks are at the lost site");
+    auto nodes = loss->nodes;
     out_.lost = nodes;
     supposed_gone_.insert(nodes.begin(), nodes.end());
     for (auto& n : faults_->stalled) {
@@ -469,7 +476,11 @@ private:
     for (auto& [name, waits] : ready_.waiting()) out_.waits.insert(out_.waits.end(), waits.begin(), waits.end());
     if (!with_reasons_) return;
     (void)fences_.look(s_, self_, now_);
-    for (auto& f : fences_.waiting()) out_.others.push_back(f.target.text + ": " + f.text);
+    for (auto& f : fences_.waiting()) {
+      // Nothing waits for the reboot of an empty node, and the devices of a lost site are expected to fail.
+      if (!out_.lost_sites.empty() && cluster::may_be_revived(s_, f.target)) continue;
+      out_.others.push_back(f.target.text + ": " + f.text);
+    }
     say_all(left_to_nodes(s_));
     say_all(without_place(s_));
   }
@@ -506,7 +517,10 @@ plan make_plan(cluster::state s, const plan_question& asked, const node_name& se
   if (!asked.settled) return rehearsal(std::move(s), self).make(asked);
   auto first = rehearsal(std::move(s), self).make({asked.configuration, {}, {}, max_plan_steps, true});
   if (!first.refused.empty()) return first;
-  auto then = rehearsal(std::move(first.after), self).make({{}, asked.failing, asked.standby, asked.steps, false, asked.faults, asked.now});
+  auto rest = asked;
+  rest.configuration.reset();
+  rest.settled = false;
+  auto then = rehearsal(std::move(first.after), self).make(rest);
   then.cut = then.cut || first.cut;
   return then;
 }

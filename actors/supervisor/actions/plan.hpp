@@ -36,6 +36,7 @@ struct plan_question { // what if; empty: what is still to be done
   stamp now{};              // cluster time, if it is later than the newest command
   bool with_reasons = true; // false: skips the explanations of placements and of what remains undone
   std::vector<resource_name> reloadable{}; // as in command::config_set
+  std::vector<std::string> failing_sites{}; // lost with their nodes and fence devices
 };
 
 using console::step_action;
@@ -60,9 +61,11 @@ struct plan {
   cluster::state after{};            // as it would be when these steps are done
   bool leaderless = false;           // no majority would be left: there are no steps
   std::optional<console::failover_obstacle> quorum_obstacle{}; // why not
-  std::vector<node_name> lost{};                               // plan_question::failing
+  std::vector<node_name> lost{};                               // plan_question::failing, and the nodes of lost sites
   std::map<node_name, device_name> failed_fencing{};           // by target: the device that failed last
   std::optional<duration> watchdog_wait{};                     // the longest lease that had to expire
+  std::set<std::string> lost_sites{};
+  bool only_whole_sites = false; // no other node was asked to fail
 };
 
 // `self`: whose plan it is, who would fence.

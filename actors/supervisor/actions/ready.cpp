@@ -305,6 +305,12 @@ void readiness::set_late_nodes(std::set<node_name> late) {
   for (auto& [name, waits] : waiting_) dirty_.insert(name);
 }
 
+void readiness::set_failing_nodes(std::set<node_name> failing) {
+  if (failing == context_.failing) return;
+  context_.failing = std::move(failing);
+  for (auto& [name, waits] : waiting_) dirty_.insert(name);
+}
+
 // No order constraint leads from a retired instance to the resources that replace it.
 void readiness::note_replacements(const cluster::state& s) {
   auto& replaced = context_.replaced;

@@ -34,6 +34,7 @@ struct planning_context {
   std::shared_ptr<const replacements> replaced{}; // null: computed from the state when needed
   std::set<node_name> late{};                     // see late_nodes.hpp
   planner_plants plants{};
+  std::set<node_name> failing{}; // see failing_nodes.hpp
 };
 
 struct step { // a command that is due: an Act or a Withdraw; of a round of notices, whose cell has no node
@@ -66,6 +67,7 @@ public:
   void note(const cluster::state& s, const cluster::delta& changed); // `s` is the state after it
   void again(const resource_name& resource) { dirty_.insert(resource); }
   void set_late_nodes(std::set<node_name> late);
+  void set_failing_nodes(std::set<node_name> failing);
 
   // Advice for every resource that was concerned since the last call, also when nothing is due for it any more.
   std::vector<advice> take(const cluster::state& s);

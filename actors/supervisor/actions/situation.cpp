@@ -213,6 +213,7 @@ std::optional<wait> situation::node_waits(const cell& at, bool stray) const {
   auto* m = cluster::member_of(s_, at.node);
   if (!m || cluster::is_lost_or_dead(*m)) return wait{at, hold::unclean, {}, at.node};
   if (!std::holds_alternative<cluster::joined>(m->here)) return wait{at, hold::not_joined, {}, at.node};
+  if (context_.failing.contains(at.node)) return wait{at, hold::not_joined, {}, at.node};
   auto* shot = s_.find(cluster::attempt_key{at.node});
   bool open = shot && shot->value.ended == cluster::attempt::end::open;
   if (open) return wait{at, hold::gated, {}, at.node};

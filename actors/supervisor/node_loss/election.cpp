@@ -2,6 +2,8 @@
 
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/supervisor/node_loss/site_votes.hpp"
+#include "messages/config/sites.hpp"
 #include "messages/level.hpp"
 
 #include <algorithm>
@@ -50,7 +52,9 @@ static void let_witness_go(const cluster::state& s, std::vector<voter>& next) {
   });
   if (gone == next.end() || next.size() % 2 == 0) return;
   auto can_be_proved_dead = [&](const voter& v) { return &v == &*gone || config::can_be_proved_dead(c, v.node); };
-  if (std::ranges::all_of(next, can_be_proved_dead)) next.erase(gone);
+  // A lost site takes its devices along in any case. The other site then needs half of the votes for a confirmation.
+  bool by_confirmation = config::has_several_sites(c) && c.fencing != config::fencing_policy::off && next.size() > 1;
+  if (by_confirmation || std::ranges::all_of(next, can_be_proved_dead)) next.erase(gone);
 }
 
 // Half of the voters needs a fresh proof for each other one, also for one that is long dead. Where none is to be had,
@@ -69,6 +73,8 @@ std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter>
   if (!s.has(feature::voter_changes)) return present;
   auto& c = s.config().value;
   auto wanted = !s.has(feature::even_split) ? config::voters(c) : config::electors(c);
+  bool stretched = config::has_several_sites(c);
+  if (stretched) wanted = with_substitutes(s, std::move(wanted), candidates);
   std::vector<voter> next, newcomers;
   for (auto& node : wanted) {
     auto* votes = find(present, node);
@@ -83,7 +89,7 @@ std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter>
   // The last of an even number raises the majority, and no loss more is borne.
   if (wanted.size() % 2 == 1 && (next.size() + newcomers.size()) % 2 == 0 && !newcomers.empty() &&
       next.size() + newcomers.size() > present.size())
-    newcomers.pop_back();
+    stretched ? postpone_one_newcomer(c, next, newcomers) : newcomers.pop_back();
   next.insert(next.end(), newcomers.begin(), newcomers.end());
   // Of those who are to go the ones that are here stay first, with the journals that they have.
   for (bool here : {true, false})

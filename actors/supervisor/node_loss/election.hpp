@@ -16,7 +16,8 @@
 // than there was before waits until all who would vote are well: an operator may want fewer voters, but not just now.
 //
 // Rejected: to elect another node in the place of one that is away for long. A voter that is away costs nothing as long
-// as a majority is there, and its successor would have to be unseated when it returns.
+// as a majority is there, and its successor would have to be unseated when it returns. Sites are the exception
+// (site_votes.hpp).
 #pragma once
 
 #include "actors/cluster/state.hpp"

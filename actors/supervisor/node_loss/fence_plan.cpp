@@ -186,13 +186,13 @@ std::vector<command::command> fence_plan::look(const state& s, const node_name& 
 
 void fence_plan::consider(const view& v, instant now, std::vector<command::command>& out) {
   if (consider_off_machine(v, now, out)) return;
-  if (std::holds_alternative<under_suspicion>(v.node.here) && v.order == nullptr) {
+  consider_watchdog(v, now, out);
+  if (is_braked(v.s, v.node) && v.order == nullptr) {
     if (is_unclean_if_lost(v.s, v.target))
       wait(v, fence_wait::suspected,
            fmt::format("not fenced: too many nodes were lost at once. Check the network, or run `troupe fence {}`", v.target.text));
     return;
   }
-  consider_watchdog(v, now, out);
   bool open = v.last != nullptr && v.last->value.ended == attempt::end::open;
   bool guest = is_guest(v.s, v.target);
   if (open && guest && v.last->value.level == by_its_machine) return consider_machine(v, paces_[v.target], now, out);
@@ -206,7 +206,7 @@ void fence_plan::consider(const view& v, instant now, std::vector<command::comma
   if (guest && (v.order != nullptr || may_be_revived(v.s, v.target))) return consider_machine(v, paces_[v.target], now, out);
   if (v.order != nullptr) return consider_order(v, paces_[v.target], now, out);
   if (!needs_proof(v.s, v.target)) {
-    if (may_be_revived(v.s, v.target)) return consider_attempt(v, paces_[v.target], now, out);
+    if (may_be_revived(v.s, v.target)) return consider_reboot(v, paces_[v.target], now, out);
     paces_.erase(v.target);
     return;
   }

@@ -30,7 +30,7 @@
 // Attempts that conflict run one after another (cluster/fence_conflicts.hpp). A drained node is also fenced to get a
 // power proof for its earlier boot (cluster/power_cycle.hpp).
 //
-// Nothing is proposed for a node under suspicion [K8]; nor, while it lasts, for one that is away for a planned restart,
+// No attempt is proposed for a node under suspicion [K8]; nor, while it lasts, for one that is away for a planned restart,
 // which may prove more than a device; nor for a boot that is known to be dead [I9].
 //
 // Facts are in the state: level, executor and end of the last attempt. What is kept here is only for pacing: how often
@@ -127,6 +127,7 @@ private:
     std::optional<command::fence_attempt> pending; // proposed, and not yet in the state
     log_index pending_after{};                     // the version of the target's attempt record at that time
     std::optional<instant> vote_missing_since;
+    bool site_offline = false; // at the last look
   };
   struct view { // one target in this look
     const cluster::state& s;
@@ -139,6 +140,7 @@ private:
   };
 
   bool waits_for_stops(const view& v, pace& p, instant now);
+  void consider_reboot(const view& v, pace& p, instant now, std::vector<command::command>& out);
   void consider(const view& v, instant now, std::vector<command::command>& out);
   bool consider_off_machine(const view& v, instant now, std::vector<command::command>& out);
   void consider_machine(const view& v, pace& p, instant now, std::vector<command::command>& out);

@@ -3,6 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
+#include "messages/config/sites.hpp"
 
 #include <fmt/format.h>
 
@@ -92,6 +93,18 @@ std::vector<node_name> fence_plan::free_executors(const view& v, std::uint32_t l
   if (!proposed.empty()) wake_at(now + propose_fencing_again); // a proposal may be dropped without a change of state
   wait(v, shortest->until ? fence_wait::pausing : fence_wait::queued, obstacle_text(*shortest, v.target));
   return able;
+}
+
+// Of a lost node that holds nothing. If its whole site is unreachable, a retry could succeed only when the link
+// returns, and would then power off a healthy node that is about to rejoin.
+void fence_plan::consider_reboot(const view& v, pace& p, instant now, std::vector<command::command>& out) {
+  const auto& c = v.s.config().value;
+  const auto site = config::nodes_in(c, config::site_of(c, v.target));
+  count_end(v, p, now);
+  bool offline = p.rounds > 0 && site.size() > 1 &&
+                 std::ranges::none_of(site, [&](const node_name& n) { return is_trusted(*member_of(v.s, n)); });
+  if (std::exchange(p.site_offline, offline)) p.not_before = now + c.boot_grace;
+  if (!offline) consider_attempt(v, p, now, out);
 }
 
 bool fence_plan::waits_for_quorum(const view& v, pace& p, const command::fence_attempt& wanted, instant now) {

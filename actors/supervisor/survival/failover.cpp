@@ -96,11 +96,10 @@ private:
 
   [[nodiscard]] failover_obstacle not_released(const resource_name& r, const node_name& node) const {
     const auto& c = after_.config().value;
-    if (std::holds_alternative<cluster::under_suspicion>(cluster::member_of(after_, node)->here))
-      return {obstacle_kind::mass_loss, node};
+    if (cluster::is_braked(after_, *cluster::member_of(after_, node))) return {obstacle_kind::mass_loss, node};
     if (cluster::dead_but_held(after_, node)) return {obstacle_kind::proof_not_accepted, node};
     if (auto failed = made_.failed_fencing.find(node); failed != made_.failed_fencing.end())
-      return {obstacle_kind::fence_device_failing, node, failed->second};
+      return device_obstacle(c, made_.lost_sites, failed->second, node);
     if (config::can_be_proved_dead(c, node) || config::machine_of(c, node) != nullptr)
       return not_managed(r, node).value_or(failover_obstacle{obstacle_kind::blocked});
     bool has_device = !config::storage_devices_of(c, node).empty();
@@ -166,6 +165,7 @@ std::optional<console::failover_obstacle> failover_obstacle_of(const cluster::st
     }
   }
   if (found) found->lost = made.lost;
+  if (found && made.only_whole_sites) found->lost_sites.assign(made.lost_sites.begin(), made.lost_sites.end());
   return found;
 }
 

@@ -6,6 +6,7 @@
 #include "actors/cluster/storage_access.hpp"
 #include "actors/consensus/configuration.hpp"
 #include "actors/supervisor/survival/sbd_disks.hpp"
+#include "messages/config/sites.hpp"
 
 #include <algorithm>
 
@@ -18,6 +19,7 @@ using console::obstacle_kind;
 
 bool device_fails(const cluster::state& s, const known_faults& faults, const config::fence_device& d,
                   const node_name& executor, const node_name& target) {
+  if (faults.lost_sites.contains(std::string(config::site_of(s.config().value, d, target)))) return true;
   if (faults.untested_devices.contains(d.name)) return false;
   if (faults.failing_devices.contains(d.name) || cluster::has_trouble_with(s, executor, d)) return true;
   if (config::shuts_out(d)) return cluster::access_of(s, executor).is == cluster::access::out;
@@ -32,7 +34,7 @@ std::optional<failover_obstacle> power_off_obstacle(const cluster::state& s, con
     if (!config::switches_power_of(d, target)) continue;
     auto failing = failing_device(s, faults, executor, target, d.level);
     if (!failing) return std::nullopt;
-    found = {obstacle_kind::fence_device_failing, target, *failing};
+    found = device_obstacle(s.config().value, faults.lost_sites, *failing, target);
   }
   return found;
 }
@@ -89,6 +91,15 @@ std::optional<device_name> failing_device(const cluster::state& s, const known_f
         fault_detail::device_fails(s, faults, d, executor, target))
       return d.name;
   return std::nullopt;
+}
+
+console::failover_obstacle device_obstacle(const config::cluster& c, const std::set<std::string>& lost_sites,
+                                           const device_name& device, const node_name& target) {
+  using enum console::obstacle_kind;
+  auto d = std::ranges::find(c.devices, device, &config::fence_device::name);
+  TROUPE_ASSERT(d != c.devices.end(), "only a configured device fails");
+  bool lost = lost_sites.contains(std::string(config::site_of(c, *d, target)));
+  return {lost ? fence_device_lost : fence_device_failing, target, device};
 }
 
 bool has_working_fence_level(const cluster::state& s, const known_faults& faults, const node_name& target) {

@@ -15,12 +15,16 @@ struct known_faults {
   std::set<std::pair<node_name, node_name>> cut_links{};
   std::set<device_name> failing_devices{};  // assumed to fail from every node
   std::set<device_name> untested_devices{}; // new or changed, and assumed to work
+  std::set<std::string> lost_sites{};       // their fence devices fail
   bool operator==(const known_faults&) const = default;
 };
 
 // The device that would make this attempt fail.
 std::optional<device_name> failing_device(const cluster::state& s, const known_faults& faults,
                                           const node_name& executor, const node_name& target, std::uint32_t level);
+// Why `device` fails for `target`: it is broken, or lost with its site.
+console::failover_obstacle device_obstacle(const config::cluster& c, const std::set<std::string>& lost_sites,
+                                           const device_name& device, const node_name& target);
 // True if some online node can use some level of the target's devices.
 bool has_working_fence_level(const cluster::state& s, const known_faults& faults, const node_name& target);
 

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/survival/failover.hpp"
+#include "messages/config/sites.hpp"
 
 #include <algorithm>
 
@@ -26,18 +27,15 @@ std::size_t work_of_one_plan(const cluster::state& s) {
   return resources + s.all<cluster::holder_key>().size() + nodes * (10 + resources / 100);
 }
 
-} // namespace survival_detail
-
-console::survival survival_of(const cluster::state& s, const known_faults& faults, const node_name& self, stamp now) {
-  if (auto down = present_outage(s)) return {0, down};
+console::survival of_nodes(const cluster::state& s, const known_faults& faults, const node_name& self, stamp now) {
   std::size_t work = 0;
   for (std::uint32_t tolerated = 0;; ++tolerated) {
-    auto nodes = survival_detail::nodes_to_lose(s, tolerated > 0);
+    auto nodes = nodes_to_lose(s, tolerated > 0);
     if (tolerated >= nodes.size()) return {tolerated, {{console::obstacle_kind::no_quorum}}};
     std::vector<char> chosen(nodes.size());
     std::fill_n(chosen.begin(), tolerated + 1, char{1});
     do {
-      work += survival_detail::work_of_one_plan(s);
+      work += work_of_one_plan(s);
       if (work > (tolerated == 0 ? max_single_loss_work : max_multiple_loss_work))
         return {tolerated, {{console::obstacle_kind::not_checked}}};
       plan_question asked{.faults = faults, .now = now, .with_reasons = false};
@@ -47,11 +45,29 @@ console::survival survival_of(const cluster::state& s, const known_faults& fault
       if (auto obstacle = failover_obstacle_of(s, made)) return {tolerated, obstacle};
       // The brake holds back whichever loss is noticed last, so another order of the same losses may block.
       for (const auto& node : asked.failing)
-        if (tolerated > 0 &&
-            std::holds_alternative<cluster::under_suspicion>(cluster::member_of(made.after, node)->here))
+        if (tolerated > 0 && cluster::is_braked(made.after, *cluster::member_of(made.after, node)))
           return {tolerated, {{.kind = console::obstacle_kind::mass_loss, .node = node, .lost = asked.failing}}};
     } while (std::prev_permutation(chosen.begin(), chosen.end()));
   }
+}
+
+} // namespace survival_detail
+
+console::survival survival_of(const cluster::state& s, const known_faults& faults, const node_name& self, stamp now) {
+  const auto down = present_outage(s);
+  auto out = down ? console::survival{0, down} : survival_detail::of_nodes(s, faults, self, now);
+  std::size_t work = 0;
+  for (const auto& site : config::sites_of(s.config().value)) {
+    auto online = std::ranges::count_if(config::nodes_in(s.config().value, site),
+                                        [&](const auto& n) { return cluster::is_trusted(*cluster::member_of(s, n)); });
+    if (online == 0) continue;
+    work += static_cast<std::size_t>(online) * survival_detail::work_of_one_plan(s);
+    auto obstacle = down;
+    if (!obstacle && work > max_single_loss_work) obstacle = {console::obstacle_kind::not_checked};
+    const plan_question asked{.faults = faults, .now = now, .with_reasons = false, .failing_sites = {site}};
+    out.sites.push_back({site, obstacle ? obstacle : failover_obstacle_of(s, make_plan(s, asked, self))});
+  }
+  return out;
 }
 
 } // namespace troupe::supervisor

@@ -1,5 +1,5 @@
-// How many nodes the cluster can lose. Each loss is planned with make_plan(), which runs the leader's fencing,
-// placement and ordering code against the kernel's rules. A loss that was not planned is not promised. Pure.
+// How many nodes, and which sites, the cluster can lose. Each loss is planned with make_plan(), which runs the leader's
+// fencing, placement and ordering code against the kernel's rules. A loss that was not planned is not promised. Pure.
 #pragma once
 
 #include "actors/supervisor/survival/known_faults.hpp"

@@ -72,7 +72,7 @@ line node_line(const cli::node_row& n, std::size_t names, std::size_t columns) {
          {fit(n.state, state_width) + "  ", n.is == health::good ? look::plain : look_of(n.is)},
          {fit(n.part, 13) + "  ", look::faint},
          {fit(count, 13) + " ", look::plain},
-         {clean(n.why), look::faint}};
+         {clean((n.site.empty() ? "" : "site " + n.site + "  ") + n.why), look::faint}};
   return fit(l, columns);
 }
 

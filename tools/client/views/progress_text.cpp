@@ -1,5 +1,7 @@
 #include "tools/client/views/progress_text.hpp"
 
+#include "tools/client/views/status/sites.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -72,6 +74,12 @@ std::string standby_progress(const cluster_status& c, const node_name& node) {
 } // namespace progress_detail
 
 std::string progress_text(const console::cluster_status& cluster, const command::directive& request) {
+  if (request.kind == command::directive_kind::standby && names_site(cluster, request.subject)) {
+    std::vector<std::string> lines;
+    for (const auto& m : cluster.members)
+      if (m.site == request.subject) lines.push_back(progress_detail::standby_progress(cluster, m.node));
+    return fmt::format("{}", fmt::join(lines, "\n"));
+  }
   if (request.kind == command::directive_kind::standby)
     return progress_detail::standby_progress(cluster, node_name{request.subject});
   auto why = progress_detail::obstacle(cluster, request);

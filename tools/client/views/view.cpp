@@ -189,6 +189,7 @@ std::vector<node_row> node_rows(const console::node_status& s) {
                                                      : view_detail::health_of(c, m),
                     running[m.node].size(),
                     {}});
+    rows.back().site = m.site;
     for (const auto& h : c.holders)
       if (h.node == m.node) rows.back().holds.push_back(held_on(h));
   }

@@ -62,6 +62,7 @@ struct node_row {
   health is = health::good;
   std::size_t running = 0; // services
   std::vector<held_row> holds{};
+  std::string site{};
   bool operator==(const node_row&) const = default;
 };
 

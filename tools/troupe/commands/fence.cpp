@@ -1,6 +1,8 @@
 // troupe fence: have a node switched off, or vouch for it that it is.
 #include "messages/level.hpp"
+#include "tools/client/views/status/sites.hpp"
 #include "tools/troupe/commands.hpp"
+#include "tools/troupe/confirm_site.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/client/views/forecast/danger_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
@@ -47,6 +49,7 @@ bool may_be_half(const console::cluster_status& c, const node_name& target) {
 int vouch(const options& o) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     if (!s.cluster) return fail(o, why_no_cluster(s));
+    if (names_site(*s.cluster, o.what.target.text)) return confirm_site_off(o, s, o.what.target.text, o.what.note);
     bool waits_at_boot = s.replica.leader.empty() && s.cluster->voters.size() == 1 &&
                          s.cluster->voters.front().node == s.node && o.what.target != s.node;
     if (s.replica.leader.empty() && !waits_at_boot && !may_be_half(*s.cluster, o.what.target))
@@ -96,6 +99,7 @@ void add_fence(CLI::App& troupe, work& chosen) {
       declare(troupe, "fence", "Fence a node (STONITH), or confirm that it is off",
               "  troupe fence n1\n"
               "  troupe fence n1 --confirmed-off --reason 'pulled both power cords'\n"
+              "  troupe fence berlin --confirmed-off --reason 'the site has no power'\n"
               "  troupe fence n1 --take-back\n\n"
               "Fencing powers off the node through its fence devices (such as a BMC), without\n"
               "stopping its resources first. The request stays active until the node is fenced,\n"
@@ -104,9 +108,9 @@ void add_fence(CLI::App& troupe, work& chosen) {
               "Use --confirmed-off for an unclean node that no device can fence. Its resources\n"
               "then start on other nodes. Make sure that the node is off first: a wrong\n"
               "confirmation causes split brain and can corrupt data. You must type the node's\n"
-              "name on standard input.");
+              "name on standard input. Name a site to confirm all its nodes at once.");
   auto o = std::make_shared<fence_detail::options>();
-  sub.add_option("NODE", o->what.target.text, "The node")->required();
+  sub.add_option("NODE", o->what.target.text, "The node, or a site with --confirmed-off")->required();
   auto* off = sub.add_flag("--confirmed-off", o->confirmed, "Confirm that the node is powered off");
   auto* reason =
       sub.add_option("--reason", o->what.note, "How you verified it, recorded in the history")

@@ -1,4 +1,6 @@
 // troupe plan [FILE]: what would change, and what the cluster would do. Nothing happens.
+#include "messages/config/sites.hpp"
+#include "tools/client/views/status/sites.hpp"
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -13,17 +15,7 @@ struct options : file_options {
   std::vector<std::string> failing, standby;
 };
 
-int run(const options& o) {
-  console::ask_plan asked;
-  cluster_file file;
-  if (!o.file.empty()) {
-    file = read_to_run(o);
-    if (!file.cluster) return refuse(o, file);
-    asked.configuration = std::move(file.cluster);
-    asked.reloadable = reloadable_resources(o, *asked.configuration);
-  }
-  for (auto& n : o.failing) asked.failing.push_back(node_name{n});
-  for (auto& n : o.standby) asked.standby.push_back(node_name{n});
+int show(const options& o, const cluster_file& file, const console::ask_plan& asked) {
   return ask_for<console::plan_answer>(o, asked, [&](const console::plan_answer& p) {
     if (o.json) {
       auto answer = plan_json(p);
@@ -33,6 +25,28 @@ int run(const options& o) {
       std::fputs(plan_text(p).c_str(), stdout);
     }
     return ends_well(p) ? good : bad;
+  });
+}
+
+int run(const options& o) {
+  console::ask_plan asked;
+  cluster_file file;
+  if (!o.file.empty()) {
+    file = read_to_run(o);
+    if (!file.cluster) return refuse(o, file);
+    asked.configuration = std::move(file.cluster);
+    asked.reloadable = reloadable_resources(o, *asked.configuration);
+  }
+  for (auto& n : o.standby) asked.standby.push_back(node_name{n});
+  if (o.failing.empty()) return show(o, file, asked);
+  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
+    for (auto& name : o.failing) {
+      if (asked.configuration ? config::names_site(*asked.configuration, name) : s.cluster && names_site(*s.cluster, name))
+        asked.failing_sites.push_back(name);
+      else
+        asked.failing.push_back(node_name{name});
+    }
+    return show(o, file, asked);
   });
 }
 
@@ -51,10 +65,10 @@ void add_plan(CLI::App& troupe, work& chosen) {
               "something would stay blocked; the reasons are listed at the end.");
   auto o = std::make_shared<plan_detail::options>();
   sub.add_option("FILE", o->file, "The cluster.toml to preview");
-  sub.add_option("--fail", o->failing, "Assume that this node fails (repeatable)")
+  sub.add_option("--fail", o->failing, "Assume that this node or site fails (repeatable)")
       ->type_name("NODE")
       ->allow_extra_args(false);
-  sub.add_option("--standby", o->standby, "Assume that this node is in standby (repeatable)")
+  sub.add_option("--standby", o->standby, "Assume that this node or site is in standby (repeatable)")
       ->type_name("NODE")
       ->allow_extra_args(false);
   add_no_agents(sub, *o);

@@ -1,4 +1,5 @@
 // troupe rehearse [FILE]: what the loss of each node, pair, fence device and network would mean. Nothing happens.
+#include "messages/config/sites.hpp"
 #include "tools/client/views/forecast/obstacle_text.hpp"
 #include "tools/client/views/forecast/rehearsal_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
@@ -60,6 +61,7 @@ public:
     if (!calm_.refused.empty()) throw no_answer_to_it(calm_.refused);
     std::vector<loss> out;
     for (const auto& n : config_.nodes) out.push_back(without(lost_thing::node, n.name.text, {n.name}));
+    for (const auto& site : config::sites_of(config_)) out.push_back(without_site(site));
     pairs(out);
     for (const auto& d : config_.devices) out.push_back(without_device(d, out));
     for (const auto& n : networks_of(config_, calm_.dead_addresses)) out.push_back(without_network(n, out));
@@ -100,6 +102,12 @@ private:
 
   loss without(lost_thing kind, std::string name, const std::vector<node_name>& nodes) {
     return judge_loss(kind, std::move(name), config_, calm_, {nodes, plan(file_, nodes)}, times_);
+  }
+
+  loss without_site(const std::string& site) {
+    const console::ask_plan question{.configuration = file_, .settled = file_.has_value(), .failing_sites = {site}};
+    const what_if then{config::nodes_in(config_, site), asked<console::plan_answer>(options_, question)};
+    return judge_loss(lost_thing::site, site, config_, calm_, then, times_);
   }
 
   void pairs(std::vector<loss>& out) {
@@ -216,7 +224,7 @@ void add_rehearse(CLI::App& troupe, work& chosen) {
                       "  troupe rehearse\n"
                       "  troupe rehearse cluster.toml --json\n"
                       "  troupe rehearse --simulate\n\n"
-                      "Nothing is changed. For the failure of each node, pair of nodes, fence device\n"
+                      "Nothing is changed. For the failure of each site, node, pair, fence device\n"
                       "and network, the command shows which resources would stay down and which would\n"
                       "fail over. Placement comes from the scheduler (`troupe plan --fail`). Times come\n"
                       "from this node's history.\n\n"

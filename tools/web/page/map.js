@@ -2,7 +2,7 @@
 import { svg, to } from "./parts.js";
 
 const GAP = 10, PAD = 10, HEAD = 34, CHIP = 24, APART = 6, LEAST = 168; // pixels
-const DOT = 14;
+const DOT = 14, HEADING = 22;
 const MOST = 12; // services of a node that have their name on the map; more are dots, with their name on a touch
 
 const ruler = document.createElement("canvas").getContext("2d");
@@ -42,8 +42,7 @@ function boxOf(title, holds, width, more) {
 }
 
 // Rows of boxes, each as high as its highest.
-function place(boxes, columns) {
-  let y = 0;
+function place(boxes, columns, y) {
   for (let first = 0; first < boxes.length; first += columns) {
     const row = boxes.slice(first, first + columns);
     const height = Math.max(...row.map((box) => box.height));
@@ -83,10 +82,19 @@ export function map(cluster, width) {
   const columns = Math.max(1, Math.min(cluster.nodes.length, Math.floor((width + GAP) / (LEAST + GAP))));
   const each = (width - (columns - 1) * GAP) / columns;
   const boxes = cluster.nodes.map((node) => boxOf(node.name, node.holds, each, {
-    is: node.is, state: node.state, href: to("node", node.name),
+    is: node.is, state: node.state, site: node.site, href: to("node", node.name),
     part: node.state !== "joined" ? node.state : node.name === cluster.leader ? "leads" : "",
   }));
-  let height = place(boxes, columns);
+  const sites = [...new Set(boxes.map((box) => box.site))].sort((a, b) => !a - !b || a.localeCompare(b));
+  const headings = [];
+  let height = 0;
+  for (const site of sites) {
+    if (sites[0]) {
+      headings.push(svg("text", { class: "site", "data-key": `site/${site}`, x: 2, y: height + 14 }, site ? `Site ${site}` : "No site"));
+      height += HEADING;
+    }
+    height = place(boxes.filter((box) => box.site === site), columns, height);
+  }
   const nowhere = cluster.services.filter((service) => service.nowhere)
     .map((service) => ({ service: service.name, ordinal: 0, how: "", is: service.is }));
   if (nowhere.length > 0) {
@@ -98,5 +106,5 @@ export function map(cluster, width) {
   const all = boxes.flatMap((box) => chips(box, used));
   all.sort((a, b) => (a.dataset.key < b.dataset.key ? -1 : 1)); // who keeps its place in the tree can glide
   return svg("svg", { class: "map", width, height: Math.max(height - GAP, 1), role: "group", "aria-label": "Map of the cluster" },
-    svg("g", { "data-key": "boxes" }, boxes.map(frame)), svg("g", { "data-key": "chips" }, all));
+    svg("g", { "data-key": "sites" }, headings), svg("g", { "data-key": "boxes" }, boxes.map(frame)), svg("g", { "data-key": "chips" }, all));
 }

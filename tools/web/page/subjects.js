@@ -50,7 +50,7 @@ export function node(known, subject) {
   const holds = self?.holds ?? [];
   return [
     el("h1", {}, subject),
-    self ? el("p", {}, mark(self.is), [self.state, self.part, self.more].filter(Boolean).join("; "))
+    self ? el("p", {}, mark(self.is), [self.state, self.site && `site ${self.site}`, self.part, self.more].filter(Boolean).join("; "))
       : el("p", { class: "bad" }, `${subject} is no longer in the cluster.`),
     why(known),
     holds.length > 0 && section("Resources", el("ul", { class: "plain" }, holds.map((held) =>

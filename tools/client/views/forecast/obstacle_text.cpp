@@ -15,6 +15,10 @@ std::vector<std::string> texts_of(const std::vector<Name>& names) {
   return out;
 }
 
+std::vector<std::string> lost_names(const console::failover_obstacle& o) {
+  return o.lost_sites.empty() ? texts_of(o.lost) : o.lost_sites;
+}
+
 // "db is", "db, web and 3 more are"
 std::string resources_with(const console::failover_obstacle& o, std::string_view singular, std::string_view plural) {
   return fmt::format("{}{} {}", fmt::join(texts_of(o.resources), ", "),
@@ -30,11 +34,13 @@ obstacle_words words_of(const console::failover_obstacle& o) {
   const auto& node = o.node.text;
   auto first = o.resources.empty() ? std::string{} : o.resources.front().text;
   auto see_why = fmt::format("See `troupe why {}`.", first);
-  auto see_plan = fmt::format("See `troupe plan --fail {}`.", fmt::join(texts_of(o.lost), " --fail "));
+  auto see_plan = fmt::format("See `troupe plan --fail {}`.", fmt::join(lost_names(o), " --fail "));
   switch (o.kind) {
   case kind::resources_down: return {resources_with(o, "is", "are") + " not running as configured", see_why};
   case kind::no_quorum:
-    if (node.empty()) return {"too few votes remain", "Add voting nodes."};
+    if (node.empty())
+      return {"too few votes remain",
+              o.lost_sites.empty() ? "Add voting nodes." : "Add a witness at a third location."};
     return {node + " is offline", "Bring " + node + " online."};
   case kind::single_voter:
     return {node + " has the only vote", "Use three voting nodes, or two with a fence device for each."};
@@ -72,9 +78,12 @@ obstacle_words words_of(const console::failover_obstacle& o) {
 std::string obstacle_text(const console::failover_obstacle& o, const obstacle_words& words) {
   using namespace obstacle_detail;
   if (o.lost.empty() || o.kind == console::obstacle_kind::not_checked) return words.cause + ". " + words.remedy;
-  return fmt::format(
-      "If {} {}, {}: {}. {}", fmt::join(texts_of(o.lost), " and "), o.lost.size() == 1 ? "fails" : "fail",
-      o.resources.empty() ? "quorum is lost" : resources_with(o, "stays", "stay") + " down", words.cause, words.remedy);
+  auto lost = lost_names(o);
+  if (!o.lost_sites.empty())
+    for (auto& name : lost) name.insert(0, "site ");
+  return fmt::format("If {} {}, {}: {}. {}", fmt::join(lost, " and "), lost.size() == 1 ? "fails" : "fail",
+                     o.resources.empty() ? "quorum is lost" : resources_with(o, "stays", "stay") + " down", words.cause,
+                     words.remedy);
 }
 
 nlohmann::ordered_json obstacle_json(const std::optional<console::failover_obstacle>& o) {
@@ -83,6 +92,7 @@ nlohmann::ordered_json obstacle_json(const std::optional<console::failover_obsta
   auto or_null = [](const std::string& text) { return text.empty() ? ordered_json() : ordered_json(text); };
   return {{"kind", name_of(o->kind)},
           {"lost", obstacle_detail::texts_of(o->lost)},
+          {"lost_sites", o->lost_sites},
           {"resources", obstacle_detail::texts_of(o->resources)},
           {"more", o->more},
           {"node", or_null(o->node.text)},

@@ -96,7 +96,7 @@ std::size_t count_of(const loss& l, fate f) {
 }
 
 bool is_single(const loss& l) {
-  return l.kind == lost_thing::node || l.kind == lost_thing::network || l.resets;
+  return l.kind == lost_thing::node || l.kind == lost_thing::site || l.kind == lost_thing::network || l.resets;
 }
 
 length_of_time longest_away(const loss& l) {

@@ -24,7 +24,7 @@ struct service_fate {
   bool operator==(const service_fate&) const = default;
 };
 
-enum class lost_thing : std::uint8_t { node, pair, device, network };
+enum class lost_thing : std::uint8_t { node, pair, device, network, site };
 
 struct loss {
   lost_thing kind{};

@@ -78,6 +78,7 @@ std::string_view name_of(lost_thing k) {
   case lost_thing::pair: return "pair";
   case lost_thing::device: return "device";
   case lost_thing::network: return "network";
+  case lost_thing::site: return "site";
   }
   return "node";
 }
@@ -106,6 +107,12 @@ std::string summary_text(const std::vector<loss>& all) {
     if (outage && l.kind != lost_thing::pair) critical.push_back(&l == only_network(all) ? "the network" : called(l));
   }
   std::string out = any_node_can_fail ? "Any one node can fail." : "Failover is not assured.";
+  auto is_fatal_site = [](const loss& l) {
+    return l.kind == lost_thing::site && (count_of(l, fate::down) > 0 || l.obstacle || !l.not_rehearsed.empty());
+  };
+  if (any_node_can_fail && std::ranges::count(all, lost_thing::site, &loss::kind) > 0 &&
+      std::ranges::none_of(all, is_fatal_site))
+    out = "Any one node or site can fail.";
   if (!critical.empty())
     out += " Single points of failure: " + named(critical, [](const auto& name) { return name; }) + ".";
   out += "\n";
@@ -137,8 +144,9 @@ std::string rehearsal_text(const std::vector<loss>& all) {
   if (std::ranges::any_of(all, [](const loss& l) { return is_single(l) && !l.not_rehearsed.empty(); }))
     out += "WARNING: Not every failure could be rehearsed.\n";
   for (auto [kind, title] :
-       {std::pair{lost_thing::node, "Nodes"}, std::pair{lost_thing::pair, "Two nodes at once"},
-        std::pair{lost_thing::device, "Fence devices"}, std::pair{lost_thing::network, "Networks"}}) {
+       {std::pair{lost_thing::site, "Sites"}, std::pair{lost_thing::node, "Nodes"},
+        std::pair{lost_thing::pair, "Two nodes at once"}, std::pair{lost_thing::device, "Fence devices"},
+        std::pair{lost_thing::network, "Networks"}}) {
     std::vector<table_row> rows;
     for (const auto& l : all)
       if (l.kind == kind) rows.push_back({l.name, meaning_of(l)});

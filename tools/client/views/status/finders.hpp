@@ -12,6 +12,7 @@ using finding_list = std::vector<console::finding>;
 
 void add_local_findings(const console::node_status& s, finding_list& out); // also without a cluster
 void add_node_findings(const console::node_status& s, finding_list& out);
+void add_site_findings(const console::node_status& s, finding_list& out);
 void add_fencing_findings(const console::cluster_status& c, finding_list& out);
 void add_resource_findings(const console::cluster_status& c, finding_list& out);
 

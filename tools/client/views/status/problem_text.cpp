@@ -33,6 +33,14 @@ bool is_repetition(const problem& p, const finding& f) {
          (covers(p.cause) || std::ranges::any_of(p.consequences, covers));
 }
 
+// One confirmation for a site replaces those for its nodes.
+bool needs_own_fix(const problem& p, const finding& f) {
+  using enum finding_kind;
+  bool of_site = p.cause.kind == site_unclean || p.cause.kind == quorum_needs_site;
+  return urgency_of(f) <= urgency::critical &&
+         !(of_site && (f.kind == fencing_failed || f.kind == quorum_needs_fencing));
+}
+
 std::string quorum_text(const quorum_view& q) {
   switch (q.state) {
   case quorum_state::yes: return fmt::format("yes ({} of {} votes)", q.votes, q.total);
@@ -94,8 +102,8 @@ std::vector<std::string> detail_lines(const problem& p, bool verbose) {
     if (is_impact(f)) continue;
     if (verbose)
       out.push_back(fmt::format("- {} [{}]", text_of(f), entry_of(f.kind).name));
-    else if (!is_repetition(p, f) && ++listed <= max_consequences_shown) // a critical one may need its own fix
-      out.push_back("- " + (urgency_of(f) <= urgency::critical ? text_of(f) : f.what));
+    else if (!is_repetition(p, f) && ++listed <= max_consequences_shown)
+      out.push_back("- " + (needs_own_fix(p, f) ? text_of(f) : f.what));
   }
   if (listed > max_consequences_shown)
     out.push_back(fmt::format("- {} more: see `troupe status --verbose`", listed - max_consequences_shown));

@@ -3,6 +3,7 @@
 #include "tools/client/views/status/finders.hpp"
 #include "tools/client/views/status/quorum.hpp"
 #include "tools/client/views/status/services_text.hpp"
+#include "tools/client/views/status/sites.hpp"
 
 #include <map>
 #include <set>
@@ -39,11 +40,19 @@ bool explains_wait(const finding& f) {
          f.kind == finding_kind::down_unmanaged;
 }
 
+bool is_about_site(const finding& f) {
+  return (f.kind == finding_kind::site_unclean || f.kind == finding_kind::site_offline) && !f.nodes.empty();
+}
+
 class grouper {
 public:
   explicit grouper(const console::node_status& s)
     : status_(s)
-    , no_quorum_(s.cluster && quorum_of(s).state == quorum_state::no) {}
+    , no_quorum_(s.cluster && quorum_of(s).state == quorum_state::no) {
+    for (const auto& site : site_views(s))
+      if (site.online.empty())
+        for (const auto& node : site.nodes) first_of_lost_site_[node] = site.nodes.front();
+  }
 
   std::vector<problem> run(finding_list found) {
     std::ranges::stable_sort(found, {}, &finding::kind); // causes are placed before their consequences
@@ -69,6 +78,7 @@ public:
 private:
   [[nodiscard]] topic node_topic(const node_name& node) const {
     if (no_quorum_) return {finding_scope::quorum, {}};
+    if (first_of_lost_site_.contains(node)) return {finding_scope::node, first_of_lost_site_.at(node).text};
     if (status_.cluster && has_presence(*status_.cluster, node, presence::suspected)) // they were lost together
       return topic_of_kind(finding_kind::node_suspected);
     return {finding_scope::node, node.text};
@@ -110,7 +120,7 @@ private:
     if (f.how != console::severity::pending) return std::nullopt;
     switch (entry_of(f.kind).scope) {
     case finding_scope::quorum: return topic{finding_scope::quorum, {}};
-    case finding_scope::node: return node_topic(f.node);
+    case finding_scope::node: return node_topic(is_about_site(f) ? f.nodes.front() : f.node);
     case finding_scope::resource: return resource_topic(f);
     case finding_scope::device: return f.device.empty() ? std::nullopt : std::optional{device_topic(f.device)};
     case finding_scope::network: return topic_of_kind(f.kind);
@@ -232,7 +242,7 @@ private:
     const auto awaits_fencing = [&](const console::proof_line& p) {
       return p.node.text == about.second && !p.here && !p.left_over;
     };
-    if (about.first == finding_scope::node && status_.cluster &&
+    if (about.first == finding_scope::node && status_.cluster && !is_about_site(group.front()) &&
         std::ranges::any_of(status_.cluster->proofs, awaits_fencing))
       blocked.node = node_name{about.second};
     for (const auto* f : {&delayed, &unknown, &blocked})
@@ -242,7 +252,8 @@ private:
   const console::node_status& status_;
   bool no_quorum_;
   std::set<node_name> stalled_;
-  std::map<topic, finding_list> groups_; // none is empty
+  std::map<node_name, node_name> first_of_lost_site_; // the nodes of a lost site share one topic
+  std::map<topic, finding_list> groups_;              // none is empty
   std::map<topic, std::vector<resource_name>> affected_;
   std::map<resource_name, const console::service_line*> services_;
   std::map<resource_name, std::vector<const console::wait_line*>> waits_;

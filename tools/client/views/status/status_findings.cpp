@@ -16,6 +16,7 @@ finding_list collect_findings(const console::node_status& s) {
   add_local_findings(s, found);
   if (s.cluster) {
     add_node_findings(s, found);
+    add_site_findings(s, found);
     add_fencing_findings(*s.cluster, found);
     add_resource_findings(*s.cluster, found);
     for (const auto& f : s.cluster->findings) // a daemon up to level 8 sends its device errors in both lists

@@ -5,6 +5,7 @@
 #include "tools/client/views/status/problem_text.hpp"
 #include "tools/client/views/status/quorum.hpp"
 #include "tools/client/views/status/services_text.hpp"
+#include "tools/client/views/status/sites.hpp"
 #include "tools/client/views/status/status_text.hpp"
 #include "tools/client/views/status/survival.hpp"
 
@@ -91,6 +92,7 @@ ordered_json cluster_json(const console::cluster_status& c) {
                         {"not_probed", m.not_probed},
                         {"witness", m.witness},
                         {"light", m.light},
+                        {"site", or_null(!m.site.empty(), m.site)},
                         {"runs_in", m.runs_in.text},
                         {"rests", m.rests},
                         {"given_up", m.given_up}};
@@ -206,6 +208,7 @@ nlohmann::ordered_json status_json(const console::node_status& s, const selectio
                    {"leader", or_null(!s.replica.leader.empty(), s.replica.leader.text)},
                    {"survives", survival_text(s)},
                    {"survival", survival_json(s)},
+                   {"sites", sites_json(s)},
                    {"unled_ms", s.unled ? ordered_json(s.unled->count() / 1'000'000) : ordered_json()},
                    {"chosen", s.replica.chosen.value},
                    {"newest_known", s.replica.newest_known.value},

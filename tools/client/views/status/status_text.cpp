@@ -62,6 +62,11 @@ std::string nodes_text(const std::vector<node_row>& nodes, const text_options& o
   }
   if (!o.verbose)
     for (auto& row : rows) row.erase(row.begin() + 3, row.begin() + 5);
+  if (std::ranges::any_of(nodes, [](auto& n) { return !n.site.empty(); })) {
+    rows[0].insert(rows[0].begin() + 1, "SITE");
+    for (std::size_t i = 0; i < nodes.size(); ++i)
+      rows[i + 1].insert(rows[i + 1].begin() + 1, nodes[i].site.empty() ? "-" : nodes[i].site);
+  }
   return section("Nodes", table_of(rows, "  ", o.colours ? states : std::vector<health>{}));
 }
 

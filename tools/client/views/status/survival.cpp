@@ -30,6 +30,8 @@ obstacle_words words_in(const cluster_status& c, const console::failover_obstacl
   for (const auto& m : c.members) {
     if (o.kind == obstacle_kind::no_quorum && m.node == o.node && m.given_up)
       words.remedy = "Replace " + m.node.text + ".";
+    if (!o.lost_sites.empty() && o.resources.empty() && m.witness && m.here != presence::joined)
+      words = {"the witness " + m.node.text + " is offline", "Bring " + m.node.text + " online."};
     if (o.kind == obstacle_kind::fence_device_failing && m.shut_out && m.here == presence::joined)
       words.remedy = "Reboot " + m.node.text + " to restore its storage access.";
   }
@@ -40,6 +42,21 @@ obstacle_words words_in(const cluster_status& c, const console::failover_obstacl
                     o.kind == obstacle_kind::proof_not_accepted;
   if (configured && !o.resources.empty()) words.cause += " (quorum survives)";
   return words;
+}
+
+// Continues the sentence about nodes.
+std::string site_survival_text(const cluster_status& c) {
+  const auto& sites = c.survives->sites;
+  if (sites.empty()) return {};
+  auto first = std::ranges::find_if(sites, [](const auto& each) { return each.obstacle.has_value(); });
+  if (first == sites.end()) return ", or of any one site";
+  if (first->obstacle->kind == console::obstacle_kind::not_checked)
+    return ". The loss of a site was not checked. Run `troupe rehearse`.";
+  std::vector<std::string> names;
+  for (const auto& each : sites)
+    if (each.obstacle) names.push_back(each.site);
+  return fmt::format(", but not of site {}. {}", fmt::join(names, " or "),
+                     obstacle_text(*first->obstacle, words_in(c, *first->obstacle)));
 }
 
 } // namespace
@@ -69,17 +86,22 @@ std::string survival_text(const console::node_status& s) {
     return fmt::format("unknown. Restart trouped on {} with the new version to see what the cluster survives.",
                        s.node.text);
   auto tolerated = c.survives->tolerated_losses;
-  if (tolerated > 1) return fmt::format("survives the loss of any {} nodes", tolerated);
+  if (tolerated > 1) return fmt::format("survives the loss of any {} nodes", tolerated) + site_survival_text(c);
   if (tolerated == 1)
-    return c.members.size() == 2 ? "survives the loss of either node" : "survives the loss of any one node";
+    return (c.members.size() == 2 ? "survives the loss of either node" : "survives the loss of any one node") +
+           site_survival_text(c);
   auto obstacle = c.survives->obstacle.value_or(console::failover_obstacle{console::obstacle_kind::not_checked});
   return (obstacle.lost.empty() ? "not assured: " : "not assured. ") + obstacle_text(obstacle, words_in(c, obstacle));
 }
 
 nlohmann::ordered_json survival_json(const console::node_status& s) {
   if (!s.cluster || !s.cluster->survives) return nullptr;
+  auto sites = nlohmann::ordered_json::array();
+  for (const auto& each : s.cluster->survives->sites)
+    sites.push_back({{"site", each.site}, {"survives", !each.obstacle}, {"obstacle", obstacle_json(each.obstacle)}});
   return {{"tolerated_losses", s.cluster->survives->tolerated_losses},
-          {"obstacle", obstacle_json(s.cluster->survives->obstacle)}};
+          {"obstacle", obstacle_json(s.cluster->survives->obstacle)},
+          {"sites", sites}};
 }
 
 } // namespace troupe::cli
