@@ -28,6 +28,7 @@ sbd_dep = declare_dependency(link_with: sbd_lib, include_directories: root_inc, 
 # What agents expect and say; pure.
 agents_lib = static_library('agents',
     'alert/call.cpp', 'alert/event.cpp',
+    'alert/run_as.cpp',
     'health/check.cpp',
     'metadata.cpp', 'output_tail.cpp',
     'parameter_check.cpp',

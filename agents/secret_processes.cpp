@@ -49,17 +49,18 @@ void reveal_input(command& run, const secret_processes::finder& find, revealed& 
 
 // Not the name of a file that has one; and nothing as short as "off", which a fence agent answers with.
 bool is_password(std::string_view name, std::string_view value) {
-  static constexpr std::array places{"file", "path", "script"};
   constexpr std::size_t shortest = 4;
   constexpr std::string_view of_resource = "OCF_RESKEY_";
   if (name.starts_with(of_resource)) name.remove_prefix(of_resource.size());
-  return conf::is_secret_name(name) && value.size() >= shortest &&
-         std::ranges::none_of(places, [&](const char* end) { return name.ends_with(end); });
+  return conf::is_secret_name(name) && value.size() >= shortest && !conf::is_file_parameter(name);
 }
 
 void add_plain_passwords(const command& run, std::vector<std::string>& to) {
   for (const auto& [name, value] : run.environment)
     if (is_password(name, value)) to.push_back(value);
+  for (const auto& [name, value] : run.environment)
+    if (name.starts_with("OCF_RESKEY_") && !name.starts_with("OCF_RESKEY_CRM_meta_"))
+      for (auto& password : conf::embedded_passwords(value)) to.push_back(std::move(password));
   for (std::string_view rest = run.input; !rest.empty();) {
     auto line = rest.substr(0, rest.find('\n'));
     rest.remove_prefix(std::min(rest.size(), line.size() + 1));

@@ -47,6 +47,8 @@ conf_lib = static_library('conf',
     'validate/validate_order.cpp',
     'validate/validate_resources.cpp',
     'validate/validate_sites.cpp',
+    'validate/validate_restricted.cpp',
+    'password_patterns.cpp',
     'validate/validate_storage.cpp',
   include_directories: root_inc, dependencies: [config_values_dep, conf_words_dep], link_with: toml_lib)
 conf_dep = declare_dependency(link_with: [conf_lib, toml_lib], include_directories: root_inc,
@@ -59,9 +61,9 @@ conf_timers_dep = declare_dependency(link_with: conf_timers_lib, include_directo
   dependencies: config_values_dep)
 # Passwords, wherever they stand.
 conf_secrets_lib = static_library('conf_secrets', 'secrets.cpp', include_directories: root_inc,
-  dependencies: [config_values_dep, json_dep])
+  dependencies: [conf_dep, json_dep])
 conf_secrets_dep = declare_dependency(link_with: conf_secrets_lib, include_directories: root_inc,
-  dependencies: config_values_dep)
+  dependencies: conf_dep)
 # Secrets that only one node can read.
 conf_sealed_lib = static_library('conf_sealed', 'sealed.cpp', include_directories: root_inc, dependencies: conf_dep)
 conf_sealed_dep = declare_dependency(link_with: conf_sealed_lib, include_directories: root_inc, dependencies: conf_dep)

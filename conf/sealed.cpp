@@ -33,6 +33,11 @@ bool is_sealed_for(const public_key& node, const std::string& sealed) {
   return sealed.starts_with(beginning_of(node));
 }
 
+bool can_seal_for(const public_key& key) {
+  std::array<unsigned char, crypto_box_PUBLICKEYBYTES> converted{};
+  return crypto_sign_ed25519_pk_to_curve25519(converted.data(), raw(key.bytes.data())) == 0;
+}
+
 std::string seal(const public_key& node, const std::string& name, const std::string& value) {
   TROUPE_ASSERT(sodium_init() >= 0, "libsodium could not start");
   std::array<unsigned char, crypto_box_PUBLICKEYBYTES> to{};

@@ -1,11 +1,10 @@
 #include "conf/secrets.hpp"
 
-#include "messages/config/secret_reference.hpp"
-
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <array>
+#include <tuple>
+#include <utility>
 
 namespace troupe::conf {
 
@@ -13,12 +12,6 @@ namespace secrets_detail {
 
 bool is_word(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-';
-}
-
-std::string lower(std::string_view text) {
-  std::string out(text);
-  std::ranges::transform(out, out.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
-  return out;
 }
 
 // A short value is a word of many texts: there only a whole one counts.
@@ -72,16 +65,6 @@ std::string without_named(const std::string& text) {
 
 } // namespace secrets_detail
 
-bool is_secret_name(std::string_view parameter) {
-  static constexpr std::array<std::string_view, 11> parts{"passw",  "passphrase", "pwd",      "secret",
-                                                          "token",  "credential", "authoriz", "community",
-                                                          "apikey", "api_key",    "api-key"};
-  static constexpr std::array<std::string_view, 3> whole{"pass", "auth", "pin"};
-  auto name = secrets_detail::lower(parameter);
-  return std::ranges::count(whole, name) > 0 ||
-         std::ranges::any_of(parts, [&](std::string_view part) { return name.find(part) != std::string::npos; });
-}
-
 void secrets::add(const std::string& value, const std::string& shown) {
   if (value.empty()) return;
   values_.emplace(value, shown);
@@ -91,7 +74,8 @@ void secrets::add(const std::string& value, const std::string& shown) {
 
 // https://user:password@host/: where user and password stand.
 static std::string_view login_in(std::string_view url) {
-  auto host = url.find('@'), user = url.find("://");
+  auto user = url.find("://"), host = url.find('@');
+  if (host != std::string_view::npos) host = url.rfind('@', url.find('/', host)); // the password may contain '@'
   if (host == std::string_view::npos || user == std::string_view::npos || user + 3 >= host) return {};
   return url.substr(user + 3, host - user - 3);
 }
@@ -121,35 +105,79 @@ static void hide_address(std::string& url) {
       url.replace(static_cast<std::size_t>(part.data() - url.data()), part.size(), mask);
 }
 
-config::cluster without_secrets(config::cluster c) {
-  auto hide = [](config::parameters& params) {
-    for (auto& [name, value] : params)
-      if (is_secret_name(name) && config::secret_in(value).empty()) value = mask;
+// Calls visit(section, key, name, value) for each text that may hold a password. `key` is unique in its section.
+template <class Cluster, class Visit>
+static void for_each_sensitive(Cluster& c, Visit visit) {
+  auto table = [&](std::string_view section, const std::string& owner, auto& params) {
+    for (auto& [name, value] : params) visit(section, owner + "/" + name, name, value);
   };
-  for (auto& r : c.resources) hide(r.params);
-  for (auto& d : c.devices) hide(d.params);
-  for (auto& a : c.alerts) {
-    hide(a.params);
-    hide_address(a.url);
-    hide_address(a.proxy);
-    for (auto& recipient : a.recipients) hide_address(recipient);
+  auto list = [&](std::string_view section, const std::string& owner, auto& items) {
+    std::string option; // the name of an argument is the option before it
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      auto is_option = items[i].starts_with('-') && items[i].find('=') == std::string::npos;
+      auto name = std::exchange(option, is_option ? masked_value("", items[i]) : "");
+      visit(section, owner + " " + std::to_string(i), name, items[i]);
+    }
+  };
+  table("cluster", "", c.attributes);
+  for (auto& n : c.nodes) table("node", n.name.text, n.attributes);
+  for (auto& d : c.devices) table("fence", d.name.text, d.params);
+  for (auto& r : c.resources) {
+    table("resource", r.name.text, r.params);
+    if (!r.check) continue;
+    visit("resource", r.name.text + " http", "", r.check->http);
+    list("resource", r.name.text, r.check->command);
   }
+  for (auto& a : c.alerts) {
+    table("alert", a.name.text, a.params);
+    list("alert", a.name.text, a.recipients);
+    visit("alert", a.name.text + " url", "", a.url);
+    visit("alert", a.name.text + " proxy", "", a.proxy);
+  }
+}
+
+static std::string shown_value(std::string_view section, const std::string& name, std::string value) {
+  if (section == "alert") hide_address(value);
+  return masked_value(name, value);
+}
+
+config::cluster without_secrets(config::cluster c) {
+  for_each_sensitive(c, [](std::string_view section, const std::string&, const std::string& name, std::string& value) {
+    value = shown_value(section, name, value);
+  });
   return c;
 }
 
+config::cluster with_active_secrets(config::cluster proposed, const config::cluster& active) {
+  std::map<std::tuple<std::string_view, std::string, std::string, std::string>, std::string> real;
+  for_each_sensitive(
+      active, [&](std::string_view section, const std::string& key, const std::string& name, const std::string& value) {
+        real[{section, key, name, shown_value(section, name, value)}] = value;
+      });
+  for_each_sensitive(
+      proposed, [&](std::string_view section, const std::string& key, const std::string& name, std::string& value) {
+        value = shown_value(section, name, value);
+        if (auto same = real.find({section, key, name, value}); same != real.end()) value = same->second;
+      });
+  return proposed;
+}
+
+void secrets::learn(const std::string& name, const std::string& value) {
+  if (is_secret_name(name)) add(value);
+  for (const auto& password : embedded_passwords(value)) add(password);
+}
+
 void secrets::learn(const config::cluster& c) {
-  auto look = [&](const config::parameters& params) {
-    for (const auto& [name, value] : params)
-      if (is_secret_name(name)) add(value);
-  };
-  for (const auto& r : c.resources) look(r.params);
-  for (const auto& d : c.devices) look(d.params);
+  for_each_sensitive(c, [this](std::string_view, const std::string&, const std::string& name,
+                               const std::string& value) { learn(name, value); });
   for (const auto& a : c.alerts) learn(a);
 }
 
 void secrets::learn(const config::alert& a) {
-  for (const auto& [name, value] : a.params)
-    if (is_secret_name(name)) add(value);
+  for (const auto& [name, value] : a.params) {
+    learn(name, value);
+    add_address(value);
+  }
   add_address(a.url);
   add_address(a.proxy);
   for (const auto& recipient : a.recipients) add_address(recipient);

@@ -3,6 +3,7 @@
 // example; and whatever stands behind a name like `password` is masked, whoever wrote it. Pure.
 #pragma once
 
+#include "conf/password_patterns.hpp"
 #include "messages/config/config.hpp"
 
 #include <map>
@@ -11,15 +12,16 @@
 
 namespace troupe::conf {
 
-inline constexpr std::string_view mask = "(secret)";
-
-bool is_secret_name(std::string_view parameter);    // "password", "snmp_priv_passwd", "Authorization"
 config::cluster without_secrets(config::cluster c); // `mask` stands in their place
+// For the plan of a read-only user: masks `proposed`, then takes the active value wherever both look the same. The
+// result does not depend on whether the user has guessed a password.
+config::cluster with_active_secrets(config::cluster proposed, const config::cluster& active);
 
 class secrets {
 public:
   void learn(const config::cluster& c); // also how its values are written in JSON and TOML
   void learn(const config::alert& a);
+  void learn(const std::string& name, const std::string& value); // of a parameter or attribute
   [[nodiscard]] std::string masked(const std::string& text) const;
 
 private:

@@ -102,6 +102,8 @@ enum class feature : std::uint32_t {
   fence_failure_counts = 9, // a fence attempt remembers the failures before it
   reload_agent = 9, // a change of reloadable parameters needs no restart
   evacuation = 9, // a node that was powered off starts nothing until its workload is evacuated
+  secret_copies = 9, // nodes encrypt secrets for each other
+  restore = 9, // a configuration change can also set directives and attributes
   stable_dates = 9, // past events keep their dates after a cold start
   sites = 9, // node and fence key `site`
   suspected_leases = 9, // an expired watchdog lease frees the resources of a suspected node

@@ -16,6 +16,7 @@
 
 #include "messages/command/command_wire.hpp"
 #include "messages/config/config_wire.hpp"
+#include "messages/types/printable.hpp"
 
 #include <capnp/dynamic.h>
 
@@ -30,6 +31,7 @@ class wire_fields {
 public:
   struct limits { // where a field names none of its own
     std::size_t text, list;
+    bool escapes = false; // texts are for display: see printable()
   };
   explicit wire_fields(capnp::DynamicStruct::Builder out)
     : out_(out) {}
@@ -46,6 +48,14 @@ public:
     else
       write(*out_, name, value);
   }
+  // A text that keeps its line breaks and tabs.
+  void lines(const char* name, std::string& value, std::size_t max = 0) {
+    keep_ = "\n\t";
+    (*this)(name, value, max);
+    keep_ = {};
+  }
+  // The remaining texts of this value are data for programs, and are never escaped.
+  void verbatim() { usual_.escapes = false; }
   // Whether it is there says the field `has`.
   template <class Value>
   void maybe(const char* has, const char* name, std::optional<Value>& value, std::size_t max = 0) {
@@ -137,6 +147,7 @@ private:
   void read(const capnp::DynamicValue::Reader& from, Value& value, const char* name, std::size_t max) {
     if constexpr (std::is_same_v<Value, std::string>) {
       value = text_from(from.as<capnp::Text>(), max != 0 ? max : usual_.text, name);
+      if (usual_.escapes) value = printable(value, keep_, max != 0 ? max : usual_.text);
     } else if constexpr (std::is_same_v<Value, byte_buffer>) {
       auto data = from.as<capnp::Data>();
       auto bytes = std::as_bytes(std::span(data.begin(), data.size()));
@@ -170,6 +181,7 @@ private:
   std::optional<capnp::DynamicStruct::Builder> out_;
   std::optional<capnp::DynamicStruct::Reader> in_;
   limits usual_{};
+  std::string_view keep_;
 };
 
 } // namespace troupe

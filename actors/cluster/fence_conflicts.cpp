@@ -4,6 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/storage_fencing.hpp"
+#include "messages/config/trust.hpp"
 
 #include <algorithm>
 
@@ -147,7 +148,7 @@ bool is_being_fenced(const state& s, const node_name& node) {
 
 bool can_execute_fencing(const state& s, const node_name& node) {
   const auto& c = s.config().value;
-  return acting_session(s, node) && !config::is_witness(c, node) && !config::is_light(c, node);
+  return acting_session(s, node) && config::may_fence(c, node);
 }
 
 bool costs_a_vote(const state& s, const command::fence_attempt& wanted) {

@@ -30,6 +30,9 @@ cluster_core_lib = static_library('cluster_core',
     'rules/rules_config.cpp',
     'rules/rules_acts.cpp',
     'rules/rules_reports.cpp',
+    'rules/rules_restore.cpp',
+    'trust/restrictions.cpp',
+    'trust/secret_holders.cpp',
     'rules/rules_evacuation.cpp',
     'rules/rules_failures.cpp',
     'rules/rules_fencing.cpp',
@@ -51,9 +54,9 @@ cluster_core_lib = static_library('cluster_core',
     'fence_conflicts.cpp',
     'power_cycle.cpp',
   'record_text.cpp',
-  include_directories: root_inc, dependencies: [console_codec_dep, consensus_values_dep, exit_codes_dep])
+  include_directories: root_inc, dependencies: [conf_sealed_dep, console_codec_dep, consensus_values_dep, exit_codes_dep])
 cluster_core_dep = declare_dependency(link_with: cluster_core_lib, include_directories: root_inc,
-  dependencies: [console_codec_dep, consensus_values_dep, exit_codes_dep])
+  dependencies: [conf_sealed_dep, console_codec_dep, consensus_values_dep, exit_codes_dep])
 
 actor_sources += files('ledger/history_context.cpp',
     'ledger/ledger.cpp', 'ledger/ledger_apply.cpp', 'ledger/ledger_calendars.cpp', 'ledger/ledger_leader.cpp', 'ledger/ledger_orders.cpp')

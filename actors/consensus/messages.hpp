@@ -4,6 +4,7 @@
 #include "actors/consensus/calendars.hpp"
 #include "actors/consensus/effects.hpp"
 #include "actors/consensus/replica.hpp"
+#include "actors/consensus/restricted.hpp"
 #include "actors/env/caf.hpp"
 
 namespace troupe::consensus {
@@ -32,6 +33,7 @@ struct members_are {
   std::vector<node_name> members;
   bool others_lead = false; // this node is a witness: it leads only if nobody else does
   bool keeps_no_log = false; // it is a light one: as soon as it has no vote, nothing more is written
+  restricted_nodes restricted{};
 };
 struct timers_are { // those of the configuration that is now in force
   conf::timers timers;

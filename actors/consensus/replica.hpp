@@ -116,6 +116,9 @@ public:
 
   void others_lead(bool first) { watch_.others_lead(first); }                     // see leader_watch
 
+  // A restricted replica neither campaigns nor relays. Returns false if nothing has changed.
+  bool set_restricted(bool restricted, instant now, effects& out);
+
   // For fork_guard. A sole voter that is held does not campaign.
   void hold_sole_voter(bool held) { sole_voter_held_ = held; }
   [[nodiscard]] const replica_log& log() const { return log_; }
@@ -291,6 +294,7 @@ private:
   slot_number recorded_chosen_; // in the journal
   slot_number applied_;
   bool sole_voter_held_ = false;
+  bool restricted_ = false;
   bool snapshot_wanted_ = false;
   bool unfit_ = false;             // our log lacks an election: a program of a level that knows none has written it
   leader_known last_known_;        // as emitted

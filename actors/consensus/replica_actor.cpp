@@ -252,6 +252,7 @@ void receive(replica_actor* self, const links::delivered& d) {
                          fmt::format("rejected a message from {}: {}", d.from.text, incoming.error().text));
     return;
   }
+  if (!state.restricted.admit(d.from, state.core->log().voters().voters, *incoming)) return;
   const auto* read = state.guard->admit(d.from, *incoming);
   if (read == nullptr) return carry_out(self);
   if (auto* a = std::get_if<ack>(&read->body); a && a->calendar)
@@ -332,6 +333,9 @@ caf::behavior running(replica_actor* self) {
         self->state.core->set_members(std::move(m.members));
         self->state.core->others_lead(m.others_lead);
         self->state.keeps_no_log = m.keeps_no_log;
+        auto& s = self->state;
+        s.restricted = std::move(m.restricted);
+        if (s.core->set_restricted(s.restricted.names.contains(s.set.owner.node), now(), s.effects)) carry_out(self);
       },
       [=](const timers_are& t) {
         self->state.core->retime(t.timers);

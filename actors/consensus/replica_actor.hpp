@@ -73,6 +73,7 @@ struct replica_actor_state {
   bool disk_busy = false;
   bool disk_lost = false;
   bool keeps_no_log = false; // see members_are
+  restricted_nodes restricted;
   std::optional<instant> settle_at; // the journal's last batch is not told from a torn one yet
   env::alarm alarm;
 };

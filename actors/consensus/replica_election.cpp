@@ -8,12 +8,21 @@
 
 namespace troupe::consensus {
 
+bool replica::set_restricted(bool restricted, instant now, effects& out) {
+  if (std::exchange(restricted_, restricted) == restricted) return false;
+  wards_.clear();
+  tie_.begin_anew();
+  if (!std::holds_alternative<following>(state_)) stand_down(now, limits_.leader_silence, out);
+  finish(now, out);
+  return true;
+}
+
 // A learner asks too: the answers tell it who leads, and make a voter relay to it if the leader cannot be heard.
 void replica::ask_for_votes(instant now, effects& out) {
   watch_.tried(now);
   ++attempt_;
   record_progress(); // nobody could tell a daemon that starts anew: it would go by less than this one has shown
-  const auto* mine = me();
+  const auto* mine = restricted_ ? nullptr : me();
   if (mine != nullptr) tie_.mind_fellows(mine->journal, now - 3 * limits_.leader_silence / 2); // two questions and more
   // A voter with a hung disk cannot write its own election, so fencing its peer would leave no working node.
   bool gives_way = peers_.must_give_way(now) || own_.disk_blocked_for(now) >= limits_.stall_notice;
@@ -51,7 +60,7 @@ void replica::on(const node_name& from, journal_id sender, const pre_vote& m, in
     if (answer.granted) return fmt::format("pre-vote granted to {}", from.text);
     return fmt::format("pre-vote denied to {}{}", from.text, lost ? "" : ": the leader is " + answer.leader.text);
   });
-  bool can_relay = watch_.hears_directly(now) && !needs_relay(now) && !withdrawn_at_;
+  bool can_relay = watch_.hears_directly(now) && !needs_relay(now) && !withdrawn_at_ && !restricted_;
   if (!leads && !lost && can_relay && from != watch_.leader() && wards_.size() < max_contacts)
     wards_[from].until = now + 2 * limits_.leader_silence;
   say(from, std::move(answer), out);

@@ -100,7 +100,8 @@ void replica::describe_stalls(even_split& split, instant now) const {
 bool replica::request_fencing(const node_name& target, instant now, effects& out) {
   const auto& all = voters_.voters();
   const bool is_peer = all.size() == 2 && target != self_ && std::ranges::count(all, target, &voter::node) == 1;
-  if (!is_peer || !may_exclude() || !leader_lost(now) || own_.log_idle_for(now) < limits_.stall) return false;
+  if (restricted_ || !is_peer || !may_exclude() || !leader_lost(now) || own_.log_idle_for(now) < limits_.stall)
+    return false;
   if (disk_prevents_election(now) || peers_.must_give_way(now)) return false;
   if (peers_.exclusion_of(target) == exclusion::requested) return true;
   peers_.request_fencing(target, now);

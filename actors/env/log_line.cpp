@@ -1,5 +1,7 @@
 #include "actors/env/log_line.hpp"
 
+#include "messages/types/printable.hpp"
+
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
@@ -8,24 +10,14 @@
 
 namespace troupe::env {
 
-static void put_printable(std::string& out, std::string_view text) {
-  for (char c : text) {
-    auto u = static_cast<unsigned char>(c);
-    if (u >= 0x20 && u != 0x7f)
-      out += c;
-    else
-      out += fmt::format("\\x{:02x}", u);
-  }
-}
-
 std::string log_line(stamp when, log_level level, std::string_view where, std::string_view text) {
   static constexpr std::array<std::string_view, 4> names{"debug", "info", "warning", "error"};
   auto seconds = std::chrono::floor<std::chrono::seconds>(when);
   auto line = fmt::format("{:%Y-%m-%dT%H:%M:%S}.{:03}Z {} ", fmt::gmtime(seconds.time_since_epoch().count()),
                           (when - seconds).count(), names.at(static_cast<std::size_t>(level)));
-  put_printable(line, where);
+  line += printable(where);
   line += ": ";
-  put_printable(line, text.substr(0, max_log_text));
+  line += printable(text.substr(0, max_log_text));
   if (text.size() > max_log_text) line += fmt::format("... ({} bytes)", text.size());
   return line + "\n";
 }

@@ -10,6 +10,7 @@
 #include "agents/alert/call.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/secret_reference.hpp"
+#include "messages/config/trust.hpp"
 
 #include <fmt/format.h>
 
@@ -79,7 +80,8 @@ void follow_devices(fencing_actor* self, const config::cluster& c) {
   for (const auto& d : c.devices) {
     if (config::is_witness(c, state.set.self)) break; // it has no agents
     bool of_use = std::any_of(d.targets.begin(), d.targets.end(), [&](auto& t) { return t != state.set.self; }) &&
-                  !config::is_light(c, state.set.self);
+                  !config::is_light(c, state.set.self) &&
+                  (needs_obedience(d) || config::may_fence(c, state.set.self)); // SBD: it checks its own daemon
     bool lets_in = config::shuts_out(d) && std::ranges::binary_search(d.targets, state.set.self);
     if (!of_use && !lets_in) continue;
     wanted.insert(d.name);

@@ -223,6 +223,7 @@ struct of_command {
     for (const auto& item : c.items) add(of_attribute(item));
     return {.kind = kind::attributes};
   }
+  event_data operator()(const command::secret_copies& c) { return (*this)(command::attributes{c.items}); }
   event_data operator()(const command::notice_begun& c) {
     return {.kind = kind::notify_started, .action = action_of(c.operation), .resource = c.resource};
   }

@@ -19,7 +19,7 @@ void tell(links_actor* self, transport::effect&& e) {
   if (auto* m = std::get_if<transport::message_received>(&e)) {
     auto reader = state.readers.find(m->head.kind);
     if (reader != state.readers.end())
-      self->send(reader->second, delivered{std::move(m->from), m->head, std::move(m->payload)});
+      self->send(reader->second, delivered{m->from, m->head, std::move(m->payload), state.restricted.contains(m->from)});
   } else if (auto* l = std::get_if<transport::link_changed>(&e)) {
     for (auto& w : state.watchers) self->send(w, link_is{l->peer, l->state});
   } else if (auto* b = std::get_if<transport::stream_broken>(&e)) {
@@ -35,7 +35,8 @@ void tell(links_actor* self, transport::effect&& e) {
                          fmt::format("rejected a connection from {}{}: {}", transport::to_text(t->from),
                                      t->who ? " (" + t->who->text + ")" : "", transport::to_text(t->why)));
     auto reader = state.readers.find(transport::message_kind::joining);
-    if (t->why == transport::refusal::wrong_lineage && t->who && reader != state.readers.end())
+    if (t->why == transport::refusal::wrong_lineage && t->who && !state.restricted.contains(*t->who) &&
+        reader != state.readers.end())
       self->send(reader->second, other_lineage{*t->who});
   }
 }
@@ -154,6 +155,7 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
       },
       [=](watch_streams& w) { self->state.stream_watchers.push_back(std::move(w.to)); },
       [=](keys_changed& k) {
+        self->state.restricted = std::move(k.restricted);
         self->state.paths->set_own_networks(k.own_networks);
         set_directory(self, std::move(k.keys));
       },

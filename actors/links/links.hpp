@@ -24,6 +24,7 @@ struct links_state {
   std::unique_ptr<transport::switchboard> board;
   std::unique_ptr<transport::path_monitor> paths;
   std::set<node_name> known; // to whom there are links
+  std::set<node_name> restricted;
   transport::fill_random random;
   std::map<transport::message_kind, caf::actor> readers;
   std::vector<caf::actor> watchers;

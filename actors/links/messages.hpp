@@ -31,6 +31,7 @@ struct watch_streams { // stream_lost goes to `to`
 struct keys_changed {
   transport::directory_of_keys keys;
   std::size_t own_networks = 1; // the number of addresses that the configuration gives this node
+  std::set<node_name> restricted{};
 };
 struct timers_are { // those of the configuration that is now in force
   conf::timers timers;
@@ -48,6 +49,7 @@ struct delivered { // authenticated, not decoded
   node_name from;
   transport::envelope head;
   byte_buffer payload;
+  bool restricted = false; // the sender is a restricted node
 };
 struct link_is {
   node_name peer;

@@ -41,6 +41,7 @@ void live_by(root_actor* self, const config::cluster& c) {
   auto near = config::neighbours(c, state.options.name);
   for (auto& n : c.nodes) {
     members.members.push_back(n.name);
+    if (n.restricted) known.restricted.insert(n.name);
     if (n.name == self->state.options.name) {
       known.own_networks = n.addresses.size();
       continue;
@@ -51,6 +52,7 @@ void live_by(root_actor* self, const config::cluster& c) {
     known.keys.nodes[n.name] = std::move(peer);
   }
   if (!state.session && founding) add_seeds();
+  members.restricted = {known.restricted, config::electors(c)};
   auto timers = conf::timers_of(c);
   self->send(self->state.links, links::timers_are{timers});
   self->send(self->state.links, std::move(known));
@@ -156,6 +158,7 @@ void start_cluster(root_actor* self) {
   cluster::ledger_settings l;
   l.self = state.options.name;
   l.formed = g;
+  l.identity_seed = state.options.identity_seed;
   l.batch_bytes = limits.max_batch_bytes;
   l.root = here;
   l.replica = state.replica;

@@ -5,6 +5,7 @@
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "messages/command/command_pieces.hpp"
+#include "messages/config/trust.hpp"
 
 #include <algorithm>
 
@@ -71,6 +72,8 @@ std::string why_not_recover(const estate& e, const cluster::heir& h, const std::
     return h.node.text +
            " is a witness and cannot run resources. Recover on another node. If this node has the highest log entry, "
            "copy its data directory there and use --data COPY.";
+  if (config::is_restricted(c, h.node))
+    return h.node.text + " is a restricted node and cannot lead a cluster. Recover on an unrestricted node.";
   bool its_own = e.whose.node == h.node && e.whose.machine == h.machine;
   if (its_own && named(gone, h.node)) return h.node.text + " is this node. Remove its --gone option.";
   if (!its_own && !named(gone, e.whose.node))

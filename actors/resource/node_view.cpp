@@ -32,6 +32,7 @@ void node_view::take(const cluster::state& whole) {
   comes_from_.clear();
   present_.clear();
   rounds_.clear();
+  secret_copies_.clear();
   whole.for_each([this](const auto& key, const auto& entry) {
     using key_type = std::remove_cvref_t<decltype(key)>;
     row(cluster::row_change<key_type>{key, entry});
@@ -91,7 +92,7 @@ void node_view::row(const cluster::row_change<cluster::lease_key>& c) {
 
 void node_view::row(const cluster::row_change<cluster::member_key>& c) {
   bool joined = c.now && std::holds_alternative<cluster::joined>(c.now->value.here);
-  joined ? void(present_.insert(c.key.node)) : void(present_.erase(c.key.node));
+  secrets_changed_ |= joined ? present_.insert(c.key.node).second : present_.erase(c.key.node) > 0;
   if (c.key.node != self_) return;
   member_.reset();
   if (c.now) member_ = c.now->value;
@@ -381,12 +382,14 @@ wanted node_view::want(const instance& what) const {
   out.glance = what == instance{glanced_at_, 0};
   out.how = blueprint_of(what, h);
   out.level = level_;
+  bool lacks_secret = out.how && awaits_secret(*out.how->definition);
+  if (lacks_secret) out.probe = out.soon = false;
   out.adopt_unit = out.how && out.how->definition->agent.standard == "systemd" && out.how->definition->managed &&
                    !maintained(what.resource);
   if (!h) return out;
   auto* f = std::get_if<cluster::failed>(&h->now);
   out.unseen = h->found && f && agents::ocf::reach_of(f->exit_code) == agents::ocf::reach::node;
-  out.act = h->open;
+  if (!lacks_secret || !h->open || h->open->action != config::action::start) out.act = h->open;
   out.arrives = cluster::arrives(*h);
   if (auto source = comes_from_.find(what.resource); source != comes_from_.end()) out.from = source->second;
   auto there = arrives_at_.find(what.resource);
@@ -414,6 +417,7 @@ std::set<instance> node_view::known() const {
 }
 
 std::vector<picture> node_view::changes() {
+  find_awaited_secrets();
   find_kept_down();
   if (all_dirty_) dirty_ = known();
   all_dirty_ = false;

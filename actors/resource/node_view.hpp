@@ -97,12 +97,14 @@ private:
   void row(const cluster::row_change<cluster::assignment_key>& c);
   void row(const cluster::row_change<cluster::storage_key>& c);
   void row(const cluster::row_change<cluster::cleanup_key>& c);
+  void row(const cluster::row_change<cluster::attribute_key>& c);
   template <class Key>
   void row(const cluster::row_change<Key>&) {} // none of ours
   void handed_over(const cluster::row_change<cluster::holder_key>& c); // to another node
   void notice_death(standing before, std::vector<holding> held);
 
   [[nodiscard]] bool boot_is_dead() const;
+  [[nodiscard]] bool awaits_secret(const config::resource& r) const;
   [[nodiscard]] bool this_boot() const;
   [[nodiscard]] bool is_being_let_in() const; // by the devices that shut nodes out of a storage
   [[nodiscard]] const cluster::holder* held(const instance& what) const;
@@ -115,6 +117,7 @@ private:
   [[nodiscard]] bool is_worth_a_glance(const resource_name& resource) const;
   void choose_glance();
   void find_asked_again();
+  void find_awaited_secrets();
   void find_kept_down();
   [[nodiscard]] wanted want(const instance& what) const;
   [[nodiscard]] std::set<instance> known() const;
@@ -141,6 +144,9 @@ private:
   std::map<resource_name, node_name> arrives_at_; // on other nodes: what is handed over to them
   std::map<resource_name, node_name> comes_from_; // of what arrives here, and has left there
   std::set<node_name> present_;       // nodes that have joined
+  std::map<std::string, std::set<node_name>> secret_copies_; // the nodes that have each secret
+  std::set<std::string> awaited_secrets_;
+  bool secrets_changed_ = false;
   std::uint32_t level_ = 1;
   bool lease_withdrawn_ = false;
   struct open_round {

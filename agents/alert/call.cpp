@@ -1,6 +1,8 @@
 #include "agents/alert/call.hpp"
 
+#include "agents/alert/run_as.hpp"
 #include "agents/fence/protocol.hpp"
+#include "messages/types/printable.hpp"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -22,11 +24,13 @@ std::int64_t microseconds_of(stamp when) {
 }
 
 std::string full_text(const event& e) {
-  return e.repeats == 0 ? e.text : fmt::format("{} (repeated {} time{})", e.text, e.repeats, e.repeats == 1 ? "" : "s");
+  auto text = printable(e.text);
+  return e.repeats == 0 ? text : fmt::format("{} (repeated {} time{})", text, e.repeats, e.repeats == 1 ? "" : "s");
 }
 
 std::map<std::string, std::string> told(const config::alert& a, const std::string& recipient, const event& e) {
   auto out = e.facts;
+  for (auto& [name, value] : out) value = printable(value); // programs write them to logs and mail
   auto micro = microseconds_of(e.when);
   out["kind"] = config::name_of(e.kind);
   out["event"] = traits_of(e.type).name;
@@ -144,7 +148,7 @@ command call_of(const config::alert& a, const std::string& recipient, const even
   auto out = a.program.empty() ? hook_call(a, recipient, e, cluster) : program_call(a, recipient, e, commands);
   out.timeout = a.timeout;
   out.grace = grace;
-  return out;
+  return a.user.empty() ? out : as_user(a.user, std::move(out));
 }
 
 call_result result_of(const config::alert& a, const outcome& how) {

@@ -17,7 +17,7 @@ constexpr std::size_t max_shown_parameter = 64;
 bool may_be_password(const std::string& name, const std::optional<value>& v) {
   const auto* text = v ? std::get_if<std::string>(&v->content) : nullptr;
   return is_secret_name(name) || name.find("pass") != std::string::npos || name.find("key") != std::string::npos ||
-         (text != nullptr && text->size() > max_shown_parameter);
+         (text != nullptr && (text->size() > max_shown_parameter || masked_value(name, *text) != *text));
 }
 
 // Compares two objects of one section.

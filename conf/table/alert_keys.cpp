@@ -42,7 +42,8 @@ section_spec alert_section() {
       key("fold-repeats", &alert::fold_repeats, time_span(0s, 24h),
           "Send an event once, count its repeats for this long, then send one summary. `0s` sends every repeat.")
           .since(feature::alert_options),
-      key("user", &alert::user, text(config::max_user_name, {"nobody"}), "The user that runs `program`.")
+      key("user", &alert::user, text(config::max_user_name, {"nobody"}),
+          "The user that runs `program` or calls `url`, with its groups.")
           .if_unset("the daemon's user")
           .since(feature::alert_user),
       key("ca-file", &alert::ca_file, path("/etc/troupe/ca.pem"),

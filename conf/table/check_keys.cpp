@@ -8,12 +8,14 @@ row<config::resource> check_key() {
   using config::role;
   row_list<check> keys{
       key("http", &check::http, text(config::max_url, {"http://{address}:5000/v3"}),
-          "URL for a GET request. A status below 400 passes. Needs `curl`."),
+          "URL for a GET request. A status below 400 passes. Needs `curl`.")
+          .sensitive(),
       key("tcp", &check::tcp, text(config::max_url, {"127.0.0.1:11211"}),
           "`HOST:PORT`. An accepted connection passes."),
       key("command", &check::command,
           list_of(text(config::max_text, {"/usr/bin/pg_isready"}), 1, config::max_check_arguments),
-          "The absolute path of a program, and its arguments. Exit code 0 passes."),
+          "The absolute path of a program, and its arguments. Exit code 0 passes.")
+          .sensitive(),
       key("timeout", &check::timeout, time_span(100ms, 1h), "Time limit of one check."),
       key("role", &check::only_in, one_of<role>({{"started", role::started}, {"promoted", role::promoted}}),
           "Check a promotable resource only in this role.")

@@ -64,6 +64,7 @@ std::vector<finding> validate(const config::cluster& c, const abilities& can) {
   validation::check_nodes(s);
   validation::check_sites(s);
   validation::check_light_nodes(s);
+  validation::check_restricted_nodes(s);
   validation::check_capacity(s);
   validation::check_resources(s);
   validation::check_groups(s);

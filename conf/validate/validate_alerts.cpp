@@ -36,6 +36,8 @@ static void check_alert(subject& s, const config::alert& a) {
     s.error(at, a.url.empty() ? "has neither program nor url" : "has both program and url",
             "set one of them: program = \"/usr/local/bin/alert\", or url = \"https://...\"");
   a.url.empty() ? check_program(s, at, a) : check_webhook(s, at, a);
+  if (!is_one_word(a.user) || a.user.find_first_of(":/") != std::string::npos || a.user.starts_with('-'))
+    s.error(at / "user", "not a user name", "use a name from `getent passwd`; the user's own groups apply");
   std::set<std::string> recipients;
   for (std::size_t i = 0; i < a.recipients.size(); ++i)
     if (a.recipients[i].empty() || !recipients.insert(a.recipients[i]).second)

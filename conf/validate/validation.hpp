@@ -57,6 +57,7 @@ private:
 void check_nodes(subject& s);
 void check_sites(subject& s);
 void check_light_nodes(subject& s); // and guests
+void check_restricted_nodes(subject& s);
 void check_capacity(subject& s);
 void check_resources(subject& s);
 void check_health_check(subject& s, const key_path& at, const config::resource& r);

@@ -86,15 +86,7 @@ struct node_lost {
   bool operator==(const node_lost&) const = default;
 };
 
-// --- configuration and operators ---
-struct config_set {
-  log_index replaces{};                // version of the configuration that this one was made from
-  config::cluster configuration{};
-  std::string note{};                  // why, in the operator's words; level 8
-  std::vector<resource_name> reloadable{}; // only their reloadable parameters change (actors/cluster/reload.hpp)
-  bool operator==(const config_set&) const = default;
-};
-
+// --- operators ---
 // Subject: a node, a resource or group, or (maintenance and shutdown) the whole cluster, "".
 enum class directive_kind : std::uint8_t {
   standby,
@@ -309,6 +301,31 @@ struct attributes { // what has changed, of all that one node was told meanwhile
   bool operator==(const attributes&) const = default;
 };
 
+// Gives a secret to the nodes that are entitled to it, and takes it from others (actors/cluster/trust/secret_holders.hpp).
+struct secret_copies {
+  log_index configuration{};           // compare-and-set
+  log_index source{};                  // compare-and-set on the sender's own copy
+  std::vector<attribute_item> items{}; // all of the same secret
+  bool operator==(const secret_copies&) const = default;
+};
+
+// --- configuration ---
+// What `troupe restore` sets in the same log entry as the configuration, so that nothing can start in between.
+inline constexpr std::size_t max_restored_items = 65'536; // of each list
+struct restored_state {
+  std::vector<directive> directives{};
+  std::vector<attribute_item> attributes{};
+  bool operator==(const restored_state&) const = default;
+};
+struct config_set {
+  log_index replaces{};                // version of the configuration that this one was made from
+  config::cluster configuration{};
+  std::string note{};                  // why, in the operator's words; level 8
+  std::vector<resource_name> reloadable{}; // only their reloadable parameters change (actors/cluster/reload.hpp)
+  restored_state restored{};
+  bool operator==(const config_set&) const = default;
+};
+
 // --- rounds of notices; of one resource one at a time ---
 struct planned { // what is to be done to its instances, as far as anybody knows when the round begins
   std::vector<placement> starting{}, stopping{}, promoting{}, demoting{}; // roles mean nothing here
@@ -357,7 +374,7 @@ using any_body =
     std::variant<node_joined, node_left, detach, suspected, node_lost, config_set, directive, cleanup, assigned, act,
                  withdraw, report, fence_attempt, fence_failed, fence_proof, level_set, tick, attributes, notice_begun,
                  notice_turned, voters_elected, calendars, lease, denied, late_power_off, storage_report, ticket_set,
-                 fork_report, alert_progress, evacuation>;
+                 fork_report, alert_progress, evacuation, secret_copies>;
 // A class of its own, so that what copies, moves and compares all kinds is compiled once, in command.cpp, and not in every
 // source that touches a command.
 struct body : any_body {

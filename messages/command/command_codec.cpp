@@ -57,13 +57,13 @@ void fill(wire_command::Builder b, const config_set& c) {
   auto w = b.initConfigSet();
   w.setReplaces(c.replaces.value);
   config::fill(w.initConfiguration(), c.configuration);
+  if (c.restored != restored_state{}) fill_restored(w.initRestored(), c.restored);
   w.setNote(c.note);
   if (c.reloadable.empty()) return;
   auto names = w.initReloadable(list_size(c.reloadable));
   for (unsigned i = 0; i < names.size(); ++i) names.set(i, c.reloadable[i].text);
 }
-void fill(wire_command::Builder b, const directive& c) {
-  auto w = b.initDirective();
+void fill_directive(wire::command::Directive::Builder w, const directive& c) {
   w.setKind(to_wire(c.kind));
   w.setSubject(c.subject);
   w.setLifted(c.lifted);
@@ -76,6 +76,7 @@ void fill(wire_command::Builder b, const directive& c) {
   if (c.boot) w.setBoot(c.boot->value);
   w.setTicket(c.ticket);
 }
+void fill(wire_command::Builder b, const directive& c) { fill_directive(b.initDirective(), c); }
 void fill(wire_command::Builder b, const cleanup& c) {
   auto w = b.initCleanup();
   w.setResource(c.resource.text);
@@ -207,6 +208,13 @@ void fill(wire_command::Builder b, const lease& c) {
 }
 void fill(wire_command::Builder b, const attributes& c) {
   auto list = b.initAttributes(list_size(c.items));
+  for (unsigned i = 0; i < list.size(); ++i) fill_attribute(list[i], c.items[i]);
+}
+void fill(wire_command::Builder b, const secret_copies& c) {
+  auto w = b.initSecretCopies();
+  w.setConfiguration(c.configuration.value);
+  w.setSource(c.source.value);
+  auto list = w.initItems(list_size(c.items));
   for (unsigned i = 0; i < list.size(); ++i) fill_attribute(list[i], c.items[i]);
 }
 void fill(wire_command::Builder b, const notice_begun& c) {
@@ -351,6 +359,7 @@ report_item item_from(wire::command::ReportItem::Reader r) {
 config_set config_set_from(wire::command::ConfigSet::Reader r) {
   config_set c{log_index{r.getReplaces()}, config::cluster_from(r.getConfiguration()),
                text_from(r.getNote(), max_note, "note")};
+  c.restored = restored_from(r.getRestored());
   bounded(r.getReloadable().size(), config::max_resources, "reloadable resources");
   for (auto name : r.getReloadable()) c.reloadable.push_back(name_from<resource_name>(name, "resource"));
   return c;
@@ -462,6 +471,9 @@ body body_from(wire_command::Reader r) {
   case wire_command::LEVEL_SET: return level_set{r.getLevelSet()};
   case wire_command::TICK: return tick{};
   case wire_command::ATTRIBUTES: return attributes_from(r.getAttributes());
+  case wire_command::SECRET_COPIES:
+    return secret_copies{log_index{r.getSecretCopies().getConfiguration()}, log_index{r.getSecretCopies().getSource()},
+                         attributes_from(r.getSecretCopies().getItems()).items};
   case wire_command::NOTICE_BEGUN: return notice_from(r.getNoticeBegun());
   case wire_command::NOTICE_TURNED: return turned_from(r.getNoticeTurned());
   case wire_command::VOTERS_ELECTED: return voters_from(r.getVotersElected());
@@ -480,6 +492,22 @@ body body_from(wire_command::Reader r) {
 }
 
 } // namespace
+
+void fill_restored(wire::command::RestoredState::Builder w, const restored_state& c) {
+  auto directives = w.initDirectives(list_size(c.directives));
+  for (unsigned i = 0; i < directives.size(); ++i) fill_directive(directives[i], c.directives[i]);
+  auto items = w.initAttributes(list_size(c.attributes));
+  for (unsigned i = 0; i < items.size(); ++i) fill_attribute(items[i], c.attributes[i]);
+}
+
+restored_state restored_from(wire::command::RestoredState::Reader r) {
+  restored_state out;
+  bounded(r.getDirectives().size(), max_restored_items, "directives");
+  bounded(r.getAttributes().size(), max_restored_items, "attributes");
+  for (auto each : r.getDirectives()) out.directives.push_back(directive_from(each));
+  for (auto each : r.getAttributes()) out.attributes.push_back(attribute_from(each));
+  return out;
+}
 
 byte_buffer encode(const command& c) {
   if (!has(c.from.level, feature::typed_schema)) return legacy::encode(c);
@@ -504,6 +532,7 @@ bool can_encode(const body& what, std::uint32_t level) {
   if (std::holds_alternative<evacuation>(what)) return has(level, feature::evacuation);
   if (const auto* r = std::get_if<report>(&what); r && !has(level, feature::reload_agent))
     return std::ranges::none_of(r->items, [](auto& item) { return std::holds_alternative<reloaded>(item); });
+  if (std::holds_alternative<secret_copies>(what)) return has(level, feature::secret_copies);
   // Other commands lose only details for people, such as call_details. They must never be held back for that.
   if (has(level, feature::typed_schema) || !std::holds_alternative<config_set>(what)) return true;
   auto back = legacy::decode(legacy::encode({{.level = level}, what}));

@@ -72,3 +72,10 @@ inline command::planned planned_from(wire::command::Planned::Reader r) {
 }
 
 } // namespace troupe
+
+namespace troupe::command {
+
+void fill_restored(wire::command::RestoredState::Builder w, const restored_state& c);
+restored_state restored_from(wire::command::RestoredState::Reader r);
+
+} // namespace troupe::command

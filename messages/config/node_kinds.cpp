@@ -2,6 +2,7 @@
 
 #include "messages/config/condition.hpp"
 #include "messages/config/sites.hpp"
+#include "messages/config/trust.hpp"
 
 #include <algorithm>
 
@@ -84,16 +85,28 @@ static bool depends_on_time(const condition& c) {
          std::ranges::any_of(c.parts, depends_on_time);
 }
 
-static bool assigns(const location& l, const node& n) {
-  if (l.weight < score{} || l.promoted || !l.score_of.empty()) return false;
+static const std::string* static_value(const node& n, const std::string& name) {
+  if (name == node_itself || name == "#uname") return &n.name.text;
+  if (name == "#kind") return &kind_name(n);
+  return configured_attribute(n, name);
+}
+
+bool applies_as_configured(const location& l, const node& n) {
   if (!l.node.empty()) return l.node == n.name;
-  auto configured = [&](const std::string& name) -> const std::string* {
-    if (name == node_itself || name == "#uname") return &n.name.text;
-    if (name == "#kind") return &kind_name(n);
-    return configured_attribute(n, name);
-  };
+  auto configured = [&](const std::string& name) { return static_value(n, name); };
   auto where = read_condition(l.where);
   return where && !depends_on_time(*where) && holds(*where, {configured, {}});
+}
+
+bool needs_run_time_attribute(const location& l, const node& n) {
+  auto is_missing = [&](const std::string& name) { return static_value(n, name) == nullptr; };
+  if (!l.score_of.empty() && is_missing(l.score_of)) return true;
+  auto where = read_condition(l.where);
+  return where && std::ranges::any_of(attributes_in(*where), is_missing);
+}
+
+bool assigns(const location& l, const node& n) {
+  return l.weight >= score{} && !l.promoted && l.score_of.empty() && applies_as_configured(l, n);
 }
 
 std::set<resource_name> unassigned_on(const cluster& c, const node& n) {
@@ -113,7 +126,10 @@ std::set<resource_name> unassigned_on(const cluster& c, const node& n) {
 
 std::set<resource_name> never_on(const cluster& c, const node_name& name) {
   std::set<resource_name> out;
-  if (const auto* self = find_node(c, name)) out = unassigned_on(c, *self);
+  if (const auto* self = find_node(c, name)) {
+    out = unassigned_on(c, *self);
+    out.merge(withheld_from(c, *self));
+  }
   for (const auto& l : c.locations) {
     if (l.look || !l.weight.must_not() || l.promoted || !is_always_of(l, name)) continue;
     auto named = std::ranges::find_if(c.groups, [&](const group& g) { return g.name.text == l.what; });

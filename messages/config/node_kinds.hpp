@@ -36,11 +36,15 @@ bool goes_by_names(const location& l);
 bool is_always_of(const location& l, const node_name& node);
 // The value of `#kind` in a condition, in Pacemaker's words.
 const std::string& kind_name(const node& n);
+// Whether the location applies to the node at all times, judged only by its configured attributes.
+bool applies_as_configured(const location& l, const node& n);
+bool needs_run_time_attribute(const location& l, const node& n);
+bool assigns(const location& l, const node& n); // it applies as configured, and its score is not negative
 // The resources that no location assigns to an opt-in node. Empty for other nodes. Only the configuration decides,
 // never the time or an attribute that is set at run time: a probe must precede any change of the answer.
 std::set<resource_name> unassigned_on(const cluster& c, const node& n);
 // The resources that are neither probed nor started on the node: the unassigned ones, those banned with
-// `look = false`, and on a guest the machines of guests.
+// `look = false`, those whose secrets are withheld (trust.hpp), and on a guest the machines of guests.
 std::set<resource_name> never_on(const cluster& c, const node_name& name);
 
 } // namespace troupe::config

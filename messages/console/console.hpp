@@ -80,6 +80,7 @@ struct ask_plan { // what would be done; what if
   std::vector<resource_name> reloadable{}; // as in command::config_set
   std::vector<std::string> failing_sites{}; // each is lost with its nodes and fence devices
   bool after_maintenance = false; // as if the maintenance of the whole cluster had ended
+  command::restored_state restored{}; // with `configuration`
   bool operator==(const ask_plan&) const = default;
 };
 struct ask_attribute { // from agents, through their commands
@@ -100,6 +101,15 @@ struct ask_evacuations { // answered with evacuation_list
 };
 struct ask_versions { // the configurations that are kept; answered with version_list
   bool operator==(const ask_versions&) const = default;
+};
+struct ask_backup { // answered with backup_data
+  bool operator==(const ask_backup&) const = default;
+};
+struct reseal { // a secret that is sealed for this node; answered with attribute_value, unset if it cannot be opened
+  std::string name{};
+  std::string sealed{};
+  public_key recipient{};
+  bool operator==(const reseal&) const = default;
 };
 struct note_attribute { // answered with `noted` when it stands in the log, or will
   command::attribute_item what{};
@@ -130,13 +140,14 @@ struct watch {
 };
 using request = std::variant<ask_status, ask_actors, ask_history, init, order, fence, ask_why, ask_plan, ask_attribute,
                              note_attribute, ask_attributes, ask_config, leave, ask_versions, ask_node, watch,
-                             ask_evacuations>;
+                             ask_evacuations, ask_backup, reseal>;
 
 // So long the caller waits, as it says itself. An order whose time is over is void, and the caller is told so; before it
 // is, it may hear `waiting`. 0: it does not say, and waits until it hangs up.
 struct call {
   request what{};
   std::chrono::milliseconds wait{};
+  bool read_only = false; // the caller publishes the answer: mask it as for a read-only user
   bool operator==(const call&) const = default;
 };
 
@@ -264,6 +275,7 @@ struct member_line {
   bool always_fence = false;
   bool boot_is_dead = false; // fenced, also after a graceful shutdown
   std::string site{};
+  bool restricted = false;
   bool operator==(const member_line&) const = default;
 };
 struct voter_line {
@@ -568,6 +580,15 @@ struct evacuation_list {
   std::vector<command::evacuation> items{}; // by node
   bool operator==(const evacuation_list&) const = default;
 };
+struct backup_data { // as of one log entry
+  log_index version{}; // of the configuration
+  config::cluster configuration{};
+  command::restored_state of_operators{};           // lasting directives, with dates, and permanent attributes
+  std::vector<command::attribute_item> of_agents{}; // permanent attributes that an agent wrote last
+  std::vector<command::attribute_item> secrets{};   // the sealed copies on unrestricted nodes
+  std::vector<std::string> granted_tickets{};
+  bool operator==(const backup_data&) const = default;
+};
 struct version_list {
   std::vector<version_line> versions{}; // newest first
   std::uint64_t left_out = 0;           // lines of changes
@@ -583,7 +604,7 @@ struct waiting {
 
 using answer = std::variant<failed, formed, ordered, actor_list, event_list, node_status, explanation, plan_answer,
                             attribute_value, noted, attribute_list, config_answer, waiting, node_facts, version_list,
-                            evacuation_list>;
+                            evacuation_list, backup_data>;
 
 // What it costs the cluster when this voter goes, in a sentence; empty: no majority hangs on it, or there is none
 // anyway. `here`: who is heard now.

@@ -21,7 +21,7 @@ static void write(capnp::DynamicStruct::Builder out, const Said& said) {
 template <class Said>
 static Said read(capnp::DynamicStruct::Reader in) {
   Said said;
-  wire_fields w(in, {.text = max_shown, .list = max_rows});
+  wire_fields w(in, {.text = max_shown, .list = max_rows, .escapes = std::is_same_v<Said, answer>});
   fields(w, said);
   return said;
 }
@@ -36,10 +36,11 @@ static bool needs_canonical_encoding(const request& r) {
   return plan && plan->configuration && !config::can_encode(*plan->configuration, last_legacy_level);
 }
 
-byte_buffer encode(const request& r, std::chrono::milliseconds wait) {
+byte_buffer encode(const request& r, std::chrono::milliseconds wait, bool read_only) {
   return encode_message<wire::console::Request>([&](wire::console::Request::Builder out) {
     out.setProtocol(needs_canonical_encoding(r) ? canonical_protocol : protocol);
     out.setWait(static_cast<std::uint32_t>(wait.count()));
+    out.setReadOnly(read_only);
     write(out, r);
   });
 }
@@ -53,7 +54,7 @@ result<call> decode_request(byte_view bytes) {
     if (in.getProtocol() != protocol && in.getProtocol() != canonical_protocol)
       throw malformed{"the daemon speaks protocol " + std::to_string(protocol) + ", the command " +
                       std::to_string(in.getProtocol()) + "; use the same version for both"};
-    return call{read<request>(in), std::chrono::milliseconds{in.getWait()}};
+    return call{read<request>(in), std::chrono::milliseconds{in.getWait()}, in.getReadOnly()};
   });
 }
 result<answer> decode_answer(byte_view bytes) {

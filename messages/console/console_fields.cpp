@@ -77,6 +77,12 @@ static void fields(wire_fields& w, command::attribute_item& x) {
   else
     fill_attribute(w.out<wire::command::AttributeItem>(), x);
 }
+static void fields(wire_fields& w, command::restored_state& x) {
+  if (w.reads())
+    x = command::restored_from(w.in<wire::command::RestoredState>());
+  else
+    command::fill_restored(w.out<wire::command::RestoredState>(), x);
+}
 static void fields(wire_fields& w, command::placement& x) {
   w("node", x.node);
   w("ordinal", x.ordinal);
@@ -104,6 +110,7 @@ static void fields(wire_fields& w, ask_plan& x) {
   w("failingSites", x.failing_sites, config::max_nodes);
   w("standby", x.standby, config::max_nodes);
   w("afterMaintenance", x.after_maintenance);
+  w("restored", x.restored);
   w("reloadable", x.reloadable, config::max_resources);
 }
 static void fields(wire_fields& w, ask_node& x) {
@@ -111,6 +118,11 @@ static void fields(wire_fields& w, ask_node& x) {
   w("about", x.what);
   w("subject", x.subject, max_subject);
   w("since", x.since);
+}
+static void fields(wire_fields& w, reseal& x) {
+  w("name", x.name, command::max_attribute_name);
+  w("sealed", x.sealed, command::max_attribute_value);
+  w("recipient", x.recipient);
 }
 static void fields(wire_fields& w, ask_attribute& x) {
   command::attribute_item item{x.node, x.lasts, x.name, std::nullopt};
@@ -130,6 +142,12 @@ static bool is(wire_fields& w, ask_attributes&) {
 }
 static bool is(wire_fields& w, ask_evacuations&) {
   return w.member("evacuations");
+}
+static bool is(wire_fields& w, ask_backup&) {
+  return w.member("backup");
+}
+static bool is(wire_fields& w, reseal& x) {
+  return w.member("reseal", x);
 }
 static bool is(wire_fields& w, ask_versions&) {
   return w.member("versions");
@@ -265,6 +283,7 @@ static void fields(wire_fields& w, member_line& x) {
   w("cutFrom", x.cut_from);
   w("alwaysFence", x.always_fence);
   w("bootIsDead", x.boot_is_dead);
+  w("restricted", x.restricted);
   w("site", x.site, config::max_name);
 }
 static void fields(wire_fields& w, voter_line& x) {
@@ -577,7 +596,7 @@ static void fields(wire_fields& w, output_line& x) {
   w("call", x.call, max_said);
   w("age", x.age);
   w("exitCode", x.exit_code);
-  w("text", x.text, max_said);
+  w.lines("text", x.text, max_said);
 }
 static void fields(wire_fields& w, device_line& x) {
   std::uint8_t health = !x.good ? 0 : (*x.good ? 1 : 2);
@@ -603,6 +622,7 @@ static void fields(wire_fields& w, node_facts& x) {
 // --- answers ---
 
 static void fields(wire_fields& w, attribute_value& x) {
+  w.verbatim();
   w.maybe("hasValue", "value", x.value, command::max_attribute_value);
   if (std::string none; !x.value) w("value", none);
 }
@@ -610,13 +630,23 @@ static void fields(wire_fields& w, attribute_list& x) {
   w("items", x.items);
   w("leftOut", x.left_out);
 }
+static void fields(wire_fields& w, backup_data& x) {
+  w("version", x.version);
+  w("configuration", x.configuration);
+  w("ofOperators", x.of_operators);
+  w("ofAgents", x.of_agents, command::max_restored_items);
+  w("secrets", x.secrets, command::max_restored_items);
+  w("grantedTickets", x.granted_tickets);
+}
 static void fields(wire_fields& w, waiting& x) {
   w("unled", x.unled);
   w("left", x.left);
 }
 
 static bool is(wire_fields& w, failed& x) {
-  return w.member("failed", x.why, max_said);
+  if (!w.member("failed", x.why, max_said)) return false;
+  if (w.reads()) w.lines("failed", x.why, max_said);
+  return true;
 }
 static bool is(wire_fields& w, formed& x) {
   return w.member("formed", x.lineage);
@@ -652,6 +682,9 @@ static bool is(wire_fields& w, attribute_list& x) {
 }
 static bool is(wire_fields& w, config_answer& x) {
   return w.member("config", x);
+}
+static bool is(wire_fields& w, backup_data& x) {
+  return w.member("backup", x);
 }
 static bool is(wire_fields& w, waiting& x) {
   return w.member("waiting", x);

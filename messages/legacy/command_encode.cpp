@@ -218,6 +218,10 @@ void fill(wire_command::Builder b, const Body& c) {
   fill(b, compat::stored_form(c));
 }
 
+void fill(wire_command::Builder, const secret_copies&) {
+  TROUPE_ASSERT(false, "copying a secret needs feature::secret_copies");
+}
+
 void fill(wire_command::Builder, const evacuation&) {
   TROUPE_ASSERT(false, "an evacuation needs feature::evacuation");
 }

@@ -76,6 +76,7 @@ struct Command {
     forkReport @33 :ForkReport;
     alertProgress @34 :AlertProgress;
     evacuation @35 :Evacuation;
+    secretCopies @36 :SecretCopies;
   }
 }
 
@@ -124,6 +125,7 @@ struct ConfigSet {
   configuration @1 :Config.Cluster;
   note @2 :Text;
   reloadable @3 :List(Text);
+  restored @4 :RestoredState;
 }
 
 struct Directive {
@@ -238,6 +240,17 @@ struct AttributeItem {
   name @2 :Text;
   isGone @3 :Bool;
   value @4 :Text;
+}
+
+struct SecretCopies {
+  configuration @0 :UInt64;
+  source @1 :UInt64;
+  items @2 :List(AttributeItem);
+}
+
+struct RestoredState {
+  directives @0 :List(Directive);
+  attributes @1 :List(AttributeItem);
 }
 
 struct Planned {

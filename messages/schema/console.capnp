@@ -28,11 +28,14 @@ struct Request @0xc3a58e2f70d1964b {
     watchCluster @18 :Void;
     watchNode @19 :NodeQuestion;
     evacuations @23 :Void;
+    backup @24 :Void;
+    reseal @25 :Reseal;
   }
   wait @13 :UInt32;         # milliseconds; 0: it does not say
   unlessNeeded @20 :Bool;   # of leave
   settled @21 :Bool;        # of plan
   withSurvival @22 :Bool;
+  readOnly @26 :Bool;
 }
 
 struct NodeQuestion @0xb8a4e153e69ef4c0 {
@@ -50,6 +53,22 @@ struct PlanQuestion @0xa70c4e3d95e186ab {
   reloadable @4 :List(Text);
   failingSites @5 :List(Text);
   afterMaintenance @6 :Bool;
+  restored @7 :Command.RestoredState;
+}
+
+struct Reseal {
+  name @0 :Text;
+  sealed @1 :Text;
+  recipient @2 :Data;
+}
+
+struct BackupData {
+  version @0 :UInt64;
+  configuration @1 :AnyPointer; # see config::embed_compatible()
+  ofOperators @2 :Command.RestoredState;
+  ofAgents @3 :List(Command.AttributeItem);
+  secrets @4 :List(Command.AttributeItem);
+  grantedTickets @5 :List(Text);
 }
 
 struct Fence @0x96fb3d2c84d0759a {
@@ -122,6 +141,7 @@ struct Member @0xf6d8b152a304c97e {
   alwaysFence @17 :Bool;
   bootIsDead @18 :Bool;
   site @19 :Text;
+  restricted @20 :Bool;
 }
 
 struct Voter @0x87e9c263b415da8f {
@@ -549,5 +569,6 @@ struct Answer @0xb1836c0d5ebf7429 {
       changesLeftOut @19 :UInt64;
     }
     evacuations @20 :List(Command.Evacuation);
+    backup @21 :BackupData;
   }
 }

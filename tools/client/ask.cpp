@@ -125,7 +125,7 @@ int fail(const std::string& why) {
 told ask(const talk_options& o, const console::request& r) {
   link_detail::connection c;
   if (auto wrong = c.open(o.socket, o.wait); !wrong.empty()) return link_detail::unreachable_at(o.socket, wrong);
-  auto bytes = console::encode(r, std::chrono::seconds{o.wait});
+  auto bytes = console::encode(r, std::chrono::seconds{o.wait}, o.read_only);
   if (bytes.size() > console::max_request) return no_answer{bad, "the request is too large for the daemon"};
   // It was there, and hung up before it heard anything.
   if (!c.write(console::frame(bytes)))

@@ -18,6 +18,7 @@ struct talk_options {
   std::string socket; // from node.toml, `control`
   unsigned wait = 30; // seconds for the answer
   bool json = false;
+  bool read_only = false; // see console::call
 };
 
 struct no_answer {

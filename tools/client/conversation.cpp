@@ -37,12 +37,12 @@ bool write_all(int fd, byte_view bytes) {
 
 } // namespace conversation_detail
 
-std::string conversation::open(const std::string& socket, const console::request& r) {
+std::string conversation::open(const std::string& socket, const console::request& r, bool read_only) {
   close();
   reader_ = console::frame_reader{console::max_answer};
   fd_ = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
   auto why = conversation_detail::reach(fd_, socket);
-  if (why.empty() && !conversation_detail::write_all(fd_, console::frame(console::encode(r))))
+  if (why.empty() && !conversation_detail::write_all(fd_, console::frame(console::encode(r, {}, read_only))))
     why = std::strerror(errno);
   if (const auto* w = std::get_if<console::watch>(&r); w != nullptr && !w->node) silence_.emplace(env::posix_now());
   if (why.empty()) return {};

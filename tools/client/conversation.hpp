@@ -17,7 +17,7 @@ public:
   conversation(const conversation&) = delete;
   conversation& operator=(const conversation&) = delete;
 
-  std::string open(const std::string& socket, const console::request& r); // empty, or why not
+  std::string open(const std::string& socket, const console::request& r, bool read_only = false); // empty, or why not
   void close();
   [[nodiscard]] bool is_open() const { return fd_ >= 0; }
   [[nodiscard]] int fd() const { return fd_; } // readable: call read()

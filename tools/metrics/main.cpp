@@ -22,12 +22,16 @@ namespace troupe::metrics {
 namespace {
 
 constexpr unsigned patience = 3; // seconds for each question: Prometheus gives up after ten
+// A connection occupies a thread of the HTTP library until it has sent its request.
+constexpr const char* max_connections = "256";
+constexpr const char* request_timeout_ms = "2000";
 
 template <class Wanted>
 std::optional<Wanted> asked(const std::string& socket, const console::request& what) {
   cli::talk_options o;
   o.socket = socket;
   o.wait = patience;
+  o.read_only = true;
   auto heard = cli::ask(o, what);
   const auto* answer = std::get_if<console::answer>(&heard);
   const auto* wanted = answer == nullptr ? nullptr : std::get_if<Wanted>(answer);
@@ -78,7 +82,8 @@ int serve(const std::string& listen, const std::string& socket) {
   std::signal(SIGPIPE, SIG_IGN); // a daemon that goes while it is asked, a reader that has waited long enough
   auto all = std::make_shared<node_metrics>(socket);
   try {
-    prometheus::Exposer exposer(listen);
+    prometheus::Exposer exposer(std::vector<std::string>{"listening_ports", listen, "num_threads", max_connections,
+                                                         "request_timeout_ms", request_timeout_ms});
     exposer.RegisterCollectable(all);
     for (auto port : exposer.GetListeningPorts()) std::fprintf(stderr, "troupe-metrics: listening on port %d\n", port);
     int which = 0;

@@ -1,6 +1,7 @@
 #include "tools/troupe/daemon_link.hpp"
 
 #include "conf/node_file.hpp"
+#include "messages/types/printable.hpp"
 #include "tools/client/conversation.hpp"
 #include "tools/client/views/refusal_text.hpp"
 
@@ -67,7 +68,7 @@ int give_request(const talk_options& o, const console::request& r, const std::st
 }
 
 void print(const nlohmann::ordered_json& value) {
-  std::printf("%s\n", value.dump(2, ' ', false, nlohmann::json::error_handler_t::replace).c_str());
+  std::printf("%s\n", printable_json(value.dump(2, ' ', false, nlohmann::json::error_handler_t::replace)).c_str());
 }
 
 std::string ordered(const talk_options& o, const console::request& r) {

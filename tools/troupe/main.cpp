@@ -1,4 +1,5 @@
 // The `troupe` command. Everything it can do is listed in commands.hpp.
+#include "agents/alert/run_as.hpp"
 #include "conf/toml/nearest.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -43,6 +44,7 @@ static int bad_usage(const std::string& why, int argc, char** argv) {
 } // namespace troupe::cli
 
 int main(int argc, char** argv) {
+  troupe::agents::alert::run_as_user_if_requested(argc, argv);
   using namespace troupe::cli;
   CLI::App app("Manage a Troupe high-availability cluster", "troupe");
   app.set_version_flag("--version", "troupe " TROUPE_VERSION, "Print the version and exit");

@@ -10,6 +10,7 @@ namespace troupe::daemon {
 void keyring::follow(const cluster::applied_command& c) {
   bool goes_on = c.lineage == lineage_ && c.index == last_.next();
   bool concerns_us = c.what != nullptr && (std::holds_alternative<command::attributes>(c.what->what) ||
+                                           std::holds_alternative<command::secret_copies>(c.what->what) ||
                                            std::holds_alternative<command::config_set>(c.what->what));
   lineage_ = c.lineage;
   last_ = c.index;

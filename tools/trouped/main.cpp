@@ -3,6 +3,7 @@
 // Exit status: 0 ended in order, as asked; 1 could not start, or gave up (its log says why; whoever started it may
 // start it again); 2 the command line or the configuration is wrong: starting it again changes nothing.
 #include "actors/env/posix_log.hpp"
+#include "agents/alert/run_as.hpp"
 #include "tools/client/manual/man_page.hpp"
 #include "tools/trouped/daemon.hpp"
 
@@ -49,6 +50,7 @@ static int write_manual(const CLI::App& app) {
 } // namespace troupe::daemon
 
 int main(int argc, char** argv) {
+  troupe::agents::alert::run_as_user_if_requested(argc, argv);
   using namespace troupe::daemon;
   CLI::App app("The Troupe cluster daemon",
                "trouped");

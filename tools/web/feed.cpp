@@ -37,11 +37,11 @@ bool feed::ask(const std::string& socket, log_index newest) {
   if (std::exchange(rests_, false)) return false; // it hung up a moment ago, and may again
   if (std::holds_alternative<console::ask_why>(what_)) {
     if (newest.value == 0 || newest == explained_) return true;
-    if (!talk_.open(socket, request_of(what_)).empty()) return false;
+    if (!talk_.open(socket, request_of(what_), /*read_only=*/true).empty()) return false;
     explained_ = newest;
     return true;
   }
-  auto trouble = talk_.open(socket, request_of(what_));
+  auto trouble = talk_.open(socket, request_of(what_), /*read_only=*/true);
   if (trouble.empty()) { // it may be another cluster by now, whose history begins anew
     known_.events.clear();
     if (is_of_cluster()) tell(event_text("events", events_json({}, true)));

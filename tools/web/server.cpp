@@ -20,7 +20,8 @@ constexpr const char* headers = "Content-Security-Policy: default-src 'none'; sc
                                 "Cross-Origin-Resource-Policy: same-origin\r\n"
                                 "Cache-Control: no-cache\r\n"
                                 "Connection: close\r\n";
-constexpr std::chrono::seconds heartbeat{3}; // the page knows by it that it still hears us
+constexpr std::chrono::seconds heartbeat{3};         // the page knows by it that it still hears us
+constexpr std::size_t max_waiting_connections = 256; // each occupies a thread until it has sent its request
 
 const char* or_empty(const char* text) {
   return text == nullptr ? "" : text;
@@ -86,13 +87,13 @@ struct server_calls {
 server::server(const server_options& o, hub& pages)
   : pages_(pages)
   , names_(o.names) {
-  auto threads = std::to_string(max_viewers + 8); // a page keeps one as long as it is open
+  auto threads = std::to_string(max_viewers + max_waiting_connections); // a page keeps one as long as it is open
   const std::array<const char*, 11> options{"listening_ports",
                                             o.listen.c_str(),
                                             "num_threads",
                                             threads.c_str(),
                                             "request_timeout_ms",
-                                            "10000",
+                                            "3000",
                                             "enable_keep_alive",
                                             "no",
                                             "tcp_nodelay",

@@ -17,6 +17,9 @@ void dates_to_cluster_time(command::command& c, stamp ours, stamp cluster_time) 
   auto theirs = c.from.at == stamp{} ? ours : c.from.at;
   auto turn = [&](stamp& date) { date = from_date(date, theirs, cluster_time); };
   if (auto* d = std::get_if<command::directive>(&c.what); d && d->expires) turn(*d->expires);
+  if (auto* set = std::get_if<command::config_set>(&c.what))
+    for (auto& d : set->restored.directives)
+      if (d.expires) turn(*d.expires);
   if (auto* d = std::get_if<command::detach>(&c.what)) turn(d->until);
 }
 

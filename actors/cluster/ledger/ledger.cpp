@@ -5,6 +5,7 @@
 #include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/cluster/ledger/status_view.hpp"
 #include "actors/cluster/record_text.hpp"
+#include "actors/cluster/trust/restrictions.hpp"
 #include "actors/history/messages.hpp"
 #include "messages/command/command_codec.hpp"
 
@@ -16,6 +17,10 @@ void answer(ledger_actor* self, client_id client, std::uint64_t sequence, const 
   auto& state = self->state;
   auto number = state.desk->answered(client, sequence);
   if (!number) return;
+  if (state.copying == number) {
+    state.copying.reset();
+    if (what.refused == refusal::none || what.refused == refusal::stale_if) state.secrets->recheck();
+  }
   auto promise = state.waiting.extract(*number);
   if (!promise.empty()) promise.mapped().deliver(told_outcome{what});
 }
@@ -43,11 +48,26 @@ static void deliver_due(ledger_actor* self) {
   }
 }
 
+static client_id fresh_client(ledger_actor* self) {
+  return client_id_of(self->state.set.self, self->state.env->entropy.number());
+}
+
+static void copy_secrets(ledger_actor* self) {
+  auto& state = self->state;
+  if (state.copying || state.leader.empty() || state.slot < state.newest || !state.halted.empty()) return;
+  auto copies = state.secrets->next(state.content);
+  if (!copies) return;
+  command::provenance from{.why = reason::configuration_changed, .by = {state.set.self}};
+  state.copying = state.desk->submit("secrets", {std::move(from), std::move(*copies)}, fresh_client(self), {});
+  if (!state.copying) state.secrets->recheck();
+}
+
 void go_on(ledger_actor* self) {
   auto& state = self->state;
   state.alarm.set(self, watch_calendars(self));
   void_orders(self, state.desk->expire(env::now_of(self), name_when_lapsed(state.content)));
   propose_what_is_due(self);
+  copy_secrets(self);
   deliver_due(self);
   propose_proof(self);
   state.alarm.set(self, state.desk->next_deadline());
@@ -77,7 +97,7 @@ static void take_in(ledger_actor* self, submit& s, caf::response_promise promise
     return promise.deliver(caf::make_error(caf::sec::runtime_error, why));
   std::optional<instant> until;
   if (s.patience) until = env::now_of(self) + *s.patience;
-  auto number = state.desk->submit(s.lane, std::move(s.what), client_id{state.env->entropy.number() | 1}, until);
+  auto number = state.desk->submit(s.lane, std::move(s.what), fresh_client(self), until);
   if (number) state.waiting.emplace(*number, std::move(promise));
   else promise.deliver(caf::make_error(caf::sec::runtime_error, "too many requests are queued. Try again later."));
 }
@@ -95,6 +115,7 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
   note_time(self);
   state.desk = std::make_unique<front_desk>(conf::timers_of(set.formed.configuration).forward_retry);
   state.to_log = std::make_unique<proposer>(set.batch_bytes);
+  state.secrets.emplace(set.self, conf::identity(set.identity_seed));
   state.set = std::move(set);
   self->send(state.set.links, links::subscribe{transport::message_kind::cluster, caf::actor_cast<caf::actor>(self)});
   self->send(state.set.links, links::watch_streams{caf::actor_cast<caf::actor>(self)});
@@ -123,6 +144,9 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
       [=](const close_lane& c) {
         void_orders(self, self->state.desk->close(c.lane, name_when_lapsed(self->state.content)));
         then();
+      },
+      [=](const reseal_secret& r) {
+        return resealed_secret{self->state.secrets->reseal(r.what.name, r.what.sealed, r.what.recipient)};
       },
       [=](ask_cluster) {
         auto told = status_of(self->state.content);

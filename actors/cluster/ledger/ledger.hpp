@@ -18,6 +18,7 @@
 #include "actors/cluster/rules/plants.hpp"
 #include "actors/cluster/ledger/proposer.hpp"
 #include "actors/cluster/ledger/wishes.hpp"
+#include "actors/cluster/trust/secret_holders.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/env/env.hpp"
@@ -29,6 +30,7 @@ namespace troupe::cluster {
 struct ledger_settings {
   node_name self;
   genesis formed;
+  std::array<std::byte, 32> identity_seed{};
   std::size_t batch_bytes = consensus::options{}.max_batch_bytes; // the replica's own
   caf::actor root;       // told of our own standing
   caf::actor replica;
@@ -73,6 +75,8 @@ struct ledger_state {
   std::unique_ptr<front_desk> desk;
   std::map<ticket, caf::response_promise> waiting;
   std::vector<watcher> watchers;
+  std::optional<secret_holders> secrets;
+  std::optional<ticket> copying; // a secret_copies command at the desk
 
   // on the leader
   bool leads = false;

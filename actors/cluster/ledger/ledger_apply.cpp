@@ -143,6 +143,7 @@ static bool apply_one(ledger_actor* self, const byte_buffer& bytes, slot_effects
   if (!done.bug.empty()) tell_bug(self, at, done.bug);
   note_time(self);
   for (auto& key : done.touched) {
+    state.secrets->touched(state.content, key);
     if (auto* m = std::get_if<member_key>(&key)) of.own_changed |= m->node == state.set.self;
     if (auto* d = std::get_if<directive_key>(&key)) of.own_changed |= d->kind == command::directive_kind::shutdown;
     of.configuration_changed |= std::holds_alternative<configuration_key>(key);
@@ -233,6 +234,7 @@ void replace(ledger_actor* self, const consensus::replace_state& r) {
   if (!read) return halt(self, state.content.index().next(), read.error().text);
   state.content = std::move(*read);
   state.derived = {};
+  state.secrets->recheck();
   note_time(self);
   state.slot = r.slot;
   state.newest = std::max(state.newest, r.newest);

@@ -1,6 +1,9 @@
 // The ledger on the leader: commands of the whole cluster into batches, and what time makes due.
 #include "actors/cluster/ledger/ledger_parts.hpp"
+#include "actors/cluster/trust/restrictions.hpp"
+#include "actors/history/describe.hpp"
 #include "messages/command/command_codec.hpp"
+#include "messages/config/trust.hpp"
 
 #include <fmt/format.h>
 
@@ -106,6 +109,7 @@ static void pass_on(ledger_actor* self, const links::delivered& d) {
 // Who votes may lead, and could propose whatever he wants: nothing is given away by letting him bring what others say.
 static bool may_speak_for_others(const state& s, const node_name& node) {
   auto& voters = s.constitution().voters;
+  if (config::is_restricted(s.config().value, node)) return false; // it cannot lead
   return s.has(feature::command_relay) && std::ranges::find(voters, node, &voter::node) != voters.end();
 }
 
@@ -133,6 +137,11 @@ void forwarded(ledger_actor* self, const links::delivered& d) {
   if (read->from.by.node != d.from && !may_speak_for_others(state.content, d.from))
     return refuse("it names another node as its sender");
   if (std::holds_alternative<command::voters_elected>(read->what)) return refuse("only the leader may change the voters");
+  if (config::is_restricted(state.content.config().value, read->from.by.node)) {
+    if (!owns_client_id(read->from.by.node, read->from.client)) return refuse("it uses the client id of another node");
+    if (!only_concerns_author(state.content, *read))
+      read->what = command::denied{console::cut(history::describe(read->what), command::max_note)};
+  }
   add_to_batch(self, std::move(*read));
 }
 

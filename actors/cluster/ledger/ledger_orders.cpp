@@ -17,6 +17,7 @@ static std::pair<feature, std::string> feature_needed(const command::body& what)
     return {feature::fence_and_shutdown_requests, "this request"};
   auto* c = std::get_if<command::config_set>(&what);
   if (!c) return {feature::base, {}};
+  if (c->restored != command::restored_state{}) return {feature::restore, "`troupe restore`"};
   auto keys = conf::required_level(c->configuration);
   if (!c->note.empty() && keys.needs < feature::configuration_versions)
     return {feature::configuration_versions, "a change message (-m)"};

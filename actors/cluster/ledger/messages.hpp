@@ -25,6 +25,13 @@ struct close_lane {
   std::string lane;
 };
 
+struct reseal_secret { // answered with resealed_secret
+  console::reseal what;
+};
+struct resealed_secret {
+  std::optional<std::string> sealed;
+};
+
 struct ask_cluster {}; // answered with console::cluster_status
 struct ask_state {};   // answered with state_is: a copy, for questions that take long
 
@@ -107,3 +114,5 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::leader_is)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::cluster_status)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::standing_of_node)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::ledger_halted)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::reseal_secret)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::resealed_secret)

@@ -42,6 +42,7 @@ console::member_line line_of(const state& s, const member_key& key, const member
     out.witness = n->witness;
     out.light = n->light;
     out.site = n->site;
+    out.restricted = n->restricted;
     out.runs_in = n->runs_in;
     out.always_fence = n->is_always_fenced();
   }

@@ -86,6 +86,11 @@ void effect(transaction& t, const provenance& from, const command::fork_report& 
 void effect(transaction& t, const provenance& from, const command::alert_progress& c);
 
 // rules_evacuation.cpp
+refusal check(const state& s, const provenance& from, const command::secret_copies& c);
+void effect(transaction& t, const provenance& from, const command::secret_copies& c);
+void forget_secrets(transaction& t, const node_name& node);
+refusal check_restored(const state& s, const provenance& from, const command::config_set& c);
+void install_restored(transaction& t, const provenance& from, const command::restored_state& restored);
 refusal check(const state& s, const provenance& from, const command::evacuation& c);
 void effect(transaction& t, const provenance& from, const command::evacuation& c);
 void request_evacuation(transaction& t, const node_name& node, config::proof_kind method); // its present boot is fenced

@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "messages/config/secret_reference.hpp"
 
 namespace troupe::cluster::rules {
 
@@ -43,6 +44,28 @@ refusal check(const state& s, const provenance&, const command::attributes& c) {
 
 void effect(transaction& t, const provenance&, const command::attributes& c) {
   for (auto& item : c.items) set_attribute(t, {item.node, item.lasts, item.name}, item.value);
+}
+
+// A copy of an outdated value must not replace a newer one, or revive a removed secret.
+refusal check(const state& s, const provenance& from, const command::secret_copies& c) {
+  if (c.items.empty()) return refusal::nothing_changes;
+  const attribute_key source{from.by.node, command::lifetime::forever, c.items.front().name};
+  if (c.configuration != s.version_of(configuration_key{}) || !s.find(source) || c.source != s.version_of(source))
+    return refusal::stale_if;
+  for (auto& item : c.items) {
+    if (item.name != source.name || !item.name.starts_with(config::secret_attribute)) return refusal::not_its_own;
+    if (auto bad = check_item(s, item); bad != refusal::none) return bad;
+  }
+  return refusal::none;
+}
+
+void effect(transaction& t, const provenance& from, const command::secret_copies& c) {
+  effect(t, from, command::attributes{c.items});
+}
+
+void forget_secrets(transaction& t, const node_name& node) {
+  if (!t.now().has(feature::secret_copies)) return;
+  forget(t, node, [](const attribute_key& key) { return key.name.starts_with(config::secret_attribute); });
 }
 
 void forget_transient(transaction& t, const node_name& node) {

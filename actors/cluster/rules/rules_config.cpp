@@ -5,6 +5,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "actors/cluster/trust/restrictions.hpp"
 #include "messages/config/node_kinds.hpp"
 
 #include <algorithm>
@@ -241,7 +242,7 @@ void install_configuration(transaction& t, const config::cluster& next, const st
   forget_orphaned_failures(t);
 }
 
-refusal check(const state& s, const provenance&, const command::config_set& c) {
+refusal check(const state& s, const provenance& from, const command::config_set& c) {
   if (c.replaces != s.version_of(configuration_key{})) return refusal::stale_config;
   if (!unsound(c.configuration).empty()) return refusal::bad_config;
   bool conditions = std::ranges::any_of(c.configuration.locations, [](auto& l) { return l.node.empty(); });
@@ -260,7 +261,9 @@ refusal check(const state& s, const provenance&, const command::config_set& c) {
     if (std::any_of(nodes.begin(), nodes.end(), [&key = key](auto& n) { return n.name == key.node; })) continue;
     if (auto bad = check_removal(s, key.node); bad != refusal::none) return bad;
   }
-  return check_voters(s, c.configuration);
+  if (auto bad = check_voters(s, c.configuration); bad != refusal::none) return bad;
+  if (!keeps_a_leader(s, c.configuration)) return refusal::few_voters;
+  return check_restored(s, from, c);
 }
 
 // Another key is another machine, which takes the place of one that is away.
@@ -279,11 +282,14 @@ void effect(transaction& t, const provenance& from, const command::config_set& c
   install_configuration(t, c.configuration, {c.reloadable.begin(), c.reloadable.end()});
   end_unconfigured_locks(t);
   for (auto& node : replaced) t.update(member_key{node}, [](member& m) { m.machine = {}; });
+  for (auto& node : replaced) forget_secrets(t, node);
+  install_restored(t, from, c.restored);
 }
 
 refusal check(const state& s, const provenance& from, const command::directive& c) {
   using kind = command::directive_kind;
   if (c.note.size() > command::max_note) return refusal::too_large;
+  if (overrides_standby(s, from, c)) return refusal::not_allowed;
   if (c.kind == kind::fence || c.kind == kind::shutdown) return check_order(s, from, c);
   if (is_site_standby(s, c)) return standby_of_each_node(s, c).empty() ? refusal::no_directive : refusal::none;
   if (c.lifted) return s.find(directive_key{c.kind, c.subject}) ? refusal::none : refusal::no_directive;

@@ -6,6 +6,7 @@
 #include "actors/cluster/reload.hpp"
 #include "actors/cluster/restart_pauses.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "actors/cluster/trust/restrictions.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/command/released_notes.hpp"
@@ -182,7 +183,7 @@ void note_unasked(transaction& t, const command::probed& p, const node_name& nod
   auto* configured = standing_of(t.now(), p.resource);
   holder_key key{p.resource, p.ordinal, node, member_of(t.now(), node)->boot};
   if (!t.now().has(feature::background_probes) || !runs || !configured || t.now().find(key)) return;
-  if (config::is_witness(t.now().config().value, node)) return;
+  if (config::is_witness(t.now().config().value, node) || !may_report_stray(t.now(), node, p)) return;
   auto role = p.found == command::finding::promoted ? config::role::promoted : config::role::started;
   t.put(key, {running{}, role, std::nullopt, configured->defined_at, true});
   answer_twice(t, p.resource);
@@ -249,7 +250,7 @@ void item(reading& in, const command::monitored& m) {
     h.now = running{m.healthy, m.healthy ? 0 : m.exit_code};
     if (promoted) h.role = config::role::promoted;
   });
-  if (failed) answer_failure(t, key, m.on_fail, m.exit_code);
+  if (failed) answer_failure(t, key, reported_policy(t.now(), key, m.on_fail), m.exit_code);
 }
 
 void item(reading& in, command::reloaded done) {

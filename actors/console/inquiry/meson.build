@@ -1,5 +1,6 @@
 # What an operator asks and takes thinking: the answers (pure), and the actor that works them out.
 inquiry_core_lib = static_library('inquiry_core',
+    'backup_view.cpp',
     'causes.cpp',
     'cleanup_orders.cpp',
     'departures.cpp',

@@ -61,7 +61,8 @@ bool both_report(const cluster::state& s, const node_name& from, const node_name
 void add_device(cluster_status& out, const cluster::state& s, const config::fence_device& d,
                 const std::vector<finding>& reports) {
   const auto can_use = [&](const config::node& n) {
-    return !n.light && is_online(s, n.name) && std::ranges::count(reports, n.name, &finding::node) == 0 &&
+    return !n.light && !n.restricted && is_online(s, n.name) &&
+           std::ranges::count(reports, n.name, &finding::node) == 0 &&
            std::ranges::any_of(d.targets, [&](const auto& target) { return target != n.name; });
   };
   if (std::ranges::none_of(s.config().value.nodes, can_use))

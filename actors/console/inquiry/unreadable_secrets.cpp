@@ -2,6 +2,7 @@
 
 #include "conf/sealed.hpp"
 #include "messages/config/secret_reference.hpp"
+#include "messages/config/trust.hpp"
 #include "messages/findings/kinds.hpp"
 
 #include <map>
@@ -26,13 +27,14 @@ std::map<std::string, device_name> secrets_named_in(const config::cluster& c) {
 
 void add_unreadable_secrets(cluster_status& out, const cluster::state& s) {
   const auto& c = s.config().value;
+  std::map<node_name, config::entitlement> entitled;
   for (const auto& [secret, device] : secrets_named_in(c)) {
     finding f{.kind = finding_kind::secret_not_set, .device = device, .name = secret};
     for (const auto& n : c.nodes) {
       const auto* sealed = s.find(
           cluster::attribute_key{n.name, command::lifetime::forever, std::string(config::secret_attribute) + secret});
       bool readable = sealed != nullptr && conf::is_sealed_for(n.key, sealed->value.value);
-      if (!readable && !n.witness) f.nodes.push_back(n.name);
+      if (!readable && entitled.try_emplace(n.name, c, n).first->second.includes(secret)) f.nodes.push_back(n.name);
       if (sealed != nullptr) f.kind = finding_kind::secret_unreadable;
     }
     if (!f.nodes.empty()) add(out.findings, std::move(f));

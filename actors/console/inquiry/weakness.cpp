@@ -157,7 +157,7 @@ private:
     auto can_be_used = [&](const config::fence_device& d) {
       return std::ranges::binary_search(d.targets, n) && std::ranges::any_of(c.nodes, [&](const config::node& by) {
                if (config::shuts_out(d) && cluster::access_of(s_, by.name).is == cluster::access::out) return false;
-               return by.name != n && !by.light && !by.witness && is_joined(by.name) &&
+               return by.name != n && !by.light && !by.witness && !by.restricted && is_joined(by.name) &&
                       !cluster::has_trouble_with(s_, by.name, d);
              });
     };

@@ -4,6 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
+#include "actors/console/inquiry/backup_view.hpp"
 #include "actors/console/inquiry/cleanup_orders.hpp"
 #include "actors/console/inquiry/departures.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
@@ -190,8 +191,14 @@ void submit_then(caller_actor* self, command::body what, std::vector<log_index> 
   node::operator_command said{fmt::format("console/{}", state.id.value), state.user, std::move(what)};
   said.causes = std::move(causes);
   said.patience = state.until ? std::max(*state.until - env::now_of(self), duration{}) : longest_wait;
+  // Users' rights are checked before the request is sent, so this refusal is the leader's.
+  auto answered = [self, use](const cluster::told_outcome& told) {
+    if (told.answer.refused != refusal::not_allowed) return use(told.answer);
+    reply(self, failed{"permission denied: " + self->state.set.self.text +
+                       " is a restricted node. Run this command on an unrestricted node."});
+  };
   self->request(state.set.root, caf::infinite, std::move(said))
-      .then([use](const cluster::told_outcome& told) { use(told.answer); }, [self](const caf::error& e) {
+      .then(answered, [self](const caf::error& e) {
         auto& s = self->state;
         auto why = text_of(self, e);
         if (s.until && env::now_of(self) >= *s.until)
@@ -226,7 +233,8 @@ void with_state(caller_actor* self, Use use) {
 void apply_unless_same(caller_actor* self, command::config_set asked, bool up_to_date = false) {
   with_state(self, [self, up_to_date, asked = std::move(asked)](const cluster::state_ptr& s, const node::node_parts&) {
     bool same =
-        s->version_of(cluster::configuration_key{}) == asked.replaces && s->config().value == asked.configuration;
+        s->version_of(cluster::configuration_key{}) == asked.replaces && s->config().value == asked.configuration &&
+        asked.restored == command::restored_state{};
     if (!same) return if_sound(self, s, asked.configuration, [self, asked] { submit(self, asked); });
     if (up_to_date) return reply(self, ordered{{s->index(), refusal::nothing_changes}});
     submit_then(self, command::tick{}, {},
@@ -369,7 +377,12 @@ void carry_out(caller_actor* self, const ask_why& asked) {
 void carry_out(caller_actor* self, const ask_plan& asked) {
   with_state(self, [self, asked](const cluster::state_ptr&, const node::node_parts& parts) {
     gather_knowledge(self, self->state.set.self, parts, [self, asked, ledger = parts.ledger](auto known) {
-      auto plan = [self, asked, known](const cluster::state_is& s) { inquire(self, inquire_plan{s.whole, asked, known, s.now}); };
+      auto plan = [self, asked, known](const cluster::state_is& s) {
+        auto question = asked;
+        if (question.configuration && !self->state.may_all)
+          question.configuration = conf::with_active_secrets(*asked.configuration, s.whole->config().value);
+        inquire(self, inquire_plan{s.whole, question, known, s.now});
+      };
       self->request(ledger, part_patience, cluster::ask_state{}).then(plan, fail(self));
     });
   });
@@ -382,6 +395,17 @@ void carry_out(caller_actor* self, const ask_evacuations&) {
     evacuation_list out;
     for (const auto& [key, found] : s->all<cluster::evacuation_key>()) out.items.push_back(found.value);
     reply(self, std::move(out));
+  });
+}
+
+void carry_out(caller_actor* self, const ask_backup&) {
+  with_state(self, [self](const cluster::state_ptr& s, const node::node_parts&) { reply(self, backup_of(*s)); });
+}
+
+void carry_out(caller_actor* self, const reseal& asked) {
+  with_state(self, [self, asked](const cluster::state_ptr&, const node::node_parts& parts) {
+    self->request(parts.ledger, part_patience, cluster::reseal_secret{asked})
+        .then([self](const cluster::resealed_secret& done) { reply(self, attribute_value{done.sealed}); }, fail(self));
   });
 }
 
@@ -429,7 +453,10 @@ void ask_book(caller_actor* self, Asked asked, Use use) {
 void carry_out(caller_actor* self, const ask_attribute& asked) {
   ask_book<attributes::attribute_read>(
       self, attributes::read_attribute{{asked.node, asked.lasts, asked.name}},
-      [](attributes::attribute_read& told) { return attribute_value{std::move(told.value)}; });
+      [self, name = asked.name](attributes::attribute_read& told) {
+        if (told.value && !self->state.may_all) told.value = masked_attribute(name, *told.value);
+        return attribute_value{std::move(told.value)};
+      });
 }
 
 void carry_out(caller_actor* self, const ask_attributes&) {
@@ -460,6 +487,7 @@ void take_next(caller_actor* self) {
   state.unled_told = false;
   state.until.reset();
   state.wait = read->wait;
+  if (read->read_only) state.may_all = false; // for the rest of the connection
   if (read->wait.count() > 0) state.until = env::now_of(self) + read->wait;
   auto asked = std::make_shared<request>(std::move(read->what));
   with_permission(self, *asked, [self, asked](std::string why_not) {

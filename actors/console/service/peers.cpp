@@ -248,6 +248,18 @@ void on_letter(peers_actor* self, const node_name& from, const letter& l) {
   }
 }
 
+// A restricted node may answer, and may ask about links. Other queries run agents or reveal their output.
+bool admit_restricted(peers_actor* self, const node_name& from, const letter& l) {
+  if (l.what != letter::is::asks)
+    return l.what == letter::is::tells || l.what == letter::is::there || l.what == letter::is::back;
+  auto read = decode_request(l.content);
+  auto* asked = read ? std::get_if<ask_node>(&read->what) : nullptr;
+  if (asked != nullptr && asked->what == about::links) return true;
+  post(self, from, transport::route::stream,
+       {letter::is::tells, l.number, encode(answer{node_facts{.silent = {self->state.self}}})});
+  return false;
+}
+
 void answer_caller(peers_actor* self, const ask_node& asked, caf::response_promise promise) {
   std::function<void(caf::error)> fail = [promise](caf::error e) mutable { promise.deliver(std::move(e)); };
   told then = [promise](node_facts f) mutable { promise.deliver(std::move(f)); };
@@ -306,7 +318,8 @@ caf::behavior peers(peers_actor* self, const watching::directory_ptr& directory,
         return caf::delegated<node_facts>{};
       },
       [=](const links::delivered& d) {
-        if (auto l = decode_letter(d.payload)) peer_talk::on_letter(self, d.from, *l);
+        if (auto l = decode_letter(d.payload); l && (!d.restricted || peer_talk::admit_restricted(self, d.from, *l)))
+          peer_talk::on_letter(self, d.from, *l);
       },
       [=](env::wake w) {
         if (self->state.alarm.rang(w)) peer_talk::on_time(self);

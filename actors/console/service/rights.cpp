@@ -43,6 +43,8 @@ struct table {
   need operator()(const ask_versions&) const { return may_look{}; }
   need operator()(const ask_node&) const { return may_look{}; }
   need operator()(const watch&) const { return may_look{}; }
+  need operator()(const ask_backup&) const { return root_only{}; }
+  need operator()(const reseal&) const { return root_only{}; }
   need operator()(const init&) const { return root_only{}; }
   need operator()(const leave&) const { return root_only{}; }
   need operator()(const fence&) const { return config::right::fence; }
@@ -64,6 +66,8 @@ struct teller {
   std::string operator()(const note_attribute& r) const {
     return fmt::format("attribute {} of {}", r.what.name, r.what.node.empty() ? "the cluster" : r.what.node.text);
   }
+  std::string operator()(const ask_backup&) const { return "backup or restore"; }
+  std::string operator()(const reseal& r) const { return "export of secret " + r.name; }
   std::string operator()(const init&) const { return "cluster creation"; }
   std::string operator()(const leave&) const { return "shutdown of this node"; }
   template <class Question>

@@ -36,7 +36,9 @@ std::vector<std::pair<request, need>> one_of_each() {
           {ask_versions{}, may_look{}},
           {ask_node{}, may_look{}},
           {watch{}, may_look{}},
-          {ask_evacuations{}, may_look{}}};
+          {ask_evacuations{}, may_look{}},
+          {ask_backup{}, root_only{}},
+          {reseal{}, root_only{}}};
 }
 
 TEST_CASE("each kind of question needs what the table says, and none is missing") {

@@ -1,5 +1,8 @@
 #include "actors/console/service/veil.hpp"
 
+#include "actors/cluster/reserved_attributes.hpp"
+#include "messages/config/secret_reference.hpp"
+
 namespace troupe::console {
 
 namespace {
@@ -7,12 +10,29 @@ namespace {
 struct veil {
   const conf::secrets& known;
 
-  void hide(std::string& text) const { text = known.masked(text); }
+  void hide(std::string& text) const {
+    auto room = std::max(text.size(), max_noted); // the mask can be longer than a password
+    text = cut(known.masked(text), room > max_noted ? std::max(room, max_shown) : room);
+  }
   void hide(finding& f) const {
     hide(f.what);
     hide(f.cause);
+    hide(f.impact);
+    hide(f.way_out);
   }
   void hide(event& e) const {
+    // Any user can write a denied request. Masking its words by value would confirm a guessed password.
+    if (e.refused == refusal::not_allowed) return veil{{}}.hide_texts(e);
+    hide_texts(e);
+  }
+  void hide_texts(event& e) const {
+    bool masked = false;
+    for (auto& part : e.parts) {
+      if (part.value.empty()) continue;
+      auto shown = cut(masked_attribute(part.name, part.value), std::max(part.value.size(), max_noted));
+      masked |= std::exchange(part.value, shown) != shown;
+    }
+    if (masked) e.what = display_text(e);
     hide(e.what);
     hide(e.data.cause);
     for (auto& part : e.parts) {
@@ -26,6 +46,10 @@ struct veil {
   }
   void operator()(version_list& a) const { // changes leave out passwords and addresses by themselves
     for (auto& v : a.versions) hide(v.note);
+  }
+  void operator()(attribute_list& a) const {
+    for (auto& item : a.items)
+      if (item.value) item.value = masked_attribute(item.name, *item.value);
   }
   void operator()(config_answer& a) const {
     a.configuration = conf::without_secrets(std::move(a.configuration));
@@ -42,6 +66,7 @@ struct veil {
   void operator()(explanation& a) const {
     for (auto& e : a.chain) hide(e);
     for (auto& now : a.now) hide(now);
+    for (auto& other : a.others) hide(other);
     a.outputs.clear(); // raw output and journal lines may hold secrets that the cluster does not know
   }
   void operator()(node_status& a) const {
@@ -49,18 +74,30 @@ struct veil {
     for (auto& text : a.fence_troubles) hide(text);
     if (!a.cluster) return;
     for (auto& f : a.cluster->failures) hide(f.note);
+    for (auto& d : a.cluster->directives) hide(d.note);
     for (auto& t : a.cluster->attempts) {
       hide(t.note);
       hide(t.last_error);
     }
     for (auto& f : a.cluster->findings) hide(f);
-    for (auto& p : a.cluster->proofs) hide(p.last_failure);
+    for (auto& p : a.cluster->proofs) {
+      hide(p.last_failure);
+      hide(p.spared);
+      if (p.obstacle) hide(*p.obstacle);
+    }
   }
   template <class Other>
   void operator()(const Other&) const {} // says nothing of an agent's
 };
 
 } // namespace
+
+std::string masked_attribute(const std::string& name, const std::string& value) {
+  if (name.starts_with(config::secret_attribute)) return "(sealed)";
+  // These names end with the name of a resource or ticket, which may look like that of a password.
+  bool composed = name.starts_with(promotion_attribute({})) || cluster::find_reserved_attribute(name) != nullptr;
+  return composed ? value : cut(conf::masked_value(name, value), command::max_attribute_value);
+}
 
 void hide_secrets(answer& a, const conf::secrets& known) {
   std::visit(veil{known}, a);

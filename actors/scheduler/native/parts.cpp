@@ -80,7 +80,8 @@ config::cluster configuration_parts::only(const config::cluster& whole, const st
                        .light = n.light,
                        .runs_in = n.runs_in,
                        .opt_in = n.opt_in,
-                       .site = n.site});
+                       .site = n.site,
+                       .restricted = n.restricted});
   auto pick = [&](auto& to, auto& from, std::vector<std::size_t> positions::*which) {
     std::vector<std::size_t> all;
     for (auto p : parts) all.insert(all.end(), (members_[p].*which).begin(), (members_[p].*which).end());

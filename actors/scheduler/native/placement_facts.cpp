@@ -9,6 +9,7 @@
 #include "actors/scheduler/native/node_facts.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "messages/config/trust.hpp"
 
 #include <fmt/format.h>
 
@@ -52,7 +53,7 @@ public:
     colocations();
     add_shared_attributes(f_, state_, c_);
     guests();
-    opt_in_nodes();
+    limited_nodes();
     failures();
     rests();
     storage();
@@ -274,21 +275,25 @@ private:
     }
   }
 
-  void opt_in_nodes() {
+  void refuse_on(std::size_t n, std::set<resource_name> resources, const char* reason) {
+    if (resources.empty()) return;
+    auto why = origin(reason + c_.nodes[n].name.text);
+    auto refuse = [&](const std::string& name) {
+      if (auto what = outer_.find(name)) refused_.push_back({resource_id{*what}, node_id{n}, why});
+    };
+    for (auto& g : c_.groups) {
+      if (std::ranges::none_of(g.members, [&](auto& member) { return resources.contains(member); })) continue;
+      refuse(g.name.text);
+      if (!g.numbered)
+        for (auto& member : g.members) resources.erase(member);
+    }
+    for (auto& name : resources) refuse(name.text);
+  }
+
+  void limited_nodes() {
     for (std::size_t n = 0; n < c_.nodes.size(); ++n) {
-      auto unassigned = config::unassigned_on(c_, c_.nodes[n]);
-      if (unassigned.empty()) continue;
-      auto why = origin("no location assigns it to opt-in node " + c_.nodes[n].name.text);
-      auto refuse = [&](const std::string& name) {
-        if (auto what = outer_.find(name)) refused_.push_back({resource_id{*what}, node_id{n}, why});
-      };
-      for (auto& g : c_.groups) {
-        if (!unassigned.contains(g.members.front())) continue;
-        refuse(g.name.text);
-        if (!g.numbered)
-          for (auto& member : g.members) unassigned.erase(member);
-      }
-      for (auto& name : unassigned) refuse(name.text);
+      refuse_on(n, config::unassigned_on(c_, c_.nodes[n]), "no location assigns it to opt-in node ");
+      refuse_on(n, config::withheld_from(c_, c_.nodes[n]), "its secrets are withheld from restricted node ");
     }
   }
 

@@ -118,6 +118,8 @@ private:
       for (auto& r : s_.config().value.resources) targets_before_[r.name] = r.target;
       for (auto& n : asked.configuration->nodes) beyond_us(n);
       command::config_set c{s_.version_of(cluster::configuration_key{}), *asked.configuration, {}, asked.reloadable};
+      c.restored = asked.restored;
+      for (auto& d : c.restored.directives) d.expires.reset(); // these are dates, not cluster time
       auto before = s_.config().value.nodes;
       if (auto bad = say(c, self_, by); bad != refusal::none)
         return "the configuration would be rejected: " + std::string(plain_text(bad));

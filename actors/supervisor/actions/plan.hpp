@@ -37,6 +37,7 @@ struct plan_question { // what if; empty: what is still to be done
   bool with_reasons = true; // false: skips the explanations of placements and of what remains undone
   std::vector<resource_name> reloadable{}; // as in command::config_set
   std::vector<std::string> failing_sites{}; // lost with their nodes and fence devices
+  command::restored_state restored{}; // with `configuration`
 };
 
 using console::step_action;

@@ -4,6 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/node_loss/site_votes.hpp"
 #include "messages/config/sites.hpp"
+#include "messages/config/trust.hpp"
 #include "messages/level.hpp"
 
 #include <algorithm>
@@ -103,6 +104,7 @@ std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter>
   if (s.has(feature::witnesses)) let_witness_go(s, next);
   if (s.has(feature::even_split)) let_one_go(s, present, next);
   if (s.has(feature::unfenceable_voter_removal)) let_unprovable_go(s, next);
+  if (std::ranges::all_of(next, [&](const voter& v) { return config::is_restricted(c, v.node); })) return present;
   return fault_of(next).empty() ? next : present;
 }
 

@@ -28,7 +28,7 @@ struct line {
 bool is_masked(const config::alert& a) {
   auto has_mask = [](const std::string& text) { return text.find(conf::mask) != std::string::npos; };
   return has_mask(a.url) || has_mask(a.proxy) || std::ranges::any_of(a.recipients, has_mask) ||
-         std::ranges::any_of(a.params, [](const auto& each) { return each.second == conf::mask; });
+         std::ranges::any_of(a.params, [&](const auto& each) { return has_mask(each.second); });
 }
 
 std::vector<line> tell_all(const config::cluster& c, const options& o) {

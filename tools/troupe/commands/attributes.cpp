@@ -1,5 +1,6 @@
 // troupe attributes: what agents and operators have said of nodes.
 #include "conf/toml/nearest.hpp"
+#include "messages/types/printable.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/client/views/show.hpp"
@@ -31,7 +32,7 @@ int show(const talk_options& o, console::attribute_list list, const std::string&
   }
   std::vector<table_row> rows{{"NODE", "UNTIL", "NAME", "VALUE"}};
   for (auto& a : list.items)
-    rows.push_back({a.node.empty() ? "(cluster)" : a.node.text, name_of(a.lasts), a.name, *a.value});
+    rows.push_back({a.node.empty() ? "(cluster)" : a.node.text, name_of(a.lasts), printable(a.name), printable(*a.value)});
   std::fputs(table_of(rows).c_str(), stdout);
   if (list.left_out > 0) std::printf("and %llu more\n", static_cast<unsigned long long>(list.left_out));
   return good;

@@ -2,6 +2,7 @@
 #include "conf/sealed.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/secret_reference.hpp"
+#include "messages/config/trust.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/terminal.hpp"
@@ -18,13 +19,12 @@ struct options : talk_options {
   std::string what, name;
 };
 
-// For every node, as each may have to run the service, or to fence the others. A witness does neither, and may be
-// somebody else's machine: what it has from the time when it was none is taken away.
+// The copies of nodes that are not entitled to the secret are removed.
 command::attributes items_for(const config::cluster& c, const std::string& name, const std::string* value) {
   command::attributes out;
   for (const auto& n : c.nodes) {
     command::attribute_item item{n.name, command::lifetime::forever, std::string(config::secret_attribute) + name, {}};
-    if (value != nullptr && !n.witness) item.value = conf::seal(n.key, name, *value);
+    if (value != nullptr && config::entitlement(c, n).includes(name)) item.value = conf::seal(n.key, name, *value);
     out.items.push_back(std::move(item));
   }
   return out;
@@ -63,7 +63,8 @@ int run(const options& o) {
   }
   return ask_for<console::config_answer>(o, console::ask_config{}, [&](const console::config_answer& a) {
     const auto& nodes = a.configuration.nodes;
-    auto readers = std::ranges::count(nodes, false, &config::node::witness);
+    auto readers = std::ranges::count_if(
+        nodes, [&](const auto& n) { return config::entitlement(a.configuration, n).includes(o.name); });
     auto status =
         give_order(o, items_for(a.configuration, o.name, sets ? &value : nullptr),
                    fmt::format("Secret {} {} {} nodes", o.name, sets ? "encrypted for" : "removed from", readers));
@@ -82,8 +83,9 @@ void add_secret(CLI::App& troupe, work& chosen) {
                       "The command prompts for the value or reads one line from standard input. Refer\n"
                       "to it in cluster.toml as `password = { secret = \"ipmi\" }`. The value does not\n"
                       "appear in the configuration, logs or reports.\n\n"
-                      "The value is encrypted with the key of each node, except witnesses. Set it again\n"
-                      "after you add a node or change a node's key; `troupe status` reminds you.");
+                      "The value is encrypted with the key of each node, except witnesses. A restricted\n"
+                      "node gets only the secrets of resources that it may run. Nodes that are added\n"
+                      "later get their secrets automatically.");
   auto o = std::make_shared<secret_detail::options>();
   sub.add_option("SET_REMOVE", o->what, "set or remove")->required()->check(CLI::IsMember({"set", "remove"}));
   sub.add_option("NAME", o->name, "The name of the secret in the configuration")->type_name("SECRET")->required();

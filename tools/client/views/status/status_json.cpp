@@ -93,6 +93,7 @@ ordered_json cluster_json(const console::cluster_status& c) {
                         {"witness", m.witness},
                         {"light", m.light},
                         {"site", or_null(!m.site.empty(), m.site)},
+                        {"restricted", m.restricted},
                         {"runs_in", m.runs_in.text},
                         {"rests", m.rests},
                         {"given_up", m.given_up}};

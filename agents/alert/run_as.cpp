@@ -1,0 +1,71 @@
+#include "agents/alert/run_as.hpp"
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <grp.h>
+#include <pwd.h>
+#include <unistd.h>
+
+namespace troupe::agents::alert {
+
+namespace run_as_detail {
+
+constexpr std::string_view option = "--run-as-user";
+// Keeps variables such as LD_LIBRARY_PATH without effect while the process is still root.
+constexpr std::string_view variable_prefix = "TROUPE_PASS_";
+constexpr int cannot_execute = 126;
+
+[[noreturn]] void give_up(const std::string& why) {
+  std::fprintf(stderr, "%s\n", why.c_str());
+  ::_exit(cannot_execute);
+}
+
+std::vector<std::string> environment_of(const passwd& user) {
+  std::map<std::string_view, std::string_view> variables{
+      {"HOME", user.pw_dir}, {"USER", user.pw_name}, {"LOGNAME", user.pw_name}};
+  for (char** each = environ; *each != nullptr; ++each) {
+    std::string_view entry = *each;
+    if (!entry.starts_with(variable_prefix)) continue;
+    entry.remove_prefix(variable_prefix.size());
+    variables[entry.substr(0, entry.find('='))] = entry.substr(entry.find('=') + 1);
+  }
+  std::vector<std::string> out;
+  out.reserve(variables.size());
+  for (const auto& [name, value] : variables) out.push_back(std::string(name).append("=").append(value));
+  return out;
+}
+
+bool switch_to(const std::string& name, uid_t user, gid_t group) {
+  if (::geteuid() == user && user != 0) return true;
+  return ::initgroups(name.c_str(), group) == 0 && ::setresgid(group, group, group) == 0 &&
+         ::setresuid(user, user, user) == 0;
+}
+
+} // namespace run_as_detail
+
+command as_user(const std::string& user, command run) {
+  run.arguments.insert(run.arguments.begin(), {"/proc/self/exe", std::string(run_as_detail::option), user});
+  std::map<std::string, std::string> passed;
+  for (const auto& [name, value] : run.environment) passed[std::string(run_as_detail::variable_prefix) + name] = value;
+  run.environment = std::move(passed);
+  return run;
+}
+
+void run_as_user_if_requested(int argc, char** argv) {
+  using namespace run_as_detail;
+  if (argc < 4 || argv[1] != option) return;
+  const std::string name = argv[2];
+  const passwd* user = ::getpwnam(name.c_str());
+  if (user == nullptr)
+    give_up("user " + name + " does not exist on this node. Create the user, or change `user` of the alert");
+  auto environment = environment_of(*user);
+  if (!switch_to(name, user->pw_uid, user->pw_gid))
+    give_up("cannot switch to user " + name + ": " + std::strerror(errno));
+  std::vector<char*> pointers(environment.size() + 1);
+  for (std::size_t i = 0; i < environment.size(); ++i) pointers[i] = environment[i].data();
+  ::execve(argv[3], argv + 3, pointers.data());
+  give_up("user " + name + " cannot run " + argv[3] + ": " + std::strerror(errno));
+}
+
+} // namespace troupe::agents::alert

@@ -1,0 +1,17 @@
+// Runs a command as another user.
+//
+// A user lookup can block on a directory server, so the daemon must not do it. Instead the calling program is started
+// again with a hidden option. That process looks up the user, drops its privileges, and executes the command, all
+// within the command's timeout.
+#pragma once
+
+#include "agents/processes.hpp"
+
+namespace troupe::agents::alert {
+
+command as_user(const std::string& user, command run);
+
+// Call this first in main(). It returns only if the process was not started by as_user().
+void run_as_user_if_requested(int argc, char** argv);
+
+} // namespace troupe::agents::alert
