@@ -18,5 +18,7 @@ unit_tests += [['integration',
     'simulated/executor/executor.test.cpp',
     'simulated/executor/stage.cpp',
     'simulated/fencing.test.cpp',
+    'simulated/site_losses.test.cpp',
+    'simulated/site_rules.test.cpp',
     'simulated/late_orders.test.cpp'),
   [sim_dep, supervisor_core_dep, conf_dep]]]

@@ -30,6 +30,7 @@ sim_core_lib = static_library('sim_core',
     'trace.cpp',
     'truth.cpp',
     'scenarios/optional_draws.cpp',
+    'scenarios/site_draws.cpp',
   override_options: for_speed, include_directories: root_inc, dependencies: [env_dep, fmt_dep])
 sim_scenario_lib = static_library('sim_scenario', 'scenarios/scenario_file.cpp',
   include_directories: root_inc, dependencies: [types_dep, fmt_dep, toml_dep])

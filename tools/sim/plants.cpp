@@ -79,6 +79,7 @@ static constexpr std::array all{
 
     // The survival forecast
     plant{"promise-without-fencing", "I8", "status promises a failover with a failing fence device", 3, {}, "promised-loss"},
+    plant{"misplaced-fence-device", "I8", "status counts on a device that fails with its site", 3, {}, "promised-site-loss"},
 
     // Watchdogs and live migration
     plant{"ignore-watchdog-close", "I3", "a lease does not allow for the feeding at the daemon's death", 3, {},

@@ -7,6 +7,7 @@
 #include "messages/types/assert.hpp"
 #include "tools/sim/scenarios/drawn_cloud.hpp"
 #include "tools/sim/scenarios/network_draws.hpp"
+#include "tools/sim/scenarios/site_draws.hpp"
 #include "tools/sim/scenarios/watchdog_draws.hpp"
 #include "transport/endpoint.hpp"
 
@@ -189,6 +190,7 @@ void world::let_operators_in() {
   auto cloud = kernel_.random_for("cloud");
   if (options_.drawn.has(draw::guests)) add_guest(configuration, cloud);
   if (options_.drawn.has(draw::capacity)) add_scarcity(configuration, cloud);
+  if (options_.drawn.has("sites")) divide_into_sites(configuration);
   if (options_.calm) configuration.tolerate = config::cluster{}.tolerate;
   if (options_.given) configuration = on_machines(*options_.given, identities_);
   if (options_.drawn.has(two_networks_draw)) add_second_addresses(configuration, kernel_);

@@ -108,6 +108,9 @@ void excuse_book::read_member(const cluster::state& s, const node_name& node, co
   if (gated) open({entry_kind::barred, "", node});
   if (gated || std::holds_alternative<cluster::under_suspicion>(m.here)) // [K8]
     for (const auto& r : excuses_detail::bound_to(s, node)) excuse(r);
+  else if (cluster::is_braked(s, m)) // still suspected, but not what its watchdog has freed
+    for (const auto& r : s.config().value.resources)
+      if (cluster::may_be_active_on(s, r.name, node).active > 0) excuse(r.name.text);
   if (std::holds_alternative<cluster::lost>(m.here))
     for (const auto& r : excuses_detail::bound_to(s, node)) open({entry_kind::awaits_fencing, r, node});
 }

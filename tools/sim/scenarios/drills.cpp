@@ -224,7 +224,8 @@ std::unique_ptr<scripted> requested(const draws& drawn) {
 } // namespace drill_detail
 
 std::unique_ptr<drill> prepare_drill(world_options& options) {
-  if (options.drawn.has("promised-loss")) return prepare_promised_loss(options);
+  if (options.drawn.has("promised-loss") || options.drawn.has("promised-site-loss"))
+    return prepare_promised_loss(options);
   auto chosen = drill_detail::requested(options.drawn);
   if (chosen) chosen->prepare(options);
   return chosen;

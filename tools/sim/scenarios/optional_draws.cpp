@@ -6,6 +6,7 @@
 #include "tools/sim/scenarios/fencing_draws.hpp"
 #include "tools/sim/scenarios/network_draws.hpp"
 #include "tools/sim/scenarios/restore_plans.hpp"
+#include "tools/sim/scenarios/site_draws.hpp"
 #include "tools/sim/scenarios/stall_draws.hpp"
 #include "tools/sim/scenarios/watchdog_draws.hpp"
 
@@ -56,6 +57,11 @@ std::vector<optional_draw> optional_draws() {
 
       // The survival forecast
       {"promised-loss", plan_no_faults},
+      {"promised-site-loss", plan_no_faults},
+
+      // Sites
+      {"sites", draw_site_faults},
+      {"undeclared-sites", draw_site_faults},
 
       // Watchdogs and live migration
       {"watchdog-close", draw_watchdog_close},

@@ -1,6 +1,7 @@
 #include "tools/sim/scenarios/promised_loss.hpp"
 
 #include "actors/console/service/gathering.hpp"
+#include "tools/sim/scenarios/site_draws.hpp"
 #include "tools/sim/world.hpp"
 
 #include <fmt/format.h>
@@ -13,6 +14,7 @@ namespace promised_loss_detail {
 
 using namespace std::chrono_literals;
 
+constexpr instant earlier_loss_at{22s};
 constexpr instant directive_at{30s};
 constexpr instant question_at{35s};
 constexpr duration recovers_within = 75s;
@@ -26,9 +28,11 @@ public:
     , check_(std::make_shared<console::survival_check>(options.plants.contains("promise-without-fencing"))) {
     std::ranges::sort(machines_);
     draw_cluster();
+    if (options.drawn.has("promised-site-loss")) draw_sites();
     if (weakened())
       options.plan.plan.insert(options.plan.plan.begin(), {0s, options.plan.faults_for, faults::fence_fails{}});
     options.given = cluster_;
+    if (options.plants.contains("misplaced-fence-device")) options.given->devices.front().site = "elsewhere";
     options.calm = true;
   }
 
@@ -40,8 +44,13 @@ public:
       if (weakened())
         k.at(directive_at, k.world(),
              [this, kind] { world_->people()->order(command::directive{.kind = kind, .subject = any_node().text}); });
+    if (!lost_before_.empty())
+      k.at(earlier_loss_at, k.world(), [this] {
+        world_->begin({earlier_loss_at.time_since_epoch(), question_at - earlier_loss_at + recovers_within + 2s,
+                       faults::power_loss{lost_before_}});
+      });
     k.at(question_at, k.world(), [this] { ask_status(); });
-    k.at(question_at + 1s, k.world(), [this] { inject_loss(); });
+    k.at(question_at + 1s, k.world(), [this] { site_.empty() ? inject_loss() : inject_site_loss(); });
   }
 
   void see(const truth_event& event) override {
@@ -88,6 +97,21 @@ private:
       if (weakened()) cluster_.locations.push_back({"db", machines_[i], score::minus_infinity()});
   }
 
+  void draw_sites() {
+    divide_into_sites(cluster_);
+    site_ = random_.below(2) == 0 ? "a" : "b";
+    auto& device = cluster_.devices.front();
+    static constexpr std::array places{"", "", "a", "elsewhere"};
+    device.site = places[random_.below(places.size())];
+    const bool has_witness = machines_.size() > 1 && machines_.size() % 2 == 1;
+    cluster_.nodes.back().witness = has_witness;
+    if (has_witness) device.targets.pop_back();
+    const bool watchdogs = cluster_.resources.front().accepts.contains(config::proof_kind::watchdog);
+    sound_ = sound_ && has_witness && (watchdogs || device.site == "elsewhere");
+    if (has_witness && weakened()) // the loss comes on top of an earlier one
+      lost_before_ = any_node();
+  }
+
   void ask_status() {
     const auto& node = any_node();
     const auto* running = world_->daemon_of(world_->inside().find(node));
@@ -96,8 +120,9 @@ private:
     auto ask = [this](caf::event_based_actor* self, const console::status_place& place) {
       console::gather_status(self, place, [this](const console::answer& answer) {
         const auto* status = std::get_if<console::node_status>(&answer);
-        if (status != nullptr && status->cluster && status->cluster->survives)
-          promised_ = status->cluster->survives->tolerated_losses;
+        if (status == nullptr || !status->cluster || !status->cluster->survives) return;
+        promised_ = status->cluster->survives->tolerated_losses;
+        site_promised_ = std::ranges::count(status->cluster->survives->sites, console::site_survival{site_}) > 0;
       });
     };
     running->root()->home_system().spawn(ask, where);
@@ -112,6 +137,20 @@ private:
     while (lost_.size() < promised_) lost_.insert(any_node().text);
     for (const auto& node : lost_)
       world_->begin({k.now().time_since_epoch(), recovers_within + 1s, faults::power_loss{node_name{node}}});
+    k.after(recovers_within, k.world(), [this] { judge(); });
+  }
+
+  void inject_site_loss() {
+    auto& k = world_->inside();
+    if (!site_promised_) {
+      if (sound_) report(k.now(), "I8", "status promises no site failover in a healthy cluster");
+      return;
+    }
+    lost_.insert("site " + site_);
+    // Without a witness, a site that is only cut off may win the fence race.
+    const auto what = cluster_.nodes.back().witness && random_.below(2) == 0 ? site_fault::cut_off : site_fault::dark;
+    for (const auto& f : faults_of_site(cluster_, site_, what, k.now().time_since_epoch(), recovers_within + 1s))
+      world_->begin(f);
     k.after(recovers_within, k.world(), [this] { judge(); });
   }
 
@@ -138,6 +177,9 @@ private:
   world* world_ = nullptr;
   bool sound_ = true;
   std::size_t promised_ = 0;
+  std::string site_; // to be lost; empty: nodes are lost
+  bool site_promised_ = false;
+  node_name lost_before_;
   std::set<std::string> lost_;
   std::set<std::pair<std::string, machine_index>> promoted_;
 };

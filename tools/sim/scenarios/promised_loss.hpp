@@ -3,6 +3,7 @@
 //
 // The seed draws a cluster with some weaknesses. The promise comes from a node's real status. The verdict comes from
 // what really runs, and has no excuses. A cluster without weaknesses must give a promise.
+// "promised-site-loss" does the same for a site, which goes dark or is cut off together with its fence devices.
 #pragma once
 
 #include "tools/sim/scenarios/drills.hpp"

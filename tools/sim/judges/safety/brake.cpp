@@ -1,7 +1,9 @@
 // I9 as well: however many machines fall silent at once, no more are given up than the brake lets [K8], unless the
 // configuration or an operator says so. Told by the losses in the log and the time that stands there. Guests are
-// counted apart, and not at all when their machine runs nowhere.
+// counted apart, and not at all when their machine runs nowhere. The nodes of one site are one loss. A node beyond the
+// brake is not fenced, even after its watchdog lease has freed its resources.
 #include "actors/cluster/guests.hpp"
+#include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 
@@ -30,17 +32,36 @@ private:
     return on == on_since_.end() || at < on->second + reading_is_told_within;
   }
 
+  static std::string loss_of(const config::cluster& c, const node_name& node) {
+    auto n = std::ranges::find(c.nodes, node, &config::node::name);
+    return n == c.nodes.end() || n->site.empty() ? node.text : "site " + n->site;
+  }
+
+  void judge_attempt(instant at, const command::command& what, const cluster::state& after) {
+    auto* attempt = std::get_if<command::fence_attempt>(&what.what);
+    if (!attempt || !spared_.contains(attempt->target)) return;
+    auto& m = *cluster::member_of(after, attempt->target);
+    bool allowed = what.from.by.user || cluster::fencing_ordered(after, attempt->target) ||
+                   configuration()->mass_loss == config::mass_loss_policy::fence;
+    if (!allowed && m.session == spared_.at(attempt->target) && !cluster::is_trusted(m))
+      report(at, "I9", attempt->target.text + " is fenced although it was lost beyond the mass-loss brake");
+  }
+
   void fact(instant at, const command::command& what, const cluster::state& after) override {
+    judge_attempt(at, what, after);
     auto* lost = std::get_if<command::node_lost>(&what.what);
     auto* m = lost ? after.find(cluster::member_key{lost->node}) : nullptr;
-    if (!m || !std::holds_alternative<cluster::lost>(m->value.here)) return;
+    if (!m) return;
+    if (!std::holds_alternative<cluster::lost>(m->value.here)) return void(spared_[lost->node] = lost->session);
+    spared_.erase(lost->node);
     auto& c = *configuration();
     if (config::is_witness(c, lost->node) || cluster::machine_is_off(after, lost->node)) return; // nothing was there
     std::erase_if(losses_, [&](auto& l) { return l.second + 10 * c.tolerate < after.now(); });
-    std::set<node_name> others;
+    std::set<std::string> others;
     for (auto& [node, when] : losses_)
       if (node != lost->node && cluster::is_guest(after, node) == cluster::is_guest(after, lost->node))
-        others.insert(node);
+        others.insert(loss_of(c, node));
+    others.erase(loss_of(c, lost->node));
     losses_.emplace_back(lost->node, after.now());
     auto most = std::max<std::size_t>(2, c.nodes.size() / 4);
     bool known_dead =
@@ -52,6 +73,7 @@ private:
   }
 
   std::vector<std::pair<node_name, stamp>> losses_;
+  std::map<node_name, session_id> spared_;
   std::map<machine_index, instant> on_since_;
 };
 
