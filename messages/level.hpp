@@ -101,6 +101,7 @@ enum class feature : std::uint32_t {
   failure_records = 9, // a failure names its operation, and is removed with its resource or node
   fence_failure_counts = 9, // a fence attempt remembers the failures before it
   reload_agent = 9, // a change of reloadable parameters needs no restart
+  enrollment = 9, // join tokens, and the remote shutdown of a node that is being removed
   evacuation = 9, // a node that was powered off starts nothing until its workload is evacuated
   secret_copies = 9, // nodes encrypt secrets for each other
   restore = 9, // a configuration change can also set directives and attributes

@@ -211,6 +211,15 @@ struct of_command {
                                       kind::storage_access_failed};
     return {.kind = steps.at(static_cast<std::size_t>(c.step)), .node = c.node, .cause = c.note};
   }
+  event_data operator()(const command::token_created& c) {
+    return {.kind = kind::token_created,
+            .node = c.grant.node,
+            .time = c.lifetime,
+            .name = command::id_of_token(c.key).text,
+            .value = std::string(name_of(c.grant.role))};
+  }
+  event_data operator()(const command::token_revoked& c) { return {.kind = kind::token_revoked, .name = c.id.text}; }
+  event_data operator()(const command::node_removal& c) { return {.kind = kind::node_removal_requested, .node = c.node}; }
   event_data operator()(const command::evacuation& c) { return of_evacuation(c); }
   event_data operator()(const command::ticket_set& c) {
     return {.kind = kind::ticket_changed, .name = c.name, .value = std::string(name_of(c.state))};

@@ -13,4 +13,9 @@ bool body::operator==(const body& other) const {
   return static_cast<const any_body&>(*this) == static_cast<const any_body&>(other);
 }
 
+bool is_enrollment(const body& what) {
+  return std::holds_alternative<token_created>(what) || std::holds_alternative<token_revoked>(what) ||
+         std::holds_alternative<node_removal>(what);
+}
+
 } // namespace troupe::command

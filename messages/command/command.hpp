@@ -5,6 +5,7 @@
 #pragma once
 
 #include "messages/command/call_details.hpp"
+#include "messages/command/enrollment.hpp"
 #include "messages/command/evacuation.hpp"
 #include "messages/command/outcome.hpp"
 #include "messages/command/updates.hpp"
@@ -323,6 +324,7 @@ struct config_set {
   std::string note{};                  // why, in the operator's words; level 8
   std::vector<resource_name> reloadable{}; // only their reloadable parameters change (actors/cluster/reload.hpp)
   restored_state restored{};
+  token_id token{};                    // of a join: the token that authorizes the change
   bool operator==(const config_set&) const = default;
 };
 
@@ -374,7 +376,7 @@ using any_body =
     std::variant<node_joined, node_left, detach, suspected, node_lost, config_set, directive, cleanup, assigned, act,
                  withdraw, report, fence_attempt, fence_failed, fence_proof, level_set, tick, attributes, notice_begun,
                  notice_turned, voters_elected, calendars, lease, denied, late_power_off, storage_report, ticket_set,
-                 fork_report, alert_progress, evacuation, secret_copies>;
+                 fork_report, alert_progress, evacuation, secret_copies, token_created, token_revoked, node_removal>;
 // A class of its own, so that what copies, moves and compares all kinds is compiled once, in command.cpp, and not in every
 // source that touches a command.
 struct body : any_body {
@@ -387,6 +389,8 @@ struct body : any_body {
   ~body();
   bool operator==(const body& other) const;
 };
+
+bool is_enrollment(const body& what); // one of the commands of enrollment.hpp
 
 struct command {
   provenance from{};

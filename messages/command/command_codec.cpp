@@ -59,6 +59,7 @@ void fill(wire_command::Builder b, const config_set& c) {
   config::fill(w.initConfiguration(), c.configuration);
   if (c.restored != restored_state{}) fill_restored(w.initRestored(), c.restored);
   w.setNote(c.note);
+  if (!c.token.empty()) w.setToken(c.token.text);
   if (c.reloadable.empty()) return;
   auto names = w.initReloadable(list_size(c.reloadable));
   for (unsigned i = 0; i < names.size(); ++i) names.set(i, c.reloadable[i].text);
@@ -242,6 +243,13 @@ void fill(wire_command::Builder b, const tick&) { b.setTick(); }
 void fill(wire_command::Builder b, const denied& c) { c.lapsed ? b.setLapsed(c.what) : b.setDenied(c.what); }
 void fill(wire_command::Builder b, const late_power_off& c) { b.setLatePowerOff(c.target.text); }
 void fill(wire_command::Builder b, const storage_report& c) { updates_wire::write(b.initStorageReport(), c); }
+void fill(wire_command::Builder b, const token_created& c) { updates_wire::write(b.initTokenCreated(), c); }
+void fill(wire_command::Builder b, const token_revoked& c) { b.setTokenRevoked(c.id.text); }
+void fill(wire_command::Builder b, const node_removal& c) {
+  auto w = b.initNodeRemoval();
+  w.setNode(c.node.text);
+  w.setSession(c.session.value);
+}
 void fill(wire_command::Builder b, const evacuation& c) { updates_wire::write(b.initEvacuation(), c); }
 void fill(wire_command::Builder b, const ticket_set& c) { updates_wire::write(b.initTicketSet(), c); }
 void fill(wire_command::Builder b, const fork_report& c) { updates_wire::write(b.initForkReport(), c); }
@@ -359,6 +367,7 @@ report_item item_from(wire::command::ReportItem::Reader r) {
 config_set config_set_from(wire::command::ConfigSet::Reader r) {
   config_set c{log_index{r.getReplaces()}, config::cluster_from(r.getConfiguration()),
                text_from(r.getNote(), max_note, "note")};
+  c.token = name_from<token_id>(r.getToken(), "token");
   c.restored = restored_from(r.getRestored());
   bounded(r.getReloadable().size(), config::max_resources, "reloadable resources");
   for (auto name : r.getReloadable()) c.reloadable.push_back(name_from<resource_name>(name, "resource"));
@@ -481,6 +490,11 @@ body body_from(wire_command::Reader r) {
   case wire_command::LEASE: return lease_from(r.getLease());
   case wire_command::LATE_POWER_OFF: return late_power_off{name_from<node_name>(r.getLatePowerOff(), "node")};
   case wire_command::STORAGE_REPORT: return updates_wire::read(r.getStorageReport());
+  case wire_command::TOKEN_CREATED: return updates_wire::read(r.getTokenCreated());
+  case wire_command::TOKEN_REVOKED: return token_revoked{name_from<token_id>(r.getTokenRevoked(), "token")};
+  case wire_command::NODE_REMOVAL:
+    return node_removal{name_from<node_name>(r.getNodeRemoval().getNode(), "node"),
+                        session_id{r.getNodeRemoval().getSession()}};
   case wire_command::EVACUATION: return updates_wire::read(r.getEvacuation());
   case wire_command::TICKET_SET: return updates_wire::read(r.getTicketSet());
   case wire_command::FORK_REPORT: return updates_wire::read(r.getForkReport());
@@ -529,6 +543,7 @@ byte_buffer encode_compatible(const body& what) {
 }
 
 bool can_encode(const body& what, std::uint32_t level) {
+  if (is_enrollment(what)) return has(level, feature::enrollment);
   if (std::holds_alternative<evacuation>(what)) return has(level, feature::evacuation);
   if (const auto* r = std::get_if<report>(&what); r && !has(level, feature::reload_agent))
     return std::ranges::none_of(r->items, [](auto& item) { return std::holds_alternative<reloaded>(item); });

@@ -226,6 +226,10 @@ void read_entry(wire_entry::Reader e, Put put) {
     auto ticket = updates_wire::read(e.getTicket());
     return put(ticket_key{ticket.name}, ticket_record{ticket.state});
   }
+  case wire_entry::TOKEN: {
+    auto record = updates_wire::read(e.getToken());
+    return put(token_key{command::id_of_token(record.key)}, record);
+  }
   case wire_entry::EVACUATION: {
     auto record = updates_wire::read(e.getEvacuation());
     return put(evacuation_key{record.node}, record);

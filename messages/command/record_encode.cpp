@@ -254,6 +254,9 @@ void fill(wire_entry::Builder e, const storage_key& key, const storage_record& r
   updates_wire::write(e.initStorage(), key.node, record);
 }
 
+void fill(wire_entry::Builder e, const token_key&, const token_record& record) {
+  updates_wire::write(e.initToken(), record);
+}
 void fill(wire_entry::Builder e, const evacuation_key&, const command::evacuation& record) {
   updates_wire::write(e.initEvacuation(), record);
 }

@@ -397,7 +397,8 @@ struct charter { // what makes it this cluster
   each(untold_key, untold) each(kept_version_key, kept_version) each(news_key, kept_news) \
   each(succession_key, succession) each(storage_key, storage_record) each(ticket_key, ticket_record)                   \
   each(fork_key, fork_record) each(alert_progress_key, command::alert_position) each(cleanup_key, last_cleanup)        \
-  each(recovery_key, recovery_record) each(clock_history_key, clock_history) each(evacuation_key, command::evacuation)
+  each(recovery_key, recovery_record) each(clock_history_key, clock_history) each(evacuation_key, command::evacuation) \
+  each(token_key, token_record)
 
 template <class Key>
 struct record_of;

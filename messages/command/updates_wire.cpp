@@ -30,6 +30,38 @@ command::evacuation read(wire::command::Evacuation::Reader r) {
           text_from(r.getProblem(), command::max_note, "problem")};
 }
 
+static void write(wire::command::TokenGrant::Builder w, const command::token_grant& grant) {
+  w.setRole(to_wire(grant.role));
+  w.setNode(grant.node.text);
+  w.setMaxUses(grant.max_uses);
+}
+static command::token_grant read(wire::command::TokenGrant::Reader r) {
+  return {enum_from(r.getRole(), command::node_role::light, "role"), name_from<node_name>(r.getNode(), "node"),
+          r.getMaxUses()};
+}
+
+void write(wire::command::TokenCreated::Builder w, const command::token_created& c) {
+  set_bytes(w.initKey(32), c.key.bytes);
+  write(w.initGrant(), c.grant);
+  w.setLifetime(c.lifetime.count());
+}
+command::token_created read(wire::command::TokenCreated::Reader r) {
+  return {public_key{bytes_from<32>(r.getKey(), "key")}, read(r.getGrant()), std::chrono::milliseconds{r.getLifetime()}};
+}
+
+void write(wire::state::Token::Builder w, const cluster::token_record& record) {
+  set_bytes(w.initKey(32), record.key.bytes);
+  write(w.initGrant(), record.grant);
+  w.setExpires(to_wire(record.expires));
+  w.setCreatedBy(record.created_by);
+  w.setUses(record.uses);
+  w.setRevoked(record.revoked);
+}
+cluster::token_record read(wire::state::Token::Reader r) {
+  return {public_key{bytes_from<32>(r.getKey(), "key")}, read(r.getGrant()), stamp_from(r.getExpires()),
+          text_from(r.getCreatedBy(), max_text, "user"), r.getUses(), r.getRevoked()};
+}
+
 void write(wire::command::Ticket::Builder w, const command::ticket_set& c) {
   w.setName(c.name);
   w.setState(to_wire(c.state));

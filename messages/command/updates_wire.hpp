@@ -12,6 +12,10 @@ void write(wire::command::StorageReport::Builder w, const command::storage_repor
 command::storage_report read(wire::command::StorageReport::Reader r);
 void write(wire::command::Evacuation::Builder w, const command::evacuation& c);
 command::evacuation read(wire::command::Evacuation::Reader r);
+void write(wire::command::TokenCreated::Builder w, const command::token_created& c);
+command::token_created read(wire::command::TokenCreated::Reader r);
+void write(wire::state::Token::Builder w, const cluster::token_record& record);
+cluster::token_record read(wire::state::Token::Reader r);
 void write(wire::command::Ticket::Builder w, const command::ticket_set& c);
 command::ticket_set read(wire::command::Ticket::Reader r);
 void write(wire::command::ForkReport::Builder w, const command::fork_report& c);

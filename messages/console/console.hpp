@@ -99,6 +99,9 @@ struct ask_config {
 struct ask_evacuations { // answered with evacuation_list
   bool operator==(const ask_evacuations&) const = default;
 };
+struct ask_tokens { // answered with token_list
+  bool operator==(const ask_tokens&) const = default;
+};
 struct ask_versions { // the configurations that are kept; answered with version_list
   bool operator==(const ask_versions&) const = default;
 };
@@ -140,7 +143,7 @@ struct watch {
 };
 using request = std::variant<ask_status, ask_actors, ask_history, init, order, fence, ask_why, ask_plan, ask_attribute,
                              note_attribute, ask_attributes, ask_config, leave, ask_versions, ask_node, watch,
-                             ask_evacuations, ask_backup, reseal>;
+                             ask_evacuations, ask_tokens, ask_backup, reseal>;
 
 // So long the caller waits, as it says itself. An order whose time is over is void, and the caller is told so; before it
 // is, it may hear `waiting`. 0: it does not say, and waits until it hangs up.
@@ -589,6 +592,19 @@ struct backup_data { // as of one log entry
   std::vector<std::string> granted_tickets{};
   bool operator==(const backup_data&) const = default;
 };
+struct token_line {
+  command::token_id id{};
+  command::token_state state{};
+  command::token_grant grant{};
+  std::uint32_t uses = 0;
+  std::chrono::milliseconds left{}; // until it expires; 0 unless it is valid
+  std::string created_by{};
+  bool operator==(const token_line&) const = default;
+};
+struct token_list {
+  std::vector<token_line> tokens{};
+  bool operator==(const token_list&) const = default;
+};
 struct version_list {
   std::vector<version_line> versions{}; // newest first
   std::uint64_t left_out = 0;           // lines of changes
@@ -604,7 +620,7 @@ struct waiting {
 
 using answer = std::variant<failed, formed, ordered, actor_list, event_list, node_status, explanation, plan_answer,
                             attribute_value, noted, attribute_list, config_answer, waiting, node_facts, version_list,
-                            evacuation_list, backup_data>;
+                            evacuation_list, token_list, backup_data>;
 
 // What it costs the cluster when this voter goes, in a sentence; empty: no majority hangs on it, or there is none
 // anyway. `here`: who is heard now.

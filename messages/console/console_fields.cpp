@@ -44,6 +44,17 @@ static void fields(wire_fields& w, command::evacuation& x) {
   w("state", x.state);
   w("problem", x.problem);
 }
+static command::node_role last_of(wire_fields&, command::node_role) {
+  return command::node_role::light;
+}
+static command::token_state last_of(wire_fields&, command::token_state) {
+  return command::token_state::used;
+}
+static void fields(wire_fields& w, command::token_grant& x) {
+  w("role", x.role);
+  w("node", x.node);
+  w("maxUses", x.max_uses);
+}
 static console::about last_of(wire_fields&, console::about) {
   return console::about::decisions;
 }
@@ -139,6 +150,9 @@ static bool is(wire_fields& w, ask_actors&) {
 }
 static bool is(wire_fields& w, ask_attributes&) {
   return w.member("attributes");
+}
+static bool is(wire_fields& w, ask_tokens&) {
+  return w.member("tokens");
 }
 static bool is(wire_fields& w, ask_evacuations&) {
   return w.member("evacuations");
@@ -638,6 +652,14 @@ static void fields(wire_fields& w, backup_data& x) {
   w("secrets", x.secrets, command::max_restored_items);
   w("grantedTickets", x.granted_tickets);
 }
+static void fields(wire_fields& w, token_line& x) {
+  w("id", x.id);
+  w("state", x.state);
+  w("grant", x.grant);
+  w("uses", x.uses);
+  w("left", x.left);
+  w("createdBy", x.created_by);
+}
 static void fields(wire_fields& w, waiting& x) {
   w("unled", x.unled);
   w("left", x.left);
@@ -691,6 +713,9 @@ static bool is(wire_fields& w, waiting& x) {
 }
 static bool is(wire_fields& w, node_facts& x) {
   return w.member("nodeFacts", x);
+}
+static bool is(wire_fields& w, token_list& x) {
+  return w.member("tokens", x.tokens);
 }
 static bool is(wire_fields& w, evacuation_list& x) {
   return w.member("evacuations", x.items);

@@ -61,8 +61,11 @@ std::span<const std::string_view> value_names(event_kind) {
                                                "evacuation_started",
                                                "evacuation_failed",
                                                "evacuation_ended",
-                                               "evacuation_cleared"};
-  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::evacuation_cleared) + 1);
+                                               "evacuation_cleared",
+                                               "token_created",
+                                               "token_revoked",
+                                               "node_removal_requested"};
+  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::node_removal_requested) + 1);
   return names;
 }
 

@@ -75,6 +75,9 @@ enum class event_kind : std::uint8_t {
   evacuation_failed,
   evacuation_ended,
   evacuation_cleared,
+  token_created,
+  token_revoked,
+  node_removal_requested,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };

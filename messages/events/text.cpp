@@ -168,6 +168,9 @@ std::string without_cause(const event_data& d) {
   case kind::notify_pre_done: return "pre-notifications sent to " + resource;
   case kind::notify_actions_done: return "sending post-notifications to " + resource;
   case kind::notify_post_done: return "post-notifications sent to " + resource;
+  case kind::token_created: return "join token " + d.name + " created for " + d.value + " nodes";
+  case kind::token_revoked: return "join token " + d.name + " revoked";
+  case kind::node_removal_requested: return "removal of " + node + " requested";
   case kind::evacuation_started: return "evacuation of " + node + " is in progress";
   case kind::evacuation_failed: return "evacuation of " + node + " is failing";
   case kind::evacuation_ended:

@@ -222,6 +222,15 @@ void fill(wire_command::Builder, const secret_copies&) {
   TROUPE_ASSERT(false, "copying a secret needs feature::secret_copies");
 }
 
+void fill(wire_command::Builder, const token_created&) {
+  TROUPE_ASSERT(false, "the command needs feature::enrollment");
+}
+void fill(wire_command::Builder, const token_revoked&) {
+  TROUPE_ASSERT(false, "the command needs feature::enrollment");
+}
+void fill(wire_command::Builder, const node_removal&) {
+  TROUPE_ASSERT(false, "the command needs feature::enrollment");
+}
 void fill(wire_command::Builder, const evacuation&) {
   TROUPE_ASSERT(false, "an evacuation needs feature::evacuation");
 }

@@ -77,6 +77,9 @@ struct Command {
     alertProgress @34 :AlertProgress;
     evacuation @35 :Evacuation;
     secretCopies @36 :SecretCopies;
+    tokenCreated @37 :TokenCreated;
+    tokenRevoked @38 :Text;
+    nodeRemoval @39 :NodeLeft;
   }
 }
 
@@ -126,6 +129,7 @@ struct ConfigSet {
   note @2 :Text;
   reloadable @3 :List(Text);
   restored @4 :RestoredState;
+  token @5 :Text;
 }
 
 struct Directive {
@@ -291,6 +295,18 @@ struct StorageReport {
 struct Ticket {
   name @0 :Text;
   state @1 :UInt8;
+}
+
+struct TokenGrant {
+  role @0 :UInt8;
+  node @1 :Text;
+  maxUses @2 :UInt32;
+}
+
+struct TokenCreated {
+  key @0 :Data;
+  grant @1 :TokenGrant;
+  lifetime @2 :Int64;       # milliseconds
 }
 
 struct Evacuation {

@@ -30,6 +30,7 @@ struct Request @0xc3a58e2f70d1964b {
     evacuations @23 :Void;
     backup @24 :Void;
     reseal @25 :Reseal;
+    tokens @27 :Void;
   }
   wait @13 :UInt32;         # milliseconds; 0: it does not say
   unlessNeeded @20 :Bool;   # of leave
@@ -76,6 +77,15 @@ struct Fence @0x96fb3d2c84d0759a {
   isVouched @1 :Bool;
   vouched @2 :UInt64;
   note @3 :Text;
+}
+
+struct TokenLine {
+  id @0 :Text;
+  state @1 :UInt8;
+  grant @2 :Command.TokenGrant;
+  uses @3 :UInt32;
+  left @4 :Int64;           # milliseconds
+  createdBy @5 :Text;
 }
 
 struct ActorLine @0xd4b69f3081e2a75c {
@@ -570,5 +580,6 @@ struct Answer @0xb1836c0d5ebf7429 {
     }
     evacuations @20 :List(Command.Evacuation);
     backup @21 :BackupData;
+    tokens @22 :List(TokenLine);
   }
 }

@@ -40,6 +40,7 @@ struct Entry {
     recovery @27 :Recovery;
     clockHistory @28 :List(ClockPeriod);
     evacuation @29 :Command.Evacuation;
+    token @30 :Token;
   }
 }
 
@@ -268,6 +269,15 @@ struct LastCleanup {
 struct GoneNode {
   node @0 :Text;
   reason @1 :Text;
+}
+
+struct Token {
+  key @0 :Data;
+  grant @1 :Command.TokenGrant;
+  expires @2 :Int64;
+  createdBy @3 :Text;
+  uses @4 :UInt32;
+  revoked @5 :Bool;
 }
 
 struct Recovery {

@@ -80,6 +80,10 @@ struct standing_of_node {
   std::shared_ptr<const config::cluster> configuration; // set when it changed
   log_index index;
   std::uint32_t level = 0;
+  std::vector<public_key> tokens; // the public keys of all join tokens
+};
+struct removal_requested { // see command::node_removal
+  session_id session;
 };
 struct ledger_halted { // a command that this replica cannot apply; its acceptor goes on
   log_index index;
@@ -113,6 +117,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::state_changed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::leader_is)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::cluster_status)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::standing_of_node)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::removal_requested)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::ledger_halted)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::reseal_secret)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::resealed_secret)

@@ -81,6 +81,7 @@ std::string begin_lineage(state& s, const lineage_id& fresh, const heir& h, cons
       m.dead_marks.clear();
     });
   t.erase(directive_key{command::directive_kind::shutdown, ""});
+  for (const auto& [key, token] : std::map(s.all<token_key>())) t.erase(key); // a revocation may have been lost
   recovery_record recovery{date, user, h.node, gone};
   if (!s.has(feature::typed_schema))
     recovery = {.summary = console::cut(recovery_text(recovery), command::max_attribute_value)};

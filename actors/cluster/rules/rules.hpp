@@ -85,6 +85,15 @@ void effect(transaction& t, const provenance& from, const command::ticket_set& c
 void effect(transaction& t, const provenance& from, const command::fork_report& c);
 void effect(transaction& t, const provenance& from, const command::alert_progress& c);
 
+// rules_enrollment.cpp
+refusal check(const state& s, const provenance& from, const command::token_created& c);
+refusal check(const state& s, const provenance& from, const command::token_revoked& c);
+refusal check(const state& s, const provenance& from, const command::node_removal& c);
+void effect(transaction& t, const provenance& from, const command::token_created& c);
+void effect(transaction& t, const provenance& from, const command::token_revoked& c);
+void effect(transaction& t, const provenance& from, const command::node_removal& c);
+bool is_valid_token(const state& s, const command::token_id& id);
+
 // rules_evacuation.cpp
 refusal check(const state& s, const provenance& from, const command::secret_copies& c);
 void effect(transaction& t, const provenance& from, const command::secret_copies& c);

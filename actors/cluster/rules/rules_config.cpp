@@ -244,6 +244,7 @@ void install_configuration(transaction& t, const config::cluster& next, const st
 
 refusal check(const state& s, const provenance& from, const command::config_set& c) {
   if (c.replaces != s.version_of(configuration_key{})) return refusal::stale_config;
+  if (!c.token.empty() && !is_valid_token(s, c.token)) return refusal::not_allowed;
   if (!unsound(c.configuration).empty()) return refusal::bad_config;
   bool conditions = std::ranges::any_of(c.configuration.locations, [](auto& l) { return l.node.empty(); });
   if (conditions && !s.has(feature::location_conditions)) return refusal::bad_config;
@@ -281,6 +282,7 @@ void effect(transaction& t, const provenance& from, const command::config_set& c
   if (t.now().has(feature::configuration_versions)) keep_version(t, from, c);
   install_configuration(t, c.configuration, {c.reloadable.begin(), c.reloadable.end()});
   end_unconfigured_locks(t);
+  if (!c.token.empty()) t.update(token_key{c.token}, [](token_record& token) { ++token.uses; });
   for (auto& node : replaced) t.update(member_key{node}, [](member& m) { m.machine = {}; });
   for (auto& node : replaced) forget_secrets(t, node);
   install_restored(t, from, c.restored);

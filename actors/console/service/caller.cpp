@@ -10,6 +10,7 @@
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/console/inquiry/stall_findings.hpp"
+#include "actors/console/inquiry/token_list.hpp"
 #include "actors/console/inquiry/versions.hpp"
 #include "actors/console/service/gathering.hpp"
 #include "actors/console/service/live.hpp"
@@ -406,6 +407,13 @@ void carry_out(caller_actor* self, const reseal& asked) {
   with_state(self, [self, asked](const cluster::state_ptr&, const node::node_parts& parts) {
     self->request(parts.ledger, part_patience, cluster::reseal_secret{asked})
         .then([self](const cluster::resealed_secret& done) { reply(self, attribute_value{done.sealed}); }, fail(self));
+  });
+}
+
+void carry_out(caller_actor* self, const ask_tokens&) {
+  with_state(self, [self](const cluster::state_ptr&, const node::node_parts& parts) {
+    self->request(parts.ledger, part_patience, cluster::ask_state{})
+        .then([self](const cluster::state_is& s) { reply(self, list_tokens(*s.whole, s.now)); }, fail(self));
   });
 }
 

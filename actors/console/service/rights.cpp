@@ -40,6 +40,7 @@ struct table {
   need operator()(const ask_attributes&) const { return may_look{}; }
   need operator()(const ask_config&) const { return may_look{}; }
   need operator()(const ask_evacuations&) const { return may_look{}; }
+  need operator()(const ask_tokens&) const { return may_look{}; }
   need operator()(const ask_versions&) const { return may_look{}; }
   need operator()(const ask_node&) const { return may_look{}; }
   need operator()(const watch&) const { return may_look{}; }

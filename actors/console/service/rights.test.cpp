@@ -37,6 +37,7 @@ std::vector<std::pair<request, need>> one_of_each() {
           {ask_node{}, may_look{}},
           {watch{}, may_look{}},
           {ask_evacuations{}, may_look{}},
+          {ask_tokens{}, may_look{}},
           {ask_backup{}, root_only{}},
           {reseal{}, root_only{}}};
 }
