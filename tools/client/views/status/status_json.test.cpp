@@ -48,6 +48,7 @@ paths printed() {
   c.services[0].places.emplace_back();
   s.replica.leader = node_name{"n1"};
   c.survives.emplace().obstacle.emplace();
+  c.members[0].site = c.survives->sites.emplace_back().site = "a";
   paths out;
   collect(cli::status_json(s), "status", out);
   return out;
