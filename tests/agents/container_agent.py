@@ -5,6 +5,8 @@ import subprocess
 
 import pytest
 
+from lab import network
+from lab.waiting import wait_for
 from project import SOURCE
 
 AGENT = SOURCE / "agents/resource.d/troupe/container"
@@ -16,12 +18,15 @@ echo "$verb $*" >> "$at/calls"
 [ ! -e "$at/dumb" ] || exit 125
 case $verb in
 ps) [ ! -e "$at/state" ] || cat "$at/state" ;;
-run) [ ! -e "$at/refuses" ] || { echo "no such image" >&2; exit 125; }; echo "Up 1 second" > "$at/state" ;;
+run)
+  cat > "$at/input"
+  [ ! -e "$at/refuses" ] || { echo "no such image" >&2; exit 125; }; echo "Up 1 second" > "$at/state" ;;
 stop) echo "Exited (0)" > "$at/state" ;;
 rm) [ -e "$at/sticks" ] || rm -f "$at/state" ;;
 logs) echo "last words" ;;
 exec)
-  while [ "$1" = --env ]; do
+  cat > "$at/input"
+  while [ "$1" = --env ] || [ "$1" = --env-file ]; do
     case $2 in *=*) export "$2" ;; esac
     shift 2
   done
@@ -53,9 +58,9 @@ class Box:
                        "inside_params": "text=a b = c\nport=80", "storage": f"{folder}/data:/data:ro /etc:/etc",
                        "ports": "80 443:8443 3000-3010", "options": "--user root"}
 
-    def call(self, action):
+    def call(self, action, prefix=()):
         given = {f"OCF_RESKEY_{k}": str(v) for k, v in self.params.items() if v}
-        done = subprocess.run([AGENT, action], capture_output=True, text=True, timeout=60,
+        done = subprocess.run([*prefix, AGENT, action], capture_output=True, text=True, timeout=60, input="",
                               env={"PATH": os.environ["PATH"], "OCF_RESOURCE_INSTANCE": "web", **given})
         self.said = done.stderr
         return done.returncode
@@ -130,3 +135,58 @@ def test_what_cannot_work_says_why(c):
     (c.folder / "refuses").touch()
     assert c.call("start") == 1
     assert "run: no such image" in c.said, c.said
+
+
+def test_passwords_stay_off_the_command_line(c):
+    c.params.update(inside_params="text=SECRET=\nodd-name=SECRET\nname=other")
+    assert [c.call("start"), c.call("monitor")] == [0, 0]
+    assert (c.inside.parent / "on.log").read_text().splitlines()[0] == "start httpd SECRET="
+    assert (c.folder / "input").read_text() == "OCF_RESKEY_odd-name=SECRET\n"
+    assert "--env OCF_RESOURCE_INSTANCE " not in c.calls(), "it would override inside_name"
+    c.params.update(inside="", options="-e A=SECRET --env=B=SECRET --user root --env C=SECRET -eD=SECRET -e TZ")
+    assert [c.call("stop"), c.call("start")] == [0, 0]
+    assert (c.folder / "input").read_text().split() == [f"{name}=SECRET" for name in "ABCD"]
+    assert "--user root -e TZ --env-file /dev/stdin i:1" in c.calls() and "SECRET" not in c.calls()
+
+
+@pytest.mark.parametrize("state, probed", [("Created", 7), ("Exited (0) 1 day ago", 7), ("Paused", 1), ("Stopping", 1)])
+def test_a_probe_after_a_power_loss_finds_no_failure(c, state, probed):
+    (c.folder / "state").write_text(state)
+    c.params.update(CRM_meta_interval="10000")
+    assert c.call("monitor") == 1
+    c.params.update(CRM_meta_interval="0")
+    assert [c.call(a) for a in ("monitor", "start", "monitor")] == [probed, 0, 0]
+
+
+@pytest.fixture
+def link(request):
+    """Two network namespaces, each with one end of a cable named eth0: the command prefixes that enter them."""
+    if reason := network.check_possible():
+        pytest.skip(reason)
+    node, neighbour = network.Switch(), network.Switch()
+    node.ip(f"link add eth0 address 02:00:00:00:00:01 type veth peer name eth0 netns {neighbour.holder.pid}")
+    for each in (node, neighbour):
+        request.addfinalizer(each.end)
+        each.ip("link set eth0 up")
+    neighbour.ip("address add 10.9.0.1/24 dev eth0", "address add fd00::1/64 dev eth0 nodad")
+    return [["nsenter", "-t", str(each.holder.pid), "--net"] for each in (node, neighbour)]
+
+
+def ip(prefix, words):
+    return subprocess.check_output([*prefix, "ip", *words.split()], text=True)
+
+
+@pytest.mark.parametrize("address, length, bound", [("10.9.0.5", 24, "10.9.0.5"), ("FD00:0::5", 64, "[FD00:0::5]")])
+def test_an_address_is_announced_monitored_and_removed(c, link, address, length, bound):
+    node, neighbour = link
+    wait_for("the link is up", lambda: all("fe80" in ip(end, "address show dev eth0") for end in link))
+    ip(neighbour, f"neighbour add {address} lladdr 02:00:00:00:00:99 dev eth0 nud stale")
+    c.params.update(addresses=f"n1={address}/{length}", CRM_meta_on_node="n1", CRM_meta_interval="0")
+    assert (c.call("start", node), c.said) == (0, "")
+    wait_for("the neighbour knows", lambda: "02:00:00:00:00:01" in ip(neighbour, f"neighbour show {address}"), 20)
+    assert f"--publish {bound}:80:80" in c.calls()
+    ip(node, f"address delete {address}/{length} dev eth0")
+    assert [c.call(a, node) for a in ("monitor", "start", "monitor")] == [1, 0, 0]
+    (c.folder / "state").write_text("Exited (0)")
+    assert [c.call(a, node) for a in ("monitor", "stop", "monitor")] == [1, 0, 7]
+    assert ip(node, f"-oneline address show to {address}") == ""
