@@ -53,7 +53,14 @@ install_subdir('../agents/resource.d/troupe/.nova-evacuate',
 install_data('../agents/fence/fence_aws_tag', install_dir: get_option('sbindir'), install_mode: 'rwxr-xr-x')
 if unit_place != 'no'
   install_data('../conf/systemd/sysusers.conf', rename: 'troupe.conf', install_dir: get_option('prefix') / 'lib/sysusers.d')
+  # The low number lets an administrator's own drop-in override it.
+  install_data('../conf/systemd/sbd-start-timeout.conf', rename: '10-troupe.conf',
+    install_dir: get_option('prefix') / unit_place / 'sbd.service.d')
 endif
+commands = '../packaging/pacemaker_commands'
+install_data(commands / 'pacemaker-command', install_dir: own_folder, install_mode: 'rwxr-xr-x')
+install_data(commands / 'troupe-pacemaker-commands', install_dir: get_option('sbindir'), install_mode: 'rwxr-xr-x')
+install_data(commands / 'troupe-pacemaker-commands.8', install_dir: get_option('mandir') / 'man8')
 install_data('../conf/prometheus/troupe.rules.yml', install_dir: get_option('datadir') / 'troupe/prometheus')
 
 subdir('manual')

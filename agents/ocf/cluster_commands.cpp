@@ -19,6 +19,7 @@ constexpr std::string_view no_utilization = "agents cannot set utilization: set 
 struct unmet {
   std::string_view command, sign; // both in one line
   unmet_call told;
+  bool works_if_linked = false; // by troupe-pacemaker-commands
 };
 constexpr std::array unmet_here{
     unmet{"crm_attribute", " -z ", {"crm_attribute -z", no_utilization}},
@@ -28,7 +29,8 @@ constexpr std::array unmet_here{
     unmet{"stonith_admin", " -H ", {"stonith_admin -H", "for DLM, use the agent ocf:troupe:dlm"}},
     unmet{"=/usr/sbin/attrd_updater",
           "",
-          {"/usr/sbin/attrd_updater", "Troupe installs this command in another directory"}}};
+          {"/usr/sbin/attrd_updater", "install troupe-pacemaker-commands on every node"},
+          true}};
 
 // Calls use(line) for each line that is no comment, until it answers true; false: it never did.
 template <class Use>
@@ -71,13 +73,15 @@ std::string command_called_by(const std::vector<std::string>& programs) {
   return found;
 }
 
-std::vector<unmet_call> unmet_calls_of(const std::vector<std::string>& programs) {
+std::vector<unmet_call> unmet_calls_of(const std::vector<std::string>& programs, const std::string& sbin) {
+  std::error_code no_link;
+  bool linked = std::filesystem::read_symlink(sbin + "/attrd_updater", no_link).filename() == "pacemaker-command";
   std::vector<unmet_call> found;
   commands_detail::any_line(programs, [&](std::string_view line) {
     for (const auto& u : commands_detail::unmet_here) {
       bool calls = line.find(u.command) != std::string_view::npos && line.find(u.sign) != std::string_view::npos;
       bool known = std::any_of(found.begin(), found.end(), [&](const auto& f) { return f.call == u.told.call; });
-      if (calls && !known) found.push_back(u.told);
+      if (calls && !known && !(linked && u.works_if_linked)) found.push_back(u.told);
     }
     return false;
   });

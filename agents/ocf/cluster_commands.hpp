@@ -28,7 +28,7 @@ struct unmet_call {
   std::string_view call; // "crm_attribute -z"
   std::string_view why;  // a sentence
 };
-std::vector<unmet_call> unmet_calls_of(const std::vector<std::string>& programs);
+std::vector<unmet_call> unmet_calls_of(const std::vector<std::string>& programs, const std::string& sbin = "/usr/sbin");
 // Whether it sets an attribute "#health...", which counts only where the cluster says what it is worth.
 bool reports_health(const std::vector<std::string>& programs);
 

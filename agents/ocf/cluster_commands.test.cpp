@@ -46,6 +46,15 @@ TEST_CASE("what an agent asks for in vain is told, once") {
   CHECK(of("attrd_updater -n \"#health-disk\" -U red\n") == "");
 }
 
+TEST_CASE("a call by absolute path is supported once the commands are linked") {
+  folder f;
+  std::string agent = f.file("agent", "ATTRDUP=/usr/sbin/attrd_updater\n");
+  auto sbin = std::filesystem::path(agent).parent_path();
+  CHECK(unmet_calls_of({agent}, sbin).size() == 1);
+  std::filesystem::create_symlink("/usr/libexec/troupe/pacemaker-command", sbin / "attrd_updater");
+  CHECK(unmet_calls_of({agent}, sbin).empty());
+}
+
 TEST_CASE("an agent that tells of its node's health is known by its text") {
   folder f;
   CHECK(reports_health({f.file("agent", "attrd_updater -n \"#health-disk\" -U red\n")}));
