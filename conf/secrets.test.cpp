@@ -81,4 +81,21 @@ TEST_CASE("however short it is; but elsewhere such a word is a word") {
   CHECK(shown[2].url == "http://plain.example/");
 }
 
+TEST_CASE("passwords are recognized by name and inside values") {
+  for (const char* name :
+       {"test_pass", "hexadecimal_kg", "erlang_cookie", "monpassword", "dbpass", "access-key", "key"})
+    CHECK_MESSAGE(conf::masked_value(name, "MARK") == conf::mask, name);
+  for (const char* value :
+       {"username=u,password=a,MARK", "host=h password = 'a MARK'", "--password MARK", "-u root -pMARK",
+        "-U admin -P MARK", "-u admin:MARK", "user=u%MARK", "mysql://u:a/b@MARK@host/db", "http://h/?token=MARK",
+        "{\"secret\": \"MARK\"}", "-e DB_PASS=MARK"}) {
+    auto shown = conf::masked_value("options", value);
+    CHECK_MESSAGE(shown.find("MARK") == std::string::npos, shown);
+    CHECK(conf::masked_value("options", shown) == shown);
+  }
+  for (const char* value : {"rw,noatime", "-p 5432", "-p 80:80", "ssh://root@host/", "mode=passive", "bypass=1"})
+    CHECK(conf::masked_value("options", value) == value);
+  CHECK(conf::masked_value("ssl_key", "/etc/key.pem") == "/etc/key.pem");
+}
+
 } // namespace troupe::secrets_test

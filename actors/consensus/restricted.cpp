@@ -15,7 +15,6 @@ struct allow_list {
     return true;
   }
   bool operator()(pre_vote_answer& m) const {
-    m.contacts.clear();
     if (!votes) m = {}; // it still ends the boot wait of a sole voter
     return true;
   }

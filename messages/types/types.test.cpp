@@ -1,6 +1,7 @@
 #include "messages/types/assert.hpp"
 #include "messages/types/digest.hpp"
 #include "messages/types/ids.hpp"
+#include "messages/types/printable.hpp"
 #include "messages/types/random.hpp"
 #include "messages/types/score.hpp"
 
@@ -14,6 +15,13 @@ template <class A, class B>
 concept comparable = requires(A a, B b) {
   a < b;
 };
+
+TEST_CASE("printable text has no control characters, and keeps all others") {
+  CHECK(troupe::printable("a\x1b[1m\n\x7f\xc2\x9b\xff\xef\xbf\xbf\xc3\xa4") == "a\\x1b[1m\\x0a\\x7f\\u009b\\xff\\uffff\xc3\xa4");
+  CHECK(troupe::printable("a\n\r", "\n") == "a\n\\x0d");
+  CHECK(troupe::printable("a\x1b\x1b", {}, 8) == "a\\x1b");
+  CHECK(troupe::printable_json("\"\x7f\"\n") == "\"\\u007f\"\n");
+}
 
 TEST_CASE("an index and a slot do not mix") {
   static_assert(comparable<log_index, log_index>);

@@ -1,6 +1,7 @@
 // troupe-metrics: what the daemon of this node knows, for Prometheus. A process of its own, which asks and never
 // orders. Exit status: 0 ended as asked, 1 it could not listen or write, 2 wrong usage.
 #include "conf/node_file.hpp"
+#include "messages/types/printable.hpp"
 #include "tools/client/ask.hpp"
 #include "tools/client/manual/man_page.hpp"
 #include "tools/metrics/metrics.hpp"
@@ -61,7 +62,7 @@ private:
       prometheus::MetricFamily to{from.name, from.help, prometheus::MetricType::Gauge, {}};
       for (const auto& each : from.samples) {
         prometheus::ClientMetric sample;
-        for (const auto& [name, value] : each.of) sample.label.push_back({name, value});
+        for (const auto& [name, value] : each.of) sample.label.push_back({name, printable(value)});
         sample.gauge.value = each.value;
         to.metric.push_back(std::move(sample));
       }
