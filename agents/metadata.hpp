@@ -48,6 +48,7 @@ struct metadata {
   std::string version;
   std::vector<parameter> parameters;
   std::vector<described_action> actions;
+  std::string summary{}, description{};
 
   [[nodiscard]] const parameter* find(std::string_view parameter_name) const;
   [[nodiscard]] bool can(std::string_view action_name) const;

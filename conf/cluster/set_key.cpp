@@ -161,6 +161,11 @@ result<section*> section_in(std::vector<section>& all, const section_spec& spec,
 } // namespace set_detail
 
 result<std::string> with_key(const config::cluster& c, const key_change& change) {
+  auto sections = sections_of(c);
+  return set_key(sections, change);
+}
+
+result<std::string> set_key(std::vector<section>& sections, const key_change& change) {
   using namespace set_detail;
   auto path = path_of(change.key);
   auto invalid = failure("invalid key '" + change.key + "'; write it like resource.site.params.port");
@@ -173,7 +178,6 @@ result<std::string> with_key(const config::cluster& c, const key_change& change)
     return failure("'" + change.key + "' is a whole section; name a key in it, as in resource.site.params.port");
   if (std::holds_alternative<std::size_t>(at[1]) || std::holds_alternative<std::size_t>(at[heading])) return invalid;
 
-  auto sections = sections_of(c);
   auto found = section_in(sections, **spec, heading == 2 ? std::get<std::string>(at[1]) : "");
   if (!found) return tl::unexpected(found.error());
   const auto original = (*found)->content;

@@ -4,6 +4,7 @@
 // what TOML would write in another way (0x10, 1.10, a date), if the key takes a text: an agent gets what was typed.
 #pragma once
 
+#include "conf/cluster/cluster_writer.hpp"
 #include "messages/config/config.hpp"
 #include "messages/types/result.hpp"
 
@@ -19,5 +20,7 @@ struct key_change {
 
 // The whole cluster.toml; an error says why this key cannot be set so.
 result<std::string> with_key(const config::cluster& c, const key_change& change);
+// The same, and it leaves the change in `sections`, so that further changes can follow.
+result<std::string> set_key(std::vector<section>& sections, const key_change& change);
 
 } // namespace troupe::conf

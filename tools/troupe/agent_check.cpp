@@ -261,6 +261,10 @@ result<agents::metadata> read_metadata(const config::agent_ref& agent, const con
   return agent_detail::of(agent, folders);
 }
 
+result<agents::metadata> read_metadata(const std::string& fence_agent, const console::agent_folders& folders) {
+  return agent_detail::of(fence_agent, folders);
+}
+
 agents::fence::proof_ability no_proof_of(const std::string& fence_agent) {
   auto described = agent_detail::of(fence_agent, {});
   return agents::fence::ability_of(fence_agent, described ? &*described : nullptr);

@@ -32,6 +32,8 @@ agent_check check_agents(const config::cluster& c, const console::agent_folders&
 
 result<agents::metadata> read_metadata(const config::agent_ref& agent, const console::agent_folders& folders);
 
+result<agents::metadata> read_metadata(const std::string& fence_agent, const console::agent_folders& folders);
+
 // Why this fence agent proves no death, by what it says of itself if it is installed here; empty: it does.
 agents::fence::proof_ability no_proof_of(const std::string& fence_agent);
 

@@ -34,14 +34,6 @@ cluster_file read(const std::string& path, const conf::more_checks& more) {
   return out;
 }
 
-// Whatever is wrong with the daemon, the request that follows will say it.
-console::agent_folders folders_here(const talk_options& o) {
-  auto heard = ask(o, console::ask_status{});
-  auto* answer = std::get_if<console::answer>(&heard);
-  auto* status = answer ? std::get_if<console::node_status>(answer) : nullptr;
-  return status ? status->agents : console::agent_folders{};
-}
-
 // What it has now; nothing where there is no cluster yet, or no answer.
 std::optional<config::cluster> in_force(const talk_options& o) {
   auto heard = ask(o, console::ask_config{});
@@ -53,6 +45,14 @@ std::optional<config::cluster> in_force(const talk_options& o) {
 } // namespace cluster_text_detail
 
 using namespace cluster_text_detail;
+
+// Whatever is wrong with the daemon, the request that follows will say it.
+console::agent_folders daemon_agent_folders(const talk_options& o) {
+  auto heard = ask(o, console::ask_status{});
+  auto* answer = std::get_if<console::answer>(&heard);
+  auto* status = answer ? std::get_if<console::node_status>(answer) : nullptr;
+  return status ? status->agents : console::agent_folders{};
+}
 
 nlohmann::ordered_json json_of(const conf::diagnostics& found) {
   auto out = nlohmann::ordered_json::array();
@@ -93,7 +93,7 @@ cluster_file compared_with_agents(const file_options& o, Read read_it) {
   agent_check asked;
   auto what = read_it([&](const config::cluster& c) {
     auto present = c.devices.empty() ? std::nullopt : in_force(o);
-    asked = check_agents(c, folders_here(o), present ? &*present : nullptr);
+    asked = check_agents(c, daemon_agent_folders(o), present ? &*present : nullptr);
     return asked.found;
   });
   for (auto& why : asked.not_checked)

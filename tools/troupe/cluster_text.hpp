@@ -25,6 +25,9 @@ cluster_file read_cluster(const std::string& path);
 // Says that a file without a cluster cannot be used, with --json all that was found; an exit status.
 int refuse(const talk_options& o, const cluster_file& file);
 
+// Where the daemon looks for agents. Empty if it does not answer.
+console::agent_folders daemon_agent_folders(const talk_options& o);
+
 // A subcommand that gives the daemon a file.
 struct file_options : talk_options {
   std::string file;

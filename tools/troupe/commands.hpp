@@ -19,6 +19,9 @@ void add_config(CLI::App& troupe, work& chosen);
 void add_diff(CLI::App& troupe, work& chosen);
 void add_edit(CLI::App& troupe, work& chosen);
 void add_set(CLI::App& troupe, work& chosen);
+void add_agent(CLI::App& troupe, work& chosen);
+void add_resource(CLI::App& troupe, work& chosen);
+void add_device(CLI::App& troupe, work& chosen);
 void add_rollback(CLI::App& troupe, work& chosen);
 void add_history(CLI::App& troupe, work& chosen);
 void add_actors(CLI::App& troupe, work& chosen);
@@ -61,7 +64,8 @@ inline std::vector<command_group> command_groups() {
       {"Manage resources", {add_start, add_stop, add_move, add_unmove, add_cleanup, add_maintenance, add_ticket}},
       {"Manage nodes", {add_standby, add_unstandby, add_fence, add_evacuation, add_leave, add_shutdown, add_attribute, add_attributes}},
       {"Change the configuration",
-       {add_config, add_check, add_diff, add_plan, add_apply, add_edit, add_set, add_rollback, add_secret}},
+       {add_resource, add_device, add_agent,
+        add_config, add_check, add_diff, add_plan, add_apply, add_edit, add_set, add_rollback, add_secret}},
       {"Set up, upgrade and restore", {add_keygen, add_init, add_raise_level, add_recover}},
       {"Migrate from Pacemaker", {add_import_cib, add_simulate}},
       {"Troubleshoot", {add_report, add_trace, add_actors, add_timers}},

@@ -1,0 +1,109 @@
+// troupe device add, troupe device remove, troupe device test.
+#include "conf/cluster/defaults.hpp"
+#include "conf/toml/nearest.hpp"
+#include "conf/toml/units.hpp"
+#include "messages/types/utf8.hpp"
+#include "tools/troupe/catalog/section_change.hpp"
+#include "tools/troupe/commands.hpp"
+
+namespace troupe::cli {
+
+namespace catalog::device_command {
+
+struct options : section_options {
+  std::vector<std::string> targets; // NODE[=PLUG]
+};
+
+result<config::fence_device> new_device(const options& o) {
+  auto params = parameters_to_add(o);
+  if (!params) return tl::unexpected(params.error());
+  if (o.targets.empty()) return failure("name each node that the device can fence with --target NODE[=PLUG]");
+  config::fence_device d;
+  d.name.text = o.name;
+  d.params = std::move(*params);
+  d.budget = conf::fence_budget;
+  d.timeout = conf::fence_timeout(d.budget);
+  for (const auto& text : o.targets) {
+    auto at = text.find('=');
+    node_name node{text.substr(0, at)};
+    if (!conf::name_fault(node.text).empty() || at == text.size() - 1 || !valid_utf8(text))
+      return failure("invalid target '" + text + "'; write one --target NODE or --target NODE=PLUG for each node");
+    if (std::ranges::count(d.targets, node) > 0)
+      return failure("target " + node.text + " is given twice; write several plugs as --target " + node.text + "=1,2");
+    d.targets.push_back(node);
+    if (at != std::string::npos) d.plugs[node] = text.substr(at + 1);
+  }
+  return d;
+}
+
+result<void> all_configured(const config::cluster& c, const std::vector<std::string>& names) {
+  if (c.devices.empty()) return failure("no fence device is configured. Add one with `troupe device add`.");
+  std::vector<std::string> known;
+  for (const auto& d : c.devices) known.push_back(d.name.text);
+  for (const auto& name : names)
+    if (std::ranges::count(known, name) == 0)
+      return failure("there is no fence device '" + name + "'; " + conf::suggestion(name, known, "configured"));
+  return {};
+}
+
+int add(const options& o) {
+  auto d = new_device(o);
+  if (!d) return fail(o, d.error().text, usage);
+  return with_configuration(o, {}, [&](const console::config_answer& now) {
+    auto next = now.configuration;
+    if (all_configured(next, {o.name}))
+      return fail(o, "fence device " + o.name + " already exists. Change it with `troupe set`, or choose another name.");
+    auto folders = daemon_agent_folders(o);
+    auto agent = agent_to_add(o, folders, true);
+    if (!agent) return fail(o, agent.error().text);
+    d->agent = agent->name;
+    next.devices.push_back(*d);
+    // The key is removed from the file, not from the value, so that the default of `accepts` changes with it.
+    auto sections = conf::sections_of(next);
+    auto& cluster_keys = std::ranges::find(sections, "cluster", &conf::section::kind)->content;
+    std::erase_if(cluster_keys, [](const auto& e) { return e.key == "fencing"; });
+    if (next.fencing == config::fencing_policy::off && !o.json) std::puts("This also turns fencing on.");
+    auto status = submit_addition(o, now.version, std::move(sections), "fence", folders);
+    if (status == good && !o.json) std::printf("Test the device with `troupe device test %s`.\n", o.name.c_str());
+    return status;
+  });
+}
+
+int remove(const options& o) {
+  if (o.name.empty()) return fail(o, "name the fence device to remove", usage);
+  return with_configuration(o, {}, [&](const console::config_answer& now) {
+    auto names = o.names();
+    if (auto known = all_configured(now.configuration, names); !known) return fail(o, known.error().text);
+    auto sections = conf::sections_of(now.configuration);
+    std::erase_if(sections, [&](const auto& s) { return s.kind == "fence" && std::ranges::count(names, s.name) > 0; });
+    return submit_removal(o, now.version, sections);
+  });
+}
+
+int run(const options& o) {
+  return o.action == "add" ? add(o) : remove(o);
+}
+
+} // namespace catalog::device_command
+
+void add_device(CLI::App& troupe, work& chosen) {
+  auto& sub = declare(troupe, "device", "Add, remove or test a fence (STONITH) device",
+                      "  troupe device add bmc1 fence_ipmilan ip=192.0.2.101 username=admin \\\n"
+                      "      --secret password=ipmi --target n1\n"
+                      "  troupe device add pdu fence_apc_snmp ip=192.0.2.9 --set level=2 \\\n"
+                      "      --target n1=3 --target n2=4\n"
+                      "  troupe device test pdu\n"
+                      "  troupe device remove pdu\n\n"
+                      "`add` and `remove` show the plan and, on a terminal, ask for confirmation.\n\n"
+                      "`test` logs in to the device from every node that may use it, and reads the state\n"
+                      "of every target's plug. It powers nothing off. Without a name it tests all\n"
+                      "devices. The exit status is 1 if a check fails or a node cannot be checked.");
+  auto o = std::make_shared<catalog::device_command::options>();
+  sub.add_option("ACTION", o->action, "The action")->required()->check(CLI::IsMember({"add", "remove"}));
+  sub.add_option("DEVICE", o->name, "The name of the fence device");
+  sub.add_option("--target", o->targets, "A node that the device can fence, and its plug (default: the node name)")
+      ->type_name("NODE[=PLUG]")->allow_extra_args(false)->group(catalog::add_only);
+  catalog::finish_declaration(sub, o, chosen, [o] { return catalog::device_command::run(*o); });
+}
+
+} // namespace troupe::cli

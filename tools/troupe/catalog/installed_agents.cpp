@@ -1,0 +1,164 @@
+#include "tools/troupe/catalog/installed_agents.hpp"
+
+#include "agents/lsb/script.hpp"
+#include "agents/systemd/operation.hpp"
+#include "agents/text.hpp"
+#include "conf/file.hpp"
+#include "conf/own_agent.hpp"
+#include "conf/toml/nearest.hpp"
+#include "conf/toml/units.hpp"
+#include "tools/troupe/agent_check.hpp"
+#include "tools/troupe/run_briefly.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <sstream>
+#include <unistd.h>
+
+namespace troupe::cli::catalog {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+// systemd must kill a unit before its stop times out in the cluster, which would fence the node.
+constexpr std::chrono::seconds unit_stop_margin{10};
+
+std::vector<fs::path> visible_entries(const fs::path& directory) {
+  std::vector<fs::path> out;
+  std::error_code unreadable;
+  for (fs::directory_iterator at(directory, unreadable), end; at != end && !unreadable; at.increment(unreadable))
+    if (!at->path().filename().string().starts_with('.')) out.push_back(at->path());
+  return out;
+}
+
+bool is_program(const fs::path& path) {
+  std::error_code unreadable;
+  return fs::is_regular_file(path, unreadable) && ::access(path.c_str(), X_OK) == 0;
+}
+
+std::vector<std::string> programs_in(const fs::path& directory) {
+  std::vector<std::string> out;
+  for (const auto& path : visible_entries(directory))
+    if (is_program(path)) out.push_back(path.filename().string());
+  return out;
+}
+
+// Empty if systemctl fails.
+std::string systemctl_output(const std::vector<std::string>& arguments) {
+  auto call = agents::systemd::show(std::string{});
+  call.arguments.resize(1);
+  call.arguments.insert(call.arguments.end(), arguments.begin(), arguments.end());
+  return run_briefly(call, metadata_time).value_or("");
+}
+
+std::string without_service_suffix(std::string unit) {
+  constexpr std::string_view suffix = ".service";
+  if (unit.ends_with(suffix)) unit.resize(unit.size() - suffix.size());
+  return unit;
+}
+
+// This also works while systemd is not running.
+std::vector<std::string> unit_files() {
+  std::istringstream lines(
+      systemctl_output({"list-unit-files", "--no-legend", "--plain", "--type=service,socket,mount,timer,path,target"}));
+  std::vector<std::string> out;
+  for (std::string line; std::getline(lines, line);)
+    if (!line.empty()) out.push_back(without_service_suffix(line.substr(0, line.find(' '))));
+  return out;
+}
+
+agents::systemd::unit_state state_of_unit(const std::string& type) {
+  auto call = agents::systemd::show(agents::systemd::unit_name(type));
+  return agents::systemd::read_state(run_briefly(call, metadata_time).value_or(""));
+}
+
+bool has_unit(const std::string& type) {
+  if (auto state = state_of_unit(type); !state.load.empty()) return state.load != "not-found";
+  auto at = type.find('@');
+  auto file = at == std::string::npos ? without_service_suffix(type) : type.substr(0, at + 1);
+  return std::ranges::count(unit_files(), file) > 0;
+}
+
+bool is_installed(const config::agent_ref& agent, const console::agent_folders& folders) {
+  if (agent.standard == "systemd") return has_unit(agent.type);
+  if (agent.standard == agents::lsb::standard) return is_program(agents::lsb::path_of(agent.type));
+  return agent.standard == "ocf" && std::ranges::any_of(folders.resource, [&](const auto& directory) {
+           return is_program(fs::path(directory) / agent.provider / agent.type);
+         });
+}
+
+std::string short_name(const std::string& name) {
+  return name.substr(name.rfind(':') + 1);
+}
+
+std::string listed(const std::vector<installed_agent>& all) {
+  std::string out;
+  for (const auto& agent : all) out += (out.empty() ? "'" : " or '") + agent.name + "'";
+  return out;
+}
+
+std::string script_summary(const std::string& type) {
+  constexpr std::string_view key = "# Short-Description:";
+  auto file = conf::read_file(agents::lsb::path_of(type), max_brief_output);
+  std::istringstream lines(file ? file->text : "");
+  for (std::string line; std::getline(lines, line);)
+    if (line.starts_with(key)) return agents::headline(line.substr(key.size()));
+  return {};
+}
+
+agents::metadata service_metadata(const config::agent_ref& agent) {
+  agents::metadata out;
+  out.name = agent.type;
+  for (const char* action : {"start", "stop", "monitor"}) out.actions.emplace_back().name = action;
+  if (agent.standard == agents::lsb::standard) {
+    out.summary = script_summary(agent.type);
+    return out;
+  }
+  out.summary = agents::headline(
+      systemctl_output({"show", "--property=Description", "--value", "--", agents::systemd::unit_name(agent.type)}));
+  if (auto limit = state_of_unit(agent.type).stop_within; limit && *limit < conf::longest)
+    out.actions[1].timeout = *limit + unit_stop_margin;
+  return out;
+}
+
+} // namespace
+
+std::vector<installed_agent> installed_agents(const console::agent_folders& folders) {
+  std::set<installed_agent> all{{"fence", std::string(conf::own_fence_agent)}};
+  for (const auto& directory : folders.resource)
+    for (const auto& provider : visible_entries(directory))
+      for (const auto& type : programs_in(provider))
+        all.insert({"ocf", "ocf:" + provider.filename().string() + ":" + type});
+  for (const auto& directory : folders.fence)
+    for (const auto& name : programs_in(directory))
+      if (name.starts_with("fence_")) all.insert({"fence", name});
+  for (const auto& script : programs_in(agents::lsb::path_of(""))) all.insert({"lsb", "lsb:" + script});
+  for (const auto& unit : unit_files()) all.insert({"systemd", "systemd:" + unit});
+  return {all.begin(), all.end()};
+}
+
+result<installed_agent> find_agent(const std::string& name, const console::agent_folders& folders) {
+  if (auto full = conf::parse_agent(name); full && is_installed(*full, folders))
+    return installed_agent{full->standard, name};
+  auto all = installed_agents(folders);
+  if (auto exact = std::ranges::find(all, name, &installed_agent::name); exact != all.end()) return *exact;
+  std::vector<std::string> short_names;
+  for (const auto& agent : all) short_names.push_back(short_name(agent.name));
+  auto closest = std::ranges::count(short_names, name) > 0 ? name : conf::nearest(short_name(name), short_names);
+  if (std::ranges::count(short_names, "fence_" + name) > 0 && closest != name) closest = "fence_" + name;
+  std::erase_if(all, [&](const auto& agent) { return short_name(agent.name) != closest; });
+  if (closest == name && all.size() == 1) return all.front();
+  if (closest == name && !all.empty()) return failure("the agent name '" + name + "' is ambiguous. Use " + listed(all) + ".");
+  return failure("agent '" + name + "' is not installed on this machine. " +
+                 (all.empty() ? "Run `troupe agent list` to see the agents." : "Did you mean " + listed(all) + "?"));
+}
+
+result<agents::metadata> describe_agent(const installed_agent& agent, const console::agent_folders& folders) {
+  if (agent.standard == "fence") return read_metadata(agent.name, folders);
+  auto full = conf::parse_agent(agent.name);
+  if (!full) return tl::unexpected(full.error());
+  return agent.standard == "ocf" ? read_metadata(*full, folders) : service_metadata(*full);
+}
+
+} // namespace troupe::cli::catalog

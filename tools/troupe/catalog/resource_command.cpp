@@ -1,0 +1,124 @@
+// troupe resource add, troupe resource remove.
+#include "conf/cluster/defaults.hpp"
+#include "conf/cluster/removal.hpp"
+#include "conf/toml/units.hpp"
+#include "tools/troupe/catalog/advice.hpp"
+#include "tools/troupe/catalog/section_change.hpp"
+#include "tools/troupe/commands.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::cli {
+
+namespace catalog::resource_command {
+
+struct options : section_options {
+  std::string group, before, after, monitor;
+  bool clone = false, promotable = false, stopped = false;
+};
+
+result<void> join_group(config::cluster& c, const options& o) {
+  auto group = std::ranges::find(c.groups, config::group_name{o.group}, &config::group::name);
+  if (group == c.groups.end() ? conf::resources_named(c, o.group).has_value() : group->numbered)
+    return failure("'" + o.group + "' is a resource, not a group. Choose another name for the group.");
+  if (group == c.groups.end()) {
+    group = c.groups.insert(group, {config::group_name{o.group}, {}, {}});
+    if (o.clone || o.promotable) group->clone.emplace();
+  }
+  if ((o.clone || o.promotable) && !group->clone)
+    return failure(fmt::format("group {0} is not cloned. Clone it first with `troupe set group.{0}.clone '{{}}'`.", o.group));
+  resource_name neighbor{o.before.empty() ? o.after : o.before};
+  auto at = std::ranges::find(group->members, neighbor);
+  if (!neighbor.empty() && at == group->members.end())
+    return failure("'" + neighbor.text + "' is not a member of group " + o.group + ". Run `troupe config` to see the members.");
+  group->members.insert(o.after.empty() ? at : at + 1, resource_name{o.name});
+  return {};
+}
+
+result<config::resource> new_resource(const options& o, const console::agent_folders& folders) {
+  auto agent = agent_to_add(o, folders, false);
+  if (!agent) return tl::unexpected(agent.error());
+  auto full_name = conf::parse_agent(agent->name);
+  if (!full_name) return failure("invalid agent name '" + agent->name + "': " + full_name.error().text);
+  config::resource r;
+  r.name.text = o.name;
+  r.agent = *full_name;
+  if ((o.clone || o.promotable) && o.group.empty()) r.clone.emplace();
+  if (o.promotable) r.promotable.emplace();
+  r.target = o.stopped ? config::role::stopped : o.promotable ? config::role::promoted : config::role::started;
+  // Unreadable metadata is reported when the parameters are checked.
+  follow_advice(r, describe_agent(*agent, folders).value_or(agents::metadata{}));
+  if (o.monitor == "none") r.monitors.clear();
+  for (auto& m : r.monitors) m.interval = conf::parse_duration(o.monitor).value_or(m.interval);
+  return r;
+}
+
+int add(const options& o) {
+  auto params = parameters_to_add(o);
+  if (!params) return fail(o, params.error().text, usage);
+  return with_configuration(o, {}, [&](const console::config_answer& now) {
+    auto next = now.configuration;
+    if (conf::resources_named(next, o.name))
+      return fail(o, "'" + o.name + "' already exists. Change it with `troupe set`, or choose another name.");
+    auto folders = daemon_agent_folders(o);
+    auto r = new_resource(o, folders);
+    if (!r) return fail(o, r.error().text);
+    r->params = *params;
+    r->accepts = conf::accepted_proofs(next.fencing);
+    next.resources.push_back(std::move(*r));
+    if (auto joined = o.group.empty() ? result<void>{} : join_group(next, o); !joined)
+      return fail(o, joined.error().text);
+    return submit_addition(o, now.version, conf::sections_of(next), "resource", folders);
+  });
+}
+
+int remove(const options& o) {
+  if (o.name.empty()) return fail(o, "name the resource or group to remove", usage);
+  return with_configuration(o, {}, [&](const console::config_answer& now) {
+    auto next = conf::without_resources(now.configuration, o.names());
+    if (!next) return fail(o, next.error().text);
+    std::vector<conf::finding> notes;
+    for (const auto& item : next->cleanup)
+      notes.push_back({conf::severity::warning, {item.section},
+                       fmt::format("This also {} {} {}", item.removed ? "removes" : "changes", item.section, item.text),
+                       "`troupe rollback` restores it"});
+    return submit_removal(o, now.version, conf::sections_of(next->rest), notes);
+  });
+}
+
+} // namespace catalog::resource_command
+
+void add_resource(CLI::App& troupe, work& chosen) {
+  namespace impl = catalog::resource_command;
+  using catalog::add_only;
+  auto& sub = declare(troupe, "resource", "Add or remove a resource",
+                      "  troupe resource add vip ocf:heartbeat:IPaddr2 ip=192.0.2.10 --group web\n"
+                      "  troupe resource add site systemd:nginx --group web --set failure-threshold=3\n"
+                      "  troupe resource add cache ocf:heartbeat:redis --promotable\n"
+                      "  troupe resource add db ocf:heartbeat:mysql --secret test_passwd=db\n"
+                      "  troupe resource remove site\n\n"
+                      "`add` checks the parameters and takes monitors and timeouts from the agent's\n"
+                      "metadata. `remove` also removes the resource's constraints, and the members of a\n"
+                      "group. Both show the plan and, on a terminal, ask for confirmation.\n"
+                      "`troupe rollback` undoes the change.");
+  auto o = std::make_shared<impl::options>();
+  sub.add_option("ACTION", o->action, "The action")->required()->check(CLI::IsMember({"add", "remove"}));
+  sub.add_option("RESOURCE", o->name, "The name of the resource")->required();
+  auto* group = sub.add_option("--group", o->group, "Append it to this group, which is created if needed")
+                    ->type_name("GROUP")->group(add_only)->check([](const std::string& name) { return conf::name_fault(name); });
+  auto* before = sub.add_option("--before", o->before, "Insert it before this member of the group")
+                     ->type_name("RESOURCE")->needs(group)->group(add_only);
+  sub.add_option("--after", o->after, "Insert it after this member of the group")
+      ->type_name("RESOURCE")->needs(group)->excludes(before)->group(add_only);
+  sub.add_flag("--clone", o->clone, "Run it, or its new group, on every node")->group(add_only);
+  sub.add_flag("--promotable", o->promotable, "Run it as a clone with one promoted instance")->group(add_only);
+  sub.add_flag("--stopped", o->stopped, "Do not start it before `troupe start`")->group(add_only);
+  sub.add_option("--monitor", o->monitor, "Monitor interval, such as 5s, or none")
+      ->type_name("INTERVAL")->group(add_only)->check([](const std::string& text) {
+        auto interval = conf::parse_duration(text);
+        return interval || text == "none" ? std::string() : interval.error().text;
+      });
+  catalog::finish_declaration(sub, o, chosen, [o] { return o->action == "add" ? impl::add(*o) : impl::remove(*o); });
+}
+
+} // namespace troupe::cli

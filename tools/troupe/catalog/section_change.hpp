@@ -1,0 +1,37 @@
+// What `troupe resource` and `troupe device` share: their arguments, and the way from edited sections to the cluster.
+#pragma once
+
+#include "conf/cluster/cluster_writer.hpp"
+#include "tools/troupe/catalog/installed_agents.hpp"
+#include "tools/troupe/change.hpp"
+
+namespace troupe::cli::catalog {
+
+struct section_options : change_options {
+  std::string action, name;
+  std::vector<std::string> arguments; // add: AGENT, then PARAM=VALUE; otherwise more names
+  std::vector<std::string> secrets;   // PARAM=SECRET
+  std::vector<std::string> keys;      // KEY=VALUE
+
+  [[nodiscard]] std::vector<std::string> names() const;
+};
+
+// The help group of the options that only `add` takes.
+inline constexpr const char* add_only = "Options of add";
+
+// Declares everything after ACTION and NAME. `run` is called only if the options fit the action.
+void finish_declaration(CLI::App& sub, const std::shared_ptr<section_options>& o, work& chosen, work run);
+
+// Checks the arguments of `add`, and returns the agent's parameters. An error is a usage error.
+result<config::parameters> parameters_to_add(const section_options& o);
+
+// The installed agent, or with --no-agents the name as it was typed.
+result<installed_agent> agent_to_add(const section_options& o, const console::agent_folders& folders, bool fence);
+
+// Applies --set to the new section [KIND.NAME] and checks it against its agent. Then it shows the plan and asks.
+int submit_addition(const section_options& o, log_index replaces, std::vector<conf::section> sections,
+                    const std::string& kind, const console::agent_folders& folders);
+// `notes` describe what else changes. With --json they are part of the diagnostics.
+int submit_removal(const change_options& o, log_index replaces, const std::vector<conf::section>& sections, const std::vector<conf::finding>& notes = {});
+
+} // namespace troupe::cli::catalog
