@@ -44,7 +44,7 @@ agents_lib = static_library('agents',
     'fence/attempt.cpp',
     'fence/proof.cpp',
     'fence/network_fencing.cpp',
-    'fence/protocol.cpp',
+    'fence/protocol.cpp', 'fence/status_line.cpp',
     'fence/shutting_out.cpp',
   include_directories: root_inc, dependencies: [exit_codes_dep, processes_dep, conf_dep, conf_secrets_dep, pugixml_dep, json_dep, fmt_dep])
 agents_dep = declare_dependency(link_with: agents_lib, include_directories: root_inc,

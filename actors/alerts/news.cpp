@@ -72,10 +72,12 @@ struct news::maker {
   }
   // The event has no node: a script must not conclude that the checking node was fenced.
   void add_device(const command::attribute_item& item) {
-    auto device = item.name.substr(cluster::fence_trouble_attribute.size());
+    auto subject = cluster::subject_of_fence_trouble(item.name);
+    const auto& device = subject.device.text;
+    auto from = item.node.text + (subject.target.empty() ? "" : " to fence " + subject.target.text);
     auto text = item.value
-                    ? fmt::format("Fence device {} cannot be used from {}: {}", device, item.node.text, *item.value)
-                    : fmt::format("Fence device {} works again from {}", device, item.node.text);
+                    ? fmt::format("Fence device {} cannot be used from {}: {}", device, from, *item.value)
+                    : fmt::format("Fence device {} works again from {}", device, from);
     add(config::alert_event::fencing, item.value ? event_type::device_unusable : event_type::device_usable, {}, text,
         {{"task", "monitor"},
          {"rc", item.value ? "1" : "0"},

@@ -32,7 +32,7 @@ bool is_wanted(const state& s, alert_event kind) {
 // A node can no longer use a fence device, or can again. A different error from the same device is not news.
 bool is_device_news(const state& s, const command::attribute_item& i) {
   if (!i.name.starts_with(fence_trouble_attribute) || !s.has(feature::device_alerts)) return false;
-  device_name device{i.name.substr(fence_trouble_attribute.size())};
+  auto device = subject_of_fence_trouble(i.name).device;
   bool had_failed = s.find(attribute_key{i.node, i.lasts, i.name}) != nullptr;
   return had_failed != i.value.has_value() && is_wanted(s, alert_event::fencing) &&
          std::ranges::count(s.config().value.devices, device, &config::fence_device::name) > 0;

@@ -48,7 +48,7 @@ bool could_be_fenced_now(const state& s, const node_name& node) {
   for (const auto& d : s.config().value.devices) {
     if (!config::switches_power_of(d, node)) continue;
     for (const auto& [key, executor] : s.all<member_key>()) {
-      if (key.node == node || !can_execute_fencing(s, key.node) || has_trouble_with(s, key.node, d)) continue;
+      if (key.node == node || !can_execute_fencing(s, key.node) || cannot_fence(s, key.node, d, node)) continue;
       command::fence_attempt wanted{node, member_of(s, node)->boot, key.node, executor.value.session, d.level};
       if (!fence_conflict_or_delay(s, wanted, s.now())) return true;
     }

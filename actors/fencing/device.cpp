@@ -44,9 +44,13 @@ void carry_out_one(device_actor* self, job_over& over) {
 
 void carry_out_one(device_actor* self, const device_work::health& h) {
   auto level = h.good ? env::log_level::info : env::log_level::warning;
-  self->state.env->log.write(level, "fencing",
-                             "fence device " + self->state.of.text + (h.good ? " is OK" : " cannot be used: " + h.trouble));
-  self->send(self->state.owner, device_health{self->state.of, h.good ? std::string() : h.trouble, h.weakness});
+  for (const auto& [target, cause] : h.plugs)
+    self->state.env->log.write(env::log_level::warning, "fencing",
+                               "fence device " + self->state.of.text + " cannot fence " + target.text + ": " + cause);
+  if (h.plugs.empty())
+    self->state.env->log.write(level, "fencing",
+                               "fence device " + self->state.of.text + (h.good ? " is OK" : " cannot be used: " + h.trouble));
+  self->send(self->state.owner, device_health{self->state.of, h.good ? std::string() : h.trouble, h.weakness, h.plugs});
 }
 
 void carry_out(device_actor* self, device_work::outputs all) {
@@ -79,7 +83,7 @@ caf::behavior device(device_actor* self, env::environment* env, const watching::
   state.env = env;
   state.owner = std::move(set.owner);
   auto first_check = env::now_of(self) + set.check_after;
-  state.work = std::make_unique<device_work>(std::move(set.device), std::move(set.agents), first_check);
+  state.work = std::make_unique<device_work>(std::move(set.device), std::move(set.agents), first_check, set.self);
   self->set_exit_handler([self](const caf::exit_msg& e) { end_with_its_shot(self, e); });
   carry_out(self, {});
 
@@ -92,6 +96,14 @@ caf::behavior device(device_actor* self, env::environment* env, const watching::
       },
       [=](retire_device) { carry_out(self, self->state.work->retire(env::now_of(self))); },
       [=](const call_ended& c) { carry_out(self, self->state.work->answered(env::now_of(self), c.number, c.how)); },
+      [=](const target_presence& p) {
+        self->state.work->set_online(p.target, p.online, env::now_of(self) + p.check_after);
+        carry_out(self, {});
+      },
+      [=](test_device) {
+        carry_out(self, self->state.work->test(env::now_of(self)));
+        return self->state.work->status();
+      },
       [=](ask_device) { return self->state.work->status(); },
       [=](env::wake w) {
         if (self->state.alarm.rang(w)) carry_out(self, self->state.work->tick(env::now_of(self)));

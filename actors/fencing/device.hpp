@@ -14,6 +14,7 @@ struct device_settings {
   agents::fence::installation agents;
   duration check_after{}; // the first check
   caf::actor owner;       // told device_said
+  node_name self{};
 };
 
 struct device_state {

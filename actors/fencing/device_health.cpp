@@ -1,6 +1,8 @@
-// The health of a fence device, from periodic checks and from real attempts. See device_work.hpp.
+// The health of a fence device, from periodic checks, tests and real attempts. See device_work.hpp.
 #include "actors/fencing/device_work.hpp"
 #include "agents/fence/shutting_out.hpp"
+#include "agents/fence/status_line.hpp"
+#include "messages/config/storage_fencing.hpp"
 
 #include <fmt/format.h>
 
@@ -10,10 +12,41 @@ namespace troupe::fencing {
 
 namespace fence = agents::fence;
 
+// The health of SBD and storage devices describes this node's own access, which only `monitor` can establish.
+bool has_power_plugs(const config::fence_device& d) {
+  return !config::shuts_out(d) && d.agent != fence::own_agent;
+}
+
+void device_work::follow_targets() {
+  auto others = has_power_plugs(device_) ? device_.targets : std::vector<node_name>{};
+  std::erase(others, self_);
+  plugs_.set_targets(others);
+}
+
+void device_work::set_online(const node_name& target, bool online, instant check_by) {
+  plugs_.set_online(target, online);
+  if (online && good_.has_value() && !plugs_.is_settled()) check_at_ = std::min(check_at_, check_by);
+}
+
+device_work::outputs device_work::test(instant now) {
+  outputs out;
+  ++tests_requested_;
+  go_on(now, out);
+  return out;
+}
+
 void device_work::check(instant now, outputs& out) {
   if (auto why = fence::unfit(device_, description()); !why.empty())
     return checked(now, why + "; the device is not used for fencing", out);
   start(now, {.what = fence::action::monitor, .timeout = device_.timeout, .stem = "monitor"}, out);
+}
+
+std::vector<node_name> device_work::targets_to_read(instant now) const {
+  if (std::get<checking>(now_).test == 0) return plugs_.due(now);
+  auto all = device_.targets;
+  // An offline node has no storage key, and the status of SBD would wait for its pending message.
+  if (!has_power_plugs(device_)) std::erase_if(all, [&](const auto& t) { return t == self_ || !plugs_.is_online(t); });
+  return all;
 }
 
 void device_work::check_answered(instant now, const call& over, const agents::outcome& how, outputs& out) {
@@ -24,27 +57,33 @@ void device_work::check_answered(instant now, const call& over, const agents::ou
   if (running.gives_way) return checked(now, {}, out);
   if (over.what == fence::action::monitor) {
     if (auto trouble = fence::failure_of(how); !trouble.empty()) return checked(now, std::move(trouble), out);
-    if (device_.agent == fence::own_agent) return checked(now, {}, out, std::get<agents::exited>(how).output);
+    if (device_.agent == fence::own_agent) running.weakness = std::get<agents::exited>(how).output;
+    running.unread = targets_to_read(now);
   } else {
-    if (auto read = fence::read_status(how); read.is == fence::power::unknown)
-      return checked(now, fmt::format("cannot read the power state of {}: {}", running.target.text, read.why), out);
-    if (over.plug + 1 < fence::plugs_of(device_, running.target, description()).size()) return read_plug(over.plug + 1);
-    failed_targets_.erase(running.target);
+    auto plugs = fence::plugs_of(device_, running.target, description());
+    auto& readings = running.readings[running.target];
+    const auto* ended = std::get_if<agents::exited>(&how);
+    readings.push_back({running.target, plugs.at(over.plug), fence::read_status(how),
+                        ended != nullptr && (fence::has_status_line(ended->output, "on") || fence::has_status_line(ended->output, "off"))});
+    if (readings.size() < plugs.size()) return read_plug(readings.size());
+    plugs_.record(now, readings, running.test != 0);
   }
-  if (failed_targets_.empty()) return checked(now, {}, out);
-  running.target = *failed_targets_.begin();
+  if (running.unread.empty()) return checked(now, {}, out);
+  running.target = running.unread.front();
+  running.unread.erase(running.unread.begin());
   read_plug(0);
 }
 
-void device_work::checked(instant now, std::string trouble, outputs& out, std::string weakness) {
-  bool complete = !std::get<checking>(now_).gives_way; // a canceled check runs again after the jobs
-  now_ = idle{};
-  if (complete) {
-    bool good = trouble.empty();
+void device_work::checked(instant now, std::string trouble, outputs& out) {
+  auto over = std::get<checking>(std::exchange(now_, idle{}));
+  if (!over.gives_way) { // a canceled check runs again after the jobs
+    bool settled = trouble.empty() && plugs_.is_settled();
     auto interval = device_.agent == fence::own_agent ? check_sbd_every : check_every;
-    check_at_ = now + (good ? interval : check_pause_);
-    check_pause_ = good ? check_again : std::min(2 * check_pause_, longest_check_again);
-    set_health(now, {good, std::move(trouble), std::move(weakness)}, out);
+    check_at_ = now + (settled ? interval : check_pause_);
+    check_pause_ = settled ? check_again : std::min(2 * check_pause_, longest_check_again);
+    if (over.test != 0) last_test_ = {over.test, trouble, over.weakness, std::move(over.readings)};
+    monitor_trouble_ = std::move(trouble);
+    update_health(now, std::move(over.weakness), out);
   }
   go_on(now, out);
 }
@@ -53,26 +92,34 @@ void device_work::learn_health(instant now, const job_over& how, outputs& out) {
   // The monitor of a storage device cannot pass until this node has been unfenced.
   if (how.reached && how.what.what == aim::confirm_on && good_ != true) check_at_ = now;
   if (!how.called || how.opposite_state) return;
-  // The health of SBD and storage devices describes this node's own access, which only a check can establish.
-  bool power_off = how.what.what == aim::off && !how.what.storage && device_.agent != fence::own_agent;
-  if (!power_off) {
+  const auto& target = how.what.target;
+  if (how.what.what != aim::off || !has_power_plugs(device_)) {
     if (!how.reached && good_ == true) check_at_ = std::min(check_at_, now + check_again);
   } else if (how.reached) {
-    failed_targets_.erase(how.what.target);
-    if (failed_targets_.empty() && good_ == false) set_health(now, {true, {}}, out);
+    plugs_.fencing_succeeded(target);
+    monitor_trouble_.clear();
+    if (good_.has_value()) update_health(now, {}, out);
   } else {
-    failed_targets_.insert(how.what.target);
-    check_at_ = now + longest_check_again; // while attempts keep failing, a passing check must not hide that
-    set_health(now, {false, fmt::format("fencing of {} failed: {}", how.what.target.text, how.note)}, out);
+    bool first_failure = !plugs_.faults().contains(target);
+    // While attempts keep failing, a good reading must not hide that.
+    plugs_.fencing_failed(target, fmt::format("fencing of {} failed: {}", target.text, how.note), now + longest_check_again);
+    update_health(now, {}, out);
+    if (good_ == false)
+      check_at_ = now + longest_check_again;
+    else if (first_failure) // find out whether the other targets are affected too
+      check_at_ = now;
   }
 }
 
-void device_work::set_health(instant now, health found, outputs& out) {
+void device_work::update_health(instant now, std::string weakness, outputs& out) {
+  health found{false, monitor_trouble_, std::move(weakness)};
+  if (found.trouble.empty() && plugs_.all_fail()) found.trouble = plugs_.faults().begin()->second;
+  found.good = found.trouble.empty();
+  if (found.good) found.plugs = plugs_.faults();
   checked_ = now;
-  if (good_ == found.good && trouble_ == found.trouble && weakness_ == found.weakness) return;
+  if (good_ == found.good && reported_ == found) return;
   good_ = found.good;
-  trouble_ = found.trouble;
-  weakness_ = found.weakness;
+  reported_ = found;
   out.push_back(std::move(found));
 }
 

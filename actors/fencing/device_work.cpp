@@ -13,10 +13,13 @@ namespace troupe::fencing {
 
 namespace fence = agents::fence;
 
-device_work::device_work(config::fence_device device, fence::installation where, instant first_check)
+device_work::device_work(config::fence_device device, fence::installation where, instant first_check, node_name self)
   : device_(std::move(device))
   , where_(std::move(where))
-  , check_at_(first_check) {}
+  , check_at_(first_check)
+  , self_(std::move(self)) {
+  follow_targets();
+}
 
 // Another device or node may do it then. Nobody else would switch a machine on again.
 static bool may_expire(const job& j) {
@@ -91,7 +94,7 @@ std::optional<instant> device_work::next_deadline() const {
 }
 
 device_status device_work::status() const {
-  device_status s{device_, {}, since_, queue_.size(), good_, trouble_, checked_, last_};
+  device_status s{device_, {}, since_, queue_.size(), good_, reported_.trouble, checked_, last_, tests_requested_, last_test_};
   if (const auto* at = std::get_if<working>(&now_)) s.at = at->what;
   return s;
 }
@@ -109,15 +112,15 @@ void device_work::go_on(instant now, outputs& out) {
     patience_ = {};
     std::tie(device_, check_at_) = *std::exchange(next_, std::nullopt);
     check_pause_ = check_again;
-    std::erase_if(failed_targets_, [&](const auto& t) { return !std::ranges::binary_search(device_.targets, t); });
+    follow_targets();
   }
   since_ = now;
   if (!queue_.empty()) {
     now_ = working{queue_.front().what, {}, false};
     queue_.pop_front();
     if (described_) return begin_job(now, out);
-  } else if (!retired_ && now >= check_at_) {
-    now_ = checking{};
+  } else if (bool tests = tests_requested_ > last_test_.number; !retired_ && (tests || now >= check_at_)) {
+    now_ = checking{.test = tests ? tests_requested_ : 0};
     if (described_) return check(now, out);
   } else {
     return;

@@ -18,10 +18,11 @@
 // repeated after check_again, doubling up to longest_check_again. A job cancels a running check. SBD is checked every
 // check_sbd_every: that needs no login, and proofs depend on it (obedience.hpp).
 //
-// A real power-off counts as a check. After a failed one, checks also read the power state of that target, because
-// `monitor` does not notice a wrong plug.
+// A check also reads the targets' plugs (plug_health.hpp), and a real power-off counts as a check of its target. The
+// device as a whole is unusable if `monitor` fails, or if every target fails.
 #pragma once
 
+#include "actors/fencing/plug_health.hpp"
 #include "agents/fence/attempt.hpp"
 #include "messages/config/config.hpp"
 
@@ -63,6 +64,14 @@ struct job_over {
   bool operator==(const job_over&) const = default;
 };
 
+struct device_test { // the result of `troupe device test` on this node
+  std::uint64_t number = 0; // it answers the requests up to this one
+  std::string trouble{}, weakness{}; // from `monitor`
+  std::map<node_name, std::vector<plug_reading>> readings{};
+};
+
+bool has_power_plugs(const config::fence_device& d);
+
 struct device_status { // for people
   config::fence_device device;
   std::optional<job> at; // unset: idle
@@ -72,6 +81,8 @@ struct device_status { // for people
   std::string trouble;      // why it is not good
   instant checked{};
   std::optional<job_over> last;
+  std::uint64_t tests_requested = 0;
+  device_test last_test{};
 };
 
 class device_work {
@@ -91,18 +102,21 @@ public:
     bool good = false;
     std::string trouble;
     std::string weakness{}; // of a good one: disks of SBD that it does without
+    plug_faults plugs{};    // of a good one
     bool operator==(const health&) const = default;
   };
   using output = std::variant<start_call, end_call, job_over, health>;
   using outputs = std::vector<output>;
 
   // The first check is made at `first_check` or soon after: not all nodes at once.
-  device_work(config::fence_device device, agents::fence::installation where, instant first_check);
+  device_work(config::fence_device device, agents::fence::installation where, instant first_check, node_name self = {});
 
   outputs take(instant now, const job& j);
   outputs withdraw(instant now, log_index attempt); // nobody waits for its jobs any more
   // The same name; counts from the next job or check on. `check` as for the first.
   outputs configure(instant now, config::fence_device device, instant check);
+  outputs test(instant now);   // a check of every plug, as soon as no job waits
+  void set_online(const node_name& target, bool online, instant check_by);
   outputs retire(instant now); // it was removed: over when done()
   outputs answered(instant now, std::uint64_t number, const agents::outcome& how);
   outputs tick(instant now); // at next_deadline(), or at any time
@@ -118,6 +132,10 @@ private:
   struct checking {
     bool gives_way = false;
     node_name target{}; // whose power state is being read, after `monitor` has passed
+    std::uint64_t test = 0; // the request that it answers; 0: a periodic check
+    std::vector<node_name> unread{};
+    std::map<node_name, std::vector<plug_reading>> readings{};
+    std::string weakness{};
   };
   struct working {
     job what;
@@ -150,13 +168,15 @@ private:
   void launch(instant now, std::optional<call>& which, outputs& out);
   void conclude(instant now, std::optional<call>& which, const agents::outcome& how, outputs& out);
   void described(instant now, const agents::outcome& how, outputs& out);
-  void checked(instant now, std::string trouble, outputs& out, std::string weakness = {});
+  void checked(instant now, std::string trouble, outputs& out);
   void carry(instant now, const std::vector<agents::fence::attempt::output>& said, outputs& out);
   void end_job(instant now, bool reached, bool called, std::string note, outputs& out, bool proves = true);
   void end_job(instant now, job_over how, outputs& out);
   void check_answered(instant now, const call& over, const agents::outcome& how, outputs& out);
   void learn_health(instant now, const job_over& how, outputs& out);
-  void set_health(instant now, health found, outputs& out);
+  void update_health(instant now, std::string weakness, outputs& out);
+  void follow_targets();
+  [[nodiscard]] std::vector<node_name> targets_to_read(instant now) const;
 
   config::fence_device device_;
   std::optional<std::pair<config::fence_device, instant>> next_; // and when to check it
@@ -176,9 +196,13 @@ private:
 
   instant check_at_;
   duration check_pause_ = check_again; // after the next failed check
-  std::set<node_name> failed_targets_; // their last power-off failed, and no check has cleared them
+  node_name self_;
+  plug_health plugs_;
+  std::uint64_t tests_requested_ = 0;
+  device_test last_test_;
   std::optional<bool> good_;
-  std::string trouble_, weakness_;
+  std::string monitor_trouble_;
+  health reported_;
   instant checked_{};
   std::optional<job_over> last_;
 };

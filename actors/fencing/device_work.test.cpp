@@ -43,8 +43,8 @@ job job_of(std::uint64_t attempt, aim what = aim::off, const char* target = "n1"
 
 // Carries the work out by hand: what was asked for is text, in order.
 struct bench {
-  explicit bench(instant first_check = instant{1h})
-    : work(ipmi(), {{"/a", "/b"}, "/bin"}, first_check) {}
+  explicit bench(instant first_check = instant{1h}, const char* self = "n2")
+    : work(ipmi(), {{"/a", "/b"}, "/bin"}, first_check, node_name{self}) {}
 
   void see(const device_work::outputs& all) {
     for (const auto& each : all) {
@@ -55,6 +55,7 @@ struct bench {
       } else if (const auto* e = std::get_if<device_work::end_call>(&each)) {
         said += "end:" + e->scope + " ";
       } else if (const auto* h = std::get_if<device_work::health>(&each)) {
+        faults = h->plugs;
         said += h->good ? "good " : "bad:" + h->trouble + " ";
       } else {
         const auto& o = std::get<job_over>(each);
@@ -80,6 +81,7 @@ struct bench {
   std::uint64_t number = 0;
   agents::command last;
   std::string said;
+  plug_faults faults;
 };
 
 } // namespace
@@ -452,6 +454,87 @@ TEST_CASE("a failed power-off makes the device unusable") {
     b.answer(good), b.answer(is_off);
   }
   CHECK(b.work.status().good == true);
+}
+
+TEST_CASE("a check finds a wrong plug, and blames only its target") {
+  const node_name n1{"n1"}, n2{"n2"};
+  auto wrong = bad;
+  SUBCASE("that cannot be read") {}
+  SUBCASE("that is off while the node is online") { wrong = is_off; }
+  bench b{instant{103s}, "n3"};
+  for (const auto& n : {n1, n2}) b.work.set_online(n, true, b.now);
+  b.at_deadline();
+  for (const auto& how : {describes("plug"), good, wrong, is_on}) b.answer(how);
+  CHECK(b.faults.empty());
+  CHECK(b.work.next_deadline() == b.now + check_again);
+  b.at_deadline();
+  b.answer(good), b.answer(wrong);
+  CHECK((b.faults.size() == 1 && b.faults.contains(n1)));
+  CHECK(b.work.status().good == true);
+  b.at_deadline();
+  b.answer(good), b.answer(is_on);
+  CHECK(b.faults.empty());
+  CHECK(b.work.next_deadline() == b.now + check_every);
+}
+
+TEST_CASE("the plug of a target is read when it joins, and may be off after its loss") {
+  bench b{instant{103s}, "n3"};
+  b.at_deadline();
+  b.answer(describes("plug")), b.answer(good);
+  b.work.set_online(node_name{"n1"}, true, b.now + 1s);
+  CHECK(b.work.next_deadline() == b.now + 1s);
+  b.at_deadline();
+  b.answer(good), b.answer(is_off);
+  b.work.set_online(node_name{"n1"}, false, b.now);
+  b.at_deadline();
+  b.answer(good);
+  CHECK(b.told() == "metadata.1 monitor.2 good monitor.3 check.4 monitor.5 ");
+}
+
+TEST_CASE("a failed power-off of one target leaves the device usable for the others") {
+  bench b{instant{1h}, "n3"};
+  b.take(job_of(5));
+  b.answer(describes("plug")), b.answer(bad), b.answer(bad);
+  b.at_deadline();
+  b.answer(bad), b.answer(bad);
+  REQUIRE(b.last.input.starts_with("action=monitor"));
+  SUBCASE("if the monitor passes") {
+    b.answer(good);
+    CHECK(b.work.status().good == true);
+    CHECK((b.faults.size() == 1 && b.faults.contains(node_name{"n1"})));
+  }
+  SUBCASE("but not if the monitor fails") {
+    b.answer(bad);
+    CHECK(b.work.status().good == false);
+  }
+}
+
+TEST_CASE("a test reads every plug, and gives way to fencing") {
+  bench b;
+  b.see(b.work.test(b.now));
+  b.answer(describes("plug")), b.answer(good);
+  b.take(job_of(5));
+  b.answer(bad), b.answer(good), b.answer(is_off);
+  CHECK(b.work.status().last_test.number == 0);
+  b.answer(good), b.answer(is_off), b.answer(is_on);
+  CHECK(b.told() == "metadata.1 monitor.2 check.3 end:check.3 5-off.4 5-status.5 5:reached monitor.6 check.7 check.8 good ");
+  CHECK(b.work.status().last_test.number == 1);
+  CHECK(b.work.status().last_test.readings.size() == 2);
+}
+
+TEST_CASE("options that hide the status line are passed only to the power-off") {
+  for (std::string option : {"logfile", "log-file", "output_file", "quiet"}) {
+    auto d = ipmi();
+    d.params = {{option, "1"}};
+    bench b;
+    b.see(b.work.configure(b.now, d, instant{1h}));
+    b.take(job_of(5));
+    CHECK(b.last.input == "action=metadata\n");
+    b.answer(describes("plug"));
+    CHECK(b.last.input.find(option + "=1") != std::string::npos);
+    b.answer(good);
+    CHECK(b.last.input == "action=status\nnodename=n1\nplug=7\n");
+  }
 }
 
 } // namespace troupe::device_work_test

@@ -55,10 +55,26 @@ config::fence_device as_seen_here(fencing_actor* self, config::fence_device d) {
   return d;
 }
 
+// Each node waits for a different time, so that not all log in to the device when a target joins.
+void tell_presence(fencing_actor* self, const caf::actor& device, const node_name& target) {
+  auto& online = self->state.online;
+  bool joined = online[target].value != 0;
+  auto rank = std::distance(online.begin(), online.lower_bound(self->state.set.self));
+  self->send(device, target_presence{target, joined, check_spread * (rank + 1)});
+}
+
+void follow_member(fencing_actor* self, const node_name& node, const cluster::member* m) {
+  auto session = m != nullptr && std::holds_alternative<cluster::joined>(m->here) ? m->session : session_id{};
+  if (std::exchange(self->state.online[node], session) == session) return;
+  for (const auto& [name, device] : self->state.devices)
+    if (std::ranges::binary_search(device.first.targets, node)) tell_presence(self, device.second, node);
+}
+
 void start_device(fencing_actor* self, const config::fence_device& d, duration check_after) {
   auto& state = self->state;
-  device_settings s{as_seen_here(self, d), state.set.agents, check_after, caf::actor_cast<caf::actor>(self)};
+  device_settings s{as_seen_here(self, d), state.set.agents, check_after, caf::actor_cast<caf::actor>(self), state.set.self};
   state.devices[d.name] = {d, self->spawn<caf::linked>(device, state.env, state.directory, std::move(s))};
+  for (const auto& target : d.targets) tell_presence(self, state.devices[d.name].second, target);
 }
 
 std::string disks_of(fencing_actor* self, const device_name& device) {
@@ -90,6 +106,7 @@ void follow_devices(fencing_actor* self, const config::cluster& c) {
       start_device(self, d, lets_in ? check_every : check_delay(self)); // or as soon as it has
     } else if (there->second.first != d) {
       there->second.first = d;
+      for (const auto& target : d.targets) tell_presence(self, there->second.second, target);
       self->send(there->second.second, configure_device{as_seen_here(self, d), check_delay(self)});
     }
   }
@@ -98,6 +115,7 @@ void follow_devices(fencing_actor* self, const config::cluster& c) {
     self->send(each.second.second, retire_device{});
     state.troubles.why.erase(each.first);
     state.troubles.weaknesses.erase(each.first);
+    state.troubles.plugs.erase(each.first);
     state.obeys.erase(each.first);
     return true;
   });
@@ -323,6 +341,9 @@ void follow_secret(fencing_actor* self, const cluster::attribute_key& key) {
 
 void follow(fencing_actor* self, const cluster::delta& d, bool more) {
   for (const auto& one : d.changes)
+    if (const auto* m = std::get_if<cluster::row_change<cluster::member_key>>(&one))
+      follow_member(self, m->key.node, m->now ? &m->now->value : nullptr);
+  for (const auto& one : d.changes)
     if (const auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&one)) follow_secret(self, a->key);
   for (const auto& one : d.changes)
     if (const auto* c = std::get_if<cluster::row_change<cluster::configuration_key>>(&one); c != nullptr && c->now)
@@ -356,6 +377,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
 
   return {
       [=](const cluster::state_is& s) {
+        for (const auto& [key, m] : s.whole->all<cluster::member_key>()) follow_member(self, key.node, &m.value);
         follow_devices(self, s.whole->config().value);
         carry_out(self, self->state.core->whole(*s.whole, s.more));
         look_at_entry(self);
@@ -397,6 +419,8 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
           s.troubles.why.erase(h.device);
         else
           s.troubles.why[h.device] = h.trouble;
+        s.troubles.plugs.erase(h.device);
+        if (!h.plugs.empty() && s.devices.contains(h.device)) s.troubles.plugs[h.device] = h.plugs;
         s.troubles.weaknesses.erase(h.device);
         if (!h.weakness.empty() && s.devices.contains(h.device)) s.troubles.weaknesses[h.device] = h.weakness;
         auto there = s.devices.find(h.device);

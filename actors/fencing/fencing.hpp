@@ -73,6 +73,7 @@ struct fencing_state {
   std::map<device_name, std::pair<config::fence_device, caf::actor>> devices;
   duration check_window = check_spread; // over which this node spreads its checks
   device_troubles troubles;
+  std::map<node_name, session_id> online; // 0 or absent: not joined
   std::map<device_name, bool> obeys;                   // our own sbd, by the device's last check
   std::set<std::pair<device_name, log_index>> doubted; // jobs that wait until it is known whether their target obeys
   bool joined = false;

@@ -35,10 +35,12 @@ struct device_troubles { // as of each device's last check from this node; none:
   std::vector<std::string> waits{}; // whom half of the voters does not switch off yet, and for how long
   std::map<device_name, std::string> weaknesses{}; // of those that work
   std::vector<node_name> unproved{};               // whose deaths that half still needs
+  std::map<device_name, plug_faults> plugs{};      // of devices that work for other targets
 };
 
 // --- asked of a device's actor ---
 struct ask_device {}; // answered with device_status
+struct test_device {}; // starts a test; answered at once with device_status
 
 // --- between the two ---
 struct take_job { // then device_said
@@ -51,11 +53,17 @@ struct configure_device {
   config::fence_device device;
   duration check_after{};
 };
+struct target_presence {
+  node_name target;
+  bool online = false;
+  duration check_after{};
+};
 struct retire_device {}; // it was removed: ends when nothing is under way
 struct device_health { // at each check; empty: in order
   device_name device;
   std::string trouble;
   std::string weakness{}; // of one that works all the same
+  plug_faults plugs{};
 };
 struct device_said {
   device_name device;
@@ -74,6 +82,8 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_troubles)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_health)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::ask_device)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_status)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::test_device)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::target_presence)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::take_job)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::withdraw_jobs)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::configure_device)

@@ -1,6 +1,7 @@
 #include "agents/fence/protocol.hpp"
 
 #include "agents/fence/own_key.hpp"
+#include "agents/fence/status_line.hpp"
 #include "agents/text.hpp"
 #include "messages/config/plugs.hpp"
 
@@ -8,7 +9,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <filesystem>
 #include <unistd.h>
 
@@ -20,21 +20,6 @@ constexpr int status_on = 0, status_off = 2;
 
 bool with_target(action a) {
   return a == action::on || a == action::off || a == action::reboot || a == action::status;
-}
-
-// A line that is nothing but "Status: OFF", or "OFF". The word alone would be found in any list of actions.
-bool says_off(std::string_view output) {
-  std::string line;
-  for (std::size_t at = 0; at <= output.size(); ++at) {
-    auto c = at < output.size() ? static_cast<unsigned char>(output[at]) : '\n';
-    if (c == '\n') {
-      if (line == "status:off" || line == "off") return true;
-      line.clear();
-    } else if (std::isspace(c) == 0) {
-      line += static_cast<char>(std::tolower(c));
-    }
-  }
-  return false;
 }
 
 // The operator's, under any name of it, else the agent's default.
@@ -122,6 +107,7 @@ result<std::string> find(const installation& where, const std::string& agent) {
 
 result<command> call(const installation& where, const call_of& c) {
   auto lines = as_known(c.params, c.described);
+  drop_output_options(lines, c.what, c.described);
   lines["action"] = name_of(c.what);
   if (lacks_a_key(lines, c.described))
     if (auto key = own_key(); !key.empty()) lines["identity_file"] = std::move(key);
@@ -195,7 +181,7 @@ power_read read_status(const outcome& how) {
   if (e == nullptr || e->timed_out) return {power::unknown, failure_of(how)};
   if (e->status == status_on) return {power::on, {}};
   if (e->status != status_off) return {power::unknown, failure_of(how)};
-  if (says_off(e->output)) return {power::off, {}};
+  if (has_status_line(e->output, "off")) return {power::off, {}};
   return {power::unknown, "exit code 2, but the output does not contain OFF" + said_by(*e)};
 }
 

@@ -148,6 +148,7 @@ enum class finding_kind : std::uint8_t {
   secret_unreadable,
   fence_device_unusable,
   fence_device_failing,
+  fence_target_failing,
   fence_disk_failed,
   fencing_failed_earlier,
   fencing_not_configured,

@@ -73,6 +73,18 @@ void add_device(cluster_status& out, const cluster::state& s, const config::fenc
   for (const auto& f : reports) add(out.findings, f);
 }
 
+// One finding for each target, with all nodes that report it.
+using target_findings = std::map<std::pair<device_name, node_name>, finding>;
+
+bool collect_target(target_findings& all, const cluster::attribute_key& key, const std::string& cause) {
+  if (!key.name.starts_with(fence_trouble_attribute)) return false;
+  auto subject = cluster::subject_of_fence_trouble(key.name);
+  if (subject.target.empty()) return false;
+  finding first{.kind = finding_kind::fence_target_failing, .node = subject.target, .device = subject.device, .cause = cause};
+  all.try_emplace({subject.device, subject.target}, first).first->second.nodes.push_back(key.node);
+  return true;
+}
+
 finding_kind kind_of_evacuation(const command::evacuation& e) {
   if (!e.problem.empty()) return finding_kind::evacuation_failing;
   if (e.state == command::evacuation_state::pending) return finding_kind::evacuation_pending;
@@ -110,8 +122,10 @@ void add_published_findings(cluster_status& out, const cluster::state& s) {
     add(out.findings, {.kind = kind_of_evacuation(e.value), .node = key.node, .cause = e.value.problem});
   add_unfenceable_nodes(out, s.config().value);
   std::map<device_name, std::vector<finding>> devices;
+  target_findings targets;
   for (const auto& [key, a] : s.all<cluster::attribute_key>()) {
     if (!key.name.starts_with(trouble_attribute) || !is_online(s, key.node)) continue;
+    if (collect_target(targets, key, a.value.value)) continue;
     const auto f = from_attribute(key, a.value.value);
     if (f.kind == finding_kind::link_down) {
       const node_name peer{f.name};
@@ -126,6 +140,9 @@ void add_published_findings(cluster_status& out, const cluster::state& s) {
   }
   for (const auto& d : s.config().value.devices)
     if (const auto found = devices.find(d.name); found != devices.end()) add_device(out, s, d, found->second);
+  for (const auto& d : s.config().value.devices)
+    for (const auto& target : d.targets)
+      if (const auto found = targets.find({d.name, target}); found != targets.end()) add(out.findings, found->second);
 }
 
 } // namespace troupe::console

@@ -158,7 +158,7 @@ private:
       return std::ranges::binary_search(d.targets, n) && std::ranges::any_of(c.nodes, [&](const config::node& by) {
                if (config::shuts_out(d) && cluster::access_of(s_, by.name).is == cluster::access::out) return false;
                return by.name != n && !by.light && !by.witness && !by.restricted && is_joined(by.name) &&
-                      !cluster::has_trouble_with(s_, by.name, d);
+                      !cluster::cannot_fence(s_, by.name, d, n);
              });
     };
     std::set<config::proof_kind> kinds; // that free only what accepts them, and change no votes

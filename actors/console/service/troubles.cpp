@@ -12,6 +12,8 @@ noted_troubles troubles_of(const node_name& self, const seen_troubles& now) {
   noted_troubles out;
   for (auto& [device, why] : now.devices.why)
     out[std::string(fence_trouble_attribute) + device.text] = shortened(why, max_noted);
+  for (auto& [device, plugs] : now.devices.plugs)
+    for (auto& [target, why] : plugs) out[cluster::fence_trouble_name({device, target})] = shortened(why, max_noted);
   auto publish = [&](finding_kind kind, const std::string& cause, const device_name& device = {}) {
     finding f{.kind = kind, .node = self, .device = device, .cause = shortened(cause, max_noted)};
     out[attribute_name_of(f)] = text_of(describe(f));
@@ -104,6 +106,7 @@ void look(troubles_actor* self, const node::node_parts& parts) {
       .then(
           [self, parts](const fencing::device_troubles& devices) {
             self->state.failed_devices = devices.why;
+            self->state.failed_plugs = devices.plugs;
             self->request(parts.history, patience_with_parts, history::ask_history_trouble{})
                 .then(
                     [self, parts, devices](const history::history_trouble& history) {
@@ -132,7 +135,7 @@ void check_devices(troubles_actor* self, const node::node_parts& parts) {
   self->request(parts.fencing, patience_with_parts, fencing::ask_troubles{})
       .then(
           [self, parts](const fencing::device_troubles& devices) {
-            if (devices.why != self->state.failed_devices) look(self, parts);
+            if (devices.why != self->state.failed_devices || devices.plugs != self->state.failed_plugs) look(self, parts);
           },
           [](const caf::error&) {});
 }

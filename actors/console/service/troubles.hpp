@@ -42,6 +42,7 @@ struct troubles_state {
   env::pacemaker_reader pacemaker;
   host_warnings warnings;
   std::map<device_name, std::string> failed_devices; // at the last look
+  std::map<device_name, fencing::plug_faults> failed_plugs;
   instant next_look{};
   env::alarm alarm;
 };

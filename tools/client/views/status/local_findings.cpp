@@ -35,7 +35,10 @@ finding lost_quorum(const node_status& s, const quorum_view& q) {
     if (even_split) {
       const auto& unfenced = s.unproved.empty() ? silent : s.unproved;
       f.node = unfenced.front();
-      const auto broken = std::ranges::find(s.findings, finding_kind::fence_device_failing, &finding::kind);
+      const auto broken = std::ranges::find_if(s.findings, [&](const finding& each) {
+        return each.kind == finding_kind::fence_device_failing ||
+               (each.kind == finding_kind::fence_target_failing && std::ranges::count(s.unproved, each.node) > 0);
+      });
       if (broken != s.findings.end()) {
         f.device = broken->device;
         f.cause = broken->cause;

@@ -1,0 +1,88 @@
+#include "actors/fencing/plug_health.hpp"
+
+#include "messages/types/assert.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace troupe::fencing {
+
+static std::string fault_in(const std::vector<plug_reading>& plugs, bool online) {
+  using agents::fence::power;
+  for (const auto& p : plugs)
+    if (p.power.is == power::unknown)
+      return fmt::format("cannot read the power state of {} (plug {}): {}", p.target.text, p.plug, p.power.why);
+  if (!online || std::ranges::any_of(plugs, [](const auto& p) { return p.power.is == power::on; })) return {};
+  return fmt::format("plug {} is off although {} is online", plugs.front().plug, plugs.front().target.text);
+}
+
+void plug_health::set_targets(const std::vector<node_name>& targets) {
+  auto before = std::exchange(targets_, {});
+  for (const auto& name : targets) targets_[name].fault = before[name].fault;
+}
+
+void plug_health::set_online(const node_name& target, bool online) {
+  if (online)
+    online_.insert(target);
+  else
+    online_.erase(target);
+  if (auto found = targets_.find(target); found != targets_.end()) found->second.suspect = false;
+}
+
+void plug_health::fencing_failed(const node_name& target, std::string cause, instant keep_until) {
+  auto found = targets_.find(target);
+  if (found == targets_.end()) return;
+  bool is_new = std::exchange(found->second.fault, std::move(cause)).empty();
+  found->second.keep_fault_until = keep_until;
+  if (is_new)
+    for (auto& [name, t] : targets_) t.verified = false;
+}
+
+void plug_health::fencing_succeeded(const node_name& target) {
+  set_online(target, false); // without quorum, the state does not show that
+  auto found = targets_.find(target);
+  if (found != targets_.end() && !found->second.fault.empty()) found->second = {};
+}
+
+void plug_health::record(instant now, const std::vector<plug_reading>& plugs, bool at_once) {
+  TROUPE_ASSERT(!plugs.empty(), "every target has a plug");
+  auto found = targets_.find(plugs.front().target);
+  if (found == targets_.end()) return;
+  auto& t = found->second;
+  auto fault = fault_in(plugs, is_online(found->first));
+  bool confirmed = std::exchange(t.suspect, !fault.empty()) || at_once;
+  t.read_at = now;
+  t.verified = fault.empty() && is_online(found->first);
+  if (fault.empty() ? now >= t.keep_fault_until : confirmed) t.fault = std::move(fault);
+}
+
+std::vector<node_name> plug_health::due(instant now) const {
+  std::vector<node_name> out;
+  for (const auto& [name, t] : targets_) {
+    bool stale = is_online(name) && (!t.verified || now >= t.read_at + reading_valid_for);
+    if (t.fault.empty() ? stale : now >= t.keep_fault_until) out.push_back(name);
+  }
+  std::ranges::stable_sort(out, {}, [&](const node_name& name) { return targets_.at(name).read_at; });
+  out.resize(std::min(out.size(), max_targets_per_check));
+  return out;
+}
+
+plug_faults plug_health::faults() const {
+  plug_faults out;
+  for (const auto& [name, t] : targets_)
+    if (!t.fault.empty()) out.emplace(name, t.fault);
+  return out;
+}
+
+bool plug_health::all_fail() const {
+  return !targets_.empty() && faults().size() == targets_.size();
+}
+
+bool plug_health::is_settled() const {
+  return std::ranges::all_of(targets_, [&](const auto& each) {
+    return each.second.fault.empty() && (each.second.verified || !is_online(each.first));
+  });
+}
+
+} // namespace troupe::fencing

@@ -1,0 +1,53 @@
+// Which targets of one fence device cannot be fenced. The agent's `monitor` does not notice a wrong plug, so checks also
+// read the power state of each target. Pure.
+//
+// A reading is bad if it fails, or if it shows an online node as off. It takes two bad readings in a row to report a
+// fault: the device may be busy with another node's session, and a node counts as online shortly after a power loss.
+#pragma once
+
+#include "agents/fence/protocol.hpp"
+
+#include <map>
+#include <optional>
+
+namespace troupe::fencing {
+
+inline constexpr std::size_t max_targets_per_check = 32;
+inline constexpr duration reading_valid_for = std::chrono::minutes{30}; // repeated checks skip the healthy targets
+
+using plug_faults = std::map<node_name, std::string>; // the cause, by target
+
+struct plug_reading {
+  node_name target;
+  std::string plug;
+  agents::fence::power_read power;
+  bool has_status_line = true;
+};
+
+class plug_health {
+public:
+  void set_targets(const std::vector<node_name>& targets); // all are read again
+  void set_online(const node_name& target, bool online);
+  void fencing_failed(const node_name& target, std::string cause, instant keep_until);
+  void fencing_succeeded(const node_name& target);
+  // All plugs of one target. With `at_once`, one bad reading is a fault.
+  void record(instant now, const std::vector<plug_reading>& plugs, bool at_once);
+
+  [[nodiscard]] std::vector<node_name> due(instant now) const; // the longest unread first
+  [[nodiscard]] plug_faults faults() const;
+  [[nodiscard]] bool all_fail() const;
+  [[nodiscard]] bool is_settled() const; // no fault, and every online target has a good reading
+  [[nodiscard]] bool is_online(const node_name& target) const { return online_.contains(target); }
+
+private:
+  struct target_health {
+    bool verified = false; // a good reading while it was online
+    bool suspect = false;  // the last reading was bad
+    std::string fault;
+    instant read_at{}, keep_fault_until{};
+  };
+  std::map<node_name, target_health> targets_;
+  std::set<node_name> online_;
+};
+
+} // namespace troupe::fencing
