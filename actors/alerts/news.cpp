@@ -74,10 +74,9 @@ struct news::maker {
   void add_device(const command::attribute_item& item) {
     auto subject = cluster::subject_of_fence_trouble(item.name);
     const auto& device = subject.device.text;
-    auto from = item.node.text + (subject.target.empty() ? "" : " to fence " + subject.target.text);
-    auto text = item.value
-                    ? fmt::format("Fence device {} cannot be used from {}: {}", device, from, *item.value)
-                    : fmt::format("Fence device {} works again from {}", device, from);
+    auto use = item.node.text + (subject.target.empty() ? "" : " to fence " + subject.target.text);
+    auto text = item.value ? fmt::format("Fence device {} cannot be used from {}: {}", device, use, *item.value)
+                           : fmt::format("Fence device {} works again from {}", device, use);
     add(config::alert_event::fencing, item.value ? event_type::device_unusable : event_type::device_usable, {}, text,
         {{"task", "monitor"},
          {"rc", item.value ? "1" : "0"},

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
+#include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/ticket.hpp"
 
@@ -38,6 +39,13 @@ const std::string* known_of(const state& s, const node_name& node, const std::st
 bool holds_on(const state& s, const config::condition& c, const node_name& node) {
   auto attribute = [&](const std::string& name) { return known_of(s, node, name); };
   return config::holds(c, {attribute, date_of(s, s.now())});
+}
+
+std::string missing_ticket(const state& s, const resource_name& resource) {
+  auto missed = missed_tickets(s);
+  for (const auto& subject : {resource.text, group_of(s, resource)})
+    if (auto found = missed.find({subject, false}); found != missed.end()) return found->second;
+  return {};
 }
 
 std::set<std::string> spoken_of(const std::vector<config::location>& locations) {

@@ -20,6 +20,9 @@ bool is_granted(const state& s, const std::string& ticket);
 // Who misses a ticket to run, or with `true` to be promoted, by the name of the resource or group: which one.
 std::map<std::pair<std::string, bool>, std::string> missed_tickets(const state& s);
 
+// A ticket that the resource or its group needs in order to run, and that is not granted. Empty if there is none.
+std::string missing_ticket(const state& s, const resource_name& resource);
+
 // The attributes that locations hang on.
 std::set<std::string> spoken_of(const std::vector<config::location>& locations);
 

@@ -13,7 +13,8 @@ bool has_trouble_with(const state& s, const node_name& node, const config::fence
 }
 
 std::string fence_trouble_name(const fence_trouble_subject& subject) {
-  return std::string(fence_trouble_attribute) + subject.device.text + (subject.target.empty() ? "" : "/" + subject.target.text);
+  return std::string(fence_trouble_attribute) + subject.device.text +
+         (subject.target.empty() ? "" : "/" + subject.target.text);
 }
 
 fence_trouble_subject subject_of_fence_trouble(std::string_view attribute) {
@@ -23,9 +24,11 @@ fence_trouble_subject subject_of_fence_trouble(std::string_view attribute) {
   return {device_name{rest.substr(0, slash)}, node_name{slash == std::string::npos ? "" : rest.substr(slash + 1)}};
 }
 
-bool cannot_fence(const state& s, const node_name& executor, const config::fence_device& device, const node_name& target) {
+bool cannot_fence(const state& s, const node_name& executor, const config::fence_device& device,
+                  const node_name& target) {
   return has_trouble_with(s, executor, device) ||
-         s.find(attribute_key{executor, command::lifetime::reboot, fence_trouble_name({device.name, target})}) != nullptr;
+         s.find(attribute_key{executor, command::lifetime::reboot, fence_trouble_name({device.name, target})}) !=
+             nullptr;
 }
 
 bool has_failed_disk(const state& s, const node_name& node, const config::fence_device& device) {

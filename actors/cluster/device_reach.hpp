@@ -21,7 +21,8 @@ std::string fence_trouble_name(const fence_trouble_subject& subject);
 fence_trouble_subject subject_of_fence_trouble(std::string_view attribute);
 
 // The executor has reported a fault of the device, or of this target's plug.
-bool cannot_fence(const state& s, const node_name& executor, const config::fence_device& device, const node_name& target);
+bool cannot_fence(const state& s, const node_name& executor, const config::fence_device& device,
+                  const node_name& target);
 
 // A node on which one of three SBD disks has failed has an attribute of this name, followed by the device's name.
 inline constexpr std::string_view failed_disk_attribute = "trouble/disk/";

@@ -64,7 +64,8 @@ void device_work::check_answered(instant now, const call& over, const agents::ou
     auto& readings = running.readings[running.target];
     const auto* ended = std::get_if<agents::exited>(&how);
     readings.push_back({running.target, plugs.at(over.plug), fence::read_status(how),
-                        ended != nullptr && (fence::has_status_line(ended->output, "on") || fence::has_status_line(ended->output, "off"))});
+                        ended != nullptr && (fence::has_status_line(ended->output, "on") ||
+                                             fence::has_status_line(ended->output, "off"))});
     if (readings.size() < plugs.size()) return read_plug(readings.size());
     plugs_.record(now, readings, running.test != 0);
   }
@@ -102,7 +103,8 @@ void device_work::learn_health(instant now, const job_over& how, outputs& out) {
   } else {
     bool first_failure = !plugs_.faults().contains(target);
     // While attempts keep failing, a good reading must not hide that.
-    plugs_.fencing_failed(target, fmt::format("fencing of {} failed: {}", target.text, how.note), now + longest_check_again);
+    plugs_.fencing_failed(target, fmt::format("fencing of {} failed: {}", target.text, how.note),
+                          now + longest_check_again);
     update_health(now, {}, out);
     if (good_ == false)
       check_at_ = now + longest_check_again;

@@ -94,12 +94,8 @@ void follow_devices(fencing_actor* self, const config::cluster& c) {
   std::set<device_name> wanted;
   state.has_storage = !config::storage_devices_of(c, state.set.self).empty();
   for (const auto& d : c.devices) {
-    if (config::is_witness(c, state.set.self)) break; // it has no agents
-    bool of_use = std::any_of(d.targets.begin(), d.targets.end(), [&](auto& t) { return t != state.set.self; }) &&
-                  !config::is_light(c, state.set.self) &&
-                  (needs_obedience(d) || config::may_fence(c, state.set.self)); // SBD: it checks its own daemon
+    if (!config::uses_device(c, state.set.self, d)) continue;
     bool lets_in = config::shuts_out(d) && std::ranges::binary_search(d.targets, state.set.self);
-    if (!of_use && !lets_in) continue;
     wanted.insert(d.name);
     auto there = state.devices.find(d.name);
     if (there == state.devices.end()) {

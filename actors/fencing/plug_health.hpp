@@ -1,5 +1,5 @@
-// Which targets of one fence device cannot be fenced. The agent's `monitor` does not notice a wrong plug, so checks also
-// read the power state of each target. Pure.
+// Which targets of one fence device cannot be fenced. The agent's `monitor` does not notice a wrong plug, so checks
+// also read the power state of each target. Pure.
 //
 // A reading is bad if it fails, or if it shows an online node as off. It takes two bad readings in a row to report a
 // fault: the device may be busy with another node's session, and a node counts as online shortly after a power loss.

@@ -236,6 +236,8 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
         told.holds = !s.view->follows() || told.under_way > 0 || std::ranges::any_of(s.view->holdings(), is_held);
         return told;
       },
+      [=](debug_output& d) { self->state.debug_starts.add(std::move(d)); },
+      [=](ask_debug_outputs) { return self->state.debug_starts; },
       [=](ask_boot_units) { return told_of_units(self); },
   };
 }

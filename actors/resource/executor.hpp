@@ -23,6 +23,7 @@
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/resource/contact_watch.hpp"
+#include "actors/resource/debug_output.hpp"
 #include "actors/resource/glances.hpp"
 #include "actors/resource/lone_stop.hpp"
 #include "actors/resource/reporter.hpp"
@@ -117,6 +118,7 @@ struct executor_state {
   unit_look units;
   glances rounds;
   stray_sweep strays;
+  debug_outputs debug_starts;
   env::alarm alarm;
 };
 using executor_actor = caf::stateful_actor<executor_state, watching::observed<caf::event_based_actor>>;

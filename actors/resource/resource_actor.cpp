@@ -1,6 +1,7 @@
 #include "actors/resource/resource_actor.hpp"
 
 #include "actors/resource/call_details.hpp"
+#include "actors/resource/debug_output.hpp"
 #include "actors/resource/effect_text.hpp"
 #include "agents/text.hpp"
 #include "messages/console/console.hpp"
@@ -22,7 +23,16 @@ agents::processes::done told_as(instance_actor* self, call_number number) {
   return [here, number](agents::outcome how) { send_to(here, call_ended{number, std::move(how)}); };
 }
 
+command::debug_mode debug_mode_of(const instance_state& state) {
+  const auto& act = state.core->wants().act;
+  return act ? act->debug : command::debug_mode::none;
+}
+
 void carry_out_one(instance_actor* self, run_program& e) {
+  if (debug_mode_of(self->state) == command::debug_mode::trace) { // as ocf-shellfuncs reads them
+    e.call.environment["OCF_TRACE_RA"] = "1";
+    e.call.environment["OCF_TRACE_FILE"] = "/dev/stderr";
+  }
   self->state.env->processes.run(e.scope, std::move(e.call), told_as(self, e.number));
 }
 void carry_out_one(instance_actor* self, end_scope& e) {
@@ -52,6 +62,9 @@ void carry_out_one(instance_actor* self, give_turn_back&) {
   self->send(set.executor, turn_returned{set.self});
 }
 void carry_out_one(instance_actor* self, tell& e) {
+  auto text = std::exchange(self->state.debug_text, {});
+  if (auto* done = std::get_if<command::act_done>(&e.item); done && debug_mode_of(self->state) != command::debug_mode::none)
+    self->send(self->state.set.executor, debug_output{*done, text.empty() ? done->call.output : std::move(text)});
   if (auto* call = details_in(e.item)) {
     std::istringstream lines(call->output);
     for (std::string line; std::getline(lines, line);)
@@ -105,6 +118,9 @@ void keep_words(instance_actor* self, const agents::outcome& how) {
   std::erase_if(state.said, [&](const last_words& w) { return w.call.substr(0, w.call.find(' ')) == kind; });
   if (state.said.size() == max_calls_kept) state.said.erase(state.said.begin());
   auto text = agents::readable(ended->output) + agents::readable(ended->error_output);
+  // Of a unit, the journal lines in the report say more than the output of systemctl.
+  if (debug_mode_of(state) != command::debug_mode::none && state.core->wants().how->definition->agent.standard != "systemd")
+    state.debug_text = console::shortened(state.debug_text + text, console::max_check_output);
   state.said.push_back({std::move(call), env::now_of(self), ended->status, console::shortened(std::move(text), max_words_kept)});
 }
 

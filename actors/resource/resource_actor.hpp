@@ -25,6 +25,7 @@ struct instance_state {
   std::uint64_t number = 0;               // of the executor's last word
   std::optional<std::uint64_t> told_rest; // at which one we said that we rest
   std::vector<last_words> said;           // newest last, one of each kind of call; for people
+  std::string debug_text;                 // the output of the debug start that is in progress
 };
 using instance_actor = caf::stateful_actor<instance_state, watching::observed<caf::event_based_actor>>;
 

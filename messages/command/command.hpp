@@ -162,12 +162,16 @@ struct relies_on {
   bool operator==(const relies_on&) const = default;
 };
 
+// Of a start that an operator requested with `troupe debug-start`. The node keeps its output.
+enum class debug_mode : std::uint8_t { none, output, trace };
+
 struct act {
   cell at{};
   config::action action{};
   session_id session{};
   std::vector<relies_on> ifs{};
   std::optional<node_name> migrate_to{}; // of a stop: the instance moves there by live migration
+  debug_mode debug{};
   bool operator==(const act&) const = default;
 };
 struct withdraw { // the node answers `not_run`, or with a result

@@ -100,6 +100,7 @@ void fill(wire_command::Builder b, const act& c) {
   fill(w.initAt(), c.at);
   w.setAction(to_wire(c.action));
   w.setSession(c.session.value);
+  w.setDebug(to_wire(c.debug));
   if (c.migrate_to) w.setMigrateTo(c.migrate_to->text);
   auto ifs = w.initIfs(list_size(c.ifs));
   for (unsigned i = 0; i < ifs.size(); ++i) {
@@ -324,6 +325,7 @@ act act_from(wire::command::Act::Reader r) {
   a.at = cell_from(r.getAt());
   a.action = enum_from(r.getAction(), config::action::demote, "action");
   a.session = session_id{r.getSession()};
+  a.debug = enum_from(r.getDebug(), debug_mode::trace, "debug mode");
   if (r.hasMigrateTo()) a.migrate_to = name_from<node_name>(r.getMigrateTo(), "node");
   bounded(r.getIfs().size(), max_ifs, "conditions");
   for (auto w : r.getIfs())

@@ -84,6 +84,7 @@ holder holder_from(wire::state::Holder::Reader r) {
   if (r.getOpenAct() != 0)
     h.open = open_act{log_index{r.getOpenAct()}, enum_from(r.getOpenAction(), config::action::demote, "action"),
                       r.getWithdrawn(), stamp_from(r.getOpenSince())};
+  if (h.open) h.open->debug = enum_from(r.getOpenDebug(), command::debug_mode::trace, "debug mode");
   h.definition = log_index{r.getDefinition()};
   h.found = r.getFound();
   h.doubtful = r.getDoubtful();

@@ -93,6 +93,7 @@ void fill(wire_entry::Builder e, const holder_key& key, const holder& h) {
   if (h.open) {
     w.setOpenAct(h.open->id.value);
     w.setOpenAction(to_wire(h.open->action));
+    w.setOpenDebug(to_wire(h.open->debug));
     w.setWithdrawn(h.open->withdrawn);
     w.setOpenSince(to_wire(h.open->since));
   }

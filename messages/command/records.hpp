@@ -160,6 +160,7 @@ struct open_act {
   config::action action{};
   bool withdrawn = false;
   stamp since{}; // for people, and for who waits for its report: nothing in the kernel ends an act by time [K3]
+  command::debug_mode debug{};
   bool operator==(const open_act&) const = default;
 };
 

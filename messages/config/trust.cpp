@@ -65,6 +65,13 @@ bool may_fence(const cluster& c, const node_name& name) {
   return !is_witness(c, name) && !is_light(c, name) && !is_restricted(c, name);
 }
 
+bool uses_device(const cluster& c, const node_name& name, const fence_device& d) {
+  if (is_witness(c, name)) return false;
+  if (d.proves == proof_kind::storage && std::ranges::binary_search(d.targets, name)) return true;
+  return std::ranges::any_of(d.targets, [&](const auto& target) { return target != name; }) && !is_light(c, name) &&
+         (d.agent == "sbd" || may_fence(c, name));
+}
+
 std::set<std::string> secrets_in(const parameters& params) {
   std::set<std::string> out;
   for (const auto& [name, value] : params)

@@ -9,6 +9,8 @@ namespace troupe::config {
 bool is_restricted(const cluster& c, const node_name& name);
 // Whether the node may call fence devices against other nodes.
 bool may_fence(const cluster& c, const node_name& name);
+// Whether the node calls this device: to fence other nodes, to get storage access, or to check its own SBD daemon.
+bool uses_device(const cluster& c, const node_name& name, const fence_device& d);
 
 // The names of the secrets that the parameters refer to.
 std::set<std::string> secrets_in(const parameters& params);

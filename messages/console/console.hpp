@@ -6,6 +6,7 @@
 #pragma once
 
 #include "messages/command/command.hpp"
+#include "messages/console/checks.hpp"
 #include "messages/console/forecast.hpp"
 #include "messages/console/wait_reason.hpp"
 #include "messages/events/text.hpp"
@@ -122,8 +123,14 @@ struct leave { // this node's daemon leaves the cluster in order, and ends; answ
   bool unless_needed = false; // refused if it is, now that others leave just as well
   bool operator==(const leave&) const = default;
 };
+struct debug_start { // answered with `ordered`: the start action
+  resource_name resource{};
+  node_name node{};
+  bool trace = false;
+  bool operator==(const debug_start&) const = default;
+};
 // What only a node itself can tell. Whichever is asked takes the question there. Answered with node_facts.
-enum class about : std::uint8_t { actors, links, outputs, devices, decisions };
+enum class about : std::uint8_t { actors, links, outputs, devices, decisions, check };
 inline constexpr std::size_t max_subject = 512; // bytes
 struct ask_node {
   node_name node{}; // empty: every one that is heard; of decisions the one that is asked
@@ -131,6 +138,7 @@ struct ask_node {
   // actors: the path of one, whose messages are told as they pass; outputs: the resource; decisions: whose
   std::string subject{};
   std::uint64_t since = 0; // messages, or decisions, after this number
+  check_question check{};  // of about::check, whose subject is a resource or a device
   bool operator==(const ask_node&) const = default;
 };
 // Answered again and again, whenever something has changed, until the caller asks something else or hangs up: the
@@ -143,7 +151,7 @@ struct watch {
 };
 using request = std::variant<ask_status, ask_actors, ask_history, init, order, fence, ask_why, ask_plan, ask_attribute,
                              note_attribute, ask_attributes, ask_config, leave, ask_versions, ask_node, watch,
-                             ask_evacuations, ask_tokens, ask_backup, reseal>;
+                             ask_evacuations, ask_tokens, ask_backup, reseal, debug_start>;
 
 // So long the caller waits, as it says itself. An order whose time is over is void, and the caller is told so; before it
 // is, it may hear `waiting`. 0: it does not say, and waits until it hangs up.
@@ -244,6 +252,8 @@ struct node_facts { // of what was asked; by node
   std::vector<output_line> outputs{};
   std::vector<device_line> devices{};
   std::uint64_t left_out = 0;
+  std::vector<check_line> checks{};
+  bool check_pending = false; // ask again
   bool operator==(const node_facts&) const = default;
 };
 

@@ -56,7 +56,16 @@ static void fields(wire_fields& w, command::token_grant& x) {
   w("maxUses", x.max_uses);
 }
 static console::about last_of(wire_fields&, console::about) {
-  return console::about::decisions;
+  return console::about::check;
+}
+static console::check_task last_of(wire_fields&, console::check_task) {
+  return console::check_task::start_result;
+}
+static console::check_kind last_of(wire_fields&, console::check_kind) {
+  return console::check_kind::start;
+}
+static console::check_result last_of(wire_fields&, console::check_result) {
+  return console::check_result::failed;
 }
 static console::part last_of(wire_fields&, console::part) {
   return console::part::leader;
@@ -129,6 +138,14 @@ static void fields(wire_fields& w, ask_node& x) {
   w("about", x.what);
   w("subject", x.subject, max_subject);
   w("since", x.since);
+  w("checkTask", x.check.task);
+  w("checkRun", x.check.run);
+  w("checkEntry", x.check.entry);
+}
+static void fields(wire_fields& w, debug_start& x) {
+  w("resource", x.resource);
+  w("node", x.node);
+  w("trace", x.trace);
 }
 static void fields(wire_fields& w, reseal& x) {
   w("name", x.name, command::max_attribute_name);
@@ -193,6 +210,9 @@ static bool is(wire_fields& w, ask_config& x) {
 }
 static bool is(wire_fields& w, ask_node& x) {
   return w.member("node", x);
+}
+static bool is(wire_fields& w, debug_start& x) {
+  return w.member("debugStart", x);
 }
 static bool is(wire_fields& w, watch& x) {
   return w.member("watchNode", x.node) || w.member("watchCluster");
@@ -623,6 +643,16 @@ static void fields(wire_fields& w, device_line& x) {
   w("at", x.at, max_said);
   if (w.reads() && health != 0) x.good = health == 1;
 }
+static void fields(wire_fields& w, check_line& x) {
+  w("kind", x.kind);
+  w("result", x.result);
+  w("item", x.item);
+  w("detail", x.detail);
+  w("target", x.target);
+  w("missingDependency", x.missing_dependency);
+  w.maybe("hasExitCode", "exitCode", x.exit_code);
+  w.lines("output", x.output, max_check_output);
+}
 static void fields(wire_fields& w, node_facts& x) {
   w("silent", x.silent, config::max_nodes);
   w("actors", x.actors);
@@ -631,6 +661,8 @@ static void fields(wire_fields& w, node_facts& x) {
   w("outputs", x.outputs);
   w("devices", x.devices);
   w("leftOut", x.left_out);
+  w("checks", x.checks);
+  w("checkPending", x.check_pending);
 }
 
 // --- answers ---

@@ -170,6 +170,7 @@ struct Act {
   session @2 :UInt64;
   ifs @3 :List(ReliesOn);
   migrateTo @4 :Text;       # absent: not a live migration
+  debug @5 :UInt8;
 }
 
 struct Withdraw {

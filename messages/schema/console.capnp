@@ -31,6 +31,7 @@ struct Request @0xc3a58e2f70d1964b {
     backup @24 :Void;
     reseal @25 :Reseal;
     tokens @27 :Void;
+    debugStart @28 :DebugStart;
   }
   wait @13 :UInt32;         # milliseconds; 0: it does not say
   unlessNeeded @20 :Bool;   # of leave
@@ -44,6 +45,9 @@ struct NodeQuestion @0xb8a4e153e69ef4c0 {
   about @1 :UInt8;
   subject @2 :Text;
   since @3 :UInt64;
+  checkTask @4 :UInt8;
+  checkRun @5 :UInt64;
+  checkEntry @6 :UInt64;
 }
 
 struct PlanQuestion @0xa70c4e3d95e186ab {
@@ -525,6 +529,24 @@ struct Device @0xf4d1f46c959854c8 {
   at @6 :Text;
 }
 
+struct DebugStart @0xc81d5e7a30f4b962 {
+  resource @0 :Text;
+  node @1 :Text;
+  trace @2 :Bool;
+}
+
+struct CheckLine @0xe27b90c4d15a6f38 {
+  kind @0 :UInt8;
+  result @1 :UInt8;
+  item @2 :Text;
+  detail @3 :Text;
+  target @4 :Text;
+  missingDependency @5 :Text;
+  hasExitCode @6 :Bool;
+  exitCode @7 :Int32;
+  output @8 :Text;
+}
+
 struct NodeFacts @0xa70531a31345dc82 {
   silent @0 :List(Text);
   actors @1 :List(ActorLine);
@@ -533,6 +555,8 @@ struct NodeFacts @0xa70531a31345dc82 {
   outputs @4 :List(Output);
   devices @5 :List(Device);
   leftOut @6 :UInt64;
+  checks @7 :List(CheckLine);
+  checkPending @8 :Bool;
 }
 
 struct Version @0xdfe54da9fa58ef6f {

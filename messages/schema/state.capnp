@@ -119,6 +119,7 @@ struct Holder {
   toDemote @17 :Bool;       # running
   demoteFailed @18 :Bool;   # failed
   stuck @19 :Bool;          # stop failed
+  openDebug @20 :UInt8;
 }
 
 struct Attempt {

@@ -373,3 +373,17 @@ def test_started_at_boot(n):
     assert [each["severity"] for each in enabled_units()] == ["remark"]
     n.systemctl("disable", "--runtime", "eager")
     n.wait("it is told no more", lambda: not enabled_units())
+
+
+def test_units_are_added_drilled_and_debugged(n):
+    n.form()
+    assert n.troupe("resource", "add", "web", "systemd:wbe").status == 1
+    for unit in ("web", "broken", "eager", "picky"):
+        n.order("resource", "add", unit, f"systemd:{unit}", "--stopped")
+    n.order("resource", "add", "absent", "systemd:absent", "--stopped", "--no-agents")
+    assert 'stop = { timeout = "310s" }' in n.troupe("config").out  # more than TimeoutStopSec= of eager
+    checks = n.troupe("drill", "--json").json["checks"]
+    assert {(x["resource"], x["check"]) for x in checks if x["result"] == "failed"} == {
+        ("absent", "unit"), ("broken", "program")}
+    assert n.troupe("debug-start", "picky", "--json").json["started"] is False
+    n.order("debug-start", "web")

@@ -22,6 +22,8 @@ void add_set(CLI::App& troupe, work& chosen);
 void add_agent(CLI::App& troupe, work& chosen);
 void add_resource(CLI::App& troupe, work& chosen);
 void add_device(CLI::App& troupe, work& chosen);
+void add_drill(CLI::App& troupe, work& chosen);
+void add_debug_start(CLI::App& troupe, work& chosen);
 void add_rollback(CLI::App& troupe, work& chosen);
 void add_history(CLI::App& troupe, work& chosen);
 void add_actors(CLI::App& troupe, work& chosen);
@@ -60,7 +62,7 @@ struct command_group {
 
 inline std::vector<command_group> command_groups() {
   return {
-      {"Monitor the cluster", {add_status, add_why, add_history, add_console, add_rehearse, add_alert}},
+      {"Monitor the cluster", {add_status, add_why, add_history, add_console, add_rehearse, add_drill, add_alert}},
       {"Manage resources", {add_start, add_stop, add_move, add_unmove, add_cleanup, add_maintenance, add_ticket}},
       {"Manage nodes", {add_standby, add_unstandby, add_fence, add_evacuation, add_leave, add_shutdown, add_attribute, add_attributes}},
       {"Change the configuration",
@@ -68,7 +70,7 @@ inline std::vector<command_group> command_groups() {
         add_config, add_check, add_diff, add_plan, add_apply, add_edit, add_set, add_rollback, add_secret}},
       {"Set up, upgrade and restore", {add_keygen, add_init, add_raise_level, add_recover}},
       {"Migrate from Pacemaker", {add_import_cib, add_simulate}},
-      {"Troubleshoot", {add_report, add_trace, add_actors, add_timers}},
+      {"Troubleshoot", {add_debug_start, add_report, add_trace, add_actors, add_timers}},
       {"Shell and editor support", {add_completion, add_manual, add_schema}},
   };
 }

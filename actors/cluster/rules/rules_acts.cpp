@@ -1,6 +1,7 @@
 // Acts: [K1] no instance starts beyond its max, [K2] none is promoted beyond its, [K3] one open act per instance and
 // node, which no deadline frees, [K4] only for a joined session, past the gate [K7], of what was inventoried there, [K5] only
 // while everything its planner relied on still holds.
+#include "actors/cluster/conditions.hpp"
 #include "actors/cluster/evacuation.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -106,6 +107,14 @@ bool is_overtaken_by_maintenance(const state& s, const command::act& c) {
   return left_alone(s, c.at.resource, c.at.node, group) || (to && left_alone(s, c.at.resource, *to, group));
 }
 
+// No assignment stands behind an operator's start, so a ticket is checked here.
+refusal check_debug(const state& s, const provenance& from, const command::act& c) {
+  if (!s.has(feature::debug_start)) return refusal::bad_level;
+  if (!from.by.user) return refusal::not_its_own;
+  if (c.action != config::action::start || present_holder(s, c.at)) return refusal::wrong_phase;
+  return missing_ticket(s, c.at.resource).empty() ? refusal::none : refusal::would_run_twice;
+}
+
 refusal check_demote(const holder* here) {
   if (!here) return refusal::not_held;
   bool up = std::holds_alternative<running>(here->now) || std::holds_alternative<failed>(here->now);
@@ -114,7 +123,9 @@ refusal check_demote(const holder* here) {
 
 } // namespace
 
-refusal check(const state& s, const provenance&, const command::act& c) {
+refusal check(const state& s, const provenance& from, const command::act& c) {
+  bool debug = c.debug != command::debug_mode::none;
+  if (auto bad = debug ? check_debug(s, from, c) : refusal::none; bad != refusal::none) return bad;
   if (c.ifs.size() > command::max_ifs) return refusal::too_large;
   if (c.migrate_to && (c.action != config::action::stop || *c.migrate_to == c.at.node)) return refusal::wrong_phase;
   if (auto bad = check_target(s, c); bad != refusal::none) return bad;
@@ -123,7 +134,7 @@ refusal check(const state& s, const provenance&, const command::act& c) {
   // Before the safety rules, so that a plan overtaken by events is told from a wrong one.
   for (auto& relied : c.ifs)
     if (version_of(s, relied) != relied.version) return refusal::stale_if;
-  if (is_overtaken_by_maintenance(s, c)) return refusal::stale_if;
+  if (!debug && is_overtaken_by_maintenance(s, c)) return refusal::stale_if;
   bool up = c.action == config::action::start || c.action == config::action::promote;
   if (up && waits_for_storage(s, c.at.resource, c.at.node)) return refusal::gated;
   switch (c.action) {
@@ -139,6 +150,7 @@ void effect(transaction& t, const provenance&, const command::act& c) {
   auto boot = member_of(t.now(), c.at.node)->boot;
   holder_key key{c.at.resource, c.at.ordinal, c.at.node, boot};
   open_act open{t.at(), c.action, false, t.now().now()};
+  open.debug = c.debug;
   if (c.action == config::action::start) {
     auto defined_at = standing_of(t.now(), c.at.resource)->defined_at;
     auto* before = t.now().find(key);

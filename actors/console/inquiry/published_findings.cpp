@@ -80,7 +80,8 @@ bool collect_target(target_findings& all, const cluster::attribute_key& key, con
   if (!key.name.starts_with(fence_trouble_attribute)) return false;
   auto subject = cluster::subject_of_fence_trouble(key.name);
   if (subject.target.empty()) return false;
-  finding first{.kind = finding_kind::fence_target_failing, .node = subject.target, .device = subject.device, .cause = cause};
+  finding first{
+      .kind = finding_kind::fence_target_failing, .node = subject.target, .device = subject.device, .cause = cause};
   all.try_emplace({subject.device, subject.target}, first).first->second.nodes.push_back(key.node);
   return true;
 }

@@ -5,6 +5,7 @@
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/console/inquiry/backup_view.hpp"
+#include "actors/console/checks/debug_start.hpp"
 #include "actors/console/inquiry/cleanup_orders.hpp"
 #include "actors/console/inquiry/departures.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
@@ -260,6 +261,14 @@ void carry_out(caller_actor* self, order& asked) {
       clean_up_from(self, all, 0);
     });
   submit(self, std::move(asked.what));
+}
+
+void carry_out(caller_actor* self, const debug_start& asked) {
+  with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts&) {
+    auto action = checks::debug_start_action(*s, asked);
+    if (!action) return reply(self, failed{cut("refused: " + action.error().text, max_shown)});
+    submit(self, std::move(*action));
+  });
 }
 
 // Half of the voters is left, and needs no more than this word to go on (consensus/tie.hpp).

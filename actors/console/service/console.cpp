@@ -1,6 +1,7 @@
 #include "actors/console/service/console.hpp"
 
 #include "actors/cluster/ledger/messages.hpp"
+#include "actors/console/checks/checker.hpp"
 #include "actors/console/service/caller.hpp"
 #include "actors/console/service/peers.hpp"
 #include "actors/console/service/troubles.hpp"
@@ -90,6 +91,7 @@ caf::behavior console(console_actor* self, env::environment* env, const watching
   self->set_exit_handler([self](const caf::exit_msg& e) {
     for (auto& [id, one] : self->state.callers) self->send_exit(one, caf::exit_reason::user_shutdown);
     self->send_exit(self->state.troubles, caf::exit_reason::user_shutdown);
+    self->send_exit(self->state.checker, caf::exit_reason::user_shutdown);
     self->send_exit(self->state.peers, caf::exit_reason::user_shutdown);
     self->send_exit(self->state.doorkeeper, caf::exit_reason::user_shutdown);
     self->quit(e.reason);
@@ -99,7 +101,9 @@ caf::behavior console(console_actor* self, env::environment* env, const watching
     self->quit(caf::exit_reason::user_shutdown);
     return {};
   }
-  state.peers = state.set.peers = self->spawn(peers, directory, state.set.self, state.set.root);
+  state.checker = self->spawn(checks::checker, env, directory,
+                              resource::agent_place{state.set.resource_agents, state.set.self}, state.set.root);
+  state.peers = state.set.peers = self->spawn(peers, directory, state.set.self, state.set.root, state.checker);
   state.doorkeeper = state.set.doorkeeper = self->spawn(doorkeeper, directory, state.set.lists);
   state.troubles = self->spawn(troubles, directory, state.set.self, state.set.root, env, state.set.data_space,
                                state.set.pacemaker);

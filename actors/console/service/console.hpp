@@ -13,6 +13,7 @@
 #include "actors/console/service/doorkeeper.hpp"
 #include "actors/console/service/refusals.hpp"
 #include "actors/watching/observed.hpp"
+#include "agents/ocf/operation.hpp"
 #include "transport/control_socket.hpp"
 
 #include <map>
@@ -28,6 +29,7 @@ struct console_settings {
   name_lists lists;
   env::disk_space_reader data_space;
   env::pacemaker_reader pacemaker;
+  agents::ocf::installation resource_agents{};
   // By the console itself:
   caf::actor console{};
   caf::actor doorkeeper{};
@@ -41,7 +43,7 @@ struct console_state {
   console_settings set;
   std::map<transport::caller_id, caf::actor> callers;
   caf::actor troubles;
-  caf::actor peers, doorkeeper;
+  caf::actor peers, doorkeeper, checker;
   refusal_limit refusals;
 };
 using console_actor = caf::stateful_actor<console_state, watching::observed<caf::event_based_actor>>;

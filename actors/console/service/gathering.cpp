@@ -57,7 +57,8 @@ using gathering_ptr = std::shared_ptr<gathering>;
 void add_observed(node_status& out, const finding& f) {
   auto same = [&](const finding& old) { return old.kind == f.kind && old.node == f.node && old.device == f.device; };
   // The published finding about a target also names the other nodes that cannot fence it.
-  if (out.cluster && f.kind == finding_kind::fence_target_failing && std::ranges::any_of(out.cluster->findings, same)) return;
+  if (out.cluster && f.kind == finding_kind::fence_target_failing && std::ranges::any_of(out.cluster->findings, same))
+    return;
   if (out.cluster) std::erase_if(out.cluster->findings, same);
   add(out.findings, f);
 }
@@ -120,8 +121,11 @@ void take_troubles(gathering& g, fencing::device_troubles& found) {
     add(g.so_far.findings, {.kind = finding_kind::fencing_delayed, .cause = std::move(wait)});
   for (auto& [device, plugs] : found.plugs)
     for (auto& [target, why] : plugs)
-      g.observed.push_back({.kind = finding_kind::fence_target_failing, .node = target, .device = device,
-                            .nodes = {g.so_far.node}, .cause = shortened(why, max_noted)});
+      g.observed.push_back({.kind = finding_kind::fence_target_failing,
+                            .node = target,
+                            .device = device,
+                            .nodes = {g.so_far.node},
+                            .cause = shortened(why, max_noted)});
   for (auto& [device, why] : found.why) {
     if (g.so_far.fence_troubles.size() == max_rows) return;
     g.observed.push_back(describe({.kind = finding_kind::fence_device_failing,

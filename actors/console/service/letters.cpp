@@ -49,6 +49,8 @@ void append(node_facts& to, node_facts more) {
   move_to(to.passed, more.passed, to.left_out);
   move_to(to.paths, more.paths, to.left_out);
   move_to(to.outputs, more.outputs, to.left_out);
+  move_to(to.checks, more.checks, to.left_out);
+  to.check_pending |= more.check_pending;
   move_to(to.devices, more.devices, to.left_out);
 }
 
@@ -60,6 +62,7 @@ node_facts fitting(node_facts f, std::size_t max) {
     any = halve(f.paths, f.left_out) || any;
     any = halve(f.outputs, f.left_out) || any;
     any = halve(f.devices, f.left_out) || any;
+    any = halve(f.checks, f.left_out) || any;
     if (!any) return {};
   }
   return f;

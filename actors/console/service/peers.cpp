@@ -147,10 +147,17 @@ void own_devices(peers_actor* self, told then) {
           [c](const caf::error&) { one_less(c); });
 }
 
+void own_check(peers_actor* self, const ask_node& asked, const told& then) {
+  self->request(self->state.checker, part_patience, asked)
+      .then([then](node_facts& facts) { then(std::move(facts)); },
+            [self, then](const caf::error&) { then({.silent = {self->state.self}}); });
+}
+
 void own(peers_actor* self, const ask_node& asked, const told& then) {
   const auto& parts = self->state.parts;
   switch (asked.what) {
   case about::actors: return then(own_actors(self, asked));
+  case about::check: return own_check(self, asked, then);
   case about::links: return own_links(self, then);
   case about::outputs: return parts.executor ? own_outputs(self, asked.subject, then) : then({});
   case about::decisions: return then(own_decisions(self, asked));
@@ -305,12 +312,14 @@ void on_time(peers_actor* self) {
 
 } // namespace peer_talk
 
-caf::behavior peers(peers_actor* self, const watching::directory_ptr& directory, node_name name, caf::actor root) {
+caf::behavior peers(peers_actor* self, const watching::directory_ptr& directory, node_name name, caf::actor root,
+                    caf::actor checker) {
   self->publish(directory, "node/console/peers", "peers");
   auto& state = self->state;
   state.directory = directory;
   state.self = std::move(name);
   state.root = std::move(root);
+  state.checker = std::move(checker);
   state.alarm.set(self, env::now_of(self));
   return {
       [=](const ask_node& asked) -> caf::result<node_facts> {

@@ -51,6 +51,7 @@ struct peers_state {
   watching::directory_ptr directory;
   node_name self;
   caf::actor root;
+  caf::actor checker;
   node::node_parts parts; // as of the last question
   bool reads_links = false;
   std::map<std::uint64_t, open_question> open;
@@ -63,7 +64,8 @@ struct peers_state {
 using peers_actor = caf::stateful_actor<peers_state, watching::observed<caf::event_based_actor>>;
 
 // Answers ask_node with node_facts; an error says which node there is not.
-caf::behavior peers(peers_actor* self, const watching::directory_ptr& directory, node_name name, caf::actor root);
+caf::behavior peers(peers_actor* self, const watching::directory_ptr& directory, node_name name, caf::actor root,
+                    caf::actor checker);
 
 } // namespace troupe::console
 

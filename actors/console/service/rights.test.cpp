@@ -39,7 +39,14 @@ std::vector<std::pair<request, need>> one_of_each() {
           {ask_evacuations{}, may_look{}},
           {ask_tokens{}, may_look{}},
           {ask_backup{}, root_only{}},
-          {reseal{}, root_only{}}};
+          {reseal{}, root_only{}},
+          {debug_start{}, root_only{}}};
+}
+
+TEST_CASE("only root can make nodes run checks") {
+  ask_node check{.what = about::check};
+  CHECK(std::holds_alternative<root_only>(need_of(check)));
+  CHECK(std::holds_alternative<root_only>(need_of(watch{check})));
 }
 
 TEST_CASE("each kind of question needs what the table says, and none is missing") {

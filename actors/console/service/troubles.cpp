@@ -135,7 +135,8 @@ void check_devices(troubles_actor* self, const node::node_parts& parts) {
   self->request(parts.fencing, patience_with_parts, fencing::ask_troubles{})
       .then(
           [self, parts](const fencing::device_troubles& devices) {
-            if (devices.why != self->state.failed_devices || devices.plugs != self->state.failed_plugs) look(self, parts);
+            if (devices.why != self->state.failed_devices || devices.plugs != self->state.failed_plugs)
+              look(self, parts);
           },
           [](const caf::error&) {});
 }

@@ -113,7 +113,8 @@ private:
 
   // An act that is on its way. A start that is not wanted any more is taken back if it has not begun.
   void open(const cell& at, const cluster::holder& h) {
-    bool unwanted = h.open->action == action::start && !sees_.place(r_, at.node) && !h.open->withdrawn;
+    bool unwanted = h.open->action == action::start && !sees_.place(r_, at.node) && !h.open->withdrawn &&
+                    h.open->debug == command::debug_mode::none;
     if (unwanted) out_.steps.push_back({at, command::withdraw{at, h.open->id}, reason::withdrawn, {h.open->id}});
     hold_on(at, hold::act_open);
   }

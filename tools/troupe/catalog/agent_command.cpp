@@ -75,15 +75,24 @@ json milliseconds(std::optional<duration> time) {
 json as_json(const installed_agent& agent, const agents::metadata& m) {
   auto parameters = json::array(), actions = json::array();
   for (const auto& p : m.parameters)
-    parameters.push_back({{"name", p.name}, {"type", type_name(p.type)}, {"required", must_be_given(agent, p)},
-                          {"default", p.usual ? json(*p.usual) : json()}, {"choices", p.choices}, {"unique", p.unique},
-                          {"reloadable", p.reloadable}, {"deprecated", p.deprecated}, {"summary", p.summary},
+    parameters.push_back({{"name", p.name},
+                          {"type", type_name(p.type)},
+                          {"required", must_be_given(agent, p)},
+                          {"default", p.usual ? json(*p.usual) : json()},
+                          {"choices", p.choices},
+                          {"unique", p.unique},
+                          {"reloadable", p.reloadable},
+                          {"deprecated", p.deprecated},
+                          {"summary", p.summary},
                           {"description", p.explained}});
   for (const auto& a : m.actions)
-    actions.push_back({{"name", a.name}, {"timeout_ms", milliseconds(a.timeout)},
-                       {"interval_ms", milliseconds(a.interval)}, {"role", a.role}, {"depth", a.depth.value_or(0)}});
-  return {{"name", agent.name}, {"standard", agent.standard}, {"summary", m.summary}, {"description", m.description},
-          {"parameters", parameters}, {"actions", actions}};
+    actions.push_back({{"name", a.name},
+                       {"timeout_ms", milliseconds(a.timeout)},
+                       {"interval_ms", milliseconds(a.interval)},
+                       {"role", a.role},
+                       {"depth", a.depth.value_or(0)}});
+  return {{"name", agent.name},           {"standard", agent.standard}, {"summary", m.summary},
+          {"description", m.description}, {"parameters", parameters},   {"actions", actions}};
 }
 
 // Keeps the agent's line breaks, which often form lists, and wraps long lines.

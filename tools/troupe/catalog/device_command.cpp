@@ -3,6 +3,7 @@
 #include "conf/toml/nearest.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/types/utf8.hpp"
+#include "tools/troupe/catalog/drill.hpp"
 #include "tools/troupe/catalog/section_change.hpp"
 #include "tools/troupe/commands.hpp"
 
@@ -52,7 +53,8 @@ int add(const options& o) {
   return with_configuration(o, {}, [&](const console::config_answer& now) {
     auto next = now.configuration;
     if (all_configured(next, {o.name}))
-      return fail(o, "fence device " + o.name + " already exists. Change it with `troupe set`, or choose another name.");
+      return fail(o,
+                  "fence device " + o.name + " already exists. Change it with `troupe set`, or choose another name.");
     auto folders = daemon_agent_folders(o);
     auto agent = agent_to_add(o, folders, true);
     if (!agent) return fail(o, agent.error().text);
@@ -80,7 +82,18 @@ int remove(const options& o) {
   });
 }
 
+int test(const options& o) {
+  return with_cluster_view(o, [&](const cluster_view& view) {
+    if (auto known = all_configured(view.configuration, o.names()); !known) return fail(o, known.error().text);
+    auto jobs = device_jobs(view.configuration, o.names());
+    if (jobs.empty())
+      return fail(o, "no node can use the device, because a node never fences itself. Add another node first.");
+    return run_checks(o, view, jobs, [&](const auto& reports) { return show_checks(o, reports, true); });
+  });
+}
+
 int run(const options& o) {
+  if (o.action == "test") return test(o);
   return o.action == "add" ? add(o) : remove(o);
 }
 
@@ -99,10 +112,12 @@ void add_device(CLI::App& troupe, work& chosen) {
                       "of every target's plug. It powers nothing off. Without a name it tests all\n"
                       "devices. The exit status is 1 if a check fails or a node cannot be checked.");
   auto o = std::make_shared<catalog::device_command::options>();
-  sub.add_option("ACTION", o->action, "The action")->required()->check(CLI::IsMember({"add", "remove"}));
+  sub.add_option("ACTION", o->action, "The action")->required()->check(CLI::IsMember({"add", "remove", "test"}));
   sub.add_option("DEVICE", o->name, "The name of the fence device");
   sub.add_option("--target", o->targets, "A node that the device can fence, and its plug (default: the node name)")
-      ->type_name("NODE[=PLUG]")->allow_extra_args(false)->group(catalog::add_only);
+      ->type_name("NODE[=PLUG]")
+      ->allow_extra_args(false)
+      ->group(catalog::add_only);
   catalog::finish_declaration(sub, o, chosen, [o] { return catalog::device_command::run(*o); });
 }
 

@@ -149,7 +149,8 @@ result<installed_agent> find_agent(const std::string& name, const console::agent
   if (std::ranges::count(short_names, "fence_" + name) > 0 && closest != name) closest = "fence_" + name;
   std::erase_if(all, [&](const auto& agent) { return short_name(agent.name) != closest; });
   if (closest == name && all.size() == 1) return all.front();
-  if (closest == name && !all.empty()) return failure("the agent name '" + name + "' is ambiguous. Use " + listed(all) + ".");
+  if (closest == name && !all.empty())
+    return failure("the agent name '" + name + "' is ambiguous. Use " + listed(all) + ".");
   return failure("agent '" + name + "' is not installed on this machine. " +
                  (all.empty() ? "Run `troupe agent list` to see the agents." : "Did you mean " + listed(all) + "?"));
 }

@@ -26,11 +26,13 @@ result<void> join_group(config::cluster& c, const options& o) {
     if (o.clone || o.promotable) group->clone.emplace();
   }
   if ((o.clone || o.promotable) && !group->clone)
-    return failure(fmt::format("group {0} is not cloned. Clone it first with `troupe set group.{0}.clone '{{}}'`.", o.group));
+    return failure(
+        fmt::format("group {0} is not cloned. Clone it first with `troupe set group.{0}.clone '{{}}'`.", o.group));
   resource_name neighbor{o.before.empty() ? o.after : o.before};
   auto at = std::ranges::find(group->members, neighbor);
   if (!neighbor.empty() && at == group->members.end())
-    return failure("'" + neighbor.text + "' is not a member of group " + o.group + ". Run `troupe config` to see the members.");
+    return failure("'" + neighbor.text + "' is not a member of group " + o.group +
+                   ". Run `troupe config` to see the members.");
   group->members.insert(o.after.empty() ? at : at + 1, resource_name{o.name});
   return {};
 }
@@ -79,7 +81,8 @@ int remove(const options& o) {
     if (!next) return fail(o, next.error().text);
     std::vector<conf::finding> notes;
     for (const auto& item : next->cleanup)
-      notes.push_back({conf::severity::warning, {item.section},
+      notes.push_back({conf::severity::warning,
+                       {item.section},
                        fmt::format("This also {} {} {}", item.removed ? "removes" : "changes", item.section, item.text),
                        "`troupe rollback` restores it"});
     return submit_removal(o, now.version, conf::sections_of(next->rest), notes);
@@ -105,16 +108,25 @@ void add_resource(CLI::App& troupe, work& chosen) {
   sub.add_option("ACTION", o->action, "The action")->required()->check(CLI::IsMember({"add", "remove"}));
   sub.add_option("RESOURCE", o->name, "The name of the resource")->required();
   auto* group = sub.add_option("--group", o->group, "Append it to this group, which is created if needed")
-                    ->type_name("GROUP")->group(add_only)->check([](const std::string& name) { return conf::name_fault(name); });
+                    ->type_name("GROUP")
+                    ->group(add_only)
+                    ->check([](const std::string& name) { return conf::name_fault(name); });
   auto* before = sub.add_option("--before", o->before, "Insert it before this member of the group")
-                     ->type_name("RESOURCE")->needs(group)->group(add_only);
+                     ->type_name("RESOURCE")
+                     ->needs(group)
+                     ->group(add_only);
   sub.add_option("--after", o->after, "Insert it after this member of the group")
-      ->type_name("RESOURCE")->needs(group)->excludes(before)->group(add_only);
+      ->type_name("RESOURCE")
+      ->needs(group)
+      ->excludes(before)
+      ->group(add_only);
   sub.add_flag("--clone", o->clone, "Run it, or its new group, on every node")->group(add_only);
   sub.add_flag("--promotable", o->promotable, "Run it as a clone with one promoted instance")->group(add_only);
   sub.add_flag("--stopped", o->stopped, "Do not start it before `troupe start`")->group(add_only);
   sub.add_option("--monitor", o->monitor, "Monitor interval, such as 5s, or none")
-      ->type_name("INTERVAL")->group(add_only)->check([](const std::string& text) {
+      ->type_name("INTERVAL")
+      ->group(add_only)
+      ->check([](const std::string& text) {
         auto interval = conf::parse_duration(text);
         return interval || text == "none" ? std::string() : interval.error().text;
       });

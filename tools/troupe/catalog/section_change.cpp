@@ -29,7 +29,8 @@ result<assignment> split_assignment(const std::string& text, std::string_view fo
 std::string parameter_value(const std::string& text) {
   conf::diagnostics ignored;
   auto root = text.starts_with('{') ? conf::parse("value = " + text, ignored) : std::nullopt;
-  const auto* entries = root ? std::get_if<conf::table>(&std::get<conf::table>(root->content).at(0).held.content) : nullptr;
+  const auto* entries =
+      root ? std::get_if<conf::table>(&std::get<conf::table>(root->content).at(0).held.content) : nullptr;
   const auto* secret = entries != nullptr && entries->size() == 1 ? conf::find(*entries, "secret") : nullptr;
   const auto* name = secret != nullptr ? std::get_if<std::string>(&secret->held.content) : nullptr;
   return name != nullptr ? config::secret_reference(*name) : text;
@@ -45,22 +46,25 @@ config::cluster only_section(config::cluster c, const std::string& kind, const s
 
 bool is_secret_set(const talk_options& o, const config::cluster& c, const std::string& secret) {
   return std::ranges::any_of(c.nodes, [&](const config::node& n) {
-    auto heard = ask(o, console::ask_attribute{n.name, command::lifetime::forever, std::string(config::secret_attribute) + secret});
+    auto heard = ask(
+        o, console::ask_attribute{n.name, command::lifetime::forever, std::string(config::secret_attribute) + secret});
     const auto* found = std::get_if<console::attribute_value>(std::get_if<console::answer>(&heard));
     return found == nullptr || found->value.has_value(); // the next request reports a daemon that does not answer
   });
 }
 
-std::vector<conf::finding> check_section(const section_options& o, const config::cluster& whole, const std::string& kind,
-                                         const console::agent_folders& folders) {
+std::vector<conf::finding> check_section(const section_options& o, const config::cluster& whole,
+                                         const std::string& kind, const console::agent_folders& folders) {
   auto c = only_section(whole, kind, o.name);
   auto checked = o.no_agents ? agent_check{} : check_agents(c, folders);
   for (const auto& why : checked.not_checked) fail("not checked: " + why);
   auto check_secrets = [&](const config::parameters& params) {
     for (const auto& [name, value] : params)
       if (std::string secret(config::secret_in(value)); !secret.empty() && !is_secret_set(o, c, secret))
-        checked.found.push_back({conf::severity::warning, {kind, o.name, "params", name},
-                                 "secret " + secret + " is not set", "run `troupe secret set " + secret + "`"});
+        checked.found.push_back({conf::severity::warning,
+                                 {kind, o.name, "params", name},
+                                 "secret " + secret + " is not set",
+                                 "run `troupe secret set " + secret + "`"});
   };
   for (const auto& r : c.resources) check_secrets(r.params);
   for (const auto& d : c.devices) check_secrets(d.params);
@@ -89,9 +93,13 @@ std::vector<std::string> section_options::names() const {
 void finish_declaration(CLI::App& sub, const std::shared_ptr<section_options>& o, work& chosen, work run) {
   sub.add_option("ARGUMENTS", o->arguments, "For add: AGENT [PARAM=VALUE...]. Otherwise: more names");
   sub.add_option("--secret", o->secrets, "Take a parameter from `troupe secret set SECRET`")
-      ->type_name("PARAM=SECRET")->allow_extra_args(false)->group(add_only);
+      ->type_name("PARAM=SECRET")
+      ->allow_extra_args(false)
+      ->group(add_only);
   sub.add_option("--set", o->keys, "Set any other key of the section; see cluster.toml(5)")
-      ->type_name("KEY=VALUE")->allow_extra_args(false)->group(add_only);
+      ->type_name("KEY=VALUE")
+      ->allow_extra_args(false)
+      ->group(add_only);
   add_change_options(sub, *o);
   sub.callback([&sub, &chosen, o, action = std::move(run)] {
     for (const auto* option : sub.get_options())
@@ -144,7 +152,8 @@ int submit_addition(const section_options& o, log_index replaces, std::vector<co
   return change_to(o, replaces.value, std::move(*file.cluster), file.found);
 }
 
-int submit_removal(const change_options& o, log_index replaces, const std::vector<conf::section>& sections, const std::vector<conf::finding>& notes) {
+int submit_removal(const change_options& o, log_index replaces, const std::vector<conf::section>& sections,
+                   const std::vector<conf::finding>& notes) {
   auto file = validated(sections, {});
   for (const auto& note : notes) {
     file.found.add({}, note);

@@ -32,6 +32,7 @@ result<installed_agent> agent_to_add(const section_options& o, const console::ag
 int submit_addition(const section_options& o, log_index replaces, std::vector<conf::section> sections,
                     const std::string& kind, const console::agent_folders& folders);
 // `notes` describe what else changes. With --json they are part of the diagnostics.
-int submit_removal(const change_options& o, log_index replaces, const std::vector<conf::section>& sections, const std::vector<conf::finding>& notes = {});
+int submit_removal(const change_options& o, log_index replaces, const std::vector<conf::section>& sections,
+                   const std::vector<conf::finding>& notes = {});
 
 } // namespace troupe::cli::catalog

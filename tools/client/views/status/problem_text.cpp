@@ -62,10 +62,11 @@ std::string_view fencing_text(config::fencing_policy policy, const quorum_view& 
     for (const auto& f : p.consequences) kinds.insert(f.kind);
   }
   const auto any = [&](auto... kind) { return (kinds.contains(kind) || ...); };
-  if (any(fencing_failed, fence_device_unusable) || (any(quorum_needs_fencing) && any(fence_device_failing, fence_target_failing)))
+  if (any(fencing_failed, fence_device_unusable) ||
+      (any(quorum_needs_fencing) && any(fence_device_failing, fence_target_failing)))
     return "FAILING";
-  if (any(fence_device_failing, fence_target_failing, fence_disk_failed, fencing_failed_earlier, no_fence_device, node_not_fenceable,
-          unfencing_failed, watchdog_missing))
+  if (any(fence_device_failing, fence_target_failing, fence_disk_failed, fencing_failed_earlier, no_fence_device,
+          node_not_fenceable, unfencing_failed, watchdog_missing))
     return "DEGRADED";
   if (any(quorum_needs_fencing)) return "pending";
   if (q.state == quorum_state::no) return "needs quorum";

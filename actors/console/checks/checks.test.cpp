@@ -1,0 +1,72 @@
+#include "actors/cluster/testing/script.hpp"
+#include "actors/console/checks/debug_start.hpp"
+#include "actors/console/checks/resource_check.hpp"
+#include "actors/supervisor/actions/ready.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::checks_test {
+
+using cluster::test::script;
+using console::check_result;
+namespace checks = console::checks;
+
+const resource_name db{"db"};
+const node_name n2{"n2"};
+
+TEST_CASE("the kernel refuses the second of a debug start and the cluster's own start") {
+  script c;
+  c.assemble();
+  auto action = checks::debug_start_action(c.s, {db, n2});
+  REQUIRE(action);
+  SUBCASE("the cluster is first") {
+    CHECK(c.start("db", "n1") == refusal::none);
+    CHECK(c.operator_says(*action) == refusal::would_run_twice);
+  }
+  SUBCASE("the operator is first, and the start is not withdrawn") {
+    CHECK(c.operator_says(*action) == refusal::none);
+    CHECK(c.start("db", "n1") == refusal::would_run_twice);
+    CHECK(supervisor::advise(c.s, supervisor::ordering(c.s.config().value), db).steps.empty());
+  }
+}
+
+TEST_CASE("a debug start needs an operator, the level and the ticket") {
+  auto submit = [](script c, std::optional<std::string> user) {
+    c.assemble();
+    return c.say(command::act{.at = {db, 0, n2}, .session = c.session("n2"), .debug = command::debug_mode::output},
+                 "n1", std::move(user));
+  };
+  auto cluster = cluster::test::three_nodes();
+  CHECK(submit(script(cluster), {}) == refusal::not_its_own);
+  CHECK(submit(script(cluster, level_for(feature::debug_start) - 1), "root") == refusal::bad_level);
+  cluster.tickets = {{"site", "db"}};
+  CHECK(submit(script(cluster), "root") == refusal::would_run_twice);
+}
+
+// The last result of a drill of db on n2, whose programs end with these exit codes.
+check_result drilled(const config::cluster& cluster, const std::vector<int>& exit_codes) {
+  script c(cluster);
+  checks::resource_check check(c.s, checks::eligibility(c.s), {{}, n2}, db, console::check_task::resource);
+  for (auto status : exit_codes) check.ended(agents::exited{status, false, {}, {}});
+  REQUIRE_FALSE(check.next());
+  return check.lines().empty() ? check_result::skipped : check.lines().back().result;
+}
+
+TEST_CASE("only a dependency that may provide files explains missing software") {
+  auto cluster = cluster::test::three_nodes();
+  CHECK(drilled(cluster, {0, 5}) == check_result::failed);
+  cluster.colocations = {{"db", {}, "redis", config::role::promoted}};
+  CHECK(drilled(cluster, {0, 5}) == check_result::inconclusive);
+  CHECK(drilled(cluster, {127}) == check_result::failed);
+  cluster.resources[1].agent.type = "IPaddr2";
+  CHECK(drilled(cluster, {0, 5}) == check_result::failed);
+  cluster.locations = {{"redis", n2, score::minus_infinity()}};
+  CHECK(drilled(cluster, {}) == check_result::skipped);
+}
+
+TEST_CASE("a usage error of validate-all is a failure only if the agent is broken or advertises the action") {
+  CHECK(drilled(cluster::test::three_nodes(), {0, 2}) == check_result::skipped);
+  CHECK(drilled(cluster::test::three_nodes(), {2, 2}) == check_result::failed);
+}
+
+} // namespace troupe::checks_test

@@ -1,0 +1,49 @@
+#include "actors/console/checks/device_check.hpp"
+
+#include "actors/cluster/holdings.hpp"
+#include "actors/console/checks/resource_check.hpp"
+#include "messages/config/storage_fencing.hpp"
+
+#include <algorithm>
+
+namespace troupe::console::checks {
+
+static check_line line_of_plug(const fencing::plug_reading& read, bool online, bool another_is_on) {
+  using agents::fence::power;
+  auto line = [&](check_result result, std::string detail) {
+    return check_line{check_kind::plug, result, read.plug, std::move(detail), read.target};
+  };
+  if (read.power.is == power::unknown) return line(check_result::failed, "cannot read its state: " + read.power.why);
+  if (!read.has_status_line)
+    return line(check_result::warning, "on, but the agent prints no status line. Fencing fails unless it prints "
+                                       "\"Status: OFF\". Remove any parameter that redirects its output");
+  if (read.power.is == power::on) return line(check_result::passed, "on");
+  if (!online) return line(check_result::passed, "off");
+  return line(another_is_on ? check_result::warning : check_result::failed,
+              "off although the node is online. Check that this plug belongs to " + read.target.text);
+}
+
+bool is_fencing_in_progress(const cluster::state& s) {
+  return std::ranges::any_of(s.all<cluster::attempt_key>(),
+                             [](const auto& each) { return each.second.value.ended == cluster::attempt::end::open; });
+}
+
+std::vector<check_line> lines_of_test(const cluster::state& s, const node_name& self,
+                                      const fencing::device_status& tested) {
+  const auto& test = tested.last_test;
+  auto out = check_secrets(s, self, tested.device.params);
+  if (std::ranges::count(out, check_result::failed, &check_line::result) > 0) return out;
+  if (!test.trouble.empty())
+    out.push_back({check_kind::device, check_result::failed, tested.device.agent, test.trouble});
+  else
+    out.push_back({check_kind::device, test.weakness.empty() ? check_result::passed : check_result::warning,
+                   tested.device.agent, test.weakness});
+  for (const auto& [target, plugs] : test.readings) {
+    bool any_on = std::ranges::any_of(plugs, [](const auto& p) { return p.power.is == agents::fence::power::on; });
+    for (const auto& read : plugs)
+      out.push_back(line_of_plug(read, cluster::acting_session(s, target).has_value(), any_on));
+  }
+  return out;
+}
+
+} // namespace troupe::console::checks

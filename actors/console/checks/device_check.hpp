@@ -1,0 +1,16 @@
+// Turns the test of a fence device on this node into check lines. Pure.
+#pragma once
+
+#include "actors/cluster/state.hpp"
+#include "actors/fencing/device_work.hpp"
+#include "messages/console/checks.hpp"
+
+namespace troupe::console::checks {
+
+// A test must not occupy the only session of a device while a node is being fenced.
+bool is_fencing_in_progress(const cluster::state& s);
+
+std::vector<check_line> lines_of_test(const cluster::state& s, const node_name& self,
+                                      const fencing::device_status& tested);
+
+} // namespace troupe::console::checks

@@ -1,0 +1,242 @@
+#include "actors/console/checks/resource_check.hpp"
+
+#include "actors/cluster/holdings.hpp"
+#include "actors/resource/verdict.hpp"
+#include "agents/lsb/script.hpp"
+#include "agents/metadata.hpp"
+#include "agents/output_tail.hpp"
+#include "conf/sealed.hpp"
+#include "conf/toml/units.hpp"
+#include "messages/config/node_kinds.hpp"
+#include "messages/config/secret_reference.hpp"
+#include "messages/config/trust.hpp"
+
+#include <fmt/format.h>
+
+#include <sstream>
+
+namespace troupe::console::checks {
+
+namespace {
+
+using agents::ocf::code;
+
+bool exits_with(const agents::outcome& how, code expected) {
+  return resource::answer(how) == static_cast<std::int32_t>(expected);
+}
+
+bool provides_no_files(const config::resource& r) {
+  static constexpr std::array addresses{"IPaddr",   "IPaddr2",          "IPv6addr", "IPsrcaddr",
+                                        "Route",    "awsvip",           "awseip",   "aws-vpc-move-ip",
+                                        "azure-lb", "gcp-vpc-move-vip", "portblock"};
+  return std::ranges::count(addresses, r.agent.type) > 0;
+}
+
+resource::blueprint blueprint_of(const cluster::state& s, const eligibility& where, const config::resource& r) {
+  const auto& configured = *cluster::standing_of(s, r.name);
+  resource::blueprint out{
+      configured.defined_at, std::make_shared<config::resource>(r), {}, where.order().notifies(r.name)};
+  if (r.clone || r.promotable || configured.may != cluster::allowance{}) out.copies = configured.may;
+  return out;
+}
+
+resource::agent_call plain_call(agents::command run, std::string name) {
+  resource::agent_call out;
+  out.programs = {run.arguments.at(0)};
+  out.call = std::move(run);
+  out.call.timeout = resource::usual_probe_timeout;
+  out.call.grace = resource::kill_grace;
+  out.agent = std::move(name);
+  return out;
+}
+
+resource::agent_call unit_query(const std::string& unit) {
+  auto show = agents::systemd::show(unit);
+  show.arguments.insert(show.arguments.begin() + 1, "--property=ExecStart,RootDirectory,RootImage");
+  return plain_call(std::move(show), unit);
+}
+
+// From lines such as "ExecStart={ path=/usr/sbin/nginx ; argv[]=... ; ignore_errors=no ; ... }".
+std::vector<std::string> programs_of_unit(const std::string& shown) {
+  constexpr std::string_view prefix = "ExecStart={ path=";
+  std::vector<std::string> out;
+  std::istringstream lines(shown);
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with("RootDirectory=/") || line.starts_with("RootImage=/")) return {};
+    if (line.starts_with(prefix) && line.find("; ignore_errors=no") != std::string::npos)
+      out.push_back(line.substr(prefix.size(), line.find(" ;") - prefix.size()));
+  }
+  return out;
+}
+
+// Another action of an OCF agent, in the environment of a start.
+resource::agent_call as_action(resource::agent_call start, const char* action) {
+  start.call.arguments.at(1) = start.call.environment["OCF_RESKEY_CRM_meta_name"] = action;
+  start.call.environment["OCF_CHECK_LEVEL"] = "10"; // OCF 1.1: validate the host too, not only the parameters
+  start.call.timeout = std::min(start.call.timeout, longest_check_call);
+  return start;
+}
+
+check_line failure_line_of(check_kind kind, const resource::agent_call& call, const agents::outcome& how) {
+  check_line out{kind, check_result::failed, call.agent, resource::of_action(how, call.agent, call.call.timeout).note};
+  out.exit_code = resource::answer(how);
+  if (const auto* ended = std::get_if<agents::exited>(&how)) out.output = agents::output_tail(*ended);
+  return out;
+}
+
+} // namespace
+
+std::vector<check_line> check_secrets(const cluster::state& s, const node_name& node,
+                                      const config::parameters& params) {
+  const auto* configured = config::find_node(s.config().value, node);
+  std::vector<check_line> out;
+  for (const auto& name : config::secrets_in(params)) {
+    const auto* sealed =
+        s.find(cluster::attribute_key{node, command::lifetime::forever, std::string(config::secret_attribute) + name});
+    if (sealed != nullptr && configured != nullptr && conf::is_sealed_for(configured->key, sealed->value.value))
+      out.push_back({check_kind::secret, check_result::passed, name});
+    else
+      out.push_back({check_kind::secret, check_result::failed, name,
+                     fmt::format("not set for this node. Run `troupe secret set {}`", name)});
+  }
+  return out;
+}
+
+resource_check::resource_check(const cluster::state& s, const eligibility& where, const resource::agent_place& here,
+                               const resource_name& name, check_task task) {
+  const auto* r = where.definition(name);
+  if (r == nullptr) {
+    lines_.push_back({check_kind::agent, check_result::unchecked, {}, "the resource is no longer configured"});
+    return;
+  }
+  auto how = blueprint_of(s, where, *r);
+  if (r->agent.standard == "systemd") unit_ = agents::systemd::unit_name(r->agent.type);
+  if (task == check_task::probe) {
+    // The kernel already counts an instance that the cluster knows.
+    if (cluster::may_be_active_on(s, name, here.self).active == 0)
+      steps_.push_back({purpose::probe, unit_.empty() ? resource::probe_of(here, {name}, how) : unit_query(unit_)});
+    return;
+  }
+  if (!where.could_run(name, here.self)) return;
+  for (const auto& d : where.missing_dependencies(name, here.self))
+    (provides_no_files(*where.definition(d.resource)) ? missing_address_ : missing_dependency_) = d.resource;
+  lines_ = check_secrets(s, here.self, r->params);
+  plan_drill(here, how);
+}
+
+void resource_check::plan_drill(const resource::agent_place& here, const resource::blueprint& how) {
+  const auto& r = *how.definition;
+  if (!unit_.empty()) {
+    steps_.push_back({purpose::unit, unit_query(unit_)});
+  } else if (r.agent.standard == agents::lsb::standard) {
+    steps_.push_back({purpose::script, resource::probe_of(here, {r.name}, how)});
+  } else if (auto start = resource::call_for(here, {r.name}, how, config::action::start); start.refused) {
+    lines_.push_back(failure_line_of(check_kind::agent, start, *start.refused));
+  } else {
+    steps_.push_back({purpose::metadata, as_action(start, "meta-data")});
+  }
+  if (r.check && !r.check->command.empty()) plan_program(r.check->command.front());
+}
+
+void resource_check::plan_program(const std::string& path) {
+  if (path.starts_with('/'))
+    steps_.push_back({purpose::program, plain_call({{"/usr/bin/test", "-x", path}, {}, {}}, path)});
+}
+
+std::optional<agents::command> resource_check::next() const {
+  if (steps_.empty()) return std::nullopt;
+  const auto& what = steps_.front().what;
+  auto run = what.call;
+  run.arguments.at(0) = what.programs.empty() ? "" : what.programs.front();
+  return run;
+}
+
+void resource_check::ended(const agents::outcome& how) {
+  TROUPE_ASSERT(!steps_.empty(), "a program was running");
+  if (auto& candidates = steps_.front().what.programs; resource::missing(how) && candidates.size() > 1) {
+    candidates.erase(candidates.begin());
+    return;
+  }
+  auto done = std::move(steps_.front());
+  steps_.pop_front();
+  switch (done.is) {
+  case purpose::metadata:
+  case purpose::script: return judge_agent(done, how);
+  case purpose::validate: return judge_validation(done, how);
+  case purpose::unit: return judge_unit(done, how);
+  case purpose::probe: return judge_probe(done, how);
+  case purpose::program:
+    if (exits_with(how, code::success))
+      return add_dependent({check_kind::program, check_result::passed, done.what.agent});
+    return add_dependent({check_kind::program, check_result::failed, done.what.agent, "missing or not executable"});
+  }
+}
+
+// For a check that may need the files of another resource, such as a mount.
+void resource_check::add_dependent(check_line line) {
+  if (!missing_dependency_.empty()) line.missing_dependency = missing_dependency_;
+  if (line.result == check_result::failed && !line.missing_dependency.empty()) line.result = check_result::inconclusive;
+  lines_.push_back(std::move(line));
+}
+
+void resource_check::judge_agent(const step& done, const agents::outcome& how) {
+  constexpr std::int32_t cannot_execute = 126; // from here on, exit codes come from the shell or a signal
+  bool runs = resource::answer(how).value_or(cannot_execute) < cannot_execute;
+  check_line passed{check_kind::agent, check_result::passed, done.what.agent};
+  if (done.is == purpose::script) { // it may be a link to shared storage
+    bool usable = runs && !exits_with(how, code::installed);
+    return add_dependent(usable ? passed : failure_line_of(check_kind::agent, done.what, how));
+  }
+  lines_.push_back(runs ? passed : failure_line_of(check_kind::agent, done.what, how));
+  // Without the agent or a secret, validate-all would only repeat that failure.
+  if (std::ranges::count(lines_, check_result::failed, &check_line::result) > 0) return;
+  auto described = agents::parse_metadata(std::get<agents::exited>(how).output);
+  // A shell that cannot read the agent's library also exits with 2, for every action.
+  advertises_validation_ = described ? described->can("validate-all") : !exits_with(how, code::success);
+  steps_.push_front({purpose::validate, as_action(done.what, "validate-all")});
+}
+
+void resource_check::judge_validation(const step& done, const agents::outcome& how) {
+  if (exits_with(how, code::unimplemented) || (exits_with(how, code::arguments) && !advertises_validation_))
+    return lines_.push_back(
+        {check_kind::validate, check_result::skipped, done.what.agent, "not supported by the agent"});
+  auto line = exits_with(how, code::success) ? check_line{check_kind::validate, check_result::passed, done.what.agent}
+                                             : failure_line_of(check_kind::validate, done.what, how);
+  // A configuration test may bind to a virtual IP, but no address explains missing software.
+  if (!exits_with(how, code::installed)) line.missing_dependency = missing_address_;
+  add_dependent(std::move(line));
+}
+
+void resource_check::judge_unit(const step& done, const agents::outcome& how) {
+  if (!exits_with(how, code::success)) return lines_.push_back(failure_line_of(check_kind::unit, done.what, how));
+  const auto& shown = std::get<agents::exited>(how).output;
+  auto state = agents::systemd::read_state(shown);
+  if (state.load != "loaded")
+    return lines_.push_back({check_kind::unit, check_result::failed, unit_,
+                             state.load == "not-found"
+                                 ? "not installed"
+                                 : fmt::format("its load state is {}. See `systemctl status {}`", state.load, unit_)});
+  if (state.enabled.starts_with("enabled"))
+    lines_.push_back({check_kind::unit, check_result::warning, unit_,
+                      fmt::format("systemd starts it at boot. Run `systemctl disable {}`", unit_)});
+  else
+    lines_.push_back({check_kind::unit, check_result::passed, unit_});
+  for (const auto& path : programs_of_unit(shown)) plan_program(path);
+}
+
+void resource_check::judge_probe(const step& done, const agents::outcome& how) {
+  auto seen = done.what.script.empty() ? how : agents::lsb::as_ocf(how, done.what.script);
+  auto found = resource::of_probe(seen).found;
+  bool runs = found == command::finding::started || found == command::finding::promoted;
+  bool stopped = found == command::finding::not_held || resource::missing(seen) || exits_with(seen, code::configured);
+  if (!unit_.empty() && exits_with(how, code::success)) {
+    stopped = agents::systemd::is_down(agents::systemd::read_state(std::get<agents::exited>(how).output));
+    runs = !stopped;
+  }
+  if (stopped) return lines_.push_back({check_kind::probe, check_result::passed});
+  if (runs) return lines_.push_back({check_kind::probe, check_result::failed});
+  lines_.push_back(failure_line_of(check_kind::probe, done.what, seen));
+  lines_.back().result = check_result::unchecked;
+}
+
+} // namespace troupe::console::checks

@@ -1,0 +1,50 @@
+// The checks of one resource on this node, as a sequence of programs to run. None of them starts or stops anything.
+// Pure.
+#pragma once
+
+#include "actors/console/checks/eligibility.hpp"
+#include "actors/resource/calls.hpp"
+#include "messages/console/checks.hpp"
+
+#include <deque>
+
+namespace troupe::console::checks {
+
+inline constexpr duration longest_check_call = std::chrono::seconds{60};
+
+// One line for each secret that the parameters refer to.
+std::vector<check_line> check_secrets(const cluster::state& s, const node_name& node, const config::parameters& params);
+
+class resource_check {
+public:
+  // `task` is check_task::resource or check_task::probe.
+  resource_check(const cluster::state& s, const eligibility& where, const resource::agent_place& here,
+                 const resource_name& name, check_task task);
+
+  [[nodiscard]] std::optional<agents::command> next() const; // nullopt: the lines are complete
+  void ended(const agents::outcome& how);
+  [[nodiscard]] const std::vector<check_line>& lines() const { return lines_; }
+
+private:
+  enum class purpose : std::uint8_t { metadata, validate, script, unit, program, probe };
+  struct step {
+    purpose is{};
+    resource::agent_call what;
+  };
+
+  void plan_drill(const resource::agent_place& here, const resource::blueprint& how);
+  void plan_program(const std::string& path);
+  void judge_agent(const step& done, const agents::outcome& how);
+  void judge_validation(const step& done, const agents::outcome& how);
+  void judge_unit(const step& done, const agents::outcome& how);
+  void judge_probe(const step& done, const agents::outcome& how);
+  void add_dependent(check_line line);
+
+  std::deque<step> steps_;
+  std::vector<check_line> lines_;
+  resource_name missing_dependency_, missing_address_;
+  std::string unit_;
+  bool advertises_validation_ = false;
+};
+
+} // namespace troupe::console::checks

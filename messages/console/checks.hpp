@@ -1,0 +1,52 @@
+// Checks that a node runs on request, for `troupe drill`, `device test` and `debug-start`.
+//
+// The client repeats a question until its answer is complete. So no message waits for an agent, and an interrupted
+// client leaves no queue behind.
+#pragma once
+
+#include "messages/types/ids.hpp"
+
+#include <optional>
+#include <string>
+
+namespace troupe::console {
+
+enum class check_task : std::uint8_t {
+  resource,     // could it start on this node?
+  device,       // could this node fence with it?
+  probe,        // does the resource run here although the cluster has not started it?
+  start_result, // of a debug start
+};
+
+struct check_question {
+  check_task task{};
+  std::uint64_t run = 0; // random; questions with the same run, task and subject share one result
+  log_index entry{};     // the node first applies the log up to here; for start_result, the action
+  bool operator==(const check_question&) const = default;
+};
+
+enum class check_kind : std::uint8_t { node, agent, validate, unit, program, secret, device, plug, probe, start };
+enum class check_result : std::uint8_t {
+  passed,
+  skipped, // the check does not apply
+  warning,
+  inconclusive, // it failed, but a dependency is not active on this node
+  unchecked,
+  failed,
+};
+
+inline constexpr std::size_t max_check_output = 128 * 1024; // bytes
+
+struct check_line {
+  check_kind kind{};
+  check_result result{};
+  std::string item{};                 // the agent, unit, program, secret or plug
+  std::string detail{};               // for display
+  node_name target{};                 // of a plug
+  resource_name missing_dependency{}; // it is not active on this node, and may provide files
+  std::optional<std::int32_t> exit_code{};
+  std::string output{}; // of the agent
+  bool operator==(const check_line&) const = default;
+};
+
+} // namespace troupe::console

@@ -1,0 +1,168 @@
+// troupe debug-start. Only the kernel decides whether the start is safe: see actors/console/checks/debug_start.hpp.
+#include "actors/env/posix_basics.hpp"
+#include "agents/ocf/exit_codes.hpp"
+#include "conf/cluster/removal.hpp"
+#include "messages/config/node_kinds.hpp"
+#include "tools/troupe/catalog/drill.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/daemon_link.hpp"
+
+#include <fmt/format.h>
+
+#include <poll.h>
+
+namespace troupe::cli {
+
+namespace catalog::debug_start_command {
+
+using console::check_result;
+
+constexpr duration queue_allowance = std::chrono::minutes{5}; // the start may wait for other actions on its node
+constexpr int status_pause = 100;                             // milliseconds
+
+struct options : talk_options {
+  console::debug_start what;
+};
+
+// The cluster is probing the resource or acting on it, for example to clean up after a failed start.
+bool is_busy(const console::cluster_status& s, const resource_name& name) {
+  auto probes = [](const auto& m) { return m.here == console::presence::joined && m.not_probed > 0; };
+  auto acts = [&](const auto& h) { return h.resource == name && h.open; };
+  auto is_due = [&](const auto& r) { return r.resource == name && r.now == console::service_state::due && !r.again; };
+  return std::ranges::any_of(s.members, probes) || std::ranges::any_of(s.holders, acts) ||
+         std::ranges::any_of(s.services, is_due);
+}
+
+void wait_until_idle(const options& o, cluster_view& view) {
+  auto deadline = env::posix_now() + std::chrono::seconds{o.wait};
+  while (is_busy(view.status, o.what.resource) && env::posix_now() < deadline) {
+    ::poll(nullptr, 0, status_pause);
+    auto heard = ask(o, console::ask_status{});
+    const auto* now = std::get_if<console::node_status>(std::get_if<console::answer>(&heard));
+    if (now == nullptr || !now->cluster) return; // the next request reports the cause
+    view.status = *now->cluster;
+  }
+}
+
+// The next three return the reason for a refusal, or an empty text.
+
+std::string invalid_request(const options& o, const cluster_view& view) {
+  auto named = conf::resources_named(view.configuration, o.what.resource.text);
+  if (!named) return named.error().text;
+  if (named->front() != o.what.resource)
+    return o.what.resource.text + " is a group. Name one member, such as " + named->front().text + ".";
+  if (config::find_node(view.configuration, o.what.node) == nullptr)
+    return "there is no node '" + o.what.node.text + "'. Run `troupe status` to list the names.";
+  if (!has(view.status.level, feature::debug_start))
+    return fmt::format("debug-start needs cluster level {}. Upgrade all nodes, then run `troupe raise-level`.",
+                       level_for(feature::debug_start));
+  return view.has_quorum ? "" : "no quorum, so another node may run the resource. Run `troupe status`.";
+}
+
+std::string known_instance(const options& o, const console::cluster_status& s) {
+  const auto& name = o.what.resource;
+  bool cloned = std::ranges::any_of(s.services, [&](const auto& r) { return r.resource == name && r.cloned; });
+  for (const auto& h : s.holders)
+    if (h.resource == name && (!cloned || h.node == o.what.node))
+      return fmt::format("{0} {1} on {2}. Run `troupe stop {0}` first, and end any maintenance.", name.text,
+                         h.now == console::phase::running ? "is already running" : "may still be active", h.node.text);
+  return {};
+}
+
+std::string unknown_instance(const resource_name& name, const std::vector<check_report>& probes) {
+  for (const auto& p : probes) {
+    if (p.line.result == check_result::failed)
+      return fmt::format("{} is already running on {}, outside the cluster's control. Stop it there first.", name.text,
+                         p.node.text);
+    if (p.line.result != check_result::passed)
+      return fmt::format("{} may be running on {}, because the probe failed: {}. Run `troupe status`.", name.text,
+                         p.node.text, p.line.detail);
+  }
+  return {};
+}
+
+// Somebody who debugs a resource may also have started it by hand, which the cluster does not notice at once.
+std::vector<check_job> probe_jobs(const options& o, const cluster_view& view) {
+  auto jobs = resource_jobs(view.configuration, {o.what.resource});
+  for (const auto& m : view.status.members)
+    if (m.here == console::presence::down || m.here == console::presence::left ||
+        m.here == console::presence::never_seen)
+      std::erase_if(jobs, [&](const auto& job) { return job.node == m.node; });
+  for (auto& job : jobs) job.task = console::check_task::probe;
+  return jobs;
+}
+
+int show(const options& o, log_index action, const console::check_line& line) {
+  const auto& name = o.what.resource.text;
+  if (!line.exit_code)
+    return fail(o, fmt::format("the result of the start is unknown: {}. Run `troupe why {}`.", line.detail, name));
+  bool started = line.result == check_result::passed;
+  if (o.json) {
+    print({{"resource", name},
+           {"node", o.what.node.text},
+           {"index", action.value},
+           {"started", started},
+           {"exit_code", *line.exit_code},
+           {"reason", line.detail},
+           {"output", line.output}});
+    return started ? good : bad;
+  }
+  fmt::print("{}{}", line.output.empty() ? "(no output)" : line.output, line.output.ends_with('\n') ? "" : "\n");
+  if (started)
+    fmt::print("{0} started on {1}.\nExcept in maintenance, the cluster now stops {0} unless it should run on {1}.\n",
+               name, o.what.node.text);
+  else
+    fmt::print("{} failed to start on {} ({}){}\nFix the cause, then run `troupe cleanup {}`.\n", name,
+               o.what.node.text, agents::ocf::exit_text(*line.exit_code), line.detail.empty() ? "" : ": " + line.detail,
+               name);
+  return started ? good : bad;
+}
+
+int start(const options& o, cluster_view view) {
+  const auto& name = o.what.resource;
+  return ask_for<console::ordered>(o, o.what, [&](const console::ordered& action) {
+    if (action.what.refused != refusal::none)
+      return fail(o, fmt::format("refused: {}. Run `troupe why {}`.", plain_text(action.what.refused), name.text));
+    if (!o.json)
+      fmt::print("Starting {} on {} (history entry {})\n", name.text, o.what.node.text, action.what.index.value);
+    std::fflush(stdout);
+    view.entry = action.what.index;
+    auto timeout = std::ranges::find(view.configuration.resources, name, &config::resource::name)->start_timeout;
+    check_job job{o.what.node, console::check_task::start_result, name.text, timeout + queue_allowance};
+    return run_checks(o, view, {job}, [&](const auto& reports) { return show(o, view.entry, reports.at(0).line); });
+  });
+}
+
+int run(options o) {
+  return with_cluster_view(o, [&](cluster_view view) {
+    if (o.what.node.empty()) o.what.node = view.self;
+    if (auto why = invalid_request(o, view); !why.empty()) return fail(o, why);
+    wait_until_idle(o, view);
+    if (auto why = known_instance(o, view.status); !why.empty()) return fail(o, "refused: " + why);
+    return run_checks(o, view, probe_jobs(o, view), [&](const auto& probes) {
+      auto why = unknown_instance(o.what.resource, probes);
+      return why.empty() ? start(o, view) : fail(o, "refused: " + why);
+    });
+  });
+}
+
+} // namespace catalog::debug_start_command
+
+void add_debug_start(CLI::App& troupe, work& chosen) {
+  auto& sub = declare(troupe, "debug-start", "Start a resource once and show its agent's output",
+                      "  troupe debug-start db\n"
+                      "  troupe debug-start db --node n2 --trace\n\n"
+                      "The start ignores `troupe stop`, fail counts and maintenance. It is refused if\n"
+                      "the resource may be active anywhere, or if a dependency is not running.\n\n"
+                      "Afterwards the cluster stops the resource unless it should run on that node. To\n"
+                      "keep it as it is, run `troupe maintenance on db` first. If you interrupt the\n"
+                      "command, the start continues under the cluster's control.");
+  auto o = std::make_shared<catalog::debug_start_command::options>();
+  sub.add_option("RESOURCE", o->what.resource.text, "The resource")->required();
+  sub.add_option("--node", o->what.node.text, "Where to start it (default: this node)")->type_name("NODE");
+  sub.add_flag("--trace", o->what.trace, "Show each shell command of an OCF agent");
+  add_talk_options(sub, *o);
+  sub.callback([o, &chosen] { chosen = [o] { return catalog::debug_start_command::run(*o); }; });
+}
+
+} // namespace troupe::cli
