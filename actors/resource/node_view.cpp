@@ -366,7 +366,7 @@ std::optional<blueprint> node_view::reload_for(const instance& what, const clust
   auto configured = configuration_->resources.find(what.resource);
   if (configured == configuration_->resources.end() || !cluster::awaits_reload(configured->second, h)) return {};
   auto next = blueprint_of(what, nullptr);
-  return next->definition->managed ? next : std::nullopt;
+  return next->definition->managed && !awaits_secret(*next->definition) ? next : std::nullopt;
 }
 
 wanted node_view::want(const instance& what) const {

@@ -94,12 +94,16 @@ void effect(transaction& t, const provenance& from, const command::token_revoked
 void effect(transaction& t, const provenance& from, const command::node_removal& c);
 bool is_valid_token(const state& s, const command::token_id& id);
 
-// rules_evacuation.cpp
+// rules_attributes.cpp: secrets
 refusal check(const state& s, const provenance& from, const command::secret_copies& c);
 void effect(transaction& t, const provenance& from, const command::secret_copies& c);
 void forget_secrets(transaction& t, const node_name& node);
+
+// rules_restore.cpp
 refusal check_restored(const state& s, const provenance& from, const command::config_set& c);
 void install_restored(transaction& t, const provenance& from, const command::restored_state& restored);
+
+// rules_evacuation.cpp
 refusal check(const state& s, const provenance& from, const command::evacuation& c);
 void effect(transaction& t, const provenance& from, const command::evacuation& c);
 void request_evacuation(transaction& t, const node_name& node, config::proof_kind method); // its present boot is fenced
