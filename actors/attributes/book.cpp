@@ -42,6 +42,7 @@ void book::row(const cluster::row_change<cluster::configuration_key>& c) {
   nodes_.clear();
   if (!c.now) return;
   for (auto& n : c.now->value.value.nodes) nodes_.insert(n.name);
+  for (auto& [name, value] : c.now->value.value.attributes) configured_[{{}, command::lifetime::forever, name}] = value;
   for (auto& n : c.now->value.value.nodes)
     for (auto& [name, value] : n.attributes) configured_[{n.name, command::lifetime::forever, name}] = value;
   for (auto& n : c.now->value.value.nodes)

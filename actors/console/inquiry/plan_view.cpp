@@ -103,7 +103,7 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
   }
   auto made = supervisor::make_plan(
       s, {asked.configuration, asked.failing, asked.standby, supervisor::max_plan_steps, asked.settled, faults, now,
-          true, asked.reloadable, asked.failing_sites, asked.restored}, self);
+          true, asked.reloadable, asked.failing_sites, asked.restored, asked.after_maintenance}, self);
   out.refused = cut(made.refused, max_shown);
   out.cut = made.cut;
   std::ranges::stable_sort(made.steps, {}, &supervisor::planned_step::wave);

@@ -55,6 +55,21 @@ TEST_CASE("a stop that maintenance defers is named") {
   CHECK(answer_plan(w.log.s, {c}, node_name{"n1"}).deferred_stops == std::vector{resource_name{"cache"}});
 }
 
+TEST_CASE("a plan can assume the end of maintenance") {
+  world w(cluster_of(2, {cloned("cache")}));
+  w.commit();
+  w.log.run("cache", "n1");
+  w.direct(command::directive_kind::maintenance, "");
+  auto started = [&](bool after_maintenance) {
+    lines out;
+    for (auto& step : answer_plan(w.log.s, {.after_maintenance = after_maintenance}, node_name{"n1"}).steps)
+      if (step.action == step_action::start) out.push_back(step.node.text);
+    return out;
+  };
+  CHECK(started(false) == lines{});
+  CHECK(started(true) == lines{"n2"});
+}
+
 TEST_CASE("an unreachable address is reported by its network") {
   auto c = cluster_of(3, {});
   c.nodes[1].addresses.push_back({"10.1.0.2", 5410});

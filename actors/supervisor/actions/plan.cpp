@@ -125,6 +125,8 @@ private:
         return "the configuration would be rejected: " + std::string(plain_text(bad));
       if (asked.settled) welcome_all_but(before);
     }
+    if (asked.after_maintenance)
+      say(command::directive{.kind = command::directive_kind::maintenance, .lifted = true}, self_, by);
     for (auto& n : asked.standby)
       if (auto bad = say(command::directive{.subject = n.text, .note = "what if"}, self_, by); bad != refusal::none)
         return fmt::format("cannot put {} in standby: {}", n.text, plain_text(bad));

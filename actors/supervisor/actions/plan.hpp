@@ -38,6 +38,7 @@ struct plan_question { // what if; empty: what is still to be done
   std::vector<resource_name> reloadable{}; // as in command::config_set
   std::vector<std::string> failing_sites{}; // lost with their nodes and fence devices
   command::restored_state restored{}; // with `configuration`
+  bool after_maintenance = false;     // the maintenance of the whole cluster has ended
 };
 
 using console::step_action;

@@ -90,6 +90,7 @@ private:
   void clone(const cib::resource& from);
   void bundle(const cib::resource& from);
   bool can_be_numbered(const cib::resource& clone) const;
+  std::string clone_id(const cib::resource& clone, const std::string& name); // empty: the default
   void number_last(const sched::resource& clone);
   void promotable(const cib::resource& clone, const cib::resource& inner, config::resource& to);
   void leave_out(const cib::resource& from, const std::string& feature, const std::string& why);

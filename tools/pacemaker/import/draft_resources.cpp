@@ -1,6 +1,7 @@
 // Primitives, groups, clones.
 #include "conf/cluster/defaults.hpp"
 #include "conf/toml/units.hpp"
+#include "messages/config/clone_id.hpp"
 #include "messages/config/numbered.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 #include "tools/pacemaker/import/containers.hpp"
@@ -171,6 +172,13 @@ void drafter::unsaid_meta(const sched::resource& r) {
 
 // --- containers ---
 
+std::string drafter::clone_id(const cib::resource& from, const std::string& name) {
+  if (from.id == config::default_clone_id(name)) return {};
+  if (usable_name(from.id) == from.id) return std::string{from.id};
+  remark("clone id", fmt::format("{}: invalid name; Pacemaker's commands use {}", from.id, config::default_clone_id(name)));
+  return {};
+}
+
 void drafter::bundle(const cib::resource& from) {
   using namespace std::chrono_literals;
   auto name = name_for(from, names_);
@@ -191,6 +199,7 @@ void drafter::bundle(const cib::resource& from) {
   for (auto& what : is.differs) differs("bundle", fmt::format("{}: {}", from.id, what));
   config::resource to;
   to.name = resource_name{*name};
+  if (speaks) to.clone_id = clone_id(from, *name);
   to.agent = {"ocf", "troupe", "container"};
   to.params = std::move(is.params);
   operations(inner ? *inner : from, to);
@@ -334,7 +343,13 @@ void drafter::clone(const cib::resource& from) {
     name_of_.emplace(from.id, found->second);
   else
     left_out_.emplace(from.id);
-  if (numbered && out_.cluster.resources.size() > written) number_last(r);
+  if (out_.cluster.resources.size() == written) return;
+  auto keep_id = [&](auto& to) { to.clone_id = clone_id(from, to.name.text); };
+  if (inner.kind != cib::resource_kind::group)
+    keep_id(out_.cluster.resources.back());
+  else if (auto& groups = out_.cluster.groups; !groups.empty() && groups.back().name.text == usable_name(inner.id))
+    keep_id(groups.back());
+  if (numbered) number_last(r);
 }
 
 } // namespace troupe::pacemaker::import_cib

@@ -1,0 +1,18 @@
+// The shell commands that give Troupe's runtime state to Pacemaker. Pure.
+#pragma once
+
+#include "tools/troupe/takeover/cib_state.hpp"
+
+namespace troupe::cli::takeover {
+
+using command_list = std::vector<std::string>;
+
+std::string shell_quoted(std::string_view word);
+
+// Only the differences. Transient attributes are not deleted, because only Pacemaker's probes can have set them.
+command_list attribute_commands(const runtime_state& current, const runtime_state& wanted, command::lifetime lasts);
+
+// Standby, maintenance of nodes and resources, start, stop, move, ban, and tickets.
+command_list request_commands(const std::string& cib, const runtime_state& current, const runtime_state& wanted);
+
+} // namespace troupe::cli::takeover

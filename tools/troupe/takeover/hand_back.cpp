@@ -1,0 +1,110 @@
+// From Troupe back to Pacemaker, from any stage of a takeover.
+//
+// At most one manager acts: Pacemaker starts in maintenance, and stays there until Troupe has released the resources
+// and is stopped everywhere. Troupe releases them before any daemon stops, because a daemon that loses quorum may stop
+// resources even in maintenance.
+#include "conf/cluster/difference.hpp"
+#include "tools/troupe/takeover/nodes.hpp"
+#include "tools/troupe/takeover/pacemaker_control.hpp"
+#include "tools/troupe/takeover/troupe_control.hpp"
+#include "tools/troupe/takeover/units.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace troupe::cli::takeover {
+
+namespace hand_back_detail {
+
+// Pacemaker resumes with its own CIB, which lacks these changes.
+void check_changes(session& s) {
+  using what = conf::change::what;
+  const auto changes = conf::difference(recorded_configuration(s), troupe_configuration(s));
+  if (!changes.empty()) s.say("These changes since the takeover are not copied to Pacemaker:");
+  for (const auto& c : changes) {
+    s.add_difference({true, c.subject,
+                      c.kind == what::changed ? fmt::format("{}", fmt::join(c.details, "; "))
+                                              : std::string(c.kind == what::added ? "added" : "removed")});
+    if (c.section == "node" && c.kind != what::changed)
+      s.blockers.push_back({"nodes-changed", c.name,
+                            "Node " + c.name + " was added or removed after the takeover. Revert that change first"});
+  }
+  if (!changes.empty() && !s.given.discard_changes)
+    s.blockers.push_back({"configuration-changed",
+                          {},
+                          "The configuration was changed after the takeover. Revert it with `troupe rollback`, or add "
+                          "--discard-changes"});
+}
+
+runtime_state state_to_return(const session& s) {
+  return s.state.reached >= takeover_stage::loaded ? troupe_runtime_state(s) : recorded_runtime_state(s);
+}
+
+// Pacemaker is restarted even if it runs, because its status may be out of date.
+void restart_pacemaker(session& s) {
+  stop_pacemaker(s);
+  update_stored_cibs(s, state_to_return(s));
+  start_pacemaker(s);
+  update_live_cib(s, state_to_return(s));
+  s.step("Checking Pacemaker's plan");
+  avoid_rebalancing(s);
+  s.require_empty_plan("Pacemaker", pacemaker_plan());
+}
+
+void advance(session& s, handback_stage stage) {
+  s.state.handback = stage;
+  s.save();
+}
+
+void leave_troupe(session& s) {
+  await_troupe_nodes(s);
+  if (s.state.handback == handback_stage::none && s.state.reached == takeover_stage::complete)
+    s.state.keep_maintenance = is_troupe_in_maintenance(s);
+  if (s.state.handback < handback_stage::releasing) {
+    advance(s, handback_stage::started);
+    pause_troupe(s);
+    // If the operator has put Pacemaker in control by hand, its state is newer than Troupe's.
+    if (node_with_active_pacemaker(s).empty()) restart_pacemaker(s);
+    advance(s, handback_stage::releasing);
+  }
+  release_resources(s);
+}
+
+} // namespace hand_back_detail
+
+void hand_back(session& s) {
+  using namespace hand_back_detail;
+  if (!s.recorded) throw step_failure("there is no takeover to undo on this node");
+  const bool was_stopped = s.state.reached >= takeover_stage::paused;
+  check_nodes(s, fmt::format("trouped troupe-metrics troupe-web {}", was_stopped ? pacemaker_units : ""));
+  s.refuse_if_blocked();
+  if (s.state.reached >= takeover_stage::loaded && s.state.handback < handback_stage::releasing) check_changes(s);
+  s.refuse_if_blocked();
+  if (!s.confirm(was_stopped
+                     ? "The handback puts Troupe into maintenance, starts Pacemaker, and copies the attributes to it.\n"
+                       "If Pacemaker would start, stop or move nothing, it takes control and Troupe is stopped.\n"
+                       "The resources keep running, but there is no failover until the handback is complete."
+                     : "Pacemaker is still running. The handback stops Troupe, and leaves Pacemaker in control."))
+    return;
+
+  if (s.state.handback < handback_stage::released) {
+    if (was_stopped) leave_troupe(s);
+    advance(s, handback_stage::released);
+    request_shutdown(s);
+  }
+  tear_down_nodes(s);
+  if (was_stopped) enable_pacemaker(s);
+  if (s.state.reached >= takeover_stage::pausing && !s.state.keep_maintenance) {
+    s.wait_until("Pacemaker is idle on all nodes", is_pacemaker_idle);
+    s.require_empty_plan("Pacemaker", pacemaker_plan());
+    resume_pacemaker(s);
+  }
+  unclaim_nodes(s);
+  archive_progress();
+  s.recorded = false;
+  s.say(s.state.keep_maintenance ? "The handback is complete. The cluster is still in maintenance: run `crm_attribute "
+                                   "--name maintenance-mode --delete` to end it."
+                                 : "The handback is complete. Check the cluster with `crm_mon -1r`.");
+}
+
+} // namespace troupe::cli::takeover

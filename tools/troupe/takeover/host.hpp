@@ -1,0 +1,33 @@
+// Runs shell scripts on this node, or on another node over ssh.
+#pragma once
+
+#include "messages/types/time.hpp"
+#include "tools/troupe/takeover/failure.hpp"
+
+#include <vector>
+
+namespace troupe::cli::takeover {
+
+inline constexpr std::size_t max_script_output = std::size_t{256} << 20; // a whole CIB
+inline constexpr std::chrono::seconds query_timeout{60};
+
+struct host {
+  std::string name{};
+  std::string destination{}; // for ssh; empty: this node
+};
+
+// Tries the address first. known_hosts or ssh_config may only know the name.
+result<host> reach(const std::string& name, const std::string& address);
+
+std::vector<std::string> ssh_command(const std::string& destination, bool with_terminal = false);
+
+// Returns the standard output. The script ends at its first failing command, and finds Pacemaker's own commands even
+// if Troupe's package has replaced them. It travels on standard input, so `ps` does not show it.
+result<std::string> run_script(const host& on, const std::string& script, duration timeout = query_timeout);
+
+// For scripts that change the node. Waits for a script that an interrupted run has left behind there.
+void change(const host& on, const std::string& script, duration timeout);
+
+std::string first_line(const std::string& text);
+
+} // namespace troupe::cli::takeover

@@ -1,0 +1,20 @@
+# troupe takeover. The core runs no program and reads no file.
+takeover_core_needs = [import_cib_dep, console_codec_dep, pugixml_dep, fmt_dep]
+takeover_core_lib = static_library('takeover_core', 'cib_commands.cpp', 'cib_state.cpp', 'conversion.cpp',
+  include_directories: root_inc, dependencies: takeover_core_needs)
+takeover_core_dep = declare_dependency(link_with: takeover_core_lib, dependencies: takeover_core_needs)
+
+takeover_needs = [takeover_core_dep, child_process_dep, cli11_dep, cli_text_dep, conf_difference_dep, env_posix_dep, json_dep]
+takeover_lib = static_library('takeover',
+    'command.cpp',
+    'guard.cpp',
+    'hand_back.cpp',
+    'host.cpp',
+    'nodes.cpp',
+    'pacemaker_control.cpp',
+    'progress.cpp',
+    'session.cpp',
+    'take_over.cpp',
+    'troupe_control.cpp',
+  include_directories: root_inc, dependencies: takeover_needs, override_options: ['unity_size=20'])
+takeover_dep = declare_dependency(link_with: takeover_lib, dependencies: takeover_needs)

@@ -1,0 +1,170 @@
+#include "tools/troupe/takeover/pacemaker_control.hpp"
+
+#include "tools/troupe/takeover/cib_commands.hpp"
+#include "tools/troupe/takeover/units.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::cli::takeover {
+
+namespace pacemaker_control_detail {
+
+constexpr std::size_t max_batch = 32'768; // bytes; a script must fit in a pipe
+constexpr const char* use_stored_cib = "export CIB_file=/var/lib/pacemaker/cib/cib.xml\n";
+constexpr const char* maintenance_on = "crm_attribute --type=crm_config --name=maintenance-mode --update=true";
+constexpr const char* maintenance_off = "crm_attribute --type=crm_config --name=maintenance-mode --delete";
+constexpr const char* set_stickiness = "crm_attribute --type=rsc_defaults --name=resource-stickiness --update=1";
+
+// `edits` change a copy of the CIB first.
+std::string transition_graph(const std::string& edits) {
+  return must(run_script({}, R"sh(work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+cibadmin --query >"$work/cib.xml"
+(export CIB_file="$work/cib.xml"
+)sh" + edits + R"sh(
+) >&2
+crm_simulate --xml-file="$work/cib.xml" --run --save-graph="$work/graph.xml" >/dev/null
+cat "$work/graph.xml")sh"));
+}
+
+std::string stored_cib(const node_record& node) {
+  return must(run_script(node.machine(), std::string(use_stored_cib) + "cat $CIB_file"));
+}
+
+void run_all(const session& s, const host& on, const command_list& commands, const std::string& prefix = {}) {
+  std::string batch;
+  for (const auto& each : commands) {
+    batch += each + "\n";
+    if (batch.size() > max_batch || &each == &commands.back()) change(on, prefix + std::exchange(batch, {}), s.timeout);
+  }
+}
+
+} // namespace pacemaker_control_detail
+
+std::string live_cib() {
+  return must(run_script({}, "cibadmin --query"));
+}
+
+std::string pacemaker_status() { // --output-as exists since Pacemaker 2.0.3
+  return must(run_script({}, R"sh(xml=$(crm_mon -1 -r --output-as=xml) || xml=$(crm_mon -r --as-xml)
+printf %s "$xml")sh"));
+}
+
+bool is_pacemaker_idle() {
+  const auto status = parse_xml(pacemaker_status());
+  const std::string controller = status.select_node("/*/summary/current_dc/@name").attribute().value();
+  if (controller.empty() || status.select_node("/*/nodes/node[@online='false' or @pending='true']")) return false;
+  if (has_probes(pacemaker_control_detail::transition_graph({}))) return false;
+  return run_script({}, "crmadmin --status=" + shell_quoted(controller) + " 2>&1 | grep -w S_IDLE").has_value();
+}
+
+std::vector<planned_action> pacemaker_plan() {
+  using namespace pacemaker_control_detail;
+  return disruptive_actions(transition_graph(maintenance_off));
+}
+
+std::string node_with_active_pacemaker(const session& s) {
+  // While Pacemaker starts or stops, only its file can be read.
+  const auto* script = R"sh(if grep -qsxE 'pacemakerd|pacemaker-contr|crmd' /proc/[0-9]*/comm; then
+  cibadmin --query || cat /var/lib/pacemaker/cib/cib.xml
+fi)sh";
+  for (const auto& node : s.pacemaker_nodes())
+    if (const auto cib = must(run_script(node.machine(), script));
+        !cib.empty() && !is_in_maintenance(cib, current_date()))
+      return node.name;
+  return {};
+}
+
+void pause_pacemaker(const session& s) {
+  using namespace pacemaker_control_detail;
+  s.step("Putting Pacemaker into maintenance");
+  change({}, maintenance_on, s.timeout);
+  for (const auto& node : s.pacemaker_nodes())
+    s.wait_until(node.name + " has stored maintenance-mode",
+                 [&] { return is_in_maintenance(stored_cib(node), current_date()); });
+  s.wait_until("Pacemaker is idle on all nodes", is_pacemaker_idle);
+  change({}, "attrd_updater --refresh", s.timeout); // writes dampened attributes to the CIB
+  const auto status = parse_xml(pacemaker_status());
+  if (const auto managed = status.select_node("/*/resources//resource[@managed='true'][@active='true']/@id"))
+    throw step_failure(fmt::format("Pacemaker still manages {}. Delete its meta attributes is-managed and maintenance",
+                                   managed.attribute().value()));
+}
+
+void resume_pacemaker(const session& s) {
+  s.step("Ending Pacemaker's maintenance");
+  change({}, pacemaker_control_detail::maintenance_off, s.timeout);
+}
+
+void stop_pacemaker(const session& s) {
+  const auto for_units = [](const char* test, const char* action) {
+    return fmt::format(
+        "for unit in {}; do\nif systemctl --quiet {} $unit 2>/dev/null; then systemctl --quiet {} $unit; fi\ndone\n",
+        pacemaker_units, test, action);
+  };
+  for (const auto& node : s.pacemaker_nodes()) {
+    s.step("Stopping and disabling Pacemaker on " + node.name);
+    change(node.machine(),
+           for_units("is-enabled", "disable") + "sync /etc/systemd/system/*.wants\n" + stop_unit_script("pacemaker"),
+           s.timeout);
+  }
+  s.step("Stopping Corosync"); // last, so that no Pacemaker loses quorum
+  for (const auto& node : s.pacemaker_nodes()) change(node.machine(), for_units("is-active", "stop"), s.timeout);
+}
+
+void start_pacemaker(const session& s) {
+  s.step("Starting Corosync and Pacemaker");
+  for (const auto& node : s.pacemaker_nodes()) change(node.machine(), "systemctl start corosync", s.timeout);
+  for (const auto& node : s.pacemaker_nodes())
+    change(node.machine(), "systemctl start " + node.active_units, s.timeout);
+  s.step("Waiting for Pacemaker's probes");
+  s.wait_until("Pacemaker is idle on all nodes", is_pacemaker_idle);
+}
+
+void enable_pacemaker(const session& s) {
+  s.step("Restoring Pacemaker's systemd settings");
+  for (const auto& node : s.pacemaker_nodes()) {
+    const auto enable = node.enabled_units.empty() ? "" : "\nsystemctl --quiet enable " + node.enabled_units;
+    // The node may have rebooted since start_pacemaker().
+    change(node.machine(), transfer_drop_ins_script(false) + enable + "\nsystemctl start " + node.active_units,
+           s.timeout);
+  }
+}
+
+void update_stored_cibs(const session& s, const runtime_state& wanted) {
+  using namespace pacemaker_control_detail;
+  s.step("Writing the permanent attributes to the CIB");
+  for (const auto& node : s.pacemaker_nodes()) {
+    auto commands =
+        attribute_commands(runtime_state_of(stored_cib(node), current_date()), wanted, command::lifetime::forever);
+    commands.emplace_back(maintenance_on);
+    run_all(s, node.machine(), commands, use_stored_cib);
+  }
+}
+
+void update_live_cib(const session& s, const runtime_state& wanted) {
+  using namespace pacemaker_control_detail;
+  s.step("Copying attributes and operator requests to Pacemaker");
+  const auto cib = live_cib();
+  const auto current = runtime_state_of(cib, current_date());
+  run_all(s, {}, attribute_commands(current, wanted, command::lifetime::forever));
+  run_all(s, {}, attribute_commands(current, wanted, command::lifetime::reboot));
+  run_all(s, {}, request_commands(cib, current, wanted));
+  change({}, "attrd_updater --refresh", s.timeout);
+  s.wait_until("the CIB has the transient attributes", [&] {
+    return attribute_commands(runtime_state_of(live_cib(), current_date()), wanted, command::lifetime::reboot).empty();
+  });
+}
+
+void avoid_rebalancing(session& s) {
+  using namespace pacemaker_control_detail;
+  const auto planned = pacemaker_plan().size();
+  if (planned == 0 || parse_xml(live_cib()).select_node("//rsc_defaults//*[@name='resource-stickiness'][@value!='0']"))
+    return;
+  if (disruptive_actions(transition_graph(fmt::format("{}\n{}", maintenance_off, set_stickiness))).size() >= planned)
+    return;
+  change({}, set_stickiness, s.timeout);
+  s.add_difference(
+      {true, "stickiness", "Pacemaker's default is now 1, so that no resource moves to balance the nodes"});
+}
+
+} // namespace troupe::cli::takeover

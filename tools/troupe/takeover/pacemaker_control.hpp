@@ -1,0 +1,33 @@
+// Queries and controls Pacemaker through its own commands. Every function can be repeated.
+#pragma once
+
+#include "tools/troupe/takeover/session.hpp"
+
+namespace troupe::cli::takeover {
+
+std::string live_cib();
+std::string pacemaker_status(); // crm_mon's XML
+
+// All nodes are online, all resources are probed, and no transition is running.
+bool is_pacemaker_idle();
+// The actions that would follow the end of maintenance.
+std::vector<planned_action> pacemaker_plan();
+// A node where Pacemaker runs outside maintenance mode; empty: none.
+std::string node_with_active_pacemaker(const session& s);
+
+// Returns when maintenance mode is on every node's disk, and no action is running.
+void pause_pacemaker(const session& s);
+void resume_pacemaker(const session& s);
+
+// Also disables the units. Pacemaker must be in maintenance.
+void stop_pacemaker(const session& s);
+void start_pacemaker(const session& s);
+void enable_pacemaker(const session& s); // the units that were enabled before the takeover
+
+// For a stopped Pacemaker: writes the permanent attributes, so that the first probes see them, and maintenance mode.
+void update_stored_cibs(const session& s, const runtime_state& wanted);
+void update_live_cib(const session& s, const runtime_state& wanted);
+// Sets the default stickiness to 1 if that avoids actions.
+void avoid_rebalancing(session& s);
+
+} // namespace troupe::cli::takeover

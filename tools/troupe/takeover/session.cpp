@@ -1,0 +1,102 @@
+#include "tools/troupe/takeover/session.hpp"
+
+#include "actors/env/posix_basics.hpp"
+#include "conf/toml/units.hpp"
+#include "tools/troupe/terminal.hpp"
+
+#include <fmt/format.h>
+
+#include <thread>
+
+namespace troupe::cli::takeover {
+
+void session::save() {
+  save_progress(state);
+  recorded = changed = true;
+}
+
+std::vector<node_record> session::pacemaker_nodes() const {
+  auto out = state.nodes;
+  std::erase_if(out, [](const auto& n) { return n.witness; });
+  return out;
+}
+
+const node_record& session::local_node() const {
+  const auto found = std::ranges::find(state.nodes, std::string(), &node_record::destination);
+  if (found == state.nodes.end()) throw step_failure("this node is not part of the takeover");
+  return *found;
+}
+
+void session::say(const std::string& line) const {
+  auto* to = given.json ? stderr : stdout;
+  std::fprintf(to, "%s\n", line.c_str());
+  std::fflush(to);
+}
+
+void session::add_difference(difference d) {
+  say(fmt::format("  {}: {}: {}", d.differs ? "differs" : "note", d.feature, d.text));
+  differences.push_back(std::move(d));
+}
+
+void session::refuse_if_blocked() const {
+  if (blockers.empty()) return;
+  std::string text = given.undo ? "the handback is refused:" : "the takeover is refused:";
+  for (const auto& b : blockers) text += "\n  " + b.text + ".";
+  throw step_failure(text);
+}
+
+bool session::confirm(const std::string& summary) const {
+  say("\n" + summary);
+  if (given.dry_run) {
+    say("Dry run: nothing was changed.");
+    return false;
+  }
+  if (given.yes) return true;
+  if (!on_terminal()) throw step_failure("confirmation is required. Add --yes to continue without a terminal");
+  if (!typed("Type yes to apply the change: ", "yes")) throw step_failure("not confirmed");
+  return true;
+}
+
+void session::require_empty_plan(const std::string& manager, std::vector<planned_action> plan) {
+  actions = std::move(plan);
+  if (actions.empty()) return;
+  std::string list;
+  for (const auto& a : actions) list += "\n  " + action_text(a);
+  if (given.allow_actions) return say(manager + " will run these actions:" + list);
+  throw step_failure(fmt::format("{0} stays in maintenance, because it would run these actions:{1}\n"
+                                 "Fix the resources or {0}'s configuration, or accept the actions with --allow-actions",
+                                 manager, list));
+}
+
+void session::wait_until(const std::string& what, const std::function<bool()>& condition) const {
+  std::string cause;
+  const auto attempt = [&] {
+    try {
+      cause.clear();
+      return condition();
+    } catch (const step_failure& e) {
+      cause = std::string(": ") + e.what();
+      return false;
+    }
+  };
+  if (!holds_within(timeout, attempt))
+    throw step_failure(fmt::format("timed out after {} waiting until {}{}", conf::text_of(timeout), what, cause));
+}
+
+bool holds_within(duration limit, const std::function<bool()>& condition) {
+  for (const auto deadline = env::posix_now() + limit; !condition();) {
+    if (env::posix_now() >= deadline) return false;
+    std::this_thread::sleep_for(std::chrono::milliseconds{500});
+  }
+  return true;
+}
+
+stamp current_date() {
+  return env::posix_calendar().now();
+}
+
+std::string action_text(const planned_action& a) {
+  return a.action + " " + (a.resource.empty() ? "" : a.resource + " on ") + (a.node.empty() ? "a node" : a.node);
+}
+
+} // namespace troupe::cli::takeover

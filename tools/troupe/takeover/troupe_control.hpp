@@ -1,0 +1,32 @@
+// Queries and controls the Troupe cluster through this node's daemon. Every function can be repeated.
+#pragma once
+
+#include "tools/troupe/takeover/session.hpp"
+
+namespace troupe::cli::takeover {
+
+config::cluster recorded_configuration(const session& s);
+config::cluster troupe_configuration(const session& s);
+runtime_state troupe_runtime_state(const session& s);
+bool is_troupe_in_maintenance(const session& s);
+
+// Forms a cluster of the nodes alone, and waits until all are online.
+void form_cluster(const session& s, const config::cluster& target);
+// Starts the daemons that are not running, and waits until all nodes are online.
+void await_troupe_nodes(const session& s);
+
+// Returns when the cluster is in maintenance and no action is running.
+void pause_troupe(const session& s);
+void resume_troupe(const session& s);
+
+// The cluster must be in maintenance.
+void load_cluster(const session& s, const config::cluster& target, runtime_state state);
+// Waits for the probes. Returns the actions that would follow the end of maintenance.
+std::vector<planned_action> troupe_plan(const session& s);
+
+// Removes all resources from the configuration without stopping them, and waits until each node knows.
+void release_resources(const session& s);
+// Lets all daemons exit together, so that the last ones do not wait for quorum. A failure is ignored.
+void request_shutdown(const session& s);
+
+} // namespace troupe::cli::takeover
