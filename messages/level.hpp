@@ -106,6 +106,9 @@ enum class feature : std::uint32_t {
   secret_copies = 9, // nodes encrypt secrets for each other
   restore = 9, // a configuration change can also set directives and attributes
   debug_start = 9, // an operator can request one start action
+  bans = 9, // `troupe ban`
+  restarts = 9, // `troupe restart`
+  rolling_updates = 9, // `troupe rolling`
   stable_dates = 9, // past events keep their dates after a cold start
   sites = 9, // node and fence key `site`
   suspected_leases = 9, // an expired watchdog lease frees the resources of a suspected node

@@ -49,7 +49,7 @@ packed_lib = static_library('packed', 'packed.cpp', include_directories: root_in
 packed_dep = declare_dependency(link_with: packed_lib, include_directories: root_inc, dependencies: types_dep)
 
 command_lib = static_library('command', 'command/command_codec.cpp', 'command/command_pieces.cpp', 'command/genesis_codec.cpp',
-  'command/record_decode.cpp', 'command/record_encode.cpp', 'command/updates_wire.cpp',
+  'command/record_decode.cpp', 'command/record_encode.cpp', 'command/updates_wire.cpp', 'command/procedures_wire.cpp',
   include_directories: root_inc, dependencies: [config_codec_dep, packed_dep])
 command_dep = declare_dependency(link_with: command_lib, include_directories: root_inc,
   dependencies: [config_codec_dep, packed_dep])
@@ -77,6 +77,8 @@ console_codec_lib = static_library('console_codec', 'console/console.cpp', 'cons
   'console/forecast.cpp', 'console/wait_reason.cpp',
     'events/event.cpp',
     'events/event_fields.cpp',
+    'events/filter.cpp',
+    'console/procedure_text.cpp',
     'events/outcome_text.cpp',
     'events/released.cpp',
     'events/text.cpp',

@@ -1,6 +1,7 @@
 #include "actors/cluster/guests.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/restarts.hpp"
 
 #include <algorithm>
 
@@ -41,7 +42,7 @@ bool is_to_be_emptied(const state& s, const config::node& n) {
     if (assigned == nullptr || assigned->value.places.empty()) return;
     const auto* up = std::get_if<running>(&h.now);
     bool well = (up != nullptr && up->healthy) || std::holds_alternative<starting>(h.now);
-    bool stops = h.open && h.open->action == config::action::stop;
+    bool stops = (h.open && h.open->action == config::action::stop) || restart_due(s, machine, key.node);
     bool stays = assigned->value.places.front().node == key.node && h.definition == standing_of(s, machine)->defined_at;
     goes_on = goes_on || (well && !stops && (stays || can_migrate(s, key)));
   });

@@ -2,6 +2,7 @@
 
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
+#include "messages/console/procedure_text.hpp"
 #include "messages/events/released.hpp"
 #include "messages/promotion.hpp"
 
@@ -106,6 +107,18 @@ event_data of_directive(const command::directive& c, bool subject_is_node) {
   case command::directive_kind::fence:
     return {.kind = c.lifted ? kind::fence_request_cancelled : kind::fence_requested, .node = node};
   case command::directive_kind::shutdown: return {.kind = kind::shutdown_requested};
+  case command::directive_kind::ban:
+    return {.kind = c.lifted ? kind::ban_cleared : kind::ban_set,
+            .result = c.role == config::role::promoted ? event_result::promoted : event_result::none,
+            .node = c.node,
+            .resource = resource};
+  case command::directive_kind::restart:
+    return {.kind = c.lifted ? kind::restart_cancelled : kind::restart_requested, .node = c.node, .resource = resource};
+  case command::directive_kind::rolling:
+    if (c.lifted || !c.rolling) return {.kind = kind::rolling_ended};
+    return {.kind = c.rolling->runner.empty() ? kind::rolling_stopped : kind::rolling_step,
+            .node = c.rolling->remaining.at(0),
+            .value = std::string(console::rolling_step_name(c.rolling->step))};
   }
   return {};
 }
@@ -273,6 +286,7 @@ event_data data_of(const command::report_item& item, const node_name& node) {
 }
 
 bool is_for_people(const command::command& c) {
+  if (c.from.by.user && std::holds_alternative<command::tick>(c.what)) return false; // only orders a read
   return c.from.by.user || !std::holds_alternative<command::alert_progress>(c.what);
 }
 

@@ -84,7 +84,8 @@ caf::behavior keeping(history_actor* self) {
         return kept_events{std::make_shared<const std::vector<event>>(all.begin(), all.end())};
       },
       [=](const ask_history& a) {
-        return event_list{self->state.book.newest(std::min<std::size_t>(a.last, max_history))};
+        auto& book = self->state.book;
+        return event_list{book.newest(std::min<std::size_t>(a.last, max_history), a.filter), book.kept_from()};
       },
   };
 }

@@ -32,8 +32,10 @@ bool history_book::keep(event e) {
   e.parts.shrink_to_fit();
   parts_bytes_ += weight_of(e.parts);
   tail_.push_back(std::move(e));
-  for (; tail_.size() > max_kept_events || parts_bytes_ > max_kept_parts_bytes; tail_.pop_front())
+  for (; tail_.size() > max_kept_events || parts_bytes_ > max_kept_parts_bytes; tail_.pop_front()) {
     parts_bytes_ -= weight_of(tail_.front().parts);
+    dropped_ = true;
+  }
   return true;
 }
 
@@ -86,9 +88,15 @@ std::optional<env::disk_request> history_book::next_write() {
   return out;
 }
 
-std::vector<event> history_book::newest(std::size_t count) const {
-  auto from = tail_.size() - std::min(count, tail_.size());
-  std::vector<event> out(tail_.begin() + static_cast<std::ptrdiff_t>(from), tail_.end());
+std::optional<stamp> history_book::kept_from() const {
+  return dropped_ && !tail_.empty() ? std::optional(tail_.front().at) : std::nullopt;
+}
+
+std::vector<event> history_book::newest(std::size_t count, const console::event_filter& filter) const {
+  std::vector<event> out;
+  for (auto e = tail_.rbegin(); e != tail_.rend() && out.size() < count; ++e)
+    if (auto match = filtered(*e, filter)) out.push_back(std::move(*match));
+  std::reverse(out.begin(), out.end());
   std::size_t bytes = 0;
   for (auto e = out.rbegin(); e != out.rend(); ++e) {
     e->what = text_of(*e);

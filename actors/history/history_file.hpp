@@ -42,8 +42,10 @@ public:
   void written() { writing_ = false; }
 
   [[nodiscard]] std::vector<console::event>
-  newest(std::size_t count) const; // oldest first; with their text, for an answer
+  newest(std::size_t count, const console::event_filter& filter = {}) const; // oldest first; with their text, for an answer
   [[nodiscard]] const std::deque<console::event>& kept() const { return tail_; }
+  // The date of the oldest entry in memory, if older ones were dropped.
+  [[nodiscard]] std::optional<stamp> kept_from() const;
   [[nodiscard]] std::uint64_t damaged() const { return damaged_; }
   [[nodiscard]] std::uint64_t lost() const { return lost_; } // lines that the disk was too slow for
 
@@ -60,6 +62,7 @@ private:
   std::uint64_t size_ = 0; // of the file, what waits not counted
   std::size_t unsynced_ = 0;
   bool torn_ = false;
+  bool dropped_ = false; // from tail_
   bool writing_ = false;
   std::uint64_t damaged_ = 0;
   std::uint64_t lost_ = 0;

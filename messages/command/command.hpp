@@ -8,6 +8,7 @@
 #include "messages/command/enrollment.hpp"
 #include "messages/command/evacuation.hpp"
 #include "messages/command/outcome.hpp"
+#include "messages/command/procedures.hpp"
 #include "messages/command/updates.hpp"
 #include "messages/config/config.hpp"
 #include "messages/level.hpp"
@@ -96,8 +97,22 @@ enum class directive_kind : std::uint8_t {
   move,
   fence,    // level 6. It stands until `boot` is fenced
   shutdown, // level 6. Every member that is here is to stop what it runs, and leave; what stands of it are their standbys
+  ban,      // from `node`; with the role `promoted`, only that role is banned
+  restart,  // of the instances on `node`, or of all
+  rolling,  // the progress of `troupe rolling`; it has no subject
 };
-inline constexpr directive_kind last_directive = directive_kind::shutdown;
+inline constexpr directive_kind last_directive = directive_kind::rolling;
+inline constexpr directive_kind last_legacy_directive = directive_kind::shutdown; // that programs up to level 8 decode
+constexpr feature feature_of(directive_kind kind) {
+  switch (kind) {
+  case directive_kind::fence:
+  case directive_kind::shutdown: return feature::fence_and_shutdown_requests;
+  case directive_kind::ban: return feature::bans;
+  case directive_kind::restart: return feature::restarts;
+  case directive_kind::rolling: return feature::rolling_updates;
+  default: return feature::base;
+  }
+}
 inline constexpr std::string_view lock_owner = "shutdown-lock"; // of the orders that the cluster gives itself for that
 struct directive {
   directive_kind kind{};
@@ -109,6 +124,8 @@ struct directive {
   std::optional<stamp> expires{};
   std::optional<log_index> boot{};     // fence: the boot that the request is meant for
   std::string ticket{};                // maintenance: the ticket whose revocation caused it
+  node_name node{};                    // ban, restart
+  std::optional<rolling_progress> rolling{};
   bool operator==(const directive&) const = default;
 };
 struct cleanup { // forgets failures; an empty name means all

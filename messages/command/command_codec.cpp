@@ -1,6 +1,7 @@
 #include "messages/command/command_codec.hpp"
 
 #include "messages/command/command_wire.hpp"
+#include "messages/command/procedures_wire.hpp"
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/legacy/legacy.hpp"
@@ -76,6 +77,8 @@ void fill_directive(wire::command::Directive::Builder w, const directive& c) {
   w.setHasBoot(c.boot.has_value());
   if (c.boot) w.setBoot(c.boot->value);
   w.setTicket(c.ticket);
+  if (!c.node.empty()) w.setNode(c.node.text);
+  if (c.rolling) procedures_wire::write(w.initRolling(), *c.rolling);
 }
 void fill(wire_command::Builder b, const directive& c) { fill_directive(b.initDirective(), c); }
 void fill(wire_command::Builder b, const cleanup& c) {
@@ -309,6 +312,8 @@ directive directive_from(wire::command::Directive::Reader r) {
   if (r.getHasExpiry()) d.expires = stamp_from(r.getExpires());
   if (r.getHasBoot()) d.boot = log_index{r.getBoot()};
   d.ticket = text_from(r.getTicket(), max_note, "ticket");
+  d.node = name_from<node_name>(r.getNode(), "node");
+  if (r.hasRolling()) d.rolling = procedures_wire::read(r.getRolling());
   return d;
 }
 
@@ -547,6 +552,7 @@ byte_buffer encode_compatible(const body& what) {
 bool can_encode(const body& what, std::uint32_t level) {
   if (is_enrollment(what)) return has(level, feature::enrollment);
   if (std::holds_alternative<evacuation>(what)) return has(level, feature::evacuation);
+  if (auto* d = std::get_if<directive>(&what); d && d->kind > last_legacy_directive) return has(level, feature_of(d->kind));
   if (const auto* r = std::get_if<report>(&what); r && !has(level, feature::reload_agent))
     return std::ranges::none_of(r->items, [](auto& item) { return std::holds_alternative<reloaded>(item); });
   if (std::holds_alternative<secret_copies>(what)) return has(level, feature::secret_copies);

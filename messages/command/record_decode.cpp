@@ -1,4 +1,5 @@
 #include "messages/command/command_wire.hpp"
+#include "messages/command/procedures_wire.hpp"
 #include "messages/command/record_codec.hpp"
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
@@ -147,6 +148,8 @@ directive stored_directive_from(wire::state::StoredDirective::Reader r) {
               text_from(r.getOwner(), command::max_note, "owner"), text_from(r.getNote(), command::max_note, "note"),
               std::nullopt};
   d.ticket = text_from(r.getTicket(), command::max_note, "ticket");
+  if (r.hasRestart()) d.restart = procedures_wire::read(r.getRestart());
+  if (r.hasRolling()) d.rolling = procedures_wire::read(r.getRolling());
   if (r.getHasExpiry()) d.expires = stamp_from(r.getExpires());
   return d;
 }
@@ -250,7 +253,7 @@ void read_entry(wire_entry::Reader e, Put put) {
   case wire_entry::DIRECTIVE: {
     auto d = e.getDirective();
     return put(directive_key{enum_from(d.getKind(), command::last_directive, "directive"),
-                             text_from(d.getSubject(), config::max_name, "subject")},
+                             text_from(d.getSubject(), config::max_name, "subject"), node_from(d.getNode())},
                stored_directive_from(d));
   }
   case wire_entry::ANSWER: {

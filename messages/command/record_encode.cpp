@@ -1,4 +1,5 @@
 #include "messages/command/command_wire.hpp"
+#include "messages/command/procedures_wire.hpp"
 #include "messages/command/record_codec.hpp"
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
@@ -151,6 +152,9 @@ void fill(wire_entry::Builder e, const directive_key& key, const directive& d) {
   w.setOwner(d.owner);
   w.setNote(d.note);
   w.setTicket(d.ticket);
+  if (!key.node.empty()) w.setNode(key.node.text);
+  if (d.restart) procedures_wire::write(w.initRestart(), *d.restart);
+  if (d.rolling) procedures_wire::write(w.initRolling(), *d.rolling);
   w.setHasExpiry(d.expires.has_value());
   w.setExpires(d.expires ? to_wire(*d.expires) : 0);
 }

@@ -245,6 +245,7 @@ struct failures {
 struct directive_key {
   command::directive_kind kind{};
   std::string subject{};
+  node_name node{}; // of a ban
   auto operator<=>(const directive_key&) const = default;
 };
 struct directive {
@@ -254,6 +255,8 @@ struct directive {
   std::string note{};
   std::optional<stamp> expires{};
   std::string ticket{}; // maintenance: the ticket whose revocation caused it
+  std::optional<command::restart_progress> restart{};
+  std::optional<command::rolling_progress> rolling{};
   bool operator==(const directive&) const = default;
 };
 

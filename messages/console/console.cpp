@@ -33,6 +33,9 @@ std::string lifting(command::directive_kind kind, const std::string& subject) {
   case target_role: return "troupe start " + subject + " --as-configured";
   case move: return "troupe unmove " + subject;
   case fence: return "troupe fence " + subject + " --take-back";
+  case ban: return "troupe unban " + subject;
+  case restart: return "troupe restart " + subject + " --cancel";
+  case rolling: return "troupe rolling --cancel";
   case shutdown: break; // nothing of it stands
   }
   return {};

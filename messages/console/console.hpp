@@ -9,6 +9,7 @@
 #include "messages/console/checks.hpp"
 #include "messages/console/forecast.hpp"
 #include "messages/console/wait_reason.hpp"
+#include "messages/events/filter.hpp"
 #include "messages/events/text.hpp"
 #include "messages/findings/finding.hpp"
 
@@ -45,6 +46,7 @@ std::string shortened(std::string text, std::size_t max);
 // --- requests ---
 struct ask_status {
   bool with_survival = false; // costs one plan for each node
+  bool up_to_date = false;    // includes all that was committed before the request; costs a log entry and needs quorum
   bool operator==(const ask_status&) const = default;
 };
 struct ask_actors {
@@ -52,6 +54,7 @@ struct ask_actors {
 };
 struct ask_history {
   std::uint32_t last = 20; // how many lines, the newest; at most max_history
+  event_filter filter{};   // daemons up to level 8 ignore it
   bool operator==(const ask_history&) const = default;
 };
 struct init { // form a cluster
@@ -259,6 +262,7 @@ struct node_facts { // of what was asked; by node
 
 struct event_list {
   std::vector<event> events{}; // oldest first
+  std::optional<stamp> searched_from{}; // set if older entries could not be searched
   bool operator==(const event_list&) const = default;
 };
 
@@ -338,6 +342,9 @@ struct directive_line {
   std::optional<stamp> expires{};
   std::optional<duration> left{}; // until then, when it was asked
   std::string ticket{};           // maintenance: the ticket whose revocation caused it
+  node_name node{};               // of a ban
+  std::optional<command::restart_progress> restart{};
+  std::optional<command::rolling_progress> rolling{};
   bool operator==(const directive_line&) const = default;
 };
 struct calendar_line { // one that is off by more than a second

@@ -2,6 +2,7 @@
 #include "messages/console/console_fields.hpp"
 
 #include "messages/command/command_codec.hpp"
+#include "messages/command/procedures_wire.hpp"
 #include "messages/command/released_notes.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/events/event_fields.hpp"
@@ -37,6 +38,18 @@ static command::directive_kind last_of(wire_fields&, command::directive_kind) {
 }
 static command::evacuation_state last_of(wire_fields&, command::evacuation_state) {
   return command::evacuation_state::cleared;
+}
+static void fields(wire_fields& w, command::restart_progress& x) {
+  if (w.reads())
+    x = procedures_wire::read(w.in<wire::command::RestartProgress>());
+  else
+    procedures_wire::write(w.out<wire::command::RestartProgress>(), x);
+}
+static void fields(wire_fields& w, command::rolling_progress& x) {
+  if (w.reads())
+    x = procedures_wire::read(w.in<wire::command::RollingProgress>());
+  else
+    procedures_wire::write(w.out<wire::command::RollingProgress>(), x);
 }
 static void fields(wire_fields& w, command::evacuation& x) {
   w("node", x.node);
@@ -160,6 +173,7 @@ static void fields(wire_fields& w, ask_attribute& x) {
 
 static bool is(wire_fields& w, ask_status& x) {
   w("withSurvival", x.with_survival);
+  w("upToDate", x.up_to_date);
   return w.member("status");
 }
 static bool is(wire_fields& w, ask_actors&) {
@@ -184,6 +198,8 @@ static bool is(wire_fields& w, ask_versions&) {
   return w.member("versions");
 }
 static bool is(wire_fields& w, ask_history& x) {
+  w("subjects", x.filter.subjects);
+  w.maybe("hasSince", "since", x.filter.since);
   return w.member("history", x.last);
 }
 static bool is(wire_fields& w, init& x) {
@@ -364,7 +380,16 @@ static void fields(wire_fields& w, directive_line& x) {
   w.maybe("hasExpiry", "expires", x.expires);
   w.unless(duration{-1}, "left", x.left);
   w("ticket", x.ticket, command::max_note);
+  w("node", x.node);
+  w.maybe("hasRestart", "restart", x.restart);
+  w.maybe("hasRolling", "rolling", x.rolling);
   if (w.reads() && x.ticket.empty()) x.ticket = compat::ticket_in_note(x.kind, x.note); // from a released daemon
+}
+static void directive_fields(wire_fields& w, std::vector<directive_line>& all) {
+  std::vector<directive_line> legacy, newer;
+  for (const auto& d : all) (d.kind > command::last_legacy_directive ? newer : legacy).push_back(d);
+  w("directives", w.reads() ? all : legacy);
+  w("newerDirectives", w.reads() ? all : newer); // reading appends
 }
 static void fields(wire_fields& w, calendar_line& x) {
   w("node", x.node);
@@ -435,7 +460,7 @@ static void fields(wire_fields& w, cluster_status& x) {
   w("holders", x.holders);
   w("failures", x.failures);
   w("attempts", x.attempts);
-  w("directives", x.directives);
+  directive_fields(w, x.directives);
   w("services", x.services);
   w("waits", x.waits);
   w("overdue", x.overdue);
@@ -709,6 +734,7 @@ static bool is(wire_fields& w, ordered& x) {
   return w.member("ordered", x.what);
 }
 static bool is(wire_fields& w, event_list& x) {
+  w.maybe("hasSearchedFrom", "searchedFrom", x.searched_from);
   if (!w.member("events", x.events, max_history)) return false;
   if (w.reads()) complete_received(x.events);
   return true;

@@ -64,8 +64,15 @@ std::span<const std::string_view> value_names(event_kind) {
                                                "evacuation_cleared",
                                                "token_created",
                                                "token_revoked",
-                                               "node_removal_requested"};
-  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::node_removal_requested) + 1);
+                                               "node_removal_requested",
+                                               "ban_set",
+                                               "ban_cleared",
+                                               "restart_requested",
+                                               "restart_cancelled",
+                                               "rolling_step",
+                                               "rolling_stopped",
+                                               "rolling_ended"};
+  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::rolling_ended) + 1);
   return names;
 }
 

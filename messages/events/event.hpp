@@ -78,6 +78,13 @@ enum class event_kind : std::uint8_t {
   token_created,
   token_revoked,
   node_removal_requested,
+  ban_set,
+  ban_cleared,
+  restart_requested,
+  restart_cancelled,
+  rolling_step,
+  rolling_stopped,
+  rolling_ended,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };

@@ -126,6 +126,16 @@ std::string without_cause(const event_data& d) {
   case kind::target_role_set: return fmt::format("target role of {} set to {}", resource, value_name(d.result));
   case kind::target_role_cleared: return "target role of " + resource + " reset to the configured value";
   case kind::move_requested: return "move of " + resource + " to " + node + " requested";
+  case kind::ban_set:
+    return resource + (d.result == event_result::promoted ? " banned from promotion on " : " banned from ") + node;
+  case kind::ban_cleared:
+    return d.node.empty() ? "all bans of " + resource + " cleared"
+                          : "ban of " + resource + " from " + node + " cleared";
+  case kind::restart_requested: return "restart of " + resource + (d.node.empty() ? "" : " on " + node) + " requested";
+  case kind::restart_cancelled: return "restart of " + resource + " cancelled";
+  case kind::rolling_step: return "rolling update of " + node + ": step " + d.value;
+  case kind::rolling_stopped: return "rolling update stopped at " + node + ", step " + d.value;
+  case kind::rolling_ended: return "rolling update ended";
   case kind::move_cleared: return "move request for " + resource + " cleared";
   case kind::fence_requested: return "fencing of " + node + " requested";
   case kind::fence_request_cancelled: return "request to fence " + node + " cancelled";

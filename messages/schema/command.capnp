@@ -132,6 +132,35 @@ struct ConfigSet {
   token @5 :Text;
 }
 
+struct RestartProgress {
+  struct Instance {
+    resource @0 :Text;
+    node @1 :Text;
+    due @2 :Bool;
+  }
+  struct Baseline {
+    resource @0 :Text;
+    running @1 :UInt32;
+    promoted @2 :UInt32;
+  }
+  state @0 :UInt8;
+  remaining @1 :List(Instance);
+  awaited @2 :List(Baseline);
+  node @3 :Text;
+  resource @4 :Text;
+}
+
+struct RollingProgress {
+  sequence @0 :UInt64;
+  remaining @1 :List(Text);
+  step @2 :UInt8;
+  boot @3 :UInt64;
+  keepStandby @4 :Bool;
+  runner @5 :Text;
+  runnerBoot @6 :UInt64;
+  runnerPid @7 :UInt32;
+}
+
 struct Directive {
   kind @0 :UInt8;
   subject @1 :Text;
@@ -144,6 +173,8 @@ struct Directive {
   hasBoot @8 :Bool;
   boot @9 :UInt64;
   ticket @10 :Text;
+  node @11 :Text;
+  rolling @12 :RollingProgress;
 }
 
 struct Cleanup {

@@ -38,6 +38,10 @@ struct Request @0xc3a58e2f70d1964b {
   settled @21 :Bool;        # of plan
   withSurvival @22 :Bool;
   readOnly @26 :Bool;
+  upToDate @29 :Bool;       # of status
+  subjects @30 :List(Text); # of history
+  hasSince @31 :Bool;
+  since @32 :Int64;
 }
 
 struct NodeQuestion @0xb8a4e153e69ef4c0 {
@@ -208,6 +212,11 @@ struct Directive @0xcb2d06a7f8591ec3 {
   expires @7 :Int64;
   left @8 :Int64 = -1;      # nanoseconds; -1: not told
   ticket @9 :Text;
+  node @10 :Text;
+  restart @11 :Command.RestartProgress;
+  rolling @12 :Command.RollingProgress;
+  hasRestart @13 :Bool;
+  hasRolling @14 :Bool;
 }
 
 struct Calendar @0xc5d3500bdb3fd390 {
@@ -305,6 +314,7 @@ struct Cluster @0xdc3e17b8096a2fd4 {
   survival @26 :Survival;
   hasNoQuorum @27 :Bool;
   noQuorum @28 :UInt8;
+  newerDirectives @29 :List(Directive); # of kinds that clients up to level 8 would reject
 }
 
 struct Finding @0xb6f04d1e93a8c572 {
@@ -606,4 +616,6 @@ struct Answer @0xb1836c0d5ebf7429 {
     backup @21 :BackupData;
     tokens @22 :List(TokenLine);
   }
+  hasSearchedFrom @23 :Bool; # of history
+  searchedFrom @24 :Int64;
 }

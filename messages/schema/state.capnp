@@ -163,6 +163,9 @@ struct StoredDirective {
   hasExpiry @6 :Bool;
   expires @7 :Int64;
   ticket @8 :Text;
+  node @9 :Text;
+  restart @10 :Command.RestartProgress;
+  rolling @11 :Command.RollingProgress;
 }
 
 struct Answer {

@@ -18,6 +18,8 @@ struct talk_options {
   std::string socket; // from node.toml, `control`
   unsigned wait = 30; // seconds for the answer
   bool json = false;
+  bool settle = false; // after a change, wait for its result
+  duration settle_timeout = std::chrono::minutes{10};
   bool read_only = false; // see console::call
 };
 

@@ -31,6 +31,7 @@ cli_text_lib = static_library('cli_text',
     'views/status/services_text.cpp',
     'views/status/status_json.cpp',
     'views/show.cpp',
+    'views/since.cpp',
     'views/status/silence.cpp',
     'views/status/status_findings.cpp',
     'views/status/status_text.cpp',
@@ -48,6 +49,7 @@ child_process_dep = declare_dependency(dependencies: conf_dep,
   link_with: static_library('child_process', 'child_process.cpp', include_directories: root_inc, dependencies: conf_dep))
 unit_tests += [['tools', files('child_process.test.cpp'), [child_process_dep]]]
 
+subdir('settle')
 subdir('screens')
 
 unit_tests += [['tools', files(

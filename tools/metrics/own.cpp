@@ -59,6 +59,7 @@ void add_rests(const console::cluster_status& c, collector& to) {
 void add_directives(const console::cluster_status& c, collector& to) {
   for (const auto& d : c.directives) {
     labels of{{"kind", std::string(cli::name_of(d.kind))}, {"subject", d.subject}};
+    if (!d.node.empty()) of.insert(of.end(), {"node", d.node.text});
     to.add("troupe_directive", "An active request, such as standby or move; always 1", of, 1);
     if (d.left) to.add("troupe_directive_expires_seconds", "Time until the request expires", of, seconds(*d.left));
   }

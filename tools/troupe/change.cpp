@@ -5,6 +5,7 @@
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/troupe/reloadable.hpp"
+#include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <algorithm>
@@ -44,8 +45,8 @@ void say_outcome(const talk_options& o, std::uint64_t version, const outcome& wh
 
 } // namespace change_detail
 
-int give_configuration(const talk_options& o, std::uint64_t replaces, config::cluster next, const std::string& note,
-                       const conf::diagnostics& found) {
+static int submit_configuration(const talk_options& o, std::uint64_t replaces, config::cluster next,
+                                const std::string& note, const conf::diagnostics& found) {
   std::vector<node_name> kept;
   for (const auto& n : next.nodes) kept.push_back(n.name);
   command::config_set order{log_index{replaces}, std::move(next), note};
@@ -65,13 +66,21 @@ int give_configuration(const talk_options& o, std::uint64_t replaces, config::cl
   });
 }
 
+int give_configuration(const talk_options& o, std::uint64_t replaces, config::cluster next, const std::string& note,
+                       const conf::diagnostics& found) {
+  auto wanted = goal_of_configuration(o, next);
+  return with_settle(o, std::move(wanted),
+                     [&] { return submit_configuration(o, replaces, std::move(next), note, found); });
+}
+
 int change_to(const change_options& o, std::uint64_t replaces, config::cluster next, const conf::diagnostics& found) {
   console::ask_plan question;
   question.configuration = next;
   question.reloadable = reloadable_resources(o, next);
   return ask_for<console::plan_answer>(o, question, [&](const console::plan_answer& p) -> int {
     if (p.changes.empty() && p.refused.empty()) {
-      if (o.json) return give_configuration(o, replaces, std::move(next), o.note, found); // the cluster says so as well
+      if (o.json || o.settle)
+        return give_configuration(o, replaces, std::move(next), o.note, found); // the cluster says so as well
       std::printf("nothing changed: the configuration is identical to version %llu\n",
                   static_cast<unsigned long long>(replaces));
       return good;
@@ -104,6 +113,7 @@ void add_change_options(CLI::App& sub, change_options& o) {
   add_message(sub, o.note);
   sub.add_flag("--yes", o.yes, "Do not ask for confirmation");
   add_no_agents(sub, o);
+  add_settle_options(sub, o);
   add_talk_options(sub, o);
 }
 

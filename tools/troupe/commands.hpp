@@ -41,6 +41,11 @@ void add_cleanup(CLI::App& troupe, work& chosen);
 void add_raise_level(CLI::App& troupe, work& chosen);
 void add_move(CLI::App& troupe, work& chosen);
 void add_unmove(CLI::App& troupe, work& chosen);
+void add_ban(CLI::App& troupe, work& chosen);
+void add_unban(CLI::App& troupe, work& chosen);
+void add_restart(CLI::App& troupe, work& chosen);
+void add_wait(CLI::App& troupe, work& chosen);
+void add_rolling(CLI::App& troupe, work& chosen);
 void add_fence(CLI::App& troupe, work& chosen);
 void add_leave(CLI::App& troupe, work& chosen);
 void add_shutdown(CLI::App& troupe, work& chosen);
@@ -62,9 +67,9 @@ struct command_group {
 
 inline std::vector<command_group> command_groups() {
   return {
-      {"Monitor the cluster", {add_status, add_why, add_history, add_console, add_rehearse, add_drill, add_alert}},
-      {"Manage resources", {add_start, add_stop, add_move, add_unmove, add_cleanup, add_maintenance, add_ticket}},
-      {"Manage nodes", {add_standby, add_unstandby, add_fence, add_evacuation, add_leave, add_shutdown, add_attribute, add_attributes}},
+      {"Monitor the cluster", {add_status, add_why, add_history, add_wait, add_console, add_rehearse, add_drill, add_alert}},
+      {"Manage resources", {add_start, add_stop, add_restart, add_move, add_unmove, add_ban, add_unban, add_cleanup, add_maintenance, add_ticket}},
+      {"Manage nodes", {add_standby, add_unstandby, add_rolling, add_fence, add_evacuation, add_leave, add_shutdown, add_attribute, add_attributes}},
       {"Change the configuration",
        {add_resource, add_device, add_agent,
         add_config, add_check, add_diff, add_plan, add_apply, add_edit, add_set, add_rollback, add_secret}},

@@ -67,7 +67,18 @@ int give_request(const talk_options& o, const console::request& r, const std::st
                                    [&](const console::ordered& told_of) { return say_outcome(o, r, told_of, done); });
 }
 
+static nlohmann::ordered_json* held_json = nullptr;
+
+int with_json_held(nlohmann::ordered_json& held, const work& run) {
+  struct restore {
+    nlohmann::ordered_json* outer;
+    ~restore() { held_json = outer; }
+  } guard{std::exchange(held_json, &held)};
+  return run();
+}
+
 void print(const nlohmann::ordered_json& value) {
+  if (held_json != nullptr) return void(*held_json = value);
   std::printf("%s\n", printable_json(value.dump(2, ' ', false, nlohmann::json::error_handler_t::replace)).c_str());
 }
 

@@ -48,5 +48,7 @@ int say_outcome(const talk_options& o, const console::request& r, const console:
                 const std::string& good);
 
 void print(const nlohmann::ordered_json& value); // text that is not UTF-8 is replaced
+// While `run` runs, print() stores its value in `held`, so that the caller can add to it.
+int with_json_held(nlohmann::ordered_json& held, const work& run);
 
 } // namespace troupe::cli

@@ -1,5 +1,6 @@
 # The `troupe` command. A subcommand is a file in commands/ and an entry in commands.hpp.
 subdir('catalog')
+subdir('rolling')
 programs += {'troupe': [
   files(
     'commands/actors.cpp',
@@ -53,7 +54,11 @@ programs += {'troupe': [
     'path_check.cpp',
     'unit_check.cpp',
     'commands/why.cpp',
+    'commands/restart.cpp',
+    'commands/wait.cpp',
+    'directive_options.cpp',
+    'settling.cpp',
     '../client/screens/console.cpp',
     '../client/screens/errand_runner.cpp',
     '../client/manual/completion.cpp') + manual_sources + simulate_options,
-  [catalog_dep, cli_text_dep, child_process_dep, curses_dep, agents_dep, conf_dep, conf_difference_dep, conf_sealed_dep, conf_secrets_dep, conf_timers_dep, console_codec_dep, simulate_dep, succession_dep, import_cib_dep, env_posix_dep, cli11_dep, json_dep, fmt_dep]]}
+  [catalog_dep, rolling_dep, settle_dep, cli_text_dep, child_process_dep, curses_dep, agents_dep, conf_dep, conf_difference_dep, conf_sealed_dep, conf_secrets_dep, conf_timers_dep, console_codec_dep, simulate_dep, succession_dep, import_cib_dep, env_posix_dep, cli11_dep, json_dep, fmt_dep]]}

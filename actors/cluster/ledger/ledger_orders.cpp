@@ -13,8 +13,7 @@ namespace troupe::cluster::ledger_parts {
 // The feature that a request needs, and the part of the request that needs it.
 static std::pair<feature, std::string> feature_needed(const command::body& what) {
   auto* d = std::get_if<command::directive>(&what);
-  if (d && (d->kind == command::directive_kind::fence || d->kind == command::directive_kind::shutdown))
-    return {feature::fence_and_shutdown_requests, "this request"};
+  if (d) return {command::feature_of(d->kind), "this request"};
   if (command::is_enrollment(what)) return {feature::enrollment, "this request"};
   auto* c = std::get_if<command::config_set>(&what);
   if (!c) return {feature::base, {}};

@@ -138,7 +138,8 @@ console::cluster_status status_of(const state& s) {
   for (auto& [key, found] : s.all<directive_key>()) {
     auto& d = found.value;
     append(out.directives, out.left_out,
-           {key.kind, key.subject, d.role, d.to, cut(d.owner, max_noted), cut(d.note, max_noted), d.expires, {}, d.ticket});
+           {key.kind, key.subject, d.role, d.to, cut(d.owner, max_noted), cut(d.note, max_noted), d.expires, {}, d.ticket,
+            key.node, d.restart, d.rolling});
   }
   return out;
 }

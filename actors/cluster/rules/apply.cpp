@@ -69,6 +69,7 @@ static applied apply_one(state& s, log_index at, const command::command& c, std:
     lease_coverage leases(s, c);
     keep_news(t, c);
     std::visit([&](auto& body) { rules::effect(t, from, body); }, c.what);
+    rules::advance_operations(t);
     note_rest(t, c);
     forget_told_news(t, c);
     leases.carry_over(t);

@@ -44,6 +44,12 @@ bool is_site_standby(const state& s, const command::directive& c);
 std::vector<command::directive> standby_of_each_node(const state& s, const command::directive& of_site);
 void end_shutdown(transaction& t); // if all who were told to go have gone, or come back
 
+// rules_operations.cpp
+refusal check_operation(const state& s, const command::directive& c);
+void apply_operation(transaction& t, const provenance& from, const command::directive& c);
+void advance_operations(transaction& t); // after every command
+void forget_bans(transaction& t, const node_name& node);
+
 // rules_locks.cpp
 void lock_by_standby(transaction& t, const provenance& from, const command::directive& standby);
 std::vector<resource_name> end_locks(transaction& t, const node_name& node); // answers who had waited for it

@@ -1,5 +1,6 @@
 // What should run: configuration, directives of operators, assignments of the planner; the level; deadlines.
 #include "actors/cluster/attribute_records.hpp"
+#include "actors/cluster/restarts.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -202,6 +203,7 @@ void install_members(transaction& t, const config::cluster& next) {
     t.erase(directive_key{command::directive_kind::standby, key.node.text});
     t.erase(directive_key{command::directive_kind::maintenance, key.node.text});
     t.erase(directive_key{command::directive_kind::fence, key.node.text});
+    forget_bans(t, key.node);
     forget_attributes(t, key.node);
     t.erase(member_key{key.node});
   }
@@ -293,6 +295,7 @@ refusal check(const state& s, const provenance& from, const command::directive& 
   if (c.note.size() > command::max_note) return refusal::too_large;
   if (overrides_standby(s, from, c)) return refusal::not_allowed;
   if (c.kind == kind::fence || c.kind == kind::shutdown) return check_order(s, from, c);
+  if (c.kind > command::last_legacy_directive) return check_operation(s, c);
   if (is_site_standby(s, c)) return standby_of_each_node(s, c).empty() ? refusal::no_directive : refusal::none;
   if (c.lifted) return s.find(directive_key{c.kind, c.subject}) ? refusal::none : refusal::no_directive;
   bool node = configured_node(s, node_name{c.subject});
@@ -306,6 +309,9 @@ refusal check(const state& s, const provenance& from, const command::directive& 
   case kind::move:
     if (!service) return refusal::unknown_resource;
     return configured_node(s, c.to) ? refusal::none : refusal::unknown_node;
+  case kind::ban:
+  case kind::restart:
+  case kind::rolling:
   case kind::fence:
   case kind::shutdown: break; // above
   }
@@ -317,6 +323,7 @@ void effect(transaction& t, const provenance& from, const command::directive& c)
     for (auto& of_node : standby_of_each_node(t.now(), c)) effect(t, from, of_node);
     return;
   }
+  if (c.kind > command::last_legacy_directive) return apply_operation(t, from, c);
   directive_key key{c.kind, c.subject};
   // Said again it is as young as a new one: what has failed since the first word is known now (level 2).
   if (c.lifted)
@@ -343,6 +350,7 @@ void effect(transaction& t, const provenance&, const command::cleanup& c) {
     bool meant = (c.resource.empty() || key.resource == c.resource) && (c.node.empty() || key.node == c.node);
     if (meant) t.erase(key);
   }
+  forget_aborted_restarts(t, c.resource);
   if (t.now().has(feature::background_probes)) set_record(t, cleanup_key{}, last_cleanup{t.at(), c.resource});
   if (!c.resource.empty() || !t.now().has(feature::flapping_penalty)) return;
   // A node that was lost too often rests no more. Its last loss still counts for the brake [K8].

@@ -2,6 +2,7 @@
 // session, frees a holder: a monitor that finds nothing frees nothing.
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/restarts.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/reload.hpp"
 #include "actors/cluster/restart_pauses.hpp"
@@ -65,6 +66,7 @@ void count_failure(transaction& t, const node_name& node, const Item& reported, 
   if (s.has(feature::failure_records)) f.operation = operation;
   if (s.has(feature::call_details)) f.output = reported.call.output;
   t.put(key, std::move(f));
+  if (operation != failed_operation::probe) abort_restarts(t, reported.resource, node);
 }
 
 void count_failed_probe(transaction& t, const node_name& node, const command::probed& p) {

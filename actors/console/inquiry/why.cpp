@@ -15,6 +15,7 @@
 #include "actors/supervisor/actions/ready.hpp"
 #include "actors/supervisor/actions/situation.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/console/procedure_text.hpp"
 
 #include <fmt/chrono.h>
 
@@ -104,6 +105,10 @@ std::string directive_text(const cluster::state& s, const cluster::directive_key
                        by);
   case directive_kind::fence: return on + " is requested to be fenced" + by;
   case directive_kind::shutdown: return on + " is requested to shut down" + by;
+  case directive_kind::ban:
+    return fmt::format("{} is banned from {}{}{}", on, d.role == config::role::promoted ? "promotion on " : "", key.node.text, by);
+  case directive_kind::restart: return fmt::format("restart of {} {}{}", on, restart_text(d.restart.value()), by);
+  case directive_kind::rolling: return "rolling update " + rolling_text(d.rolling.value()) + by;
   }
   return on;
 }
@@ -327,7 +332,8 @@ private:
 
   void directives(const std::vector<std::string>& subjects) {
     for (auto& [key, d] : s_.all<cluster::directive_key>())
-      if (std::find(subjects.begin(), subjects.end(), key.subject) != subjects.end())
+      if (std::find(subjects.begin(), subjects.end(), key.subject) != subjects.end() ||
+          (!key.node.empty() && key.node.text == out_.subject))
         say(directive_text(s_, key, d.value) +
                 (speaks_of_something(key.subject)
                      ? ""

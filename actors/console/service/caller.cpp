@@ -96,7 +96,7 @@ void carry_out(caller_actor* self, const ask_actors&) {
   reply(self, out);
 }
 
-void carry_out(caller_actor* self, const ask_status& asked) {
+void answer_status(caller_actor* self, const ask_status& asked) {
   auto survives = asked.with_survival ? self->state.set.survives : nullptr;
   gather_status(self, {self->state.set.self, self->state.set.root, self->state.directory, path_of(self), survives},
                 [self](answer told) { reply(self, told); });
@@ -214,6 +214,12 @@ void submit_then(caller_actor* self, command::body what, std::vector<log_index> 
 void submit(caller_actor* self, command::body what, std::vector<log_index> causes = {}) {
   submit_then(self, std::move(what), std::move(causes),
               [self](const outcome& became) { reply(self, ordered{became}); });
+}
+
+// When the tick has been applied here, so has everything that was committed before it.
+void carry_out(caller_actor* self, const ask_status& asked) {
+  if (!asked.up_to_date) return answer_status(self, asked);
+  submit_then(self, command::tick{}, {}, [self, asked](const outcome&) { answer_status(self, asked); });
 }
 
 // Calls use(state, parts) with a copy of the state.

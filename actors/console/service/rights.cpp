@@ -19,9 +19,12 @@ need need_of_attribute(const command::attribute_item& item) {
 need need_of_directive(command::directive_kind kind) {
   using enum command::directive_kind;
   switch (kind) {
+  case rolling:
   case standby: return config::right::standby;
   case maintenance: return config::right::maintenance;
+  case restart:
   case target_role: return config::right::start;
+  case ban:
   case move: return config::right::move;
   case fence: return config::right::fence;
   case shutdown: return root_only{};

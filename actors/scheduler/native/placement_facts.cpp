@@ -342,6 +342,19 @@ private:
       if (cluster::holds_on(state_, *where, c_.nodes[n.at()].name)) say(n);
   }
 
+  void ban(score_sheet& s, const cluster::directive_key& key, const cluster::directive& d) {
+    auto what = outer_.find(key.subject);
+    auto n = now_.node(key.node);
+    if (!what || !n) return;
+    auto unit = f_.unit_of[resource_id{*what}];
+    if (auto clone = f_.units[unit].clone; clone.valid() && !f_.units[unit].unique) unit = clone; // of a cloned group
+    if (d.role == config::role::promoted)
+      s.promoted.push_back({unit, node_id{*n}, -score::limit});
+    else
+      s.give(f_, unit, node_id{*n}, -score::limit, "location",
+             origin("ban of " + key.subject + " from " + key.node.text));
+  }
+
   void require_ticket(score_sheet& s, const config::ticket& t) {
     if (cluster::is_granted(state_, t.name)) return;
     auto what = f_.unit_of[outer(t.what)];
@@ -371,6 +384,7 @@ private:
     health(s);
     ban_evacuating_nodes(s);
     for (auto& [key, d] : state_.all<cluster::directive_key>()) {
+      if (key.kind == command::directive_kind::ban) ban(s, key, d.value);
       if (key.kind != command::directive_kind::move) continue;
       auto what = outer_.find(key.subject);
       auto n = now_.node(d.value.to);

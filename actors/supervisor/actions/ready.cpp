@@ -1,5 +1,6 @@
 #include "actors/supervisor/actions/ready.hpp"
 
+#include "actors/cluster/restarts.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/supervisor/actions/notices.hpp"
 #include "actors/supervisor/actions/outlook.hpp"
@@ -200,6 +201,7 @@ private:
     auto* up = std::get_if<cluster::running>(&h.now);
     if (!up || !up->healthy) return reason::recovery;
     if (!sees_.place(r_, at.node)) return reason::placement;
+    if (cluster::restart_due(s_, r_, at.node)) return reason::operator_request;
     if (sees_.outdated(r_, h) || sees_.replacement_waits(at)) return reason::configuration_changed;
     return sees_.lost_support(r_, at.node) ? reason::predecessor : reason::placement;
   }
@@ -275,6 +277,7 @@ private:
     cause(s_.version_of(cluster::assignment_key{r_}));
     if (auto* h = s_.find(holder_key{r_, at.ordinal, at.node, cluster::member_of(s_, at.node)->boot}))
       cause(h->version);
+    if (auto due = cluster::restart_due(s_, r_, at.node)) cause(*due);
     if (why == reason::configuration_changed) cause(cluster::standing_of(s_, r_)->defined_at);
     out_.steps.push_back(std::move(one));
   }

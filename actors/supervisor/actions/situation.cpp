@@ -3,6 +3,7 @@
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/reload.hpp"
+#include "actors/cluster/restarts.hpp"
 #include "actors/cluster/storage_access.hpp"
 
 #include <algorithm>
@@ -94,7 +95,7 @@ std::optional<bool> situation::begin_staying(const cell& at, Ask ask) {
   // Who is being demoted stays, if nothing below speaks against it.
   if (h->open && h->open->action == action::stop) return false;
   if (!managed(r, n)) return true; // nobody touches it
-  if (is_shot(r)) return false;
+  if (is_shot(r) || cluster::restart_due(s_, r, n)) return false;
   if (!place(r, n)) return undecided(r);
   if (alias_on(r, n) == alias::of_removed) return false;
   if (outdated(r, *h) || (h->found && cluster::is_stray(s_, {r, 0, n, m->boot}))) return false;

@@ -50,21 +50,28 @@ std::string obstacle(const cluster_status& c, const command::directive& request)
     if (moves && s.wanted == config::role::stopped)
       return fmt::format("{} is stopped. Run `troupe start {}`.", s.resource.text, request.subject);
   }
-  if (!moves) return {};
+  if (!moves) return request.node.empty() ? "" : maintenance_of(c, request.node.text);
+  for (const auto& d : c.directives)
+    if (d.kind == directive_kind::ban && d.subject == request.subject && d.node == request.to)
+      return fmt::format("{0} is banned from {1}. Run `troupe unban {0} {1}`.", d.subject, d.node.text);
   if (has_request(c, directive_kind::standby, request.to.text))
     return fmt::format("{0} is in standby. Run `troupe unstandby {0}`.", request.to.text);
   return node_obstacle(c, request.to);
 }
 
-std::string standby_progress(const cluster_status& c, const node_name& node) {
+std::string drain_obstacle(const cluster_status& c, const node_name& node) {
   auto why = node_obstacle(c, node);
-  std::size_t left = 0;
   for (const auto& h : c.holders) {
     if (h.node != node) continue;
-    ++left;
     auto s = std::ranges::find(c.services, h.resource, &console::service_line::resource);
     if (why.empty() && s != c.services.end()) why = resource_obstacle(c, *s);
   }
+  return why;
+}
+
+std::string standby_progress(const cluster_status& c, const node_name& node) {
+  auto why = drain_obstacle(c, node);
+  auto left = std::ranges::count(c.holders, node, &console::holder_line::node);
   if (left == 0) return fmt::format("No resources are known to be active on {}.", node.text);
   if (!why.empty()) return fmt::format("Cannot drain {} yet: {}", node.text, why);
   return fmt::format("{} still on {} and will be moved or stopped. {}",
@@ -72,6 +79,12 @@ std::string standby_progress(const cluster_status& c, const node_name& node) {
 }
 
 } // namespace progress_detail
+
+std::string request_obstacle(const console::cluster_status& cluster, const command::directive& request) {
+  if (request.kind == command::directive_kind::standby)
+    return progress_detail::drain_obstacle(cluster, node_name{request.subject});
+  return progress_detail::obstacle(cluster, request);
+}
 
 std::string progress_text(const console::cluster_status& cluster, const command::directive& request) {
   if (request.kind == command::directive_kind::standby && names_site(cluster, request.subject)) {
@@ -85,7 +98,7 @@ std::string progress_text(const console::cluster_status& cluster, const command:
   auto why = progress_detail::obstacle(cluster, request);
   if (why.empty()) return follow_progress;
   const auto* change = request.role == config::role::stopped ? "stop" : "start";
-  return fmt::format("Cannot {} {} yet: {}", request.kind == command::directive_kind::move ? "move" : change,
+  return fmt::format("Cannot {} {} yet: {}", request.kind == command::directive_kind::target_role ? change : "move",
                      request.subject, why);
 }
 

@@ -27,15 +27,33 @@ std::string nothing_to_lift(const command::directive& d) {
   case command::directive_kind::fence:
     return "there is no request to fence " +
            d.subject + ". Check `troupe history` to see whether the node was already fenced.";
+  case command::directive_kind::ban: return d.subject + " is not banned from " + (d.node.empty() ? "any node" : d.node.text);
+  case command::directive_kind::restart: return d.subject + " has no restart to cancel";
+  case command::directive_kind::rolling: return "there is no rolling update";
   case command::directive_kind::shutdown: break;
   }
   return {};
+}
+
+std::string restart_refusal(const command::directive& d, refusal why) {
+  switch (why) {
+  case refusal::not_held:
+    return d.subject + " is not running" +
+           (d.node.empty() ? ". Run `troupe start " + d.subject + "`." : " on " + d.node.text + ". Check `troupe status`.");
+  case refusal::act_open:
+    return "a restart of " + d.subject + " or of a related resource is in progress. Run `troupe wait`, then try again.";
+  case refusal::wrong_phase: return d.subject + " is in maintenance or unmanaged. Run `troupe why " + d.subject + "`.";
+  case refusal::not_joined: return d.subject + " or a dependent may be active on an offline node. Check `troupe status`.";
+  default: return {};
+  }
 }
 
 // Empty: the code says it all.
 std::string text_of(const command::directive& d, refusal why) {
   using kind = command::directive_kind;
   if (why == refusal::no_directive) return nothing_to_lift(d);
+  if (auto text = d.kind == kind::restart ? restart_refusal(d, why) : ""; !text.empty()) return text;
+  if (why == refusal::unknown_node && !d.node.empty()) return no_node(d.node);
   if (why == refusal::not_promotable) return d.subject + " is not promotable: `promotable` is not set in its configuration";
   if (why == refusal::unknown_node) return no_node(d.kind == kind::move ? d.to : node_name{d.subject});
   if (why != refusal::unknown_resource) return {};
@@ -85,8 +103,8 @@ std::string nothing_to_move(const console::cluster_status& c, const command::dir
   }
   if (!known) return {}; // the cluster says so
   return move.subject + " is a clone that already has an instance on " + move.to.text +
-         ", and a move does not stop its other instances. Run `troupe standby NODE` to drain a node, or add a "
-         "[[location]] to ban the clone from a node.";
+         ", and a move does not stop its other instances. Run `troupe standby NODE` to drain a node, or `troupe ban` "
+         "to stop the instance on one node.";
 }
 
 std::string still_needed(const console::cluster_status& c, const std::vector<node_name>& kept) {

@@ -97,6 +97,9 @@ std::string_view name_of(command::directive_kind k) {
   case command::directive_kind::move: return "move";
   case command::directive_kind::fence: return "fence";
   case command::directive_kind::shutdown: return "shutdown";
+  case command::directive_kind::ban: return "ban";
+  case command::directive_kind::restart: return "restart";
+  case command::directive_kind::rolling: return "rolling";
   }
   return "unknown";
 }

@@ -3,6 +3,7 @@
 #include "conf/toml/units.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/settling.hpp"
 
 namespace troupe::cli {
 
@@ -52,8 +53,10 @@ void add_attribute(CLI::App& troupe, work& chosen) {
   sub.add_option("NAME", o->name, "The attribute")->required();
   sub.add_option("VALUE", o->value, "The new value");
   sub.add_flag("--until-reboot", o->until_reboot, "Keep the value only until the node restarts or is lost");
+  add_settle_options(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback([o, &chosen] { chosen = [o] { return attribute_detail::note(*o); }; });
+  sub.callback(
+      [o, &chosen] { chosen = [o] { return with_settle(*o, {}, [&] { return attribute_detail::note(*o); }); }; });
 }
 
 } // namespace troupe::cli

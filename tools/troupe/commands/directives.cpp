@@ -1,10 +1,10 @@
 // Directives of operators, which stand beside the configuration until they are lifted or expire: standby, unstandby,
-// maintenance, start, stop, move, unmove. Each has an owner and a reason, and shows in `troupe status`.
+// maintenance, start, stop, move, unmove, ban, unban. Each has an owner and a reason, and shows in `troupe status`.
 #include "actors/env/posix_basics.hpp"
 #include "conf/toml/units.hpp"
-#include "messages/types/utf8.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/directive_options.hpp"
+#include "tools/troupe/terminal.hpp"
 #include "tools/client/views/progress_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
 #include "messages/command/directive_owners.hpp"
@@ -22,17 +22,14 @@ struct options : talk_options {
   std::string on_off;
   std::string role;    // empty: as far as it goes
   std::string expires; // a duration from now
+  bool yes = false;
 };
 using options_ptr = std::shared_ptr<options>;
 
 // The options that all of these have, and what is done when this one was chosen.
 template <class Run>
 void finish(CLI::App& sub, const options_ptr& o, work& chosen, Run run) {
-  sub.add_option("--reason", o->what.note, "The reason, recorded in the history")->check([](const std::string& text) {
-    if (text.size() > command::max_note) return std::string("must be at most 1024 bytes long");
-    bool plain = std::none_of(text.begin(), text.end(), [](char c) { return c == 127 || (c >= 0 && c < ' '); });
-    return plain && valid_utf8(text) ? std::string() : std::string("must be one line of plain UTF-8 text");
-  });
+  add_reason_option(sub, o->what.note);
   if (!o->what.lifted)
     sub.add_option("--expires", o->expires, "Cancel automatically after this time, such as 30m or 2h")
         ->check([](const std::string& text) {
@@ -40,6 +37,7 @@ void finish(CLI::App& sub, const options_ptr& o, work& chosen, Run run) {
           if (!read) return read.error().text;
           return *read > duration{} ? std::string() : std::string("must be greater than zero");
         });
+  add_settle_options(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen, run] {
     chosen = [o, run] {
@@ -73,10 +71,17 @@ std::string lift_own_stops(const options& given, const console::node_status& s) 
   return {};
 }
 
+int record(const options& given, const std::string& recorded) {
+  settle::goal wanted{.requests = {given.what}};
+  if (given.what.kind == directive_kind::maintenance && !given.what.lifted) wanted = {}; // a broken resource may stay so
+  else wanted.repairs_all = given.what.subject.empty();
+  return with_settle(given, wanted, [&] { return give_order(given, given.what, recorded); });
+}
+
 // The cluster only records a request, so the result also says what remains to be done and what blocks it.
 int request(const options& given, const std::string& recorded) {
-  auto status = give_order(given, given.what, recorded);
-  if (status != good || given.json) return status;
+  auto status = record(given, recorded);
+  if (status != good || given.json || given.settle) return status;
   constexpr unsigned status_wait = 3; // seconds; the request stands even if the status does not arrive
   auto heard = ask({given.socket, std::min(given.wait, status_wait)}, console::ask_status{});
   auto* now = std::get_if<console::node_status>(std::get_if<console::answer>(&heard));
@@ -87,21 +92,56 @@ int request(const options& given, const std::string& recorded) {
 int start_as(options given, bool promoted) {
   given.what.role = promoted ? config::role::promoted : config::role::started;
   auto& name = given.what.subject;
-  if (given.what.lifted) return give_order(given, given.what, "Start or stop request for " + name + " cancelled");
+  if (given.what.lifted) return record(given, "Start or stop request for " + name + " cancelled");
   return request(given, (promoted ? "Promotion of " : "Start of ") + name + " requested");
+}
+
+bool confirms_standby(const options& given) {
+  if (!on_terminal()) return true;
+  auto s = settle::query<console::node_status>(given, console::ask_status{});
+  return !s || !s->cluster || accepts_warning(last_node_warning(*s->cluster, given.what.subject), given.yes);
+}
+
+int ban(options given, const console::node_status& s, bool names_node) {
+  auto& d = given.what;
+  if (auto why = why_unsupported(s, d.kind); !why.empty()) return fail(given, why);
+  if (names_node && d.node.empty()) return fail(given, "NODE must not be empty", usage);
+  if (d.lifted) return record(given, d.subject + " is no longer banned from " + (names_node ? d.node.text : "any node"));
+  bool promoted = d.role == config::role::promoted;
+  auto here = current_node(*s.cluster, d.subject, promoted);
+  if (!names_node && !here) return fail(given, here.error().text);
+  if (!names_node) d.node = *here;
+  if (here && *here == d.node) {
+    auto after = nodes_after_ban(given, *s.cluster, d);
+    auto warning = "no other node can take over " + d.subject + (promoted ? ". It will be demoted." : ". It will stop.");
+    if (after && after->empty() && !accepts_warning(warning, given.yes)) return fail(given, "not confirmed; nothing was done");
+  }
+  return request(given, "Ban of " + d.subject + (promoted ? " from promotion on " : " from ") + d.node.text + " requested");
+}
+
+void finish_ban(CLI::App& sub, const options_ptr& o, work& chosen, const std::string& about_node) {
+  o->what.kind = directive_kind::ban;
+  sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
+  auto* node = sub.add_option("NODE", o->what.node.text, about_node);
+  finish(sub, o, chosen, [node](const options& given) {
+    return ask_for<console::node_status>(given, console::ask_status{},
+                                         [&](const auto& s) { return ban(given, s, node->count() > 0); });
+  });
 }
 
 } // namespace directive_detail
 
 void add_standby(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "standby", "Drain a node: move its resources to other nodes",
-                      "  troupe standby n2 --reason 'new disk'\n\n"
+                      "  troupe standby n2 --reason 'new disk' --settle\n\n"
                       "The node stays online and keeps its quorum vote. Resources that cannot run\n"
-                      "elsewhere are stopped. The command returns before the resources have moved:\n"
-                      "check `troupe status --node n2` before you work on the node.");
+                      "elsewhere are stopped. With --settle, the command returns when the resources\n"
+                      "have moved. For the last node, it asks for confirmation on a terminal.");
   auto o = std::make_shared<directive_detail::options>();
-  sub.add_option("NODE", o->what.subject, "The node")->required();
+  sub.add_option("NODE", o->what.subject, "The node, or a site")->required();
+  sub.add_flag("--yes", o->yes, "Do not ask for confirmation");
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
+    if (!directive_detail::confirms_standby(given)) return fail(given, "not confirmed; nothing was done");
     return directive_detail::request(given, "Standby requested for " + given.what.subject);
   });
 }
@@ -113,9 +153,9 @@ void add_unstandby(CLI::App& troupe, work& chosen) {
       "their stickiness.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.lifted = true;
-  sub.add_option("NODE", o->what.subject, "The node")->required();
+  sub.add_option("NODE", o->what.subject, "The node, or a site")->required();
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    return give_order(given, given.what, given.what.subject + " is no longer in standby");
+    return record(given, given.what.subject + " is no longer in standby");
   });
 }
 
@@ -135,7 +175,7 @@ void add_maintenance(CLI::App& troupe, work& chosen) {
   directive_detail::finish(sub, o, chosen, [](auto given) {
     given.what.lifted = given.on_off == "off";
     auto where = given.what.subject.empty() ? "the whole cluster" : given.what.subject;
-    return give_order(given, given.what, "Maintenance is " + given.on_off + " for " + where);
+    return record(given, "Maintenance is " + given.on_off + " for " + where);
   });
 }
 
@@ -145,7 +185,7 @@ void add_start(CLI::App& troupe, work& chosen) {
                       "  troupe start db --role started\n"
                       "  troupe start db --as-configured\n\n"
                       "The request overrides `target` in the configuration. The command returns before\n"
-                      "the resource has started. Run `troupe status` to follow the progress.");
+                      "the resource has started, unless you add --settle.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::target_role;
   sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
@@ -165,7 +205,8 @@ void add_stop(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "stop", "Stop a resource or group",
                       "  troupe stop db --reason 'schema change'\n\n"
                       "The resource stays stopped until you run `troupe start`. The command returns\n"
-                      "before the resource has stopped. Run `troupe status` to follow the progress.");
+                      "before the resource has stopped, unless you add --settle. To stop and start a\n"
+                      "resource, use `troupe restart`.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::target_role;
   sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
@@ -178,18 +219,24 @@ void add_move(CLI::App& troupe, work& chosen) {
   auto& sub =
       declare(troupe, "move", "Move a resource or group to a node (switchover)",
               "  troupe move db n2 --reason 'new disk in n1'\n"
-              "  troupe move db n2 --expires 1h\n\n"
+              "  troupe move db n2 --expires 1h\n"
+              "  troupe move db --settle\n\n"
               "The request stays active until it expires or you run `troupe unmove db`. If n2\n"
               "fails, db fails over to another node, and moves back when n2 returns.\n\n"
               "For a promotable resource, the promoted role moves. A resource with `migrate`\n"
               "moves by live migration. For a permanent node affinity, configure a\n"
-              "[[location]]. The command returns before the resource has moved.");
+              "[[location]]. Add --settle to wait until the resource has moved.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::move;
   sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
-  sub.add_option("NODE", o->what.to.text, "The destination node")->required();
-  directive_detail::finish(sub, o, chosen, [](const auto& given) {
+  auto* node = sub.add_option("NODE", o->what.to.text, "The destination (default: the best other node)");
+  directive_detail::finish(sub, o, chosen, [node](auto given) {
     return ask_for<console::node_status>(given, console::ask_status{}, [&](const console::node_status& s) {
+      if (node->count() == 0 && s.cluster) {
+        auto best = best_other_node(given, *s.cluster, given.what.subject);
+        if (!best) return fail(given, best.error().text);
+        given.what.to = *best;
+      }
       auto why = s.cluster ? nothing_to_move(*s.cluster, given.what) : std::string();
       if (!why.empty()) return fail(given, "refused: " + why);
       return directive_detail::request(given, "Move of " + given.what.subject + " to " + given.what.to.text + " requested");
@@ -208,8 +255,30 @@ void add_unmove(CLI::App& troupe, work& chosen) {
   o->what.lifted = true;
   sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    return give_order(given, given.what, "Move request for " + given.what.subject + " cancelled");
+    return record(given, "Move request for " + given.what.subject + " cancelled");
   });
+}
+
+void add_ban(CLI::App& troupe, work& chosen) {
+  auto& sub = declare(troupe, "ban", "Keep a resource or group off a node",
+                      "  troupe ban db n1 --reason 'slow disk' --expires 2h\n"
+                      "  troupe ban redis n3 --promoted\n\n"
+                      "The resource does not run on that node, even if no other node is left, until the\n"
+                      "ban expires or you run `troupe unban`. `troupe status` lists all bans.");
+  auto o = std::make_shared<directive_detail::options>();
+  sub.add_flag_callback("--promoted", [o] { o->what.role = config::role::promoted; }, "Ban only the promoted role");
+  sub.add_flag("--yes", o->yes, "Do not ask for confirmation");
+  directive_detail::finish_ban(sub, o, chosen, "The node (default: where it runs now)");
+}
+
+void add_unban(CLI::App& troupe, work& chosen) {
+  auto& sub = declare(troupe, "unban", "Cancel bans of a resource or group",
+                      "  troupe unban db n1\n"
+                      "  troupe unban db\n\n"
+                      "Constraints and stickiness decide whether the resource moves back.");
+  auto o = std::make_shared<directive_detail::options>();
+  o->what.lifted = true;
+  directive_detail::finish_ban(sub, o, chosen, "The node (default: all)");
 }
 
 } // namespace troupe::cli

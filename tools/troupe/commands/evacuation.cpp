@@ -2,6 +2,7 @@
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/settling.hpp"
 
 #include <map>
 
@@ -70,8 +71,10 @@ void add_evacuation(CLI::App& troupe, work& chosen) {
   sub.add_option("--fenced", o->fenced, "Fail unless this history entry is the node's latest fencing")
       ->type_name("ENTRY");
   sub.add_option("--problem", o->problem, "Report why the evacuation cannot continue");
+  add_settle_options(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback([o, &chosen] { chosen = [o] { return evacuation_command::run(*o); }; });
+  sub.callback(
+      [o, &chosen] { chosen = [o] { return with_settle(*o, {}, [&] { return evacuation_command::run(*o); }); }; });
 }
 
 } // namespace troupe::cli

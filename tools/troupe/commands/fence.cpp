@@ -6,6 +6,7 @@
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/client/views/forecast/danger_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
+#include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
 #include "tools/client/views/vouch_text.hpp"
 
@@ -121,8 +122,14 @@ void add_fence(CLI::App& troupe, work& chosen) {
           });
   off->needs(reason);
   sub.add_flag("--take-back", o->take_back, "Cancel a fencing request")->excludes(off);
+  add_settle_options(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback([o, &chosen] { chosen = [o] { return fence_detail::run(*o); }; });
+  sub.callback([o, &chosen] {
+    chosen = [o] {
+      command::directive request{command::directive_kind::fence, o->what.target.text, o->take_back};
+      return with_settle(*o, {.requests = {request}}, [&] { return fence_detail::run(*o); });
+    };
+  });
 }
 
 } // namespace troupe::cli

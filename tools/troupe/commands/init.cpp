@@ -3,6 +3,7 @@
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/settling.hpp"
 
 namespace troupe::cli {
 
@@ -33,8 +34,13 @@ void add_init(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<file_options>();
   sub.add_option("FILE", o->file, "The cluster.toml")->required();
   add_no_agents(sub, *o);
+  add_settle_options(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback([o, &chosen] { chosen = [o] { return init_detail::run(*o); }; });
+  sub.callback([o, &chosen] {
+    chosen = [o] {
+      return with_settle(*o, {}, [&] { return init_detail::run(*o); });
+    };
+  });
 }
 
 } // namespace troupe::cli

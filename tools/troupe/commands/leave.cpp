@@ -4,6 +4,7 @@
 #include "tools/client/views/status/survival.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/settling.hpp"
 
 namespace troupe::cli {
 
@@ -54,8 +55,14 @@ void add_leave(CLI::App& troupe, work& chosen) {
                       "to rejoin the cluster.");
   auto o = std::make_shared<leave_detail::options>();
   sub.add_flag("--force", o->force, "Leave even if the cluster loses quorum");
+  add_settle_options(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback([o, &chosen] { chosen = [o] { return leave_detail::run(*o); }; });
+  sub.callback([o, &chosen] {
+    chosen = [o] {
+      return with_wait(
+          *o, [&] { return leave_detail::run(*o); }, [&] { return wait_for_daemon_exit(*o); });
+    };
+  });
 }
 
 } // namespace troupe::cli

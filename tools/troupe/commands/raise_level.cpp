@@ -2,6 +2,7 @@
 #include "messages/level.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/settling.hpp"
 
 #include <fmt/format.h>
 
@@ -15,10 +16,12 @@ void add_raise_level(CLI::App& troupe, work& chosen) {
               "this command when every node runs the new version. You cannot lower the level\n"
               "afterwards, and older versions of trouped can no longer join.");
   auto o = std::make_shared<talk_options>();
+  add_settle_options(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {
-      return give_order(*o, command::level_set{known_level}, fmt::format("Feature level raised to {}", known_level));
+      auto done = fmt::format("Feature level raised to {}", known_level);
+      return with_settle(*o, {}, [&] { return give_order(*o, command::level_set{known_level}, done); });
     };
   });
 }

@@ -5,6 +5,7 @@
 #include "messages/config/trust.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>
@@ -89,8 +90,9 @@ void add_secret(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<secret_detail::options>();
   sub.add_option("SET_REMOVE", o->what, "set or remove")->required()->check(CLI::IsMember({"set", "remove"}));
   sub.add_option("NAME", o->name, "The name of the secret in the configuration")->type_name("SECRET")->required();
+  add_settle_options(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback([o, &chosen] { chosen = [o] { return secret_detail::run(*o); }; });
+  sub.callback([o, &chosen] { chosen = [o] { return with_settle(*o, {}, [&] { return secret_detail::run(*o); }); }; });
 }
 
 } // namespace troupe::cli

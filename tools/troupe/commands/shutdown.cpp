@@ -3,6 +3,7 @@
 #include "tools/client/views/status/status_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
 
 namespace troupe::cli {
@@ -43,8 +44,14 @@ void add_shutdown(CLI::App& troupe, work& chosen) {
   sub.add_option("--reason", o->reason, "The reason, recorded in the history")->check([](const std::string& text) {
     return text.size() <= command::max_note / 2 ? std::string() : std::string("must be at most 512 bytes long");
   });
+  add_settle_options(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback([o, &chosen] { chosen = [o] { return shutdown_detail::run(*o); }; });
+  sub.callback([o, &chosen] {
+    chosen = [o] {
+      return with_wait(
+          *o, [&] { return shutdown_detail::run(*o); }, [&] { return wait_for_daemon_exit(*o); });
+    };
+  });
 }
 
 } // namespace troupe::cli

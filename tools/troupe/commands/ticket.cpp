@@ -8,6 +8,7 @@
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>
@@ -180,8 +181,9 @@ void add_ticket(CLI::App& troupe, work& chosen) {
   sub.add_option("WHAT", o->what, "list, grant, standby or revoke")
       ->check(CLI::IsMember({"list", "grant", "standby", "revoke"}));
   sub.add_option("NAME", o->name, "The ticket")->type_name("TICKET");
+  add_settle_options(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback([o, &chosen] { chosen = [o] { return ticket_detail::run(*o); }; });
+  sub.callback([o, &chosen] { chosen = [o] { return with_settle(*o, {}, [&] { return ticket_detail::run(*o); }); }; });
 }
 
 } // namespace troupe::cli

@@ -1,4 +1,5 @@
 // `troupe status --json`, as documented in docs/JSON.md.
+#include "messages/console/procedure_text.hpp"
 #include "messages/types/bytes.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/show.hpp"
@@ -10,6 +11,20 @@
 #include "tools/client/views/status/survival.hpp"
 
 namespace troupe::cli {
+
+static nlohmann::ordered_json procedure_json(const console::directive_line& d) {
+  std::vector<std::string> nodes;
+  if (d.rolling) {
+    for (const auto& node : d.rolling->remaining) nodes.push_back(node.text);
+    return {{"state", d.rolling->runner.empty() ? "stopped" : "running"},
+            {"step", console::rolling_step_name(d.rolling->step)},
+            {"remaining", nodes}};
+  }
+  if (!d.restart) return nullptr;
+  for (const auto& each : d.restart->remaining)
+    if (std::ranges::count(nodes, each.node.text) == 0) nodes.push_back(each.node.text);
+  return {{"state", console::restart_state_name(d.restart->state)}, {"step", nullptr}, {"remaining", nodes}};
+}
 
 namespace status_json_detail {
 
@@ -133,6 +148,8 @@ ordered_json cluster_json(const console::cluster_status& c) {
                         {"subject", d.subject},
                         {"role", name_of(d.role)},
                         {"to", or_null(!d.to.empty(), d.to.text)},
+                        {"node", or_null(!d.node.empty(), d.node.text)},
+                        {"progress", procedure_json(d)},
                         {"owner", d.owner},
                         {"note", d.note},
                         {"expires", d.expires ? ordered_json(text_of(*d.expires)) : ordered_json()},

@@ -1,6 +1,7 @@
 #include "tools/client/views/status/status_text.hpp"
 
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/console/procedure_text.hpp"
 #include "messages/types/bytes.hpp"
 #include "tools/client/views/colours.hpp"
 #include "tools/client/views/show.hpp"
@@ -91,6 +92,10 @@ std::string directives_text(const console::cluster_status& c) {
     auto what = std::string(name_of(d.kind));
     if (d.kind == command::directive_kind::target_role) what = "target: " + std::string(name_of(d.role));
     if (d.kind == command::directive_kind::move) what = "move to " + d.to.text;
+    if (d.kind == command::directive_kind::ban)
+      what = (d.role == config::role::promoted ? "banned from promotion on " : "banned from ") + d.node.text;
+    if (d.restart) what = "restart " + console::restart_text(*d.restart);
+    if (d.rolling) what = "rolling update " + console::rolling_text(*d.rolling);
     auto more = d.note + expiry_text(d);
     if (no_longer_configured(c, d.subject))
       more += fmt::format("{}(no longer configured; remove with `{}`)", more.empty() ? "" : " ",

@@ -1,0 +1,78 @@
+// The directives of level 9: bans, restarts and rolling updates.
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/restarts.hpp"
+#include "actors/cluster/rules/rules.hpp"
+
+#include <algorithm>
+
+namespace troupe::cluster::rules {
+
+// Without a node, all bans of the subject are lifted.
+static std::vector<directive_key> operations_lifted_by(const state& s, const command::directive& c) {
+  std::vector<directive_key> keys;
+  for (const auto& [key, found] : s.all<directive_key>())
+    if (key.kind == c.kind && key.subject == c.subject && (c.node.empty() || key.node == c.node)) keys.push_back(key);
+  return keys;
+}
+
+static refusal check_rolling(const state& s, const command::directive& c) {
+  if (!c.rolling || c.rolling->remaining.empty() || !c.subject.empty()) return refusal::unknown_node;
+  const auto* stored = s.find(directive_key{c.kind});
+  const std::uint64_t last = stored != nullptr ? stored->value.rolling.value().sequence : 0;
+  return c.rolling->sequence == last + 1 ? refusal::none : refusal::stale_if;
+}
+
+refusal check_operation(const state& s, const command::directive& c) {
+  if (!s.has(command::feature_of(c.kind))) return refusal::bad_level;
+  if (c.lifted) return operations_lifted_by(s, c).empty() ? refusal::no_directive : refusal::none;
+  if (c.kind == command::directive_kind::rolling) return check_rolling(s, c);
+  const bool bans = c.kind == command::directive_kind::ban;
+  // The subject and the role must be valid as in a start request.
+  const command::directive start{.kind = command::directive_kind::target_role, .subject = c.subject, .role = c.role};
+  if (auto bad = check(s, provenance{}, start); bad != refusal::none) return bad;
+  if ((bans || !c.node.empty()) && member_of(s, c.node) == nullptr) return refusal::unknown_node;
+  return bans ? refusal::none : check_restart(s, c);
+}
+
+void apply_operation(transaction& t, const provenance& from, const command::directive& c) {
+  if (c.lifted) {
+    for (const auto& key : operations_lifted_by(t.now(), c)) t.erase(key);
+    return;
+  }
+  directive_key key{c.kind, c.subject};
+  directive record{.owner = from.by.user.value_or(from.by.node.text), .note = c.note};
+  if (c.kind == command::directive_kind::ban) {
+    key.node = c.node;
+    record.role = c.role;
+    record.expires = c.expires;
+  } else if (c.kind == command::directive_kind::restart) {
+    record.restart = begin_restart(t.now(), c);
+  } else {
+    record.rolling = c.rolling;
+  }
+  t.put(key, std::move(record));
+}
+
+void forget_bans(transaction& t, const node_name& node) {
+  for (const auto& [key, found] : std::map(t.now().all<directive_key>()))
+    if (key.node == node) t.erase(key);
+}
+
+// `troupe rolling` takes its own node last. If the command reboots that node, no client is left to end the standby.
+static void finish_rolling_after_reboot(transaction& t) {
+  const directive_key key{command::directive_kind::rolling};
+  const auto* stored = t.now().find(key);
+  if (stored == nullptr) return;
+  const auto& p = stored->value.rolling.value();
+  if (p.remaining != std::vector{p.runner} || p.step < command::rolling_step::command) return;
+  if (!acting_session(t.now(), p.runner) || member_of(t.now(), p.runner)->boot == p.runner_boot) return;
+  if (!p.keep_standby) t.erase(directive_key{command::directive_kind::standby, p.runner.text});
+  t.erase(key);
+}
+
+void advance_operations(transaction& t) {
+  advance_restarts(t);
+  finish_rolling_after_reboot(t);
+}
+
+} // namespace troupe::cluster::rules

@@ -1,0 +1,102 @@
+#include "tools/client/settle/requests.hpp"
+
+#include "messages/console/procedure_text.hpp"
+#include "tools/client/views/progress_text.hpp"
+#include "tools/client/views/status/finders.hpp"
+#include "tools/client/views/status/services_text.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::cli::settle {
+
+namespace request_detail {
+
+using command::directive_kind;
+using console::cluster_status, console::service_line;
+
+verdict unmet(const cluster_status& c, const command::directive& request, const resource_name& r,
+              const std::string& state) {
+  const auto why = request_obstacle(c, request);
+  const auto rest = why.empty() ? fmt::format(". Run `troupe why {}`.", r.text) : ": " + why;
+  return {result_kind::blocked, r.text + " " + state + rest, usual_patience};
+}
+
+// An empty node stands for any node.
+bool is_active(const cluster_status& c, const service_line& s, const node_name& node, bool promoted) {
+  const auto fits = [&](const auto& at) {
+    return (node.empty() || at.node == node) && (!promoted || at.role == config::role::promoted);
+  };
+  bool found = c.left_out > 0 && std::ranges::any_of(s.places, fits); // the list of holders may be cut
+  for_each_holder(c, s.resource, [&](const auto& h) { found = found || fits(h); });
+  return found;
+}
+
+// What is wrong with one resource of the request; empty: nothing.
+std::string shortfall(const cluster_status& c, const command::directive& d, const service_line& s) {
+  const bool promoted = s.promotable && d.role == config::role::promoted;
+  switch (d.kind) {
+  case directive_kind::target_role:
+    if (d.role == config::role::stopped) return is_active(c, s, {}, false) ? "is still active" : "";
+    if (!is_active(c, s, {}, false)) return "is not running";
+    if (promoted == is_active(c, s, {}, true)) return {};
+    return promoted ? "is not promoted" : "is still promoted";
+  case directive_kind::ban:
+    if (!is_active(c, s, d.node, d.role == config::role::promoted)) return {};
+    return (promoted ? "is still promoted on " : "is still active on ") + d.node.text;
+  default: return {};
+  }
+}
+
+// A member of a group that an operator has stopped does not count, and one instance of a numbered clone is enough.
+verdict runs_as_requested(const cluster_status& c, const command::directive& d) {
+  const bool promoted = d.kind == directive_kind::move && std::ranges::any_of(c.services, [&](const auto& s) {
+                          return is_named(s, d.subject) && s.promotable && s.wanted == config::role::promoted;
+                        });
+  if (std::ranges::any_of(c.services,
+                          [&](const auto& s) { return is_named(s, d.subject) && is_active(c, s, d.to, promoted); }))
+    return {};
+  return unmet(c, d, resource_name{d.subject},
+               (promoted ? "is not promoted" : "is not running") + (d.to.empty() ? std::string() : " on " + d.to.text));
+}
+
+verdict restarted(const cluster_status& c, const command::directive& d) {
+  const auto* stored = find_directive(c, d.kind, d.subject);
+  if (stored == nullptr || !stored->restart) return runs_as_requested(c, d);
+  const auto& p = *stored->restart;
+  auto text = fmt::format("restart of {} {}", d.subject, console::restart_text(p));
+  if (p.state == command::restart_state::running) return {result_kind::pending, text};
+  for (const auto& f : c.failures)
+    if (p.state == command::restart_state::resource_failed && f.resource == p.resource && f.node == p.node)
+      text += fmt::format(" ({}, exit code {}{})", f.operation, f.exit_code, f.note.empty() ? "" : ": " + f.note);
+  if (!p.remaining.empty()) text += fmt::format(". Instances not restarted: {}", p.remaining.size());
+  return {result_kind::blocked,
+          fmt::format("{}. Run `troupe why {}`.", text, p.resource.empty() ? p.node.text : p.resource.text)};
+}
+
+} // namespace request_detail
+
+verdict assess_request(const console::cluster_status& c, const command::directive& request) {
+  using namespace request_detail;
+  if (request.lifted) return {};
+  if (request.kind == directive_kind::restart) return restarted(c, request);
+  if (request.kind == directive_kind::move) return runs_as_requested(c, request);
+  const node_name node{request.subject};
+  if (request.kind == directive_kind::standby) {
+    if (find_directive(c, request.kind, request.subject) == nullptr)
+      return {result_kind::blocked,
+              "the standby of " + node.text + " was cancelled or has expired. Check `troupe history`."};
+    const auto left = std::ranges::find(c.holders, node, &console::holder_line::node);
+    return left == c.holders.end() ? verdict{} : unmet(c, request, left->resource, "is still active on " + node.text);
+  }
+  if (request.kind == directive_kind::fence) {
+    const bool open = find_directive(c, request.kind, request.subject) != nullptr ||
+                      std::ranges::count(c.attempts, node, &console::attempt_line::target) > 0;
+    return open ? verdict{result_kind::pending, node.text + " is not yet fenced"} : verdict{};
+  }
+  for (const auto& s : c.services)
+    if (auto state = is_named(s, request.subject) ? shortfall(c, request, s) : ""; !state.empty())
+      return unmet(c, request, s.resource, state);
+  return {};
+}
+
+} // namespace troupe::cli::settle

@@ -1,0 +1,73 @@
+#include "tools/client/settle/wait.hpp"
+
+#include "conf/toml/units.hpp"
+
+#include <algorithm>
+#include <thread>
+
+namespace troupe::cli::settle {
+
+using steady = std::chrono::steady_clock;
+
+constexpr duration shortest_poll = std::chrono::milliseconds{50}, longest_poll = std::chrono::milliseconds{500};
+
+verdict poll_until(duration timeout, const std::function<verdict()>& check, const progress_callback& progress) {
+  const auto began = steady::now();
+  auto last_hope = began;
+  std::string shown;
+  for (;;) {
+    const auto asked = steady::now();
+    auto v = check();
+    const auto now = steady::now();
+    if (v.kind != result_kind::blocked) last_hope = now;
+    if (v.reached() || (v.kind == result_kind::blocked && std::max<duration>(asked - last_hope, {}) >= v.patience))
+      return v;
+    if (now - began >= timeout) {
+      if (v.kind == result_kind::pending)
+        v = {result_kind::timeout, "timed out after " + conf::text_of(timeout) + ": " + v.reason};
+      return v;
+    }
+    const bool about_to_fail = v.kind == result_kind::blocked && v.patience <= usual_patience;
+    if (progress && !about_to_fail && std::exchange(shown, v.reason) != v.reason) progress(v.reason);
+    // The plan of a large cluster is expensive, so the daemon gets as much time for other queries.
+    const auto pause =
+        std::max<duration>(std::clamp<duration>((now - began) / 10, shortest_poll, longest_poll), now - asked);
+    std::this_thread::sleep_for(std::min<duration>(pause, began + timeout - now));
+  }
+}
+
+tl::expected<console::node_status, verdict> quorate_status(const talk_options& o, bool up_to_date) {
+  if (up_to_date) // without quorum, that request would expire and leave an entry in the history
+    if (auto first = quorate_status(o); !first) return first;
+  auto s = query<console::node_status>(o, console::ask_status{.up_to_date = up_to_date});
+  if (auto v = s ? assess_quorum(*s) : verdict{}; !v.reached()) return tl::unexpected(v);
+  return s;
+}
+
+verdict wait_for(const talk_options& o, const goal& wanted, const progress_callback& progress) {
+  const auto deadline = steady::now() + o.settle_timeout;
+  std::optional<std::vector<console::failure_line>> known;
+  bool current = false; // this node has what was committed through other nodes
+  const auto observe = [&]() -> tl::expected<observation, verdict> {
+    auto link = o;
+    const auto left = std::chrono::ceil<std::chrono::seconds>(deadline - steady::now()).count();
+    link.wait = static_cast<unsigned>(std::min<std::int64_t>(std::max<std::int64_t>(left, 2), o.wait));
+    if (!current)
+      if (auto s = quorate_status(link, true); !s) return tl::unexpected(s.error());
+    auto plan = query<console::plan_answer>(link, console::ask_plan{});
+    if (!plan) return tl::unexpected(plan.error());
+    auto status = quorate_status(link);
+    if (!status) return tl::unexpected(status.error());
+    return observation{std::move(*plan), std::move(*status)};
+  };
+  const auto check = [&] {
+    const auto seen = observe();
+    current = seen.has_value();
+    if (!seen) return seen.error();
+    if (!known) known = seen->status.cluster->failures;
+    return assess(wanted, *seen, *known);
+  };
+  return poll_until(o.settle_timeout, check, progress);
+}
+
+} // namespace troupe::cli::settle

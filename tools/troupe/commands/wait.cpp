@@ -1,0 +1,74 @@
+// troupe wait: returns when the cluster, or a part of it, is in its desired state.
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/settling.hpp"
+
+#include <algorithm>
+
+namespace troupe::cli {
+
+namespace wait_command {
+
+using settle::result_kind, settle::verdict;
+
+struct options : talk_options {
+  std::vector<std::string> names;
+};
+
+// Empty: all are known.
+std::optional<std::string> unknown_name(const options& o, const console::cluster_status& c) {
+  for (const auto& name : o.names)
+    if (c.services.size() < console::max_rows &&
+        std::ranges::none_of(c.services, [&](const auto& s) { return settle::is_named(s, name); }) &&
+        std::ranges::none_of(c.members, [&](const auto& m) { return settle::is_named(m, name); }))
+      return name;
+  return std::nullopt;
+}
+
+verdict check_names(const options& o) {
+  auto s = settle::quorate_status(o);
+  if (s && unknown_name(o, *s->cluster)) s = settle::quorate_status(o, true); // it may be new on another node
+  if (!s) return s.error();
+  const auto name = unknown_name(o, *s->cluster);
+  if (!name) return {};
+  return {result_kind::blocked,
+          "there is no resource, group or node '" + *name + "'. Run `troupe status` to list the names."};
+}
+
+verdict wait_for_names(options o) {
+  const auto began = std::chrono::steady_clock::now();
+  o.wait = std::min(o.wait, 2 + static_cast<unsigned>(o.settle_timeout / std::chrono::seconds{1}));
+  // A wrong socket must not cost the whole timeout.
+  if (auto s = settle::quorate_status(o); !s && s.error().kind == result_kind::unreachable) return s.error();
+  if (auto v = settle::poll_until(
+          o.settle_timeout, [&] { return check_names(o); }, progress_printer(o));
+      !v.reached())
+    return v;
+  o.settle_timeout -= std::min<duration>(
+      o.settle_timeout, std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - began));
+  return settle::wait_for(o, {.names = o.names}, progress_printer(o));
+}
+
+} // namespace wait_command
+
+void add_wait(CLI::App& troupe, work& chosen) {
+  auto& sub = declare(troupe, "wait", "Wait until resources or nodes are in their desired state",
+                      "  troupe wait\n"
+                      "  troupe wait db web --timeout 2m\n"
+                      "  troupe wait n2\n\n"
+                      "A resource must be running where it belongs, or stopped if that was requested.\n"
+                      "A node must be online with its resources, or drained if it is in standby. If\n"
+                      "that state cannot be reached, the command prints the reason and exits with 1.");
+  auto o = std::make_shared<wait_command::options>();
+  o->settle = true;
+  sub.add_option("NAME", o->names, "Resources, groups, nodes or sites (default: all resources)")->type_name("SUBJECT");
+  add_duration_option(sub, "--timeout", o->settle_timeout, "Give up after this time (default: 10m)");
+  add_talk_options(sub, *o);
+  sub.callback([o, &chosen] {
+    chosen = [o] {
+      return with_wait(
+          *o, [] { return good; }, [&] { return wait_command::wait_for_names(*o); });
+    };
+  });
+}
+
+} // namespace troupe::cli

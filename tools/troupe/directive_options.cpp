@@ -1,0 +1,109 @@
+#include "tools/troupe/directive_options.hpp"
+
+#include "messages/types/utf8.hpp"
+#include "tools/client/views/progress_text.hpp"
+#include "tools/client/views/show.hpp"
+#include "tools/client/views/status/finders.hpp"
+#include "tools/client/views/status/status_findings.hpp"
+#include "tools/troupe/terminal.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::cli {
+
+// `instances`: holders of a status, or the end of a plan.
+static std::set<node_name> nodes_running(const console::cluster_status& c, const auto& instances,
+                                         const std::string& subject, bool promoted) {
+  std::set<node_name> nodes;
+  for (const auto& s : c.services)
+    if (settle::is_named(s, subject))
+      for (const auto& each : instances)
+        if (each.resource == s.resource && (!promoted || each.role == config::role::promoted)) nodes.insert(each.node);
+  return nodes;
+}
+
+void add_reason_option(CLI::App& sub, std::string& note) {
+  sub.add_option("--reason", note, "The reason, recorded in the history")->check([](const std::string& text) {
+    if (text.size() > command::max_note) return std::string("must be at most 1024 bytes long");
+    const bool plain = std::ranges::none_of(text, [](unsigned char c) { return c == 127 || c < ' '; });
+    return plain && valid_utf8(text) ? std::string() : std::string("must be one line of plain UTF-8 text");
+  });
+}
+
+std::string why_unsupported(const console::node_status& s, command::directive_kind kind) {
+  if (!s.cluster) return why_no_cluster(s);
+  const auto needed = command::feature_of(kind);
+  if (has(s.cluster->level, needed)) return {};
+  return fmt::format(
+      "`troupe {}` needs level {}, but the cluster is at level {}. Upgrade all nodes, then run `troupe raise-level`.",
+      name_of(kind), level_for(needed), s.cluster->level);
+}
+
+bool accepts_warning(const std::string& warning, bool yes) {
+  if (warning.empty()) return true;
+  fail("warning: " + warning);
+  return yes || !on_terminal() || typed("Type yes to continue: ", "yes");
+}
+
+std::string last_node_warning(const console::cluster_status& c, const std::string& subject) {
+  std::string last;
+  for (const auto& m : c.members) {
+    if (m.witness || !m.runs_in.empty() || m.here != console::presence::joined) continue;
+    if (find_directive(c, command::directive_kind::standby, m.node.text) != nullptr) continue;
+    if (settle::is_named(m, subject))
+      last += (last.empty() ? "" : ", ") + m.node.text;
+    else if (find_directive(c, command::directive_kind::maintenance, m.node.text) == nullptr)
+      return {};
+  }
+  if (last.empty() || c.services.empty()) return {};
+  return "no other node can take over from " + last + ". All resources there will stop.";
+}
+
+result<node_name> current_node(const console::cluster_status& c, const std::string& subject, bool promoted) {
+  if (std::ranges::none_of(c.services, [&](const auto& s) { return settle::is_named(s, subject); }))
+    return failure("there is no resource or group '" + subject + "'. Run `troupe status` to list the names.");
+  const auto nodes = nodes_running(c, c.holders, subject, promoted);
+  if (nodes.size() == 1) return *nodes.begin();
+  const auto* state = promoted ? "promoted" : "running";
+  if (nodes.empty()) return failure(fmt::format("{} is not {}. Name a node.", subject, state));
+  return failure(fmt::format("{} is {} on {} nodes. Name a node.", subject, state, nodes.size()));
+}
+
+result<std::set<node_name>> nodes_after_ban(const talk_options& o, const console::cluster_status& c,
+                                            const command::directive& ban) {
+  auto now = settle::query<console::config_answer>(o, console::ask_config{});
+  if (!now) return failure(now.error().reason);
+  const bool promoted = ban.role == config::role::promoted;
+  auto what = ban.subject;
+  for (const auto& g : now->configuration.groups)
+    if (g.clone && std::ranges::count(g.members, resource_name{ban.subject}) > 0) what = g.name.text;
+  now->configuration.locations.push_back(
+      {.what = what, .node = ban.node, .weight = score{-score::limit}, .promoted = promoted});
+  const auto plan =
+      settle::query<console::plan_answer>(o, console::ask_plan{.configuration = std::move(now->configuration)});
+  if (!plan) return failure(plan.error().reason);
+  if (!plan->refused.empty()) return failure(plan->refused);
+  return nodes_running(c, plan->after, ban.subject, promoted);
+}
+
+result<node_name> best_other_node(const talk_options& o, const console::cluster_status& c, const std::string& subject) {
+  const bool promoted = std::ranges::any_of(c.services, [&](const auto& s) {
+    return settle::is_named(s, subject) && s.promotable && s.wanted == config::role::promoted;
+  });
+  auto from = current_node(c, subject, promoted);
+  if (!from) return from;
+  const command::directive ban{.kind = command::directive_kind::ban,
+                               .subject = subject,
+                               .role = promoted ? config::role::promoted : config::role::stopped,
+                               .node = *from};
+  if (auto why = request_obstacle(c, ban); !why.empty()) return failure("cannot move " + subject + ": " + why);
+  auto nodes = nodes_after_ban(o, c, ban);
+  if (!nodes) return failure("cannot choose a node: " + nodes.error().text);
+  nodes->erase(*from);
+  if (nodes->empty())
+    return failure(
+        fmt::format("{0} stays on {1}: no other node can take it over. Run `troupe why {0}`.", subject, from->text));
+  return *nodes->begin();
+}
+
+} // namespace troupe::cli

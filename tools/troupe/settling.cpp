@@ -1,0 +1,151 @@
+#include "tools/troupe/settling.hpp"
+
+#include "conf/toml/units.hpp"
+
+#include <algorithm>
+
+namespace troupe::cli {
+
+namespace settling_detail {
+
+using settle::result_kind, settle::verdict;
+using steady = std::chrono::steady_clock;
+
+result<duration> parse_time_limit(const std::string& text) {
+  const bool number = !text.empty() && text.find_first_not_of("0123456789") == std::string::npos;
+  return conf::parse_duration(number ? text + "s" : text);
+}
+
+// The end of maintenance resets a failed instance to healthy until it is monitored again.
+verdict monitored_since(const talk_options& o, const console::holder_line& was, steady::time_point changed) {
+  constexpr duration reporting = std::chrono::milliseconds{500};
+  const auto s = settle::quorate_status(o);
+  if (!s) return s.error();
+  const bool presumed_healthy = std::ranges::any_of(s->cluster->holders, [&](const auto& h) {
+    return h.resource == was.resource && h.node == was.node && h.now == console::phase::running;
+  });
+  if (!presumed_healthy) return {};
+  const duration elapsed = steady::now() - changed;
+  const auto facts =
+      settle::query<console::node_facts>(o, console::ask_node{was.node, console::about::outputs, was.resource.text});
+  if (facts && elapsed > reporting &&
+      std::ranges::any_of(facts->outputs, [&](const auto& call) { return call.age < elapsed && call.exit_code == 0; }))
+    return {};
+  constexpr duration longest = std::chrono::seconds{10}; // not every call is listed
+  if (elapsed > longest) return {};
+  return {result_kind::pending, "monitor " + was.resource.text + " on " + was.node.text};
+}
+
+verdict wait_after_change(talk_options o, const settle::goal& wanted) {
+  const auto changed = steady::now();
+  const bool ends_maintenance = std::ranges::any_of(
+      wanted.requests, [](const auto& d) { return d.kind == command::directive_kind::maintenance && d.lifted; });
+  if (ends_maintenance && wanted.before) {
+    const auto monitored = [&] {
+      for (const auto& h : wanted.before->holders)
+        if (auto v = h.now == console::phase::failed ? monitored_since(o, h, changed) : verdict{}; !v.reached())
+          return v;
+      return verdict{};
+    };
+    if (auto v = settle::poll_until(o.settle_timeout, monitored, progress_printer(o)); !v.reached()) return v;
+    o.settle_timeout -=
+        std::min<duration>(o.settle_timeout, std::chrono::floor<std::chrono::seconds>(steady::now() - changed));
+  }
+  return settle::wait_for(o, wanted, progress_printer(o));
+}
+
+} // namespace settling_detail
+
+CLI::Option* add_duration_option(CLI::App& sub, const std::string& name, duration& value, const std::string& what) {
+  using settling_detail::parse_time_limit;
+  return sub
+      .add_option_function<std::string>(
+          name, [&value](const std::string& text) { value = *parse_time_limit(text); }, what)
+      ->type_name("TIME")
+      ->check([](const std::string& text) {
+        auto read = parse_time_limit(text);
+        return read ? std::string() : read.error().text;
+      });
+}
+
+void add_settle_options(CLI::App& sub, talk_options& o) {
+  auto* flag = sub.add_flag("--settle", o.settle, "Return only when the result is reached");
+  add_duration_option(sub, "--timeout", o.settle_timeout, "Limit for --settle (default: 10m)")->needs(flag);
+}
+
+settle::progress_callback progress_printer(const talk_options& o) {
+  if (o.json) return {};
+  return [](const std::string& reason) { std::fprintf(stderr, "  waiting: %s\n", reason.c_str()); };
+}
+
+int with_wait(const talk_options& o, const work& change, const std::function<settle::verdict()>& wait) {
+  using namespace settling_detail;
+  if (!o.settle) return change();
+  nlohmann::ordered_json out;
+  const int status = with_json_held(out, change);
+  if (status != good || out.is_array()) { // a list: nothing was changed
+    if (!out.is_null()) print(out);
+    return status;
+  }
+  std::fflush(stdout);
+  const auto began = steady::now();
+  const auto v = wait();
+  const auto waited = std::chrono::duration_cast<std::chrono::milliseconds>(steady::now() - began).count();
+  out["settled"] = v.reached();
+  out["result"] = settle::result_name(v.kind);
+  out["waited_ms"] = waited;
+  if (!v.reached()) out["error"] = v.reason;
+  if (o.json)
+    print(out);
+  else if (v.reached())
+    std::printf("Settled after %.1f s.\n", static_cast<double>(waited) / 1000);
+  if (v.reached()) return good;
+  fail("not settled: " + v.reason);
+  return v.kind == result_kind::unreachable ? unreachable : bad;
+}
+
+int with_settle(const talk_options& o, settle::goal wanted, const work& change) {
+  if (o.settle)
+    if (auto s = settle::query<console::node_status>(o, console::ask_status{})) wanted.before = std::move(s->cluster);
+  return with_wait(o, change, [&] { return settling_detail::wait_after_change(o, wanted); });
+}
+
+settle::verdict wait_for_daemon_exit(const talk_options& o) {
+  using namespace settling_detail;
+  verdict at_exit;
+  const auto check = [&]() -> verdict {
+    const auto s = settle::query<console::node_status>(o, console::ask_status{});
+    if (!s) return s.error().kind == result_kind::unreachable ? at_exit : s.error();
+    std::string reason = "trouped is still running on " + s->node.text;
+    if (!s->cluster) return {result_kind::pending, reason};
+    at_exit = {};
+    for (const auto& h : s->cluster->holders) {
+      if (h.node != s->node) continue;
+      reason = h.resource.text + " is still active on " + h.node.text;
+      if (h.now == console::phase::stop_failed)
+        at_exit = {result_kind::blocked,
+                   h.resource.text + " failed to stop on " + h.node.text + ". Run `troupe status` on another node."};
+    }
+    return {result_kind::pending, reason};
+  };
+  return settle::poll_until(o.settle_timeout, check, progress_printer(o));
+}
+
+settle::goal goal_of_configuration(const talk_options& o, const config::cluster& next) {
+  settle::goal wanted;
+  if (!o.settle) return wanted;
+  const auto now = settle::query<console::config_answer>(o, console::ask_config{});
+  wanted.repairs_all = !now || now->configuration == next; // a repeated command must not succeed where the first failed
+  if (wanted.repairs_all) return wanted;
+  const auto add_missing = [&](const config::cluster& from, const config::cluster& in) {
+    for (const auto& r : from.resources)
+      if (std::ranges::find(in.resources, r) == in.resources.end()) wanted.names.push_back(r.name.text);
+    for (const auto& l : from.locations)
+      if (std::ranges::find(in.locations, l) == in.locations.end()) wanted.names.push_back(l.what);
+  };
+  add_missing(next, now->configuration);
+  add_missing(now->configuration, next);
+  return wanted;
+}
+
+} // namespace troupe::cli

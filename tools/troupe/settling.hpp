@@ -1,0 +1,27 @@
+// The options --settle and --timeout of commands that change something.
+#pragma once
+
+#include "tools/client/settle/wait.hpp"
+#include "tools/troupe/daemon_link.hpp"
+
+namespace troupe::cli {
+
+// "90s", "5m", or a number of seconds.
+CLI::Option* add_duration_option(CLI::App& sub, const std::string& name, duration& value, const std::string& what);
+void add_settle_options(CLI::App& sub, talk_options& o);
+
+// Runs `change`, which prints its own result. With --settle and after a success, waits for the goal. The result of the
+// wait is added to the change's JSON object. Returns the exit status.
+int with_settle(const talk_options& o, settle::goal wanted, const work& change);
+// The same with another way to wait.
+int with_wait(const talk_options& o, const work& change, const std::function<settle::verdict()>& wait);
+
+settle::verdict wait_for_daemon_exit(const talk_options& o);
+
+// Writes to standard error, and nothing with --json.
+settle::progress_callback progress_printer(const talk_options& o);
+
+// The resources that `next` adds, changes or removes.
+settle::goal goal_of_configuration(const talk_options& o, const config::cluster& next);
+
+} // namespace troupe::cli
