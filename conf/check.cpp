@@ -10,6 +10,7 @@ checked check_text(std::string_view text, std::optional<file_kind> told, const a
   checked out;
   auto root = parse(text, out.found);
   if (!root) return out;
+  resolve_host_names(*root, resolve_host, out.found);
   out.kind = told ? told : recognise(*root);
   if (!out.kind)
     out.found.error(root->at, {},

@@ -28,7 +28,9 @@ conf_lib = static_library('conf',
     'file_kind.cpp',
     'toml/diagnostics.cpp',
     'file.cpp',
+    'host_names.cpp',
     'keys.cpp',
+    'system_hosts.cpp',
     'toml/nearest.cpp',
     'toml/nesting.cpp',
     'node_file.cpp',
@@ -82,6 +84,8 @@ conf_reference_lib = static_library('conf_reference',
     'reference/value_json.cpp',
   include_directories: root_inc, dependencies: [conf_dep, json_dep])
 conf_reference_dep = declare_dependency(link_with: conf_reference_lib, dependencies: [conf_dep, json_dep])
+
+subdir('membership')
 
 unit_tests += [['conf',
   files(

@@ -81,9 +81,10 @@ node_file read_node_tree(const value& root, diagnostics& out) {
   return n;
 }
 
-std::optional<node_file> parse_node_file(std::string_view text, diagnostics& out) {
+std::optional<node_file> parse_node_file(std::string_view text, diagnostics& out, const host_resolver& resolve) {
   auto root = parse(text, out);
   if (!root) return std::nullopt;
+  resolve_host_names(*root, resolve, out);
   auto n = read_node_tree(*root, out);
   return out.good() ? std::optional(std::move(n)) : std::nullopt;
 }

@@ -19,6 +19,7 @@
 // Paths are absolute. Whether the files exist is seen when the daemon starts: a file is checked as text here.
 #pragma once
 
+#include "conf/system_hosts.hpp"
 #include "conf/toml/diagnostics.hpp"
 #include "conf/toml/tree.hpp"
 #include "messages/config/config.hpp"
@@ -60,6 +61,7 @@ struct node_file {
 // What could be read; of use only if `out` is good().
 node_file read_node_tree(const value& root, diagnostics& out);
 // Nothing if there is an error in `out`.
-std::optional<node_file> parse_node_file(std::string_view text, diagnostics& out);
+std::optional<node_file> parse_node_file(std::string_view text, diagnostics& out,
+                                         const host_resolver& resolve = resolve_host);
 
 } // namespace troupe::conf

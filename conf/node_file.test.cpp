@@ -88,12 +88,12 @@ TEST_CASE("node.toml: what is wrong, where, and the way out") {
        "f:3:8: error: data: must be a string, not true or false; put it in quotes\n"
        "f:4:8: error: seed: must be named tables, not a list; write [seed.NAME]\n"},
       {"values out of their range",
-       "name = \"a b\"\nlisten = [\"10.0.0.1\", \"10.0.0.1:99999\"]\nidentity = \"key\"\ndata = \"\"\ncontrol = \"/" +
+       "name = \"a b\"\nlisten = [\"10.0.0.\",  \"10.0.0.1:99999\"]\nidentity = \"key\"\ndata = \"\"\ncontrol = \"/" +
            std::string(107, 'c') + "\"\n" + seed2,
        "f:1:8: error: name: a name must start with a letter or digit and contain only letters, digits, '.', '_' and "
        "'-'; rename it\n"
-       "f:2:11: error: listen[0]: invalid address; write a literal address and a port: \"10.0.0.1:5410\" or "
-       "\"[fd00::1]:5410\"\n"
+       "f:2:11: error: listen[0]: invalid address; write a host name or an IP address, and optionally a port: "
+       "\"n1\", \"10.0.0.1\" or \"[fd00::1]:5410\"\n"
        "f:2:23: error: listen[1]: invalid address; use a port from 1 to 65535\n"
        "f:3:12: error: identity: not an absolute path; start the path with '/'\n"
        "f:4:8: error: data: not an absolute path; start the path with '/'\n"

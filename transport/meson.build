@@ -26,6 +26,7 @@ transport_dep = declare_dependency(link_with: transport_lib, include_directories
   dependencies: [types_dep, sodium_dep])
 
 subdir('loop')
+subdir('enrollment')
 
 unit_tests += [['transport',
   files(

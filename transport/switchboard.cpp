@@ -162,6 +162,11 @@ bool switchboard::send(const moment& m, const node_name& to, route by, message_k
   return true;
 }
 
+void switchboard::reject(const moment& m, refusal why, const endpoint& from, effects& out) {
+  out.emplace_back(turned_away{why, from, std::nullopt});
+  count_refusals(m, out.size() - 1, out);
+}
+
 void switchboard::dialled(const node_name& whom, stream_id stream) {
   if (auto* link = link_with(whom)) link->dialled(stream);
   file_touched();

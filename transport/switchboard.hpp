@@ -40,6 +40,7 @@ public:
   // False, and nothing is done, for a node that is not in the directory. `payload` is within its route's limit.
   bool send(const moment& m, const node_name& to, route by, message_kind kind, byte_view payload, effects& out);
   void on_event(const moment& m, network_event event, effects& out);
+  void reject(const moment& m, refusal why, const endpoint& from, effects& out); // input that was handled elsewhere
   void dialled(const node_name& whom, stream_id stream);
   void tick(const moment& m, effects& out);
   [[nodiscard]] std::optional<instant> deadline() const;

@@ -73,6 +73,18 @@ void set_directory(links_actor* self, transport::directory_of_keys keys) {
   carry_out(self);
 }
 
+void on_join_request(links_actor* self, const transport::datagram_received& datagram) {
+  auto& state = self->state;
+  auto decision = state.join_gate->on_request(datagram.data, datagram.from, env::now_of(self));
+  if (auto* why = std::get_if<transport::refusal>(&decision))
+    state.board->reject(moment_of(self), *why, datagram.from, state.effects);
+  else if (auto* challenge = std::get_if<transport::send_datagram>(&decision))
+    state.effects.emplace_back(std::move(*challenge));
+  else if (state.sponsor)
+    self->send(state.sponsor, join_asked{std::get<transport::enrollment::authentic_request>(std::move(decision))});
+  carry_out(self);
+}
+
 links_status status_of(links_actor* self) {
   auto& board = *self->state.board;
   links_status out;
@@ -114,9 +126,11 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
   state.random = [env](std::span<std::byte> out) { env->entropy.fill(out); };
   std::array<std::byte, 32> cookie_key{};
   env->entropy.fill(cookie_key);
+  auto join_cookie_key = digest_of({view_of("join cookies"), cookie_key});
   transport::seed_bytes seed(s.identity_seed);
   state.board = std::make_unique<transport::switchboard>(transport::identity(s.name, seed), s.ours, session_id{},
                                                          transport::secret_bytes<32>(cookie_key));
+  state.join_gate.emplace(state.board->me().key(), transport::secret_bytes<32>(join_cookie_key));
   state.board->set_plants({.redial_blocked_address = s.plants.contains("redial-blocked-address")});
   if (!s.plants.contains("ignore-seed-addresses")) state.board->set_seeds(s.keys.nodes);
   state.paths = std::make_unique<transport::path_monitor>(*state.board, env->network);
@@ -138,6 +152,8 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
         carry_out(self);
       },
       [=](network_said& n) {
+        auto* datagram = std::get_if<transport::datagram_received>(&n.event);
+        if (datagram && transport::enrollment::is_request(datagram->data)) return on_join_request(self, *datagram);
         if (self->state.paths->consume(n.event)) return;
         self->state.board->on_event(moment_of(self), std::move(n.event), self->state.effects);
         carry_out(self);
@@ -153,6 +169,9 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
         else
           self->state.watchers.push_back(s2.to);
       },
+      [=](const join_tokens_are& t) { self->state.join_gate->set_tokens(t.keys); },
+      [=](subscribe_to_joins& j) { self->state.sponsor = std::move(j.to); },
+      [=](const join_answer& a) { self->state.env->network.send(a.to, encode(a.what, a.id, self->state.board->me())); },
       [=](watch_streams& w) { self->state.stream_watchers.push_back(std::move(w.to)); },
       [=](keys_changed& k) {
         self->state.restricted = std::move(k.restricted);

@@ -29,6 +29,8 @@ struct links_state {
   std::map<transport::message_kind, caf::actor> readers;
   std::vector<caf::actor> watchers;
   std::vector<caf::actor> stream_watchers;
+  std::optional<transport::enrollment::gate> join_gate;
+  caf::actor sponsor;
   transport::effects effects;
   env::alarm alarm;
   instant looked_at{}; // when the alarm was last put where it belongs

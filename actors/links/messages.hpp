@@ -3,6 +3,7 @@
 
 #include "actors/env/caf.hpp"
 #include "conf/timers.hpp"
+#include "transport/enrollment/gate.hpp"
 #include "transport/path_monitor.hpp"
 #include "transport/switchboard.hpp"
 
@@ -41,6 +42,18 @@ struct terms_changed {
   session_id session;
 };
 
+struct join_tokens_are {
+  std::vector<public_key> keys;
+};
+struct subscribe_to_joins { // join_asked goes to `to`
+  caf::actor to;
+};
+struct join_answer {
+  transport::enrollment::request_id id;
+  transport::endpoint to;
+  transport::enrollment::reply what;
+};
+
 struct ask_links {}; // answered with links_status
 struct probe_paths {}; // starts the next round of the path monitor; answered with links_status
 
@@ -50,6 +63,9 @@ struct delivered { // authenticated, not decoded
   transport::envelope head;
   byte_buffer payload;
   bool restricted = false; // the sender is a restricted node
+};
+struct join_asked {
+  transport::enrollment::authentic_request request;
 };
 struct link_is {
   node_name peer;
@@ -110,3 +126,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::watch_streams)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::stream_lost)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::other_lineage)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::network_said)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::join_tokens_are)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::subscribe_to_joins)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::join_answer)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::join_asked)

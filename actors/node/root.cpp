@@ -213,6 +213,7 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
       [=](const resource::rejoin_wanted& r) { rejoin(self, r.why), rearm(self); },
       [=](const detector::life_is_over& l) { on_other_life(self, l.by); },
       [=](leave) { begin_leaving(self, "trouped is shutting down"), rearm(self); },
+      [=](const cluster::removal_requested& r) { on_removal(self, r), rearm(self); },
       [=](const leave_for_good& l) {
         self->state.for_good = true;
         begin_leaving(self, l.user + " ran `troupe leave`"), rearm(self);

@@ -95,6 +95,7 @@ struct root_state {
   std::optional<cluster::member> self; // our own record, as far as the ledger has come
   std::optional<session_id> session;   // this life's; unset: not joined
   bool stands = false;                 // see consensus/tie.hpp; as told to the replica
+  std::vector<public_key> tokens;      // as told to the links
   bool join_sent = false;
   instant join_at{};
   duration join_pause = join_again;
@@ -164,6 +165,7 @@ void tell_session(root_actor* self);
 
 // root_leaving.cpp: out of the cluster, in order
 void begin_leaving(root_actor* self, std::string why);
+void on_removal(root_actor* self, const cluster::removal_requested& removal);
 void leave_without_disk(root_actor* self, const consensus::disk_failed& how);
 void on_state(root_actor* self, const cluster::state_is& s);
 void on_state(root_actor* self, const cluster::state_changed& s);

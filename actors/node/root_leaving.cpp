@@ -214,6 +214,14 @@ void begin_leaving(root_actor* self, std::string why) {
   self->send(state.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
 }
 
+void on_removal(root_actor* self, const cluster::removal_requested& removal) {
+  auto& state = self->state;
+  if (state.session != removal.session) return; // an old entry that is being replayed
+  state.for_good = true;
+  if (state.options.on_removal) state.options.on_removal();
+  begin_leaving(self, "the node is being removed");
+}
+
 // Its journal takes no more, but it still hears, and can stop what it holds: nobody need be fenced for a full disk.
 void leave_without_disk(root_actor* self, const consensus::disk_failed& how) {
   auto& state = self->state;

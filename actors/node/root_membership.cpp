@@ -183,6 +183,8 @@ void on_standing(root_actor* self, cluster::standing_of_node& told) {
     start_alerts(self);
   }
   state.self = std::move(told.self);
+  if (std::exchange(state.tokens, told.tokens) != told.tokens)
+    self->send(state.links, links::join_tokens_are{told.tokens});
   // Our log has the join of this boot, whatever life of the daemon it was of.
   auto& boot = state.env->host.boot;
   bool stands = has(told.level, feature::even_split) && state.self && state.self->boot_mark == boot &&

@@ -26,7 +26,8 @@ An integer from \-1000000 to 1000000, "infinity" or "\-infinity".
 Up to 63 letters, digits, dots, underscores and hyphens, starting with a letter or digit.
 .TP
 .B address
-A literal IP address and a port: "10.0.0.1:5410" or "[fd00::1]:5410".
+A host name or an IP address, with an optional port (default 5410): "n1", "10.0.0.1" or "[fd00::1]:5410".
+A name is resolved when the file is read, and the cluster stores the IP address.
 .TP
 .B path
 An absolute path.

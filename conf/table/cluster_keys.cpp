@@ -82,7 +82,8 @@ static format<public_key> node_key() {
 }
 
 static format<config::address> node_address() {
-  return {string_type("address", config::max_text, R"(^([0-9.]+|\[[0-9A-Fa-f:.]+\]):[0-9]+$)", {"10.0.0.1:5410"}),
+  return {string_type("address", config::max_text,
+                      R"(^(([A-Za-z0-9._-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]+)?|[0-9A-Fa-f:.]+)$)", {"10.0.0.1:5410"}),
           as_address(), [](const config::address& a) {
             return value{{}, text_of(a)};
           }};

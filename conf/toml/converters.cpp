@@ -1,4 +1,5 @@
 // The converters of reader.hpp: one a kind of value.
+#include "conf/host_names.hpp"
 #include "conf/keys.hpp"
 #include "conf/toml/reader.hpp"
 #include "conf/secrets.hpp"
@@ -80,7 +81,10 @@ converter<score> as_score() {
 }
 
 converter<config::address> as_address() {
-  return as_parsed(parse_address, "invalid address");
+  return [](const slot& s) -> std::optional<config::address> {
+    if (s.out.mentions(s.key)) return std::nullopt; // its host name could not be resolved
+    return as_parsed(+[](std::string_view text) { return parse_node_address(text); }, "invalid address")(s);
+  };
 }
 
 converter<public_key> as_public_key() {

@@ -40,8 +40,7 @@ constexpr kind_entry entries[] = {
 
     // Quorum
     {no_cluster, "no-cluster", warning, scope::quorum, general, "This node is not in a cluster", "",
-     "Create a cluster with {command}, or add this node to the configuration of an existing cluster",
-     "troupe init cluster.toml"},
+     "Create a cluster with `troupe setup` or {command}, or join one with `troupe join`", "troupe init cluster.toml"},
     {status_unavailable, "status-unavailable", warning, scope::quorum, general,
      "The daemon is too busy to report the cluster state", "",
      "Try again. If this persists, check the data disk and run {command}", "troupe actors"},

@@ -135,7 +135,7 @@ params = { foldr = "/x" }
 
 def test_check_bad(folder):
     bad = folder / "node.toml"
-    bad.write_text('name = "n1"\nlisten = ["10.0.0.1"]\ndta = 1\n')
+    bad.write_text('name = "n1"\nlisten = ["10.0.1"]\ndta = 1\n')
     status, out, err = run("check", bad)
     assert (status, err) == (1, "")
     lines = out.splitlines()

@@ -64,6 +64,7 @@ result<pid_t> spawn_child(spawn_options options) {
   if (code == 0) code = redirect(files, options.output, STDOUT_FILENO);
   if (code == 0) code = redirect(files, options.errors, STDERR_FILENO);
   if (code == 0 && options.own_group) code = ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP);
+  if (code == 0 && options.own_session) code = ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);
   pid_t child = 0;
   if (code == 0)
     code = ::posix_spawn(&child, program.c_str(), &files, &attributes, arguments.data(),

@@ -21,7 +21,8 @@ struct spawn_options {
   std::optional<std::string> input{};                    // must fit in a pipe; unset: standard input is inherited
   int output = inherit;                                  // a file descriptor, `inherit` or `discard`
   int errors = inherit;
-  bool own_group = false; // start a new process group, so that kill(-pid) reaches the child's children
+  bool own_group = false;   // start a new process group, so that kill(-pid) reaches the child's children
+  bool own_session = false; // for a daemon, which must outlive the terminal
 };
 
 struct pipe_ends {

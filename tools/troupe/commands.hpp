@@ -8,6 +8,10 @@ namespace troupe::cli {
 
 void add_check(CLI::App& troupe, work& chosen);
 void add_keygen(CLI::App& troupe, work& chosen);
+void add_setup(CLI::App& troupe, work& chosen);
+void add_join(CLI::App& troupe, work& chosen);
+void add_token(CLI::App& troupe, work& chosen);
+void add_node(CLI::App& troupe, work& chosen);
 void add_init(CLI::App& troupe, work& chosen);
 void add_status(CLI::App& troupe, work& chosen);
 void add_console(CLI::App& troupe, work& chosen);
@@ -69,11 +73,11 @@ inline std::vector<command_group> command_groups() {
   return {
       {"Monitor the cluster", {add_status, add_why, add_history, add_wait, add_console, add_rehearse, add_drill, add_alert}},
       {"Manage resources", {add_start, add_stop, add_restart, add_move, add_unmove, add_ban, add_unban, add_cleanup, add_maintenance, add_ticket}},
-      {"Manage nodes", {add_standby, add_unstandby, add_rolling, add_fence, add_evacuation, add_leave, add_shutdown, add_attribute, add_attributes}},
+      {"Manage nodes", {add_standby, add_unstandby, add_rolling, add_fence, add_evacuation, add_leave, add_node, add_shutdown, add_attribute, add_attributes}},
       {"Change the configuration",
        {add_resource, add_device, add_agent,
         add_config, add_check, add_diff, add_plan, add_apply, add_edit, add_set, add_rollback, add_secret}},
-      {"Set up, upgrade and restore", {add_keygen, add_init, add_raise_level, add_recover}},
+      {"Set up, upgrade and restore", {add_setup, add_join, add_token, add_keygen, add_init, add_raise_level, add_recover}},
       {"Migrate from Pacemaker", {add_import_cib, add_simulate}},
       {"Troubleshoot", {add_debug_start, add_report, add_trace, add_actors, add_timers}},
       {"Shell and editor support", {add_completion, add_manual, add_schema}},

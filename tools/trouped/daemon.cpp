@@ -7,15 +7,18 @@
 #include "actors/env/posix_disk_space.hpp"
 #include "actors/env/posix_pacemaker.hpp"
 #include "actors/env/posix_watchdog.hpp"
+#include "actors/node/charter_files.hpp"
 #include "actors/threads/loop_scheduler.hpp"
 #include "agents/ocf/operation.hpp"
 #include "agents/runner/claim.hpp"
 #include "agents/runner/runner.hpp"
 #include "agents/secret_processes.hpp"
+#include "conf/membership/local_files.hpp"
 #include "tools/trouped/keyring.hpp"
 #include "tools/trouped/late_addresses.hpp"
 #include "tools/trouped/name_lists.hpp"
 #include "tools/trouped/precedence.hpp"
+#include "tools/trouped/readiness.hpp"
 #include "transport/loop/loop_control.hpp"
 #include "transport/loop/loop_network.hpp"
 #include "transport/loop/watch.hpp"
@@ -73,6 +76,7 @@ public:
   void tell(ending how) {
     if (!told_.exchange(true)) promise_.set_value(how);
   }
+  [[nodiscard]] bool has_ended() const { return told_; }
   ending wait() { return promise_.get_future().get(); }
 
 private:
@@ -131,8 +135,13 @@ result<claims> claim(const std::string& scopes, const std::string& cgroup) {
   return out;
 }
 
+void write_or_warn(const std::string& path, const std::string& content, env::log_sink& log) {
+  if (auto done = conf::replace_file(path, content, 0600); !done)
+    log.write(env::log_level::warning, "trouped", done.error().text);
+}
+
 ending live(caf::actor_system& system, loop::event_loop& on, world& real, settings& what, env::log_sink& log,
-            const env::disk_space_reader& data_space, const env::pacemaker_reader& pacemaker) {
+            const env::disk_space_reader& data_space, const env::pacemaker_reader& pacemaker, const readiness& ready) {
   keyring keys(what.node.name, conf::identity(what.node.identity_seed));
   agents::secret_processes processes(real.processes, [&keys](const std::string& name) { return keys.find(name); });
   what.node.on_applied = [&keys](const node::applied_command& c) { keys.follow(c); };
@@ -141,6 +150,9 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
   auto directory = std::make_shared<watching::actor_directory>();
   what.node.directory = directory;
   end_of_node end;
+  std::atomic<bool> removed{false};
+  what.node.on_removal = [&removed] { removed = true; };
+  bool is_member = ::access((what.data + "/" + node::genesis_file).c_str(), F_OK) == 0;
   auto root = node::node_main(system, environment, what.node);
   on_end_of(root, end);
   auto talk = system.spawn(console::console, &environment, directory,
@@ -158,7 +170,9 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
     caf::anon_send(leaver, node::leave{});
   };
   loop::signal_watch term(on, SIGTERM, on_signal), interrupt(on, SIGINT, on_signal);
+  ready.report_when_serving(what.control, is_member, [&end] { return end.has_ended(); });
   auto how = end.wait();
+  if (removed) write_or_warn(conf::removal_marker(what.data), "This node was removed from its cluster.\n", log);
   caf::anon_send_exit(talk, caf::exit_reason::user_shutdown);
   caf::anon_send_exit(root, caf::exit_reason::user_shutdown);
   root = talk = nullptr;
@@ -189,6 +203,14 @@ static void tell_of_shortcomings(const settings& what, const precedence& ours, e
 
 result<ending> run(settings what, env::posix_log& log) {
   std::signal(SIGPIPE, SIG_IGN); // a caller that goes while it is written to
+  readiness ready;
+  if (auto marker = conf::removal_marker(what.data); ::access(marker.c_str(), F_OK) == 0) {
+    log.write(env::log_level::warning, "trouped",
+              "not starting: this node was removed from its cluster. Run `troupe join` to add it again. If the "
+              "cluster still lists this node, delete " + marker + " and start trouped.");
+    ready.report(); // otherwise systemd counts the exit as a failure, and restarts the daemon
+    return ending::asked;
+  }
   precedence ours;
   // The event loop shares a mutex with each of these threads, so they need its priority.
   env::disk_space_reader data_space;
@@ -201,6 +223,7 @@ result<ending> run(settings what, env::posix_log& log) {
   result<std::unique_ptr<env::posix_disk>> disk = failure("not opened");
   ours.over_others([&] { disk = env::posix_disk::open(what.data); });
   if (!disk) return tl::unexpected(disk.error());
+  if (!what.new_host_cache.empty()) write_or_warn(conf::host_cache(what.data), what.new_host_cache, log);
   loop::nobody_listens(what.control, sockets_outlive_by);
   auto scopes = std::filesystem::path(what.control).parent_path() / "scopes"; // gone at boot, as the socket is
   make_scratch_folder(log);
@@ -225,7 +248,7 @@ result<ending> run(settings what, env::posix_log& log) {
                   real.processes.confinement());
   tell_of_shortcomings(what, ours, log);
   late_addresses late(on, what.node.listen, log);
-  auto how = live(system, on, real, what, log, data_space, pacemaker);
+  auto how = live(system, on, real, what, log, data_space, pacemaker, ready);
   log.write(env::log_level::info, "trouped", how == ending::asked ? "shutdown complete" : "exiting after a fatal error");
   return how;
 }

@@ -6,7 +6,7 @@
 #include "agents/runner/enclosure.hpp"
 #include "conf/file.hpp"
 #include "conf/keys.hpp"
-#include "conf/node_file.hpp"
+#include "conf/membership/local_files.hpp"
 #include "transport/endpoint.hpp"
 
 #include <algorithm>
@@ -50,10 +50,12 @@ result<settings> read_settings(const std::string& path) {
   auto file = conf::read_file(path, conf::max_file);
   if (!file) return tl::unexpected(file.error());
   conf::diagnostics found;
-  auto read = conf::parse_node_file(file->text, found);
-  if (!read) return failure("the configuration has errors; nothing was started\n" + found.text(path));
+  auto resolved = conf::parse_with_host_cache(*file, found);
+  if (!resolved) return failure("the configuration has errors; nothing was started\n" + found.text(path));
 
+  const auto* read = &resolved->settings;
   settings out;
+  out.new_host_cache = resolved->new_cache;
   out.data = read->data;
   out.control = read->control;
   out.viewers = read->viewers;

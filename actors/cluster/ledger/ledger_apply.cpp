@@ -36,6 +36,7 @@ void tell_root(ledger_actor* self, bool configuration_changed) {
     told.configuration = std::make_shared<const config::cluster>(state.content.config().value);
   told.index = state.content.index();
   told.level = state.content.constitution().level;
+  for (const auto& [key, token] : state.content.all<token_key>()) told.tokens.push_back(token.value.key);
   self->send(state.set.root, std::move(told));
 }
 
@@ -146,11 +147,15 @@ static bool apply_one(ledger_actor* self, const byte_buffer& bytes, slot_effects
     state.secrets->touched(state.content, key);
     if (auto* m = std::get_if<member_key>(&key)) of.own_changed |= m->node == state.set.self;
     if (auto* d = std::get_if<directive_key>(&key)) of.own_changed |= d->kind == command::directive_kind::shutdown;
+    of.own_changed |= std::holds_alternative<token_key>(key);
     of.configuration_changed |= std::holds_alternative<configuration_key>(key);
   }
   of.touched.insert(of.touched.end(), done.touched.begin(), done.touched.end());
   if (std::holds_alternative<command::tick>(read->what)) state.tick_proposed = false;
   if (std::holds_alternative<command::calendars>(read->what)) state.dates.leads_at = {}; // it may have waited for that
+  if (auto* removal = std::get_if<command::node_removal>(&read->what))
+    if (removal->node == state.set.self && done.answer.refused == refusal::none)
+      self->send(state.set.root, removal_requested{removal->session});
   note_order(self, at, *read);
   if (auto client = read->from.client; client.value != 0) {
     state.to_log->applied(client, read->from.sequence);

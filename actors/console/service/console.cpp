@@ -2,6 +2,7 @@
 
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/console/checks/checker.hpp"
+#include "actors/console/enrollment/sponsor.hpp"
 #include "actors/console/service/caller.hpp"
 #include "actors/console/service/peers.hpp"
 #include "actors/console/service/troubles.hpp"
@@ -90,6 +91,7 @@ caf::behavior console(console_actor* self, env::environment* env, const watching
   self->set_down_handler([self](const caf::down_msg& down) { on_caller_end(self, down); });
   self->set_exit_handler([self](const caf::exit_msg& e) {
     for (auto& [id, one] : self->state.callers) self->send_exit(one, caf::exit_reason::user_shutdown);
+    self->send_exit(self->state.sponsor, caf::exit_reason::user_shutdown);
     self->send_exit(self->state.troubles, caf::exit_reason::user_shutdown);
     self->send_exit(self->state.checker, caf::exit_reason::user_shutdown);
     self->send_exit(self->state.peers, caf::exit_reason::user_shutdown);
@@ -105,6 +107,7 @@ caf::behavior console(console_actor* self, env::environment* env, const watching
                               resource::agent_place{state.set.resource_agents, state.set.self}, state.set.root);
   state.peers = state.set.peers = self->spawn(peers, directory, state.set.self, state.set.root, state.checker);
   state.doorkeeper = state.set.doorkeeper = self->spawn(doorkeeper, directory, state.set.lists);
+  state.sponsor = self->spawn(join_sponsor, directory, state.set.self, state.set.root);
   state.troubles = self->spawn(troubles, directory, state.set.self, state.set.root, env, state.set.data_space,
                                state.set.pacemaker);
   return {[=](socket_said& s) { std::visit([self](auto& event) { on_socket(self, event); }, s.event); },

@@ -42,6 +42,7 @@ struct console_state {
   watching::directory_ptr directory;
   console_settings set;
   std::map<transport::caller_id, caf::actor> callers;
+  caf::actor sponsor;
   caf::actor troubles;
   caf::actor peers, doorkeeper, checker;
   refusal_limit refusals;

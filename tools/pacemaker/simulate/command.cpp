@@ -2,6 +2,7 @@
 
 #include "conf/cluster/cluster_file.hpp"
 #include "conf/file.hpp"
+#include "conf/system_hosts.hpp"
 #include "conf/toml/nearest.hpp"
 #include "tools/pacemaker/cib/from_cib.hpp"
 #include "tools/pacemaker/cib/values.hpp"
@@ -58,6 +59,7 @@ result<imported> load_config(const arguments& args) {
   conf::diagnostics found;
   auto root = conf::parse(text->text, found);
   config::cluster c;
+  if (root) conf::resolve_host_names(*root, conf::resolve_host, found);
   if (root) c = conf::read_cluster_tree(*root, everything, found);
   if (!found.good()) return failure("\n" + found.text(args.config));
   std::optional<cib::contents> status;

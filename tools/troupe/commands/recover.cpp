@@ -8,7 +8,7 @@
 #include "actors/node/succession.hpp"
 #include "conf/file.hpp"
 #include "conf/keys.hpp"
-#include "conf/node_file.hpp"
+#include "conf/membership/local_files.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -53,8 +53,9 @@ result<here> read_node(const std::string& path) {
   auto text = conf::read_file(path, conf::max_file);
   if (!text) return tl::unexpected(text.error());
   conf::diagnostics found;
-  auto file = conf::parse_node_file(text->text, found);
-  if (!file) return failure(path + " has errors\n" + found.text(path));
+  auto resolved = conf::parse_with_host_cache(*text, found);
+  if (!resolved) return failure(path + " has errors\n" + found.text(path));
+  const auto* file = &resolved->settings;
   auto identity = conf::read_identity(file->identity);
   if (!identity) return tl::unexpected(identity.error());
   auto host = env::read_host(file->machine_id);

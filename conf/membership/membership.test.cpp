@@ -1,0 +1,60 @@
+#include "conf/membership/local_files.hpp"
+#include "conf/membership/node_text.hpp"
+#include "conf/membership/without_node.hpp"
+
+#include <doctest/doctest.h>
+
+#include <filesystem>
+
+namespace troupe::conf::membership_test {
+
+TEST_CASE("a node is removed with its locations, fence targets and own fence devices") {
+  node_name n1{"n1"}, n2{"n2"};
+  config::cluster c;
+  c.fencing = config::fencing_policy::devices;
+  for (const auto& name : {n1, n2}) c.nodes.emplace_back().name = name;
+  c.locations = {{"db", n2, score{1}}, {"db", n1, score{2}}, {"web", n2, score{3}}};
+  c.tickets = {{.name = "t", .what = "db", .locations_after = 2}};
+  c.devices.resize(2);
+  c.devices[0].targets = {n2};
+  c.devices[1].targets = {n1, n2};
+  c.devices[1].plugs = {{n1, "1"}, {n2, "2"}};
+
+  auto rest = without_node(c, n2).configuration;
+  CHECK(rest.nodes == std::vector{c.nodes[0]});
+  CHECK(rest.locations == std::vector{c.locations[1]});
+  CHECK(rest.tickets[0].locations_after == 1);
+  REQUIRE(rest.devices.size() == 1);
+  CHECK(rest.devices[0].targets == std::vector{n1});
+  CHECK(!rest.devices[0].plugs.contains(n2));
+  CHECK(without_node(rest, n1).configuration.fencing == config::fencing_policy::none);
+}
+
+TEST_CASE("replacing the seeds keeps the rest of node.toml") {
+  std::vector<seed> seeds{{node_name{"n2.example"}, {{"fd00::2", 7}}, {}}};
+  auto text = with_seeds("name = 'n1'\n[seed.old]\nkey = 'x'\n# mine\n[watchdog]", seeds);
+  CHECK(text.starts_with("name = 'n1'\n# mine\n[watchdog]\n\n[seed.\"n2.example\"]\naddresses = [\"[fd00::2]:7\"]\n"));
+  CHECK(with_seeds(text, seeds) == text);
+}
+
+TEST_CASE("host names in node.toml are looked up again only after the file was modified") {
+  auto data = (std::filesystem::temp_directory_path() / "troupe-XXXXXX").string();
+  REQUIRE(::mkdtemp(data.data()) != nullptr);
+  file_content file{"name = 'n1'\nlisten = ['n1']\ndata = '" + data + "'\n", {}};
+  auto start = [&](const result<std::string>& in_dns) {
+    diagnostics found;
+    auto read = parse_with_host_cache(file, found, [&](const std::string&) { return in_dns; });
+    if (read && !read->new_cache.empty()) CHECK(replace_file(host_cache(data), read->new_cache, 0600));
+    return read ? read->settings.listen[0].host : "";
+  };
+  CHECK(start(failure("down")).empty());
+  CHECK(start("10.0.0.1") == "10.0.0.1");
+  CHECK(start("10.0.0.2") == "10.0.0.1");
+  ++file.status.st_mtim.tv_sec;
+  CHECK(start(failure("down")) == "10.0.0.1");
+  ++file.status.st_mtim.tv_sec;
+  CHECK(start("10.0.0.2") == "10.0.0.2");
+  std::filesystem::remove_all(data);
+}
+
+} // namespace troupe::conf::membership_test

@@ -1,0 +1,30 @@
+#include "conf/membership/without_node.hpp"
+
+#include <algorithm>
+
+namespace troupe::conf {
+
+reduced_cluster without_node(config::cluster c, const node_name& name) {
+  std::vector<std::string> references;
+  std::erase_if(c.nodes, [&](const config::node& n) { return n.name == name; });
+
+  auto names_it = [&](const config::location& l) { return l.node == name; };
+  for (const auto& l : c.locations)
+    if (names_it(l)) references.push_back("location of " + l.what + " on " + name.text);
+  for (auto& t : c.tickets) {
+    auto first = c.locations.end() - std::min<std::ptrdiff_t>(t.locations_after, std::ssize(c.locations));
+    t.locations_after -= static_cast<std::uint32_t>(std::count_if(first, c.locations.end(), names_it));
+  }
+  std::erase_if(c.locations, names_it);
+
+  for (auto& d : c.devices) {
+    d.plugs.erase(name);
+    if (std::erase(d.targets, name) == 0) continue;
+    references.push_back((d.targets.empty() ? "" : "target " + name.text + " of ") + "fence device " + d.name.text);
+  }
+  std::erase_if(c.devices, [](const config::fence_device& d) { return d.targets.empty(); });
+  if (c.devices.empty() && c.fencing == config::fencing_policy::devices) c.fencing = config::fencing_policy::none;
+  return {std::move(c), std::move(references)};
+}
+
+} // namespace troupe::conf

@@ -1,0 +1,16 @@
+// A configuration without one node and the references to it.
+#pragma once
+
+#include "messages/config/config.hpp"
+
+namespace troupe::conf {
+
+struct reduced_cluster {
+  config::cluster configuration;
+  std::vector<std::string> references; // those that were removed, for people
+};
+
+// Conditions stay as they are: `node != n3` means the same without n3, and only its author can simplify it.
+reduced_cluster without_node(config::cluster c, const node_name& name);
+
+} // namespace troupe::conf

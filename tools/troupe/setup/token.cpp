@@ -1,0 +1,142 @@
+// troupe token create|list|revoke
+#include "conf/toml/units.hpp"
+#include "tools/client/views/show.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/setup/new_token.hpp"
+#include "tools/troupe/setup/options.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::cli {
+
+namespace setup::token_command {
+
+using json = nlohmann::ordered_json;
+
+struct options : talk_options {
+  std::string id;
+  command::token_grant grant;
+  duration lifetime = default_token_lifetime;
+};
+
+int create(const options& o, const console::node_status& status) {
+  auto token = create_token(o, status, o.grant, o.lifetime);
+  if (!token) return fail(o, token.error().text);
+  if (o.json)
+    print({{"id", token->id.text},
+           {"token", token->text},
+           {"join_command", token->join_command},
+           {"role", name_of(o.grant.role)},
+           {"expires_in_ms", o.lifetime / std::chrono::milliseconds{1}}});
+  else
+    fmt::print("{}", token->instructions);
+  return good;
+}
+
+json token_json(const console::token_line& t) {
+  return {{"id", t.id.text},
+          {"state", name_of(t.state)},
+          {"role", name_of(t.grant.role)},
+          {"node", t.grant.node.empty() ? json() : json(t.grant.node.text)},
+          {"uses", t.uses},
+          {"max_uses", t.grant.max_uses == 0 ? json() : json(t.grant.max_uses)},
+          {"expires_in_ms", t.state == command::token_state::valid ? json(t.left.count()) : json()},
+          {"created_by", t.created_by}};
+}
+
+table_row token_row(const console::token_line& t) {
+  auto minutes = std::chrono::ceil<std::chrono::minutes>(t.left).count();
+  return {t.id.text,
+          std::string(name_of(t.state)),
+          t.state == command::token_state::valid ? fmt::format("{}h {:02}m", minutes / 60, minutes % 60) : "-",
+          t.grant.role == command::node_role::full ? "any" : std::string(name_of(t.grant.role)),
+          t.grant.node.empty() ? "any" : t.grant.node.text,
+          t.grant.max_uses == 0 ? std::to_string(t.uses) : fmt::format("{} of {}", t.uses, t.grant.max_uses),
+          t.created_by};
+}
+
+int list(const options& o, const console::node_status&) {
+  return ask_for<console::token_list>(o, console::ask_tokens{}, [&](console::token_list all) {
+    std::ranges::stable_sort(all.tokens, std::greater{}, &console::token_line::left);
+    auto items = json::array();
+    std::vector<table_row> rows{{"ID", "STATE", "EXPIRES IN", "ROLE", "NODE", "USES", "CREATED BY"}};
+    for (const auto& t : all.tokens) {
+      items.push_back(token_json(t));
+      rows.push_back(token_row(t));
+    }
+    if (o.json)
+      print({{"tokens", items}});
+    else
+      fmt::print("{}",
+                 all.tokens.empty() ? "No join tokens. Run `troupe token create` to create one.\n" : table_of(rows));
+    return good;
+  });
+}
+
+// Only an ID goes into the log, never a mistyped token.
+std::optional<command::token_id> id_in(const std::string& text) {
+  if (auto token = transport::enrollment::parse_token(text)) return command::id_of_token(token->key_pair().key());
+  bool is_id = text.size() == command::id_of_token({}).text.size() &&
+               text.find_first_not_of("0123456789abcdef") == std::string::npos;
+  return is_id ? std::optional(command::token_id{text}) : std::nullopt;
+}
+
+int revoke(const options& o, const console::node_status&) {
+  auto unknown = [&] { return fail(o, "no such token. Run `troupe token list` to see the IDs."); };
+  auto id = id_in(o.id);
+  if (!id) return unknown();
+  return ask_for<console::ordered>(
+      o, console::order{command::token_revoked{*id}}, [&](const console::ordered& done) -> int {
+        auto refused = done.what.refused;
+        if (refused == refusal::no_directive) return unknown();
+        if (refused != refusal::none && refused != refusal::nothing_changes)
+          return fail(o, "refused: " + std::string(plain_text(refused)));
+        if (o.json)
+          print({{"id", id->text}, {"changed", refused == refusal::none}});
+        else
+          fmt::print("Token {} is revoked. Nodes that joined with it stay in the cluster.\n", id->text);
+        return good;
+      });
+}
+
+int run(const options& o, int (*action)(const options&, const console::node_status&)) {
+  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& status) {
+    auto supported = check_enrollment_level(status);
+    return supported ? action(o, status) : fail(o, supported.error().text);
+  });
+}
+
+} // namespace setup::token_command
+
+void add_token(CLI::App& troupe, work& chosen) {
+  namespace token = setup::token_command;
+  auto& sub = declare(troupe, "token", "Create, list or revoke the tokens for `troupe join`",
+                      "  troupe token create\n"
+                      "  troupe token create --witness --node w1 --ttl 10m\n"
+                      "  troupe token list\n"
+                      "  troupe token revoke 3f9a1c07be\n\n"
+                      "A token is shown only once. Without --witness or --light, its holder can add a\n"
+                      "fully trusted node, which amounts to root access on all nodes.");
+  auto o = std::make_shared<token::options>();
+  auto action = std::make_shared<std::string>();
+  sub.add_option("ACTION", *action, "create, list or revoke")
+      ->required()
+      ->check(CLI::IsMember({"create", "list", "revoke"}));
+  sub.add_option("ID", o->id, "The token to revoke, or its ID");
+  setup::add_time_option(sub, "--ttl", o->lifetime, "How long the token is valid, at most 168h");
+  setup::add_role_flags(sub, o->grant.role, "Allow only");
+  setup::add_name_option(sub, "--node", o->grant.node.text, "Allow only this node name");
+  sub.add_option("--uses", o->grant.max_uses, "Allow only this many joins")
+      ->check(CLI::Range(std::size_t{1}, config::max_nodes));
+  add_talk_options(sub, *o);
+  sub.callback([o, action, &sub, &chosen] {
+    if ((*action == "revoke") == o->id.empty())
+      throw CLI::ValidationError("`token " + *action + (o->id.empty() ? "` needs an ID" : "` takes no ID"));
+    for (const char* flag : {"--ttl", "--witness", "--light", "--node", "--uses"})
+      if (*action != "create" && sub.count(flag) > 0) throw CLI::ValidationError(flag, "only for `token create`");
+    auto* function = *action == "create" ? token::create : *action == "list" ? token::list : token::revoke;
+    chosen = [o, function] { return token::run(*o, function); };
+  });
+}
+
+} // namespace troupe::cli
