@@ -54,6 +54,8 @@ void add_fence(CLI::App& troupe, work& chosen);
 void add_leave(CLI::App& troupe, work& chosen);
 void add_shutdown(CLI::App& troupe, work& chosen);
 void add_recover(CLI::App& troupe, work& chosen);
+void add_backup(CLI::App& troupe, work& chosen);
+void add_restore(CLI::App& troupe, work& chosen);
 void add_report(CLI::App& troupe, work& chosen);
 void add_schema(CLI::App& troupe, work& chosen);
 void add_secret(CLI::App& troupe, work& chosen);
@@ -77,7 +79,7 @@ inline std::vector<command_group> command_groups() {
       {"Change the configuration",
        {add_resource, add_device, add_agent,
         add_config, add_check, add_diff, add_plan, add_apply, add_edit, add_set, add_rollback, add_secret}},
-      {"Set up, upgrade and restore", {add_setup, add_join, add_token, add_keygen, add_init, add_raise_level, add_recover}},
+      {"Set up, upgrade and restore", {add_setup, add_join, add_token, add_keygen, add_init, add_raise_level, add_backup, add_restore, add_recover}},
       {"Migrate from Pacemaker", {add_import_cib, add_simulate}},
       {"Troubleshoot", {add_debug_start, add_report, add_trace, add_actors, add_timers}},
       {"Shell and editor support", {add_completion, add_manual, add_schema}},

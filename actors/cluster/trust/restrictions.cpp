@@ -37,7 +37,8 @@ struct allow_list {
   bool operator()(const command::storage_report& c) const { return is_daemon_of(c.node); }
   bool operator()(const command::fork_report& c) const { return is_daemon_of(c.node); }
   bool operator()(const command::directive& c) const { // a graceful shutdown drains the node
-    return c.kind == command::directive_kind::standby && is_daemon_of(node_name{c.subject});
+    return c.kind == command::directive_kind::standby && is_daemon_of(node_name{c.subject}) && c.node.empty() &&
+           !c.rolling;
   }
   bool operator()(const command::attributes& c) const {
     return std::ranges::all_of(c.items, [this](const auto& item) { return may_set(configuration, by.node, item); });

@@ -15,15 +15,20 @@ bool is_lasting(const cluster::directive_key& key, const cluster::directive& d) 
   using kind = command::directive_kind;
   if (key.kind == kind::standby) return d.owner != key.subject;
   if (key.kind == kind::target_role) return !cluster::is_shutdown_lock(key, d);
-  return key.kind == kind::maintenance || key.kind == kind::move;
+  return key.kind == kind::maintenance || key.kind == kind::move || key.kind == kind::ban;
 }
 
 void add_directives(backup_data& out, const cluster::state& s) {
   const command::provenance restorer{.level = s.constitution().level, .by = {{}, "restore"}};
   for (const auto& [key, found] : s.all<cluster::directive_key>()) {
     const auto& d = found.value;
-    command::directive saved{
-        .kind = key.kind, .subject = key.subject, .role = d.role, .to = d.to, .note = d.note, .ticket = d.ticket};
+    command::directive saved{.kind = key.kind,
+                             .subject = key.subject,
+                             .role = d.role,
+                             .to = d.to,
+                             .note = d.note,
+                             .ticket = d.ticket,
+                             .node = key.node};
     if (d.expires) saved.expires = cluster::date_of(s, *d.expires);
     // A directive can outlive the resource or node that it names.
     if (is_lasting(key, d) && cluster::check(s, {restorer, saved}) == refusal::none)

@@ -1,0 +1,88 @@
+#include "conf/cluster/cluster_file.hpp"
+#include "conf/keys.hpp"
+#include "tools/troupe/backup/merge.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::backup::test {
+
+using kind = command::directive_kind;
+const stamp now{std::chrono::hours{1000}};
+
+command::attribute_item attribute(const char* name, const char* value) {
+  return {node_name{"n1"}, command::lifetime::forever, name, value};
+}
+
+contents sample() {
+  public_key key;
+  key.bytes[0] = std::byte{1};
+  conf::diagnostics found;
+  auto c = conf::parse_cluster_file("[cluster]\nname = 'c'\n[node.n1]\naddresses = ['10.0.0.1:5410']\nkey = '" +
+                                        conf::text_of(key) + "'\n[resource.db]\nagent = 'ocf:heartbeat:Dummy'\n",
+                                    found);
+  REQUIRE_MESSAGE(c, found.text("sample"));
+  contents out{now, *c};
+  out.of_operators.directives = {
+      {.kind = kind::target_role, .subject = "db", .role = config::role::started},
+      {.kind = kind::ban, .subject = "db", .note = "\x1b", .expires = now, .node = node_name{"n1"}}};
+  out.of_operators.attributes = {attribute("rack", "1")};
+  out.of_agents = {attribute("master-db", "100"), attribute("data-status", "LATEST")};
+  out.granted_tickets = {"site"};
+  out.secrets = {{"db", {"sealed"}}};
+  return out;
+}
+
+TEST_CASE("backup: the file holds everything, and any truncation or changed byte is detected") {
+  const auto text = file_text(sample());
+  CHECK(parse_file(text).value() == sample());
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    auto changed = text;
+    changed[at] ^= 1;
+    REQUIRE_FALSE(parse_file(changed));
+    REQUIRE_FALSE(parse_file(text.substr(0, at)));
+  }
+}
+
+TEST_CASE("restore: a newer stop stays unless the restore is exact; expired directives and tickets do not return") {
+  const auto saved = sample();
+  console::backup_data live{.configuration = saved.configuration};
+  live.of_operators.directives = {{.kind = kind::target_role, .subject = "db"},
+                                  {.kind = kind::standby, .subject = "n1"}};
+  const auto careful = merge(saved, live, {}, now).value();
+  CHECK(careful.kept == live.of_operators.directives);
+  CHECK(careful.set.empty());
+  CHECK(careful.expired.size() == 1);
+  CHECK(careful.tickets == saved.granted_tickets);
+  const auto exact = merge(saved, live, {.exact = true}, now).value();
+  CHECK(exact.set.at(0).role == config::role::started);
+  CHECK(exact.lifted.at(0).kind == kind::standby);
+}
+
+TEST_CASE("restore: the replication state of a running resource is not rolled back") {
+  const auto saved = sample();
+  const console::backup_data live{.configuration = saved.configuration,
+                                  .of_agents = {attribute("data-status", "DISCONNECT")}};
+  CHECK(merge(saved, live, {.exact = true}, now)->attributes == saved.of_operators.attributes);
+  CHECK(merge(saved, {.configuration = empty_cluster(saved.configuration)}, {}, now)->attributes.size() == 3);
+}
+
+TEST_CASE("restore: it neither lifts a restriction nor trusts a removed node again") {
+  auto saved = sample();
+  console::backup_data live{.configuration = saved.configuration};
+  config::node other{.name = node_name{"x"},
+                     .key = {},
+                     .addresses = {{"10.0.0.2", 5410}},
+                     .voter = {},
+                     .attributes = {},
+                     .light = true};
+  other.key.bytes[0] = std::byte{2};
+  saved.configuration.nodes.push_back(other);
+  CHECK_FALSE(merge(saved, live, {}, now));
+  CHECK(merge(saved, live, {.add_nodes = true}, now));
+  other.restricted = true;
+  other.key.bytes[0] = std::byte{3};
+  live.configuration.nodes.push_back(other);
+  CHECK(merge(saved, live, {}, now).value().configuration.nodes.back() == other);
+}
+
+} // namespace troupe::backup::test

@@ -1,0 +1,118 @@
+// troupe backup FILE
+#include "actors/env/posix_basics.hpp"
+#include "conf/file.hpp"
+#include "conf/sealed.hpp"
+#include "tools/troupe/backup/live_state.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/terminal.hpp"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+
+namespace troupe::backup::saving {
+
+struct options : cli::talk_options {
+  std::string file, passphrase_file;
+  bool force = false;
+};
+
+// Empty: the backup has no passphrase.
+result<std::string> new_passphrase(const options& o, const contents& saved) {
+  const bool asks = o.passphrase_file.empty();
+  if (asks && (saved.secrets.empty() || !cli::on_terminal())) return std::string{};
+  auto passphrase = read_passphrase(o.passphrase_file, "Passphrase for the secrets (empty: use only the node keys): ");
+  if (!passphrase || (asks && passphrase->empty())) return passphrase;
+  if (passphrase->size() < min_passphrase)
+    return failure(fmt::format("the passphrase is too short. Use at least {} characters", min_passphrase));
+  if (asks && cli::hidden_line("Repeat the passphrase: ") != *passphrase) return failure("the passphrases differ");
+  return passphrase;
+}
+
+result<void> add_passphrase(const options& o, const node_name& here, contents& saved) {
+  const auto passphrase = new_passphrase(o, saved);
+  if (!passphrase) return tl::unexpected(passphrase.error());
+  if (passphrase->empty()) return {};
+  const auto values = open_with_daemon(o, key_of(saved.configuration, here), saved.secrets);
+  if (const auto names = unopened(saved.secrets, values); !names.empty())
+    return failure(
+        fmt::format("{} cannot read these secrets: {}. Run the backup on an unrestricted node that is not a witness",
+                    here.text, names));
+  saved.salt = new_salt();
+  const auto key = key_from_passphrase(*passphrase, saved.salt);
+  if (!key) return tl::unexpected(key.error());
+  for (const auto& [name, value] : values) saved.secrets[name].push_back(conf::seal(key->public_key(), name, value));
+  return {};
+}
+
+// An existing backup is replaced only by a complete one.
+result<void> write_file(const options& o, const std::string& text) {
+  namespace fs = std::filesystem;
+  if (const auto read_back = parse_file(text); !read_back) return tl::unexpected(read_back.error());
+  std::error_code problem;
+  const auto present = fs::symlink_status(o.file, problem);
+  const bool replaces = fs::exists(present);
+  if (replaces && !fs::is_regular_file(present)) return failure(o.file + " is not a regular file. Choose another name");
+  if (replaces && !o.force) return failure(o.file + " already exists. Choose another name, or use --force");
+  const auto written = conf::make_private_file(replaces ? o.file + "." + new_salt().substr(0, 8) : o.file, text);
+  if (!written) return tl::unexpected(written.error());
+  if (!replaces) return {};
+  fs::rename(*written, o.file, problem);
+  if (!problem) return {};
+  const auto why = problem.message();
+  fs::remove(*written, problem);
+  return failure(o.file + " cannot be replaced: " + why);
+}
+
+void report(const options& o, const contents& saved, bool current) {
+  const auto& c = saved.configuration;
+  const auto directives = saved.of_operators.directives.size();
+  const auto attributes = saved.of_operators.attributes.size() + saved.of_agents.size();
+  if (o.json)
+    cli::print({{"file", o.file},
+                {"cluster", c.name},
+                {"resources", c.resources.size()},
+                {"directives", directives},
+                {"attributes", attributes},
+                {"secrets", saved.secrets.size()},
+                {"passphrase", !saved.salt.empty()},
+                {"quorum", current}});
+  else
+    fmt::print("Saved cluster {} to {}. Resources: {}, directives: {}, attributes: {}, secrets: {}.\n", c.name, o.file,
+               c.resources.size(), directives, attributes, saved.secrets.size());
+  if (!current) fmt::print(stderr, "troupe: warning: this node has no quorum, so the backup may be out of date.\n");
+  if (saved.salt.empty() && !saved.secrets.empty())
+    fmt::print(stderr, "troupe: warning: only the current node keys can decrypt the secrets. To restore them on new "
+                       "machines, use --passphrase-file.\n");
+}
+
+int run(const options& o) {
+  return cli::ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& status) {
+    return with_live_state(o, status, [&](const console::backup_data& live) -> int {
+      contents saved{env::posix_calendar{}.now(), live.configuration,   live.of_operators, live.of_agents,
+                     live.granted_tickets,        by_name(live.secrets)};
+      auto done = add_passphrase(o, status.node, saved);
+      if (done) done = write_file(o, file_text(saved));
+      if (!done) return cli::fail(o, "no backup was written: " + done.error().text);
+      report(o, saved, status.session && !status.unled);
+      return cli::good;
+    });
+  });
+}
+
+} // namespace troupe::backup::saving
+
+void troupe::cli::add_backup(CLI::App& troupe, work& chosen) {
+  auto& sub = declare(troupe, "backup", "Save the configuration, secrets, attributes and directives",
+                      "  troupe backup cluster.backup\n"
+                      "  troupe backup cluster.backup --force --passphrase-file /root/passphrase\n\n"
+                      "Directives are the effects of stop, start, standby, maintenance, move and ban.\n"
+                      "Secrets stay encrypted. With a passphrase they can also be restored on new\n"
+                      "machines. The file has mode 0600. It contains no node keys and no service data.");
+  auto o = std::make_shared<backup::saving::options>();
+  sub.add_option("FILE", o->file, "The file to create")->required();
+  sub.add_option("--passphrase-file", o->passphrase_file, "Read the passphrase from this file")->type_name("FILE");
+  sub.add_flag("--force", o->force, "Replace an existing file");
+  add_talk_options(sub, *o);
+  sub.callback([o, &chosen] { chosen = [o] { return backup::saving::run(*o); }; });
+}

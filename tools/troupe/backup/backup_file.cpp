@@ -1,0 +1,145 @@
+#include "tools/troupe/backup/backup_file.hpp"
+
+#include "conf/cluster/cluster_file.hpp"
+#include "conf/cluster/cluster_writer.hpp"
+#include "messages/types/digest.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <stdexcept>
+
+namespace troupe::backup {
+
+namespace file_detail {
+
+using json = nlohmann::ordered_json;
+using kind = command::directive_kind;
+
+constexpr std::string_view magic = "troupe-backup ";
+constexpr std::string_view version = "1 ";
+
+const std::map<kind, std::string> kinds{{kind::standby, "standby"},
+                                        {kind::maintenance, "maintenance"},
+                                        {kind::target_role, "target_role"},
+                                        {kind::move, "move"},
+                                        {kind::ban, "ban"}};
+const std::map<config::role, std::string> roles{
+    {config::role::stopped, "stopped"}, {config::role::started, "started"}, {config::role::promoted, "promoted"}};
+
+template <class Enum>
+Enum value_named(const std::map<Enum, std::string>& names, const json& name) {
+  for (const auto& [value, known] : names)
+    if (name == known) return value;
+  throw std::invalid_argument("unknown value " + name.dump());
+}
+
+std::string header_for(std::string_view body) {
+  return std::string(magic).append(version).append(to_hex(digest_of({view_of(body)})));
+}
+
+stamp date_from(const json& milliseconds) {
+  return stamp{stamp::duration{milliseconds.get<std::int64_t>()}};
+}
+
+command::directive directive_from(const json& in) {
+  command::directive out{.kind = value_named(kinds, in.at("kind")), .role = value_named(roles, in.at("role"))};
+  in.at("subject").get_to(out.subject);
+  in.at("to").get_to(out.to.text);
+  in.at("node").get_to(out.node.text);
+  in.at("note").get_to(out.note);
+  in.at("ticket").get_to(out.ticket);
+  if (!in.at("expires_ms").is_null()) out.expires = date_from(in.at("expires_ms"));
+  return out;
+}
+
+std::vector<command::attribute_item> attributes_from(const json& list) {
+  std::vector<command::attribute_item> out;
+  for (const auto& in : list)
+    out.push_back({node_name{in.at("node").get<std::string>()}, command::lifetime::forever,
+                   in.at("name").get<std::string>(), in.at("value").get<std::string>()});
+  return out;
+}
+
+result<config::cluster> configuration_from(const std::string& text) {
+  conf::diagnostics found;
+  if (auto read = conf::parse_cluster_file(text, found)) return std::move(*read);
+  std::string errors;
+  for (const auto& each : found.sorted())
+    if (each.found.level == conf::severity::error)
+      errors += (errors.empty() ? "" : "; ") + each.found.key.text() + ": " + each.found.what;
+  return failure("the configuration cannot be used: " + errors);
+}
+
+result<contents> contents_from(const json& in) {
+  auto configuration = configuration_from(in.at("configuration").get<std::string>());
+  if (!configuration) return tl::unexpected(configuration.error());
+  contents out{date_from(in.at("created_ms")), std::move(*configuration)};
+  for (const auto& each : in.at("directives")) out.of_operators.directives.push_back(directive_from(each));
+  out.of_operators.attributes = attributes_from(in.at("attributes"));
+  out.of_agents = attributes_from(in.at("agent_attributes"));
+  in.at("granted_tickets").get_to(out.granted_tickets);
+  in.at("secrets").get_to(out.secrets);
+  in.at("salt").get_to(out.salt);
+  return out;
+}
+
+} // namespace file_detail
+
+nlohmann::ordered_json json_of(const std::vector<command::directive>& directives) {
+  using namespace file_detail;
+  auto out = json::array();
+  for (const auto& d : directives)
+    out.push_back({{"kind", kinds.at(d.kind)},
+                   {"subject", d.subject},
+                   {"role", roles.at(d.role)},
+                   {"to", d.to.text},
+                   {"node", d.node.text},
+                   {"note", d.note},
+                   {"ticket", d.ticket},
+                   {"expires_ms", d.expires ? json(d.expires->time_since_epoch().count()) : json()}});
+  return out;
+}
+
+nlohmann::ordered_json json_of(const std::vector<command::attribute_item>& attributes) {
+  using file_detail::json;
+  auto out = json::array();
+  for (const auto& a : attributes)
+    out.push_back({{"node", a.node.text}, {"name", a.name}, {"value", a.value ? json(*a.value) : json()}});
+  return out;
+}
+
+std::string file_text(const contents& saved) {
+  const file_detail::json document{{"created_ms", saved.created.time_since_epoch().count()},
+                                   {"configuration", conf::toml_text(conf::sections_of(saved.configuration))},
+                                   {"directives", json_of(saved.of_operators.directives)},
+                                   {"attributes", json_of(saved.of_operators.attributes)},
+                                   {"agent_attributes", json_of(saved.of_agents)},
+                                   {"granted_tickets", saved.granted_tickets},
+                                   {"secrets", saved.secrets},
+                                   {"salt", saved.salt}};
+  const auto body = document.dump(1, ' ', /*ensure_ascii=*/true) + "\n";
+  return file_detail::header_for(body) + "\n" + body;
+}
+
+result<contents> parse_file(std::string_view text) {
+  using namespace file_detail;
+  if (!text.starts_with(magic))
+    return failure("not a Troupe backup. Use a file from `troupe backup`, or `troupe apply` for a cluster.toml");
+  const auto end = text.find('\n');
+  if (end != std::string_view::npos && !text.substr(magic.size()).starts_with(version))
+    return failure("this backup has a newer format. Upgrade Troupe to read it");
+  if (end == std::string_view::npos || text.substr(0, end) != header_for(text.substr(end + 1)))
+    return failure("the checksum does not match: the file is truncated or was changed. Use another copy");
+  try {
+    return contents_from(json::parse(text.substr(end + 1)));
+  } catch (const std::exception& e) {
+    return failure(std::string("the backup is malformed: ") + e.what());
+  }
+}
+
+result<config::cluster> validated(const config::cluster& c) {
+  return file_detail::configuration_from(conf::toml_text(conf::sections_of(c)));
+}
+
+} // namespace troupe::backup

@@ -1,0 +1,36 @@
+// The file of `troupe backup`: the line "troupe-backup VERSION CHECKSUM", then one JSON document.
+// The checksum detects damage. It does not authenticate the file.
+#pragma once
+
+#include "messages/command/command.hpp"
+#include "messages/types/result.hpp"
+
+#include <nlohmann/json_fwd.hpp>
+
+namespace troupe::backup {
+
+inline constexpr std::size_t max_file = std::size_t{64} << 20;
+
+using sealed_secrets = std::map<std::string, std::vector<std::string>>; // by name; one copy for each key
+
+struct contents {
+  stamp created{};
+  config::cluster configuration{};
+  command::restored_state of_operators{};
+  std::vector<command::attribute_item> of_agents{};
+  std::vector<std::string> granted_tickets{};
+  sealed_secrets secrets{};
+  std::string salt{}; // of the passphrase; empty: only node keys open the secrets
+  bool operator==(const contents&) const = default;
+};
+
+std::string file_text(const contents& saved);
+result<contents> parse_file(std::string_view text);
+
+// Writes the configuration as cluster.toml and reads it again, with all checks.
+result<config::cluster> validated(const config::cluster& c);
+
+nlohmann::ordered_json json_of(const std::vector<command::directive>& directives);
+nlohmann::ordered_json json_of(const std::vector<command::attribute_item>& attributes);
+
+} // namespace troupe::backup

@@ -1,0 +1,123 @@
+#include "tools/troupe/backup/merge.hpp"
+
+#include "messages/config/node_kinds.hpp"
+#include "messages/promotion.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace troupe::backup {
+
+namespace merge_detail {
+
+// A restore never removes a node, brings back an old key, or lifts a restriction.
+result<config::cluster> with_live_nodes(config::cluster next, const config::cluster& live, bool add_nodes) {
+  next.name = live.name;
+  std::vector<std::string> missing;
+  for (auto& n : next.nodes) {
+    if (const auto* present = config::find_node(live, n.name)) {
+      n.key = present->key;
+      n.addresses = present->addresses;
+      n.restricted = n.restricted || present->restricted;
+    } else {
+      missing.push_back(n.name.text);
+    }
+  }
+  if (!missing.empty() && !add_nodes)
+    return failure(fmt::format("the backup has nodes that are not in this cluster: {}. Run `troupe join` on them "
+                               "first, or use --add-nodes to trust their keys from the backup",
+                               fmt::join(missing, ", ")));
+  for (const auto& n : live.nodes)
+    if (config::find_node(next, n.name) == nullptr) next.nodes.push_back(n);
+  return validated(next);
+}
+
+const command::directive* counterpart(const std::vector<command::directive>& all, const command::directive& d) {
+  const auto found = std::ranges::find_if(all, [&](const auto& other) {
+    return other.kind == d.kind && other.subject == d.subject && other.node == d.node;
+  });
+  return found == all.end() ? nullptr : &*found;
+}
+
+bool prevents_starts(const command::directive& d) {
+  return d.kind == command::directive_kind::target_role ? d.role == config::role::stopped
+                                                        : d.kind != command::directive_kind::move;
+}
+
+void merge_directives(changes& out, const std::vector<command::directive>& saved,
+                      const std::vector<command::directive>& live, bool exact, stamp now) {
+  const auto stays = [&](const command::directive& d) { return prevents_starts(d) && (!exact || !d.ticket.empty()); };
+  std::vector<command::directive> wanted;
+  for (const auto& d : saved) (d.expires && *d.expires <= now ? out.expired : wanted).push_back(d);
+  for (const auto& d : wanted) {
+    const auto* present = counterpart(live, d);
+    if (present != nullptr && *present == d) continue;
+    const bool outlasts = present != nullptr && present->expires && !d.expires && prevents_starts(d);
+    if (present != nullptr && stays(*present) && !outlasts)
+      out.kept.push_back(*present);
+    else
+      out.set.push_back(d);
+  }
+  for (const auto& d : live)
+    if (counterpart(wanted, d) == nullptr) (stays(d) ? out.kept : out.lifted).push_back(d);
+  for (auto& d : out.lifted) d.lifted = true;
+}
+
+using attribute_values = std::map<std::pair<node_name, std::string>, std::optional<std::string>>;
+
+attribute_values values_of(const std::vector<command::attribute_item>& items) {
+  attribute_values out;
+  for (const auto& a : items) out[{a.node, a.name}] = a.value;
+  return out;
+}
+
+// Agents record which replica has current data. An old value could promote a stale replica, so live values win.
+void merge_attributes(changes& out, const contents& saved, const console::backup_data& live, bool exact) {
+  const auto of_agents = values_of(live.of_agents);
+  auto present = values_of(live.of_operators.attributes);
+  present.insert(of_agents.begin(), of_agents.end());
+  const auto is_live_score = [&](const std::string& name) {
+    return std::ranges::any_of(live.configuration.resources,
+                               [&](const auto& r) { return r.name.text == promoted_resource(name); });
+  };
+  const auto restore = [&](const command::attribute_item& a, bool by_agent) {
+    const auto now = present.extract({a.node, a.name});
+    if (!now.empty() && now.mapped() == a.value) return;
+    const bool outdated = of_agents.contains({a.node, a.name}) || (by_agent && !now.empty()) || is_live_score(a.name);
+    (outdated ? out.outdated_attributes : out.attributes).push_back(a);
+  };
+  for (const auto& a : saved.of_operators.attributes) restore(a, false);
+  for (const auto& a : saved.of_agents) restore(a, true);
+  for (const auto& [key, value] : present)
+    if (exact && !of_agents.contains(key))
+      out.attributes.push_back({key.first, command::lifetime::forever, key.second, {}});
+}
+
+} // namespace merge_detail
+
+result<changes> merge(const contents& saved, const console::backup_data& live, const merge_options& o, stamp now) {
+  using namespace merge_detail;
+  if (saved.configuration.name != live.configuration.name && !o.other_cluster)
+    return failure(
+        fmt::format("the backup is of cluster {}, but this is cluster {}. Use --other-cluster if that is intended",
+                    saved.configuration.name, live.configuration.name));
+  auto next = with_live_nodes(saved.configuration, live.configuration, o.add_nodes);
+  if (!next) return tl::unexpected(next.error());
+  changes out{std::move(*next)};
+  merge_directives(out, saved.of_operators.directives, live.of_operators.directives, o.exact, now);
+  merge_attributes(out, saved, live, o.exact);
+  for (const auto& ticket : saved.granted_tickets)
+    if (std::ranges::count(live.granted_tickets, ticket) == 0) out.tickets.push_back(ticket);
+  return out;
+}
+
+config::cluster empty_cluster(const config::cluster& saved) {
+  config::cluster out;
+  out.name = saved.name;
+  out.nodes = saved.nodes;
+  for (auto& n : out.nodes) n.runs_in = {};
+  return out;
+}
+
+} // namespace troupe::backup

@@ -1,0 +1,179 @@
+// troupe restore FILE. The whole change is one log entry, so an interruption leaves either all of it or none.
+#include "actors/env/posix_basics.hpp"
+#include "conf/file.hpp"
+#include "conf/sealed.hpp"
+#include "messages/config/secret_reference.hpp"
+#include "messages/config/trust.hpp"
+#include "messages/types/printable.hpp"
+#include "tools/client/views/forecast/plan_text.hpp"
+#include "tools/client/views/show.hpp"
+#include "tools/troupe/backup/changes_text.hpp"
+#include "tools/troupe/backup/live_state.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/settling.hpp"
+#include "tools/troupe/terminal.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::backup::restoring {
+
+struct options : cli::talk_options {
+  std::string file, passphrase_file, identity;
+  merge_options merging;
+  bool yes = false, dry_run = false, no_secrets = false;
+};
+
+int refuse(const options& o, const std::string& why) {
+  return cli::fail(o, "nothing was restored: " + printable(why));
+}
+
+bool confirmed(const options& o, const std::string& question) {
+  std::fflush(stdout);
+  return o.yes || !cli::on_terminal() || cli::typed(question, "yes");
+}
+
+result<secret_values> open_by_passphrase(const options& o, const contents& saved) {
+  const auto passphrase = read_passphrase(o.passphrase_file, "Passphrase of the backup: ");
+  if (!passphrase) return tl::unexpected(passphrase.error());
+  const auto key = key_from_passphrase(*passphrase, saved.salt);
+  if (!key) return tl::unexpected(key.error());
+  auto values = open_with(*key, saved.secrets);
+  if (values.empty()) return failure("the passphrase is wrong");
+  return values;
+}
+
+result<secret_values> open_secrets(const options& o, const contents& saved, const public_key& here) {
+  if (o.no_secrets || saved.secrets.empty()) return secret_values{};
+  auto values = open_with_daemon(o, here, saved.secrets);
+  if (!o.identity.empty()) {
+    const auto key = conf::read_identity(o.identity);
+    if (!key) return tl::unexpected(key.error());
+    values.merge(open_with(*key, saved.secrets));
+  }
+  const auto names = unopened(saved.secrets, values);
+  if (!saved.salt.empty() && (!o.passphrase_file.empty() || (!names.empty() && cli::on_terminal())))
+    return open_by_passphrase(o, saved);
+  if (names.empty()) return values;
+  return failure(fmt::format("this node cannot decrypt these secrets: {}. Use {}--identity with the key file of an "
+                             "original node. Or set them with `troupe secret set`, and use --no-secrets",
+                             names, saved.salt.empty() ? "" : "--passphrase-file, or "));
+}
+
+command::config_set command_for(const changes& c, const secret_values& secrets) {
+  command::config_set out{.configuration = c.configuration, .restored = {c.lifted, c.attributes}};
+  out.restored.directives.insert(out.restored.directives.end(), c.set.begin(), c.set.end());
+  for (const auto& n : c.configuration.nodes) {
+    const config::entitlement entitled(c.configuration, n);
+    for (const auto& [name, value] : secrets) {
+      command::attribute_item copy{n.name, command::lifetime::forever, std::string(config::secret_attribute) + name};
+      if (entitled.includes(name) && conf::can_seal_for(n.key)) copy.value = conf::seal(n.key, name, value);
+      out.restored.attributes.push_back(std::move(copy));
+    }
+  }
+  return out;
+}
+
+int finish(const options& o, nlohmann::ordered_json report, bool applied, const std::string& text) {
+  report["applied"] = applied;
+  if (o.json)
+    cli::print(report);
+  else
+    fmt::print("{}\n", text);
+  return cli::good;
+}
+
+int submit(const options& o, const command::config_set& order, const nlohmann::ordered_json& report) {
+  return cli::ask_for<console::ordered>(o, console::order{order}, [&](const console::ordered& done) {
+    if (done.what.refused == refusal::nothing_changes) return finish(o, report, false, "Nothing to restore.");
+    if (done.what.refused != refusal::none) return refuse(o, std::string(plain_text(done.what.refused)));
+    return finish(o, report, true, fmt::format("Backup restored as version {}.", done.what.index.value));
+  });
+}
+
+int restore_into(const options& o, const contents& saved, const console::backup_data& live, const node_name& here) {
+  const auto merged = merge(saved, live, o.merging, env::posix_calendar{}.now());
+  if (!merged) return refuse(o, merged.error().text);
+  const auto own_key = key_of(live.configuration, here);
+  auto secrets = open_secrets(o, saved, own_key);
+  if (!secrets) return refuse(o, secrets.error().text);
+  for (const auto& [name, value] : open_with_daemon(o, own_key, by_name(live.secrets)))
+    if (secrets->contains(name) && secrets->at(name) == value) secrets->erase(name);
+  std::vector<std::string> names;
+  for (const auto& [name, value] : *secrets) names.push_back(name);
+
+  auto order = command_for(*merged, *secrets);
+  order.replaces = live.version;
+  order.note = "restore of the backup from " + cli::text_of(saved.created);
+  const console::ask_plan question{.configuration = order.configuration, .restored = order.restored};
+  return cli::ask_for<console::plan_answer>(o, question, [&](const console::plan_answer& plan) {
+    if (!plan.refused.empty()) return refuse(o, plan.refused);
+    auto report = changes_json(*merged, names);
+    report["plan"] = cli::plan_json(plan);
+    if (!o.json) fmt::print("{}{}\n", changes_text(*merged, names), cli::plan_text(plan));
+    if (o.dry_run) return finish(o, report, false, "Dry run: nothing was changed.");
+    if (!confirmed(o, "Type yes to restore the backup: ")) return refuse(o, "not confirmed");
+    return cli::with_settle(o, {}, [&] { return submit(o, order, report); });
+  });
+}
+
+int restore(const options& o, const contents& saved, const console::node_status& status) {
+  return with_live_state(o, status,
+                         [&](const console::backup_data& live) { return restore_into(o, saved, live, status.node); });
+}
+
+// For the original machines after their data directories were lost.
+int create_and_restore(const options& o, const contents& saved, const console::node_status& status) {
+  if (o.dry_run)
+    return refuse(o, "this node is not in a cluster, so there is no plan yet. Omit --dry-run to create the cluster");
+  if (!confirmed(o, "This node is not in a cluster. Type yes to create one from the nodes of the backup: "))
+    return refuse(o, "not confirmed");
+  const auto why = cli::ordered(o, console::init{empty_cluster(saved.configuration)});
+  if (!why.empty())
+    return refuse(o, "cannot create the cluster: " + why +
+                         ". On new machines, run `troupe setup` and `troupe join` first");
+  if (!o.json) fmt::print("Created cluster {} without resources.\n\n", saved.configuration.name);
+  return restore(o, saved, status);
+}
+
+int run(const options& o) {
+  const auto file = conf::read_file(o.file, max_file);
+  if (!file) return refuse(o, file.error().text);
+  const auto saved = parse_file(file->text);
+  if (!saved) return refuse(o, o.file + ": " + saved.error().text);
+  if (!o.json) fmt::print("Backup of cluster {} from {}\n\n", saved->configuration.name, cli::text_of(saved->created));
+  return cli::ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& status) {
+    if (!status.cluster) return create_and_restore(o, *saved, status);
+    if (!has(status.cluster->level, feature::restore))
+      return refuse(o, fmt::format("a restore needs level {}, but the cluster is at level {}. Upgrade all nodes, then "
+                                   "run `troupe raise-level`",
+                                   level_for(feature::restore), status.cluster->level));
+    return restore(o, *saved, status);
+  });
+}
+
+} // namespace troupe::backup::restoring
+
+void troupe::cli::add_restore(CLI::App& troupe, work& chosen) {
+  auto& sub = declare(troupe, "restore", "Restore a backup, also on new machines",
+                      "  troupe restore cluster.backup --dry-run\n"
+                      "  troupe restore cluster.backup --passphrase-file /root/passphrase\n\n"
+                      "The command shows the plan and asks. Everything takes effect at once, so a\n"
+                      "resource that was stopped never starts. Nodes keep their keys and addresses.\n"
+                      "On new machines, run `troupe setup` and `troupe join` first, with the original\n"
+                      "node names.");
+  auto o = std::make_shared<backup::restoring::options>();
+  sub.add_option("FILE", o->file, "A file from `troupe backup`")->required();
+  auto* passphrase =
+      sub.add_option("--passphrase-file", o->passphrase_file, "Read the passphrase from this file")->type_name("FILE");
+  auto* identity =
+      sub.add_option("--identity", o->identity, "Decrypt with the key file of an original node")->type_name("FILE");
+  sub.add_flag("--no-secrets", o->no_secrets, "Keep the current secrets")->excludes(passphrase, identity);
+  sub.add_flag("--exact", o->merging.exact, "Also remove newer directives and attributes");
+  sub.add_flag("--add-nodes", o->merging.add_nodes, "Add missing nodes with their saved keys");
+  sub.add_flag("--other-cluster", o->merging.other_cluster, "Accept a backup with another cluster name");
+  sub.add_flag("--dry-run", o->dry_run, "Only show the plan");
+  sub.add_flag("--yes", o->yes, "Do not ask for confirmation");
+  add_settle_options(sub, *o);
+  add_talk_options(sub, *o);
+  sub.callback([o, &chosen] { chosen = [o] { return backup::restoring::run(*o); }; });
+}
