@@ -3,6 +3,7 @@ subdir('catalog')
 subdir('rolling')
 subdir('setup')
 subdir('backup')
+subdir('takeover')
 programs += {'troupe': [
   files(
     'commands/actors.cpp',
@@ -63,4 +64,4 @@ programs += {'troupe': [
     '../client/screens/console.cpp',
     '../client/screens/errand_runner.cpp',
     '../client/manual/completion.cpp') + manual_sources + simulate_options,
-  [catalog_dep, rolling_dep, settle_dep, backup_dep, cli_text_dep, child_process_dep, curses_dep, agents_dep, conf_dep, conf_difference_dep, conf_sealed_dep, conf_secrets_dep, conf_timers_dep, console_codec_dep, simulate_dep, setup_dep, succession_dep, import_cib_dep, env_posix_dep, cli11_dep, json_dep, fmt_dep]]}
+  [catalog_dep, rolling_dep, settle_dep, backup_dep, cli_text_dep, child_process_dep, curses_dep, agents_dep, conf_dep, conf_difference_dep, conf_sealed_dep, conf_secrets_dep, conf_timers_dep, console_codec_dep, simulate_dep, setup_dep, succession_dep, takeover_dep, import_cib_dep, env_posix_dep, cli11_dep, json_dep, fmt_dep]]}

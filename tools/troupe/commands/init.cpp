@@ -3,6 +3,7 @@
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/takeover/guard.hpp"
 #include "tools/troupe/settling.hpp"
 
 namespace troupe::cli {
@@ -12,6 +13,7 @@ namespace init_detail {
 int run(const file_options& o) {
   auto file = read_to_run(o);
   if (!file.cluster) return refuse(o, file);
+  if (auto alone = takeover::check_pacemaker_inactive(); !alone) return fail(o, alone.error().text);
   auto name = file.cluster->name;
   return ask_for<console::formed>(o, console::init{std::move(*file.cluster)}, [&](const console::formed& done) {
     auto lineage = to_hex(done.lineage.bytes);
