@@ -22,6 +22,7 @@ endif
 
 # The names under which agents call us. The daemon puts this folder first in their PATH.
 agent_command_names = ['attrd_updater', 'cibadmin', 'crm_attribute', 'crm_master', 'crm_mon', 'crm_node', 'crm_resource', 'crm_simulate',
+  'crm_failcount', 'crm_standby', 'crm_ticket', 'crm_verify',
   'crmadmin', 'drbd-fence-peer', 'drbd-unfence-peer', 'pacemakerd', 'stonith_admin']
 run_command('mkdir', '-p', meson.current_build_dir() / 'agent-commands', check: true)
 foreach name : agent_command_names

@@ -1,7 +1,7 @@
 #include "tools/agent_commands/attribute_order.hpp"
-#include "tools/agent_commands/cib_text.hpp"
 #include "tools/agent_commands/cluster_text.hpp"
 #include "tools/agent_commands/resource_text.hpp"
+#include "tools/agent_commands/testing.hpp"
 
 #include <doctest/doctest.h>
 
@@ -95,10 +95,12 @@ TEST_CASE("cibadmin: attributes of members, by XPath") {
                                       {n2, lifetime::reboot, "rmq-node-attr-rabbit", "rabbit@n2 <&\""},
                                       {n3, lifetime::reboot, "rmq-node-attr-rabbit", "rabbit@n3"}},
                                      0};
-  auto cib = cib_of(s, attributes);
+  fake_cluster cluster;
+  cluster.status = s;
+  cluster.attributes = attributes;
   auto got = [&](const char* xpath) {
-    auto found = select(cib, xpath);
-    return !found ? "wrong: " + found.error().text : found->value_or("(none)");
+    auto found = cluster.run(std::string("cibadmin -Q --xpath ") + xpath);
+    return found.code == usage ? "wrong: " + found.err.substr(found.err.find(' ') + 1) : found.code == no_such ? "(none)" : found.out;
   };
   CHECK(got("//node_state[@crmd='online']//nvpair[@name='rmq-node-attr-rabbit']") ==
         "<xpath-query>\n"
@@ -111,7 +113,7 @@ TEST_CASE("cibadmin: attributes of members, by XPath") {
   CHECK(got("//nodes/node[@uname='n1']//nvpair") ==
         "<nvpair id=\"nodes-n1-rmq-node-attr-last-known-rabbit\" name=\"rmq-node-attr-last-known-rabbit\" "
         "value=\"rabbit@n1\"/>\n");
-  CHECK(got("//crm_config//@value") == "<nvpair id=\"cluster-primary\" name=\"primary\" value=\"n2\"/>\n");
+  CHECK(got("//crm_config//*[@name='primary']/@value") == "<nvpair id=\"cluster-primary\" name=\"primary\" value=\"n2\"/>\n");
   CHECK(got("//primitive") == "(none)");
   CHECK(got("//node[").substr(0, 33) == "wrong: '//node[' is not an XPath ");
   CHECK(got("count(//node)").substr(0, 6) == "wrong:");
@@ -131,9 +133,7 @@ TEST_CASE("what is not understood is said") {
 TEST_CASE("what means something to Pacemaker is not set as an attribute that does nothing") {
   CHECK(attribute("-N n2 -n standby -v sometimes") ==
         "wrong: standby has no effect as an attribute in Troupe: `troupe standby n2`, `troupe unstandby n2`");
-  CHECK(attribute("-n maintenance-mode -v true") ==
-        "wrong: maintenance-mode has no effect as an attribute in Troupe: `troupe maintenance on`, `troupe "
-        "maintenance off`");
+  CHECK(attribute("-n maintenance-mode -v true") == "order maintenance ");
   CHECK(attribute("-t crm_config -n no_quorum_policy -v ignore") ==
         "wrong: no_quorum_policy has no effect as an attribute in Troupe: no-quorum = \"stop\" or \"freeze\" in [cluster]");
   CHECK(attribute("-n stonith-enabled -v false") ==
@@ -210,7 +210,10 @@ bool greps(const std::string& text, const std::string& expression) {
 
 TEST_CASE("agents find the promoted instance, and the nodes, with grep") {
   auto s = some_status();
-  auto xml = monitor_xml(s);
+  fake_cluster cluster;
+  cluster.status = s;
+  cluster.add("redis").promotable.emplace();
+  auto xml = cluster.out("crm_mon -1 --output-as=xml");
   std::istringstream lines(xml);
   int promoted = 0;
   for (std::string line; std::getline(lines, line);)
@@ -221,20 +224,19 @@ TEST_CASE("agents find the promoted instance, and the nodes, with grep") {
   CHECK(greps(xml, "<node name=\"n1\" .* online=\"true\""));
   CHECK(greps(xml, "<node name=\"n3\" .* online=\"false\".* unclean=\"true\""));
   CHECK(partition_of(s) == std::vector<std::string>{"n1", "n2"});
-  CHECK(where_is(s, "redis") ==
-        std::vector<std::string>{"resource redis is running on: n1 Master Promoted",
-                                 "resource redis is running on: n2"});
-  CHECK_FALSE(where_is(s, "nobody"));
-  s.cluster->services.back().group = "stack";
-  CHECK(where_is(s, "stack", true) == std::vector<std::string>{"n1", "n2"});
-  CHECK(operations_of(s, "", "n1") ==
-        std::vector<std::string>{"redis: Promoted: redis_start_0 (node=n1, rc=0): complete"});
-  CHECK(operations_of(s, "", "n2").front().ends_with("redis_promote_0 (node=n2, rc=0): pending"));
+  CHECK(cluster.out("crm_resource -W -r redis") ==
+        "resource redis is running on: n1 Promoted\nresource redis is running on: n2\n");
+  CHECK(cluster.run("crm_resource -W -r nobody").code == no_such);
+  cluster.configuration.groups = {{config::group_name{"stack"}, {resource_name{"redis"}}, config::clone_options{}}};
+  CHECK(cluster.out("crm_resource -WQ -r stack") == "n1\nn2\n");
+  CHECK(cluster.out("crm_resource -O -N n1") ==
+        "redis\t(ocf:heartbeat:Dummy):\t Promoted: redis_promote_0 (node=n1, call=1, rc=0): complete\n");
+  CHECK(cluster.out("crm_resource -O -N n2").ends_with("redis_promote_0 (node=n2, call=-1, rc=0): pending\n"));
   CHECK_FALSE(is_settled(s));
   s.cluster->holders.pop_back();
   CHECK(is_settled(s));
-  s.cluster.reset();
-  CHECK(monitor_xml(s).find("<resources>\n  </resources>") != std::string::npos);
+  cluster.status.cluster.reset();
+  CHECK(cluster.run("crm_mon -X").code == disconnected);
 }
 
 TEST_CASE("a node's number stays with it, whoever comes or goes") {
@@ -270,13 +272,16 @@ TEST_CASE("what an agent asks of its own configuration") {
   CHECK(meta_of(c, "db", "notify") == "true");
   CHECK(meta_of(c, "db", "master-max") == "1");
   CHECK(meta_of(c, "db", "clone_max") == "3");
-  CHECK(meta_of(c, "db", "target-role") == "Started");
+  fake_cluster cluster;
+  cluster.configuration = c;
+  CHECK(cluster.out("crm_resource -r db -m -g target-role") == "Unpromoted\n");
+  CHECK(cluster.out("crm_resource -r web -m -g target-role") == "Started\n");
   CHECK(meta_of(c, "web", "notify") == "false");
   CHECK(meta_of(c, "web", "clone-max") == "2");
   CHECK_FALSE(meta_of(c, "web", "promoted-max"));
   CHECK_FALSE(meta_of(c, "gone", "notify"));
-  CHECK(parameter_of(c, "db", "pgdata") == "/srv/db");
-  CHECK_FALSE(parameter_of(c, "db", "port"));
+  CHECK(cluster.out("crm_resource -r db -g pgdata") == "/srv/db\n");
+  CHECK(cluster.out("crm_resource -r db -g port").empty());
   auto next = banned(c, "web", node_name{"n2"});
   REQUIRE(next);
   CHECK(next->locations == std::vector<config::location>{{"front", node_name{"n2"}, score::minus_infinity()}});

@@ -52,7 +52,9 @@ private:
       if (at_ + 1 >= words_.size()) return void(wrong_ = called + " needs a value");
       value = words_[++at_];
     }
-    out_.push_back({o.letter, value.value_or("")});
+    bool value_follows = at_ + 1 < words_.size() && !words_[at_ + 1].starts_with('-');
+    if (o.what == takes::maybe && !value && value_follows) value = words_[++at_];
+    out_.push_back({o.letter, value.value_or(""), o.name});
   }
 
   const std::vector<option>& known_;

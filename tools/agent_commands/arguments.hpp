@@ -13,7 +13,7 @@
 
 namespace troupe::agent_commands {
 
-enum class takes : std::uint8_t { nothing, value, maybe }; // maybe: "--promotion" or "--promotion=db"
+enum class takes : std::uint8_t { nothing, value, maybe }; // maybe: "-p", "-p db" or "--promotion=db"
 
 struct option {
   char letter;
@@ -22,8 +22,9 @@ struct option {
 };
 
 struct given {
-  char letter; // of the option; 0: an argument that is none
+  char letter; // of the option; 0: it has none
   std::string value;
+  std::string_view name{}; // of the option; empty for a plain argument
   bool operator==(const given&) const = default;
 };
 

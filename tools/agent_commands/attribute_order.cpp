@@ -2,10 +2,9 @@
 
 #include "conf/pacemaker_words.hpp"
 #include "messages/promotion.hpp"
-#include "tools/agent_commands/arguments.hpp"
+#include "tools/agent_commands/options.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <charconv>
 
 namespace troupe::agent_commands {
@@ -19,6 +18,8 @@ using show = attribute_order::show;
 std::string base_of(const std::string& resource) {
   return resource.substr(0, resource.find(':'));
 }
+
+constexpr char output_as = 1; // the option has no letter
 
 // An option that picks an attribute which is not kept here is refused, not passed over.
 const std::vector<option> crm_attribute_options{{'n', "name", takes::value},
@@ -36,6 +37,13 @@ const std::vector<option> crm_attribute_options{{'n', "name", takes::value},
                                                 {'Q', "quiet"},
                                                 {'p', "promotion", takes::maybe},
                                                 {'z', "utilization"},
+                                                {'P', "pattern", takes::value},
+                                                {'G', "get-value"},
+                                                {'D', "delete-attr"},
+                                                {'n', "attr-name", takes::value},
+                                                {'v', "attr-value", takes::value},
+                                                {'N', "node-uname", takes::value},
+                                                {output_as, "output-as", takes::value},
                                                 {'V', "verbose"},
                                                 {'r', "resource", takes::value}};
 
@@ -60,6 +68,8 @@ const std::vector<option> attrd_updater_options{{'n', "name", takes::value},
                                                 {'l', "lifetime", takes::value},
                                                 {'Q', "query"},
                                                 {'A', "all"},
+                                                {'R', "refresh"},
+                                                {output_as, "output-as", takes::value},
                                                 {'D', "delete"},
                                                 {'N', "node", takes::value},
                                                 {'d', "delay", takes::value},
@@ -79,7 +89,7 @@ result<command::lifetime> lifetime_of(const std::string& word) {
 // The last of them counts, as each of them says what is wanted; a name alone is a question. How long changes are
 // gathered (dampening) is of no matter: they go at once, and many as one.
 attribute_order::what wanted_by(const std::vector<given>& all, std::string_view updates, char removes, char queries) {
-  auto wanted = last_of(all, 'Y') ? what::nothing : what::query;
+  auto wanted = has(all, 'Y') || has(all, 'R') ? what::nothing : what::query;
   for (auto& g : all) {
     if (g.letter == 0) continue;
     if (updates.find(g.letter) != std::string_view::npos)
@@ -105,25 +115,16 @@ result<std::string> promoted(const std::string& named, const surroundings& from)
   return promotion_attribute(resource_name{base_of(resource)});
 }
 
-std::optional<bool> flag_of(std::string word) {
-  std::transform(word.begin(), word.end(), word.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  for (auto yes : {"true", "on", "yes", "y", "1"})
-    if (word == yes) return true;
-  for (auto no : {"false", "off", "no", "n", "0"})
-    if (word == no) return false;
-  return {};
-}
-
 // What an operator orders of a node with `troupe`, some agents order so. To take it away again is an order as well.
 std::optional<console::request> ordered_of_node(const attribute_order& o, const surroundings& from) {
   using command::directive_kind;
   auto on = o.wanted == what::remove ? std::optional(false) : flag_of(o.item.value.value_or(""));
   auto name = o.item.name;
-  if (!on || o.item.node.empty()) return {};
+  if (!on || o.item.node.empty() != (name == "maintenance-mode")) return {};
   if (name == "terminate" && *on) return console::fence{.target = o.item.node};
   auto kind = name == "standby"       ? directive_kind::standby
-              : name == "maintenance" ? directive_kind::maintenance
-                                      : directive_kind::fence;
+              : name == "terminate"   ? directive_kind::fence
+                                      : directive_kind::maintenance;
   auto note = from.resource.empty() ? std::string{} : "requested by the agent of " + base_of(from.resource);
   return console::order{command::directive{
       .kind = kind, .subject = o.item.node.text, .lifted = !*on, .note = *on ? std::move(note) : std::string{}}};
@@ -136,7 +137,7 @@ std::string other_way(attribute_order& o, const surroundings& from) {
   bool sets = o.wanted == what::update || o.wanted == what::remove;
   auto* word = sets ? conf::find_pacemaker_word(o.item.name) : nullptr;
   if (!word || word->is == kind::key) return {};
-  if (word->is == kind::node_attribute) o.instead = ordered_of_node(o, from);
+  if (word->is == kind::node_attribute || o.item.name == "maintenance-mode") o.instead = ordered_of_node(o, from);
   if (o.instead) return {};
   std::string way(word->instead);
   constexpr std::string_view any = "NODE";
@@ -161,7 +162,12 @@ std::optional<std::int32_t> increase_in(std::string_view value) {
 
 result<attribute_order> finished(attribute_order out, const std::vector<given>& all, std::string_view updates,
                                  const surroundings& from) {
-  if (out.item.name.empty()) return failure("--name is required");
+  auto format = last_of(all, output_as).value_or("text");
+  if (format != "text" && format != "xml") return failure("unknown output format '" + format + "': use text or xml");
+  out.as_xml = format == "xml";
+  if (out.pattern && (out.wanted != what::query || !out.item.name.empty()))
+    return failure("--pattern is supported only in a query without --name");
+  if (out.item.name.empty() && !out.pattern && !has(all, 'R')) return failure("--name is required");
   if (out.item.name.size() > command::max_attribute_name) return failure("the name is too long");
   if (out.wanted == what::update) out.item.value = first_of(all, updates).value_or("");
   out.adds = increase_in(out.item.value.value_or(""));
@@ -177,6 +183,7 @@ result<attribute_order> of_node(const std::vector<given>& all, std::string name,
   out.item.name = std::move(name);
   out.item.node = node_name{first_of(all, "NU").value_or(from.node)};
   out.item.lasts = usually;
+  if (out.item.node.empty()) out.item.node = node_name{from.node};
   if (auto said = last_of(all, 'l')) {
     auto read = lifetime_of(*said);
     if (!read) return tl::unexpected(read.error());
@@ -198,15 +205,23 @@ result<attribute_order> read_crm_attribute(const std::vector<std::string>& words
     if (!named) return tl::unexpected(named.error());
     name = *named;
   }
+  for (auto& g : *all) // in Pacemaker, --lifetime and --type are the same option
+    if (g.letter == 'l' && !lifetime_of(g.value) && g.value != "crm_config")
+      return tl::unexpected(lifetime_of(g.value).error());
+    else if (g.letter == 'l')
+      g.letter = 't';
   auto type = last_of(*all, 't').value_or("");
-  bool of_cluster = type == "crm_config" || (type.empty() && !score && !has(*all, 'l') && !first_of(*all, "NU"));
-  if (!type.empty() && !of_cluster && type != "nodes" && type != "status")
+  bool of_cluster = type == "crm_config" || (type.empty() && !score && !first_of(*all, "NU"));
+  if (!type.empty() && !of_cluster && !lifetime_of(type))
     return failure("attributes of type '" + type + "' are not supported");
-  auto usually = score || type == "status" ? command::lifetime::reboot : command::lifetime::forever;
+  auto usually = lifetime_of(type).value_or(score ? command::lifetime::reboot : command::lifetime::forever);
   auto out = of_node(*all, name, usually, from);
   if (!out) return out;
   if (of_cluster) out->item.node = {}, out->item.lasts = command::lifetime::forever;
   out->wanted = wanted_by(*all, "v", 'D', 'G');
+  out->pattern = last_of(*all, 'P');
+  if (!out->pattern && !score && !has(*all, 'n') && has(*all, 'G') && out->wanted == what::query) out->pattern = "";
+  if (out->pattern && first_of(*all, "si")) return failure("--set-name and --id need --name: Troupe stores neither");
   out->otherwise = last_of(*all, 'd');
   out->how = has(*all, 'q') || has(*all, 'Q') ? show::value : show::sentence;
   return finished(std::move(*out), *all, "v", from);
@@ -242,6 +257,10 @@ std::string increased(const std::optional<std::string>& value, std::int32_t by) 
   return std::to_string((score{number_in(value.value_or(""))} + score{by}).value());
 }
 
+std::string scope_of(const command::attribute_item& item) {
+  return item.node.empty() ? "crm_config" : item.lasts == command::lifetime::reboot ? "status" : "nodes";
+}
+
 std::string text_of(const attribute_order& asked, const std::string& value) {
   auto& item = asked.item;
   switch (asked.how) {
@@ -249,8 +268,7 @@ std::string text_of(const attribute_order& asked, const std::string& value) {
   case show::attrd: return "name=\"" + item.name + "\" host=\"" + item.node.text + "\" value=\"" + value + "\"\n";
   case show::sentence: break;
   }
-  auto scope = item.node.empty() ? "crm_config" : item.lasts == command::lifetime::reboot ? "status" : "nodes";
-  return "scope=" + std::string(scope) + "  name=" + item.name + " value=" + value + "\n";
+  return "scope=" + scope_of(item) + "  name=" + item.name + " value=" + value + "\n";
 }
 
 } // namespace troupe::agent_commands

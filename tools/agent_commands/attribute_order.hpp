@@ -15,6 +15,8 @@ struct surroundings {   // from the environment of the agent that calls
   std::string node;     // on which it runs
   std::string resource; // OCF_RESOURCE_INSTANCE; empty: no agent calls
   std::string host{};   // what the machine is called, where that is another name
+  std::string agent_type{}; // OCF_RESOURCE_TYPE
+  bool terminal = false;    // standard output is one
 };
 
 struct attribute_order {
@@ -28,6 +30,8 @@ struct attribute_order {
   std::optional<std::int32_t> adds{}; // an update says "value++" or "value+=N"
   // Pacemaker does something when this one is set: it is ordered here, and no attribute.
   std::optional<console::request> instead{};
+  std::optional<std::string> pattern{}; // a query of all names that match; empty matches every name
+  bool as_xml = false;
 };
 
 result<attribute_order> read_crm_attribute(const std::vector<std::string>& words, const surroundings& from);
@@ -37,6 +41,7 @@ result<attribute_order> read_attrd_updater(const std::vector<std::string>& words
 // The number that stands there, with so much more; what is none counts as 0.
 std::string increased(const std::optional<std::string>& value, std::int32_t by);
 
+std::string scope_of(const command::attribute_item& item); // "crm_config", "nodes" or "status"
 // What a query prints, with its end of line.
 std::string text_of(const attribute_order& asked, const std::string& value);
 

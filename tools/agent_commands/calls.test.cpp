@@ -1,6 +1,6 @@
 // calls.txt: each call is understood or named by `check`, and no installed agent has others.
 #include "agents/ocf/cluster_commands.hpp"
-#include "tools/agent_commands/orders.hpp"
+#include "tools/agent_commands/dispatch.hpp"
 
 #include <doctest/doctest.h>
 
@@ -44,11 +44,10 @@ TEST_CASE("each call that an agent of Debian makes is answered, or named by chec
     CAPTURE(r.agent);
     CAPTURE(r.call);
     if (r.how == "named") continue;
-    auto read = read_order(r.command, r.words, {"n1", "db:0", "n1"});
     std::ofstream(file) << "  " << r.call << " \n";
     bool told = !agents::ocf::unmet_calls_of({file}).empty();
     if (r.how == "answered") {
-      CHECK_MESSAGE(read, read.error().text);
+      CHECK_NOTHROW(read_call(r.command, r.words, {"n1", "db:0", "n1"}));
       CHECK_FALSE(told);
     } else {
       CHECK(r.how == "in vain");

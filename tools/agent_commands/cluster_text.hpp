@@ -9,11 +9,18 @@
 
 namespace troupe::agent_commands {
 
-// crm_mon --output-as=xml: nodes and resources, a resource a line, because agents look for them with grep.
-std::string monitor_xml(const console::node_status& s);
-// crm_mon -1
-std::string monitor_text(const console::node_status& s);
-// The same as a page that is loaded anew by itself.
+const console::member_line* find_member(const console::cluster_status& c, const node_name& node);
+bool is_unclean(const console::member_line& m);
+bool is_promoted(const console::holder_line& h);
+// Nobody can confirm that the instance runs.
+bool is_unconfirmed(const console::cluster_status& c, const console::holder_line& h);
+// The operation that is in progress, or else the one that leads to the instance's role.
+std::string_view last_operation(const console::holder_line& h);
+// Without quorum the state is out of date. Once an election would have ended, this marks unreachable nodes as unclean,
+// and instances that may have stopped as unknown.
+void doubt_without_quorum(console::node_status& s);
+
+// A web page with this text, which reloads itself.
 std::string page_of(const std::string& text, duration every);
 
 // Masakari evacuates a host as soon as it reads "offline". A node with `always-fence` is therefore reported as online
@@ -32,13 +39,6 @@ struct numbered {                                                     // crm_nod
 // By name. An error: two nodes have the same number, and one of them would get the other one's reservations.
 result<std::vector<numbered>> numbers_of(const console::node_status& s);
 
-// crm_resource --locate: a line a node. Agents look for "Master", the older word, others for "Promoted": both are said.
-// `quiet`: the nodes' names alone. Nothing: there is no such resource or group.
-std::optional<std::vector<std::string>> where_is(const console::node_status& s, const std::string& resource,
-                                                 bool quiet = false);
-// crm_resource --list-operations, on a node ("": all): a line an instance; what is under way ends in "pending".
-std::vector<std::string> operations_of(const console::node_status& s, const std::string& resource,
-                                       const std::string& node);
 // crm_resource --wait: somebody leads, nothing is under way, and nothing is to be done that could be done.
 bool is_settled(const console::node_status& s);
 

@@ -10,12 +10,15 @@
 #pragma once
 
 #include "tools/agent_commands/drbd_peers.hpp"
+#include "tools/agent_commands/session.hpp"
 
 namespace troupe::agent_commands {
 
+using drbd_environment = std::function<std::string(const std::string&)>;
+
 // Exit codes as DRBD reads them: 4, the peer is outdated; 1, it is not.
-int drbd_fence_peer(const drbd_peers& peers, const std::string& here);
+int drbd_fence_peer(session& s, const drbd_environment& variable);
 // Of this node, which has been brought up to date, and of who has what it has. 0 or 1.
-int drbd_unfence_peer(const drbd_peers& peers, const std::string& here);
+int drbd_unfence_peer(session& s, const drbd_environment& variable);
 
 } // namespace troupe::agent_commands

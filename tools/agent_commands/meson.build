@@ -1,17 +1,41 @@
-# The commands by which agents speak to us: one program, called by many names (bin/meson.build makes them).
+# Pacemaker's commands: one program with many names (bin/meson.build makes the links).
+agent_commands_needs = [agents_dep, console_codec_dep, conf_words_dep, import_cib_dep, pugixml_dep, fmt_dep]
 agent_commands_lib = static_library('agent_commands',
     'arguments.cpp',
     'attribute_order.cpp',
-    'cib_text.cpp',
     'cluster_text.cpp',
+    'commands/attributes.cpp',
+    'commands/cibadmin.cpp',
+    'commands/crm_mon.cpp',
+    'commands/crm_resource.cpp',
+    'commands/crm_simulate.cpp',
+    'commands/crm_ticket.cpp',
+    'commands/nodes.cpp',
+    'commands/resource_parameters.cpp',
+    'commands/resource_queries.cpp',
+    'commands/resource_requests.cpp',
+    'commands/stonith_admin.cpp',
+    'dispatch.cpp',
+    'drbd_handlers.cpp',
     'drbd_peers.cpp',
-    'orders.cpp',
+    'options.cpp',
     'resource_text.cpp',
-  include_directories: root_inc, dependencies: [agents_dep, console_codec_dep, conf_words_dep, pugixml_dep, fmt_dep])
+    'session.cpp',
+    'views/attributes.cpp',
+    'views/cib_configuration.cpp',
+    'views/cib_status.cpp',
+    'views/fence_history.cpp',
+    'views/monitor.cpp',
+    'views/monitor_details.cpp',
+    'views/resource_ids.cpp',
+    'views/resource_list.cpp',
+    'views/resource_tree.cpp',
+    'views/xml.cpp',
+  include_directories: root_inc, dependencies: agent_commands_needs)
 agent_commands_dep = declare_dependency(link_with: agent_commands_lib, include_directories: root_inc,
-  dependencies: [agents_dep, console_codec_dep, conf_words_dep, fmt_dep])
-programs += {'troupe-agent-commands': [
-  files('commands.cpp', 'drbd_handlers.cpp', 'main.cpp', 'monitor.cpp', '../client/ask.cpp'), [agent_commands_dep, console_codec_dep]]}
+  dependencies: agent_commands_needs)
+programs += {'troupe-agent-commands': [files('main.cpp', '../client/ask.cpp'), [agent_commands_dep, env_posix_dep]]}
 
-unit_tests += [['tools', files('agent_commands.test.cpp', 'calls.test.cpp', 'drbd_peers.test.cpp'),
+unit_tests += [['agent-commands',
+  files('agent_commands.test.cpp', 'calls.test.cpp', 'commands/commands.test.cpp', 'drbd_peers.test.cpp'),
   [agent_commands_dep]]]

@@ -12,8 +12,6 @@ namespace troupe::agent_commands {
 // An option of the cluster for it ("notify", "clone-max"), those of its clone or cloned group included. nullopt: it has
 // none of that name, or there is no such resource.
 std::optional<std::string> meta_of(const config::cluster& c, const std::string& resource, std::string name);
-// What its agent is given.
-std::optional<std::string> parameter_of(const config::cluster& c, const std::string& resource, const std::string& name);
 
 // The configuration by which it never runs on that node again: a location, of its group if it is in one. The same, if
 // it says so already.

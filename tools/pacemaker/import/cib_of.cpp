@@ -1,6 +1,7 @@
 #include "tools/pacemaker/import/cib_of.hpp"
 
 #include "messages/actions.hpp"
+#include "messages/config/clone_id.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/numbered.hpp"
 #include "tools/pacemaker/cib/read.hpp"
@@ -54,26 +55,22 @@ std::string of(score s) {
   return s.must() ? "INFINITY" : s.must_not() ? "-INFINITY" : std::to_string(s.value());
 }
 std::string ms(duration d) {
+  if (d % std::chrono::seconds{1} == duration{}) return std::to_string(d / std::chrono::seconds{1}) + "s";
   return std::to_string(std::chrono::duration_cast<std::chrono::milliseconds>(d).count()) + "ms";
 }
 
+enum class containers : std::uint8_t { as_bundles, as_primitives };
+
 class builder {
 public:
-  builder(const config::cluster& c, const file_order& order, pugi::xml_node configuration)
+  builder(const config::cluster& c, const file_order& order, pugi::xml_node configuration, containers form)
     : c_(c)
     , order_(order)
-    , to_(configuration) {}
+    , to_(configuration)
+    , bundles_(form == containers::as_bundles) {}
 
   void build() {
-    bool off = !c_.devices.empty() && std::ranges::none_of(c_.devices, [](auto& d) { return d.reboot; });
-    add_set(to_.append_child("crm_config"), "cluster_property_set",
-            named_values{{"cluster-name", c_.name},
-                         {"stonith-enabled", c_.fencing == config::fencing_policy::off ? "false" : "true"},
-                         {"no-quorum-policy", c_.no_quorum == config::no_quorum_policy::freeze ? "freeze" : "stop"},
-                         {"stop-orphan-resources", c_.on_removal == config::removal_policy::stop ? "true" : "false"},
-                         {"shutdown-lock", c_.shutdown_lock ? "true" : "false"},
-                         {"shutdown-lock-limit", ms(c_.shutdown_lock.value_or(duration{}))},
-                         {"stonith-action", off ? "off" : "reboot"}});
+    add_set(to_.append_child("crm_config"), "cluster_property_set", properties());
     add_set(to_.child("crm_config"), "cluster_property_set", placement());
     add_set(to_.append_child("rsc_defaults"), "meta_attributes",
             named_values{{"resource-stickiness", of(c_.stickiness)}});
@@ -87,7 +84,17 @@ public:
     constraints(to_.append_child("constraints"));
   }
 
-private:
+  [[nodiscard]] named_values properties() const {
+    bool off = !c_.devices.empty() && std::ranges::none_of(c_.devices, [](auto& d) { return d.reboot; });
+    return {{"cluster-name", c_.name},
+            {"stonith-enabled", c_.fencing == config::fencing_policy::off ? "false" : "true"},
+            {"no-quorum-policy", c_.no_quorum == config::no_quorum_policy::freeze ? "freeze" : "stop"},
+            {"stop-orphan-resources", c_.on_removal == config::removal_policy::stop ? "true" : "false"},
+            {"shutdown-lock", c_.shutdown_lock ? "true" : "false"},
+            {"shutdown-lock-limit", ms(c_.shutdown_lock.value_or(duration{}))},
+            {"stonith-action", off ? "off" : "reboot"}};
+  }
+
   [[nodiscard]] named_values placement() const {
     bool used = std::ranges::any_of(c_.resources, [](auto& r) { return !r.uses.empty(); });
     named_values said{{"placement-strategy", c_.placement == config::placement_policy::balanced ? "balanced"
@@ -103,6 +110,7 @@ private:
     return said;
   }
 
+private:
   [[nodiscard]] std::size_t place(const std::string& kind, const std::string& name) const {
     auto at = order_.find(kind + "." + name);
     return at == order_.end() ? static_cast<std::size_t>(-1) : at->second;
@@ -119,23 +127,23 @@ private:
   void tops(pugi::xml_node to) {
     std::multimap<std::size_t, std::function<void()>> all;
     std::set<std::string> grouped;
-    auto named = [&](auto& name) -> auto& {
-      return *std::ranges::find(c_.resources, name, &config::resource::name);
-    };
+    std::map<resource_name, const config::resource*> by_name;
+    for (auto& r : c_.resources) by_name[r.name] = &r;
+    auto named = [&](auto& name) -> auto& { return *by_name.at(name); };
     for (auto& g : c_.groups) {
       for (auto& m : g.members) grouped.insert(m.text);
       all.emplace(place(g.numbered ? "resource" : "group", g.name.text), [&, this] {
         auto priority = std::to_string(named(g.members.front()).priority);
         if (g.numbered) {
           auto r = config::as_written(named(g.members.front()));
-          if (import_cib::is_container(r)) return bundle(to, r);
-          return primitive(clone(to, r.name.text, *r.clone, {}, priority, true), r);
+          if (bundles_ && import_cib::is_container(r)) return bundle(to, r);
+          return primitive(clone(to, r, *r.clone, {}, priority, true), r);
         }
         std::optional<config::promotable_options> promotable;
         for (auto& m : g.members)
           if (!promotable) promotable = named(m).promotable;
         auto group =
-            add(g.clone ? clone(to, g.name.text, *g.clone, promotable, priority) : to, "group", {{"id", g.name.text}});
+            add(g.clone ? clone(to, g, *g.clone, promotable, priority) : to, "group", {{"id", g.name.text}});
         for (auto& m : g.members) primitive(group, named(m));
         add_set(group, "meta_attributes", named_values{{"priority", priority}});
       });
@@ -143,10 +151,10 @@ private:
     for (auto& r : c_.resources)
       if (!grouped.contains(r.name.text))
         all.emplace(place("resource", r.name.text), [&, this] {
-          if (import_cib::is_container(r)) return bundle(to, r);
+          if (bundles_ && import_cib::is_container(r)) return bundle(to, r);
           auto options = r.clone.value_or(config::clone_options{});
           bool many = r.clone || r.promotable;
-          primitive(many ? clone(to, r.name.text, options, r.promotable, std::to_string(r.priority)) : to, r);
+          primitive(many ? clone(to, r, options, r.promotable, std::to_string(r.priority)) : to, r);
         });
     for (auto& d : c_.devices)
       all.emplace(place("fence", d.name.text), [&, to] {
@@ -197,7 +205,7 @@ private:
     }
     using config::action;
     for (auto a : {action::start, action::stop, action::promote, action::demote})
-      if (auto then = on_fail(config::on_fail(r, a)); a <= action::stop || !then.empty())
+      if (auto then = on_fail(config::on_fail(r, a)); a <= action::stop || r.promotable || !then.empty())
         add(operations, "op",
             {{"name", std::string{name_of(a)}},
              {"interval", "0"},
@@ -209,10 +217,13 @@ private:
     return c == config::consequence::usual ? "" : std::string{name_of(c)};
   }
 
-  pugi::xml_node clone(pugi::xml_node parent, const std::string& inner, const config::clone_options& c,
+  template <class ResourceOrGroup>
+  pugi::xml_node clone(pugi::xml_node parent, const ResourceOrGroup& content, const config::clone_options& c,
                        const std::optional<config::promotable_options>& p, const std::string& priority,
                        bool numbered = false) {
-    auto to = add(parent, "clone", {{"id", inner + "-clone"}});
+    const std::string& inner = content.name.text;
+    outer_[inner] = config::clone_id_of(inner, content.clone_id);
+    auto to = add(parent, "clone", {{"id", outer_[inner]}});
     named_values meta{{"priority", priority}}; // "false" would be said of what is inside, too
     for (auto& [name, said] : {std::pair{"interleave", c.interleave}, {"ordered", c.ordered}, {"notify", c.notify}})
       if (said) meta.emplace_back(name, "true");
@@ -226,7 +237,6 @@ private:
                                {"promoted-max", std::to_string(p->max)},
                                {"promoted-node-max", std::to_string(p->node_max)}});
     add_set(to, "meta_attributes", meta);
-    outer_[inner] = inner + "-clone";
     return to;
   }
 
@@ -310,15 +320,28 @@ private:
   const config::cluster& c_;
   const file_order& order_;
   pugi::xml_node to_;
+  bool bundles_;
   std::map<std::string, std::string> outer_; // the clone or the bundle of a name
 };
 
 } // namespace
 
+void write_configuration(pugi::xml_node configuration, const config::cluster& c) {
+  builder{c, {}, configuration, containers::as_primitives}.build();
+}
+
+std::map<std::string, std::string> properties_of(const config::cluster& c) {
+  const file_order any_order;
+  const builder from{c, any_order, {}, containers::as_primitives};
+  std::map<std::string, std::string> out;
+  for (const auto& values : {from.properties(), from.placement()}) out.insert(values.begin(), values.end());
+  return out;
+}
+
 contents cib_of(const config::cluster& c, const file_order& order, const contents* status) {
   auto built = std::make_shared<document>();
   auto cib = built->xml.append_child("cib");
-  builder{c, order, cib.append_child("configuration")}.build();
+  builder{c, order, cib.append_child("configuration"), containers::as_bundles}.build();
   contents out;
   reader{out}.read(cib);
   out.warnings.clear();

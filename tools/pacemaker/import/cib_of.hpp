@@ -9,6 +9,8 @@
 #include "conf/toml/tree.hpp"
 #include "messages/config/config.hpp"
 
+#include <pugixml.hpp>
+
 #include <map>
 #include <string>
 
@@ -17,6 +19,11 @@ namespace troupe::pacemaker::cib {
 // Where each named table stands in a cluster.toml: "resource.vip" -> 3.
 using file_order = std::map<std::string, std::size_t, std::less<>>;
 file_order order_of(const conf::value& root);
+
+// Fills a <configuration> element. Sets, operations and rules get no IDs, and containers are not bundles.
+void write_configuration(pugi::xml_node configuration, const config::cluster& c);
+// The cluster properties in it.
+std::map<std::string, std::string> properties_of(const config::cluster& c);
 
 // Without `status` all nodes are up, and nothing was looked for yet.
 contents cib_of(const config::cluster& c, const file_order& order, const contents* status);

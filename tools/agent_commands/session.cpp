@@ -1,0 +1,100 @@
+#include "tools/agent_commands/session.hpp"
+
+#include "tools/agent_commands/cluster_text.hpp"
+#include "tools/agent_commands/options.hpp"
+
+#include <thread>
+
+namespace troupe::agent_commands {
+
+const console::node_status& session::status() {
+  if (status_) return *status_;
+  status_ = ask<console::node_status>(console::ask_status{});
+  // Agents keep the last agreed state: they would react to a missing primary, and only the cluster may decide that.
+  if (!called_by_agent()) doubt_without_quorum(*status_);
+  return *status_;
+}
+
+const console::cluster_status& session::cluster() {
+  if (!status().cluster) throw command_error(disconnected, "this node is not in a cluster yet. Run `troupe status`.");
+  return *status_->cluster;
+}
+
+const console::config_answer& session::configured() {
+  if (!configured_) configured_ = ask<console::config_answer>(console::ask_config{});
+  return *configured_;
+}
+
+bool session::has_all_attributes() {
+  if (!attributes_) attributes_ = ask<console::attribute_list>(console::ask_attributes{});
+  return attributes_->left_out == 0;
+}
+
+const std::vector<command::attribute_item>& session::attributes() {
+  if (!has_all_attributes()) throw command_error(error, "the cluster has too many attributes for one response");
+  return attributes_->items;
+}
+
+const std::vector<console::event>& session::history() {
+  if (!history_) history_ = ask<console::event_list>(console::ask_history{.last = console::max_history});
+  return history_->events;
+}
+
+void session::forget() {
+  status_.reset();
+  configured_.reset();
+  attributes_.reset();
+  history_.reset();
+}
+
+bool session::poll(duration limit, const std::function<bool()>& done) {
+  constexpr std::chrono::milliseconds interval{200};
+  for (duration waited{}; waited < limit; waited += interval) {
+    std::this_thread::sleep_for(interval);
+    forget();
+    if (done()) return true;
+  }
+  return false;
+}
+
+node_name session::node_named(const std::string& name) {
+  if (name == from.node || find_member(cluster(), node_name{name}) != nullptr) return node_name{name};
+  for (const auto& m : cluster().members)
+    if (lowercase(m.node.text) == lowercase(name)) return m.node;
+  if (!name.empty() && lowercase(name) == lowercase(from.host)) return node_name{from.node};
+  throw command_error(no_such, "there is no node " + name + " in this cluster");
+}
+
+const console::directive_line* session::directive(command::directive_kind kind, const std::string& subject) {
+  for (const auto& d : cluster().directives)
+    if (d.kind == kind && d.subject == subject) return &d;
+  return nullptr;
+}
+
+static void require_applied(refusal refused) {
+  if (refused == refusal::none || refused == refusal::no_directive || refused == refusal::nothing_changes) return;
+  throw command_error(error, std::string(plain_text(refused)));
+}
+
+void session::submit(const console::request& r) {
+  require_applied(ask<console::ordered>(r).what.refused);
+}
+
+void session::direct(command::directive d) {
+  if (called_by_agent() && !d.lifted) d.note = "requested by the agent of " + from.resource;
+  submit(console::order{std::move(d)});
+}
+
+void session::reconfigure(const std::function<void(config::cluster&)>& change) {
+  constexpr int max_attempts = 5;
+  for (int i = 0; i < max_attempts; ++i) {
+    auto current = ask<console::config_answer>(console::ask_config{});
+    change(current.configuration);
+    command::config_set next{current.version, std::move(current.configuration)};
+    auto refused = ask<console::ordered>(console::order{std::move(next)}).what.refused;
+    if (refused != refusal::stale_config) return require_applied(refused);
+  }
+  throw command_error(error, "the configuration keeps changing concurrently. Try again.");
+}
+
+} // namespace troupe::agent_commands

@@ -1,0 +1,64 @@
+// One call's access to the daemon, and its output. Data is fetched on first use, so a command pays only for what it
+// reads. Failures throw command_error.
+#pragma once
+
+#include "tools/agent_commands/attribute_order.hpp"
+#include "tools/agent_commands/exit_code.hpp"
+
+#include <functional>
+
+namespace troupe::agent_commands {
+
+class session {
+public:
+  using link = std::function<console::answer(const console::request&)>;
+  session(link daemon, std::function<stamp()> clock, surroundings caller)
+    : from(std::move(caller))
+    , now(std::move(clock))
+    , daemon_(std::move(daemon)) {}
+
+  template <class Wanted>
+  Wanted ask(const console::request& r) {
+    auto answer = daemon_(r);
+    if (auto* wanted = std::get_if<Wanted>(&answer)) return std::move(*wanted);
+    if (auto* failed = std::get_if<console::failed>(&answer)) throw command_error(error, failed->why);
+    throw command_error(error, "unexpected response from the daemon. Use the same version for all Troupe programs.");
+  }
+
+  const console::node_status& status();
+  const console::cluster_status& cluster();
+  const console::config_answer& configured();
+  const config::cluster& configuration() { return configured().configuration; }
+  bool has_all_attributes(); // if not, attributes() fails
+  const std::vector<command::attribute_item>& attributes();
+  const std::vector<console::event>& history();
+  // Both invalidate the references that the functions above have returned.
+  void forget();
+  bool poll(duration limit, const std::function<bool()>& done);
+
+  // Accepts any letter case, and this machine's host name.
+  node_name node_named(const std::string& name);
+  const console::directive_line* directive(command::directive_kind kind, const std::string& subject);
+  [[nodiscard]] bool called_by_agent() const { return !from.resource.empty(); }
+
+  void submit(const console::request& r); // cancelling a request that does not exist is not an error
+  void direct(command::directive d);
+  void reconfigure(const std::function<void(config::cluster&)>& change);
+
+  void print(const std::string& line) { out += line + "\n"; }
+  void warn(const std::string& line) { err += line + "\n"; }
+
+  surroundings from;
+  std::function<stamp()> now;
+  std::string out, err;
+  exit_code exit_status = ok; // of a command that does not throw
+
+private:
+  link daemon_;
+  std::optional<console::node_status> status_;
+  std::optional<console::config_answer> configured_;
+  std::optional<console::attribute_list> attributes_;
+  std::optional<console::event_list> history_;
+};
+
+} // namespace troupe::agent_commands
