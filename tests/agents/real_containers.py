@@ -13,6 +13,7 @@ from real_nodes import own_cluster
 pytestmark = pytest.mark.manual
 
 AGENT = """#!/bin/sh
+[ "$OCF_RESKEY_word $FROM_OPTIONS" = "a=b c" ] || exit 6
 case $1 in
 start) echo 0 > /role && crm_master -l reboot -v 7 ;;
 promote) echo 8 > /role ;;
@@ -61,7 +62,8 @@ def test_it_is_promoted_by_its_own_score(c):
 [resource.db]
 agent = "ocf:troupe:container"
 params = {{ engine = "{engine}", image = "localhost/primary", inside = "ocf:test:primary", commands = true, \
-name = "box", network = "none", options = "--ulimit nofile=1024:1024 --ulimit nproc=1024:1024" }}
+name = "box", network = "none", inside_params = "word=a=b\\nodd-name=d", \
+options = "-e FROM_OPTIONS=c --ulimit nofile=1024:1024 --ulimit nproc=1024:1024" }}
 monitor = {{ interval = "1s", role = "promoted" }}
 promotable = {{}}
 """)
