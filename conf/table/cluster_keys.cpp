@@ -161,10 +161,10 @@ static row<config::cluster> right_key(config::right right, const char* descripti
 section_spec access_section() {
   using config::right;
   row_list<config::cluster> keys{
-      right_key(right::standby, "Allows `troupe standby` and `troupe unstandby`."),
+      right_key(right::standby, "Allows `troupe standby`, `troupe unstandby` and `troupe rolling`."),
       right_key(right::maintenance, "Allows `troupe maintenance`."),
-      right_key(right::move, "Allows `troupe move` and `troupe unmove`."),
-      right_key(right::start, "Allows `troupe start` and `troupe stop`."),
+      right_key(right::move, "Allows `troupe move`, `troupe unmove`, `troupe ban` and `troupe unban`."),
+      right_key(right::start, "Allows `troupe start`, `troupe stop` and `troupe restart`."),
       right_key(right::cleanup, "Allows `troupe cleanup`."),
       right_key(right::fence, "Allows `troupe fence`, including the confirmation that a node is off."),
       right_key(right::attributes, "Allows `troupe attribute` and the attribute commands of agents."),

@@ -60,6 +60,7 @@ unit_tests += [['tools', files(
     'views/failovers.test.cpp',
     'views/progress_text.test.cpp',
     'views/refusal_text.test.cpp',
+    'views/since.test.cpp',
     'views/forecast/rehearsal.test.cpp',
     'views/status/silence.test.cpp',
     'views/status/problems.test.cpp',

@@ -64,7 +64,9 @@ TEST_CASE("each kind of order: those that no right covers are root's") {
   const std::pair<command::directive_kind, need> directives[] = {
       {standby, right::standby},   {maintenance, right::maintenance},
       {target_role, right::start}, {move, right::move},
-      {fence, right::fence},       {shutdown, root_only{}}};
+      {fence, right::fence},       {shutdown, root_only{}},
+      {ban, right::move},          {restart, right::start},
+      {rolling, right::standby}};
   REQUIRE(std::size(directives) == static_cast<std::size_t>(command::last_directive) + 1);
   for (const auto& [kind, needed] : directives) CHECK(need_of(directed(kind)) == needed);
   CHECK(need_of(order{command::config_set{}}) == need{root_only{}});

@@ -44,7 +44,7 @@ TEST_CASE("a move of a clone to where it has an instance among others changes no
   CHECK(
       said("web", "n2") ==
       "web is a clone that already has an instance on n2, and a move does not stop its other instances. Run `troupe "
-      "standby NODE` to drain a node, or add a [[location]] to ban the clone from a node.");
+      "standby NODE` to drain a node, or `troupe ban` to stop the instance on one node.");
   CHECK(said("both", "n1").starts_with("both is a clone that already has an instance on n1,"));
   CHECK(said("web", "n3") == ""); // it may have fewer instances than there are nodes
   CHECK(said("db", "n1") == "");

@@ -1,0 +1,210 @@
+"""restart, wait, --settle, ban, move and history. The tests check the agent's state as soon as a command returns."""
+import signal
+import subprocess
+
+import pytest
+
+from gated_agent import GatedAgent, resource
+from json_page import assert_documented
+from lab.cluster import toml
+from operator_orders import at_terminal
+from project import TROUPE
+
+DB = resource("db", prefers="n1")
+APP_AFTER_DB = resource("app", prefers="n2") + '[[order]]\nfirst = "db"\nthen = "app"\n'
+PRIMARY = resource("db", "promotable = { score = 5 }", prefers="n1")
+
+
+@pytest.fixture
+def agent(c):
+    return GatedAgent(c.folder)
+
+
+def form(c, agent, resources):
+    for n in c:
+        n.write_config(**{"resource-agents": toml([agent.folder])})
+        n.start()
+    path = c.config(tolerate="3s", **{"restart-grace": '"60s"'})
+    path.write_text(path.read_text() + resources)
+    run(c, "init", path, "--settle")
+    agent.new_calls()
+
+
+def run(c, *args, status=0, on="n1"):
+    answer = c[on].troupe(*args, "--json")
+    assert answer.status == status, answer
+    return answer.json
+
+
+def directives(c):
+    return c["n1"].status()["cluster"]["directives"]
+
+
+def test_restart_follows_groups_and_orders(c, agent):
+    form(c, agent, DB + resource("ip") + APP_AFTER_DB + '[group.shop]\nmembers = ["ip", "db"]\n')
+    assert run(c, "restart", "shop")["settled"]
+    assert agent.new_calls() == [
+        "stop app n2", "stop db n1", "stop ip n1", "start ip n1", "start db n1", "start app n2"]
+    run(c, "restart", "app", "--settle")
+    assert agent.new_calls() == ["stop app n2", "start app n2"]
+    assert directives(c) == []
+
+    run(c, "stop", "app", "--settle")
+    run(c, "maintenance", "on", "db", "--settle")
+    for wrong in (["app"], ["db"], ["n1"], ["nothing"], ["ip", "--node", "n3"], ["ip", "--cancel"]):
+        assert not run(c, "restart", *wrong, status=1)["applied"]
+    assert agent.new_calls() == ["stop app n2"]
+
+
+def test_rolling_restart_stops_at_the_first_failure(c, agent):
+    form(c, agent, PRIMARY)
+    run(c, "restart", "db")
+    assert agent.new_calls() == ["stop db n2", "start db n2", "stop db n3", "start db n3",
+                                 "demote db n1", "stop db n1", "start db n1", "promote db n1"]
+    agent.fail("start db n2")
+    failed = run(c, "restart", "db", status=1)
+    assert failed["result"] == "blocked" and "told to fail" in failed["error"]
+    assert directives(c)[0]["progress"] == {"state": "resource_failed", "step": None, "remaining": ["n1", "n3"]}
+    assert_documented("status.cluster.directives.progress", directives(c)[0]["progress"])
+    run(c, "restart", "db", status=1)
+    agent.release()
+    run(c, "cleanup", "db", "--settle")
+    assert set(agent.new_calls()) == {"stop db n2", "start db n2"}
+    assert directives(c) == []
+
+
+def test_restart_outlives_its_client_and_the_leader(c, agent):
+    form(c, agent, resource("db", "clone = {}"))
+    agent.hold("stop db n1")
+    with subprocess.Popen([TROUPE, "restart", "db", "--socket", c["n2"].control]) as client:
+        c.wait("the stop has begun", lambda: agent.is_held("stop db n1"))
+        client.kill()
+    leader = c[c.leader()]
+    leader.kill()
+    c.wait("there is a new leader", lambda: c.leader([n for n in c if n != leader]) != leader.name)
+    leader.start()
+    agent.release()
+    run(c, "wait", "db")
+    assert [call for call in agent.new_calls() if "start" in call] == ["start db n1", "start db n2", "start db n3"]
+    assert agent.nodes("db") == ["n1", "n2", "n3"]
+
+
+def test_settle_returns_with_the_result(c, agent):
+    form(c, agent, DB + APP_AFTER_DB)
+    run(c, "stop", "db", "--settle")
+    assert agent.new_calls() == ["stop app n2", "stop db n1"]
+    run(c, "wait")
+    run(c, "start", "db")
+    run(c, "wait", "app", on="n3")
+    assert agent.new_calls() == ["start db n1", "start app n2"]
+    assert run(c, "set", "resource.app.params.value", "2", "--settle")["applied"]
+    assert agent.new_calls() == ["stop app n2", "start app n2"]
+
+    agent.hold("stop db n1")
+    assert "settled" not in run(c, "standby", "n1", "--wait", "120")
+    late = run(c, "wait", "n1", "--timeout", "1", status=1)
+    assert late["result"] == "timeout"
+    assert_documented("wait", late)
+    with subprocess.Popen([TROUPE, "standby", "n1", "--settle", "--socket", c["n2"].control],
+                          stderr=subprocess.PIPE, text=True) as client:
+        assert client.stderr.readline(), "progress is shown"
+        agent.release()
+        assert client.wait(60) == 0
+    assert agent.nodes("db") in (["n2"], ["n3"]) and agent.nodes("app") == ["n2"]
+    run(c, "shutdown", "--all", "--force", "--settle")
+    assert agent.nodes("db") == [] and c["n1"].troupe("status").status == 3
+
+
+def test_settle_fails_with_the_reason(c, agent):
+    form(c, agent, DB + APP_AFTER_DB + resource("other", prefers="n3"))
+    run(c, "maintenance", "on", "other")
+    assert run(c, "standby", "n3", "--settle", status=1)["result"] == "blocked"
+    run(c, "maintenance", "off", "other", "--settle")
+    assert run(c, "move", "db", "n3", "--settle", status=1)["result"] == "blocked"
+    run(c, "stop", "db", "--settle")
+    for n in c:
+        agent.fail(f"start db {n.name}")
+    for command in (["start", "db", "--settle"], ["wait", "app"]):
+        failed = run(c, *command, status=1)
+        assert failed["result"] == "blocked" and "told to fail" in failed["error"]
+    run(c, "stop", "other", "--settle")  # an older problem of another resource does not count
+    run(c, "wait", "other")
+    run(c, "wait", "nothing", status=1)
+    run(c, "wait", "--timeout", "soon", status=2)
+    run(c, "stop", "db", "--timeout", "5", status=2)
+
+
+def test_settle_waits_for_recovery_after_maintenance(c, agent):
+    form(c, agent, resource("db", 'monitor = { interval = "1s" }', prefers="n1"))
+    run(c, "maintenance", "on", "--settle")
+    agent.crash("db n1")
+    c.wait("the crash is seen", lambda: c["n1"].findings("down-in-maintenance"))
+    run(c, "maintenance", "off", "--settle")
+    assert agent.nodes("db") == ["n1"]
+
+
+def test_wait_does_not_trust_an_isolated_node(c, agent):
+    form(c, agent, DB)
+    for name in ("n2", "n3"):
+        c[name].process.send_signal(signal.SIGSTOP)
+    assert run(c, "wait", "--timeout", "1", status=1)["result"] == "timeout"
+
+
+def test_ban_and_unban(c, agent):
+    form(c, agent, DB + resource("web", "clone = {}"))
+    run(c, "ban", "db", "n2", "--reason", "slow disk")
+    run(c, "ban", "db", "--settle")
+    assert agent.nodes("db") == ["n3"]
+    assert [(d["kind"], d["node"]) for d in directives(c)] == [("ban", "n1"), ("ban", "n2")]
+    for view in (["status"], ["why", "db"], ["why", "n2"]):
+        assert "slow disk" in c["n1"].troupe(*view).out
+    assert at_terminal(c["n1"], "ban", "db", types="no\n")[0] == 1
+    for wrong in (["move", "db"], ["ban", "web"], ["ban", "db", "n9"], ["ban", "x", "n1"], ["unban", "db", "n3"],
+                  ["ban", "db", "n3", "--promoted"]):
+        run(c, *wrong, status=1)
+    run(c, "unban", "db", "n2")
+    run(c, "move", "db", "--settle")
+    assert agent.nodes("db") == ["n2"]
+    run(c, "unmove", "db")
+    run(c, "unban", "db")
+    run(c, "ban", "web", "n2", "--settle")
+    assert agent.nodes("web") == ["n1", "n3"]
+    run(c, "ban", "web", "n2", "--expires", "1s")
+    c.wait("the ban expires", lambda: directives(c) == [] and len(agent.nodes("web")) == 3)
+
+
+def test_move_and_ban_of_the_promoted_role(c, agent):
+    form(c, agent, PRIMARY)
+    run(c, "ban", "db", "n2", "--promoted")
+    run(c, "move", "db", "--settle")
+    assert agent.new_calls() == ["demote db n1", "promote db n3"]
+    run(c, "ban", "db", "--promoted", "--settle")
+    assert agent.new_calls() == ["demote db n3", "promote db n1"]
+
+
+def test_standby_of_the_last_node_asks(c, agent):
+    form(c, agent, DB)
+    for name, typed, status in (("n2", "", 0), ("n3", "", 0), ("n1", "no\n", 1)):
+        assert at_terminal(c["n1"], "standby", name, types=typed)[0] == status
+    assert [d["subject"] for d in directives(c)] == ["n2", "n3"]
+    assert at_terminal(c["n1"], "standby", "n1", types="yes\n")[0] == 0
+    run(c, "unstandby", "n1")
+    run(c, "standby", "n1")  # a script is not asked
+
+
+def test_history_by_name_and_time(c, agent):
+    def resources(entries):
+        return {each["subjects"].get("resource") for e in entries for each in [e, *e["parts"]]} - {None}
+
+    form(c, agent, DB + resource("db2") + '[group.shop]\nmembers = ["db2"]\n')
+    index = run(c, "restart", "db")["index"]
+    everything = run(c, "history", "db", "--since", "1h")
+    assert resources(everything) == {"db"}
+    assert resources(run(c, "history", "shop")) == {"db2"}
+    at = next(e["at"] for e in everything if e["index"] == index)
+    assert run(c, "history", "db", "--since", at)[0]["kind"] == "restart_requested"
+    assert run(c, "history", "db", "--last", "2") == everything[-2:]
+    assert run(c, "history", "db2", "--since", at) == []
+    assert "node_joined" in [e["kind"] for e in run(c, "history", "n3")]
+    run(c, "history", "nothing", status=1)
+    run(c, "history", "--since", "soon", status=2)
