@@ -61,8 +61,8 @@ def test_requests_and_warnings():
             status, shown = primary.type("troupe takeover")
             assert status == 0, shown
 
-        for verb, opposite, kind in (("enable", "disable", "pacemaker-enabled"), ("start", "stop", "pacemaker-running")):
-            with meanwhile(replica, f"systemctl {verb} pacemaker", f"systemctl {opposite} pacemaker"):
+        for verb, undo, kind in (("enable", "disable", "pacemaker-enabled"), ("start", "stop", "pacemaker-running")):
+            with meanwhile(replica, f"systemctl {verb} pacemaker", f"systemctl {undo} pacemaker"):
                 wait(kind, lambda: select(troupe_status(primary), kind, node=replica.name))
             wait(f"{kind} ends", lambda: not select(troupe_status(primary), kind))
 
