@@ -94,6 +94,24 @@ def test_the_lock_manager_waits_for_the_proof(c):
     assert shots(c) == ["n2"] and not c["n2"].machine.on()
 
 
+def test_the_lock_manager_does_not_fence_the_next_boot(c):
+    def run(*command, **options):
+        environment = {"PATH": f"{c.folder}:{c.bin / 'agent-commands'}:/usr/bin", "TROUPE_CONTROL": str(c["n1"].control)}
+        return subprocess.check_output(command, env=environment, text=True, timeout=120, **options)
+
+    start(c)
+    (c.folder / "corosync-cmapctl").write_text(CMAPCTL)
+    (c.folder / "corosync-cmapctl").chmod(0o755)
+    failed = int(time.time())
+    c["n2"].machine.crash()
+    assert int(c.wait("n2 is fenced", lambda: run("stonith_admin", "--history", "n2", "--quiet"))) >= failed
+    c["n2"].machine.boot()
+    c.wait("n2 is back", lambda: "n2" in run("crm_node", "--partition"))
+    before = shots(c)
+    run(SOURCE / "agents/resource.d/troupe/.dlm/dlm_stonith", input=f"fail_time={failed}\nnode=2\n")
+    assert shots(c) == before and c["n2"].machine.on()
+
+
 def vouch_for_n2(c):
     return subprocess.run([c.bin / "troupe", "fence", "n2", "--confirmed-off", "--reason", "it is dark", "--socket",
                            c["n1"].control], input="n2\n", capture_output=True, text=True, timeout=60).returncode == 0

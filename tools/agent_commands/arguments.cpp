@@ -41,7 +41,7 @@ private:
     for (std::size_t i = 0; i < word.size() && wrong_.empty(); ++i) {
       auto found = std::find_if(known_.begin(), known_.end(), [&](auto& o) { return o.letter == word[i]; });
       if (found == known_.end()) return void(wrong_ = std::string("unknown option -") + word[i]);
-      bool attached = found->what == takes::value && i + 1 < word.size();
+      bool attached = found->what != takes::nothing && i + 1 < word.size();
       take(*found, attached ? std::optional(word.substr(i + 1)) : std::nullopt, std::string("-") + word[i]);
       if (attached) return;
     }

@@ -80,6 +80,13 @@ static void print_attributes(session& s, attribute_order o, pugi::xml_node xml) 
   }
 }
 
+static void print_deleted(session& s, const attribute_order& o) {
+  if (o.how != attribute_order::show::sentence) return;
+  auto place = o.item.node.empty() ? "crm_config option: id=cib-bootstrap-options"
+                                   : "nodes attribute: id=nodes-" + o.item.node.text;
+  s.print(fmt::format("Deleted {0}-{1} name={1}", place, o.item.name));
+}
+
 static void change_derived(session& s, attribute_order o) {
   if (!o.instead)
     throw command_error(unimplemented,
@@ -92,7 +99,20 @@ static void change_derived(session& s, attribute_order o) {
   d.subject = o.item.node.text;
   if (!d.lifted && o.item.lasts == command::lifetime::reboot)
     s.warn("Warning: in Troupe, " + o.item.name + " does not end with a reboot. Turn it off afterwards.");
+  bool existed = s.directive(d.kind, d.subject) != nullptr;
   s.submit(*o.instead);
+  if (existed && !o.item.value && o.item.lasts == command::lifetime::forever) print_deleted(s, o);
+}
+
+// Confirms the deletion, which costs two more requests.
+static void delete_permanent(session& s, const attribute_order& o) {
+  const auto& item = o.item;
+  bool existed = stored_value(s, item).has_value();
+  s.ask<console::noted>(console::note_attribute{item});
+  if (!item.node.empty() && stored_value(s, item))
+    throw command_error(
+        error, fmt::format("{} is still set. Remove it from [node.{}] with `troupe edit`.", item.name, item.node.text));
+  if (existed) print_deleted(s, o);
 }
 
 static void run_attribute_order(session& s, attribute_order o, pugi::xml_node xml) {
@@ -105,11 +125,8 @@ static void run_attribute_order(session& s, attribute_order o, pugi::xml_node xm
   if (o.wanted == attribute_order::what::query) return print_attributes(s, std::move(o), xml);
   if (derived) return change_derived(s, std::move(o));
   if (o.adds) item.value = increased(stored_value(s, item), *o.adds);
+  if (!item.value && item.lasts == command::lifetime::forever && !s.called_by_agent()) return delete_permanent(s, o);
   s.ask<console::noted>(console::note_attribute{item});
-  if (item.value || item.node.empty() || item.lasts != command::lifetime::forever || s.called_by_agent()) return;
-  if (stored_value(s, item))
-    throw command_error(
-        error, fmt::format("{} is still set. Remove it from [node.{}] with `troupe edit`.", item.name, item.node.text));
 }
 
 call attribute_call(const result<attribute_order>& order) {

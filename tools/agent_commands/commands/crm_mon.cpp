@@ -72,7 +72,6 @@ void set_fence_history(monitor_options& how, const std::string& level) {
   if (level.size() > 1 || level.find_first_not_of("0123") != std::string::npos)
     throw command_error(usage, "the level of --fence-history must be 0 to 3");
   change_sections(how, level == "1" ? "fencing-failed,fencing-pending" : "fencing", level != "0");
-  how.full_fence_history = level == "3";
 }
 
 void read_sections(options& in, monitor_call& c, bool for_agent) {
@@ -82,7 +81,6 @@ void read_sections(options& in, monitor_call& c, bool for_agent) {
                                                           {"neg-locations", "bans:"},
                                                           {"include", ""}};
   change_sections(c.how, c.is_xml() ? "all" : "summary,nodes,resources,failures,fencing-failed,fencing-pending", true);
-  c.how.full_fence_history = c.is_xml();
   if (for_agent) c.how.sections.erase("fencing-succeeded"); // reading the history would slow down every monitor
   for (const auto& o : in.all_of({"include", "exclude", "failcounts", "tickets", "show-node-attributes",
                                   "neg-locations", "fence-history", "hide-headers", "quiet"})) {

@@ -95,10 +95,10 @@ std::vector<fence_event> history_of(session& s, const std::string& node, bool on
 
 void show_history(session& s, const std::string& node, bool verbose, bool quiet, pugi::xml_node xml) {
   auto events = history_of(s, node, quiet || !verbose);
-  auto list = add_element(xml, "fence_history");
+  auto list = add_element(xml, "list", {{"name", "fencing history"}, {"count", std::to_string(events.size())}});
   for (const auto& e : events) {
     add_fence_event(list, e);
-    s.print(quiet ? epoch_text(e.at) : fence_event_text(e, true));
+    s.print(quiet ? epoch_text(e.at) : fence_event_details(e, verbose));
   }
   if (!quiet) s.print(fmt::format("{} event{} found", events.size(), events.size() == 1 ? "" : "s"));
 }

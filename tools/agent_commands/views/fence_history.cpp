@@ -36,12 +36,26 @@ std::vector<fence_event> fence_history(session& s) {
   return out;
 }
 
-std::string fence_event_text(const fence_event& e, bool full_history) {
-  auto subject = fmt::format("{} of {}", e.action == "off" ? "turning off" : e.action, e.target.text);
-  if (e.state == fence_state::pending) return fmt::format("{} for trouped@{} pending", subject, e.executor);
-  return fmt::format("{0} by {1} for trouped@{1} {2}{3}{4} at {5}", subject, e.executor, full_history ? "" : "last ",
-                     e.state == fence_state::failed ? "failed" : "successful",
-                     e.reason.empty() ? "" : " (" + e.reason + ")", iso_date_text(e.at));
+static std::string subject_of(const fence_event& e) {
+  return fmt::format("{} of {}", e.action == "off" ? "turning off" : e.action, e.target.text);
+}
+
+static std::string outcome_of(const fence_event& e) {
+  if (e.state == fence_state::successful) return "successful";
+  return e.reason.empty() ? "failed" : "failed (" + e.reason + ")";
+}
+
+std::string fence_event_text(const fence_event& e, bool all) {
+  if (e.state == fence_state::pending) return fmt::format("{} for trouped@{} pending", subject_of(e), e.executor);
+  return fmt::format("{0} by {1} for trouped@{1} {2}{3} at {4}", subject_of(e), e.executor, all ? "" : "last ",
+                     outcome_of(e), iso_date_text(e.at));
+}
+
+std::string fence_event_details(const fence_event& e, bool all) {
+  if (e.state == fence_state::pending)
+    return fmt::format("{} pending: client=trouped, origin={}", subject_of(e), e.executor);
+  return fmt::format("{0} {1}: delegate={2}, client=trouped, origin={2}, {3}='{4}'", subject_of(e), outcome_of(e),
+                     e.executor, all ? "completed" : "last-successful", iso_date_text(e.at));
 }
 
 void add_fence_event(pugi::xml_node parent, const fence_event& e) {

@@ -21,7 +21,9 @@ struct fence_event {
 std::vector<fence_event> unresolved_fencing(session& s);
 // Open attempts, then the finished ones in the daemon's recent history, newest first.
 std::vector<fence_event> fence_history(session& s);
-std::string fence_event_text(const fence_event& e, bool full_history);
+// `all`: the list is not reduced to the last event.
+std::string fence_event_text(const fence_event& e, bool all);    // for crm_mon
+std::string fence_event_details(const fence_event& e, bool all); // for stonith_admin
 void add_fence_event(pugi::xml_node parent, const fence_event& e);
 
 } // namespace troupe::agent_commands

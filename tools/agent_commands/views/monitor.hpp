@@ -10,7 +10,6 @@ namespace troupe::agent_commands {
 struct monitor_options {
   std::set<std::string> sections{}; // Pacemaker's names, as for --include
   bool inactive = false, by_node = false;
-  bool full_fence_history = false;
   std::string node{}, resource{}, ban_prefix{}; // filters
 };
 

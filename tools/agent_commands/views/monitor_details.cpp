@@ -120,9 +120,9 @@ static std::string fencing_sections(const monitor_context& m) {
   for (const auto& e : history ? fence_history(m.s) : unresolved_fencing(m.s)) {
     if (!passes_filters(m, e.target, {})) continue;
     if (e.state == fence_state::failed ? !m.shows("fencing-failed") : !history && !m.shows("fencing-pending")) continue;
-    if (!listed.emplace(e.target, e.state).second && !m.how.full_fence_history) continue;
+    if (!listed.emplace(e.target, e.state).second && !history) continue;
     add_fence_event(ensure_child(m.xml, "fence_history"), e);
-    (e.state == fence_state::failed ? failed : others) += list_item(1, fence_event_text(e, m.how.full_fence_history));
+    (e.state == fence_state::failed ? failed : others) += list_item(1, fence_event_text(e, history));
   }
   return section_text("Failed Fencing Actions", failed) +
          section_text(history ? "Fencing History" : "Pending Fencing Actions", others);
