@@ -96,7 +96,8 @@ def test_the_lock_manager_waits_for_the_proof(c):
 
 def test_the_lock_manager_does_not_fence_the_next_boot(c):
     def run(*command, **options):
-        environment = {"PATH": f"{c.folder}:{c.bin / 'agent-commands'}:/usr/bin", "TROUPE_CONTROL": str(c["n1"].control)}
+        environment = {"PATH": f"{c.folder}:{c.bin / 'agent-commands'}:/usr/bin",
+                       "TROUPE_CONTROL": str(c["n1"].control)}
         return subprocess.check_output(command, env=environment, text=True, timeout=120, **options)
 
     start(c)
