@@ -97,8 +97,8 @@ caf::behavior device(device_actor* self, env::environment* env, const watching::
       [=](retire_device) { carry_out(self, self->state.work->retire(env::now_of(self))); },
       [=](const call_ended& c) { carry_out(self, self->state.work->answered(env::now_of(self), c.number, c.how)); },
       [=](const target_presence& p) {
-        self->state.work->set_online(p.target, p.online, env::now_of(self) + p.check_after);
-        carry_out(self, {});
+        auto now = env::now_of(self);
+        carry_out(self, self->state.work->set_online(now, p.target, p.online, now + p.check_after));
       },
       [=](test_device) {
         carry_out(self, self->state.work->test(env::now_of(self)));

@@ -23,9 +23,13 @@ void device_work::follow_targets() {
   plugs_.set_targets(others);
 }
 
-void device_work::set_online(const node_name& target, bool online, instant check_by) {
+device_work::outputs device_work::set_online(instant now, const node_name& target, bool online, instant check_by) {
+  outputs out;
+  auto before = plugs_.faults();
   plugs_.set_online(target, online);
+  if (plugs_.faults() != before) update_health(now, {}, out);
   if (online && good_.has_value() && !plugs_.is_settled()) check_at_ = std::min(check_at_, check_by);
+  return out;
 }
 
 device_work::outputs device_work::test(instant now) {

@@ -116,7 +116,7 @@ public:
   // The same name; counts from the next job or check on. `check` as for the first.
   outputs configure(instant now, config::fence_device device, instant check);
   outputs test(instant now);   // a check of every plug, as soon as no job waits
-  void set_online(const node_name& target, bool online, instant check_by);
+  outputs set_online(instant now, const node_name& target, bool online, instant check_by);
   outputs retire(instant now); // it was removed: over when done()
   outputs answered(instant now, std::uint64_t number, const agents::outcome& how);
   outputs tick(instant now); // at next_deadline(), or at any time

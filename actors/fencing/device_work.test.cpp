@@ -462,7 +462,7 @@ TEST_CASE("a check finds a wrong plug, and blames only its target") {
   SUBCASE("that cannot be read") {}
   SUBCASE("that is off while the node is online") { wrong = is_off; }
   bench b{instant{103s}, "n3"};
-  for (const auto& n : {n1, n2}) b.work.set_online(n, true, b.now);
+  for (const auto& n : {n1, n2}) b.work.set_online(b.now, n, true, b.now);
   b.at_deadline();
   for (const auto& how : {describes("plug"), good, wrong, is_on}) b.answer(how);
   CHECK(b.faults.empty());
@@ -481,14 +481,24 @@ TEST_CASE("the plug of a target is read when it joins, and may be off after its 
   bench b{instant{103s}, "n3"};
   b.at_deadline();
   b.answer(describes("plug")), b.answer(good);
-  b.work.set_online(node_name{"n1"}, true, b.now + 1s);
+  b.work.set_online(b.now, node_name{"n1"}, true, b.now + 1s);
   CHECK(b.work.next_deadline() == b.now + 1s);
   b.at_deadline();
   b.answer(good), b.answer(is_off);
-  b.work.set_online(node_name{"n1"}, false, b.now);
+  b.work.set_online(b.now, node_name{"n1"}, false, b.now);
   b.at_deadline();
   b.answer(good);
   CHECK(b.told() == "metadata.1 monitor.2 good monitor.3 check.4 monitor.5 ");
+}
+
+TEST_CASE("a plug that is off is no fault once its node is known to be lost") {
+  bench b;
+  b.work.set_online(b.now, node_name{"n1"}, true, b.now);
+  b.see(b.work.test(b.now));
+  for (const auto& how : {describes("plug"), good, is_off, is_on}) b.answer(how);
+  CHECK(b.work.status().good == false);
+  b.work.set_online(b.now, node_name{"n1"}, false, b.now);
+  CHECK(b.work.status().good == true);
 }
 
 TEST_CASE("a failed power-off of one target leaves the device usable for the others") {

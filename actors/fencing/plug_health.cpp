@@ -14,12 +14,14 @@ static std::string fault_in(const std::vector<plug_reading>& plugs, bool online)
     if (p.power.is == power::unknown)
       return fmt::format("cannot read the power state of {} (plug {}): {}", p.target.text, p.plug, p.power.why);
   if (!online || std::ranges::any_of(plugs, [](const auto& p) { return p.power.is == power::on; })) return {};
-  return fmt::format("plug {} is off although {} is online", plugs.front().plug, plugs.front().target.text);
+  return fmt::format("plug {} is off although {} is online. If the plug is wrong, fencing reports success while the "
+                     "node keeps running (risk of split brain)",
+                     plugs.front().plug, plugs.front().target.text);
 }
 
 void plug_health::set_targets(const std::vector<node_name>& targets) {
   auto before = std::exchange(targets_, {});
-  for (const auto& name : targets) targets_[name].fault = before[name].fault;
+  for (const auto& name : targets) targets_[name] = {.reads_off = before[name].reads_off, .fault = before[name].fault};
 }
 
 void plug_health::set_online(const node_name& target, bool online) {
@@ -27,7 +29,10 @@ void plug_health::set_online(const node_name& target, bool online) {
     online_.insert(target);
   else
     online_.erase(target);
-  if (auto found = targets_.find(target); found != targets_.end()) found->second.suspect = false;
+  auto found = targets_.find(target);
+  if (found == targets_.end()) return;
+  found->second.suspect = false;
+  if (found->second.reads_off) found->second = {}; // the node may really have been off
 }
 
 void plug_health::fencing_failed(const node_name& target, std::string cause, instant keep_until) {
@@ -35,6 +40,7 @@ void plug_health::fencing_failed(const node_name& target, std::string cause, ins
   if (found == targets_.end()) return;
   bool is_new = std::exchange(found->second.fault, std::move(cause)).empty();
   found->second.keep_fault_until = keep_until;
+  found->second.reads_off = false;
   if (is_new)
     for (auto& [name, t] : targets_) t.verified = false;
 }
@@ -54,7 +60,10 @@ void plug_health::record(instant now, const std::vector<plug_reading>& plugs, bo
   bool confirmed = std::exchange(t.suspect, !fault.empty()) || at_once;
   t.read_at = now;
   t.verified = fault.empty() && is_online(found->first);
-  if (fault.empty() ? now >= t.keep_fault_until : confirmed) t.fault = std::move(fault);
+  if (fault.empty() ? now < t.keep_fault_until : !confirmed) return;
+  t.reads_off = !fault.empty() &&
+                std::ranges::all_of(plugs, [](const auto& p) { return p.power.is == agents::fence::power::off; });
+  t.fault = std::move(fault);
 }
 
 std::vector<node_name> plug_health::due(instant now) const {

@@ -41,8 +41,9 @@ public:
 
 private:
   struct target_health {
-    bool verified = false; // a good reading while it was online
-    bool suspect = false;  // the last reading was bad
+    bool verified = false;  // a good reading while it was online
+    bool suspect = false;   // the last reading was bad
+    bool reads_off = false; // the fault is a plug that is off
     std::string fault;
     instant read_at{}, keep_fault_until{};
   };

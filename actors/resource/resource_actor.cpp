@@ -63,8 +63,12 @@ void carry_out_one(instance_actor* self, give_turn_back&) {
 }
 void carry_out_one(instance_actor* self, tell& e) {
   auto text = std::exchange(self->state.debug_text, {});
-  if (auto* done = std::get_if<command::act_done>(&e.item); done && debug_mode_of(self->state) != command::debug_mode::none)
+  auto mode = debug_mode_of(self->state);
+  if (auto* done = std::get_if<command::act_done>(&e.item); done && mode != command::debug_mode::none) {
     self->send(self->state.set.executor, debug_output{*done, text.empty() ? done->call.output : std::move(text)});
+    // A trace shows secrets in quoted or derived forms, which cannot be masked. Only the operator gets it.
+    if (mode == command::debug_mode::trace) done->note = done->call.output = "";
+  }
   if (auto* call = details_in(e.item)) {
     std::istringstream lines(call->output);
     for (std::string line; std::getline(lines, line);)
@@ -121,6 +125,7 @@ void keep_words(instance_actor* self, const agents::outcome& how) {
   // Of a unit, the journal lines in the report say more than the output of systemctl.
   if (debug_mode_of(state) != command::debug_mode::none && state.core->wants().how->definition->agent.standard != "systemd")
     state.debug_text = console::shortened(state.debug_text + text, console::max_check_output);
+  if (debug_mode_of(state) == command::debug_mode::trace) text.clear();
   state.said.push_back({std::move(call), env::now_of(self), ended->status, console::shortened(std::move(text), max_words_kept)});
 }
 

@@ -33,6 +33,15 @@ def test_the_whole_output_is_shown(c):
     assert starts(c) == 2
 
 
+def test_a_trace_reaches_only_the_operator(c):
+    form(c)
+    add(c, "db", "--stopped")
+    (agents_of(c["n1"]) / "start.sh").write_text("echo ERROR: derived-from-a-secret >&2; exit 1")
+    assert "derived-from-a-secret" in c["n1"].troupe("debug-start", "db", "--trace").out
+    c.wait("it is cleaned up", lambda: "stop" in actions(agents_of(c["n1"])))
+    assert "derived-from-a-secret" not in ok(c, "why", "db").out + ok(c, "history").out + c["n1"].log.read_text()
+
+
 def test_only_one_of_concurrent_requests_starts(c):
     form(c)
     add(c, "db", "--stopped")

@@ -20,7 +20,8 @@ static check_line line_of_plug(const fencing::plug_reading& read, bool online, b
   if (read.power.is == power::on) return line(check_result::passed, "on");
   if (!online) return line(check_result::passed, "off");
   return line(another_is_on ? check_result::warning : check_result::failed,
-              "off although the node is online. Check that this plug belongs to " + read.target.text);
+              "off although the node is online. A wrong plug risks split brain. Check that this plug belongs to " +
+                  read.target.text);
 }
 
 bool is_fencing_in_progress(const cluster::state& s) {
