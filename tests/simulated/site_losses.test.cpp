@@ -13,13 +13,24 @@ using namespace std::chrono_literals;
 using console::obstacle_kind;
 using sim::site_fault, sim::truth_kind;
 
+// The judges need the machine names n1, n2 ... They are given in the order a1, a2 ... b1, b2 ... w9.
+config::cluster with_machine_names(config::cluster c) {
+  std::map<node_name, node_name> renamed;
+  const auto machines = sim::machine_names(c.nodes.size());
+  for (std::size_t i = 0; i < machines.size(); ++i) renamed[std::exchange(c.nodes[i].name, machines[i])] = machines[i];
+  for (auto& l : c.locations) l.node = renamed.at(l.node);
+  for (auto& d : c.devices)
+    for (auto& target : d.targets) target = renamed.at(target);
+  return c;
+}
+
 class stretched final : public sim::observer {
 public:
   explicit stretched(layout l)
     : judges_(sim::standard_invariants().make_all())
-    , world_(options_for(cluster_of(l))) {
+    , world_(options_for(with_machine_names(cluster_of(l)))) {
     l.declared = true;
-    real_ = cluster_of(l);
+    real_ = with_machine_names(cluster_of(l));
     for (auto& judge : judges_) world_.watch(*judge);
     world_.watch(*this);
     world_.people()->stay_away_until(instant{1h});
@@ -65,7 +76,7 @@ public:
     return static_cast<int>(count);
   }
   [[nodiscard]] console::survival forecast() const {
-    return supervisor::survival_of(state, {}, node_name{"b1"}, state.now());
+    return supervisor::survival_of(state, {}, console_node(), state.now());
   }
   [[nodiscard]] std::optional<console::failover_obstacle> obstacle() const { return forecast().sites.at(0).obstacle; }
 
@@ -88,7 +99,8 @@ private:
     o.plan.faults_for = 1h;
     return o;
   }
-  sim::machine_index console() { return world_.inside().find(node_name{"b2"}); }
+  [[nodiscard]] node_name console_node() const { return config::nodes_in(real_, "b").at(1); }
+  sim::machine_index console() { return world_.inside().find(console_node()); }
 
   config::cluster real_; // where the machines really are
   std::vector<std::unique_ptr<sim::observer>> judges_;
@@ -137,13 +149,13 @@ TEST_CASE("site loss: a surviving switch fences all nodes, and nothing is sent t
   stretched c({.settings = as_written::prefers("on-a1", "a3", "50"), .of_devices = "site = 'c'\naction = 'off'\n"});
   CHECK_FALSE(c.obstacle());
   c.acted_on.clear();
-  c.power_off("a1");
+  c.power_off("n1");
   c.run(1800ms);
-  c.power_off("a2");
-  c.power_off("a3");
+  c.power_off("n2");
+  c.power_off("n3");
   c.run(15s);
   CHECK(c.running_at("b") == 6);
-  CHECK_FALSE(c.acted_on.contains("a3"));
+  CHECK_FALSE(c.acted_on.contains("n3"));
 }
 
 TEST_CASE("site loss: a site that is cut off stops, and is not fenced when the link returns") {
@@ -173,7 +185,7 @@ TEST_CASE("site loss: nothing moves if only the link between the sites is cut") 
 
 TEST_CASE("site loss: after the witness, a confirmation restores quorum") {
   stretched c({.watchdogs = true});
-  c.power_off("w9");
+  c.power_off("n7");
   c.run(10s);
   CHECK(c.obstacle());
   c.strike("a", site_fault::dark);
@@ -190,8 +202,8 @@ TEST_CASE("site loss: 4 + 4 + 1 spreads its votes when sites are declared, and c
   sim::divide_into_sites(next);
   c.order(command::config_set{c.state.version_of(cluster::configuration_key{}), next});
   c.run(5s);
-  CHECK(voters_in(c.state) == "a1 a2 a3 b1 b2 b3 w9");
-  c.power_off("b1");
+  CHECK(voters_in(c.state) == "n1 n2 n3 n5 n6 n7 n9");
+  c.power_off("n5");
   c.run(10s);
   CHECK_FALSE(c.obstacle());
   c.strike("a", site_fault::dark);
