@@ -24,8 +24,7 @@ std::int64_t microseconds_of(stamp when) {
 }
 
 std::string full_text(const event& e) {
-  auto text = printable(e.text);
-  return e.repeats == 0 ? text : fmt::format("{} (repeated {} time{})", text, e.repeats, e.repeats == 1 ? "" : "s");
+  return e.repeats == 0 ? e.text : fmt::format("{} (repeated {} time{})", e.text, e.repeats, e.repeats == 1 ? "" : "s");
 }
 
 std::map<std::string, std::string> told(const config::alert& a, const std::string& recipient, const event& e) {
@@ -35,7 +34,7 @@ std::map<std::string, std::string> told(const config::alert& a, const std::strin
   out["kind"] = config::name_of(e.kind);
   out["event"] = traits_of(e.type).name;
   out["severity"] = config::name_of(traits_of(e.type).severity);
-  out["text"] = full_text(e);
+  out["text"] = printable(full_text(e));
   out["repeats"] = std::to_string(e.repeats);
   out["version"] = speaks_as;
   out["recipient"] = recipient;

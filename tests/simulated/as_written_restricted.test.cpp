@@ -64,7 +64,8 @@ TEST_CASE("restricted: neither an attribute nor a probe brings a withheld resour
   c.go();
   c.probe("n3", "db", command::finding::started);
   CHECK(c.at({"db"}) == "-");
-  CHECK(c.s.find(cluster::assignment_key{resource_name{"db"}})->value.places.empty());
+  const auto* assigned = c.s.find(cluster::assignment_key{resource_name{"db"}});
+  CHECK((assigned == nullptr || assigned->value.places.empty()));
 }
 
 TEST_CASE("restricted: its on-fail policy applies, and it can neither choose another one nor undo it") {
