@@ -1,10 +1,11 @@
 """docs/FIRST_CLUSTER.md, word for word: each of its blocks is typed or written on three machines that have a small
 Debian and the packages, and nothing of the source. Then the packages are upgraded and removed below the web server.
 
-Needs root and the packages in build-package, or in TROUPE_PACKAGES. TROUPE_RELEASE selects another Debian release.
-With --pdb the machines stay on after a failure.
+Needs root, openipmi, socat, and the packages in build-package or in TROUPE_PACKAGES.
+TROUPE_RELEASE selects another Debian release. With --pdb the machines stay on after a failure.
 """
 import concurrent.futures
+import contextlib
 import json
 import os
 import platform
@@ -12,13 +13,15 @@ import re
 import shutil
 import subprocess
 import textwrap
+import threading
 import time
 
 import pytest
 
-from lab import network, systemd_machine
+from lab import network, power, systemd_machine
 from lab.debian_machine import DebianMachine, wait
 from project import PACKAGES, SOURCE
+from storage import bmc
 
 pytestmark = [pytest.mark.manual, pytest.mark.timeout(3600)]
 
@@ -27,7 +30,6 @@ RELEASE = os.environ.get("TROUPE_RELEASE") or platform.freedesktop_os_release().
 BASE = SOURCE / f"build-other/machine-{RELEASE}"
 PAGE = (SOURCE / "docs/FIRST_CLUSTER.md").read_text()
 BLOCKS = [textwrap.dedent(b).strip("\n") + "\n" for b in re.findall(r"(?<=\n\n)(?: {4}.*\n|\n(?= {4}))+", PAGE)]
-KEY = "troupe-ed25519:..."
 
 
 def fill_base():
@@ -40,7 +42,7 @@ def fill_base():
         shutil.copy(deb, BASE / "root")
     shutil.copy("/etc/resolv.conf", BASE / "etc")
     subprocess.run(["chroot", BASE, "sh", "-ec", "rm -f /etc/apt/apt.conf.d/docker-clean; apt-get -qq update; "
-                    "apt-get -qq --download-only install /root/*.deb nginx tmux >/dev/null"], check=True)
+                    "apt-get -qq --download-only install /root/*.deb nginx ipmitool tmux >/dev/null"], check=True)
     (BASE / "etc/dpkg/dpkg.cfg.d/unsafe-io").write_text("force-unsafe-io\n")
 
 
@@ -48,7 +50,7 @@ def type_at(machine, lines, statuses=(0,)):
     shown = ""
     for line in lines.splitlines():
         began = time.monotonic()
-        status, told = machine.type(line)
+        status, told = machine.type(line, {"Value of secret ipmi: ": bmc.PASSWORD})
         brief = told if not line.startswith("apt") else "".join(re.findall(r".*(?:newly|troupe-server: ).*\n", told))
         print(f"{machine.name}# {line}\n{brief}({time.monotonic() - began:.0f}s)", flush=True)
         assert status in statuses, f"exit status {status}\n{told}"
@@ -61,19 +63,6 @@ def at_once(machines, do):
         list(pool.map(do, machines.values()))
 
 
-def with_keys(text, keys):
-    for name, key in keys.items():
-        text = re.sub(rf"(?s)(\.{name}\]\n.*?){re.escape(KEY)}", lambda found, key=key: found[1] + key, text, count=1)
-    assert KEY not in text, text
-    return text
-
-
-def node_toml(of_n1, number, keys):
-    """With its own name and address, and the two others as seeds."""
-    swap = {"1": str(number), str(number): "1"}
-    return with_keys(re.sub(r"(?:(?<=\bn)|(?<=10\.0\.0\.))[123]\b", lambda n: swap.get(n[0], n[0]), of_n1), keys)
-
-
 def server_of(machine):
     """Where the web server runs, if it does and answers."""
     cluster = json.loads(machine.run("troupe status --json").stdout).get("cluster") or {"holders": []}
@@ -82,42 +71,49 @@ def server_of(machine):
 
 
 def form(machines):
-    n1, keys = machines["n1"], {}
-    install, keygen, of_n1, start, cluster, init, look = (BLOCKS.pop(0) for _ in range(7))
+    n1, n2, n3 = machines.values()
+    install, setup, join = (BLOCKS.pop(0) for _ in range(3))
     at_once(machines, lambda m: type_at(m, install))
-    for name, m in machines.items():
+    for m in machines.values():
         assert m.run("pidof trouped nginx").stdout == "", "nothing runs yet"
-        keys[name] = type_at(m, keygen).strip()
-    for number, m in enumerate(machines.values(), 1):
-        m.path("/etc/troupe/node.toml").write_text(node_toml(of_n1, number, keys))
-        type_at(m, start)
-    n1.path("/root/cluster.toml").write_text(with_keys(cluster, keys))
-    type_at(n1, init)
-    wait("the web server answers", lambda: server_of(n1))
+    printed = re.search(re.escape(join.rstrip(".\n")) + r"\S+", type_at(n1, setup))[0]
+    for m in (n2, n3):
+        type_at(m, printed)
+    wait("three nodes vote", lambda: json.loads(n1.run("troupe status --json").stdout)["quorum"]["votes"] == 3)
+    assert json.loads(n3.run("systemctl restart trouped && troupe status --json").stdout)["cluster"]
+    wait("n3 is online", lambda: json.loads(n3.run("troupe status --json").stdout)["session"])
+    n1.run("troupe config | sed s/10.0.0.1:5410/n1/ >named.toml")
+    assert n1.run("troupe diff named.toml").returncode == 0, "the name n1 must not mean 127.0.1.1"
+
+
+def add_fencing_and_service(n1):
+    fencing, service, look = (BLOCKS.pop(0) for _ in range(3))
+    type_at(n1, fencing)
+    type_at(n1, service)
+    assert server_of(n1)
     wait("nothing is pending", lambda: n1.run("troupe status").returncode == 0)
     type_at(n1, look)
 
 
-def lose_a_machine(machines):
+def lose_a_machine(machines, strip):
     lost = machines[server_of(machines["n1"])]
     other = next(m for m in machines.values() if m is not lost)
     assert "`reboot -f`" in PAGE
     lost.run("reboot -f")
-    lost.power_off()
     wait("another one serves", lambda: server_of(other) not in (lost.name, [], False))
     assert f"{lost.name} is lost" in type_at(other, BLOCKS.pop(0), (0, 1))
+    wait("its BMC has switched it on", lambda: ("on", lost.name) in [act[1:] for act in strip.acts])
+    assert ("off", lost.name) == strip.acts[0][1:]
     lost.power_on()
     wait("it has joined again", lambda: other.run("troupe status").returncode == 0)
 
 
 def be_told(machines):
     n1 = machines["n1"]
-    program, executable, section, apply, trial = (BLOCKS.pop(0) for _ in range(5))
+    program, executable, apply, trial = (BLOCKS.pop(0) for _ in range(4))
     for m in machines.values():
         m.path("/usr/local/bin/alert").write_text(program)
         type_at(m, executable)
-    with open(n1.path("/root/cluster.toml"), "a") as file:
-        file.write("\n" + section)
     type_at(n1, apply)
     for m in machines.values():
         assert "Test of alert log" in type_at(m, trial)
@@ -139,6 +135,17 @@ def watch(n1):
     n1.run("tmux send-keys q")
     type_at(n1, BLOCKS.pop(0))
     wait("the page knows the web server", lambda: '"site"' in n1.run("curl -sm 2 http://127.0.0.1:7631/live").stdout)
+
+
+def add_and_remove_a_witness(n1, host):
+    join = json.loads(n1.run("troupe token create --witness --node w --json").stdout)["join_command"]
+    state = "systemctl is-active troupe-witness@first"
+    for _ in range(2):
+        type_at(host, f"{join} --instance first --address {host.address}:5411")
+        type_at(n1, "troupe node remove w")
+        wait("the witness has stopped", lambda: host.run(state).stdout == "inactive\n")
+        type_at(host, "systemctl start troupe-witness@first")
+        wait("the witness stays down", lambda: host.run(state).stdout == "inactive\n")
 
 
 def upgrade_and_remove(machines):
@@ -179,15 +186,50 @@ def machines(folder, request):
     for m in made.values():
         request.addfinalizer(m.power_off)
         m.power_on()
+        m.path("/etc/hosts").write_text(f"127.0.0.1 localhost\n127.0.1.1 {m.name}\n")  # as Debian's installer does
         print(f"{m.name}: nsenter -t {m.first} --all")
     return made
 
 
-def test_the_page_can_be_followed(machines):
+class Outlet:
+    """The power of one machine. The test boots the machine itself, after it has seen the failover."""
+
+    def __init__(self, machine):
+        self.machine, self.powered, self.lock = machine, True, threading.Lock()
+
+    def on(self):
+        return self.powered
+
+    def crash(self):
+        self.machine.power_off()
+        self.powered = False
+
+    def boot(self):
+        self.powered = True
+
+
+@pytest.fixture
+def strip(machines, folder):
+    """One BMC for each machine, in the network namespace of the switch."""
+    outlets = power.PowerStrip(folder / "strip", {name: Outlet(m) for name, m in machines.items()})
+    with contextlib.ExitStack() as cleanup:
+        cleanup.callback(outlets.end)
+        switch = machines["n1"].cable.switch
+        switch.ip("link set br0 address 02:00:00:00:00:01")  # otherwise it changes when a machine is unplugged
+        for number, name in enumerate(machines, 101):
+            switch.ip(f"address add 10.0.0.{number}/24 dev br0")
+            cleanup.enter_context(bmc.serving(name, f"10.0.0.{number}", outlets, folder / f"bmc-{name}",
+                                              ["nsenter", "-t", str(switch.holder.pid), "-n"]))
+        yield outlets
+
+
+def test_the_page_can_be_followed(machines, strip):
     form(machines)
-    lose_a_machine(machines)
+    add_fencing_and_service(machines["n1"])
+    lose_a_machine(machines, strip)
     be_told(machines)
     change_and_undo(machines["n1"])
     watch(machines["n1"])
     assert not BLOCKS, f"not followed: {BLOCKS}"
+    add_and_remove_a_witness(machines["n1"], machines["n3"])
     upgrade_and_remove(machines)

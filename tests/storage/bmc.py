@@ -3,7 +3,7 @@ import contextlib
 import pathlib
 import subprocess
 import uuid
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from lab import debian_root, power
 
@@ -32,12 +32,13 @@ esac
 
 
 @contextlib.contextmanager
-def serving(name: str, address: str, strip: power.PowerStrip, folder: pathlib.Path) -> Iterator[None]:
+def serving(name: str, address: str, strip: power.PowerStrip, folder: pathlib.Path,
+            wrapper: Sequence[str] = ()) -> Iterator[None]:
     debian_root.write(folder, "control", CONTROL.format(name=name, strip=strip.path), 0o755)
     debian_root.write(folder, "commands", COMMANDS)
     debian_root.write(folder, "lan.conf", CONFIG.format(address=address, guid=uuid.uuid4().hex, user=USER,
                                                         password=PASSWORD, control=folder / "control"))
-    with subprocess.Popen(["setpriv", "--pdeathsig", "KILL", "ipmi_sim", "-n", "-c", folder / "lan.conf",
+    with subprocess.Popen([*wrapper, "setpriv", "--pdeathsig", "KILL", "ipmi_sim", "-n", "-c", folder / "lan.conf",
                            "-f", folder / "commands", "-s", folder], stdout=subprocess.DEVNULL) as process:
         try:
             yield

@@ -96,7 +96,7 @@ class DebianMachine:
         return subprocess.run(self.entering(line), capture_output=True, text=True, timeout=PATIENCE, env=ENVIRONMENT,
                               stdin=subprocess.DEVNULL)
 
-    def type(self, line: str) -> tuple[int, str]:
+    def type(self, line: str, answers: dict[str, str] | None = None) -> tuple[int, str]:
         """At a terminal: the exit status, and all that was shown."""
         ours, theirs = pty.openpty()
         shell = subprocess.Popen(["setsid", "--ctty", *self.entering(line)], stdin=theirs, stdout=theirs, stderr=theirs,
@@ -106,7 +106,7 @@ class DebianMachine:
         with contextlib.suppress(OSError):  # how a terminal says that nobody is left at it
             while select.select([ours], [], [], PATIENCE)[0]:
                 shown += re.sub(r"\x1b\[[0-9;?]*[a-zA-Z]|\r", "", os.read(ours, 65536).decode(errors="replace"))
-                for question, answer in QUESTIONS.items():
+                for question, answer in {**QUESTIONS, **(answers or {})}.items():
                     if shown.endswith(question):
                         os.write(ours, f"{answer}\n".encode())
         os.close(ours)
