@@ -160,7 +160,7 @@ TEST_CASE("storage-pair.toml: both disks of the group can be promoted, and the f
   CHECK(c.groups.at(0).clone->notify);
   CHECK(std::ranges::count_if(c.resources, [](auto& r) { return r.promotable.has_value(); }) == 2);
   CHECK(c.colocations.at(0).with_role == config::role::promoted);
-  CHECK(level_for(required_level(c).needs) == 8);
+  CHECK(level_for(required_level(c).needs) == 9); // the witness is restricted
 }
 
 TEST_CASE("sites.toml: conditions of nodes, and what follows a failure") {

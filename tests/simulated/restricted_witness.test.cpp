@@ -77,10 +77,11 @@ private:
     c.devices[0].targets = {name_at(first), name_at(second)};
     c.devices[0].reboot = false;
     const auto root = machines.daemon_of(first)->root();
-    root->home_system().spawn([root, c](caf::event_based_actor* self) {
-      self->request(root, caf::infinite, troupe::node::init_cluster{c}).then([](const troupe::node::formed_cluster&) {
+    auto init = [](caf::event_based_actor* self, const caf::actor& to, const config::cluster& what) {
+      self->request(to, caf::infinite, troupe::node::init_cluster{what}).then([](const troupe::node::formed_cluster&) {
       });
-    });
+    };
+    root->home_system().spawn(init, root, c);
   }
 };
 
