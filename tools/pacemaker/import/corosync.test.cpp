@@ -138,7 +138,7 @@ TEST_CASE("what is no corosync.conf is refused with its line") {
   CHECK(wrong("totem {\ntoken: soon\n}") == "line 2: expected a number of milliseconds: \"token: soon\"");
   CHECK(wrong("totem {\n}\n}\n") == "line 3: unmatched closing brace: \"}\"");
   CHECK(wrong("quorum {\n device {\n }\n") == "line 3: the section \"quorum\" is not closed");
-  CHECK(wrong("") == "");
+  CHECK(wrong("").starts_with("no totem, nodelist or quorum section"));
 }
 
 } // namespace troupe::pacemaker::import_cib::corosync_test

@@ -398,7 +398,7 @@ TEST_CASE("back: under the peer's rules the file's order counts, and the status 
   REQUIRE(back.resources.size() == 3);
   CHECK(back.resources[0].id == "z");
   CHECK(back.resources[1].children[1].id == "a");
-  CHECK(back.resources[2].id == "c-clone");
+  CHECK(back.resources[2].id == "k");
   auto in = simulate::from_cib(back, stamp{std::chrono::seconds{1'700'000'000}}).input;
   CHECK(in.nodes.size() == 2);
   CHECK(in.nodes[sched::node_id{std::size_t{0}}].join == sched::join_state::member);

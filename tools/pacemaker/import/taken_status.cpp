@@ -114,7 +114,8 @@ void forget_other_names(contents& to, const std::vector<resource>& there) {
   };
   for (auto clone : there) {
     if (clone.kind != resource_kind::clone || clone.children.empty()) continue;
-    auto* ours = find(to.resources, std::string{clone.children.front().id} + "-clone");
+    auto* ours = find(to.resources, std::string{clone.id});
+    if (!ours) ours = find(to.resources, std::string{clone.children.front().id} + "-clone");
     bool lost_numbers = ours && is_numbered(clone) && !is_numbered(*ours);
     for (auto& node : to.states) {
       auto& all = node.resources;
