@@ -2,7 +2,7 @@
 import pytest
 
 from takeover import shop
-from takeover.steps import blockers, interrupt, managers, shop_cluster, takeover, undisturbed
+from takeover.steps import blockers, interrupt, managers, shop_cluster, takeover, undisturbed, wait
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(1800)]
 
@@ -25,6 +25,23 @@ def test_undo_of_an_unfinished_takeover():
                 assert interrupt(c["n1"], "", lambda line: step in line)
                 takeover(c["n2"], "--undo --yes")
             assert managers(c) == {"pacemaker"}, step
+
+
+def test_writes_of_hooks_are_kept():
+    with shop_cluster("n1", "n2") as c:
+        n1, n2 = c
+        pacemaker, troupe = "/usr/sbin/crm_attribute -t crm_config", "/usr/libexec/troupe/crm_attribute -t crm_config"
+        n1.must(f"{pacemaker} -n a -v SOK && {pacemaker} -n b -v SOK")
+        for options, step, value, reader in (("", "Pacemaker on n1", "SFAIL", troupe),
+                                             ("--undo", "Checking Pacemaker", "SWAIT", pacemaker)):
+            assert interrupt(n1, options, lambda line: step in line)
+            if not options:
+                n1.must("systemctl stop pacemaker")
+                wait("n2 is the controller", lambda: n2.run("crmadmin -D -q").stdout == "n2\n")
+            n2.must(f"{pacemaker} -n a -v {value}")
+            n1.must(f"{troupe} -n b -v {value}")
+            takeover(n1, f"--yes {options}")
+            assert n1.must(f"{reader} -n a -G -q && {reader} -n b -G -q").split() == [value, value]
 
 
 def test_reboot_in_the_middle():

@@ -96,20 +96,9 @@ std::string shell_quoted(std::string_view word) {
   return out + "'";
 }
 
-command_list attribute_commands(const runtime_state& current, const runtime_state& wanted, command::lifetime lasts) {
-  using cib_commands_detail::attribute_command;
+command_list attribute_commands(const attribute_list& changes) {
   command_list out;
-  for (const auto& item : wanted.attributes)
-    if (item.lasts == lasts && std::ranges::count(current.attributes, item) == 0)
-      out.push_back(attribute_command(item));
-  if (lasts == command::lifetime::reboot) return out;
-  for (const auto& old : current.attributes) {
-    const auto same = [&](const auto& item) {
-      return item.node == old.node && item.lasts == lasts && item.name == old.name;
-    };
-    if (old.lasts == lasts && std::ranges::none_of(wanted.attributes, same))
-      out.push_back(attribute_command({old.node, lasts, old.name}));
-  }
+  for (const auto& item : changes) out.push_back(cib_commands_detail::attribute_command(item));
   return out;
 }
 

@@ -9,8 +9,7 @@ using command_list = std::vector<std::string>;
 
 std::string shell_quoted(std::string_view word);
 
-// Only the differences. Transient attributes are not deleted, because only Pacemaker's probes can have set them.
-command_list attribute_commands(const runtime_state& current, const runtime_state& wanted, command::lifetime lasts);
+command_list attribute_commands(const attribute_list& changes);
 
 // Standby, maintenance of nodes and resources, start, stop, move, ban, and tickets.
 command_list request_commands(const std::string& cib, const runtime_state& current, const runtime_state& wanted);

@@ -63,6 +63,27 @@ bool is_transferable(const command::attribute_item& item) {
                            : !pacemaker::import_cib::is_internal_attribute(item.name);
 }
 
+attribute_list changes_to_merge(const attribute_list& base, const attribute_list& source,
+                                const attribute_list& destination) {
+  struct values {
+    std::optional<std::string> in_base, in_source, in_destination;
+  };
+  std::map<cluster::attribute_key, values> all;
+  for (const auto& item : base) all[{item.node, item.lasts, item.name}].in_base = item.value;
+  for (const auto& item : source) all[{item.node, item.lasts, item.name}].in_source = item.value;
+  for (const auto& item : destination) all[{item.node, item.lasts, item.name}].in_destination = item.value;
+  attribute_list out;
+  for (const auto& [key, value] : all)
+    if (value.in_source != value.in_base && value.in_destination == value.in_base)
+      out.push_back({key.node, key.lasts, key.name, value.in_source});
+  return out;
+}
+
+attribute_list with_lifetime(attribute_list all, command::lifetime lasts) {
+  std::erase_if(all, [lasts](const auto& item) { return item.lasts != lasts; });
+  return all;
+}
+
 runtime_state runtime_state_of(const std::string& cib, stamp now) {
   using cib_state_detail::add_attributes;
   using pacemaker::cib::is_true;

@@ -7,9 +7,11 @@
 
 namespace troupe::cli::takeover {
 
+using attribute_list = std::vector<command::attribute_item>;
+
 // The state outside the configuration that passes from one cluster manager to the other.
 struct runtime_state {
-  std::vector<command::attribute_item> attributes{};
+  attribute_list attributes{};
   std::vector<command::directive> directives{};
   std::vector<command::ticket_set> tickets{};
 };
@@ -28,6 +30,12 @@ pugi::xml_document parse_xml(const std::string& text);
 
 // Neither cluster manager uses the attribute for itself.
 bool is_transferable(const command::attribute_item& item);
+
+// A three-way merge: the changes from `base` to `source`, except for attributes that `destination` has changed too.
+// An item without a value is a deletion.
+attribute_list changes_to_merge(const attribute_list& base, const attribute_list& source,
+                                const attribute_list& destination);
+attribute_list with_lifetime(attribute_list all, command::lifetime lasts);
 
 // --- the output of `cibadmin -Q` ---
 runtime_state runtime_state_of(const std::string& cib, stamp now);

@@ -79,6 +79,11 @@ std::vector<blocker> blockers_of(const imports::draft& d, const conversion_input
   for (const auto& id : d.node_dependent)
     add("parameters-by-node", id, "The parameters of {} differ between nodes. Choose one set with --config");
   const auto document = parse_xml(from.cib);
+  if (const auto device = document.select_node("/cib/configuration//primitive[@class='stonith']/@id");
+      device && d.cluster.fencing == config::fencing_policy::none)
+    add("fencing-missing", device.attribute().value(),
+        "Fence device {} was not converted, and no other is left, so there would be no failover. Define one with "
+        "--config");
   for (const auto& each : document.select_nodes("//*[instance_attributes/nvpair/@value='lrm://']/@id"))
     add("cib-secret", each.attribute().value(), "{} has a parameter in cibsecret. Supply the value with --config");
   return out;

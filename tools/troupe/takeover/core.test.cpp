@@ -44,6 +44,16 @@ TEST_CASE("the runtime state has the agents' data and standby, but not Pacemaker
   CHECK_FALSE(is_transferable({{}, lifetime::forever, "ticket:site"}));
 }
 
+TEST_CASE("a merge keeps what the destination has changed") {
+  const auto item = [](const char* name, std::optional<std::string> value) {
+    return command::attribute_item{{}, lifetime::forever, name, std::move(value)};
+  };
+  CHECK(changes_to_merge({item("both", "1"), item("gone", "1"), item("hook", "SOK")},
+                         {item("both", "2"), item("hook", "SOK"), item("new", "2")},
+                         {item("both", "3"), item("gone", "1"), item("hook", "SFAIL")}) ==
+        attribute_list{item("gone", {}), item("new", "2")});
+}
+
 TEST_CASE("the converted configuration keeps only the attributes that it refers to") {
   const auto c = converted(cib_with("")).cluster;
   CHECK(c.attributes.empty());
@@ -58,9 +68,15 @@ TEST_CASE("the converted configuration keeps only the attributes that it refers 
 TEST_CASE("booth, storage fencing and cibsecret block a takeover") {
   const auto cib = cib_with(R"(<primitive id="b" class="ocf" provider="pacemaker" type="booth-site">
     <instance_attributes id="i"><nvpair id="i1" name="config" value="lrm://"/></instance_attributes></primitive>
-    <primitive id="disk" class="stonith" type="fence_scsi"/>)",
+    <primitive id="disk" class="stonith" type="fence_scsi"><instance_attributes id="d">
+    <nvpair id="d1" name="devices" value="/dev/disk/by-id/x"/></instance_attributes></primitive>)",
                             R"(<rsc_ticket id="t" rsc="ms" ticket="T"/>)");
   CHECK(kinds(converted(cib).blockers) == lines{"booth T", "storage-fencing disk", "cib-secret b"});
+}
+
+TEST_CASE("a takeover must not lose all fencing") {
+  const auto cib = cib_with(R"(<primitive id="old" class="stonith" type="external/unknown"/>)");
+  CHECK(kinds(converted(cib).blockers) == lines{"fencing-missing old"});
 }
 
 TEST_CASE("Pacemaker's status can block a takeover") {

@@ -6,6 +6,7 @@
 #include "conf/cluster/difference.hpp"
 #include "tools/troupe/takeover/nodes.hpp"
 #include "tools/troupe/takeover/pacemaker_control.hpp"
+#include "tools/troupe/takeover/state_transfer.hpp"
 #include "tools/troupe/takeover/troupe_control.hpp"
 #include "tools/troupe/takeover/units.hpp"
 
@@ -36,16 +37,13 @@ void check_changes(session& s) {
                           "--discard-changes"});
 }
 
-runtime_state state_to_return(const session& s) {
-  return s.state.reached >= takeover_stage::loaded ? troupe_runtime_state(s) : recorded_runtime_state(s);
-}
-
 // Pacemaker is restarted even if it runs, because its status may be out of date.
 void restart_pacemaker(session& s) {
   stop_pacemaker(s);
-  update_stored_cibs(s, state_to_return(s));
+  copy_to_troupe(s);
+  copy_to_stored_cibs(s);
   start_pacemaker(s);
-  update_live_cib(s, state_to_return(s));
+  copy_to_live_cib(s);
   s.step("Checking Pacemaker's plan");
   avoid_rebalancing(s);
   s.require_empty_plan("Pacemaker", pacemaker_plan());

@@ -14,6 +14,7 @@ takeover_lib = static_library('takeover',
     'pacemaker_control.cpp',
     'progress.cpp',
     'session.cpp',
+    'state_transfer.cpp',
     'take_over.cpp',
     'troupe_control.cpp',
   include_directories: root_inc, dependencies: takeover_needs, override_options: ['unity_size=20'])

@@ -1,6 +1,5 @@
 #include "tools/troupe/takeover/pacemaker_control.hpp"
 
-#include "tools/troupe/takeover/cib_commands.hpp"
 #include "tools/troupe/takeover/units.hpp"
 
 #include <fmt/format.h>
@@ -27,10 +26,6 @@ crm_simulate --xml-file="$work/cib.xml" --run --save-graph="$work/graph.xml" >/d
 cat "$work/graph.xml")sh"));
 }
 
-std::string stored_cib(const node_record& node) {
-  return must(run_script(node.machine(), std::string(use_stored_cib) + "cat $CIB_file"));
-}
-
 void run_all(const session& s, const host& on, const command_list& commands, const std::string& prefix = {}) {
   std::string batch;
   for (const auto& each : commands) {
@@ -43,6 +38,10 @@ void run_all(const session& s, const host& on, const command_list& commands, con
 
 std::string live_cib() {
   return must(run_script({}, "cibadmin --query"));
+}
+
+std::string stored_cib(const node_record& node) {
+  return must(run_script(node.machine(), std::string(pacemaker_control_detail::use_stored_cib) + "cat $CIB_file"));
 }
 
 std::string pacemaker_status() { // --output-as exists since Pacemaker 2.0.3
@@ -130,29 +129,15 @@ void enable_pacemaker(const session& s) {
   }
 }
 
-void update_stored_cibs(const session& s, const runtime_state& wanted) {
+void edit_stored_cib(const session& s, const node_record& node, command_list commands) {
   using namespace pacemaker_control_detail;
-  s.step("Writing the permanent attributes to the CIB");
-  for (const auto& node : s.pacemaker_nodes()) {
-    auto commands =
-        attribute_commands(runtime_state_of(stored_cib(node), current_date()), wanted, command::lifetime::forever);
-    commands.emplace_back(maintenance_on);
-    run_all(s, node.machine(), commands, use_stored_cib);
-  }
+  commands.emplace_back(maintenance_on);
+  run_all(s, node.machine(), commands, use_stored_cib);
 }
 
-void update_live_cib(const session& s, const runtime_state& wanted) {
-  using namespace pacemaker_control_detail;
-  s.step("Copying attributes and operator requests to Pacemaker");
-  const auto cib = live_cib();
-  const auto current = runtime_state_of(cib, current_date());
-  run_all(s, {}, attribute_commands(current, wanted, command::lifetime::forever));
-  run_all(s, {}, attribute_commands(current, wanted, command::lifetime::reboot));
-  run_all(s, {}, request_commands(cib, current, wanted));
-  change({}, "attrd_updater --refresh", s.timeout);
-  s.wait_until("the CIB has the transient attributes", [&] {
-    return attribute_commands(runtime_state_of(live_cib(), current_date()), wanted, command::lifetime::reboot).empty();
-  });
+void edit_live_cib(const session& s, command_list commands) {
+  commands.emplace_back("attrd_updater --refresh");
+  pacemaker_control_detail::run_all(s, {}, commands);
 }
 
 void avoid_rebalancing(session& s) {

@@ -1,12 +1,14 @@
 // Queries and controls Pacemaker through its own commands. Every function can be repeated.
 #pragma once
 
+#include "tools/troupe/takeover/cib_commands.hpp"
 #include "tools/troupe/takeover/session.hpp"
 
 namespace troupe::cli::takeover {
 
 std::string live_cib();
-std::string pacemaker_status(); // crm_mon's XML
+std::string stored_cib(const node_record& node); // it has no status
+std::string pacemaker_status();                  // crm_mon's XML
 
 // All nodes are online, all resources are probed, and no transition is running.
 bool is_pacemaker_idle();
@@ -24,9 +26,9 @@ void stop_pacemaker(const session& s);
 void start_pacemaker(const session& s);
 void enable_pacemaker(const session& s); // the units that were enabled before the takeover
 
-// For a stopped Pacemaker: writes the permanent attributes, so that the first probes see them, and maintenance mode.
-void update_stored_cibs(const session& s, const runtime_state& wanted);
-void update_live_cib(const session& s, const runtime_state& wanted);
+// For a stopped Pacemaker. Also sets maintenance mode.
+void edit_stored_cib(const session& s, const node_record& node, command_list commands);
+void edit_live_cib(const session& s, command_list commands);
 // Sets the default stickiness to 1 if that avoids actions.
 void avoid_rebalancing(session& s);
 

@@ -16,7 +16,7 @@ namespace troupe::cli::takeover {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(node_record, name, address, destination, witness, boot, active_units, enabled_units,
                                    node_file)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(progress, reached, handback, keep_maintenance, nodes, configuration, cib)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(progress, reached, handback, keep_maintenance, nodes, configuration, cib, merged_cib)
 
 namespace progress_detail {
 

@@ -44,6 +44,7 @@ struct progress {
   std::vector<node_record> nodes;
   std::string configuration; // cluster.toml
   std::string cib;           // from `paused` on
+  std::string merged_cib;    // the base for the next merge of permanent attributes; empty before the first copy
 };
 
 // Fails if another `troupe takeover` holds the lock.

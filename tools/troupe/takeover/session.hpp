@@ -49,9 +49,6 @@ bool holds_within(duration limit, const std::function<bool()>& condition);
 stamp current_date();
 std::string action_text(const planned_action& a);
 
-// From the saved CIB, without the transient attributes of nodes that have rebooted since.
-runtime_state recorded_runtime_state(const session& s);
-
 void take_over(session& s); // take_over.cpp
 void hand_back(session& s); // hand_back.cpp
 

@@ -12,6 +12,7 @@
 #include "tools/troupe/takeover/conversion.hpp"
 #include "tools/troupe/takeover/nodes.hpp"
 #include "tools/troupe/takeover/pacemaker_control.hpp"
+#include "tools/troupe/takeover/state_transfer.hpp"
 #include "tools/troupe/takeover/troupe_control.hpp"
 #include "tools/troupe/takeover/units.hpp"
 
@@ -135,16 +136,6 @@ bool resume(session& s) {
 
 } // namespace take_over_detail
 
-runtime_state recorded_runtime_state(const session& s) {
-  auto state = runtime_state_of(s.state.cib, current_date());
-  for (const auto& node : s.pacemaker_nodes())
-    if (boot_of(node) != node.boot)
-      std::erase_if(state.attributes, [&](const auto& item) {
-        return item.node.text == node.name && item.lasts == command::lifetime::reboot;
-      });
-  return state;
-}
-
 void take_over(session& s) {
   using namespace take_over_detail;
   if (s.state.handback >= handback_stage::releasing) throw step_failure("the handback can no longer be cancelled");
@@ -154,8 +145,9 @@ void take_over(session& s) {
 
   pause_troupe(s);
   stop_pacemaker(s);
+  copy_to_troupe(s);
   if (s.state.reached == takeover_stage::paused) {
-    load_cluster(s, recorded_configuration(s), recorded_runtime_state(s));
+    load_configuration(s);
     s.state.reached = takeover_stage::loaded;
     s.save();
   }

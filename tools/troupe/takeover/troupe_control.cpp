@@ -63,13 +63,6 @@ bool is_settled(const session& s) {
          std::ranges::all_of(status.attempts, &console::attempt_line::failed);
 }
 
-bool is_configured(const config::cluster& c, const command::attribute_item& item) {
-  const auto node = std::ranges::find(c.nodes, item.node, &config::node::name);
-  if (item.lasts != command::lifetime::forever || node == c.nodes.end()) return false;
-  const auto found = node->attributes.find(item.name);
-  return found != node->attributes.end() && found->second == item.value;
-}
-
 } // namespace troupe_control_detail
 
 using namespace troupe_control_detail;
@@ -141,20 +134,20 @@ void resume_troupe(const session& s) {
   submit(s, command::directive{.kind = command::directive_kind::maintenance, .lifted = true});
 }
 
-// The attributes come first, because the probes read them.
-void load_cluster(const session& s, const config::cluster& target, runtime_state state) {
-  s.step("Copying attributes and operator requests to Troupe");
-  std::erase_if(state.attributes, [&](const auto& item) { return is_configured(target, item); });
+void set_runtime_state(const session& s, const runtime_state& changes) {
   command::attributes batch;
-  for (const auto& item : state.attributes) {
+  for (const auto& item : changes.attributes) {
     batch.items.push_back(item);
-    if (batch.items.size() == attributes_per_command || &item == &state.attributes.back())
+    if (batch.items.size() == attributes_per_command || &item == &changes.attributes.back())
       submit(s, std::exchange(batch, {}));
   }
-  for (const auto& directive : state.directives) submit(s, directive);
-  for (const auto& ticket : state.tickets) submit(s, ticket);
+  for (const auto& directive : changes.directives) submit(s, directive);
+  for (const auto& ticket : changes.tickets) submit(s, ticket);
+}
+
+void load_configuration(const session& s) {
   s.step("Loading the configuration");
-  configure(s, target);
+  configure(s, recorded_configuration(s));
 }
 
 std::vector<planned_action> troupe_plan(const session& s) {

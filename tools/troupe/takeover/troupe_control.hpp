@@ -20,7 +20,8 @@ void pause_troupe(const session& s);
 void resume_troupe(const session& s);
 
 // The cluster must be in maintenance.
-void load_cluster(const session& s, const config::cluster& target, runtime_state state);
+void load_configuration(const session& s);
+void set_runtime_state(const session& s, const runtime_state& changes);
 // Waits for the probes. Returns the actions that would follow the end of maintenance.
 std::vector<planned_action> troupe_plan(const session& s);
 

@@ -1,0 +1,91 @@
+#include "tools/troupe/takeover/state_transfer.hpp"
+
+#include "tools/troupe/takeover/nodes.hpp"
+#include "tools/troupe/takeover/pacemaker_control.hpp"
+#include "tools/troupe/takeover/troupe_control.hpp"
+
+namespace troupe::cli::takeover {
+
+namespace transfer_detail {
+
+attribute_list attributes_in(const std::string& cib, command::lifetime lasts = command::lifetime::forever) {
+  return with_lifetime(runtime_state_of(cib, current_date()).attributes, lasts);
+}
+
+std::string newest_stored_cib(const session& s) {
+  std::map<std::pair<long long, long long>, std::string> by_version;
+  for (const auto& node : s.pacemaker_nodes()) {
+    const auto cib = stored_cib(node);
+    const auto document = parse_xml(cib);
+    const auto root = document.child("cib");
+    by_version[{root.attribute("admin_epoch").as_llong(), root.attribute("epoch").as_llong()}] = cib;
+  }
+  return by_version.rbegin()->second;
+}
+
+attribute_list configured_attributes(const config::cluster& c) {
+  attribute_list out;
+  for (const auto& node : c.nodes)
+    for (const auto& [name, value] : node.attributes)
+      out.push_back({node.name, command::lifetime::forever, name, value});
+  return out;
+}
+
+// From the saved CIB. A reboot since then voids a node's transient attributes.
+runtime_state saved_transient_state(const session& s) {
+  auto state = runtime_state_of(s.state.cib, current_date());
+  state.attributes = with_lifetime(state.attributes, command::lifetime::reboot);
+  for (const auto& node : s.pacemaker_nodes())
+    if (boot_of(node) != node.boot)
+      std::erase_if(state.attributes, [&](const auto& item) { return item.node.text == node.name; });
+  return state;
+}
+
+} // namespace transfer_detail
+
+void copy_to_troupe(session& s) {
+  using namespace transfer_detail;
+  const bool first = s.state.merged_cib.empty();
+  if (first) s.step("Copying attributes and operator requests to Troupe");
+  const auto newest = newest_stored_cib(s);
+  const auto base = first ? configured_attributes(troupe_configuration(s)) : attributes_in(s.state.merged_cib);
+  auto changes = first ? saved_transient_state(s) : runtime_state{};
+  for (const auto& item : attributes_in(newest)) changes.attributes.push_back(item);
+  changes.attributes = changes_to_merge(base, changes.attributes, troupe_runtime_state(s).attributes);
+  set_runtime_state(s, changes);
+  s.state.merged_cib = newest;
+  s.save();
+}
+
+void copy_to_stored_cibs(session& s) {
+  using namespace transfer_detail;
+  s.step("Writing the permanent attributes to the CIB");
+  const auto wanted = with_lifetime(troupe_runtime_state(s).attributes, command::lifetime::forever);
+  for (const auto& node : s.pacemaker_nodes()) {
+    const auto stored = attributes_in(stored_cib(node));
+    edit_stored_cib(s, node, attribute_commands(changes_to_merge(stored, wanted, stored)));
+  }
+  s.state.merged_cib = newest_stored_cib(s);
+  s.save();
+}
+
+void copy_to_live_cib(const session& s) {
+  using namespace transfer_detail;
+  s.step("Copying attributes and operator requests to Pacemaker");
+  const auto wanted = troupe_runtime_state(s);
+  const auto cib = live_cib();
+  // All transient attributes are overwritten: the probes have set theirs without knowing the earlier values.
+  auto commands =
+      attribute_commands(changes_to_merge(attributes_in(s.state.merged_cib), wanted.attributes, attributes_in(cib)));
+  for (const auto& each : request_commands(cib, runtime_state_of(cib, current_date()), wanted))
+    commands.push_back(each);
+  edit_live_cib(s, commands);
+  s.wait_until("the CIB has the transient attributes", [&] {
+    const auto present = attributes_in(live_cib(), command::lifetime::reboot);
+    return std::ranges::all_of(wanted.attributes, [&](const auto& item) {
+      return item.lasts == command::lifetime::forever || item.value == "" || std::ranges::count(present, item) > 0;
+    });
+  });
+}
+
+} // namespace troupe::cli::takeover
