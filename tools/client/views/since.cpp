@@ -8,6 +8,7 @@ namespace troupe::cli {
 namespace since_detail {
 
 using namespace std::chrono;
+using std::chrono::seconds; // troupe::cli has a function of this name
 
 struct scanner {
   std::string_view rest;
