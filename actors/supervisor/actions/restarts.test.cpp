@@ -47,6 +47,7 @@ TEST_CASE("restart: node by node with the dependents, and the promoted instance 
   restarting p;
   auto all = p.settle();
   CHECK(std::erase(all, "promote db n1") == 1);
+  std::erase(all, "start web n1 refused"); // it races with the promotion, and is planned again
   CHECK(all == lines{"stop web n2", "stop db n2", "start db n2", "start web n2", "stop web n3", "stop db n3",
                      "start db n3", "start web n3", "stop web n1", "demote db n1", "stop db n1", "start db n1",
                      "start web n1"});
