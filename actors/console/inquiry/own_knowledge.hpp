@@ -27,7 +27,8 @@ struct own_knowledge {
   stopped_here stopped;
   std::vector<node_name> stalled{};
   std::vector<node_name> learners{};
-  std::vector<device_name> failing_devices{};                           // by this node's own checks
+  std::vector<device_name> failing_devices{}; // by this node's own checks
+  std::vector<std::pair<device_name, node_name>> failing_targets{};
   std::vector<std::pair<node_name, transport::endpoint>> unreachable{}; // addresses of online peers
 };
 

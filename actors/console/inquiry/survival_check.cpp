@@ -16,6 +16,10 @@ supervisor::known_faults faults_of(const cluster::state& s, const own_knowledge&
   for (const auto& d : s.config().value.devices)
     if (std::ranges::count(known.failing_devices, d.name) > 0 && !cluster::has_trouble_with(s, known.self, d))
       faults.failing_devices.insert(d.name);
+  for (const auto& d : s.config().value.devices)
+    for (const auto& [device, target] : known.failing_targets)
+      if (device == d.name && !cluster::cannot_fence(s, known.self, d, target))
+        faults.failing_targets.emplace(device, target);
   auto reports = [&](std::string_view link, const voter& from, const voter& to) {
     return s.find(cluster::attribute_key{from.node, command::lifetime::reboot, std::string(link) + to.node.text}) !=
            nullptr;

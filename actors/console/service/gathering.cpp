@@ -154,6 +154,8 @@ void take_leader(knowing& k, consensus::replica_status& s) {
 
 void take_failing_devices(knowing& k, fencing::device_troubles& found) {
   for (auto& [device, why] : found.why) k.so_far.failing_devices.push_back(device);
+  for (auto& [device, plugs] : found.plugs)
+    for (auto& [target, why] : plugs) k.so_far.failing_targets.emplace_back(device, target);
 }
 
 void take_unreachable(knowing& k, links::links_status& s) {

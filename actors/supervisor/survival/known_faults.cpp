@@ -21,6 +21,7 @@ bool device_fails(const cluster::state& s, const known_faults& faults, const con
                   const node_name& executor, const node_name& target) {
   if (faults.lost_sites.contains(std::string(config::site_of(s.config().value, d, target)))) return true;
   if (faults.untested_devices.contains(d.name)) return false;
+  if (faults.failing_targets.contains({d.name, target})) return true;
   if (faults.failing_devices.contains(d.name) || cluster::cannot_fence(s, executor, d, target)) return true;
   if (config::shuts_out(d)) return cluster::access_of(s, executor).is == cluster::access::out;
   return sbd_ignores(s, d, executor, target);

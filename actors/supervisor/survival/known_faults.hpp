@@ -13,9 +13,10 @@ struct known_faults {
   std::set<node_name> stalled{};  // lost after stall-limit, so a forecast loses them too
   std::set<node_name> learners{}; // voters that cannot vote with their present journal
   std::set<std::pair<node_name, node_name>> cut_links{};
-  std::set<device_name> failing_devices{};  // assumed to fail from every node
-  std::set<device_name> untested_devices{}; // new or changed, and assumed to work
-  std::set<std::string> lost_sites{};       // their fence devices fail
+  std::set<device_name> failing_devices{};                       // assumed to fail from every node
+  std::set<device_name> untested_devices{};                      // new or changed, and assumed to work
+  std::set<std::string> lost_sites{};                            // their fence devices fail
+  std::set<std::pair<device_name, node_name>> failing_targets{}; // like failing_devices, for one plug
   bool operator==(const known_faults&) const = default;
 };
 
