@@ -46,8 +46,9 @@ static void check_witnesses(subject& s, const std::vector<node_name>& voters) {
               "voters odd");
     else if (std::ranges::find(voters, n.name) == voters.end() && !voters.empty())
       s.warning(at, "the witness has no vote, because the number of voters (" + joined(voters) + ") is already odd",
-                "remove this node, or keep it until the number is even. If the other nodes are in two data "
-                "centres, give each a `site` and no `voter` instead");
+                voters.size() == config::max_voters && !config::has_several_sites(s.c)
+                    ? "if the other nodes are in two data centres, give each a `site`; otherwise the witness is not needed"
+                    : "remove this node, or keep it until the number is even");
   }
   for (std::size_t i = 0; i < s.c.locations.size(); ++i)
     if (const auto& l = s.c.locations[i]; l.weight.value() > 0 && config::is_witness(s.c, l.node))

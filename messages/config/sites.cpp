@@ -56,12 +56,13 @@ std::map<failure_domain, std::size_t> votes_by_domain(const cluster& c, const st
 }
 
 // The first node of each domain, then the second of each, and so on. One witness comes first. Further witnesses come
-// last in their round, so that they never displace all nodes that can run resources.
+// last in their round, so that they never displace all nodes that can run resources. Within a site, restricted nodes
+// come last, because they cannot lead.
 static std::vector<node_name> in_voting_order(const cluster& c) {
   std::vector<const node*> willing;
   for (const auto& n : c.nodes)
     if (!n.light && n.voter != false) willing.push_back(&n);
-  std::ranges::sort(willing, {}, [](const node* n) { return std::pair{!n->witness, n->name}; });
+  std::ranges::sort(willing, {}, [](const node* n) { return std::tuple{!n->witness, n->restricted, n->name}; });
   std::map<std::string_view, std::size_t> taken;
   std::vector<std::tuple<std::size_t, int, node_name>> ranked;
   for (const auto* n : willing) {

@@ -13,7 +13,7 @@ struct layout {
   bool witness = true;
   bool watchdogs = false;
   bool declared = true; // false: `site` is only an attribute
-  std::string settings{}, of_devices{};
+  std::string settings{}, of_devices{}, of_witness{};
 };
 
 inline std::string text_of(const layout& l) {
@@ -32,7 +32,7 @@ inline std::string text_of(const layout& l) {
     }
     text += fmt::format("[fence.power-{}]\nagent = 'fence_sim'\ntargets = [{}]\n{}", site, targets, l.of_devices);
   }
-  return l.witness ? text + as_written::node("w9", "witness = true\n" + at('c')) : text;
+  return l.witness ? text + as_written::node("w9", "witness = true\n" + at('c') + l.of_witness) : text;
 }
 
 inline config::cluster cluster_of(const layout& l) {

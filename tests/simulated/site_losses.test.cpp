@@ -127,6 +127,9 @@ TEST_CASE("site loss: with watchdogs, all resources move, as forecast") {
     l.at_a = l.at_b = 2;
   }
   SUBCASE("3 + 3 + 1") {}
+  SUBCASE("a restricted witness") {
+    l.of_witness = "restricted = true\n";
+  }
   SUBCASE("without the brake") {
     l.settings = "mass-loss = 'fence'\n";
   }
@@ -181,6 +184,14 @@ TEST_CASE("site loss: nothing moves if only the link between the sites is cut") 
     CHECK(c.seen[truth_kind::service_stopped] == 0);
     CHECK(c.seen[truth_kind::power_off] == 0);
   }
+}
+
+TEST_CASE("site loss: with a restricted witness, one site takes over if the link between them is cut") {
+  stretched c({.at_a = 2, .at_b = 2, .watchdogs = true, .of_witness = "restricted = true\n"});
+  c.strike("a", site_fault::link_cut);
+  c.run(35s);
+  CHECK(std::max(c.running_at("a"), c.running_at("b")) == 4);
+  CHECK(c.seen[truth_kind::service_stopped] == 2);
 }
 
 TEST_CASE("site loss: after the witness, a confirmation restores quorum") {

@@ -69,6 +69,8 @@ TEST_CASE("sites: votes without a witness, with `voter`, and with a mere attribu
   c.nodes.back().site.clear();
   c.nodes[0].voter = false;
   CHECK(listed(config::voters(c)) == "a2 a3 a4 b1 b2 b3 w9");
+  c.nodes[4].restricted = true;
+  CHECK(listed(config::voters(c)) == "a2 a3 a4 b2 b3 b4 w9");
   c.nodes[0].voter = c.nodes[7].voter = true;
   CHECK(listed(config::voters(c)) == "a1 b4 w9");
 }

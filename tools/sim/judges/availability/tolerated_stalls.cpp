@@ -17,11 +17,16 @@ namespace {
 class tolerated_stall_observer final : public log_observer {
 public:
   void begins(const scenario& s) override {
+    known_ = s;
     applies_ = std::ranges::all_of(s.plan, [&](const fault& f) { return is_tolerated(f, s); });
   }
 
   void struck(instant /*at*/, const fault& f) override {
     if (std::holds_alternative<faults::heal>(f.what)) return;
+    if (applies_ && std::ranges::count(known_.plan, f) == 0) { // injected by a drill: judged as if it were planned
+      known_.plan.push_back(f);
+      applies_ = is_tolerated(f, known_);
+    }
     begun_ = true;
     link_failed_ = link_failed_ || std::holds_alternative<faults::partition>(f.what);
   }
@@ -70,6 +75,7 @@ private:
       report(at, "I9", fmt::format("{} is declared lost during a tolerated fault", lost->node.text));
   }
 
+  scenario known_;
   bool applies_ = false;
   bool begun_ = false;
   bool link_failed_ = false;
