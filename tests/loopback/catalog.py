@@ -165,7 +165,7 @@ def test_removal_cleans_up(c):
         add(c, name, *more)
     append_to_config(c, '[[location]]\nresource = "a"\nnode = "n1"\nscore = 5\n'
                         '[[colocation]]\nresource = "d"\nwith = "g"\n'
-                        '[[order]]\nfirst = ["g", "h"]\nthen = "d"\n')
+                        '[[order]]\nfirst = "g"\nor = ["h"]\nthen = "d"\n')
     c.wait("all run", lambda: all(runs_on(c, name) for name in "abcd"))
 
     def remove(name):

@@ -2,6 +2,8 @@
 import signal
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from catalog import add, add_strip, agents_of, append_to_config, form, ok, runs_on
 from json_page import assert_documented
 from secret_values import seal
@@ -95,6 +97,7 @@ def test_a_device_is_tested_from_every_node_for_every_plug(c):
     assert {action for n in c for action in actions(n.folder / "fence")} == {"metadata", "monitor", "status"}
 
 
+@pytest.mark.slow
 def test_a_mistyped_plug_ends_the_promise_of_failover_for_its_node(c):
     form(c)
     append_to_config(c, '[fence.strip]\nagent = "fence_strip"\ntargets = ["n1", "n2", "n3"]\nparams = { ip = "x" }\n'

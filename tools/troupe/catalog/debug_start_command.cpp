@@ -33,9 +33,9 @@ bool is_busy(const console::cluster_status& s, const resource_name& name) {
          std::ranges::any_of(s.services, is_due);
 }
 
-void wait_until_idle(const options& o, cluster_view& view) {
+void wait_while(const options& o, cluster_view& view, const std::function<bool(const console::cluster_status&)>& busy) {
   auto deadline = env::posix_now() + std::chrono::seconds{o.wait};
-  while (is_busy(view.status, o.what.resource) && env::posix_now() < deadline) {
+  while (busy(view.status) && env::posix_now() < deadline) {
     ::poll(nullptr, 0, status_pause);
     auto heard = ask(o, console::ask_status{});
     const auto* now = std::get_if<console::node_status>(std::get_if<console::answer>(&heard));
@@ -113,8 +113,8 @@ int show(const options& o, log_index action, const console::check_line& line) {
                name, o.what.node.text);
   else
     fmt::print("{} failed to start on {} ({}){}\nFix the cause, then run `troupe cleanup {}`.\n", name,
-               o.what.node.text, agents::ocf::exit_text(*line.exit_code), line.detail.empty() ? "" : ": " + line.detail,
-               name);
+               o.what.node.text, agents::ocf::exit_text(*line.exit_code),
+               line.detail.empty() || o.what.trace ? "" : ": " + line.detail, name);
   return started ? good : bad;
 }
 
@@ -129,7 +129,16 @@ int start(const options& o, cluster_view view) {
     view.entry = action.what.index;
     auto timeout = std::ranges::find(view.configuration.resources, name, &config::resource::name)->start_timeout;
     check_job job{o.what.node, console::check_task::start_result, name.text, timeout + queue_allowance};
-    return run_checks(o, view, {job}, [&](const auto& reports) { return show(o, view.entry, reports.at(0).line); });
+    return run_checks(o, view, {job}, [&](const auto& reports) {
+      // Until the result is in the log, `troupe status` does not show it and `troupe cleanup` does not clear it.
+      auto is_open = [&](const auto& h) {
+        return h.resource == name && h.node == o.what.node && h.open == config::action::start;
+      };
+      if (reports.at(0).line.exit_code)
+        wait_while(o, view,
+                   [&](const auto& s) { return s.index < view.entry || std::ranges::any_of(s.holders, is_open); });
+      return show(o, view.entry, reports.at(0).line);
+    });
   });
 }
 
@@ -137,7 +146,7 @@ int run(options o) {
   return with_cluster_view(o, [&](cluster_view view) {
     if (o.what.node.empty()) o.what.node = view.self;
     if (auto why = invalid_request(o, view); !why.empty()) return fail(o, why);
-    wait_until_idle(o, view);
+    wait_while(o, view, [&](const auto& s) { return is_busy(s, o.what.resource); });
     if (auto why = known_instance(o, view.status); !why.empty()) return fail(o, "refused: " + why);
     return run_checks(o, view, probe_jobs(o, view), [&](const auto& probes) {
       auto why = unknown_instance(o.what.resource, probes);

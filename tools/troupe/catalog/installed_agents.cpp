@@ -44,12 +44,10 @@ std::vector<std::string> programs_in(const fs::path& directory) {
   return out;
 }
 
-// Empty if systemctl fails.
-std::string systemctl_output(const std::vector<std::string>& arguments) {
-  auto call = agents::systemd::show(std::string{});
-  call.arguments.resize(1);
-  call.arguments.insert(call.arguments.end(), arguments.begin(), arguments.end());
-  return run_briefly(call, metadata_time).value_or("");
+std::string unit_summary(const std::string& unit) {
+  auto call = agents::systemd::show(unit);
+  call.arguments = {agents::systemd::systemctl, "show", "--property=Description", "--value", "--", unit};
+  return agents::headline(run_briefly(call, metadata_time).value_or(""));
 }
 
 std::string without_service_suffix(std::string unit) {
@@ -58,13 +56,13 @@ std::string without_service_suffix(std::string unit) {
   return unit;
 }
 
-// This also works while systemd is not running.
+// `systemctl list-unit-files` would also compute the state of each unit, which takes seconds on a busy machine.
 std::vector<std::string> unit_files() {
-  std::istringstream lines(
-      systemctl_output({"list-unit-files", "--no-legend", "--plain", "--type=service,socket,mount,timer,path,target"}));
+  static const std::set<std::string> types{".service", ".socket", ".mount", ".timer", ".path", ".target"};
   std::vector<std::string> out;
-  for (std::string line; std::getline(lines, line);)
-    if (!line.empty()) out.push_back(without_service_suffix(line.substr(0, line.find(' '))));
+  for (const char* prefix : {"/etc", "/run", "/usr/local/lib", "/usr/lib", "/lib"})
+    for (const auto& path : visible_entries(fs::path(prefix) / "systemd/system"))
+      if (types.contains(path.extension())) out.push_back(without_service_suffix(path.filename().string()));
   return out;
 }
 
@@ -115,8 +113,7 @@ agents::metadata service_metadata(const config::agent_ref& agent) {
     out.summary = script_summary(agent.type);
     return out;
   }
-  out.summary = agents::headline(
-      systemctl_output({"show", "--property=Description", "--value", "--", agents::systemd::unit_name(agent.type)}));
+  out.summary = unit_summary(agents::systemd::unit_name(agent.type));
   if (auto limit = state_of_unit(agent.type).stop_within; limit && *limit < conf::longest)
     out.actions[1].timeout = *limit + unit_stop_margin;
   return out;
