@@ -54,7 +54,7 @@ class Operator:
         self.file("asked", name).unlink()
         cluster = self.c[name].says()["cluster"]
         assert name not in [h["node"] for h in cluster["holders"]]
-        assert {m["presence"] for m in cluster["members"]} == {"joined"}
+        assert {m["state"] for m in cluster["members"]} == {"joined"}
         return name
 
     def exit(self, name, code=0):
