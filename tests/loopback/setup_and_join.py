@@ -252,6 +252,31 @@ def test_an_offline_node_is_removed_and_replaced(machines):
     assert n3.refusal(token) == "name-taken"
 
 
+@pytest.mark.parametrize("role", [(), ("--witness",)], ids=["full", "witness"])
+def test_a_failed_node_is_removed_after_fencing_and_can_join_again(machines, role):
+    n1, n2, n3 = machines("n1", "n2", "n3")
+    token = grow(n1, n2)
+    n3.join(token, *role)
+    n1.wait_for_voters("n1", "n2", "n3")
+    n3.stop()
+    wait_for("n3 is lost", lambda: n1.cluster()["members"][2]["state"] == "lost")
+    assert n1.troupe("node", "remove", "n3").status == 1
+    n1.json("fence", "n3", "--confirmed-off", "--reason", "killed", "--yes")
+    n1.json("node", "remove", "n3")
+    n3.join(token, *role)
+    n3.wait_for_voters("n1", "n2", "n3")
+
+
+def test_one_of_two_voters_is_removed(machines):
+    n1, n2 = machines("n1", "n2")
+    grow(n1, n2)
+    for name in ("n1", "n2"):
+        n1.json("set", f"node.{name}.voter", "true")
+    n2.wait_for_voters("n1", "n2")
+    n2.json("node", "remove", "n1")
+    n2.wait_for_voters("n2")
+
+
 def test_host_names_in_both_files_and_readiness(folder):
     with real_nodes.own_cluster(TROUPE, TROUPED, names=["n1"]) as c, \
             socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:

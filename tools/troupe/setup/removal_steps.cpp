@@ -40,7 +40,7 @@ result<removal_step> next_removal_step(const console::node_status& status, const
       member->here == presence::never_seen || member->here == presence::left || member->here == presence::down;
   if (member->here != presence::joined && (!is_off || holds))
     return failure(fmt::format("{0} is offline, but not known to be stopped. Start trouped there, or power the machine "
-                               "off and run `troupe fence {0} --confirmed-off`.",
+                               "off and run `troupe fence {0} --confirmed-off --reason TEXT`.",
                                node.text));
 
   // A single voter, or one of an even number, gives up its vote first. Any other one is replaced afterwards.
