@@ -163,7 +163,9 @@ config::cluster with_active_secrets(config::cluster proposed, const config::clus
 }
 
 void secrets::learn(const std::string& name, const std::string& value) {
-  if (is_secret_name(name)) add(value);
+  if (is_secret_name(name)) return add(value);
+  if (auto shown = masked_value(name, value); shown != value && value.size() >= secrets_detail::least_anywhere)
+    add(value, shown);
   for (const auto& password : embedded_passwords(value)) add(password);
 }
 

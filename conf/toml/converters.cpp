@@ -117,7 +117,7 @@ static std::optional<std::string> parameter_text(const slot& s) {
     return s.wrong_kind("a string, an integer, true or false", "write the text that the agent expects, in quotes");
   auto text = as_text(config::max_text)(s);
   if (text && !config::secret_in(*text).empty()) return s.wrong("begins with a control character", "remove \\u0001");
-  if (text && *text == mask)
+  if (text && text->find(mask) != std::string::npos)
     return s.wrong("this is the placeholder for a masked password",
                    "write the password, or run `troupe config` as root");
   return text;

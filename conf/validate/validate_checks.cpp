@@ -1,4 +1,5 @@
 // Health checks. A check that can never pass would keep its resource down, so its target is validated strictly.
+#include "conf/password_patterns.hpp"
 #include "conf/toml/units.hpp"
 #include "conf/validate/validation.hpp"
 
@@ -43,6 +44,9 @@ void check_health_check(subject& s, const key_path& at, const config::resource& 
   if (!check.command.empty() && !check.command.front().starts_with('/'))
     s.error(at / "command", "the program is not an absolute path",
             R"(write a list such as ["/usr/bin/pg_isready", "-q"])");
+  const auto is_masked = [](const std::string& text) { return text.find(mask) != std::string::npos; };
+  if (is_masked(check.http) || std::ranges::any_of(check.command, is_masked))
+    s.error(at, "contains the placeholder for a masked password", "write the password, or run `troupe config` as root");
   if (check.only_in == config::role::promoted && !r.promotable)
     s.error(at / "role", "only a promotable resource can be promoted", "remove it");
 }

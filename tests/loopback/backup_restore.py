@@ -20,7 +20,7 @@ def backup(c):
     n1 = c["n1"]
     seal(n1, "db", VALUE)
     apply(c, DB)
-    for words in (["stop", "db", "--settle"], ["standby", "n2"], ["ban", "db", "n3", "--for", "1h"],
+    for words in (["stop", "db", "--settle"], ["standby", "n2"], ["ban", "db", "n3", "--expires", "1h"],
                   ["attribute", "set", "n1", "rack", "7"]):
         succeeds(n1, *words)
     (c.folder / "passphrase").write_text("correct horse\n")

@@ -55,6 +55,9 @@ def test_no_read_only_channel_shows_a_password(c):
                   ["history", "--versions"], ["attributes"]):
         answer = as_nobody(n1, *words, "--json")
         assert "error" not in answer.json and "MARK" not in answer.out, answer
+    succeeds(n1, "report", "--output", c.folder / "report.tar.gz")
+    report = cluster_run("tar", "-xzOf", c.folder / "report.tar.gz").out
+    assert "test_pass" in report and re.findall(".*MARK.*", report) == []
     metrics = cluster_run(BIN / "troupe-metrics", "--once", "--socket", n1.control).out
     assert "cookie" in metrics and "MARK" not in metrics
     assert "permission denied" in as_nobody(n1, "backup", c.folder / "backup").err
@@ -66,13 +69,22 @@ def test_a_guessed_password_is_not_confirmed(c):
     apply(c, PASSWORDS)
     path = c.folder / "cluster.toml"
     right = path.read_text()
-    for text in (right, right.replace("MARK", "wrong"), as_nobody(n1, "config").out):
+    for text in (right, right.replace("MARK", "wrong")):
         path.write_text(text)
-        assert as_nobody(n1, "plan", path, "--no-agents", "--json").json["changes"] == []
+        assert as_nobody(n1, "plan", path, "--json").json["changes"] == []
     path.write_text(right.replace("username=u", "username=v"))
-    assert len(as_nobody(n1, "plan", path, "--no-agents", "--json").json["changes"]) == 1
+    assert len(as_nobody(n1, "plan", path, "--json").json["changes"]) == 1
     as_nobody(n1, "attribute", "set", "n1", "guess", "MARK1")
     c.wait("the denied request is shown as typed", lambda: "MARK1" in as_nobody(n1, "history").out)
+
+
+def test_a_masked_configuration_cannot_be_applied(c):
+    apply(c, PASSWORDS)
+    path = c.folder / "masked.toml"
+    path.write_text(as_nobody(c["n1"], "config").out)
+    refused = c["n1"].troupe("apply", path, "--no-agents", "--json").json
+    assert {"resource.db.params.options", "resource.db.params.source", "resource.db.check"} <= {
+        d["key"] for d in refused["diagnostics"] if d["severity"] == "error"}
 
 
 def test_control_characters_do_not_reach_the_terminal(c):

@@ -32,7 +32,7 @@ struct veil {
       auto shown = cut(masked_attribute(part.name, part.value), std::max(part.value.size(), max_noted));
       masked |= std::exchange(part.value, shown) != shown;
     }
-    if (masked) e.what = display_text(e);
+    if (masked) e.what = text_of(e);
     hide(e.what);
     hide(e.data.cause);
     for (auto& part : e.parts) {

@@ -1,6 +1,7 @@
 // troupe report: one archive of what somebody needs who is to help, without passwords.
 #include "conf/file.hpp"
 #include "conf/secrets.hpp"
+#include "messages/promotion.hpp"
 #include "tools/client/views/agent_output.hpp"
 #include "tools/client/views/facts_text.hpp"
 #include "tools/troupe/commands.hpp"
@@ -112,6 +113,10 @@ conf::secrets all_secrets(const options& o) {
   if (const auto* a = std::get_if<console::answer>(&heard))
     if (const auto* list = std::get_if<console::version_list>(a))
       for (const auto& v : list->versions) learn(v.version);
+  auto attributes = ask(o, console::ask_attributes{});
+  if (const auto* list = std::get_if<console::attribute_list>(std::get_if<console::answer>(&attributes)))
+    for (const auto& a : list->items)
+      if (promoted_resource(a.name).empty()) out.learn(a.name, a.value.value_or(""));
   return out;
 }
 
