@@ -150,6 +150,26 @@ def test_wait_does_not_trust_an_isolated_node(c, agent):
     assert run(c, "wait", "--timeout", "1", status=1)["result"] == "timeout"
 
 
+@pytest.mark.parametrize("how", [signal.SIGKILL, signal.SIGSTOP], ids=["killed", "frozen"])
+def test_wait_notices_a_failure_before_the_cluster(c, agent, how):
+    form(c, agent, resource("db", "clone = {}"))
+    leader = c.leader()
+    next(n for n in c if n.name != leader).process.send_signal(how)
+    run(c, "wait", "db", "--timeout", "1", status=1, on=leader)
+
+
+def test_demotion_settles_without_its_dependents(c, agent):
+    form(c, agent, PRIMARY + resource("ip") + '[[colocation]]\nresource = "ip"\nwith = { promoted = "db" }\n')
+    run(c, "start", "db", "--role", "started", "--settle")
+    assert sorted(agent.new_calls()) == ["demote db n1", "stop ip n1"]
+
+
+def test_move_of_a_pinned_resource_is_refused(c, agent):
+    form(c, agent, DB.replace("score = 10", 'score = "infinity"'))
+    run(c, "move", "db", status=1)
+    assert directives(c) == []
+
+
 def test_ban_and_unban(c, agent):
     form(c, agent, DB + resource("web", "clone = {}"))
     run(c, "ban", "db", "n2", "--reason", "slow disk")

@@ -69,21 +69,26 @@ result<node_name> current_node(const console::cluster_status& c, const std::stri
   return failure(fmt::format("{} is {} on {} nodes. Name a node.", subject, state, nodes.size()));
 }
 
-result<std::set<node_name>> nodes_after_ban(const talk_options& o, const console::cluster_status& c,
-                                            const command::directive& ban) {
+// Plans the request as a location constraint with this weight.
+static result<std::set<node_name>> nodes_after(const talk_options& o, const console::cluster_status& c,
+                                               const std::string& subject, const node_name& node, bool promoted,
+                                               score weight) {
   auto now = settle::query<console::config_answer>(o, console::ask_config{});
   if (!now) return failure(now.error().reason);
-  const bool promoted = ban.role == config::role::promoted;
-  auto what = ban.subject;
+  auto what = subject;
   for (const auto& g : now->configuration.groups)
-    if (g.clone && std::ranges::count(g.members, resource_name{ban.subject}) > 0) what = g.name.text;
-  now->configuration.locations.push_back(
-      {.what = what, .node = ban.node, .weight = score{-score::limit}, .promoted = promoted});
+    if (g.clone && std::ranges::count(g.members, resource_name{subject}) > 0) what = g.name.text;
+  now->configuration.locations.push_back({.what = what, .node = node, .weight = weight, .promoted = promoted});
   const auto plan =
       settle::query<console::plan_answer>(o, console::ask_plan{.configuration = std::move(now->configuration)});
   if (!plan) return failure(plan.error().reason);
   if (!plan->refused.empty()) return failure(plan->refused);
-  return nodes_running(c, plan->after, ban.subject, promoted);
+  return nodes_running(c, plan->after, subject, promoted);
+}
+
+result<std::set<node_name>> nodes_after_ban(const talk_options& o, const console::cluster_status& c,
+                                            const command::directive& ban) {
+  return nodes_after(o, c, ban.subject, ban.node, ban.role == config::role::promoted, score{-score::limit});
 }
 
 result<node_name> best_other_node(const talk_options& o, const console::cluster_status& c, const std::string& subject) {
@@ -103,7 +108,13 @@ result<node_name> best_other_node(const talk_options& o, const console::cluster_
   if (nodes->empty())
     return failure(
         fmt::format("{0} stays on {1}: no other node can take it over. Run `troupe why {0}`.", subject, from->text));
-  return *nodes->begin();
+  const auto& best = *nodes->begin();
+  // An earlier move would distort the plan, although the new one replaces it.
+  if (find_directive(c, command::directive_kind::move, subject) != nullptr) return best;
+  if (const auto after = nodes_after(o, c, subject, best, promoted, score::infinity()); after && after->contains(*from))
+    return failure(fmt::format("{0} stays on {1}: its score there is infinite. Run `troupe ban {0} {1}{2}` instead.",
+                               subject, from->text, promoted ? " --promoted" : ""));
+  return best;
 }
 
 } // namespace troupe::cli

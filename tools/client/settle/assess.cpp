@@ -27,6 +27,13 @@ bool is_at_rest(service_state s) {
   return s == service_state::good || s == service_state::stopped;
 }
 
+// Stopped or demoted, as requested.
+bool is_held_down(const service_line& s) {
+  return s.now == service_state::stopped ||
+         (s.now == service_state::good && s.promotable &&
+          std::ranges::count(s.places, config::role::promoted, &command::placement::role) == 0);
+}
+
 // Replaces each site by its nodes.
 goal without_sites(goal g, const console::cluster_status& c) {
   const auto drains_site = [&](const auto& d) { return d.kind == directive_kind::standby && names_site(c, d.subject); };
@@ -59,6 +66,7 @@ public:
       for (const auto& s : goal_.before->services) earlier_[s.resource] = s.now;
     add_resource_findings(c_, facts_);
     add_node_findings(seen.status, facts_);
+    for (const auto& node : seen.silent) facts_.push_back({.kind = finding_kind::node_unreachable, .node = node});
     retrying_ = std::ranges::any_of(facts_, is_failure) ||
                 std::ranges::any_of(c_.attempts, [](const auto& a) { return a.failed || a.failures > 0; });
   }
@@ -195,13 +203,12 @@ private:
   [[nodiscard]] bool is_stopped_on_purpose(const service_line& s, const service_line& root) const {
     if (goal_.may_stop.contains(s.resource)) return true;
     if (!goal_.before && is_called_by_name(s)) return false;
-    const bool demoted = root.now == service_state::good && root.promotable &&
-                         std::ranges::count(root.places, config::role::promoted, &command::placement::role) == 0;
-    if (root.now == service_state::stopped || demoted) return true;
-    // Daemons up to level 8 do not name the cause.
-    return std::ranges::count(c_.holders, s.resource, &console::holder_line::resource) == 0 &&
-           std::ranges::any_of(goal_.requests, [](const auto& d) {
-             return d.kind == directive_kind::target_role && d.role == config::role::stopped && !d.lifted;
+    if (is_held_down(root)) return true;
+    // The status does not always name the cause.
+    return goal_.before && std::ranges::count(c_.holders, s.resource, &console::holder_line::resource) == 0 &&
+           !is_called_by_name(s) && std::ranges::any_of(goal_.before->services, [&](const auto& was) {
+             const auto* now = service(was.resource);
+             return now != nullptr && is_held_down(*now) && (!is_held_down(was) || was.now != now->now);
            });
   }
 

@@ -34,6 +34,7 @@ struct verdict {
 struct observation {
   console::plan_answer plan{}; // not newer than the status
   console::node_status status{};
+  std::vector<node_name> silent{}; // see silent_nodes()
 };
 
 // `known`: the failures at the start of the wait. A resource gets at least one more attempt.

@@ -10,6 +10,7 @@ namespace troupe::cli::settle {
 using steady = std::chrono::steady_clock;
 
 constexpr duration shortest_poll = std::chrono::milliseconds{50}, longest_poll = std::chrono::milliseconds{500};
+constexpr duration detection_margin = std::chrono::seconds{10};
 
 verdict poll_until(duration timeout, const std::function<verdict()>& check, const progress_callback& progress) {
   const auto began = steady::now();
@@ -44,6 +45,11 @@ tl::expected<console::node_status, verdict> quorate_status(const talk_options& o
   return s;
 }
 
+std::vector<node_name> silent_nodes(const talk_options& o) {
+  auto facts = query<console::node_facts>(o, console::ask_node{.what = console::about::links});
+  return facts ? std::move(facts->silent) : std::vector<node_name>{};
+}
+
 verdict wait_for(const talk_options& o, const goal& wanted, const progress_callback& progress) {
   const auto deadline = steady::now() + o.settle_timeout;
   std::optional<std::vector<console::failure_line>> known;
@@ -60,11 +66,18 @@ verdict wait_for(const talk_options& o, const goal& wanted, const progress_callb
     if (!status) return tl::unexpected(status.error());
     return observation{std::move(*plan), std::move(*status)};
   };
+  std::optional<steady::time_point> first_silence;
   const auto check = [&] {
-    const auto seen = observe();
+    auto seen = observe();
     current = seen.has_value();
     if (!seen) return seen.error();
     if (!known) known = seen->status.cluster->failures;
+    if (auto v = assess(wanted, *seen, *known); !v.reached()) return v;
+    // By now the cluster would have noticed a failure. A daemon of the first release never answers.
+    if (first_silence && steady::now() - *first_silence > 2 * seen->status.cluster->limits.tolerate + detection_margin)
+      return verdict{};
+    seen->silent = silent_nodes(o);
+    if (!first_silence) first_silence = steady::now();
     return assess(wanted, *seen, *known);
   };
   return poll_until(o.settle_timeout, check, progress);

@@ -29,6 +29,9 @@ tl::expected<Wanted, verdict> query(const talk_options& o, const console::reques
       verdict{result_kind::pending, refused != nullptr ? refused->why : "unexpected response from the daemon"});
 }
 
+// The nodes that do not answer a query now. The status shows a crashed node as online until `tolerate` has passed.
+std::vector<node_name> silent_nodes(const talk_options& o);
+
 // The status of a node with quorum, so it has a cluster.
 tl::expected<console::node_status, verdict> quorate_status(const talk_options& o, bool up_to_date = false);
 

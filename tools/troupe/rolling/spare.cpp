@@ -9,13 +9,15 @@
 
 namespace troupe::cli::rolling {
 
-std::string quorum_risk(const console::node_status& s, const node_name& node) {
+// Why the node must not go offline now; empty: quorum would remain.
+static std::string quorum_risk(const options& o, const console::node_status& s, const node_name& node) {
   const auto& c = *s.cluster;
   if (std::ranges::count(c.voters, node, &console::voter_line::node) == 0) return {};
   if (c.voters.size() == 1)
     return node.text +
            " has the only vote, so the cluster would lose quorum. Add a witness or a fence device for each node";
-  const auto missing = quorum_of(s).missing;
+  auto missing = quorum_of(s).missing;
+  for (const auto& silent : settle::silent_nodes(o)) missing.push_back(silent);
   const auto left = static_cast<std::size_t>(std::ranges::count_if(c.voters, [&](const auto& v) {
     return v.node != node && v.as != console::standing::learner && std::ranges::count(missing, v.node) == 0 &&
            has_presence(c, v.node, console::presence::joined);
@@ -50,7 +52,7 @@ verdict check_spare(const options& o, const node_name& node, std::set<resource_n
   };
   if (auto why = request_obstacle(c, {.subject = node.text}); !why.empty())
     return stop_because("cannot drain " + node.text + ": " + why);
-  if (auto why = quorum_risk(*s, node); !why.empty() && !o.allow_outage)
+  if (auto why = quorum_risk(o, *s, node); !why.empty() && !o.allow_outage)
     return refuse(why + ", or add --allow-outage.");
   const auto plan = settle::query<console::plan_answer>(o, console::ask_plan{.standby = {node}});
   if (!plan) return plan.error();

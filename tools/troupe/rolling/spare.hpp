@@ -5,9 +5,6 @@
 
 namespace troupe::cli::rolling {
 
-// Why the node must not go offline now; empty: quorum would remain.
-std::string quorum_risk(const console::node_status& s, const node_name& node);
-
 // Checks quorum, and plans the standby. `stopping` receives the resources that no other node can run or promote.
 verdict check_spare(const options& o, const node_name& node, std::set<resource_name>& stopping);
 
