@@ -36,11 +36,12 @@ CONSTRAINTS = "".join(f'<rsc_location id="{name}-home" rsc="{name}" node="n1" sc
 <rsc_location id="primary" rsc="ms_db" role="Promoted" node="n1" score="1000"/>
 <rsc_ticket id="needs-ticket" rsc="spare" ticket="site"/>
 """
-# Asked after each change.
+# Asked after each change. /usr/sbin/crm_mon stays Pacemaker's, so it checks the CIB that Troupe writes.
 STATE = """crm_mon -1rfA
 crm_mon -1
 crm_mon -1X --include none,dc,counts,nodes,resources,attributes,failures,bans,tickets
 crm_mon -s
+cibadmin -Q >/run/cib.xml; CIB_file=/run/cib.xml /usr/sbin/crm_mon -1rfA
 crm_resource -W -r front
 crm_resource -W -r ms_db
 crm_attribute -N n2 -n maintenance -G -l forever -q -d off
@@ -116,7 +117,7 @@ crm_resource -Q -r ms_db -m -d maintenance; crm_resource --restart -r job >/dev/
 rm /run/Dummy-job.state; until [ $(crm_failcount -G -q -r job) = 1 ]; do sleep 1; done
 crm_resource -Q --cleanup -r job >/dev/null""".splitlines()
 # Times, node IDs, call numbers, the choice of the DC and the numbers of anonymous instances differ by design.
-VARIABLE = (r"\w{3} \w{3} +\d+ [\d:]{8} \d{4}( by .*)?", r"DC: \w+ \(version [^)]*\)", r"^\d+(?= n\d)", r"stack:\d",
+VARIABLE = (r"\w{3} \w{3} +\d+ [\d:]{8} \d{4}( (by|via) .*)?", r"DC: \w+ \(version [^)]*\)", r"^\d+(?= n\d)", r"stack:\d",
             r"(?<=id=nodes-)\w+",
             r"(?<=returned 'not running').*", r"(?<=current_dc ).*(?= with_quorum)",
             r'\bid="\d+"|\b(is_dc|request|call|last-rc-change|exitreason|exec|queued)="[^"]*"')
@@ -143,9 +144,6 @@ def transcript(node, prefix):
         lines += answer(node, prefix + "set -e; ", change)
         node.must(f"{prefix}crm_resource --wait -T {TIMEOUT}s")
         lines += [line for call in STATE for line in answer(node, prefix, call)]
-        if prefix:  # Pacemaker's crm_mon reads the same state from Troupe's CIB
-            from_cib = "/usr/libexec/troupe/cibadmin -Q >/run/cib.xml; CIB_file=/run/cib.xml "
-            assert answer(node, from_cib, "crm_mon -1rfA") == answer(node, prefix, "crm_mon -1rfA"), change
     return lines
 
 

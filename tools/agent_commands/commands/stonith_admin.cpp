@@ -89,6 +89,8 @@ std::vector<fence_event> history_of(session& s, const std::string& node, bool on
   std::erase_if(all, [&](auto& e) {
     return (!target.empty() && e.target != target) || (only_last_success && e.state != fence_state::successful);
   });
+  if (all.empty() && s.history().size() >= console::max_history)
+    throw command_error(no_such, "no recent fencing was found, and older events are not available");
   if (only_last_success && all.size() > 1) all.resize(1);
   return all;
 }
@@ -105,8 +107,6 @@ void show_history(session& s, const std::string& node, bool verbose, bool quiet,
 
 void show_last(session& s, const std::string& node, pugi::xml_node xml) {
   auto events = history_of(s, node, true);
-  if (events.empty() && s.history().size() >= console::max_history)
-    throw command_error(no_such, node + " was not fenced recently, and older events are not available");
   if (events.empty()) return s.print("Node " + node + " has never been fenced");
   add_element(xml, "last-fenced", {{"target", node}, {"when", iso_date_text(events.front().at)}});
   s.print("Node " + node + " last fenced at: " + date_text(events.front().at));
