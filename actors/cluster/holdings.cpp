@@ -1,6 +1,7 @@
 #include "actors/cluster/holdings.hpp"
 
 #include "actors/cluster/guests.hpp"
+#include "actors/cluster/leaving_mark.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/config/storage_fencing.hpp"
 
@@ -223,7 +224,11 @@ bool is_told_to_go(const state& s, const member& m) {
 bool leaves_alone(const state& s, const node_name& node) {
   const auto* standby = s.find(directive_key{command::directive_kind::standby, node.text});
   const auto* m = member_of(s, node);
-  return standby != nullptr && standby->value.owner == node.text && m != nullptr && !is_told_to_go(s, *m);
+  if (standby == nullptr || m == nullptr || is_told_to_go(s, *m)) return false;
+  if (standby->value.owner == node.text) return true;
+  auto mark = leaving_mark(node, m->session); // an operator's standby stands in place of its own
+  const auto* found = s.find(attribute_key{mark.node, mark.lasts, mark.name});
+  return found != nullptr && found->value.value == mark.value;
 }
 
 bool is_shutdown_lock(const directive_key& key, const directive& d) {

@@ -12,6 +12,7 @@
 //
 // Rejected: a command of its own for draining. It would be a second way to say that a node should hold nothing.
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/leaving_mark.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/node/root.hpp"
 #include "actors/watchdog/watchdog.hpp"
@@ -103,23 +104,28 @@ void tell_cost(root_actor* self, const links::links_status& s) {
   state.leaving_why = console::cut(state.leaving_why + "; " + cost, command::max_note);
 }
 
-// An operator's does as well; but where that is lifted, or expires, what is moved away would come back.
-void drain(root_actor* self) {
+void announce_leaving(root_actor* self, command::body what) {
   auto& state = self->state;
   if (state.standby_sent || env::now_of(self) < state.may_drain) return;
-  command::directive d;
-  d.kind = command::directive_kind::standby;
-  d.subject = state.options.name.text;
-  d.note = state.leaving_why;
   state.standby_sent = true;
   auto answered = [self] {
     self->state.standby_sent = false;
     self->state.may_drain = env::now_of(self) + leave_again;
   };
-  auto word = spoken(self, std::move(d));
+  auto word = spoken(self, std::move(what));
   if (state.leaves_broken) word.from.why = reason::recovery;
   self->request(state.ledger, caf::infinite, cluster::submit{"node", std::move(word)})
       .then([answered](const cluster::told_outcome&) { answered(); }, [answered](const caf::error&) { answered(); });
+}
+
+// An operator's does as well; but where that is lifted, or expires, what is moved away would come back.
+void drain(root_actor* self) {
+  auto& state = self->state;
+  command::directive d;
+  d.kind = command::directive_kind::standby;
+  d.subject = state.options.name.text;
+  d.note = state.leaving_why;
+  announce_leaving(self, std::move(d));
 }
 
 // The cluster knows our session, and that we are here.
@@ -194,7 +200,12 @@ void look_whether_gone(root_actor* self) {
     bool nothing = !cluster::holds_anything(now, name);
     if (state.leads && (nothing || cluster::holds_only_what_is_left_alone(now, name))) return wave(self);
   }
-  if (vote_is_needed(self)) return; // the state will show that it is not
+  if (vote_is_needed(self)) { // the state will show that it is not
+    // Under an operator's standby, the leader cannot tell otherwise that this node wants to give up its vote.
+    if (!cluster::leaves_alone(now, name))
+      announce_leaving(self, command::attributes{{cluster::leaving_mark(name, state.session)}});
+    return;
+  }
   if (!cluster::holds_anything(now, name)) return go(self, command::node_left{name, *state.session});
   if (!cluster::holds_only_what_is_left_alone(now, name)) return;
   say(self, env::log_level::info, "exiting without stopping resources: they are in maintenance or unmanaged");

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/leaving_mark.hpp"
 #include "actors/supervisor/node_loss/election.hpp"
 #include "actors/supervisor/node_loss/failing_nodes.hpp"
 #include "actors/supervisor/placement/moves.hpp"
@@ -210,7 +211,7 @@ void reconsider_voters(director_actor* self) {
 bool concerns_voters(const cluster::delta& d) {
   return std::ranges::any_of(d.changes, [](const cluster::change& c) {
     if (auto* noted = std::get_if<cluster::row_change<cluster::attribute_key>>(&c))
-      return noted->key.name.starts_with(cluster::fence_trouble_attribute);
+      return noted->key.name.starts_with(cluster::fence_trouble_attribute) || noted->key.name == cluster::leaving_attribute;
     return std::holds_alternative<cluster::row_change<cluster::member_key>>(c) ||
            std::holds_alternative<cluster::row_change<cluster::attempt_key>>(c) ||
            std::holds_alternative<cluster::row_change<cluster::configuration_key>>(c) ||

@@ -9,12 +9,6 @@
 
 namespace troupe::console {
 
-command::attribute_item leaving_mark(const node_name& node, std::optional<session_id> session) {
-  command::attribute_item mark{node, command::lifetime::reboot, "troupe-leaves", std::nullopt};
-  if (session) mark.value = std::to_string(session->value);
-  return mark;
-}
-
 // In the order of the log. The mark of an earlier session says nothing.
 static std::map<log_index, node_name> marked(const cluster::state& s) {
   std::map<log_index, node_name> out;

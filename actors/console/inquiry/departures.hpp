@@ -5,6 +5,7 @@
 // known that it may go, and an operator's standby may stand in its place.
 #pragma once
 
+#include "actors/cluster/leaving_mark.hpp"
 #include "actors/cluster/state.hpp"
 
 #include <optional>
@@ -12,8 +13,7 @@
 
 namespace troupe::console {
 
-// That this session of the node is about to leave; without one, that it is not.
-command::attribute_item leaving_mark(const node_name& node, std::optional<session_id> session);
+using cluster::leaving_mark;
 
 // What it would cost if `self` went behind those that were marked before it; empty: nothing, or there are none.
 std::string cost_behind_others(const cluster::state& s, const node_name& self);
