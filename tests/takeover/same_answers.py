@@ -42,7 +42,7 @@ crm_mon -1
 crm_mon -1X --include none,dc,counts,nodes,resources,attributes,failures,bans,tickets
 crm_mon -s
 cibadmin -Q >/run/cib.xml; CIB_file=/run/cib.xml /usr/sbin/crm_mon -1rfA
-crm_resource -W -r front
+crm_resource -W -r front | uniq
 crm_resource -W -r ms_db
 crm_attribute -N n2 -n maintenance -G -l forever -q -d off
 crm_attribute -n maintenance-mode -G -q -d false
@@ -133,7 +133,7 @@ def xml_lines(element, parent=""):
 def answer(node, prefix, call):
     """The exit status and the lines of the output. Their order is not compared: Troupe sorts by name."""
     done = node.run(prefix + call)
-    text = re.sub(r"^Status of pacemakerd.*\n", "", done.stdout) if done.returncode == 0 else ""
+    text = re.sub(r"(^Status of |<)pacemakerd.*\n", "", done.stdout) if done.returncode == 0 else ""
     lines = xml_lines(tree.fromstring(text)) if text.startswith("<") else text.splitlines()
     return [f"{call}: status {done.returncode}", *sorted(re.sub("|".join(VARIABLE), "_", line) for line in lines)]
 

@@ -18,7 +18,7 @@ void list_resources(session& s, const resource_request& r) {
   auto tree = all_resources(s);
   auto list = add_element(r.xml, "resources");
   for (const auto& each : tree) add_resource_xml(list, each);
-  s.out += "Full List of Resources:\n" + resource_list_text(s.configuration(), tree, {});
+  s.out += "Full List of Resources:\n" + resource_list_text(s.configuration(), tree, {.with_nodes = false});
 }
 
 void list_instances(session& s, const resource_request&) {

@@ -75,7 +75,7 @@ std::string resource_list_text(const config::cluster& c, const resource_tree& tr
   for (const auto& r : tree) {
     if (!is_listed(r, filter)) continue;
     if (r.kind == resource_kind::primitive) {
-      out += list_item(depth, primitive_text(r));
+      out += list_item(depth, primitive_text(r, filter.with_nodes));
       continue;
     }
     bool clone = r.kind == resource_kind::clone;

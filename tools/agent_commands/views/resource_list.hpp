@@ -9,6 +9,7 @@ namespace troupe::agent_commands {
 struct list_filter {
   bool inactive = true; // include stopped resources
   node_name node{};     // empty: all nodes
+  bool with_nodes = true;
 };
 
 // "  * text\n", indented by `depth` levels.
