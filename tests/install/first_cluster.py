@@ -110,10 +110,13 @@ def lose_a_machine(machines, strip):
 
 def be_told(machines):
     n1 = machines["n1"]
-    program, executable, apply, trial = (BLOCKS.pop(0) for _ in range(4))
+    program, executable, save, section, apply, trial = (BLOCKS.pop(0) for _ in range(6))
     for m in machines.values():
         m.path("/usr/local/bin/alert").write_text(program)
         type_at(m, executable)
+    type_at(n1, save)
+    with open(n1.path("/root/cluster.toml"), "a") as file:
+        file.write("\n" + section)
     type_at(n1, apply)
     for m in machines.values():
         assert "Test of alert log" in type_at(m, trial)

@@ -261,7 +261,7 @@ def test_a_failed_node_is_removed_after_fencing_and_can_join_again(machines, rol
     n3.stop()
     wait_for("n3 is lost", lambda: n1.cluster()["members"][2]["state"] == "lost")
     assert n1.troupe("node", "remove", "n3").status == 1
-    n1.json("fence", "n3", "--confirmed-off", "--reason", "killed", "--yes")
+    assert n1.troupe("fence", "n3", "--confirmed-off", "--reason", "killed", stdin="n3\n").status == 0
     n1.json("node", "remove", "n3")
     n3.join(token, *role)
     n3.wait_for_voters("n1", "n2", "n3")
