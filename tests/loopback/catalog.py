@@ -172,7 +172,7 @@ def test_removal_cleans_up(c):
         return {d["key"] for d in ok(c, "resource", "remove", name, "--json").json["diagnostics"] if d["line"] == 0}
     assert remove("a") == {"group", "location"}
     assert remove("b") == {"group", "colocation", "order"}
-    assert configured(c)["order"] == [{"first": "h", "then": "d"}]
+    assert configured(c)["order"] == [{"first": {"start": "h"}, "then": {"start": "d"}}]
     assert remove("h") == {"resource", "order"}
     assert set(configured(c)) == {"cluster", "node", "resource"}
     c.wait("only d runs", lambda: [name for name in "abcd" if runs_on(c, name)] == ["d"])

@@ -64,3 +64,14 @@ def test_the_only_sbd_disk_is_a_single_point_of_failure(sbd_disks, make_lab):
     c.form(c.config(database(c), fencing=device))
     await_forecast(c, 1)
     assert rehearsed(c)["disk"]["resets"] == (len(c.disks) == 1)
+
+
+def test_failed_fencing_of_one_plug_leaves_the_device_usable(make_lab):
+    c = make_lab()
+    c.form(c.config(database(c)))
+    await_forecast(c, 1)
+    c.power.broken.add("n1")
+    c["n1"].machine.crash()
+    [finding] = c.wait("the plug is reported", lambda: c["n2"].findings("fence-target-failing"))
+    assert finding["node"] == "n1"
+    assert not any(c[n].findings("fence-device-failing") for n in ("n2", "n3"))
