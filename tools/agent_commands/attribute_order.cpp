@@ -162,6 +162,7 @@ std::optional<std::int32_t> increase_in(std::string_view value) {
 
 result<attribute_order> finished(attribute_order out, const std::vector<given>& all, std::string_view updates,
                                  const surroundings& from) {
+  if (last_of(all, 'N') == "") return failure("--node needs a node name");
   auto format = last_of(all, output_as).value_or("text");
   if (format != "text" && format != "xml") return failure("unknown output format '" + format + "': use text or xml");
   out.as_xml = format == "xml";
@@ -183,7 +184,7 @@ result<attribute_order> of_node(const std::vector<given>& all, std::string name,
   out.item.name = std::move(name);
   out.item.node = node_name{first_of(all, "NU").value_or(from.node)};
   out.item.lasts = usually;
-  if (out.item.node.empty()) out.item.node = node_name{from.node};
+  if (first_of(all, "NU") == "") return failure("--node needs a node name");
   if (auto said = last_of(all, 'l')) {
     auto read = lifetime_of(*said);
     if (!read) return tl::unexpected(read.error());

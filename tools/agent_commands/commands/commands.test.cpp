@@ -47,6 +47,8 @@ TEST_CASE("an unsupported call fails, prints no answer and changes nothing") {
                            "crm_attribute -n dc-version -v 3",
                            "crm_failcount -G -r web -n start",
                            "crm_node -R n2",
+                           "crm_attribute --node= -n a -v 1",
+                           "attrd_updater --node= -n a -U 1",
                            "crm_ticket -t none -g -f",
                            "stonith_admin -H n1 --cleanup",
                            "stonith_admin -Q power",

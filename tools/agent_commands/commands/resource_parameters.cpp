@@ -133,9 +133,6 @@ static void change_configuration(session& s, const resource_request& r, const re
   if (s.called_by_agent())
     throw command_error(unimplemented, "agents cannot change the configuration: use `troupe set` or `troupe apply`");
   const auto& first = *target.members.front();
-  if (first.numbered && first.name.text == target.name)
-    throw command_error(unimplemented,
-                        "all instances have the same configuration. Name " + config::written_name(first) + " instead.");
   if (!r.meta && config::written_name(first) != target.name)
     throw command_error(unimplemented, "a group has no parameters in Troupe. Name one of its members.");
   s.reconfigure([&](config::cluster& c) {
@@ -146,6 +143,9 @@ static void change_configuration(session& s, const resource_request& r, const re
 
 void set_parameter(session& s, const resource_request& r) {
   auto target = managed_target(s, r.id);
+  if (const auto& first = *target.members.front(); first.numbered && first.name.text == target.name)
+    throw command_error(unimplemented,
+                        "all instances have the same attributes. Name " + config::written_name(first) + " instead.");
   if (r.meta && r.parameter == "target-role") {
     set_target_role(s, r, target);
   } else if (r.meta && r.parameter == "maintenance") {
