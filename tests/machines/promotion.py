@@ -240,7 +240,10 @@ def test_drbd_promotes_no_old_data(c):
                                    'score = "-infinity"\n')))
     one = wait_promoted(c, "db")
     stale, other = (n for n in NODES if n != one)
-    assert drbd_calls(c, one, "fence-peer", [one], [n if n != stale else "stranger" for n in NODES]) == 1
+    misnamed = [n if n != stale else "stranger" for n in NODES]  # to its peers, it is a host outside the cluster
+    assert drbd_calls(c, one, "fence-peer", [one, other], misnamed) == 4
+    assert drbd_calls(c, stale, "fence-peer", [stale], misnamed) == 1
+    assert outdated(c, one) == []
     assert drbd_calls(c, one, "fence-peer", [one, other]) == 4
     assert outdated(c, one) == [stale]
     c.wait("it knows", lambda: outdated(c, stale))

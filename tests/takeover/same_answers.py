@@ -117,8 +117,8 @@ crm_resource -Q -r ms_db -m -d maintenance; crm_resource --restart -r job >/dev/
 rm /run/Dummy-job.state; until [ $(crm_failcount -G -q -r job) = 1 ]; do sleep 1; done
 crm_resource -Q --cleanup -r job >/dev/null""".splitlines()
 # Times, node IDs, call numbers, the choice of the DC and the numbers of anonymous instances differ by design.
-VARIABLE = (r"\w{3} \w{3} +\d+ [\d:]{8} \d{4}( (by|via) .*)?", r"DC: \w+ \(version [^)]*\)", r"^\d+(?= n\d)", r"stack:\d",
-            r"(?<=id=nodes-)\w+",
+VARIABLE = (r"\w{3} \w{3} +\d+ [\d:]{8} \d{4}( (by|via) .*)?", r"DC: \w+ \(version [^)]*\)",
+            r"^\d+(?= n\d)", r"stack:\d", r"(?<=id=nodes-)\w+",
             r"(?<=returned 'not running').*", r"(?<=current_dc ).*(?= with_quorum)",
             r'\bid="\d+"|\b(is_dc|request|call|last-rc-change|exitreason|exec|queued)="[^"]*"')
 
