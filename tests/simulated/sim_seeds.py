@@ -19,6 +19,7 @@ ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
              for nodes, draw in (("5", "guests"), ("3", "capacity"), ("3", "convoys"), ("3", "shutdown-lock"),
                                  ("2", "long-stall"), ("2", "disk-freezes"), ("3", "raise-level"),
                                  ("2", "promised-loss"), ("3", "promised-loss"), ("5", "promised-loss"),
+                                 ("5", "promised-site-loss"), ("5", "sites"),
                                  ("2", "forked-snapshot"), ("3", "forked-snapshot"), ("3", "recover"),
                                  ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"))]
 # Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.

@@ -13,6 +13,8 @@ using namespace std::chrono_literals;
 using console::obstacle_kind;
 using sim::site_fault, sim::truth_kind;
 
+constexpr duration forming_time = 20s;
+
 // The judges need the machine names n1, n2 ... They are given in the order a1, a2 ... b1, b2 ... w9.
 config::cluster with_machine_names(config::cluster c) {
   std::map<node_name, node_name> renamed;
@@ -26,15 +28,15 @@ config::cluster with_machine_names(config::cluster c) {
 
 class stretched final : public sim::observer {
 public:
-  explicit stretched(layout l)
+  explicit stretched(layout l, std::vector<sim::fault> planned = {})
     : judges_(sim::standard_invariants().make_all())
-    , world_(options_for(with_machine_names(cluster_of(l)))) {
+    , world_(options_for(with_machine_names(cluster_of(l)), std::move(planned))) {
     l.declared = true;
     real_ = with_machine_names(cluster_of(l));
     for (auto& judge : judges_) world_.watch(*judge);
     world_.watch(*this);
     world_.people()->stay_away_until(instant{1h});
-    run(20s);
+    run(forming_time);
     REQUIRE(running_at("a") == l.at_a);
     REQUIRE(running_at("b") == l.at_b);
     seen.clear();
@@ -59,14 +61,15 @@ public:
   }
   void confirm_off_without_quorum() {
     auto root = world_.daemon_of(console())->root();
-    root->home_system().spawn([this, root](caf::event_based_actor* self) {
-      self->request(root, caf::infinite, node::ask_parts{}).then([this, self](const node::node_parts& parts) {
+    auto confirm = [this](caf::event_based_actor* self, const caf::actor& daemon) {
+      self->request(daemon, caf::infinite, node::ask_parts{}).then([this, self](const node::node_parts& parts) {
         for (const auto& n : config::nodes_in(real_, "a"))
           self->request(parts.fencing, caf::infinite,
                         fencing::vouched_for{n, cluster::member_of(state, n)->boot, "root", "seen"})
               .then([](bool taken) { CHECK(taken); });
       });
-    });
+    };
+    root->home_system().spawn(confirm, root);
   }
 
   int running_at(const char* site) {
@@ -93,10 +96,11 @@ public:
   std::set<std::string> acted_on;
 
 private:
-  static sim::world_options options_for(const config::cluster& c) {
+  static sim::world_options options_for(const config::cluster& c, std::vector<sim::fault> planned) {
     sim::world_options o{.seed = 1, .calm = true, .given = c};
     for (const auto& n : c.nodes) o.plan.machines.push_back(n.name);
     o.plan.faults_for = 1h;
+    o.plan.plan = std::move(planned);
     return o;
   }
   [[nodiscard]] node_name console_node() const { return config::nodes_in(real_, "b").at(1); }
@@ -163,8 +167,9 @@ TEST_CASE("site loss: a surviving switch fences all nodes, and nothing is sent t
 
 TEST_CASE("site loss: a site that is cut off stops, and is not fenced when the link returns") {
   for (bool watchdogs : {true, false}) {
-    stretched c({.watchdogs = watchdogs});
-    c.strike("a", site_fault::cut_off, 40s);
+    // The fault is part of the plan, because the judges allow no failback after a plan without faults.
+    const layout l{.watchdogs = watchdogs};
+    stretched c(l, faults_of_site(with_machine_names(cluster_of(l)), "a", site_fault::cut_off, forming_time, 40s));
     c.run(10s);
     CHECK(c.running_at("a") == 0);
     CHECK(c.running_at("b") == 3);
