@@ -173,6 +173,17 @@ def test_a_node_that_lost_its_data_forms_a_new_cluster_only_by_force(machines):
     assert n1.refusal(token) is None, "the token is for another cluster"
 
 
+def test_the_first_node_returns_with_join_after_losing_its_data(machines):
+    n1, n2, n3 = machines("n1", "n2", "n3")
+    grow(n1, n2, n3)
+    n2.wait_for_voters("n1", "n2", "n3")
+    n2.json("set", "cluster.name", "renamed")
+    token = n2.json("token", "create")["token"]
+    n1.stop()
+    (n1.home / "data").rename(n1.home / "lost")
+    assert n1.join(token)["cluster"] == "renamed"
+
+
 def test_an_interrupted_join_is_completed(machines):
     n1, n2 = machines("n1", "n2")
     grow(n1)
