@@ -38,10 +38,10 @@ std::string unit_of(const fs::path& process) {
   return {};
 }
 
-bool is_enabled(const fs::path& root, const std::string& unit) {
+bool is_enabled(const std::string& unit) {
   std::error_code ignored;
-  const auto units = root / "etc/systemd/system";
-  if (!fs::exists(root / "run/systemd/system", ignored)) return false; // see sd_booted(3)
+  const fs::path units = "/etc/systemd/system";
+  if (!fs::exists("/run/systemd/system", ignored)) return false; // see sd_booted(3)
   if (fs::read_symlink(units / unit, ignored) == "/dev/null") return false;
   return any_entry(units, [&](const fs::path& links) {
     return links.stem().extension() == ".target" && fs::exists(links / unit, ignored);
@@ -50,21 +50,20 @@ bool is_enabled(const fs::path& root, const std::string& unit) {
 
 } // namespace pacemaker_detail
 
-pacemaker_presence detect_pacemaker(const std::string& root) {
+pacemaker_presence detect_pacemaker() {
   using namespace pacemaker_detail;
   pacemaker_presence found;
-  any_entry(std::filesystem::path(root) / "proc", [&](const auto& process) {
+  any_entry("/proc", [&](const auto& process) {
     found.running = unit_of(process);
     return !found.running.empty();
   });
   for (const std::string unit : {"pacemaker_remote", "pacemaker"})
-    if (is_enabled(root, unit + ".service")) found.enabled = unit;
+    if (is_enabled(unit + ".service")) found.enabled = unit;
   return found;
 }
 
 pacemaker_reader watch_pacemaker() {
-  return sample_in_background<pacemaker_presence>([] { return detect_pacemaker(); },
-                                                  pacemaker_detail::min_scan_interval);
+  return sample_in_background<pacemaker_presence>(detect_pacemaker, pacemaker_detail::min_scan_interval);
 }
 
 } // namespace troupe::env

@@ -3,12 +3,10 @@
 
 #include "actors/env/pacemaker_presence.hpp"
 
-#include <string>
-
 namespace troupe::env {
 
 // May block. Processes in containers do not count.
-[[nodiscard]] pacemaker_presence detect_pacemaker(const std::string& root = "/");
+[[nodiscard]] pacemaker_presence detect_pacemaker();
 
 // Repeats the detection on a separate thread, at most once in ten seconds.
 [[nodiscard]] pacemaker_reader watch_pacemaker();

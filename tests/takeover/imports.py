@@ -12,7 +12,7 @@ COROSYNC = ("totem {\n  cluster_name: shop\n  token: 5000\n}\n"
 
 def pairs(tag, values, rule=""):
     inner = "".join(f'<nvpair id="{name}-{value}" name="{name}" value="{value}"/>' for name, value in values.items())
-    return f'<{tag} id="set-{"-".join(values.values())}">{rule}{inner}</{tag}>'
+    return f'<{tag} id="set-{"-".join(values.values())}" score="{int(bool(rule))}">{rule}{inner}</{tag}>'
 
 
 def primitive(name, inner="", agent='class="ocf" provider="heartbeat" type="Dummy"'):

@@ -59,7 +59,8 @@ def test_requests_and_warnings():
         c.settle()
         with undisturbed(c):
             status, shown = primary.type("troupe takeover")
-            assert status == 0, shown
+            print(shown)
+            assert status == 0
 
         for verb, undo, kind in (("enable", "disable", "pacemaker-enabled"), ("start", "stop", "pacemaker-running")):
             with meanwhile(replica, f"systemctl {verb} pacemaker", f"systemctl {undo} pacemaker"):
@@ -69,6 +70,8 @@ def test_requests_and_warnings():
         for request in (f"unstandby {replica.name}", f"move job {replica.name} --expires 2h", "stop app",
                         f"move redis {primary.name}", f"ban cache {replica.name}"):
             primary.must(f"troupe {request} --settle")
+        with meanwhile(replica, "systemctl mask pacemaker", "systemctl unmask pacemaker"):
+            assert blockers(primary, "--undo --yes") == {("pacemaker-missing", replica.name)}
         primary.must("troupe set resource.job.priority 5")
         assert blockers(primary, "--undo --yes") == {("configuration-changed", None)}
         with undisturbed(c):

@@ -13,6 +13,7 @@ std::string cib_with(const std::string& resources, const std::string& constraint
     <nvpair id="o1" name="maintenance-mode" value="yes"/><nvpair id="o2" name="db_REPL_INFO" value="n1"/>
     </cluster_property_set></crm_config><nodes><node id="1" uname="n1"><instance_attributes id="a">
     <nvpair id="a1" name="standby" value="on"/><nvpair id="a2" name="rack" value="7"/></instance_attributes></node>
+    <node id="2" uname="n2"/>
     </nodes><resources><master id="ms"><primitive id="db" class="ocf" provider="heartbeat" type="redis"/></master>)" +
          resources + "</resources><constraints>" + constraints + R"(</constraints></configuration><status>
     <node_state id="1" uname="n1"><transient_attributes id="1"><instance_attributes id="s">
@@ -81,13 +82,13 @@ TEST_CASE("a takeover must not lose all fencing") {
 
 TEST_CASE("Pacemaker's status can block a takeover") {
   const auto* status = R"(<crm_mon><summary><current_dc name="n1" with_quorum="false"/></summary><nodes>
-    <node name="n1" online="true" type="member"/><node name="n2" online="false" type="member"/>
+    <node name="n1" online="true" type="member"/><node name="n3" online="false" type="member"/>
     <node name="r" online="true" type="remote"/></nodes><resources><bundle id="box"/>
     <resource id="power" resource_agent="stonith:fence_x" active="true"/><resource id="old" active="true"/>
     <clone><resource id="db:0" active="true" failed="true"/></clone></resources></crm_mon>)";
   CHECK(kinds(status_blockers(status, converted(cib_with("")).cluster)) ==
-        lines{"no-quorum n1", "node-offline n2", "remote-node r", "bundle box", "resource-failed db:0",
-              "node-missing n2", "resource-missing old"});
+        lines{"no-quorum n1", "node-offline n3", "remote-node r", "bundle box", "resource-failed db:0",
+              "node-missing n3", "resource-missing old"});
 }
 
 TEST_CASE("a request applies to the clone, with the role names of the CIB's schema") {

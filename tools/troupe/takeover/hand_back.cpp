@@ -76,6 +76,7 @@ void hand_back(session& s) {
   const bool was_stopped = s.state.reached >= takeover_stage::paused;
   check_nodes(s, fmt::format("trouped troupe-metrics troupe-web {}", was_stopped ? pacemaker_units : ""));
   s.refuse_if_blocked();
+  check_pacemaker_installed(s);
   if (s.state.reached >= takeover_stage::loaded && s.state.handback < handback_stage::releasing) check_changes(s);
   s.refuse_if_blocked();
   if (!s.confirm(was_stopped

@@ -74,6 +74,20 @@ fi)sh";
   return {};
 }
 
+void check_pacemaker_installed(session& s) {
+  const auto* script = R"sh(
+for unit in $units; do
+  [ "$(systemctl show --value --property=LoadState $unit)" = loaded ] ||
+    { echo "$unit.service is missing or masked. Install or unmask it" >&2; exit 1; }
+done
+for file in /etc/corosync/corosync.conf /var/lib/pacemaker/cib/cib.xml; do
+  [ -s $file ] || { echo "$file is missing. Copy it from another node" >&2; exit 1; }
+done)sh";
+  for (const auto& node : s.pacemaker_nodes())
+    if (const auto found = run_script(node.machine(), "units=" + shell_quoted(node.active_units) + script); !found)
+      s.blockers.push_back({"pacemaker-missing", node.name, found.error().text});
+}
+
 void pause_pacemaker(const session& s) {
   using namespace pacemaker_control_detail;
   s.step("Putting Pacemaker into maintenance");

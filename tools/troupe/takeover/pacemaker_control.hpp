@@ -17,6 +17,9 @@ std::vector<planned_action> pacemaker_plan();
 // A node where Pacemaker runs outside maintenance mode; empty: none.
 std::string node_with_active_pacemaker(const session& s);
 
+// Adds a blocker for each node where Pacemaker was removed or masked.
+void check_pacemaker_installed(session& s);
+
 // Returns when maintenance mode is on every node's disk, and no action is running.
 void pause_pacemaker(const session& s);
 void resume_pacemaker(const session& s);

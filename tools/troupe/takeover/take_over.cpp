@@ -10,6 +10,7 @@
 #include "tools/pacemaker/import/corosync.hpp"
 #include "tools/troupe/agent_check.hpp"
 #include "tools/troupe/takeover/conversion.hpp"
+#include "tools/troupe/takeover/guard.hpp"
 #include "tools/troupe/takeover/nodes.hpp"
 #include "tools/troupe/takeover/pacemaker_control.hpp"
 #include "tools/troupe/takeover/state_transfer.hpp"
@@ -139,8 +140,14 @@ bool resume(session& s) {
 void take_over(session& s) {
   using namespace take_over_detail;
   if (s.state.handback >= handback_stage::releasing) throw step_failure("the handback can no longer be cancelled");
-  if (s.state.reached == takeover_stage::complete && s.state.handback == handback_stage::none)
+  if (s.state.reached == takeover_stage::complete && s.state.handback == handback_stage::none) {
+    if (!check_pacemaker_inactive())
+      throw step_failure(
+          fmt::format("Pacemaker is active again after a complete takeover. Run `troupe takeover --undo`. "
+                      "If Troupe was removed by hand, delete {} on all nodes instead",
+                      state_directory));
     return s.say("The takeover is already complete. Run `troupe takeover --undo` to return to Pacemaker.");
+  }
   if (!(s.state.reached < takeover_stage::paused ? prepare(s) : resume(s))) return;
 
   pause_troupe(s);
