@@ -204,6 +204,7 @@ PLANTED = {
     "trust-late-nodes": "1",
     "wait-for-any-dependent": "1",
     "promise-without-fencing": "15",
+    "misplaced-fence-device": "1",
     "trust-lease": "56",
     "storage-for-death": "8",
     "forget-shut-out": "8",
@@ -236,6 +237,7 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "lease-with-two-voters": "watchdog-survivor",
            "trust-missing-sbd": "sbd-missing",
            "promise-without-fencing": "promised-loss",
+           "misplaced-fence-device": "promised-site-loss",
            "watchdog-for-death": "only-watchdogs"}
 
 SHORT_PLANTS = ("skip-fence-wait", "silence-is-proof", "needless-fence", "ignore-orders", "watchdog-for-death")
