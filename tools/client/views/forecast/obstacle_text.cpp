@@ -53,7 +53,7 @@ obstacle_words words_of(const console::failover_obstacle& o) {
     return {fmt::format("fence device {} cannot fence {}", o.device.text, node), "Fix the device."};
   case kind::fence_device_lost:
     return {fmt::format("fence device {} fails with the site", o.device.text),
-            fmt::format("In that case verify that it is off, and run `troupe fence {} --confirmed-off`.{}",
+            fmt::format("Then verify that the site is off, and run `troupe fence {} --confirmed-off`.{}",
                         o.lost_sites.empty() ? node : o.lost_sites.front(),
                         o.resources.empty() ? "" : " For automatic failover, use watchdogs.")};
   case kind::proof_not_accepted:
