@@ -10,14 +10,16 @@ ROOMS = ("messages", "conf", "transport", "agents", "actors", "tools")
 # (name, pattern, path prefixes where it must not occur, path prefixes that are exempt, reason)
 RULES = [
     ("one clock", r"(steady|system|high_resolution)_clock::now|\bclock_gettime\b|\bgettimeofday\b|\btime\(nullptr\)",
-     ROOMS, ("transport/loop/", "actors/env/posix", "tools/pacemaker/simulate/simulate_main"),
+     ROOMS, ("transport/loop/", "actors/env/posix", "tools/pacemaker/simulate/simulate_main",
+             "tools/client/settle/wait.cpp"),
      "time is handed in; only env's real side reads a clock"),
     ("own random numbers", r"std::(uniform_|normal_|bernoulli_)|std::random_device|std::mt19937|\brandombytes_",
      ROOMS, ("actors/env/posix",), "a seed must replay to the byte; secrets come from env.entropy"),
     ("ordered iteration", r"std::unordered_(map|set|multimap|multiset)",
      ("messages", "conf", "transport", "actors"), (), "iteration order would leak into decisions and traces"),
     ("no waiting", r"\bsleep_for\b|\bsleep_until\b|\busleep\(|\bnanosleep\(|\bsleep\(",
-     ROOMS, ("tools/agent_commands/", "tools/troupe/takeover/", "tools/agent_commands/views/"),
+     ROOMS, ("tools/agent_commands/", "tools/troupe/takeover/", "tools/agent_commands/views/",
+             "tools/client/settle/wait.cpp"),
      "nothing waits inside a handler; a command may, for whoever called it"),
     ("no thread of its own", r"spawn<[^>]*detached|blocking_actor|\bscoped_actor\b|\baout\(",
      ("actors", "transport", "agents"), (), "such actors run outside of the simulator's scheduler"),

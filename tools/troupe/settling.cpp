@@ -9,7 +9,6 @@ namespace troupe::cli {
 namespace settling_detail {
 
 using settle::result_kind, settle::verdict;
-using steady = std::chrono::steady_clock;
 
 result<duration> parse_time_limit(const std::string& text) {
   const bool number = !text.empty() && text.find_first_not_of("0123456789") == std::string::npos;
@@ -17,7 +16,7 @@ result<duration> parse_time_limit(const std::string& text) {
 }
 
 // The end of maintenance resets a failed instance to healthy until it is monitored again.
-verdict monitored_since(const talk_options& o, const console::holder_line& was, steady::time_point changed) {
+verdict monitored_since(const talk_options& o, const console::holder_line& was, settle::clock_time changed) {
   constexpr duration reporting = std::chrono::milliseconds{500};
   const auto s = settle::quorate_status(o);
   if (!s) return s.error();
@@ -25,7 +24,7 @@ verdict monitored_since(const talk_options& o, const console::holder_line& was, 
     return h.resource == was.resource && h.node == was.node && h.now == console::phase::running;
   });
   if (!presumed_healthy) return {};
-  const duration elapsed = steady::now() - changed;
+  const duration elapsed = settle::clock_now() - changed;
   const auto facts =
       settle::query<console::node_facts>(o, console::ask_node{was.node, console::about::outputs, was.resource.text});
   if (facts && elapsed > reporting &&
@@ -37,7 +36,7 @@ verdict monitored_since(const talk_options& o, const console::holder_line& was, 
 }
 
 verdict wait_after_change(talk_options o, const settle::goal& wanted) {
-  const auto changed = steady::now();
+  const auto changed = settle::clock_now();
   const bool ends_maintenance = std::ranges::any_of(
       wanted.requests, [](const auto& d) { return d.kind == command::directive_kind::maintenance && d.lifted; });
   if (ends_maintenance && wanted.before) {
@@ -49,7 +48,7 @@ verdict wait_after_change(talk_options o, const settle::goal& wanted) {
     };
     if (auto v = settle::poll_until(o.settle_timeout, monitored, progress_printer(o)); !v.reached()) return v;
     o.settle_timeout -=
-        std::min<duration>(o.settle_timeout, std::chrono::floor<std::chrono::seconds>(steady::now() - changed));
+        std::min<duration>(o.settle_timeout, std::chrono::floor<std::chrono::seconds>(settle::clock_now() - changed));
   }
   return settle::wait_for(o, wanted, progress_printer(o));
 }
@@ -88,9 +87,9 @@ int with_wait(const talk_options& o, const work& change, const std::function<set
     return status;
   }
   std::fflush(stdout);
-  const auto began = steady::now();
+  const auto began = settle::clock_now();
   const auto v = wait();
-  const auto waited = std::chrono::duration_cast<std::chrono::milliseconds>(steady::now() - began).count();
+  const auto waited = std::chrono::duration_cast<std::chrono::milliseconds>(settle::clock_now() - began).count();
   out["settled"] = v.reached();
   out["result"] = settle::result_name(v.kind);
   out["waited_ms"] = waited;

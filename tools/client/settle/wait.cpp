@@ -7,19 +7,21 @@
 
 namespace troupe::cli::settle {
 
-using steady = std::chrono::steady_clock;
-
 constexpr duration shortest_poll = std::chrono::milliseconds{50}, longest_poll = std::chrono::milliseconds{500};
 constexpr duration detection_margin = std::chrono::seconds{10};
 
+clock_time clock_now() {
+  return std::chrono::steady_clock::now();
+}
+
 verdict poll_until(duration timeout, const std::function<verdict()>& check, const progress_callback& progress) {
-  const auto began = steady::now();
+  const auto began = clock_now();
   auto last_hope = began;
   std::string shown;
   for (;;) {
-    const auto asked = steady::now();
+    const auto asked = clock_now();
     auto v = check();
-    const auto now = steady::now();
+    const auto now = clock_now();
     if (v.kind != result_kind::blocked) last_hope = now;
     if (v.reached() || (v.kind == result_kind::blocked && std::max<duration>(asked - last_hope, {}) >= v.patience))
       return v;
@@ -51,12 +53,12 @@ std::vector<node_name> silent_nodes(const talk_options& o) {
 }
 
 verdict wait_for(const talk_options& o, const goal& wanted, const progress_callback& progress) {
-  const auto deadline = steady::now() + o.settle_timeout;
+  const auto deadline = clock_now() + o.settle_timeout;
   std::optional<std::vector<console::failure_line>> known;
   bool current = false; // this node has what was committed through other nodes
   const auto observe = [&]() -> tl::expected<observation, verdict> {
     auto link = o;
-    const auto left = std::chrono::ceil<std::chrono::seconds>(deadline - steady::now()).count();
+    const auto left = std::chrono::ceil<std::chrono::seconds>(deadline - clock_now()).count();
     link.wait = static_cast<unsigned>(std::min<std::int64_t>(std::max<std::int64_t>(left, 2), o.wait));
     if (!current)
       if (auto s = quorate_status(link, true); !s) return tl::unexpected(s.error());
@@ -66,7 +68,7 @@ verdict wait_for(const talk_options& o, const goal& wanted, const progress_callb
     if (!status) return tl::unexpected(status.error());
     return observation{std::move(*plan), std::move(*status)};
   };
-  std::optional<steady::time_point> first_silence;
+  std::optional<clock_time> first_silence;
   const auto check = [&] {
     auto seen = observe();
     current = seen.has_value();
@@ -74,10 +76,10 @@ verdict wait_for(const talk_options& o, const goal& wanted, const progress_callb
     if (!known) known = seen->status.cluster->failures;
     if (auto v = assess(wanted, *seen, *known); !v.reached()) return v;
     // By now the cluster would have noticed a failure. A daemon of the first release never answers.
-    if (first_silence && steady::now() - *first_silence > 2 * seen->status.cluster->limits.tolerate + detection_margin)
+    if (first_silence && clock_now() - *first_silence > 2 * seen->status.cluster->limits.tolerate + detection_margin)
       return verdict{};
     seen->silent = silent_nodes(o);
-    if (!first_silence) first_silence = steady::now();
+    if (!first_silence) first_silence = clock_now();
     return assess(wanted, *seen, *known);
   };
   return poll_until(o.settle_timeout, check, progress);

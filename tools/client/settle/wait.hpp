@@ -9,6 +9,9 @@
 
 namespace troupe::cli::settle {
 
+using clock_time = std::chrono::steady_clock::time_point;
+clock_time clock_now(); // for commands that wait
+
 using progress_callback = std::function<void(const std::string&)>; // called when the reason for waiting changes
 
 // Neither returns `pending`.

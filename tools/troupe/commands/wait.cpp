@@ -35,7 +35,7 @@ verdict check_names(const options& o) {
 }
 
 verdict wait_for_names(options o) {
-  const auto began = std::chrono::steady_clock::now();
+  const auto began = settle::clock_now();
   o.wait = std::min(o.wait, 2 + static_cast<unsigned>(o.settle_timeout / std::chrono::seconds{1}));
   // A wrong socket must not cost the whole timeout.
   if (auto s = settle::quorate_status(o); !s && s.error().kind == result_kind::unreachable) return s.error();
@@ -43,8 +43,8 @@ verdict wait_for_names(options o) {
           o.settle_timeout, [&] { return check_names(o); }, progress_printer(o));
       !v.reached())
     return v;
-  o.settle_timeout -= std::min<duration>(
-      o.settle_timeout, std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - began));
+  o.settle_timeout -=
+      std::min<duration>(o.settle_timeout, std::chrono::floor<std::chrono::seconds>(settle::clock_now() - began));
   return settle::wait_for(o, {.names = o.names}, progress_printer(o));
 }
 

@@ -10,7 +10,6 @@
 namespace troupe::cli::rolling {
 
 using command::rolling_step;
-using steady = std::chrono::steady_clock;
 
 // The previous node needs time to regain its vote, and its replicas to become promotable.
 constexpr duration recovery_patience = std::chrono::minutes{5};
@@ -102,19 +101,19 @@ private:
 
   // `reboot` returns before the node goes down, so an online node is not necessarily back.
   verdict rejoin() {
-    auto online_since = steady::now();
+    auto online_since = settle::clock_now();
     return wait_until([&]() -> verdict {
       if (!is_online()) {
-        online_since = steady::now();
+        online_since = settle::clock_now();
         return not_online();
       }
       if (has_rebooted()) return {};
       if (o_.expect_reboot) return {result_kind::pending, node_.text + " has not rebooted"};
-      if (steady::now() - online_since < o_.pause)
+      if (settle::clock_now() - online_since < o_.pause)
         return {result_kind::pending, "checking that " + node_.text + " stays online"};
       if (auto v = connect(); !v.reached()) return {result_kind::pending, v.reason};
       if (!shell_->is_going_down()) return {};
-      online_since = steady::now();
+      online_since = settle::clock_now();
       return {result_kind::pending, node_.text + " is about to shut down, or does not answer ssh"};
     });
   }
