@@ -46,6 +46,7 @@ paths printed() {
                                                       c.holders, c.waits, c.overdue, c.failures, c.attempts, c.proofs,
                                                       c.directives);
   c.services[0].places.emplace_back();
+  c.directives[0].restart.emplace();
   s.replica.leader = node_name{"n1"};
   c.survives.emplace().obstacle.emplace();
   c.members[0].site = c.survives->sites.emplace_back().site = "a";
