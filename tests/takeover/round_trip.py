@@ -6,7 +6,7 @@ import pytest
 
 from json_page import assert_documented
 from takeover import redis_client, shop
-from takeover.steps import managers, shop_cluster, takeover, undisturbed, wait
+from takeover.steps import managers, shop_cluster, takeover, troupe_status, undisturbed, wait
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(1800)]
 COMMANDS = "PATH=/usr/libexec/troupe:$PATH;"
@@ -81,3 +81,16 @@ def test_takeover_failover_and_handback(names):
             "-n redis_REPL_INFO", "-n hana_ha1_site_srHook_B", "-N n2 -n data-status", "-N n2 -n position -l reboot"
         )] == [second.name, "SOK", "unset", ODD]
         fail_over(c, results)
+
+
+def test_the_qdevice_becomes_a_witness():
+    with shop_cluster("n1", "n2", qdevice=True) as c:
+        n1 = c["n1"]
+        with undisturbed(c):
+            takeover(n1, "--yes")
+        assert [v["node"] for v in troupe_status(n1)["cluster"]["voters"]] == ["n1", "n2", "witness"]
+        with undisturbed(c):
+            takeover(n1, "--undo --yes")
+        assert n1.must("systemctl is-active corosync-qdevice; systemctl is-enabled corosync-qdevice").split() == [
+            "active", "enabled"]
+        assert c.arbiters[0].run("systemctl is-active trouped").stdout == "inactive\n"

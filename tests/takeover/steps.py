@@ -15,10 +15,10 @@ from takeover import shop
 
 
 @contextlib.contextmanager
-def shop_cluster(*names):
+def shop_cluster(*names, **options):
     if reason := network.check_possible():
         pytest.skip(reason)
-    with PacemakerCluster(BUILD, names) as c:
+    with PacemakerCluster(BUILD, names, **options) as c:
         try:
             shop.start(c)
             yield c

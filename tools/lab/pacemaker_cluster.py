@@ -23,7 +23,7 @@ from .waiting import wait_for
 
 ROOT = SOURCE / os.environ.get("TROUPE_PACEMAKER_ROOT", "build-other/pacemaker")
 PACKAGES = ("pacemaker", "pacemaker-cli-utils", "corosync", "resource-agents", "redis-server", "openssh-server",
-            "python3")
+            "python3", "corosync-qdevice", "corosync-qnetd")
 TIMEOUT = 300  # seconds for anything that is awaited
 MASKED = ("redis-server.service", "apt-daily.timer", "apt-daily-upgrade.timer", "dpkg-db-backup.timer", "fstrim.timer",
           "e2scrub_all.timer", "e2scrub_reap.service", "logd.service", "console-getty.service")
@@ -38,11 +38,19 @@ system {{
 }}
 quorum {{
   provider: corosync_votequorum
-  two_node: {two_node}
+  {quorum}
 }}
 nodelist {{
 {nodes}}}
 """
+QDEVICE = """device {
+    model: net
+    votes: 1
+    net {
+      host: arbiter
+      tls: off
+    }
+  }"""
 CIB = """<cib validate-with="pacemaker-3.7" admin_epoch="0" epoch="1" num_updates="0"><configuration>
 <crm_config><cluster_property_set id="cib-bootstrap-options">
   <nvpair id="deadtime" name="dc-deadtime" value="8s"/>
@@ -105,6 +113,9 @@ def install_packages() -> None:
     with open(f"{ROOT}.lock", "w", encoding="ascii") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         debian_root.prepare(ROOT, PACKAGES)
+        for name in ("corosync*", "pacemaker*"):  # start() enables them when all machines have booted
+            for link in ROOT.glob(f"etc/systemd/system/*.wants/{name}"):
+                link.unlink()
 
 
 def fill_layer(layer: pathlib.Path, build: pathlib.Path) -> None:
@@ -129,8 +140,9 @@ def fill_layer(layer: pathlib.Path, build: pathlib.Path) -> None:
 
 
 class PacemakerCluster:
-    def __init__(self, build: pathlib.Path, names: Sequence[str] = ("n1", "n2", "n3")):
-        """The machines are off. Files that are written to `layer` before start() appear on all of them."""
+    def __init__(self, build: pathlib.Path, names: Sequence[str] = ("n1", "n2", "n3"), qdevice: bool = False):
+        """The machines are off. Files that are written to `layer` before start() appear on all of them.
+        With `qdevice`, one more machine runs corosync-qnetd. It is in `arbiters`, not in `nodes`."""
         install_packages()
         with contextlib.ExitStack() as undo:
             self.folder = pathlib.Path(undo.enter_context(tempfile.TemporaryDirectory(prefix="troupe-pacemaker-")))
@@ -141,7 +153,9 @@ class PacemakerCluster:
             undo.callback(self.switch.end)
             self.nodes = {name: Node(name, (self.layer, ROOT), self.folder / name, self.switch.cable(i))
                           for i, name in enumerate(names)}
-            for node in self:
+            self.arbiters = [Node("arbiter", (self.layer, ROOT), self.folder / "arbiter",
+                                  self.switch.cable(len(names)))] if qdevice else []
+            for node in (*self, *self.arbiters):
                 (node.folder / "shared").symlink_to(self.shared)
                 undo.callback(node.starter.shutdown)
                 undo.callback(node.crash)
@@ -165,17 +179,19 @@ class PacemakerCluster:
         """Boots the machines with these CIB elements and the fence device `power`, and waits until they settle."""
         nodes = "".join(f"  node {{\n    name: {n.name}\n    nodeid: {i}\n    ring0_addr: {n.address}\n  }}\n"
                         for i, n in enumerate(self, 1))
-        write(self.layer, "etc/corosync/corosync.conf", COROSYNC.format(nodes=nodes, two_node=+(len(self.nodes) == 2)))
-        write(self.layer, "etc/hosts", "127.0.0.1 localhost\n" + "".join(f"{n.address} {n.name}\n" for n in self))
+        quorum = QDEVICE if self.arbiters else f"two_node: {int(len(self.nodes) == 2)}"
+        write(self.layer, "etc/corosync/corosync.conf", COROSYNC.format(nodes=nodes, quorum=quorum))
+        write(self.layer, "etc/hosts",
+              "127.0.0.1 localhost\n" + "".join(f"{n.address} {n.name}\n" for n in (*self, *self.arbiters)))
         write(self.layer, "root/cib.xml", CIB.format(names=" ".join(self.nodes), resources=resources,
                                                      constraints=constraints))
-        write(self.layer, "etc/systemd/system/corosync.service.d/lab.conf", "[Unit]\nConditionPathExists=/lab/ready\n")
-        write(self.layer, "etc/systemd/system/pacemaker.service.d/lab.conf", "[Unit]\nConditionPathExists=/lab/ready\n")
+        for node in self.arbiters:
+            node.boot()
+            node.must("systemd-run -p RuntimeDirectory=corosync-qnetd corosync-qnetd -4 -f -s off")
         for node in self:
             node.boot()
             node.must("install -o hacluster -g haclient -m 600 /root/cib.xml /var/lib/pacemaker/cib")
-        write(self.shared, "ready", "")  # Pacemaker would fence a node that is still booting
-        for unit in ("corosync", "pacemaker"):
+        for unit in ("corosync", *(["corosync-qdevice"] if self.arbiters else []), "pacemaker"):
             for node in self:
                 node.must(f"systemctl enable --now {unit}")
         self.settle()
