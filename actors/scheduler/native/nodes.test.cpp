@@ -91,7 +91,9 @@ TEST_CASE("a detached or suspected node keeps what it has and gets nothing new")
   SUBCASE("detached") {
     w.log.say(command::detach{node_name{"n1"}, w.log.session("n1"), w.log.clock + 5min});
   }
-  SUBCASE("suspected") {
+  SUBCASE("suspected") { // an assignment alone does not tie a resource to such a node
+    w.log.run("a", "n1");
+    w.log.run("x", "n1");
     w.log.say(command::suspected{node_name{"n1"}, w.log.session("n1"), false, "silent"});
   }
   CHECK(w.places("a new") == "n1, n2");
