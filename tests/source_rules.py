@@ -18,7 +18,7 @@ RULES = [
     ("ordered iteration", r"std::unordered_(map|set|multimap|multiset)",
      ("messages", "conf", "transport", "actors"), (), "iteration order would leak into decisions and traces"),
     ("no waiting", r"\bsleep_for\b|\bsleep_until\b|\busleep\(|\bnanosleep\(|\bsleep\(",
-     ROOMS, ("tools/agent_commands/", "tools/troupe/takeover/", "tools/agent_commands/views/",
+     ROOMS, ("tools/agent_commands/", "tools/troupe/takeover/",
              "tools/client/settle/wait.cpp"),
      "nothing waits inside a handler; a command may, for whoever called it"),
     ("no thread of its own", r"spawn<[^>]*detached|blocking_actor|\bscoped_actor\b|\baout\(",
@@ -57,7 +57,7 @@ LAYERS = ("env", "watching", "threads", "history", "links", "consensus", "cluste
 # All that knows Pacemaker is in one room, which only these use: the daemon and the simulator do without.
 PACEMAKER = "tools/pacemaker/"
 USES_PACEMAKER = (PACEMAKER, "tools/troupe/commands/simulate.cpp", "tools/troupe/commands/import_cib.cpp", "tests/fuzz/",
-                  "tools/troupe/takeover/")
+                  "tools/troupe/takeover/", "tools/agent_commands/views/")
 
 
 def sources(root):
