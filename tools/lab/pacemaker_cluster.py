@@ -120,7 +120,8 @@ def install_packages() -> None:
 
 def fill_layer(layer: pathlib.Path, build: pathlib.Path) -> None:
     """The files that all machines have in addition to the packages."""
-    for directory in (*(p.relative_to(ROOT) for p in ROOT.glob("usr/lib/*-linux-*")), "lab", "etc/systemd/system"):
+    libraries = [str(p.relative_to(ROOT)) for p in ROOT.glob("usr/lib/*-linux-*")]
+    for directory in (*libraries, "lab", "etc/systemd/system"):
         (layer / directory).mkdir(parents=True)
     (layer / "lib").symlink_to("usr/lib")
     debian_root.install_troupe(build, layer)
