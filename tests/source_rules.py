@@ -18,7 +18,7 @@ RULES = [
     ("ordered iteration", r"std::unordered_(map|set|multimap|multiset)",
      ("messages", "conf", "transport", "actors"), (), "iteration order would leak into decisions and traces"),
     ("no waiting", r"\bsleep_for\b|\bsleep_until\b|\busleep\(|\bnanosleep\(|\bsleep\(",
-     ROOMS, ("tools/agent_commands/", "tools/troupe/takeover/",
+     ROOMS, ("tools/agent_commands/", "tools/troupe/takeover/", "tools/troupe/confirm_site.cpp",
              "tools/client/settle/wait.cpp"),
      "nothing waits inside a handler; a command may, for whoever called it"),
     ("no thread of its own", r"spawn<[^>]*detached|blocking_actor|\bscoped_actor\b|\baout\(",

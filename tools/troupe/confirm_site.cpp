@@ -88,8 +88,7 @@ public:
 
   // Returns why it did not finish; empty if it did.
   std::string run(duration patience) {
-    const auto deadline = std::chrono::steady_clock::now() + patience;
-    for (;;) {
+    for (duration waited{};; waited += poll_interval) {
       auto heard = ask(options_, console::ask_status{});
       if (const auto* none = std::get_if<no_answer>(&heard)) return none->why;
       const auto* s = std::get_if<node_status>(&std::get<console::answer>(heard));
@@ -99,7 +98,7 @@ public:
       }
       if (open_.empty()) return {};
       if (!final_refusal_.empty()) return final_refusal_;
-      if (std::chrono::steady_clock::now() >= deadline) return "timed out. Check `troupe status`, then confirm again.";
+      if (waited >= patience) return "timed out. Check `troupe status`, then confirm again.";
       std::this_thread::sleep_for(poll_interval);
     }
   }
