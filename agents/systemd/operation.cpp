@@ -45,7 +45,8 @@ command show(const std::string& unit) {
 const std::vector<operation::step>& operation::steps() const {
   using enum step;
   static const std::vector<step> start{look, place, compare, reload, act, judge},
-      stop{look, act, judge, remove, compare, reload}, monitor{judge, place, compare, reload};
+      stop{look, act, judge, remove, compare, reload},
+      monitor{judge, place, reload}; // NeedDaemonReload misses a new drop-in directory of a loaded unit
   return what_ == action::start ? start : what_ == action::stop ? stop : monitor;
 }
 
