@@ -116,7 +116,7 @@ public:
 
   void others_lead(bool first) { watch_.others_lead(first); }                     // see leader_watch
 
-  // A restricted replica neither campaigns nor relays. Returns false if nothing has changed.
+  // A restricted replica does not campaign. Returns false if nothing has changed.
   bool set_restricted(bool restricted, instant now, effects& out);
 
   // For fork_guard. A sole voter that is held does not campaign.

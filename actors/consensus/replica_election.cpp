@@ -60,7 +60,7 @@ void replica::on(const node_name& from, journal_id sender, const pre_vote& m, in
     if (answer.granted) return fmt::format("pre-vote granted to {}", from.text);
     return fmt::format("pre-vote denied to {}{}", from.text, lost ? "" : ": the leader is " + answer.leader.text);
   });
-  bool can_relay = watch_.hears_directly(now) && !needs_relay(now) && !withdrawn_at_ && !restricted_;
+  bool can_relay = watch_.hears_directly(now) && !needs_relay(now) && !withdrawn_at_ && (!restricted_ || me() != nullptr);
   if (!leads && !lost && can_relay && from != watch_.leader() && wards_.size() < max_contacts)
     wards_[from].until = now + 2 * limits_.leader_silence;
   say(from, std::move(answer), out);

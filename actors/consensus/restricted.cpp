@@ -8,6 +8,7 @@ namespace restricted_detail {
 
 struct allow_list {
   bool votes; // a voter may have the only remaining copy of a chosen slot, so its log must be believed
+  journal_id sender;
 
   bool operator()(pre_vote& m) const {
     m.round = 0;
@@ -19,9 +20,10 @@ struct allow_list {
     return true;
   }
   bool operator()(ack& m) const {
-    m.wards.clear();
+    if (!votes) m.wards.clear();
     return true;
   }
+  bool operator()(tick& m) const { return votes && m.number.proposer != sender; } // only as a relay
   bool operator()(learn&) const { return true; }
   bool operator()(snapshot_ask&) const { return true; }
   bool operator()(promise&) const { return votes; }
@@ -44,7 +46,8 @@ bool restricted_nodes::admit(const node_name& sender, const std::vector<voter>& 
     return true;
   }
   const bool votes = std::ranges::count(electors, sender) > 0 || std::ranges::count(voters, sender, &voter::node) > 0;
-  return std::visit(restricted_detail::allow_list{votes}, std::get<message>(incoming.body).body);
+  auto& sent = std::get<message>(incoming.body);
+  return std::visit(restricted_detail::allow_list{votes, sent.sender}, sent.body);
 }
 
 } // namespace troupe::consensus

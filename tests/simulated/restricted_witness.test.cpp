@@ -118,14 +118,14 @@ TEST_CASE("restricted witness: it is lost first, and then the active node") {
   s.await([&] { return s.runs_on(second); });
 }
 
-TEST_CASE("restricted witness: after a cut between the nodes, one of them serves") {
+TEST_CASE("restricted witness: after a cut between the nodes, it relays and nothing moves") {
   for (std::uint64_t seed = 6; seed <= 8; ++seed) {
     CAPTURE(seed);
     scene s(seed);
     s.begin(faults::partition{{name_at(first)}, {name_at(second)}}, 1h);
     s.pass(60s);
-    CHECK(s.running.size() == 1);
-    CHECK(s.fenced.size() <= 1);
+    CHECK(s.runs_on(first));
+    CHECK(s.fenced.empty());
   }
 }
 

@@ -191,12 +191,12 @@ TEST_CASE("site loss: nothing moves if only the link between the sites is cut") 
   }
 }
 
-TEST_CASE("site loss: with a restricted witness, one site takes over if the link between them is cut") {
+TEST_CASE("site loss: a restricted witness also relays between the sites") {
   stretched c({.at_a = 2, .at_b = 2, .watchdogs = true, .of_witness = "restricted = true\n"});
   c.strike("a", site_fault::link_cut);
   c.run(35s);
-  CHECK(std::max(c.running_at("a"), c.running_at("b")) == 4);
-  CHECK(c.seen[truth_kind::service_stopped] == 2);
+  CHECK(c.seen[truth_kind::service_stopped] == 0);
+  CHECK(c.seen[truth_kind::power_off] == 0);
 }
 
 TEST_CASE("site loss: after the witness, a confirmation restores quorum") {

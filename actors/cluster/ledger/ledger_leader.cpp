@@ -109,7 +109,6 @@ static void pass_on(ledger_actor* self, const links::delivered& d) {
 // Who votes may lead, and could propose whatever he wants: nothing is given away by letting him bring what others say.
 static bool may_speak_for_others(const state& s, const node_name& node) {
   auto& voters = s.constitution().voters;
-  if (config::is_restricted(s.config().value, node)) return false; // it cannot lead
   return s.has(feature::command_relay) && std::ranges::find(voters, node, &voter::node) != voters.end();
 }
 

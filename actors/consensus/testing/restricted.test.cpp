@@ -13,12 +13,17 @@ std::optional<message_body> admitted(const node_name& from, const message_body& 
   return std::get<message>(incoming.body).body;
 }
 
-TEST_CASE("a restricted node cannot lead or relay") {
-  for (const auto& body : std::vector<message_body>{prepare{}, accept{}, tick{}}) {
+TEST_CASE("a restricted node cannot lead, and relays only if it votes") {
+  tick own, relayed;
+  own.number.proposer = journal_id{1};
+  relayed.number.proposer = journal_id{2};
+  CHECK(admitted(witness, relayed).has_value());
+  CHECK_FALSE(admitted(light, relayed).has_value());
+  for (const auto& body : std::vector<message_body>{prepare{}, accept{}, own}) {
     CHECK(admitted(trusted, body).has_value());
     CHECK_FALSE(admitted(witness, body).has_value());
   }
-  CHECK(std::get<ack>(admitted(witness, ack{{}, {}, {{trusted, {}}}}).value()).wards.empty());
+  CHECK(std::get<ack>(admitted(light, ack{{}, {}, {{trusted, {}}}}).value()).wards.empty());
   peer_message fork{fork_notice{.can_lead = true}};
   CHECK(restricted.admit(light, {}, fork));
   CHECK_FALSE(std::get<fork_notice>(fork.body).can_lead);
