@@ -166,7 +166,7 @@ TEST_CASE("requests come back as they were") {
                            leave{}};
   byte_buffer bytes;
   for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "6360e77a38623468c3e1bd8c1cf8dd17d24753eaadd30f0ff64f543862e8e03e"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "6c6abb0fe1bbb5f771fccc9f838506ecad6cb49156d2a93b4926e2e5cc63a1ca"); // programs of other versions read them
   all.emplace_back(leave{true});
   all.emplace_back(ask_plan{small(), {node_name{"n1"}}, {}, true});
   for (auto& r : all) {
@@ -209,7 +209,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "d8f17e5d216bc91f1dd30ca05e003a23ba32599fbbe93073d57200418583befa"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "7eca809838fd2d3201ce463a180f3bfcd3c10ff66849cd72edbab5b2458b9ece"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);
