@@ -70,6 +70,17 @@ def test_into_the_running_cluster(c, backup):
     restore_and_check(c, backup)
 
 
+def test_members_of_a_stopped_group_stay_stopped(c, backup):
+    n1 = c["n1"]
+    succeeds(n1, "start", "db")
+    succeeds(n1, "backup", backup, "--force")
+    apply(c, DB + '[group.newer]\nmembers = ["db"]\n')
+    succeeds(n1, "start", "db", "--as-configured")
+    succeeds(n1, "stop", "newer", "--settle")
+    succeeds(n1, "restore", backup, "--settle")
+    assert [h for h in n1.status()["cluster"]["holders"] if h["resource"] == "db"] == []
+
+
 def test_onto_new_machines(c, backup):
     wipe(c)
     shutil.copy(c["n2"].folder / "identity.key", c.folder / "old.key")

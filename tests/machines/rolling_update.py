@@ -153,6 +153,28 @@ def test_stops_if_the_command_breaks_the_node(form, agent):
     assert requests(c) == []
 
 
+def test_keeps_the_standby_of_an_operator(form):
+    c, operator = form(DB)
+    c["n1"].order("standby", "n3", "--expires", "1h")
+    process = operator.start("--exclude", "n1", "--node", "n2,n3")
+    assert operator.next_node() == "n2"
+    c["n1"].order("standby", "n2", "--reason", "bad disk")
+    operator.exit("n2")
+    operator.serve("n3")
+    assert outcome(process)["done"] == ["n2", "n3"]
+    directives = c["n1"].says()["cluster"]["directives"]
+    assert [(d["subject"], d["left_ms"]) for d in directives] == [("n2", None), ("n3", None)]
+
+
+def test_command_in_brackets_is_not_a_list(form):
+    c, _ = form(DB)
+    out = c.folder / "out"
+    subprocess.run(["nsenter", "-t", str(c["n1"].machine.first), "--net", "--pid", "--mount", TROUPE, "rolling",
+                    "--socket", CONTROL, "--ssh", "false", "--node", "n1", "--pause", "0", "--",
+                    f"[ -d / ] && echo a,b >{out} && [ -d / ]"], stdin=subprocess.DEVNULL, check=True, timeout=120)
+    assert out.read_text() == "a,b\n"
+
+
 def test_the_only_voter_cannot_be_spared(form):
     _, operator = form(DB, names=("n1", "n2"), fencing="")
     assert outcome(operator.start(), 1)["result"] == "blocked"

@@ -48,6 +48,7 @@ void end_shutdown(transaction& t); // if all who were told to go have gone, or c
 refusal check_operation(const state& s, const command::directive& c);
 void apply_operation(transaction& t, const provenance& from, const command::directive& c);
 void advance_operations(transaction& t); // after every command
+void note_standby_during_update(transaction& t, const provenance& from, const command::directive& c);
 void forget_bans(transaction& t, const node_name& node);
 
 // rules_locks.cpp

@@ -324,6 +324,7 @@ void effect(transaction& t, const provenance& from, const command::directive& c)
     return;
   }
   if (c.kind > command::last_legacy_directive) return apply_operation(t, from, c);
+  note_standby_during_update(t, from, c);
   directive_key key{c.kind, c.subject};
   // Said again it is as young as a new one: what has failed since the first word is known now (level 2).
   if (c.lifted)

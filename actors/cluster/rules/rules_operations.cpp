@@ -53,6 +53,17 @@ void apply_operation(transaction& t, const provenance& from, const command::dire
   t.put(key, std::move(record));
 }
 
+// The update must not end a standby that an operator has requested on top of the update's own.
+void note_standby_during_update(transaction& t, const provenance& from, const command::directive& c) {
+  const directive_key key{command::directive_kind::rolling};
+  const auto* update = t.now().find(key);
+  if (update == nullptr || c.kind != command::directive_kind::standby || c.lifted || !from.by.user) return;
+  const auto* earlier = t.now().find(directive_key{c.kind, c.subject});
+  if (earlier == nullptr || update->value.rolling.value().remaining.at(0).text != c.subject) return;
+  const bool repeated = earlier->value.owner == from.by.user && earlier->value.note == c.note;
+  if (!repeated) t.update(key, [](directive& d) { d.rolling->keep_standby = true; });
+}
+
 void forget_bans(transaction& t, const node_name& node) {
   for (const auto& [key, found] : std::map(t.now().all<directive_key>()))
     if (key.node == node) t.erase(key);

@@ -64,6 +64,31 @@ void merge_directives(changes& out, const std::vector<command::directive>& saved
   for (auto& d : out.lifted) d.lifted = true;
 }
 
+std::vector<resource_name> members_of(const config::cluster& c, const std::string& group) {
+  const auto found = std::ranges::find(c.groups, config::group_name{group}, &config::group::name);
+  return found == c.groups.end() ? std::vector<resource_name>{} : found->members;
+}
+
+// The backup may take a resource out of a stopped group, or start it by its own directive.
+void protect_members(changes& out, const console::backup_data& live) {
+  const auto& present = live.of_operators.directives;
+  for (const auto& of_group : present) {
+    if (!prevents_starts(of_group) || of_group.kind == command::directive_kind::standby) continue;
+    const auto restored_members = members_of(out.configuration, of_group.subject);
+    for (const auto& member : members_of(live.configuration, of_group.subject)) {
+      auto own = of_group;
+      own.subject = member.text;
+      if (counterpart(present, own) != nullptr) continue;
+      if (std::ranges::count(out.configuration.resources, member, &config::resource::name) == 0) continue;
+      if (const auto* saved = counterpart(out.set, own)) {
+        if (prevents_starts(*saved)) continue;
+        std::erase(out.set, command::directive(*saved));
+      }
+      if (std::ranges::count(restored_members, member) == 0) out.set.push_back(std::move(own));
+    }
+  }
+}
+
 using attribute_values = std::map<std::pair<node_name, std::string>, std::optional<std::string>>;
 
 attribute_values values_of(const std::vector<command::attribute_item>& items) {
@@ -106,6 +131,7 @@ result<changes> merge(const contents& saved, const console::backup_data& live, c
   if (!next) return tl::unexpected(next.error());
   changes out{std::move(*next)};
   merge_directives(out, saved.of_operators.directives, live.of_operators.directives, o.exact, now);
+  if (!o.exact) protect_members(out, live);
   merge_attributes(out, saved, live, o.exact);
   for (const auto& ticket : saved.granted_tickets)
     if (std::ranges::count(live.granted_tickets, ticket) == 0) out.tickets.push_back(ticket);

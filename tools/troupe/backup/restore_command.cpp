@@ -10,6 +10,7 @@
 #include "tools/troupe/backup/changes_text.hpp"
 #include "tools/troupe/backup/live_state.hpp"
 #include "tools/troupe/commands.hpp"
+#include "tools/troupe/reloadable.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
 
@@ -103,8 +104,10 @@ int restore_into(const options& o, const contents& saved, const console::backup_
 
   auto order = command_for(*merged, *secrets);
   order.replaces = live.version;
+  order.reloadable = cli::reloadable_resources(o, order.configuration);
   order.note = "restore of the backup from " + cli::text_of(saved.created);
-  const console::ask_plan question{.configuration = order.configuration, .restored = order.restored};
+  const console::ask_plan question{
+      .configuration = order.configuration, .reloadable = order.reloadable, .restored = order.restored};
   return cli::ask_for<console::plan_answer>(o, question, [&](const console::plan_answer& plan) {
     if (!plan.refused.empty()) return refuse(o, plan.refused);
     auto report = changes_json(*merged, names);

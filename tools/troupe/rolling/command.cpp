@@ -9,6 +9,8 @@
 
 #include <fmt/format.h>
 
+#include <fstream>
+
 namespace troupe::cli::rolling {
 
 using node_list = std::vector<node_name>;
@@ -151,6 +153,18 @@ static int start_update(const options& o) {
   return update_all(o, record, s->node);
 }
 
+// CLI11 reads an argument in brackets, such as '[ -d /srv ]', as a list. So the command is taken from the process's
+// own arguments. Without `--` its beginning is unknown, and the result is empty.
+static std::vector<std::string> verbatim_command(const std::vector<std::string>& parsed) {
+  std::vector<std::string> all;
+  std::ifstream arguments("/proc/self/cmdline");
+  for (std::string word; std::getline(arguments, word, '\0');) all.push_back(word);
+  if (std::ranges::none_of(all, [](const auto& word) { return word.starts_with('[') && word.ends_with(']'); }))
+    return parsed;
+  const auto separator = std::ranges::find(all, "--");
+  return {separator == all.end() ? separator : separator + 1, all.end()};
+}
+
 // The reboot may be conditional, so this only makes the pause longer.
 static bool mentions_reboot(const std::string& line) {
   return std::ranges::any_of(std::array{"reboot", "shutdown", "kexec"},
@@ -189,11 +203,12 @@ void add_rolling(CLI::App& troupe, work& chosen) {
   add_reason_option(sub, o->reason);
   add_talk_options(sub, *o);
   sub.callback([o, pause, &chosen] {
+    o->words = rolling::verbatim_command(o->words);
     const auto line = rolling::shell_line(o->words);
     if (pause->count() == 0 && rolling::mentions_reboot(line)) o->pause = std::chrono::minutes{1};
     chosen = [o, line] {
       if (!o->cancel && (line.empty() || line.starts_with('-')))
-        return fail(*o, "a command is required. Example: troupe rolling -- reboot", usage);
+        return fail(*o, "a command is required after --. Example: troupe rolling -- reboot", usage);
       if (o->settle_timeout == duration{}) return fail(*o, "--timeout must be greater than zero", usage);
       return rolling::start_update(*o);
     };

@@ -61,12 +61,17 @@ private:
   verdict drain() {
     if (auto v = wait_until_spare(); !v.reached()) return v; // a resumed run begins here
     if (auto v = connect(); !v.reached()) return v;
-    const command::directive standby{.subject = node_.text, .note = o_.reason.empty() ? "rolling update" : o_.reason};
+    command::directive standby{.subject = node_.text, .note = o_.reason.empty() ? "rolling update" : o_.reason};
     const bool drains = !member().witness;
     if (drains) {
       say("draining");
       const auto before = status_.cluster;
-      if (find_directive(*before, standby.kind, node_.text) == nullptr)
+      const auto* earlier = find_directive(*before, standby.kind, node_.text);
+      if (earlier != nullptr && earlier->expires) {
+        say("removing the expiry of its standby; run `troupe unstandby " + node_.text + "` after the update");
+        standby.note = earlier->note;
+      }
+      if (earlier == nullptr || earlier->expires)
         if (auto v = submit_directive(o_, standby); !v.reached()) return v;
       const settle::goal drained{
           .requests = {standby}, .before = before, .repairs_all = !o_.allow_outage, .may_stop = stopping_};
@@ -126,8 +131,9 @@ private:
                                        : new_failure();
     };
     if (auto v = wait_until(probed); !v.reached()) return v;
+    if (auto v = record_.save(); !v.reached()) return v; // learns of a standby that was requested meanwhile
     if (p_.keep_standby) {
-      say("stays in standby, as before the update");
+      say("stays in standby, as an operator requested");
     } else if (find_directive(*status_.cluster, command::directive_kind::standby, node_.text) != nullptr) {
       say("ending the standby");
       if (auto v = submit_directive(o_, {.subject = node_.text, .lifted = true}); !v.reached()) return v;

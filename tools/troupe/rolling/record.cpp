@@ -57,6 +57,10 @@ verdict run_record::try_save(bool running) {
   if (finished_by_cluster(*s->cluster)) return {};
   const auto now = stored_progress(*s->cluster);
   if (now && now == unconfirmed_) stored_ = now;
+  if (now && stored_ && now->keep_standby) { // the kernel sets this, see note_standby_during_update()
+    stored_->keep_standby = true;
+    if (progress.remaining == now->remaining) progress.keep_standby = true;
+  }
   const auto* self = find_member(*s->cluster, s->node);
   if (now != stored_ || self == nullptr) return taken_over();
   progress.sequence = now ? now->sequence + 1 : 1;
