@@ -24,7 +24,7 @@ void drop_output_options(config::parameters& params, action what, const agents::
   // Without '-' and '_', which the fence-agents library treats alike.
   static constexpr std::array hiding{"logfile", "outfile", "outputfile", "quiet", "silent", "suppresserrors"};
   bool output_is_read = what != action::on && what != action::off && what != action::reboot;
-  std::erase_if(params, [&](const auto& each) {
+  std::erase_if(params, [&](const config::parameters::value_type& each) {
     const auto* known = described == nullptr ? nullptr : described->called(each.first);
     if (known != nullptr && known->required) return false;
     auto name = each.first;

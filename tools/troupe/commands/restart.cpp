@@ -66,7 +66,7 @@ void add_restart(CLI::App& troupe, work& chosen) {
   node->check([](const std::string& text) { return text.empty() ? "must not be empty" : ""; });
   sub.add_flag("--cancel", o->what.lifted, "Restart no further instances")->excludes(node);
   add_reason_option(sub, o->what.note);
-  auto* waits = sub.add_flag("--settle", "Return only when the restart is complete (default)");
+  auto* waits = sub.add_flag("--settle")->description("Return only when the restart is complete (default)");
   sub.add_flag_callback(
          "--no-settle", [o] { o->settle = false; }, "Return when the request is recorded")
       ->excludes(waits);
