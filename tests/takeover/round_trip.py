@@ -10,7 +10,7 @@ from takeover.steps import managers, shop_cluster, takeover, troupe_status, undi
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(1800)]
 COMMANDS = "PATH=/usr/libexec/troupe:$PATH;"
-ODD = "it's $(odd) <a> & b"
+ODD = "it's $(odd) <a> & München"
 
 
 def await_writes(results, result="safe"):
@@ -81,6 +81,27 @@ def test_takeover_failover_and_handback(names):
             "-n redis_REPL_INFO", "-n hana_ha1_site_srHook_B", "-N n2 -n data-status", "-N n2 -n position -l reboot"
         )] == [second.name, "SOK", "unset", ODD]
         fail_over(c, results)
+
+
+def test_moves_bans_and_maintenance_stay_requests():
+    with shop_cluster("n1", "n2") as c:
+        n1 = c["n1"]
+        start = n1.must("crm_resource -Q -W -r job")
+        [other] = {"n1", "n2"} - {start}
+        n1.must(f"crm_resource -r job -M -N {other} && crm_resource -r cache-clone -B -N n2 -u PT1H &&"
+                "crm_resource -r redis-clone -m -p maintenance -v true")
+        c.settle()
+        with undisturbed(c):
+            takeover(n1, "--yes")
+        assert {(d["kind"], d["subject"], bool(d["left_ms"])) for d in troupe_status(n1)["cluster"]["directives"]} == {
+            ("move", "job", False), ("ban", "cache", True), ("maintenance", "redis", False)}
+        n1.must(f"troupe move job {start} --settle && troupe maintenance off redis --settle && "
+                "troupe unban cache --settle")
+        with undisturbed(c):
+            takeover(n1, "--undo --yes")
+        configuration = n1.must("cibadmin -Q -o configuration")
+        assert "cli-ban" not in configuration and 'name="maintenance"' not in configuration
+        assert f'node="{start}"' in n1.must("cibadmin -Q --xpath \"//*[@id='cli-prefer-job']\"")
 
 
 def test_the_qdevice_becomes_a_witness():

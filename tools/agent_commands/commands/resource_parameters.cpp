@@ -35,6 +35,9 @@ static std::optional<std::string> parameter_value(session& s, const resource_req
   auto e = find_resource_element(configuration, r.id);
   if (!e && first != nullptr) e = find_resource_element(configuration, config::written_name(*first)); // "NAME:0"
   auto value = inherited_value(e, r.meta ? "meta_attributes" : "instance_attributes", r.parameter);
+  if (!value && !r.meta && std::string_view(e.name()) != "primitive")
+    throw command_error(unimplemented,
+                        "Troupe keeps no parameters for a group or clone. Name a resource in " + r.id + ".");
   if (value || !r.meta) return value;
   // The configuration does not record whether a default was written out, so the effective value is reported.
   if (r.parameter == "target-role") return "Started";

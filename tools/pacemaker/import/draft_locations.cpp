@@ -112,8 +112,8 @@ void drafter::tell_leftovers() {
                                           "the disks are up to date",
                                           l.id, l["rsc"]));
     else if (l.id.starts_with("cli-"))
-      remark("move", fmt::format("{}: left over from a move or ban of {}; imported as a permanent location constraint",
-                                 l.id, l["rsc"]));
+      remark("move",
+             fmt::format("{}: left over from a move or ban of {}; imported as a location constraint", l.id, l["rsc"]));
 }
 
 // What only a promotable one can be means nothing of others; several of one node are added, as by the peer.

@@ -3,6 +3,7 @@
 #include "tools/pacemaker/import/agent_data.hpp"
 #include "tools/pacemaker/import/command.hpp"
 #include "tools/troupe/takeover/failure.hpp"
+#include "tools/troupe/takeover/resource_requests.hpp"
 
 #include <fmt/format.h>
 
@@ -18,6 +19,7 @@ namespace imports = pacemaker::import_cib;
 // Node attributes stay if the configuration refers to them.
 std::string without_runtime_state(const std::string& cib) {
   auto document = parse_xml(cib);
+  for (const auto& request : resource_requests_in(document)) request.element.parent().remove_child(request.element);
   std::set<std::string, std::less<>> used{"site-name"};
   for (const auto& each :
        document.select_nodes("//expression/@attribute | //@node-attribute | //@score-attribute | //@target-attribute"))

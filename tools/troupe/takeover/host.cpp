@@ -50,10 +50,12 @@ result<std::string> run_script(const host& on, const std::string& script, durati
   std::vector<std::string> arguments{"/usr/bin/env", "timeout", "--kill-after=5", seconds};
   if (!on.destination.empty()) std::ranges::copy(ssh_command(on.destination), std::back_inserter(arguments));
   arguments.emplace_back("sh");
-  // The braces keep a truncated script from running.
-  const auto input = "{\nset -e\nunset CIB_file CIB_shadow TROUPE_CONTROL\n"
-                     "export LC_ALL=C PATH=\"/usr/lib/troupe/pacemaker:$PATH:/usr/local/bin:/usr/sbin:/sbin\"\n" +
-                     script + "\n} </dev/null\n";
+  // The braces keep a truncated script from running. Without CHARSET, GLib makes Pacemaker's commands reject
+  // arguments that are not ASCII.
+  const auto input =
+      "{\nset -e\nunset CIB_file CIB_shadow TROUPE_CONTROL\n"
+      "export LC_ALL=C CHARSET=UTF-8 PATH=\"/usr/lib/troupe/pacemaker:$PATH:/usr/local/bin:/usr/sbin:/sbin\"\n" +
+      script + "\n} </dev/null\n";
   const auto child =
       spawn_child({.arguments = arguments, .input = input, .output = output.get(), .errors = errors.get()});
   if (!child) return tl::unexpected(child.error());

@@ -1,6 +1,7 @@
 # troupe takeover. The core runs no program and reads no file.
 takeover_core_needs = [import_cib_dep, console_codec_dep, pugixml_dep, fmt_dep]
 takeover_core_lib = static_library('takeover_core', 'cib_commands.cpp', 'cib_state.cpp', 'conversion.cpp',
+  'resource_requests.cpp',
   include_directories: root_inc, dependencies: takeover_core_needs)
 takeover_core_dep = declare_dependency(link_with: takeover_core_lib, dependencies: takeover_core_needs)
 

@@ -2,7 +2,10 @@
 
 #include "tools/troupe/takeover/nodes.hpp"
 #include "tools/troupe/takeover/pacemaker_control.hpp"
+#include "tools/troupe/takeover/resource_requests.hpp"
 #include "tools/troupe/takeover/troupe_control.hpp"
+
+#include <fmt/format.h>
 
 namespace troupe::cli::takeover {
 
@@ -41,7 +44,41 @@ runtime_state saved_transient_state(const session& s) {
   return state;
 }
 
+// The others name a resource or node that Troupe does not have, and stay in the CIB.
+std::vector<resource_request> transferable_requests(const session& s, const pugi::xml_document& cib) {
+  const auto c = recorded_configuration(s);
+  const auto has_name = [](const auto& all, const std::string& name) {
+    return std::ranges::any_of(all, [&](const auto& each) { return each.name.text == name; });
+  };
+  auto requests = resource_requests_in(cib);
+  std::erase_if(requests, [&](const resource_request& request) {
+    const auto& d = request.directive;
+    const auto& node = d.node.empty() ? d.to.text : d.node.text;
+    return !(has_name(c.resources, d.subject) || has_name(c.groups, d.subject)) ||
+           !(node.empty() || has_name(c.nodes, node));
+  });
+  return requests;
+}
+
+// Troupe's directives replace the requests that the takeover has copied.
+void delete_resource_requests(const session& s, const std::string& cib, command_list& commands) {
+  const auto document = parse_xml(cib);
+  for (const auto& request : transferable_requests(s, document)) {
+    const auto xml = fmt::format(R"(<{} id="{}"/>)", request.element.name(), request.element.attribute("id").value());
+    commands.push_back("cibadmin --delete --xml-text=" + shell_quoted(xml));
+  }
+}
+
 } // namespace transfer_detail
+
+void copy_resource_requests(const session& s) {
+  const auto document = parse_xml(s.state.cib);
+  runtime_state state;
+  for (const auto& request : transfer_detail::transferable_requests(s, document))
+    if (const auto& end = request.directive.expires; !end || *end > current_date())
+      state.directives.push_back(request.directive);
+  set_runtime_state(s, state);
+}
 
 void copy_to_troupe(session& s) {
   using namespace transfer_detail;
@@ -77,6 +114,7 @@ void copy_to_live_cib(const session& s) {
   // All transient attributes are overwritten: the probes have set theirs without knowing the earlier values.
   auto commands =
       attribute_commands(changes_to_merge(attributes_in(s.state.merged_cib), wanted.attributes, attributes_in(cib)));
+  if (s.state.reached >= takeover_stage::loaded) delete_resource_requests(s, cib, commands);
   for (const auto& each : request_commands(cib, runtime_state_of(cib, current_date()), wanted))
     commands.push_back(each);
   edit_live_cib(s, commands);

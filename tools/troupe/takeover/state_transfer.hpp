@@ -12,6 +12,7 @@ namespace troupe::cli::takeover {
 void copy_to_troupe(session& s);
 void copy_to_stored_cibs(session& s); // only permanent attributes
 
+void copy_resource_requests(const session& s); // to Troupe, once it has the resources
 void copy_to_live_cib(const session& s);
 
 } // namespace troupe::cli::takeover

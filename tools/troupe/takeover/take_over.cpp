@@ -155,6 +155,7 @@ void take_over(session& s) {
   copy_to_troupe(s);
   if (s.state.reached == takeover_stage::paused) {
     load_configuration(s);
+    copy_resource_requests(s);
     s.state.reached = takeover_stage::loaded;
     s.save();
   }
