@@ -110,3 +110,4 @@ unit_tests += [['conf',
     'toml/tree.test.cpp',
     'toml/units.test.cpp'),
   [conf_secrets_dep, conf_sealed_dep, conf_difference_dep, conf_timers_dep, conf_dep, config_codec_dep]]]
+unit_tests += [['membership', files('host_names.test.cpp'), [conf_dep]]]
