@@ -46,7 +46,8 @@ void write(wire::command::TokenCreated::Builder w, const command::token_created&
   w.setLifetime(c.lifetime.count());
 }
 command::token_created read(wire::command::TokenCreated::Reader r) {
-  return {public_key{bytes_from<32>(r.getKey(), "key")}, read(r.getGrant()), std::chrono::milliseconds{r.getLifetime()}};
+  return {public_key{bytes_from<32>(r.getKey(), "key")}, read(r.getGrant()),
+          std::chrono::milliseconds{r.getLifetime()}};
 }
 
 void write(wire::state::Token::Builder w, const cluster::token_record& record) {
@@ -59,7 +60,7 @@ void write(wire::state::Token::Builder w, const cluster::token_record& record) {
 }
 cluster::token_record read(wire::state::Token::Reader r) {
   return {public_key{bytes_from<32>(r.getKey(), "key")}, read(r.getGrant()), stamp_from(r.getExpires()),
-          text_from(r.getCreatedBy(), max_text, "user"), r.getUses(), r.getRevoked()};
+          text_from(r.getCreatedBy(), max_text, "user"), r.getUses(),        r.getRevoked()};
 }
 
 void write(wire::command::Ticket::Builder w, const command::ticket_set& c) {

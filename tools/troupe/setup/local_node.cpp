@@ -126,7 +126,7 @@ result<void> read_membership(local_node& out) {
   if (is_missing(path)) return {};
   auto file = conf::read_file(path, max_genesis);
   if (!file) return tl::unexpected(file.error());
-  auto bytes = view_of(file->text);
+  auto bytes = troupe::view_of(file->text);
   env::disk_answer read;
   read.found = {true, false};
   read.results = {byte_buffer(bytes.begin(), bytes.end()), {}};
