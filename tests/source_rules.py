@@ -20,7 +20,7 @@ RULES = [
     ("no waiting", r"\bsleep_for\b|\bsleep_until\b|\busleep\(|\bnanosleep\(|\bsleep\(",
      ROOMS, ("tools/agent_commands/", "tools/troupe/takeover/", "tools/troupe/confirm_site.cpp",
              "tools/client/settle/wait.cpp"),
-     "nothing waits inside a handler; a command may, for whoever called it"),
+     "a handler must not block; only a command-line program may sleep"),
     ("no thread of its own", r"spawn<[^>]*detached|blocking_actor|\bscoped_actor\b|\baout\(",
      ("actors", "transport", "agents"), (), "such actors run outside of the simulator's scheduler"),
     ("level checks name a feature",

@@ -9,7 +9,7 @@
 namespace troupe::console {
 
 // Nothing reliably tells which processes belong to an adopted instance: many services overwrite or clear their
-// environment. So they cannot be moved into its cgroup. A systemd unit has its own cgroup, whoever started it.
+// environment. So they cannot be moved into its cgroup. A systemd unit always has its own cgroup.
 static std::vector<cluster::holder_key> adopted_instances(const cluster::state& s) {
   std::vector<cluster::holder_key> out;
   for (const auto& [key, entry] : s.all<cluster::holder_key>()) {
