@@ -3,8 +3,10 @@
 # What programs say of their own command lines: manual pages, completion.
 manual_sources = files('manual/command_line.cpp', 'manual/man_page.cpp')
 
-# What the answers look like, as texts and as JSON.
+# What the answers look like, as texts and as JSON, and the rules that clients apply to them.
 cli_text_lib = static_library('cli_text',
+    'rules/leave_check.cpp',
+    'rules/removal_steps.cpp',
     'views/actors_text.cpp',
     'views/forecast/agent_times.cpp',
     'views/colours.cpp',
@@ -44,6 +46,7 @@ cli_text_lib = static_library('cli_text',
   include_directories: root_inc, dependencies: [exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 cli_text_dep = declare_dependency(link_with: cli_text_lib, include_directories: root_inc,
   dependencies: [exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
+unit_tests += [['membership', files('rules/removal_steps.test.cpp'), [cli_text_dep]]]
 
 child_process_dep = declare_dependency(dependencies: conf_dep,
   link_with: static_library('child_process', 'child_process.cpp', include_directories: root_inc, dependencies: conf_dep))

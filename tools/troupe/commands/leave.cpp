@@ -1,7 +1,6 @@
 // troupe leave: this node's daemon goes, in order.
-#include "tools/client/views/forecast/danger_text.hpp"
+#include "tools/client/rules/leave_check.hpp"
 #include "tools/client/views/status/status_text.hpp"
-#include "tools/client/views/status/survival.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/settling.hpp"
@@ -10,8 +9,6 @@ namespace troupe::cli {
 
 namespace leave_detail {
 
-constexpr duration an_election = std::chrono::seconds{1}; // after which another one leads, if any can
-
 struct options : talk_options {
   bool force = false;
 };
@@ -19,20 +16,7 @@ struct options : talk_options {
 int run(const options& o) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     if (!s.cluster) return fail(o, why_no_cluster(s));
-    std::vector<node_name> voters;
-    for (auto& v : s.cluster->voters) voters.push_back(v.node);
-    if (has(s.cluster->level, feature::even_split) && voters.size() % 2 == 0)
-      std::erase(voters, s.node); // its vote goes first
-    auto cost = console::cost_of_going(voters, heard_by(s), s.node);
-    if (!cost.empty() && !o.force)
-      return fail(o, "refused: " + cost +
-                         ". Run `troupe shutdown --all` to stop the whole cluster, or add --force "
-                         "to stop this node anyway.");
-    if (auto cut = cost_across_cut(*s.cluster, s.node); !cut.empty() && !o.force)
-      return fail(o, "refused: " + cut + ". Fix the link first, or add --force to stop this node anyway.");
-    if (s.unled && *s.unled > an_election && !o.force)
-      return fail(o, "refused: no quorum, so resources cannot be moved and the other nodes would treat this node as "
-                     "failed. Add --force to stop it anyway.");
+    if (auto refusal = why_not_leave(s); !refusal.empty() && !o.force) return fail(o, refusal);
     return ask_for<console::noted>(o, console::leave{!o.force}, [&](const console::noted&) {
       if (o.json)
         print({{"leaves", s.node.text}});

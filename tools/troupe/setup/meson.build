@@ -1,8 +1,6 @@
 # troupe setup, join, token and node.
 setup_needs = [child_process_dep, cli11_dep, cli_text_dep, conf_membership_dep, enrollment_dep, env_posix_dep, loop_dep,
   node_core_dep]
-removal_steps_lib = static_library('removal_steps', 'removal_steps.cpp', include_directories: root_inc,
-  dependencies: [console_codec_dep, fmt_dep])
 setup_lib = static_library('setup',
     'daemon_control.cpp',
     'join.cpp',
@@ -15,6 +13,4 @@ setup_lib = static_library('setup',
     'setup.cpp',
     'token.cpp',
   include_directories: root_inc, dependencies: setup_needs, override_options: ['unity_size=20'])
-setup_dep = declare_dependency(link_with: [setup_lib, removal_steps_lib], dependencies: setup_needs)
-unit_tests += [['membership', files('removal_steps.test.cpp'),
-  [declare_dependency(link_with: removal_steps_lib), console_codec_dep, fmt_dep]]]
+setup_dep = declare_dependency(link_with: setup_lib, dependencies: setup_needs)

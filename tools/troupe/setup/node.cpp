@@ -4,11 +4,11 @@
 #include "conf/toml/units.hpp"
 #include "conf/validate/validate.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "tools/client/rules/removal_steps.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/setup/options.hpp"
 #include "tools/troupe/setup/queries.hpp"
-#include "tools/troupe/setup/removal_steps.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,4 @@
-#include "tools/troupe/setup/removal_steps.hpp"
+#include "tools/client/rules/removal_steps.hpp"
 
 #include <fmt/format.h>
 

@@ -1,0 +1,28 @@
+#include "tools/client/rules/leave_check.hpp"
+
+#include "tools/client/views/forecast/danger_text.hpp"
+#include "tools/client/views/status/status_findings.hpp"
+#include "tools/client/views/status/survival.hpp"
+
+namespace troupe::cli {
+
+std::string why_not_leave(const console::node_status& status) {
+  constexpr duration election_time = std::chrono::seconds{1}; // after this, a cluster with quorum has a new leader
+  if (!status.cluster) return why_no_cluster(status);
+  std::vector<node_name> voters;
+  voters.reserve(status.cluster->voters.size());
+  for (const auto& v : status.cluster->voters) voters.push_back(v.node);
+  if (has(status.cluster->level, feature::even_split) && voters.size() % 2 == 0)
+    std::erase(voters, status.node); // the node gives up its vote before it leaves
+  if (auto cost = console::cost_of_going(voters, heard_by(status), status.node); !cost.empty())
+    return "refused: " + cost +
+           ". Run `troupe shutdown --all` to stop the whole cluster, or add --force to stop this node anyway.";
+  if (auto cost = cost_across_cut(*status.cluster, status.node); !cost.empty())
+    return "refused: " + cost + ". Fix the link first, or add --force to stop this node anyway.";
+  if (status.unled && *status.unled > election_time)
+    return "refused: no quorum, so resources cannot be moved and the other nodes would treat this node as "
+           "failed. Add --force to stop it anyway.";
+  return {};
+}
+
+} // namespace troupe::cli
