@@ -47,6 +47,7 @@ struct fencing_settings {
   caf::actor replica{};         // asked for an even split of the voters; none in some tests
   bool asks_nobody = false;     // a plant
   bool retries_out_of_turn = false; // a plant
+  bool takes_first_turn = false;    // a plant
 };
 
 struct clearing { // of agents that are nobody's

@@ -101,7 +101,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   r.late_margin = s.config().value.late_margin;
   // A daemon that has never heard them cannot tell since when they count: as one who is behind, it comes after them.
   r.turn = turn_to_shoot(s, ours, sought.others, sought.behind || sought.heard == instant{});
-  if (sought.unopposed) r.turn = 0;
+  if (sought.unopposed || state.set.takes_first_turn) r.turn = 0;
   r.starts_late = sought.requested && !sought.unopposed;
   // The halves do not begin to count in the same moment.
   r.turn_lasts = offs_in_a_row(s) * slowest_off(s) + state.timers.tolerate / 2;

@@ -72,6 +72,7 @@ caf::actor spawn_fencing(root_actor* self) {
   s.agents = state.options.fence_agents;
   s.trusts_failures = planted(self, "failed-is-off");
   s.retries_out_of_turn = planted(self, "retry-out-of-turn");
+  s.takes_first_turn = planted(self, "both-fence-at-once");
   s.asks_nobody = planted(self, "let-in-unasked");
   return self->spawn<caf::monitored>(fencing::fencing, state.env, state.directory, std::move(s));
 }
@@ -106,7 +107,9 @@ caf::actor spawn_director(root_actor* self) {
   s.planning = {.ignores_replacements = planted(self, "ignore-replacements"),
                 .unprobed_is_stopped = planted(self, "unprobed-is-stopped"),
                 .trusts_late_nodes = planted(self, "trust-late-nodes"),
-                .waits_for_any_dependent = planted(self, "wait-for-any-dependent")};
+                .waits_for_any_dependent = planted(self, "wait-for-any-dependent"),
+                .groups_wait_for_fenced = planted(self, "groups-wait-for-fenced"),
+                .primary_waits_for_fenced = planted(self, "primary-waits-for-fenced")};
   s.ignores_orders = planted(self, "ignore-orders");
   s.ignores_hosts = planted(self, "needless-fence");
   s.fence_bugs = {.ignores_conflicts = planted(self, "fence-each-other"),

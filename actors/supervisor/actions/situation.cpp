@@ -228,6 +228,13 @@ static std::optional<wait> storage_waits(const cluster::state& s, const cell& at
   return wait{at, hold::not_let_in, {}, at.node};
 }
 
+// Only plants wait for a fenced node to rejoin.
+static std::optional<wait> fenced_node_waits(const cluster::state& s, const cell& at) {
+  for (auto& [key, found] : s.all<cluster::member_key>())
+    if (std::holds_alternative<cluster::down>(found.value.here)) return wait{at, hold::not_joined, {}, key.node};
+  return std::nullopt;
+}
+
 std::optional<wait> situation::room_waits(const cell& at, bool promoted) const {
   auto* configured = cluster::standing_of(s_, at.resource);
   if (!configured) return std::nullopt;
@@ -393,6 +400,8 @@ template <class Ask>
 std::optional<situation::delay> situation::begin_starting(const cell& at, Ask ask) {
   if (auto w = node_waits(at)) return w;
   if (auto w = room_waits(at, false)) return w;
+  if (context_.plants.groups_wait_for_fenced && !known_.group_of(at.resource).empty())
+    if (auto w = fenced_node_waits(s_, at)) return w;
   if (auto w = replacement_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = company_waits(at)) return w;
@@ -413,6 +422,8 @@ std::optional<wait> situation::promote_waits(const resource_name& r, const node_
   if (auto w = node_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = room_waits(at, true)) return w;
+  if (context_.plants.primary_waits_for_fenced)
+    if (auto w = fenced_node_waits(s_, at)) return w;
   if (auto w = replacement_waits(at)) return w;
   if (auto w = bereft_waits(at, action::promote)) return w;
   if (auto w = later_one_waits(at)) return w;
