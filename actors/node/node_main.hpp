@@ -7,6 +7,7 @@
 #include "actors/consensus/journal/segment.hpp"
 #include "actors/consensus/options.hpp"
 #include "actors/env/env.hpp"
+#include "actors/resource/turnstile.hpp"
 #include "actors/watching/directory.hpp"
 #include "agents/fence/protocol.hpp"
 #include "agents/ocf/operation.hpp"
@@ -35,6 +36,7 @@ struct tuning {
   std::size_t message_bytes = consensus::options{}.message_bytes;
   std::size_t batch_bytes = consensus::options{}.max_batch_bytes;
   std::size_t chunk_bytes = consensus::options{}.chunk_bytes;
+  std::size_t least_operations = resource::least_operations; // of resources at once; 4 or more
 };
 
 struct node_options {
@@ -44,7 +46,7 @@ struct node_options {
   std::vector<transport::pinned_node> seeds; // some members to ask for the rest; without ourselves
   agents::ocf::installation resource_agents; // where they are on this node
   agents::fence::installation fence_agents;
-  std::size_t operations_at_once = 0; // of resources; resource::least_operations if that is more
+  std::size_t operations_at_once = 0; // of resources; sizes.least_operations if that is more
   tuning sizes;
   std::uint32_t founding_level = known_level; // of a cluster that this node creates
   std::set<std::string> plants;              // bugs to show on purpose (troupe-sim --list-plants); empty in trouped

@@ -59,7 +59,7 @@ caf::actor spawn_executor(root_actor* self) {
   s.acts_of_any_session = planted(self, "acts-from-log");
   s.believes_in_nothing = planted(self, "skip-probe");
   s.tells_first_finding = planted(self, "tell-first-finding");
-  s.at_once = std::max(resource::least_operations, state.options.operations_at_once);
+  s.at_once = std::max(state.options.sizes.least_operations, state.options.operations_at_once);
   return self->spawn<caf::monitored>(resource::executor, state.env, state.directory, std::move(s));
 }
 

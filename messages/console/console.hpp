@@ -30,8 +30,8 @@ inline constexpr std::size_t max_noted = 256;     // of a note in a list: max_ro
 
 // Appends while there is room; what has none is counted.
 template <class Line>
-void append(std::vector<Line>& lines, std::uint64_t& left_out, Line line) {
-  if (lines.size() < max_rows)
+void append(std::vector<Line>& lines, std::uint64_t& left_out, Line line, std::size_t rows = max_rows) {
+  if (lines.size() < rows)
     lines.push_back(std::move(line));
   else
     ++left_out;

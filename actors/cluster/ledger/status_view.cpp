@@ -89,19 +89,20 @@ const char* operation_name(failed_operation operation) {
   return "";
 }
 
-void fill_services(const state& s, console::cluster_status& out) {
+void fill_services(const state& s, console::cluster_status& out, std::size_t rows) {
   for (auto& [key, found] : s.all<holder_key>()) {
     auto line = line_of(key, found.value);
     auto* m = member_of(s, key.node);
     if (m && m->boot != key.boot && line.now == console::phase::running) line.now = console::phase::unknown;
-    append(out.holders, out.left_out, std::move(line));
+    append(out.holders, out.left_out, std::move(line), rows);
   }
   for (auto& [key, found] : s.all<failure_key>()) {
     if (is_orphaned(s, key)) continue; // kept in the state without feature::failure_records
     auto& f = found.value;
     append(out.failures, out.left_out,
            {key.resource, key.node, f.count, f.last, f.exit_code, console::shortened(failure_detail(f), max_noted),
-            f.failed_starts, f.failed_promotes, operation_name(f.operation)});
+            f.failed_starts, f.failed_promotes, operation_name(f.operation)},
+           rows);
   }
 }
 
@@ -109,7 +110,7 @@ void fill_services(const state& s, console::cluster_status& out) {
 
 static constexpr stamp::duration longest_told = std::chrono::hours{24 * 365 * 200};
 
-console::cluster_status status_of(const state& s) {
+console::cluster_status status_of(const state& s, std::size_t rows) {
   using namespace status_lines;
   console::cluster_status out;
   auto& configured = s.config().value;
@@ -125,7 +126,7 @@ console::cluster_status status_of(const state& s) {
   out.limits = {configured.tolerate, configured.restart_grace, configured.boot_grace, configured.late_margin};
   for (auto& [key, found] : s.all<member_key>()) append(out.members, out.left_out, line_of(s, key, found.value));
   for (auto& v : constitution.voters) out.voters.push_back({v.node, console::standing::unknown});
-  fill_services(s, out);
+  fill_services(s, out, rows);
   for (auto& [key, found] : s.all<attempt_key>()) {
     auto& a = found.value;
     auto* target = member_of(s, key.target);

@@ -17,11 +17,11 @@ namespace {
 
 cluster_status status(const inquire_status& asked) {
   auto s = as_known_here(asked.whole, asked.known);
-  auto out = cluster::status_of(*s);
+  auto out = cluster::status_of(*s, asked.rows);
   out.halted = cut(asked.halted, max_shown);
   auto now = std::max(asked.now, s->now());
-  add_services(out, *s, now);
-  add_stopped(out, asked.known);
+  add_services(out, *s, now, asked.rows);
+  add_stopped(out, asked.known, asked.rows);
   cluster::show_dates(out, *s, now);
   add_weaknesses(out, *s, now);
   add_service_advice(out, *s, now);

@@ -20,6 +20,7 @@ struct inquire_status { // answered with cluster_status
   stamp now; // cluster time
   own_knowledge known;
   std::shared_ptr<survival_check> survives{}; // null: no forecast
+  std::size_t rows = max_rows;                // see console_settings::status_rows
 };
 
 struct inquire_why { // answered with worked_out

@@ -74,10 +74,11 @@ service_state state_of(const cluster::state& s, const service_line& line, const 
 
 class viewer {
 public:
-  viewer(const cluster::state& s, cluster_status& out, stamp now)
+  viewer(const cluster::state& s, cluster_status& out, stamp now, std::size_t rows)
     : s_(s)
     , out_(out)
     , now_(now)
+    , rows_(rows)
     , known_(s.config().value)
     , sees_(s, known_)
     , missed_(cluster::missed_tickets(s)) {}
@@ -164,10 +165,10 @@ private:
   }
 
   void add(service_line line, const supervisor::advice& advice) {
-    append(out_.services, out_.left_out, std::move(line));
+    append(out_.services, out_.left_out, std::move(line), rows_);
     for (auto& w : advice.waits)
       append(out_.waits, out_.left_out,
-             {w.at.resource, w.at.ordinal, w.at.node, w.why, text_of(w), w.other, w.resource});
+             {w.at.resource, w.at.ordinal, w.at.node, w.why, text_of(w), w.other, w.resource}, rows_);
   }
 
   void removed() {
@@ -185,6 +186,7 @@ private:
   const cluster::state& s_;
   cluster_status& out_;
   stamp now_;
+  std::size_t rows_;
   supervisor::ordering known_;
   supervisor::situation sees_;
   std::size_t places_ = 0;
@@ -290,22 +292,23 @@ void proofs(cluster_status& out, const cluster::state& s) {
 
 } // namespace service_view
 
-void add_services(cluster_status& out, const cluster::state& s, stamp now) {
-  service_view::viewer(s, out, now).services();
+void add_services(cluster_status& out, const cluster::state& s, stamp now, std::size_t rows) {
+  service_view::viewer(s, out, now, rows).services();
   add_missing_needs(out, s);
   for (auto& a : out.attempts) a.age = now - a.opened_at;
   service_view::overdue(out, s, now);
   service_view::proofs(out, s);
 }
 
-void add_stopped(cluster_status& out, const own_knowledge& known) {
+void add_stopped(cluster_status& out, const own_knowledge& known, std::size_t rows) {
   finding stopped{.kind = finding_kind::stopped_without_quorum, .node = known.self, .cause = known.stopped.why};
   for (auto& [resource, ordinal] : known.stopped.instances) {
     stopped.resources.push_back(resource);
     auto line = std::ranges::find(out.services, resource, &service_line::resource);
     if (line != out.services.end()) line->now = service_state::waits;
     append(out.waits, out.left_out,
-           {resource, ordinal, known.self, wait_reason::alone, stopped_text(resource, known.self, known.stopped.why)});
+           {resource, ordinal, known.self, wait_reason::alone, stopped_text(resource, known.self, known.stopped.why)},
+           rows);
   }
   if (!stopped.resources.empty()) add(out.findings, std::move(stopped));
 }

@@ -98,7 +98,8 @@ void carry_out(caller_actor* self, const ask_actors&) {
 
 void answer_status(caller_actor* self, const ask_status& asked) {
   auto survives = asked.with_survival ? self->state.set.survives : nullptr;
-  gather_status(self, {self->state.set.self, self->state.set.root, self->state.directory, path_of(self), survives},
+  const auto& set = self->state.set;
+  gather_status(self, {set.self, set.root, self->state.directory, path_of(self), survives, set.status_rows},
                 [self](answer told) { reply(self, told); });
 }
 
@@ -110,7 +111,8 @@ void carry_out(caller_actor* self, ask_node& asked) {
 // From now on an actor of its own speaks, until this caller asks something else.
 void carry_out(caller_actor* self, watch& asked) {
   auto& state = self->state;
-  status_place where{state.set.self, state.set.root, state.directory, path_of(self) + "/live", state.set.survives};
+  status_place where{state.set.self, state.set.root, state.directory, path_of(self) + "/live", state.set.survives,
+                     state.set.status_rows};
   state.live = self->spawn(live, std::move(where), state.set.peers, std::move(asked), caf::actor_cast<caf::actor>(self));
   state.busy = false;
   self->send(self, next_request{});

@@ -30,6 +30,7 @@ struct console_settings {
   env::disk_space_reader data_space;
   env::pacemaker_reader pacemaker;
   agents::ocf::installation resource_agents{};
+  std::size_t status_rows = max_rows; // limits the services, holders, failures and waits of a status; at most max_rows
   // By the console itself:
   caf::actor console{};
   caf::actor doorkeeper{};

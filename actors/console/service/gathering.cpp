@@ -95,7 +95,7 @@ void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g, const 
   self->request(ledger, part_patience, cluster::ask_state{})
       .then(
           [self, g, silent, known](const cluster::state_is& s) {
-            inquire_status question{s.whole, s.halted, s.now, known, g->where.survives};
+            inquire_status question{s.whole, s.halted, s.now, known, g->where.survives, g->where.rows};
             auto thinks = self->spawn(inquiry, g->where.directory, g->where.path + "/inquiry");
             self->request(thinks, inquiry_patience, question)
                 .then(
