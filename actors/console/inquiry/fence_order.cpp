@@ -96,7 +96,7 @@ result<fence_order> order_fence(const cluster::state& s, const fence& asked, con
 }
 
 // As the leader would see it that begins now: how long its pause is, it knows alone.
-void add_ordered_fencings(cluster_status& out, const cluster::state& s) {
+void add_ordered_fencings(cluster_status& out, const cluster::state& s, std::size_t rows) {
   supervisor::fence_plan plan;
   plan.look(s, node_name{}, instant{});
   for (auto& w : plan.waiting()) {
@@ -109,7 +109,8 @@ void add_ordered_fencings(cluster_status& out, const cluster::state& s) {
             cut(fmt::format("fencing of {0} was requested by {1}: {2}{3}. To cancel, run `troupe fence {0} --take-back`",
                             w.target.text, order->value.owner, w.text,
                             failed ? "; the last attempt failed: " + cluster::attempt_detail(last->value) : ""),
-                max_shown)});
+                max_shown)},
+           rows);
   }
 }
 

@@ -20,6 +20,6 @@ struct fence_order {
 result<fence_order> order_fence(const cluster::state& s, const fence& asked, const node_name& self);
 
 // What an operator has ordered and is not done yet, among what `status` says is waited for: and why.
-void add_ordered_fencings(cluster_status& out, const cluster::state& s);
+void add_ordered_fencings(cluster_status& out, const cluster::state& s, std::size_t rows = max_rows);
 
 } // namespace troupe::console

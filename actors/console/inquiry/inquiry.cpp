@@ -26,7 +26,7 @@ cluster_status status(const inquire_status& asked) {
   add_weaknesses(out, *s, now);
   add_service_advice(out, *s, now);
   add_unreadable_secrets(out, *s);
-  add_ordered_fencings(out, *s);
+  add_ordered_fencings(out, *s, asked.rows);
   if (asked.survives && !asked.known.unled) out.survives = asked.survives->of(*s, asked.known, now);
   return out;
 }
