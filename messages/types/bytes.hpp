@@ -3,9 +3,11 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <span>
 #include <string>
 #include <string_view>
@@ -25,6 +27,8 @@ std::string to_hex(byte_view data);
 // `value`, least significant byte first.
 template <std::unsigned_integral T>
 constexpr std::array<std::byte, sizeof(T)> le_bytes(T value) {
+  if constexpr (std::endian::native == std::endian::little)
+    return std::bit_cast<std::array<std::byte, sizeof(T)>>(value);
   std::array<std::byte, sizeof(T)> out{};
   for (std::size_t i = 0; i < sizeof(T); ++i) out[i] = static_cast<std::byte>((value >> (8 * i)) & 0xff);
   return out;
@@ -44,6 +48,10 @@ template <std::unsigned_integral T>
 T get_le(byte_view in, std::size_t at) {
   auto bytes = in.subspan(at).template first<sizeof(T)>();
   T value = 0;
+  if constexpr (std::endian::native == std::endian::little) { // g++ 12 does not turn the loop into one load
+    std::memcpy(&value, bytes.data(), sizeof value);
+    return value;
+  }
   for (std::size_t i = 0; i < sizeof(T); ++i)
     value = static_cast<T>(value | static_cast<T>(static_cast<T>(bytes[i]) << (8 * i)));
   return value;

@@ -40,7 +40,16 @@ struct label {
     : text(t) {}
   explicit label(const char* t)
     : text(t) {}
-  auto operator<=>(const label&) const = default;
+  // The order of std::string. Names are short or differ early, so a call of memcmp would cost more than this loop.
+  std::strong_ordering operator<=>(const label& other) const {
+    const char* ours = text.data();
+    const char* theirs = other.text.data();
+    auto common = text.size() < other.text.size() ? text.size() : other.text.size();
+    for (std::size_t i = 0; i < common; ++i)
+      if (ours[i] != theirs[i]) return static_cast<unsigned char>(ours[i]) <=> static_cast<unsigned char>(theirs[i]);
+    return text.size() <=> other.text.size();
+  }
+  bool operator==(const label& other) const { return text.size() == other.text.size() && std::is_eq(*this <=> other); }
   [[nodiscard]] bool empty() const { return text.empty(); }
 };
 

@@ -76,6 +76,15 @@ TEST_CASE("random_source: SplitMix64's published sequence, bounds kept, a shuffl
   CHECK(sum == 36);
 }
 
+TEST_CASE("labels compare as their texts do") {
+  const std::vector<std::string> texts{"", "n", "n1", "n10", "n2", "N1", "n\xc3\xa4", {"n\0a", 3}, {"n\0b", 3}};
+  for (const auto& a : texts)
+    for (const auto& b : texts) {
+      CHECK((node_name{a} < node_name{b}) == (a < b));
+      CHECK((node_name{a} == node_name{b}) == (a == b));
+    }
+}
+
 TEST_CASE("score: sums saturate, and must-not outweighs must") {
   CHECK((score{5} + score{-7}).value() == -2);
   CHECK(score{3'000'000}.must());
