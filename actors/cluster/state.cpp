@@ -164,7 +164,9 @@ state restorer::finish(log_index index, stamp now) {
 
 std::vector<change> changes_of(const state& s, const std::vector<record_key>& touched) {
   std::vector<change> out;
-  for (auto& one : std::set<record_key>(touched.begin(), touched.end()))
+  std::set<record_key> keys(touched.begin(), touched.end());
+  out.reserve(keys.size());
+  for (auto& one : keys)
     std::visit(
         [&]<class Key>(const Key& key) {
           auto* found = s.find(key);

@@ -12,10 +12,15 @@ namespace {
 // The holders that accept a watchdog's proof, on the current boot of each node that has a lease.
 std::map<node_name, std::vector<holder_key>> guarded_holders(const state& s) {
   std::map<node_name, std::vector<holder_key>> by_node;
+  definition_key last; // the holders of a resource are adjacent, and mostly share one definition
+  bool accepts = false;
   for (const auto& [key, found] : s.all<holder_key>()) {
-    if (s.find(lease_key{key.node}) == nullptr) continue;
-    const auto* d = s.find(definition_key{key.resource, found.value.definition});
-    if (d == nullptr || !d->value.accepts.contains(config::proof_kind::watchdog)) continue;
+    if (last.resource != key.resource || last.defined_at != found.value.definition) {
+      last = {key.resource, found.value.definition};
+      const auto* d = s.find(last);
+      accepts = d != nullptr && d->value.accepts.contains(config::proof_kind::watchdog);
+    }
+    if (!accepts || s.find(lease_key{key.node}) == nullptr) continue;
     if (key.boot == member_of(s, key.node)->boot) by_node[key.node].push_back(key);
   }
   return by_node;
