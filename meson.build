@@ -60,6 +60,10 @@ for_speed = get_option('optimization') == 's' ? ['optimization=2'] : []
 # Not at any price: x86's short instructions for copying are slow.
 add_project_arguments(cxx.get_supported_arguments('-mstringop-strategy=libcall'), language: 'cpp')
 
+# Meson compiles static libraries with -fPIC, under which g++ inlines no function with external linkage. All symbols are
+# bound at start (-z now), so calls into shared libraries need no PLT stub.
+add_project_arguments(cxx.get_supported_arguments('-fno-semantic-interposition', '-fno-plt'), language: 'cpp')
+
 if get_option('fuzz')
   add_project_arguments('-fsanitize=fuzzer-no-link', language: 'cpp')
 endif
