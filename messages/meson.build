@@ -30,8 +30,8 @@ config_values_dep = declare_dependency(link_with: config_values_lib, include_dir
 
 # Cap'n Proto: schema/meson.build lists the schemas; capnp_guard.hpp is the door between bytes and values.
 subdir('schema')
-capnp_guard_lib = static_library('capnp_guard', 'capnp_guard.cpp', 'wire_format.cpp', include_directories: root_inc,
-  dependencies: [types_dep, schema_dep])
+capnp_guard_lib = static_library('capnp_guard', 'capnp_guard.cpp', 'wire_format.cpp',
+  override_options: for_speed, include_directories: root_inc, dependencies: [types_dep, schema_dep])
 capnp_guard_dep = declare_dependency(link_with: capnp_guard_lib, include_directories: root_inc,
   dependencies: [types_dep, schema_dep])
 
@@ -50,12 +50,12 @@ packed_dep = declare_dependency(link_with: packed_lib, include_directories: root
 
 command_lib = static_library('command', 'command/command_codec.cpp', 'command/command_pieces.cpp', 'command/genesis_codec.cpp',
   'command/record_decode.cpp', 'command/record_encode.cpp', 'command/updates_wire.cpp', 'command/procedures_wire.cpp',
-  include_directories: root_inc, dependencies: [config_codec_dep, packed_dep])
+  override_options: for_speed, include_directories: root_inc, dependencies: [config_codec_dep, packed_dep])
 command_dep = declare_dependency(link_with: command_lib, include_directories: root_inc,
   dependencies: [config_codec_dep, packed_dep])
 
 consensus_values_lib = static_library('consensus_values', 'consensus.cpp',
-  include_directories: root_inc, dependencies: types_dep)
+  override_options: for_speed, include_directories: root_inc, dependencies: types_dep)
 consensus_values_dep = declare_dependency(link_with: consensus_values_lib, include_directories: root_inc,
   dependencies: types_dep)
 # The detector's conversation: values (used by its core, which knows no Cap'n Proto) and their codec.
@@ -66,7 +66,7 @@ gossip_codec_lib = static_library('gossip_codec', 'gossip_codec.cpp', include_di
 gossip_codec_dep = declare_dependency(link_with: gossip_codec_lib, include_directories: root_inc,
   dependencies: [gossip_dep, capnp_guard_dep, packed_dep])
 consensus_codec_lib = static_library('consensus_codec', 'consensus_codec.cpp',
-  include_directories: root_inc, dependencies: [consensus_values_dep, capnp_guard_dep])
+  override_options: for_speed, include_directories: root_inc, dependencies: [consensus_values_dep, capnp_guard_dep])
 consensus_codec_dep = declare_dependency(link_with: consensus_codec_lib, include_directories: root_inc,
   dependencies: [consensus_values_dep, capnp_guard_dep])
 

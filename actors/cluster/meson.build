@@ -57,7 +57,7 @@ cluster_core_lib = static_library('cluster_core',
     'fence_conflicts.cpp',
     'power_cycle.cpp',
   'record_text.cpp',
-  include_directories: root_inc, dependencies: [conf_sealed_dep, console_codec_dep, consensus_values_dep, exit_codes_dep])
+  override_options: for_speed, include_directories: root_inc, dependencies: [conf_sealed_dep, console_codec_dep, consensus_values_dep, exit_codes_dep])
 cluster_core_dep = declare_dependency(link_with: cluster_core_lib, include_directories: root_inc,
   dependencies: [conf_sealed_dep, console_codec_dep, consensus_values_dep, exit_codes_dep])
 

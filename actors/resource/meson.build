@@ -14,7 +14,7 @@ resource_core_lib = static_library('resource_core',
     'reporter.cpp',
     'turnstile.cpp',
     'verdict.cpp',
-  include_directories: root_inc, dependencies: [cluster_core_dep, agents_dep, env_dep, history_core_dep, fmt_dep])
+  override_options: for_speed, include_directories: root_inc, dependencies: [cluster_core_dep, agents_dep, env_dep, history_core_dep, fmt_dep])
 resource_core_dep = declare_dependency(link_with: resource_core_lib, include_directories: root_inc,
   dependencies: [cluster_core_dep, agents_dep, env_dep, history_core_dep, fmt_dep])
 
