@@ -28,6 +28,6 @@ actor_needs = [admission_dep, alerts_core_dep, attributes_core_dep, checks_core_
   detector_core_dep, fencing_core_dep, gossip_codec_dep, history_core_dep, inquiry_core_dep, node_core_dep,
   resource_core_dep, supervisor_core_dep, transport_dep, watchdog_core_dep, watching_dep, caf_dep, fmt_dep]
 actors_lib = static_library('actors', actor_sources, include_directories: root_inc, dependencies: actor_needs,
-  override_options: ['unity_size=20'])
+  override_options: for_speed + ['unity_size=20'])
 actors_dep = declare_dependency(link_with: actors_lib, include_directories: root_inc, dependencies: actor_needs)
 unit_tests += [['actors', actor_tests, [actors_dep]]]
