@@ -78,6 +78,8 @@ void active_faults::work_out() {
       disk_of(slow->node).slower += slow->by;
     } else if (auto* hung = std::get_if<faults::disk_hangs>(&f.what)) {
       disk_of(hung->node).hangs = true;
+    } else if (auto* closed = std::get_if<faults::port_closed>(&f.what)) {
+      each_link(closed->from, closed->to, [](link_state& l) { l.port_closed = true; });
     } else if (auto* firewall = std::get_if<faults::tcp_blocked>(&f.what)) {
       each_link({firewall->node}, {}, [](link_state& l) { l.tcp_blocked = true; });
       each_link({}, {firewall->node}, [](link_state& l) { l.tcp_blocked = true; });
@@ -97,6 +99,7 @@ agent_trouble active_faults::agent(machine_index machine, std::string_view slice
     if (auto* hangs = std::get_if<faults::agent_hangs>(&f.what); hangs && befalls(*hangs)) found.hangs = true;
     if (auto* stuck = std::get_if<faults::agent_stuck>(&f.what); stuck && befalls(*stuck)) found.stuck = true;
     if (auto* gone = std::get_if<faults::agent_missing>(&f.what); gone && concerns(*gone)) found.missing = true;
+    if (auto* host = std::get_if<faults::launch_fails>(&f.what); host && concerns(*host)) found.not_launched = true;
     if (auto* leaves = std::get_if<faults::stop_leaves>(&f.what); leaves && concerns(*leaves) && action == "stop")
       found.leaves = true;
   }
@@ -121,6 +124,9 @@ fence_trouble active_faults::fence(machine_index target, machine_index asked_by,
       found.hangs = true;
     if (auto* late = std::get_if<faults::fence_late>(&f.what); late && names(late->target, target))
       found.late = late->by;
+    if (auto* plug = std::get_if<faults::wrong_plug>(&f.what); plug && names(plug->target, target))
+      found.wrong_plug = true;
+    if (auto* on = std::get_if<faults::fence_on_fails>(&f.what); on && names(on->target, target)) found.on_fails = true;
   }
   return found;
 }

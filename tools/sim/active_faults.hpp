@@ -19,6 +19,7 @@ struct link_state { // from one machine to another
   duration delay{};
   duration reordering{};
   bool tcp_blocked = false;
+  bool port_closed = false;
 };
 
 struct network_state { // of a whole network
@@ -33,6 +34,7 @@ struct agent_trouble { // what befalls one run of an agent
   bool hangs = false;
   bool stuck = false;
   bool missing = false;
+  bool not_launched = false;
   bool leaves = false; // a stop leaves processes behind
 };
 
@@ -41,6 +43,8 @@ struct fence_trouble {
   bool lies = false;
   bool hangs = false;
   std::optional<duration> late;
+  bool wrong_plug = false;
+  bool on_fails = false;
 };
 
 struct disk_trouble {

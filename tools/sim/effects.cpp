@@ -2,63 +2,63 @@
 
 namespace troupe::sim {
 
-namespace {
-
-struct row {
-  std::string_view name;
-  reach needs = reach::always;
-};
-constexpr std::array<row, effect_count> rows{{
-    {"power lost"},
-    {"booted"},
-    {"daemon restarted"},
-    {"daemon left in order", reach::agents},
-    {"machine paused"},
-    {"machine paused with its clock"},
-    {"clock drifted"},
-    {"calendar jumped"},
-    {"partitioned"},
-    {"partitioned one way"},
-    {"packet lost"},
-    {"packet duplicated"},
-    {"packet delayed"},
-    {"packet reordered"},
-    {"packet too big", reach::optional_draw},
-    {"one network failed", reach::optional_draw},
-    {"renumbered", reach::optional_draw},
-    {"unsynced write lost", reach::journal},
-    {"unsynced write torn", reach::journal},
-    {"change of a name lost", reach::journal},
-    {"sync failed"},
-    {"disk full"},
-    {"disk slow"},
-    {"bit flipped"},
-    {"disk replaced"},
-    {"agent slow", reach::agents},
-    {"agent failed", reach::agents},
-    {"agent hung", reach::agents},
-    {"agent stuck", reach::agents},
-    {"agent missing", reach::agents},
-    {"stop left processes", reach::agents},
-    {"started by the system", reach::agents},
-    {"service died", reach::agents},
-    {"service lost its role", reach::agents},
-    {"fence failed", reach::fencing},
-    {"fence lied", reach::fencing},
-    {"fence hung", reach::fencing},
-    {"fence landed late", reach::fencing},
-    {"disk hung", reach::optional_draw},
-    {"TCP dropped", reach::optional_draw},
-}};
-
-} // namespace
+static constexpr auto effect_names = std::to_array<std::string_view>({
+    "power lost",
+    "booted",
+    "daemon restarted",
+    "daemon left in order",
+    "machine paused",
+    "machine paused with its clock",
+    "clock drifted",
+    "calendar jumped",
+    "partitioned",
+    "partitioned one way",
+    "packet lost",
+    "packet duplicated",
+    "packet delayed",
+    "packet reordered",
+    "packet too big",
+    "one network failed",
+    "renumbered",
+    "unsynced write lost",
+    "unsynced write torn",
+    "change of a name lost",
+    "sync failed",
+    "disk full",
+    "disk slow",
+    "bit flipped",
+    "disk replaced",
+    "agent slow",
+    "agent failed",
+    "agent hung",
+    "agent stuck",
+    "agent missing",
+    "stop left processes",
+    "started by the system",
+    "service died",
+    "service lost its role",
+    "fence failed",
+    "fence lied",
+    "fence hung",
+    "fence landed late",
+    "disk hung",
+    "TCP dropped",
+    "machine shut down",
+    "port closed",
+    "agent not launched",
+    "health check broken",
+    "health check waited for another",
+    "storage returned",
+    "wrong plug used",
+    "power-on failed",
+    "disk restored",
+    "cluster recovered",
+    "service reloaded",
+});
+static_assert(effect_names.size() == effect_count);
 
 std::string_view name_of(effect e) {
-  return rows[static_cast<std::size_t>(e)].name;
-}
-
-reach reach_of(effect e) {
-  return rows[static_cast<std::size_t>(e)].needs;
+  return effect_names[static_cast<std::size_t>(e)];
 }
 
 } // namespace troupe::sim

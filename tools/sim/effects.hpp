@@ -49,16 +49,22 @@ enum class effect : std::uint8_t {
   fence_landed_late,
   disk_hung,
   tcp_dropped,
+  machine_shut_down,
+  port_was_closed,
+  launch_failed,
+  check_broken,
+  check_waited,
+  storage_returned,
+  wrong_plug_used,
+  on_failed,
+  disk_restored,
+  recovered,
+  reloaded,
   count_,
 };
 inline constexpr std::size_t effect_count = static_cast<std::size_t>(effect::count_);
 
-// What a node must do before an effect can be seen: write to its disk all the time, run agents, fence.
-// A sweep does not require the effects of optional draws.
-enum class reach : std::uint8_t { always, journal, agents, fencing, optional_draw };
-
 std::string_view name_of(effect e);
-reach reach_of(effect e);
 
 class tally {
 public:

@@ -16,11 +16,42 @@
 namespace troupe::sim {
 
 class disk_image;
+class situation;
+struct exchange;
+
+// What a user would have noticed. known_failures.cpp matches on it.
+enum class symptom : std::uint8_t {
+  other,
+  runs_twice,
+  stays_down,
+  false_ok,
+  broken_promise,
+  request_not_done,
+  request_costs_quorum,
+  request_costs_service,
+  unclean_shutdown,
+  needless_fencing,
+  majority_fenced,
+  left_powered_off,
+  early_dependent,
+  block_ended,
+  late_monitor,
+  old_parameters,
+};
+
+struct evidence {
+  symptom what = symptom::other;
+  std::string resource{};
+  node_name node{};
+  instant since{}; // when the wrong state began
+};
 
 struct violation {
   instant at;
   std::string invariant;
   std::string text;
+  evidence seen{};
+  std::string_view known_as{}; // its entry in known_failures.cpp; empty: unexpected
 };
 
 // What an operator was told.
@@ -43,7 +74,7 @@ struct noted_attribute {
   command::attribute_item what;
 };
 
-inline constexpr std::size_t max_violations = 16; // of one run; the first one counts
+inline constexpr std::size_t max_violations = 256; // of one run; the first one counts
 
 class observer {
 public:
@@ -60,32 +91,40 @@ public:
   virtual void told(instant, const told_outcome&) {}
   virtual void given_up(instant, const void_order&) {}
   virtual void noted(instant, const noted_attribute&) {}
+  virtual void answered(instant, const exchange&) {} // a request to a daemon's console
+  virtual void each_second(instant) {}
   // At the end of the quiet period. False: what still happens has a reason that lies within it; there is as much again.
   [[nodiscard]] virtual bool settled(instant) const { return true; }
   virtual void at_end(instant) {} // after the quiet period
 
   [[nodiscard]] const std::vector<violation>& found() const { return found_; }
+  [[nodiscard]] std::uint64_t cases() const { return cases_; }
 
 protected:
-  void report(instant at, std::string_view invariant, std::string text) {
-    if (found_.size() < max_violations) found_.push_back({at, std::string(invariant), std::move(text)});
+  // Call this where the judge has a case to decide: its preconditions hold, and no excuse applies.
+  void count_case() const { ++cases_; }
+  void report(instant at, std::string_view invariant, std::string text, evidence seen = {}) {
+    if (found_.size() < max_violations) found_.push_back({at, std::string(invariant), std::move(text), std::move(seen)});
   }
 
 private:
   std::vector<violation> found_;
+  mutable std::uint64_t cases_ = 0;
 };
 
 // The invariants that are checked, by name. main() fills it; what a run needs is made anew for each.
 class invariant_registry {
 public:
-  using factory = std::function<std::unique_ptr<observer>()>;
+  using factory = std::function<std::unique_ptr<observer>(const situation&)>;
   struct row {
     std::string invariant; // "I3"
     std::string says;      // in words
     factory make;
   };
   void add(std::string invariant, std::string says, factory make); // I1 to I15, or an assertion
+  void add(std::string invariant, std::string says, std::function<std::unique_ptr<observer>()> make);
   [[nodiscard]] const std::vector<row>& rows() const { return rows_; }
+  // The situation that the judges share, followed by one judge for each row.
   [[nodiscard]] std::vector<std::unique_ptr<observer>> make_all() const;
 
 private:

@@ -7,9 +7,10 @@
 namespace troupe::sim {
 
 std::string_view name_of(truth_kind kind) {
-  static constexpr std::array<std::string_view, 16> names{
+  static constexpr std::array<std::string_view, 18> names{
       "power on",        "power off", "daemon up", "daemon down",  "paused",      "resumed",    "service started",
-      "service stopped", "promoted",  "demoted",   "started unseen", "fence landed", "let in", "shut out",
+      "service stopped", "promoted",  "demoted",   "started unseen", "check broken", "reloaded",
+      "fence landed", "let in", "shut out",
       "fault began",     "fault ended"};
   return names[static_cast<std::size_t>(kind)];
 }

@@ -23,6 +23,8 @@ enum class truth_kind : std::uint8_t {
   promoted,
   demoted,
   started_unseen, // by its system, and late: service_started is told when an agent first sees it, as nobody could know before
+  check_broken, // the service runs on, and fails its health check until it stops
+  reloaded,     // detail: the new parameters
   fence_landed, // a device acted upon this machine; detail: what it did
   let_in,       // this machine's key is put on the shared disks
   shut_out,     // it is taken away

@@ -49,6 +49,10 @@ duration longer(const command& call, std::int64_t share) {
   return std::chrono::milliseconds{ms * share / 100};
 }
 
+bool is_health_check(std::string_view program) {
+  return program == check_program || program == "/usr/bin/curl" || program == "/bin/bash";
+}
+
 std::string_view file_of(std::string_view path) {
   return path.substr(path.rfind('/') + 1);
 }
@@ -62,6 +66,13 @@ program_run process_table::plan(const scope_name& scope, const command& call) {
   if (path == alert_program) // in vain now and then: it is called again
     return {.takes = std::chrono::milliseconds{20 + static_cast<std::int64_t>(random_.below(200))},
             .status = random_.below(16) == 0 ? 1 : 0};
+  if (kernel_.faults().agent(machine_, scope.slice, {}).not_launched) {
+    kernel_.effects().add(effect::launch_failed);
+    return {.launch_error = random_.below(2) == 0 ? ENOSPC : EAGAIN};
+  }
+  if (is_health_check(path))
+    return {.takes = std::chrono::milliseconds{20},
+            .answer = [this, slice = scope.slice] { return passes_check(slice) ? 0 : 1; }};
   if (!path.starts_with(ocf_root) || call.arguments.size() < 2) return {.status = -1};
   const auto& action = call.arguments[1];
   if (kernel_.faults().agent(machine_, scope.slice, action).missing) {
@@ -75,6 +86,7 @@ program_run process_table::plan(const scope_name& scope, const command& call) {
 
 call_summary about_call(const command& call) {
   if (call.arguments.empty()) return {};
+  if (is_health_check(call.arguments[0])) return {std::string(checks), {}, {}};
   auto meta = [&](const char* name) {
     auto found = call.environment.find(name);
     return found == call.environment.end() ? std::string{} : found->second;
@@ -94,13 +106,27 @@ call_summary about_call(const command& call) {
   return {action, plug_of(given), {}};
 }
 
-static std::string parameters_of(const command& call) {
+static config::parameters parameters_of(const command& call) {
   static constexpr std::string_view prefix = "OCF_RESKEY_";
-  std::string text;
+  config::parameters given;
   for (const auto& [name, value] : call.environment)
     if (name.starts_with(prefix) && name.find("CRM_meta") == std::string::npos && name != "OCF_RESKEY_crm_feature_set")
-      text += fmt::format("{}{}={}", text.empty() ? "" : " ", name.substr(prefix.size()), value);
+      given[name.substr(prefix.size())] = value;
+  return given;
+}
+
+std::string parameter_text(const config::parameters& given) {
+  std::string text;
+  for (const auto& [name, value] : given) text += fmt::format("{}{}={}", text.empty() ? "" : " ", name, value);
   return text;
+}
+
+bool process_table::passes_check(const std::string& slice) {
+  auto found = services_.find(slice);
+  if (found == services_.end() || found->second.broken || kernel_.now() < found->second.warm_from) return false;
+  if (found->second.needs.empty() || runs_anywhere_(found->second.needs)) return true;
+  kernel_.effects().add(effect::check_waited);
+  return false;
 }
 
 program_run process_table::plan_service(const std::string& slice, const command& call) {
@@ -122,7 +148,8 @@ program_run process_table::plan_service(const std::string& slice, const command&
     run.works = [this, slice, does = action == "migrate_to" ? "stop" : "start", given = parameters_of(call)] {
       act(slice, does, given);
     };
-  } else if (action == "start" || action == "stop" || action == "promote" || action == "demote") {
+  } else if (action == "start" || action == "stop" || action == "promote" || action == "demote" ||
+             action == "reload-agent") {
     run.works = [this, slice, action, given = parameters_of(call)] { act(slice, action, given); };
     if (action == "promote" || action == "demote")
       run.answer = [this, slice] { return services_.contains(slice) ? ocf_success : ocf_not_running; };
@@ -153,15 +180,23 @@ int process_table::monitor(const std::string& slice) {
   return found->second.promoted ? ocf_running_promoted : ocf_success;
 }
 
-void process_table::act(const std::string& slice, const std::string& action, const std::string& parameters) {
+void process_table::act(const std::string& slice, const std::string& action, const config::parameters& given) {
+  auto parameters = parameter_text(given);
   unseen_.erase(slice); // a start makes it the cluster's own
   auto found = services_.find(slice);
   if (action == "start") {
     if (found != services_.end()) return;
-    services_[slice] = {false, parameters};
+    auto& started = services_[slice] = {false, parameters};
+    if (given.contains("warms")) started.warm_from = kernel_.now() + std::chrono::milliseconds{std::stoll(given.at("warms"))};
+    if (given.contains("needs")) started.needs = given.at("needs");
     kernel_.tell(truth_kind::service_started, machine_, slice, parameters);
   } else if (action == "stop") {
     stop_service(slice, "stop");
+  } else if (action == "reload-agent") {
+    if (found == services_.end()) return;
+    found->second.parameters = parameters;
+    kernel_.effects().add(effect::reloaded);
+    kernel_.tell(truth_kind::reloaded, machine_, slice, parameters);
   } else if (found != services_.end() && found->second.promoted != (action == "promote")) {
     found->second.promoted = action == "promote";
     kernel_.tell(found->second.promoted ? truth_kind::promoted : truth_kind::demoted, machine_, slice);

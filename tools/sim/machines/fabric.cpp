@@ -48,6 +48,7 @@ void fabric::send(network_card& from, const endpoint& to, byte_buffer data) {
     kernel_.effects().add(link.one_way ? effect::partitioned_one_way : effect::partitioned);
     return;
   }
+  if (link.port_closed) return kernel_.effects().add(effect::port_was_closed);
   if (random_.chance(link.loss.ppm)) {
     kernel_.effects().add(effect::packet_lost);
     return;

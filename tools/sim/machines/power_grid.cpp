@@ -54,7 +54,8 @@ std::map<std::string, std::string> fence_arguments(std::string_view input) {
 
 std::string plug_of(const std::map<std::string, std::string>& arguments) {
   for (const char* name : {"plug", "port", "nodename"})
-    if (auto found = arguments.find(name); found != arguments.end()) return found->second;
+    if (auto found = arguments.find(name); found != arguments.end())
+      return found->second.substr(found->second.starts_with(outlet_prefix) ? outlet_prefix.size() : 0);
   return {};
 }
 
@@ -113,6 +114,18 @@ program_run power_grid::plan(const agents::command& call, machine_index asked_by
     kernel_.effects().add(effect::fence_failed);
     run.status = 1;
     run.output = "Failed: Unable to connect\n";
+    return run;
+  }
+  if (trouble.wrong_plug) {
+    kernel_.effects().add(effect::wrong_plug_used);
+    run.status = action == "status" ? 2 : 0;
+    run.output = action == "status" ? "Status: OFF\n" : "Success\n";
+    return run;
+  }
+  if (trouble.on_fails && action == "on") {
+    kernel_.effects().add(effect::on_failed);
+    run.status = 1;
+    run.output = "Failed: Timed out waiting to power ON\n";
     return run;
   }
   if (action == "status") {

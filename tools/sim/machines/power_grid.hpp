@@ -18,6 +18,7 @@
 namespace troupe::sim {
 
 inline constexpr duration fence_takes = std::chrono::milliseconds{300};
+inline constexpr std::string_view outlet_prefix = "outlet-"; // a plug is a node's name, with or without this
 inline constexpr std::string_view by_fencing = "fenced"; // why a machine lost its power
 
 struct program_run { // what a simulated program will do
@@ -28,6 +29,7 @@ struct program_run { // what a simulated program will do
   std::string output{};          // on standard output
   std::function<void()> works{}; // its effect on the world, half way through; may be empty
   std::function<int()> answer{}; // the exit code, found at the end; empty: `status`
+  int launch_error = 0;          // errno, if the program exists and cannot be started
 };
 
 class power_grid {

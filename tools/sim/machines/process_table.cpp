@@ -35,6 +35,7 @@ void process_table::run(const scope_name& scope, command call, processes::done o
   }
   TROUPE_ASSERT(running_.size() < max_running_agents, "a node starts agents without bound");
   auto plan_ = plan(scope, call);
+  if (plan_.launch_error != 0) return on_end(not_started{plan_.launch_error, "the host has no room for a process"});
   if (plan_.status < 0) {
     on_end(not_started{ENOENT, call.arguments.empty() ? "no program" : call.arguments[0] + ": No such file"});
     return;
@@ -136,10 +137,10 @@ void process_table::timed_out(std::uint64_t number, int signal) {
   for (auto& waiting : std::exchange(op->waiting, {})) waiting(survivor(names_.at(number)));
 }
 
-void process_table::come_loose() {
+void process_table::come_loose(const std::string& slice) {
   std::vector<std::uint64_t> loose;
   for (auto& [scope, op] : running_)
-    if (std::exchange(op.plan.stuck, false)) loose.push_back(op.number);
+    if ((slice.empty() || scope.slice == slice) && std::exchange(op.plan.stuck, false)) loose.push_back(op.number);
   for (auto number : loose) finish(number, exited{128 + 9, true, {}, {}});
 }
 
@@ -235,6 +236,11 @@ void process_table::kill_service(const std::string& slice, std::string why) {
 void process_table::lose_role(const std::string& slice) {
   services_.at(slice).promoted = false;
   kernel_.tell(truth_kind::demoted, machine_, slice, std::string(by_itself));
+}
+
+void process_table::break_check(const std::string& slice) {
+  services_.at(slice).broken = true;
+  kernel_.tell(truth_kind::check_broken, machine_, slice);
 }
 
 void process_table::lose_power() {

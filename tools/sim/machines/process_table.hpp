@@ -8,10 +8,12 @@
 // could not say so.
 // Two parameters of a resource shape its agent: `takes`, how long a start takes, in milliseconds; and `notes =
 // "scores"`: like a database's agent it notes how well its instance would do if promoted, and waits until that is
-// noted.
+// noted. Two more shape its health check: it passes `warms` milliseconds after the start, and only while the service
+// `needs` runs on some machine.
 #pragma once
 
 #include "agents/processes.hpp"
+#include "messages/config/config.hpp"
 #include "tools/sim/kernel.hpp"
 #include "tools/sim/machines/power_grid.hpp"
 
@@ -33,6 +35,8 @@ inline constexpr std::string_view by_itself = "by itself"; // why it is promoted
 inline constexpr std::string_view by_hand = "by hand"; // why a service stopped
 inline constexpr std::string_view alert_program = "/usr/share/troupe/alert_sim";
 inline constexpr std::string_view tells = "tell"; // what it does: to somebody, of a command
+inline constexpr std::string_view check_program = "/usr/local/bin/check_sim";
+inline constexpr std::string_view checks = "check"; // the action of a health check
 inline constexpr int ocf_success = 0, ocf_unimplemented = 3, ocf_not_running = 7, ocf_running_promoted = 8;
 
 class sbd_disk;
@@ -42,6 +46,9 @@ public:
   struct service {
     bool promoted = false;
     std::string parameters; // with which it was started: "size=3 colour=red"
+    instant warm_from{};    // its health check fails until then,
+    std::string needs{};    // and while this service runs nowhere,
+    bool broken = false;    // and after break_check()
     bool operator==(const service&) const = default;
   };
 
@@ -52,6 +59,7 @@ public:
   using note_taker = std::function<void(std::string name, std::string value, std::function<void()> noted)>;
   void notes_go_to(note_taker taker) { note_ = std::move(taker); }
 
+  void finds_services_by(std::function<bool(const std::string&)> runs) { runs_anywhere_ = std::move(runs); }
   void fences_by(sbd_disk& disk) { sbd_ = &disk; }
   // From now on migrate_to itself starts the service on its target, as libvirt does, over a network of its own. A call
   // that fails or is killed afterwards leaves the service there.
@@ -71,8 +79,10 @@ public:
   void start_unseen(const std::string& slice);    // the same, when the daemon may have looked already
   void kill_service(const std::string& slice, std::string why);
   void lose_role(const std::string& slice); // it goes on, not promoted
+  void break_check(const std::string& slice);
   void lose_power();
-  void come_loose(); // what was stuck: the storage that it waited for is back, and KILL reaches it
+  // What was stuck: the storage that it waited for is back, and KILL reaches it. An empty slice means all.
+  void come_loose(const std::string& slice = {});
 
 private:
   struct operation {
@@ -95,8 +105,9 @@ private:
   };
   [[nodiscard]] program_run plan(const agents::scope_name& scope, const agents::command& call);
   [[nodiscard]] program_run plan_service(const std::string& slice, const agents::command& call);
+  [[nodiscard]] bool passes_check(const std::string& slice);
   void plan_landing(program_run& run, const std::string& slice, const agents::command& call);
-  void act(const std::string& slice, const std::string& action, const std::string& parameters);
+  void act(const std::string& slice, const std::string& action, const config::parameters& given);
   void tell(const operation& op, std::optional<int> status);
   void stop_service(const std::string& slice, std::string why);
   [[nodiscard]] int monitor(const std::string& slice);
@@ -117,6 +128,7 @@ private:
   power_grid& grid_;
   random_source random_;
   note_taker note_;
+  std::function<bool(const std::string&)> runs_anywhere_;
   sbd_disk* sbd_ = nullptr;
   std::function<process_table&(machine_index)> table_of_;
   std::map<std::string, service> services_;
@@ -127,6 +139,8 @@ private:
   std::map<std::uint64_t, ending> ending_;            // what is being emptied
   std::uint64_t last_ = 0;
 };
+
+[[nodiscard]] std::string parameter_text(const config::parameters& given); // as in service::parameters
 
 // What a call is about: the action, and of a fence agent whom it switches.
 struct call_summary {

@@ -1,6 +1,5 @@
-// What a seed may draw beside the first kinds of faults, each with a name. Some show faults of the product that are not
-// mended yet: these are held back, so that a sweep is clean without them, and whoever mends one asks for it by name
-// (`troupe-sim sweep --also NAME`). A mend takes its name out of `held_back`.
+// The named parts of a run: features of its cluster, kinds of faults, and behaviour of its operators. Those up to
+// `alerts` are in every run. optional_draws.cpp selects the others for a seed, and `--also NAME` adds one.
 #pragma once
 
 #include "messages/types/random.hpp"
@@ -69,7 +68,7 @@ public:
     : also_(std::move(also)) {}
   [[nodiscard]] bool has(draw d) const {
     if (d == draw::light && has(draw::guests)) return true;
-    if (d >= draw::storage) // no seed draws these, and they are not among "all"
+    if (d >= draw::storage) // these are not among "all"
       return also_.contains(std::string(draw_names[static_cast<std::size_t>(d)]));
     return std::find(held_back.begin(), held_back.end(), d) == held_back.end() || also_.contains("all") ||
            also_.contains(std::string(draw_names[static_cast<std::size_t>(d)]));
@@ -77,7 +76,7 @@ public:
   // A draw of optional_draws.cpp.
   [[nodiscard]] bool has(std::string_view name) const { return also_.contains(std::string(name)); }
   [[nodiscard]] const std::set<std::string>& also() const { return also_; }
-  // What this seed draws of its own.
+  // The draws of a basic run of this seed.
   [[nodiscard]] draws of(std::uint64_t seed) const {
     auto all = also_;
     random_source random{seed ^ 0x6472'6177'7320'6f66};

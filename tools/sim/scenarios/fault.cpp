@@ -1,5 +1,6 @@
 #include "tools/sim/scenarios/fault.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace troupe::sim {
@@ -56,6 +57,10 @@ void each_parameter(const fault& f, auto&& print) {
 }
 
 } // namespace
+
+bool includes(const nodes& list, const node_name& node) {
+  return list.empty() || std::ranges::count(list, node) != 0;
+}
 
 std::string show(duration d) {
   static constexpr struct {

@@ -22,13 +22,25 @@ struct rate { // parts in a million
 };
 
 using nodes = std::vector<node_name>; // empty: all of them
+[[nodiscard]] bool includes(const nodes& list, const node_name& node);
 
 namespace faults {
 // --- machines ---
 struct power_loss { // off at once, unsynced writes at the mercy of the disk; boots after `lasts`
   static constexpr std::string_view name = "power-loss";
   node_name node;
+  bool stays_off = false; // neither a fence device nor an operator can power it on earlier
   bool operator==(const power_loss&) const = default;
+  void visit(auto&& field) {
+    field("node", node);
+    field("stays-off", stays_off);
+  }
+};
+
+struct machine_shutdown { // SIGTERM; the machine powers off when the daemon has exited, and boots `lasts` later
+  static constexpr std::string_view name = "machine-shutdown";
+  node_name node;
+  bool operator==(const machine_shutdown&) const = default;
   void visit(auto&& field) { field("node", node); }
 };
 struct daemon_restart { // SIGKILL of the daemon alone: its children live on; it is back after `lasts`
@@ -163,6 +175,17 @@ struct tcp_blocked { // the node's firewall drops TCP and passes UDP
   bool operator==(const tcp_blocked&) const = default;
   void visit(auto&& field) { field("node", node); }
 };
+struct port_closed { // the firewall of `to` drops datagrams and incoming connections; its outgoing connections work
+  static constexpr std::string_view name = "port-closed";
+  nodes from;
+  nodes to;
+  bool operator==(const port_closed&) const = default;
+  void visit(auto&& field) {
+    field("from", from);
+    field("to", to);
+  }
+};
+
 // --- agents: any node, slice or action where the field is empty ---
 struct agent_slow {
   static constexpr std::string_view name = "agent-slow";
@@ -209,11 +232,13 @@ struct agent_stuck { // not even KILL ends it: uninterruptible sleep, until the 
   nodes on;
   std::string slice;
   std::string action;
+  bool wakes = false; // the calls end with the fault, as when a storage server returns
   bool operator==(const agent_stuck&) const = default;
   void visit(auto&& field) {
     field("on", on);
     field("slice", slice);
     field("action", action);
+    field("wakes", wakes);
   }
 };
 struct agent_missing { // its program is not there: an upgrade, or it was never installed
@@ -226,6 +251,17 @@ struct agent_missing { // its program is not there: an upgrade, or it was never 
     field("slice", slice);
   }
 };
+struct launch_fails { // the host cannot start resource agents or health checks, as when /run is full
+  static constexpr std::string_view name = "launch-fails";
+  nodes on;
+  std::string slice{};
+  bool operator==(const launch_fails&) const = default;
+  void visit(auto&& field) {
+    field("on", on);
+    field("slice", slice);
+  }
+};
+
 struct stop_leaves { // a stop ends with 0, and processes of the service run on
   static constexpr std::string_view name = "stop-leaves";
   nodes on;
@@ -251,11 +287,13 @@ struct service_dies { // the service itself ends, unasked; an empty slice: one o
   node_name node;
   std::string slice;
   bool role_only = false; // it runs on, and is promoted no more
+  bool check_only = false; // it runs on, and fails its health check until it is restarted
   bool operator==(const service_dies&) const = default;
   void visit(auto&& field) {
     field("node", node);
     field("slice", slice);
     field("role-only", role_only);
+    field("check-only", check_only);
   }
 };
 // --- fence devices, by the machine they act upon ---
@@ -293,6 +331,20 @@ struct fence_late { // says that it failed, and the power goes `by` later
     field("by", by);
   }
 };
+struct wrong_plug { // the devices switch and read an unused outlet, which is off
+  static constexpr std::string_view name = "wrong-plug";
+  nodes target;
+  bool operator==(const wrong_plug&) const = default;
+  void visit(auto&& field) { field("target", target); }
+};
+
+struct fence_on_fails { // `on` fails; all other actions work
+  static constexpr std::string_view name = "fence-on-fails";
+  nodes target;
+  bool operator==(const fence_on_fails&) const = default;
+  void visit(auto&& field) { field("target", target); }
+};
+
 // --- disks ---
 struct disk_sync_fails { // EIO from each sync; what was to be written may be gone for good
   static constexpr std::string_view name = "disk-sync-fails";
@@ -352,6 +404,13 @@ struct disk_bit_flip { // one bit of one file changes, on the platter
   bool operator==(const disk_bit_flip&) const = default;
   void visit(auto&& field) { field("node", node); }
 };
+struct repair { // these machines are powered on, their daemons are started, and their stuck agents end
+  static constexpr std::string_view name = "repair";
+  nodes machines;
+  bool operator==(const repair&) const = default;
+  void visit(auto&& field) { field("machines", machines); }
+};
+
 struct heal { // all of the above ends, and every machine that is off boots
   static constexpr std::string_view name = "heal";
   bool operator==(const heal&) const = default;
@@ -368,7 +427,7 @@ using fault_kind =
                  faults::fence_fails, faults::fence_lies, faults::fence_hangs, faults::fence_late,
                  faults::disk_sync_fails, faults::disk_full, faults::disk_slow, faults::disk_bit_flip,
                  faults::disk_replaced,
-                 // From here on only optional draws and scenario files use a kind. One kind per line.
+                 // The following kinds come from incidents (optional_draws.cpp). One kind per line.
                  faults::disk_snapshot,
                  faults::disk_restored,
                  faults::recovered,
@@ -377,8 +436,14 @@ using fault_kind =
                  faults::renumbering,
                  faults::disk_hangs,
                  faults::tcp_blocked,
+                 faults::machine_shutdown,
+                 faults::port_closed,
+                 faults::launch_fails,
+                 faults::wrong_plug,
+                 faults::fence_on_fails,
+                 faults::repair,
                  faults::heal>;
-inline constexpr std::size_t default_fault_kinds = 28; // the first kinds of the variant, which every seed may draw
+inline constexpr std::size_t default_fault_kinds = 28; // the first kinds of the variant, of which the basic plan consists
 static_assert(std::is_same_v<std::variant_alternative_t<default_fault_kinds - 1, fault_kind>, faults::disk_replaced>);
 
 struct fault {

@@ -24,6 +24,7 @@ disk_restorer::files disk_restorer::read_disk(const node_name& node) {
 void disk_restorer::restore(const node_name& node) {
   auto m = world_.inside().find(node);
   auto random = world_.inside().random_for("restore", m.value);
+  world_.inside().effects().add(effect::disk_restored);
   world_.power_off(m, "restored from a snapshot");
   world_.disk(m).replace();
   for (const auto& [name, content] : snapshots_[node])
@@ -57,6 +58,7 @@ void disk_restorer::recover(const node_name& name) {
   for (auto& b : by.fresh.bytes) b = static_cast<std::byte>(random.below(256));
   auto made = node::begin_anew(std::move(*estate), heir, gone, by);
   if (!made) return refuse(made.error().text);
+  k.effects().add(effect::recovered);
   disk.carry_out(node::write_reservation(heir.journal), {}, random);
   disk.carry_out(node::write_genesis(*made), {}, random);
 }

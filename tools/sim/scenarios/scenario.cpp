@@ -19,6 +19,8 @@ std::vector<node_name> machine_names(std::size_t count) {
 std::string to_toml(const scenario& s) {
   auto text = fmt::format("machines = {}\nfaults-for = \"{}\"\nquiet-for = \"{}\"\ntick = \"{}\"\n", s.machines.size(),
                           show(s.faults_for), show(s.quiet_for), show(s.tick));
+  if (s.unattended_for != duration{}) text += fmt::format("unattended-for = \"{}\"\n", show(s.unattended_for));
+  if (s.never_heals) text += "never-heals = true\n";
   for (const auto& f : s.plan) text += "\n" + to_toml(f);
   return text;
 }

@@ -26,6 +26,9 @@ struct scenario {
   duration quiet_for = std::chrono::seconds{60}; // after heal: time to recover in
   duration tick = std::chrono::milliseconds{1};  // to which times are rounded up
   std::vector<fault> plan;                       // by time; the last one is heal, at faults_for
+  duration unattended_for{};                     // the last part of faults_for, in which no operator repairs anything
+  bool never_heals = false;                      // the run ends just before heal
+  [[nodiscard]] instant unattended_from() const { return instant{faults_for - unattended_for}; }
   bool operator==(const scenario&) const = default;
 };
 

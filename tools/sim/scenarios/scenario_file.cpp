@@ -125,6 +125,10 @@ void reader::read_header(scenario& s, std::vector<std::string>& known) {
   take_if(root_, "faults-for", s.faults_for, known);
   take_if(root_, "quiet-for", s.quiet_for, known);
   take_if(root_, "tick", s.tick, known);
+  take_if(root_, "unattended-for", s.unattended_for, known);
+  take_if(root_, "never-heals", s.never_heals, known);
+  if (s.unattended_for < duration{} || s.unattended_for > std::max(s.faults_for, duration{}))
+    complain(root_.get("unattended-for")->source(), "unattended-for: expects a time from 0s to faults-for");
   for (auto [key, value, least] :
        {std::tuple{"faults-for", s.faults_for, duration{1}}, std::tuple{"quiet-for", s.quiet_for, duration{0}},
         std::tuple{"tick", s.tick, duration{1}}})
