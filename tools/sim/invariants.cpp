@@ -1,6 +1,8 @@
 #include "messages/types/assert.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/safety/watchdog_proofs.hpp"
+#include "tools/sim/judges/user/situation.hpp"
+#include "tools/sim/judges/user/user_judges.hpp"
 
 #include <fmt/format.h>
 
@@ -43,14 +45,20 @@ std::unique_ptr<observer> agreement() {
 
 void invariant_registry::add(std::string invariant, std::string says, factory make) {
   static const std::set<std::string> known{"I1", "I2",  "I3",  "I4",  "I5",  "I6",  "I7", "I8",
-                                           "I9", "I10", "I11", "I12", "I13", "I14", "I15"};
+                                           "I9", "I10", "I11", "I12", "I13", "I14", "I15", "I16", "I17"};
   TROUPE_ASSERT(known.contains(invariant), "an observer serves an invariant of the design");
   rows_.push_back({std::move(invariant), std::move(says), std::move(make)});
 }
 
+void invariant_registry::add(std::string invariant, std::string says, std::function<std::unique_ptr<observer>()> make) {
+  add(std::move(invariant), std::move(says), [make = std::move(make)](const situation&) { return make(); });
+}
+
 std::vector<std::unique_ptr<observer>> invariant_registry::make_all() const {
   std::vector<std::unique_ptr<observer>> all;
-  for (const auto& each : rows_) all.push_back(each.make());
+  auto shared = std::make_unique<situation>();
+  for (const auto& each : rows_) all.push_back(each.make(*shared));
+  all.insert(all.begin(), std::move(shared));
   return all;
 }
 
@@ -89,7 +97,7 @@ invariant_registry standard_invariants() {
   all.add("I8", "who is to be proved dead is tried in all ways that there are", other_ways);
   all.add("I8", "a stop for a dead node keeps its watchdog proof valid", stop_keeps_watchdog_proof);
   all.add("I8", "in a calm world nothing goes away", calm_stays_calm);
-  all.add("I8", "no resource stays down beside a healthy quorum or a healthy one of two", serves_while_healthy);
+  all.add("I8", "every resource and primary runs that can run on a healthy quorum", it_serves);
   all.add("I9", "fencing never powers off a majority of the voters", keeps_majority);
   all.add("I9", "whoever answered is not fenced", no_needless_fencing);
   all.add("I9", "a silence that is tolerated stops nothing", no_needless_stops);
@@ -116,6 +124,13 @@ invariant_registry standard_invariants() {
   all.add("I14", "what is well is not moved for nothing, nor given to who may not act yet", sound_moves);
   all.add("I14", "nobody touches what is in maintenance, and its end is noticed", maintenance_kept);
   all.add("I15", "without a quorum a node stops what it runs, or goes on, as configured", lone_nodes);
+  all.add("I6", "dependents wait for health checks", dependents_wait_for_checks);
+  all.add("I9", "fencing has a cause on the machines", fencing_has_a_cause);
+  all.add("I16", "when status says ok, every wanted service works", ok_is_true);
+  all.add("I16", "a promised loss is survived, and an accepted request costs no quorum or service", assurances_hold);
+  all.add("I17", "answers agree with the log", requests_are_recorded);
+  all.add("I17", "accepted requests take effect", requests_take_effect);
+  all.add("I17", "a shutdown stops the resources", shutdown_stops_everything);
   return all;
 }
 

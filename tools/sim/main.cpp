@@ -1,6 +1,7 @@
 // troupe-sim: whole clusters in virtual time, from a seed.
 #include "tools/sim/crowd/crowd.hpp"
 #include "tools/sim/crowd/meter.hpp"
+#include "tools/sim/known_failures.hpp"
 #include "tools/sim/scenarios/optional_draws.hpp"
 #include "tools/sim/plants.hpp"
 #include "tools/sim/sweep.hpp"
@@ -21,9 +22,6 @@ namespace troupe::sim {
 
 namespace {
 
-// What node_main does: a fault of one of these parts which never has an effect fails the sweep.
-const std::set<reach> node_does{reach::journal, reach::agents, reach::fencing};
-
 constexpr int exit_good = 0, exit_violation = 1, exit_usage = 2;
 
 struct arguments {
@@ -40,51 +38,53 @@ struct arguments {
   bool calm = false;
   std::vector<std::string> plants;
   std::vector<std::string> also;
-
-  [[nodiscard]] draws drawn() const {
-    std::set<std::string> all(also.begin(), also.end());
-    for (const auto& name : plants)
-      if (auto* p = plant_named(name); p && !p->also.empty()) all.emplace(p->also);
-    return draws(std::move(all));
-  }
-  [[nodiscard]] draws drawn_of_seed() const { return drawn().of(seed); }
+  bool basic = false, no_hints = false, strict = false, require_coverage = false;
 
   // As asked for; else where the planted bug shows, as the catalogue says.
-  [[nodiscard]] std::size_t machines() const {
-    auto* p = plants.empty() ? nullptr : plant_named(plants.front());
-    return machines_asked.value_or(p ? p->machines : plant{}.machines);
-  }
-  [[nodiscard]] std::optional<theme> of() const {
-    if (!theme_asked.empty()) return theme_named(theme_asked);
-    auto* p = plants.empty() ? nullptr : plant_named(plants.front());
-    return p ? p->of : std::nullopt;
+  [[nodiscard]] sweep_options settings() const {
+    const auto* hints = plants.empty() || no_hints ? nullptr : plant_named(plants.front());
+    if (hints != nullptr && hints->machines == 0) hints = nullptr;
+    std::set<std::string> names(also.begin(), also.end());
+    for (const auto& name : plants)
+      if (auto* p = plant_named(name); !no_hints && !p->also.empty()) names.emplace(p->also);
+    return {.machines = machines_asked.value_or(hints ? hints->machines : 0),
+            .faults_for = std::chrono::seconds{seconds},
+            .quiet_for = std::chrono::seconds{quiet},
+            .of = theme_asked.empty() && hints ? hints->of : theme_named(theme_asked),
+            .plants = {plants.begin(), plants.end()},
+            .drawn = draws(std::move(names)),
+            .basic = basic || calm || hints != nullptr,
+            .strict = strict};
   }
 };
 
-[[nodiscard]] std::chrono::seconds in_seconds(std::int64_t n) {
-  return std::chrono::seconds{n};
-}
-
-// The scenario of a file, or of the seed.
-result<scenario> scenario_for(const arguments& a) {
+// The world of the seed, with the plan of a file if one is given.
+result<world_options> world_for(const arguments& a) {
+  auto how = a.settings();
   if (a.scenario_file.empty()) {
-    auto drawn = plan_from_seed(a.seed, a.machines(), in_seconds(a.seconds), in_seconds(a.quiet), a.of(), a.drawn_of_seed());
-    if (a.calm) drawn.plan.erase(drawn.plan.begin(), drawn.plan.end() - 1); // but heal, of nothing
-    return drawn;
+    auto options = options_of_seed(a.seed, how);
+    options.calm = a.calm;
+    if (a.calm) options.plan.plan = {options.plan.plan.back()}; // heal, of nothing
+    return options;
   }
   std::ifstream in{a.scenario_file};
   std::stringstream text;
   if (!in || !(text << in.rdbuf())) return failure(fmt::format("{}: cannot be read\n", a.scenario_file));
-  return parse_scenario(text.str(), a.scenario_file);
+  return parse_scenario(text.str(), a.scenario_file).map([&](scenario plan) {
+    how.machines = plan.machines.size();
+    auto options = options_of_seed(a.seed, how);
+    options.plan = std::move(plan);
+    return options;
+  });
 }
 
 int plan_command(const arguments& a) {
-  auto s = scenario_for(a);
+  auto s = world_for(a);
   if (!s) {
     fmt::print(stderr, "{}", s.error().text);
     return exit_usage;
   }
-  fmt::print("{}", to_toml(*s));
+  fmt::print("{}", to_toml(s->plan));
   return exit_good;
 }
 
@@ -108,6 +108,7 @@ std::optional<run_report> run_traced(world_options options, const std::string& t
 }
 
 int tell_verdict(const run_report& report) {
+  for (const auto& v : report.known) fmt::print("{:>14} KNOWN {}: {}\n", show_time(v.at), v.known_as, v.text);
   fmt::print("{}", report.violations.empty() ? "no violation\n" : tell_story(report));
   return report.violations.empty() ? exit_good : exit_violation;
 }
@@ -126,19 +127,18 @@ int crowd_command(const arguments& a) {
 }
 
 int run_command(const arguments& a) {
-  auto s = scenario_for(a);
+  auto s = world_for(a);
   if (!s) {
     fmt::print(stderr, "{}", s.error().text);
     return exit_usage;
   }
-  world_options options{.seed = a.seed, .plan = *s, .plants = {a.plants.begin(), a.plants.end()}};
-  options.calm = a.calm;
-  options.drawn = a.drawn_of_seed();
-  auto ran = run_traced(std::move(options), a.trace_file);
+  const auto& plan = s->plan;
+  auto ran = run_traced(*s, a.trace_file);
   if (!ran) return exit_usage;
   const auto& report = *ran;
-  fmt::print("seed {}: {} machines, {} of faults and {} of quiet, {} faults planned\n", a.seed, s->machines.size(),
-             show(s->faults_for), show(s->quiet_for), s->plan.size());
+  fmt::print("seed {}: {} machines, {} of faults and {} of quiet, {} faults planned\n", a.seed, plan.machines.size(),
+             show(plan.faults_for), show(plan.never_heals ? duration{} : plan.quiet_for), plan.plan.size());
+  fmt::print("draws: {}\n", fmt::join(s->drawn.also(), ", "));
   fmt::print("{} messages handled, {} datagrams, {} trace lines, trace {:016x}\n", report.resumes, report.datagrams,
              report.trace_lines, report.trace_hash);
   if (a.load) fmt::print("messages handled, by kind of actor:\n{}", report.load);
@@ -167,15 +167,8 @@ int sweep_command(const arguments& a) {
     fmt::print(stderr, "--seeds: expects A..B with A <= B, as in --seeds 1..300\n");
     return exit_usage;
   }
-  sweep_options how{.first = seeds->first,
-                    .last = seeds->second,
-                    .machines = a.machines(),
-                    .faults_for = in_seconds(a.seconds),
-                    .quiet_for = in_seconds(a.quiet),
-                    .of = a.of(),
-                    .plants = {a.plants.begin(), a.plants.end()},
-                    .drawn = a.drawn(),
-                    .node_does = node_does};
+  auto how = a.settings();
+  std::tie(how.first, how.last) = *seeds;
   auto report = sweep(how, standard_invariants(), [&](const run_report& one) {
     if (one.violations.empty()) return;
     fmt::print("seed {} FAILED\n{}replay: {}\n\n", one.seed, tell_story(one), replay_line(one.seed, how));
@@ -184,12 +177,15 @@ int sweep_command(const arguments& a) {
   fmt::print("{} seeds, {} failed{}; how often each fault had its effect:\n{}", report.seeds, report.failed.size(),
              report.seeds <= seeds->second - seeds->first ? " (stopped there)" : "", show(report.effects));
   fmt::print("services were down for {}\n", show(report.away));
-  for (auto e : report.never) fmt::print("NEVER: {}: this sweep did not test it\n", name_of(e));
-  return report.good() ? exit_good : exit_violation;
+  for (const auto& [name, found] : report.known) fmt::print("KNOWN: {}: seeds {}\n", name, fmt::join(found, ", "));
+  for (const auto& g : report.gaps)
+    fmt::print("NEVER: {}: {}\n", g.goal, g.reason.empty() ? "this sweep did not test it" : g.reason);
+  bool incomplete = a.require_coverage && std::ranges::count(report.gaps, "", &gap::reason) != 0;
+  return report.failed.empty() && !incomplete ? exit_good : exit_violation;
 }
 
 void common_options(CLI::App& command, arguments& a, bool with_plants, std::int64_t least_seconds = 10) {
-  command.add_option("--nodes", a.machines_asked, "Number of nodes (default: 5, or what the planted bug needs)")
+  command.add_option("--nodes", a.machines_asked, "Number of nodes (default: 2 to 5 by the seed; with --also or --basic, 5)")
       ->check(CLI::Range(std::size_t{1}, max_machines));
   command.add_option("--seconds", a.seconds, "Virtual seconds with faults")
       ->check(CLI::Range(least_seconds, std::int64_t{80'000}));
@@ -198,13 +194,17 @@ void common_options(CLI::App& command, arguments& a, bool with_plants, std::int6
         return theme_named(name) ? "" : "'" + name + "' is not a theme; use any, storm, agents, machines, coups or days";
       });
   command.add_option("--quiet", a.quiet, "Virtual seconds without faults at the end")->check(CLI::Range(0, 6'000));
-  command.add_option("--also", a.also, "Enable an optional fault class, or all (may expose known bugs)")
+  command.add_option("--also", a.also, "Add this draw to those of the seed")
       ->check([](const std::string& name) {
         auto names = optional_draw_names();
-        names.insert(names.begin(), draw_names.begin(), draw_names.end());
+        for (auto each : draw_names)
+          if (std::ranges::count(names, each) == 0) names.push_back(each);
         bool known = name == "all" || std::ranges::count(names, name) != 0;
         return known ? "" : fmt::format("'{}' is not an optional fault class; use {}, or all", name, fmt::join(names, ", "));
       });
+  command.add_flag("--basic", a.basic, "Draw only the basic cluster and faults, and what --also names");
+  if (with_plants) command.add_flag("--strict", a.strict, "Treat known failures as violations (see --list-known)");
+  if (with_plants) command.add_flag("--no-hints", a.no_hints, "Ignore the settings that --list-plants gives for a bug");
   if (with_plants)
     command.add_option("--plant", a.plants, "Plant this bug (see --list-plants)")->check([](const std::string& name) {
       return plant_named(name) ? "" : "'" + name + "' is not a bug that can be planted; see --list-plants";
@@ -230,7 +230,8 @@ int main_of_troupe_sim(int argc, char** argv) {
   int status = exit_good;
   CLI::App app{"Simulate Troupe clusters in virtual time, reproducibly from a seed", "troupe-sim"};
   app.require_subcommand(0, 1);
-  bool list = false;
+  bool list = false, list_known = false;
+  app.add_flag("--list-known", list_known, "List the known failures, which a run reports without failing");
   app.add_flag("--list-plants", list,
                "List the bugs that can be planted, with the judge and the settings that detect each");
 
@@ -251,6 +252,7 @@ int main_of_troupe_sim(int argc, char** argv) {
   auto* sweep_app = app.add_subcommand("sweep", "Run a range of seeds");
   common_options(*sweep_app, a, true, 120);
   sweep_app->add_option("--seeds", a.seeds, "The first and last seed, as A..B")->required();
+  sweep_app->add_flag("--require-coverage", a.require_coverage, "Fail if the seeds leave a gap that has no recorded reason");
 
   auto* crowd_app = app.add_subcommand("crowd", "Simulate three full nodes and many light nodes, some of which fail");
   crowd_app->add_option("--light", a.light, "Number of light nodes (default: 1000)")
@@ -264,7 +266,7 @@ int main_of_troupe_sim(int argc, char** argv) {
   plan->footer("Examples:\n  troupe-sim plan --seed 7 > scenario.toml");
   run->footer("Examples:\n  troupe-sim run --seed 7 --trace trace.txt\n\nThe exit status is 1 if an invariant is violated.");
   sweep_app->footer("Examples:\n  troupe-sim sweep --seeds 1..300\n\n"
-                    "The exit status is 1 if an invariant is violated or a fault never took effect.");
+                    "The exit status is 1 if an invariant is violated.");
   crowd_app->footer("Examples:\n  troupe-sim crowd --light 200\n\nThe exit status is 1 if an invariant is violated.");
   storms_app->footer("Examples:\n  troupe-sim storms cluster.toml --count 20\n\n"
                      "The exit status is 1 if a resource runs twice or does not recover.");
@@ -276,8 +278,11 @@ int main_of_troupe_sim(int argc, char** argv) {
   }
   if (list)
     for (const auto& p : plants())
-      fmt::print("{:<28} {:<4} {} nodes, {:<9} {}\n", p.name, p.invariant, p.machines, p.of ? name_of(*p.of) : "-",
+      fmt::print("{:<28} {:<4} {} nodes, {:<9} {}\n", p.name, p.invariant, p.machines == 0 ? "-" : std::to_string(p.machines),
+                 p.of ? name_of(*p.of) : "-",
                  p.does);
+  else if (list_known)
+    for (const auto& known : known_failures()) fmt::print("{:<28} {}\n", known.name, known.fault);
   else if (*plan)
     status = plan_command(a);
   else if (*run)

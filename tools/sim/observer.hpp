@@ -1,5 +1,5 @@
 // Observers judge. They see the truth of the world and what each node says it has made its own, never a node's inside,
-// and report what must not be. An invariant has a name (I1 to I15, of the design); several observers may serve one.
+// and report what must not be. An invariant has a name (I1 to I17, of the design); several observers may serve one.
 #pragma once
 
 #include "actors/node/node_main.hpp"
@@ -121,7 +121,7 @@ public:
     std::string says;      // in words
     factory make;
   };
-  void add(std::string invariant, std::string says, factory make); // I1 to I15, or an assertion
+  void add(std::string invariant, std::string says, factory make); // I1 to I17, or an assertion
   void add(std::string invariant, std::string says, std::function<std::unique_ptr<observer>()> make);
   [[nodiscard]] const std::vector<row>& rows() const { return rows_; }
   // The situation that the judges share, followed by one judge for each row.

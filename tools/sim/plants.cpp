@@ -50,6 +50,9 @@ static constexpr std::array all{
     plant{"watchdog-for-death", "I4", "a watchdog's word frees all that its node holds", 3, {}, "only-watchdogs"},
     plant{"witness-looks", "I6", "a witness that joins has to look for services", 3},
 
+    plant{"groups-wait-for-fenced", "I8", "no group starts until a fenced node has returned", 0},
+    plant{"primary-waits-for-fenced", "I8", "nothing is promoted until a fenced node has returned", 0},
+    plant{"both-fence-at-once", "I9", "both halves of an even split take the first turn to fence", 0},
     // Fencing
     plant{"fence-each-other", "I9", "a node fences while it is being fenced", 3, {}, "failing-stops"},
     plant{"retry-out-of-turn", "I9", "with the link cut, fencing is retried at any time", 2, {}, "fence-outage"},

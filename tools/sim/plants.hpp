@@ -15,7 +15,7 @@ struct plant {
   std::string_view does;      // the bug, in words
   // Where it shows soon: what takes several elections in a row is found in one of hundreds of plans that are of
   // everything. Both are what `--plant` asks for, unless the command line says otherwise.
-  std::size_t machines = 5;
+  std::size_t machines = 5; // 0: it needs no help, and runs with default seeds
   std::optional<theme> of{};
   std::string_view also{}; // a draw without which it has no effect
 };

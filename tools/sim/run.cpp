@@ -1,5 +1,7 @@
 #include "tools/sim/run.hpp"
 
+#include "tools/sim/judges/user/situation.hpp"
+#include "tools/sim/known_failures.hpp"
 #include "tools/sim/scenarios/drills.hpp"
 #include "tools/sim/judges/availability/lost_majority.hpp"
 #include "tools/sim/load.hpp"
@@ -15,41 +17,59 @@ namespace {
 constexpr duration look_every = std::chrono::seconds{1};
 constexpr int most_quiet_times = 4; // what takes long agents one after the other; more is a cluster that never rests
 
-// Keeps the story as it was when the first violation was reported.
-class story_keeper final : public observer {
+// Sorts what the judges report into known failures and violations, and keeps the story that led to the first violation.
+class verdict_keeper final : public observer {
 public:
-  story_keeper(kernel& k, const std::vector<std::unique_ptr<observer>>& judges)
-    : kernel_(k)
-    , judges_(judges) {}
+  verdict_keeper(world& w, const std::vector<std::unique_ptr<observer>>& judges, bool strict, run_report& into)
+    : world_(w)
+    , judges_(judges)
+    , taken_(judges.size())
+    , strict_(strict)
+    , report_(into) {}
 
-  void see(const truth_event&) override { look(); }
-  void applied(instant, machine_index, const node::applied_command&) override { look(); }
+  void see(const truth_event&) override { collect(); }
+  void applied(instant, machine_index, const node::applied_command&) override { collect(); }
+  void answered(instant, const exchange&) override { collect(); }
+  void each_second(instant) override { collect(); }
   void at_end(instant) override {
-    if (story.empty()) keep();
+    collect();
+    keep_story();
   }
-
-  std::vector<std::string> story;
+  [[nodiscard]] bool goes_on() const { return report_.violations.empty() && !cut_short_; }
 
 private:
-  void look() {
-    if (story.empty() &&
-        std::any_of(judges_.begin(), judges_.end(), [](const auto& judge) { return !judge->found().empty(); }))
-      keep();
-  }
-  void keep() {
-    const auto& lines = kernel_.record().last_lines();
-    auto from = lines.size() > story_lines ? lines.end() - story_lines : lines.begin();
-    story.assign(from, lines.end());
+  void collect() {
+    for (std::size_t i = 0; i < judges_.size(); ++i)
+      while (taken_[i] < judges_[i]->found().size() && !cut_short_) take(judges_[i]->found()[taken_[i]++]);
   }
 
-  kernel& kernel_;
+  void take(violation v) {
+    const auto* known = match_known_failure({v.seen, dynamic_cast<const situation&>(*judges_.front()), world_.limits()});
+    if (known != nullptr) v.known_as = known->name;
+    if (known == nullptr || strict_) {
+      keep_story();
+      return report_.violations.push_back(std::move(v));
+    }
+    cut_short_ = known->ends_run;
+    if (std::ranges::count(report_.known, known->name, &violation::known_as) == 0) report_.known.push_back(std::move(v));
+  }
+
+  void keep_story() {
+    const auto& lines = world_.inside().record().last_lines();
+    auto from = lines.size() > story_lines ? lines.end() - story_lines : lines.begin();
+    if (report_.story.empty()) report_.story.assign(from, lines.end());
+  }
+
+  world& world_;
   const std::vector<std::unique_ptr<observer>>& judges_;
+  std::vector<std::size_t> taken_; // of each judge's findings
+  bool strict_, cut_short_ = false;
+  run_report& report_;
 };
 
 // False: the world got stuck, or a judge found something.
-bool to_the_end(world& w, instant end, const std::vector<std::unique_ptr<observer>>& judges) {
-  auto clean = [&] { return std::ranges::all_of(judges, [](auto& judge) { return judge->found().empty(); }); };
-  for (auto at = w.inside().now(); at < end && w.stuck().empty() && clean();) {
+bool to_the_end(world& w, instant end, const verdict_keeper& keeper) {
+  for (auto at = w.inside().now(); at < end && w.stuck().empty() && keeper.goes_on();) {
     at = std::min(end, at + look_every);
     w.run_until(at);
   }
@@ -62,7 +82,8 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
   run_report report;
   report.seed = options.seed;
   auto quiet = options.plan.quiet_for;
-  auto end = instant{options.plan.faults_for + quiet};
+  const bool heals = !options.plan.never_heals, strict = options.strict;
+  auto end = instant{options.plan.faults_for + (heals ? quiet : -options.plan.tick)};
   bool restores = rewrites_history(options.plan);
   if (restores) {
     options.given = cluster_for_restores(options.plan.machines);
@@ -78,8 +99,10 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
     judges.push_back(std::move(script));
   }
   for (auto& judge : judges) w.watch(*judge);
-  story_keeper keeper{w.inside(), judges}; // after the judges, so that it sees what they found
+  verdict_keeper keeper{w, judges, strict, report}; // after the judges, so that it sees what they found
   w.watch(keeper);
+  coverage_meter covered;
+  w.watch(covered);
   load_meter load;
   w.watch(load);
   absence_meter away;
@@ -87,15 +110,17 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
   if (meter != nullptr) w.watch(*meter);
   lost_majority majority;
   if (!restores) w.watch(majority);
-  bool whole = to_the_end(w, end, judges);
+  bool whole = to_the_end(w, end, keeper) && heals;
   auto settled = [&] { return std::ranges::all_of(judges, [&](auto& judge) { return judge->settled(end); }); };
   for (int times = 1; whole && times < most_quiet_times && !settled(); ++times)
-    whole = to_the_end(w, end += quiet, judges);
+    whole = to_the_end(w, end += quiet, keeper);
   if (whole && (restores || !majority.for_good()))
     for (auto& judge : judges) judge->at_end(end);
   keeper.at_end(end);
-  for (auto& judge : judges)
-    report.violations.insert(report.violations.end(), judge->found().begin(), judge->found().end());
+  for (std::size_t i = 0; i < invariants.rows().size() && !restores; ++i)
+    if (judges[i + 1]->cases() > 0) covered.add(invariants.rows()[i]);
+  covered.add(w.inside().effects());
+  report.reached = covered.goals_met();
   if (!w.stuck().empty()) report.violations.push_back({w.inside().now(), "I10", w.stuck()});
   std::stable_sort(report.violations.begin(), report.violations.end(),
                    [](const violation& a, const violation& b) { return a.at < b.at; });
@@ -106,7 +131,6 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
   report.resumes = w.resumes();
   report.datagrams = w.network().delivered();
   report.effects = w.inside().effects();
-  report.story = std::move(keeper.story);
   return report;
 }
 

@@ -1,6 +1,7 @@
 // One run of one seed, judged: what troupe-sim run, its sweep and the tests all do.
 #pragma once
 
+#include "tools/sim/coverage.hpp"
 #include "tools/sim/effects.hpp"
 #include "tools/sim/judges/absence.hpp"
 #include "tools/sim/observer.hpp"
@@ -19,6 +20,8 @@ struct run_report {
   absences away;                     // of services
   std::string load;                  // messages handled, by kind of actor
   std::vector<violation> violations; // by time
+  std::vector<violation> known;      // the first one of each entry of known_failures.cpp
+  coverage reached;
   std::vector<std::string> story;    // the lines that led to the first violation, or the last ones
 };
 

@@ -1,6 +1,7 @@
 #include "tools/sim/sweep.hpp"
 
 #include "tools/sim/plants.hpp"
+#include "tools/sim/scenarios/optional_draws.hpp"
 
 #include <fmt/format.h>
 
@@ -8,11 +9,15 @@
 
 namespace troupe::sim {
 
-static bool in_reach(effect e, const sweep_options& how) {
-  if (e == effect::agent_was_missing && !how.drawn.has(draw::agent_missing)) return false;
-  if (e == effect::role_lost && !how.drawn.has(draw::everyday)) return false;
-  if (e == effect::system_started && !how.drawn.has(draw::boot_starts)) return false;
-  return reach_of(e) == reach::always || how.node_does.contains(reach_of(e));
+world_options options_of_seed(std::uint64_t seed, const sweep_options& how) {
+  const bool basic = how.basic || has_script(how.drawn);
+  const bool draws_size = !basic && how.drawn.also().empty(); // a requested draw may need five machines
+  const auto machines = how.machines != 0 ? how.machines : draws_size ? machines_of_seed(seed) : plant{}.machines;
+  world_options options{.seed = seed, .plants = how.plants};
+  options.drawn = basic ? how.drawn.of(seed) : draws_of_seed(seed, machines, how.drawn, !how.of);
+  options.plan = plan_from_seed(seed, machines, how.faults_for, how.quiet_for, how.of, options.drawn);
+  options.strict = how.strict;
+  return options;
 }
 
 // By its own observer: what the bug leads to later may strike others first.
@@ -25,32 +30,33 @@ static bool finds(const run_report& report, const std::set<std::string>& planted
 sweep_report sweep(const sweep_options& how, const invariant_registry& invariants,
                    const std::function<void(const run_report&)>& after_each) {
   sweep_report all;
+  coverage reached;
   bool sought = false;
   for (auto seed = how.first; seed <= how.last && !sought && (!how.plants.empty() || all.failed.size() < max_failed);
        ++seed) {
-    world_options options;
-    options.seed = seed;
-    options.plan = plan_from_seed(seed, how.machines, how.faults_for, how.quiet_for, how.of, how.drawn.of(seed));
-    options.plants = how.plants;
-    options.drawn = how.drawn.of(seed);
-    auto report = run_seed(std::move(options), invariants);
+    auto report = run_seed(options_of_seed(seed, how), invariants);
+    reached.merge(report.reached);
+    for (const auto& v : report.known) all.known[v.known_as].push_back(seed);
     ++all.seeds;
     all.effects.add(report.effects);
     all.away.add(report.away);
     if (after_each) after_each(report);
-    sought = !how.plants.empty() && finds(report, how.plants);
+    sought = !how.plants.empty() && (how.basic ? finds(report, how.plants) : !report.violations.empty());
     bool kept = sought || all.failed.size() < max_failed;
     if (!report.violations.empty() && kept) all.failed.push_back(std::move(report));
   }
-  for (std::size_t i = 0; i < effect_count && all.seeds >= enough_seeds && !how.of; ++i)
-    if (auto e = static_cast<effect>(i); all.effects.of(e) == 0 && in_reach(e, how)) all.never.push_back(e);
+  all.gaps = gaps_in(reached, invariants);
   return all;
 }
 
 std::string replay_line(std::uint64_t seed, const sweep_options& how) {
   auto seconds = [](duration d) { return std::chrono::duration_cast<std::chrono::seconds>(d).count(); };
-  auto line = fmt::format("troupe-sim run --seed {} --nodes {} --seconds {} --quiet {}", seed, how.machines,
-                          seconds(how.faults_for), seconds(how.quiet_for));
+  auto line = fmt::format("troupe-sim run --seed {}", seed);
+  if (how.machines != 0) line += fmt::format(" --nodes {}", how.machines);
+  line += fmt::format(" --seconds {} --quiet {}", seconds(how.faults_for), seconds(how.quiet_for));
+  if (how.basic) line += " --basic";
+  if (!how.basic && !how.plants.empty()) line += " --no-hints";
+  if (how.strict) line += " --strict";
   if (how.of) line += fmt::format(" --theme {}", name_of(*how.of));
   for (const auto& name : how.drawn.also()) line += " --also " + name;
   for (const auto& plant : how.plants) line += " --plant " + plant;

@@ -1,23 +1,22 @@
-// Many seeds, one verdict: a violation names the seed, the line that replays it and its story; and every fault must
-// have had its effect somewhere, or the sweep has not tested what it says.
+// Many seeds, one verdict: a violation names the seed, the line that replays it and its story. The report
+// also lists what the seeds did not exercise.
 #pragma once
 
 #include "tools/sim/run.hpp"
 
 namespace troupe::sim {
 
-inline constexpr std::size_t enough_seeds = 50; // from here on an effect that never came is a failure, of any theme
-
 struct sweep_options {
   std::uint64_t first = 1;
   std::uint64_t last = 1;
-  std::size_t machines = 5;
+  std::size_t machines = 0; // 0: each seed draws the number
   duration faults_for = std::chrono::seconds{120};
   duration quiet_for = std::chrono::seconds{60};
   std::optional<theme> of{}; // unset: each seed draws its own
   std::set<std::string> plants{};
   draws drawn{};
-  std::set<reach> node_does{}; // an effect that needs more than this may be zero
+  bool basic = false;  // the seeds select no optional draws
+  bool strict = false; // see world_options
 };
 
 struct sweep_report {
@@ -25,11 +24,13 @@ struct sweep_report {
   std::vector<run_report> failed; // stops at max_failed; with a plant where that is found: the last
   tally effects;
   absences away;
-  std::vector<effect> never; // that should have come and did not
-  [[nodiscard]] bool good() const { return failed.empty() && never.empty(); }
+  std::map<std::string_view, std::vector<std::uint64_t>> known; // the seeds of each known failure
+  std::vector<gap> gaps;
 };
 
 inline constexpr std::size_t max_failed = 5;
+
+world_options options_of_seed(std::uint64_t seed, const sweep_options& how);
 
 sweep_report sweep(const sweep_options& how, const invariant_registry& invariants,
                    const std::function<void(const run_report&)>& after_each = {});

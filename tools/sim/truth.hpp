@@ -33,6 +33,9 @@ enum class truth_kind : std::uint8_t {
 };
 std::string_view name_of(truth_kind kind);
 
+inline constexpr std::string_view after_leaving = "left";    // why a daemon is down: it exited on request
+inline constexpr std::string_view by_shutdown = "shut down"; // why a machine is off
+
 struct truth_event {
   instant at;
   truth_kind kind{};

@@ -5,6 +5,10 @@
 #include "actors/history/describe.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/types/assert.hpp"
+#include "tools/sim/requests/catalog.hpp"
+#include "tools/sim/requests/console_users.hpp"
+#include "tools/sim/scenarios/cluster_layers.hpp"
+#include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/drawn_cloud.hpp"
 #include "tools/sim/scenarios/network_draws.hpp"
 #include "tools/sim/scenarios/site_draws.hpp"
@@ -74,6 +78,12 @@ world::world(world_options options)
   most_at_moment_ = max_at_one_moment * times * times; // all machines may apply what all have said
   if (options_.plants.contains("full-size-segments")) fabric_.plant_full_size_segments();
   auto sizes = options_.sizes ? *options_.sizes : draw_sizes(kernel_);
+  if (options_.drawn.has("small-limits")) {
+    auto random = kernel_.random_for("limits");
+    sizes.least_operations = 4 + random.below(3);
+    if (one_in(random, 4)) limits_.status_rows = 4 + random.below(12);
+  }
+  limits_.operations = sizes.least_operations;
   auto is_light = [this](std::uint32_t i) { return options_.given && config::is_light(*options_.given, identities_[i].name); };
   for (std::uint32_t i = 0; i < count; ++i) {
     machine_index m{i};
@@ -94,6 +104,7 @@ world::world(world_options options)
     how.on_applied = [this, m](const node::applied_command& what) {
       write_down(what);
       if (operators_) operators_->applied(what);
+      if (users_) users_->applied(what);
       if (storage_keeper_) storage_keeper_->applied(what);
       for (auto* o : observers_) o->applied(kernel_.now(), m, what);
     };
@@ -107,6 +118,9 @@ world::world(world_options options)
       });
     if (options_.drawn.has("migration-lands") || options_.drawn.has("watchdog-migration"))
       machines_.back()->processes.migrates_to([this](machine_index to) -> process_table& { return processes(to); });
+    machines_.back()->processes.finds_services_by([this](const std::string& slice) {
+      return std::ranges::any_of(machines_, [&](const auto& each) { return each->processes.services().contains(slice); });
+    });
     machines_.back()->processes.notes_go_to([this, m](std::string name, std::string value, auto noted) {
       note(m, {kernel_.hardware(m).name, command::lifetime::reboot, std::move(name), std::move(value)},
            std::move(noted));
@@ -191,6 +205,7 @@ void world::let_operators_in() {
   if (options_.drawn.has(draw::guests)) add_guest(configuration, cloud);
   if (options_.drawn.has(draw::capacity)) add_scarcity(configuration, cloud);
   if (options_.drawn.has("sites")) divide_into_sites(configuration);
+  add_cluster_layers(configuration, options_.drawn, kernel_.random_for("layers"));
   if (options_.calm) configuration.tolerate = config::cluster{}.tolerate;
   if (options_.given) configuration = on_machines(*options_.given, identities_);
   if (options_.drawn.has(two_networks_draw)) add_second_addresses(configuration, kernel_);
@@ -200,7 +215,7 @@ void world::let_operators_in() {
       guest_machines::means{
           [this](machine_index m) { power_on(m); },
           [this](machine_index m, std::string why) { power_off(m, std::move(why)); },
-          [this](machine_index host, const std::string& slice) { processes(host).kill_service(slice, "died"); }});
+          [this](machine_index host, const std::string& slice) { processes(host).kill_service(slice, std::string(by_crash)); }});
   auto calm_from = options_.calm ? instant{} : instant{options_.plan.faults_for};
   auto switch_on = [this](machine_index m) { restore_power(m); };
   auto& drawn = options_.drawn;
@@ -209,6 +224,12 @@ void world::let_operators_in() {
                       drawn.has(draw::rare_cleanups), drawn.has(draw::lasting_orders),
                       drawn.has(draw::wrong_plans) && !options_.calm, drawn.has(draw::deadlines)},
       std::move(configuration));
+  operators_->stay_away(options_.plan.unattended_from(), instant{options_.plan.faults_for});
+  if (drawn.has("console")) {
+    console_access access = [this](console_call call, answer_handler then) { ask(std::move(call), std::move(then)); };
+    operators_->use_console(access);
+    users_ = std::make_unique<console_users>(workplace{kernel_, options_.plan, access, [this](const fault& f) { begin(f); }});
+  }
   operators_->begin();
   if (!options_.calm) let_others_in();
 }
@@ -216,14 +237,14 @@ void world::let_operators_in() {
 void world::let_others_in() {
   if (options_.drawn.has("raise-level")) // repeated, because a fault may swallow the request
     for (int quarter = 2; quarter <= 4; ++quarter)
-      kernel_.at(instant{options_.plan.faults_for * quarter / 4}, kernel_.world(),
+      kernel_.at(instant{options_.plan.unattended_from().time_since_epoch() * quarter / 4}, kernel_.world(),
                  [this] { operators_->order(command::level_set{known_level}); });
   if (options_.drawn.has(draw::upgrades))
     upgrades_ = std::make_unique<upgrades>(
         kernel_,
         upgrades::means{[this](command::body what) { operators_->order(std::move(what)); },
                         [this](machine_index m, duration away) { leave(m, away); }},
-        instant{options_.plan.faults_for});
+        options_.plan.unattended_from());
   if (options_.drawn.has(draw::ping_daemons))
     ping_daemons_ = std::make_unique<ping_daemons>(kernel_, [this](machine_index m, std::string value) {
       note(m, {kernel_.hardware(m).name, command::lifetime::reboot, std::string(reach_attribute), std::move(value)}, [] {});
@@ -240,6 +261,16 @@ void world::watch(observer& o) {
   kernel_.operations().subscribe([&o](const operation_event& event) { o.operation(event); });
   kernel_.logs().subscribe([&o](const log_line& line) { o.logged(line); });
   kernel_.truth().subscribe([&o](const truth_event& event) { o.see(event); });
+}
+
+void world::ask(console_call call, answer_handler then) {
+  auto& running = machines_[call.where.value]->running;
+  if (!running || !kernel_.answers(call.where)) return;
+  running->control().ask(std::move(call), [this, then = std::move(then)](const exchange& done) {
+    if (kernel_.record().written()) kernel_.record().aside(kernel_.now(), kernel_.name(done.call.where), describe(done));
+    for (auto* o : observers_) o->answered(kernel_.now(), done);
+    if (then) then(done);
+  });
 }
 
 // The log, among the lines of the trace.
@@ -264,9 +295,14 @@ void world::look_at_actors() {
 // --- the loop ---
 void world::run_until(instant when) {
   do {
-    run_ready();
-    watch_the_moment();
-  } while (stuck_.empty() && kernel_.step(when));
+    do {
+      run_ready();
+      watch_the_moment();
+    } while (stuck_.empty() && kernel_.step(std::min(when, next_second_)));
+    if (kernel_.now() < next_second_) return;
+    next_second_ += 1s;
+    for (auto* o : observers_) o->each_second(kernel_.now());
+  } while (stuck_.empty() && kernel_.now() < when);
 }
 
 void world::run_ready() {
@@ -319,6 +355,7 @@ duration world::boot_time() {
 
 void world::power_on(machine_index m) {
   if (kernel_.hardware(m).power != power::off || (guests_ && !guests_->may_have_power(m))) return;
+  if (kernel_.now() < machines_[m.value]->dead_until) return;
   kernel_.effects().add(effect::booted);
   boot(m, boot_time());
 }
@@ -383,6 +420,7 @@ void world::start_daemon(machine_index m) {
   if (here.running) return;
   ++kernel_.hardware(m).life;
   here.stays_away.reset();
+  here.shuts_down = false;
   here.daemon_since = kernel_.now();
   kernel_.tell(truth_kind::daemon_up, m);
   for (auto* o : observers_) o->starts_from(kernel_.now(), m, here.disk);
@@ -395,13 +433,25 @@ void world::start_daemon(machine_index m) {
   auto* watchdog = here.watchdog ? here.watchdog->for_new_daemon(options_.plants.contains("trust-any-watchdog")) : nullptr;
   here.running = std::make_unique<daemon>(daemon::place{kernel_, fabric_, here.disk, here.processes, m, watchdog}, options_.make,
                                           here.options, daemon::callbacks{list, on_end});
+  if (options_.drawn.has("console")) here.running->open_console(here.options, limits_.status_rows);
+}
+
+duration world::until_started_by_hand() {
+  const instant healed{options_.plan.faults_for};
+  if (kernel_.now() >= healed) return 1s;
+  return kernel_.now() >= options_.plan.unattended_from() ? healed - kernel_.now() : time_between(random_, 3s, 20s);
 }
 
 void world::daemon_ended(machine_index m) {
   auto& here = *machines_[m.value];
+  if (users_ && here.running->ended_for_good() && !here.stays_away) here.stays_away = until_started_by_hand();
   if (auto away = std::exchange(here.stays_away, std::nullopt)) {
     kernel_.effects().add(effect::daemon_left);
-    return kill_daemon(m, "left", *away);
+    kill_daemon(m, std::string(after_leaving), *away);
+    if (!here.shuts_down) return;
+    kernel_.effects().add(effect::machine_shut_down);
+    power_off(m, std::string(by_shutdown));
+    return kernel_.after(*away, kernel_.world(), [this, m] { restore_power(m); });
   }
   if (kernel_.now() - here.daemon_since > init_forgives) here.init_wait = init_waits;
   kill_daemon(m, "ended by itself", here.init_wait);

@@ -40,9 +40,17 @@ struct world_options {
   std::optional<node::tuning> sizes{}; // unset: the seed draws them
   bool calm = false; // the default tolerate, and operators who seldom speak and want nothing changed
   draws drawn{};
+  bool strict = false; // a known failure counts as a violation
   bool with_operators = true; // who form a cluster and speak to it; tests of the world alone do without
   // In the place of a drawn one. Its nodes are the machines of their names, and get their keys and addresses.
   std::optional<config::cluster> given{};
+};
+
+class console_users;
+
+struct internal_limits {
+  std::size_t operations = 0; // at once on a node
+  std::size_t status_rows = console::max_rows;
 };
 
 class world {
@@ -59,6 +67,8 @@ public:
   void run() { run_until(instant{options_.plan.faults_for + options_.plan.quiet_for}); }
   void begin(const fault& f); // as if the plan had said so, now
 
+  void ask(console_call call, answer_handler then); // needs the draw "console"
+  [[nodiscard]] const internal_limits& limits() const { return limits_; }
   kernel& inside() { return kernel_; }
   fabric& network() { return fabric_; }
   disk_image& disk(machine_index m) { return machines_[m.value]->disk; }
@@ -86,6 +96,8 @@ private:
     duration init_wait = init_waits;
     std::optional<duration> stays_away{}; // it was told to leave, and is started again so long after its end
     std::unique_ptr<sim_watchdog> watchdog{};
+    bool shuts_down = false; // with stays_away: the whole machine
+    instant dead_until{};    // nothing powers it on earlier
   };
   void let_operators_in();
   void let_others_in();
@@ -104,6 +116,9 @@ private:
   void end(active_faults::ticket ticket, std::string_view name);
   bool strike(const fault& f);
   void heal();
+  void repair(machine_index m);
+  void fail_service(const faults::service_dies& how);
+  [[nodiscard]] duration until_started_by_hand();
   void wake(machine_index m);
   void bend_clock(machine_index m, std::int64_t ppm);
   [[nodiscard]] duration boot_time();
@@ -114,6 +129,7 @@ private:
   power_grid grid_;
   std::vector<machine_identity> identities_;
   std::unique_ptr<sim::operators> operators_;
+  std::unique_ptr<console_users> users_;
   std::unique_ptr<guest_machines> guests_;
   std::unique_ptr<upgrades> upgrades_;
   std::unique_ptr<sbd_disk> sbd_;
@@ -130,6 +146,8 @@ private:
   std::map<std::pair<machine_index, std::string>, std::uint64_t> handled_halfway_; // to that limit, by path
   std::string stuck_;
   log_index written_;
+  internal_limits limits_;
+  instant next_second_{std::chrono::seconds{1}};
 };
 
 } // namespace troupe::sim

@@ -1,6 +1,7 @@
 // The world's side of faults: those of one moment strike here, the others act through active_faults while they last.
 #include "actors/env/caf.hpp"
 #include "tools/sim/overloaded.hpp"
+#include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/world.hpp"
 
 #include <algorithm>
@@ -14,6 +15,11 @@ void world::begin(const fault& f) {
   auto ticket = kernel_.faults().begin(f, kernel_.now());
   if (f.lasts != duration{})
     kernel_.after(f.lasts, kernel_.world(), [this, ticket, name = name_of(f)] { end(ticket, name); });
+  if (auto* stuck = std::get_if<faults::agent_stuck>(&f.what); stuck && stuck->wakes && f.lasts != duration{})
+    kernel_.after(f.lasts + options_.plan.tick, kernel_.world(), [this, slice = stuck->slice] {
+      kernel_.effects().add(effect::storage_returned);
+      for (auto& m : machines_) m->processes.come_loose(slice);
+    });
 }
 
 void world::leave(machine_index m, duration back_after) {
@@ -45,6 +51,8 @@ bool world::strike(const fault& f) {
                                  auto m = find(x);
                                  if (kernel_.hardware(m).power != power::off) kernel_.effects().add(effect::power_lost);
                                  power_off(m, "power lost");
+                                 auto ends = f.lasts == duration{} ? instant::max() : kernel_.now() + f.lasts;
+                                 if (x.stays_off) machines_[m.value]->dead_until = ends;
                                  later([this, m] { restore_power(m); });
                                  return true;
                                },
@@ -88,25 +96,17 @@ bool world::strike(const fault& f) {
                                  return true;
                                },
                                [&](const faults::service_dies& x) {
-                                 auto& table = machines_[find(x).value]->processes;
-                                 auto slice = x.slice;
-                                 if (x.role_only) {
-                                   auto is = [](auto& s) { return s.second.promoted; };
-                                   auto found = std::ranges::find_if(table.services(), is);
-                                   if (found == table.services().end()) return true;
-                                   kernel_.effects().add(effect::role_lost);
-                                   table.lose_role(std::string(found->first));
-                                   return true;
-                                 }
-                                 if (slice.empty() && !table.services().empty()) {
-                                   auto chosen = table.services().begin();
-                                   std::advance(chosen,
-                                                static_cast<std::ptrdiff_t>(random_.below(table.services().size())));
-                                   slice = chosen->first;
-                                 }
-                                 if (!table.services().contains(slice)) return true;
-                                 kernel_.effects().add(effect::service_died);
-                                 table.kill_service(slice, "died");
+                                 fail_service(x);
+                                 return true;
+                               },
+                               [&](const faults::machine_shutdown& x) {
+                                 machines_[find(x).value]->shuts_down = true;
+                                 leave(find(x), f.lasts);
+                                 return true;
+                               },
+                               [&](const faults::repair& x) {
+                                 for (const auto& node : options_.plan.machines)
+                                   if (includes(x.machines, node)) repair(kernel_.find(node));
                                  return true;
                                },
                                [&](const faults::disk_replaced& x) {
@@ -139,17 +139,35 @@ void world::wake(machine_index m) {
   if (d->ready() && !std::exchange(d->listed, true)) ready_.push_back(d.get());
 }
 
+void world::fail_service(const faults::service_dies& how) {
+  auto& table = processes(kernel_.find(how.node));
+  if (how.role_only) {
+    auto found = std::ranges::find_if(table.services(), [](auto& s) { return s.second.promoted; });
+    if (found == table.services().end()) return;
+    kernel_.effects().add(effect::role_lost);
+    return table.lose_role(std::string(found->first));
+  }
+  auto slice = how.slice.empty() && !table.services().empty() ? pick(random_, table.services()).first : how.slice;
+  if (!table.services().contains(slice)) return;
+  kernel_.effects().add(how.check_only ? effect::check_broken : effect::service_died);
+  how.check_only ? table.break_check(slice) : table.kill_service(slice, std::string(by_crash));
+}
+
+void world::repair(machine_index m) {
+  auto& here = *machines_[m.value];
+  here.dead_until = {};
+  wake(m);
+  bend_clock(m, 0);
+  restore_power(m);
+  here.processes.come_loose();
+  // Leaving may take most of the quiet time; no absence begins in that.
+  if (here.stays_away) here.stays_away = std::min<duration>(*here.stays_away, std::chrono::seconds{1});
+  if (users_ && kernel_.hardware(m).power == power::on) start_daemon(m);
+}
+
 void world::heal() {
   kernel_.faults().clear();
-  for (std::uint32_t i = 0; i < kernel_.machine_count(); ++i) {
-    machine_index m{i};
-    wake(m);
-    bend_clock(m, 0);
-    restore_power(m);
-    machines_[i]->processes.come_loose();
-    // Leaving may take most of the quiet time; no absence begins in that.
-    if (auto& away = machines_[i]->stays_away) away = std::min<duration>(*away, std::chrono::seconds{1});
-  }
+  for (std::uint32_t i = 0; i < kernel_.machine_count(); ++i) repair(machine_index{i});
 }
 
 } // namespace troupe::sim

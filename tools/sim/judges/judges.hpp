@@ -38,8 +38,6 @@ std::unique_ptr<observer> recovery();
 std::unique_ptr<observer> independence();
 // I8: who falls silent is given up in time, and what ran there starts elsewhere.
 std::unique_ptr<observer> failover();
-// I8: no resource stays down while a healthy quorum, or a healthy one of two nodes, exists.
-std::unique_ptr<observer> serves_while_healthy();
 // I9: fencing never powers off a majority of the voters.
 std::unique_ptr<observer> keeps_majority();
 // I8: in a world without faults nothing goes away.

@@ -96,7 +96,10 @@ daemon::daemon(place where, const node_factory& make, const node::node_options& 
   caf::logger::set_current_actor_system(nullptr); // it would keep, under a lock, which actor runs; ours write to env.log
   scheduler_ = static_cast<node_scheduler*>(&system_->scheduler());
   root_ = make(*system_, env_, options);
-  caf::actor_cast<caf::abstract_actor*>(root_)->attach_functor([this](const caf::error&) { call_.on_end(); });
+  caf::actor_cast<caf::abstract_actor*>(root_)->attach_functor([this](const caf::error& reason) {
+    ended_for_good_ = !reason || reason == caf::exit_reason::normal;
+    call_.on_end();
+  });
   arm();
 }
 
@@ -106,9 +109,14 @@ daemon::~daemon() {
   card_.shut();
   disk_.shut();
   processes_.shut();
-  root_ = nullptr;
+  control_.shut();
+  root_ = console_ = nullptr;
   scheduler_->cut_power();
   system_.reset();
+}
+
+void daemon::open_console(const node::node_options& options, std::size_t status_rows) {
+  console_ = control_.start(env_, root_, options, status_rows);
 }
 
 void daemon::run_one() {

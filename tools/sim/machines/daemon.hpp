@@ -5,6 +5,7 @@
 #include "actors/node/node_main.hpp"
 #include "tools/sim/machines/process_table.hpp"
 #include "tools/sim/machines/scheduler.hpp"
+#include "tools/sim/machines/sim_console.hpp"
 #include "tools/sim/machines/sim_disk.hpp"
 #include "tools/sim/machines/sim_network.hpp"
 
@@ -41,6 +42,9 @@ public:
   // and after anything that bent the machine's clock.
   void arm(bool clock_changed = false);
   [[nodiscard]] const caf::actor& root() const { return root_; }
+  void open_console(const node::node_options& options, std::size_t status_rows);
+  sim_console& control() { return control_; }
+  [[nodiscard]] bool ended_for_good() const { return ended_for_good_; } // init does not restart it
   bool listed = false; // among the world's ready ones
 
 private:
@@ -58,11 +62,13 @@ private:
   network_card card_;
   sim_disk disk_;
   sim_processes processes_;
+  sim_console control_{where_.k};
   env::environment env_;
   caf::actor_system_config config_;
   std::unique_ptr<caf::actor_system> system_;
   node_scheduler* scheduler_ = nullptr;
-  caf::actor root_;
+  caf::actor root_, console_;
+  bool ended_for_good_ = false;
   std::optional<instant> armed_; // by the machine's clock
   std::uint64_t arming_ = 0;
 };

@@ -24,6 +24,10 @@ duration fabric::stream_latency(machine_index from, machine_index to) {
   return way + time_lost(from, to);
 }
 
+bool fabric::port_is_closed(const connection& c) const {
+  return kernel_.faults().link(c.sides[0].machine, c.sides[1].machine).port_closed;
+}
+
 void fabric::connect(network_card& from, stream_id stream, const endpoint& to) {
   auto id = ++last_connection_;
   auto& c = connections_[id];
@@ -38,7 +42,7 @@ void fabric::connect(network_card& from, stream_id stream, const endpoint& to) {
     return;
   }
   c.sides[1].machine = *target;
-  if (!passes(from.machine_, *target) || !passes(*target, from.machine_)) {
+  if (!passes(from.machine_, *target) || !passes(*target, from.machine_) || port_is_closed(c)) {
     kernel_.after(connect_timeout, kernel_.world(), [this, id] { refuse(id, close_reason::unreachable); });
     return;
   }
@@ -173,6 +177,7 @@ void fabric::move_head(connection_id id, int from) {
   mine.moving = false;
   if (mine.sent.empty()) return forget_if_left(id);
   if (!carries(found->second.second_network, true, mine.sent.front().data.size())) return stall(id, from);
+  if (port_is_closed(found->second)) return stall(id, from);
   // Both ways: a segment whose acknowledgement is lost is not done with.
   bool there = kernel_.answers(other.machine) && passes(mine.machine, other.machine);
   if (!there || !passes(other.machine, mine.machine) || !kernel_.answers(mine.machine)) return stall(id, from);

@@ -123,6 +123,7 @@ private:
   void break_side(connection_id id, int which, transport::close_reason why);
   void forget_if_left(connection_id id);
   [[nodiscard]] bool passes(machine_index from, machine_index to) const;
+  [[nodiscard]] bool port_is_closed(const connection& c) const;
   [[nodiscard]] duration latency(machine_index from, machine_index to);
   [[nodiscard]] duration time_lost(machine_index from, machine_index to);
   [[nodiscard]] duration stream_latency(machine_index from, machine_index to);

@@ -476,6 +476,7 @@ config::cluster draw_change(config::cluster c, random_source& random) {
   case 0: r.params["size"] = std::to_string(random.below(1000)); break;
   case 1:
     for (auto& m : r.monitors) m.interval = some(random, 2s, 8s);
+    std::ranges::stable_sort(r.monitors, {}, &config::monitor::interval);
     r.stop_timeout = some(random, 4s, 10s) + 2 * takes_of(r);
     break;
   case 2: {

@@ -67,7 +67,7 @@ public:
   explicit draws(std::set<std::string> also)
     : also_(std::move(also)) {}
   [[nodiscard]] bool has(draw d) const {
-    if (d == draw::light && has(draw::guests)) return true;
+    if (d == draw::light && (has(draw::guests) || has("compute-nodes"))) return true;
     if (d >= draw::storage) // these are not among "all"
       return also_.contains(std::string(draw_names[static_cast<std::size_t>(d)]));
     return std::find(held_back.begin(), held_back.end(), d) == held_back.end() || also_.contains("all") ||

@@ -17,14 +17,12 @@ duration seconds_between(random_source& random, std::uint64_t least, std::uint64
 void draw_failing_stops(scenario& s, random_source& random) {
   auto at = fencing_draw_detail::seconds_between(random, 30, 45);
   auto lasts = fencing_draw_detail::seconds_between(random, 6, 12);
-  s.plan.clear();
   for (const char* action : {"monitor", "stop"}) s.plan.push_back({at, lasts, faults::agent_fails{{}, "", action}});
 }
 
 void draw_fence_outage(scenario& s, random_source& random) {
   auto at = fencing_draw_detail::seconds_between(random, 15, 25);
   auto middle = s.machines.begin() + std::ssize(s.machines) / 2;
-  s.plan.clear();
   s.plan.push_back({at, fencing_draw_detail::seconds_between(random, 5, 40), faults::fence_fails{}});
   s.plan.push_back(
       {at, s.faults_for - at, faults::partition{nodes(s.machines.begin(), middle), nodes(middle, s.machines.end())}});
@@ -32,7 +30,6 @@ void draw_fence_outage(scenario& s, random_source& random) {
 
 void draw_power_only(scenario& s, random_source& random) {
   auto at = fencing_draw_detail::seconds_between(random, 20, 30);
-  s.plan.clear();
   for (const auto& machine : s.machines)
     s.plan.push_back({at, fencing_draw_detail::seconds_between(random, 2, 6), faults::power_loss{machine}});
 }

@@ -6,7 +6,7 @@
 
 namespace troupe::sim {
 
-// Each of these replaces the plan.
+// Each of these adds to the plan.
 void draw_failing_stops(scenario& s, random_source& random);
 void draw_fence_outage(scenario& s, random_source& random);
 void draw_power_only(scenario& s, random_source& random);

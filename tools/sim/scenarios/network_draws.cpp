@@ -13,13 +13,11 @@ static duration network_fault_start(random_source& random) {
 void draw_mtu_black_hole(scenario& s, random_source& random) {
   constexpr std::array<std::int64_t, 4> sizes{576, 1000, 1280, 1400};
   auto at = network_fault_start(random);
-  s.plan.clear();
   s.plan.push_back({at, {}, faults::mtu_black_hole{sizes[random.below(sizes.size())]}});
   s.plan.push_back({at + 40s, 20s, faults::power_loss{s.machines[random.below(s.machines.size())]}});
 }
 
 void draw_network_failures(scenario& s, random_source& random) {
-  s.plan.clear();
   bool second = false;
   for (auto at = network_fault_start(random); at < s.faults_for; at += 30s, second = !second)
     s.plan.push_back({at, 20s, faults::network_fails{second, random.below(3) != 0}});
@@ -27,7 +25,6 @@ void draw_network_failures(scenario& s, random_source& random) {
 
 void draw_renumbering(scenario& s, random_source& random) {
   auto at = network_fault_start(random) + 30s;
-  s.plan.clear();
   for (const auto& machine : s.machines) s.plan.push_back({at, 2s, faults::power_loss{machine}});
   s.plan.push_back({at, {}, faults::renumbering{}});
   s.plan.push_back({at, 30s, faults::partition{}});

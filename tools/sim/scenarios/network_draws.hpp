@@ -1,4 +1,4 @@
-// Optional draws with network faults that a cluster must tolerate. Each replaces the seed's plan.
+// Optional draws with network faults that a cluster must tolerate. Each adds to the plan.
 #pragma once
 
 #include "tools/sim/scenarios/scenario.hpp"

@@ -29,6 +29,12 @@ operators::operators(view sees, config::cluster configuration)
   , patience_(random_.below(2) == 0 ? std::optional<duration>(std::chrono::seconds{2}) : std::nullopt)
   , disruptive_(random_.below(3) == 0 ? 0 : 1 + random_.below(6)) {}
 
+// Constant requests hide a cluster that does not act by itself, so most of these runs have fewer.
+void operators::use_console(console_access console) {
+  console_ = std::move(console);
+  if (random_.below(3) != 0) longest_pause_ms_ *= 4;
+}
+
 void operators::begin() {
   sees_.k.after(forming_begins, sees_.k.world(), [this] { form(); });
 }
@@ -59,7 +65,12 @@ machine_index operators::somebody() {
 void operators::form() {
   if (formed_) return;
   auto where = somebody();
-  if (auto root = sees_.root_of(where)) {
+  if (console_) {
+    console_({where, console::init{configuration_}}, [this](const exchange& done) {
+      bool exists = std::holds_alternative<console::formed>(done.answer) || newest_ != log_index{};
+      if (exists && !std::exchange(formed_, true)) speak();
+    });
+  } else if (auto root = sees_.root_of(where)) {
     auto ask = [this](caf::event_based_actor* self, const caf::actor& root_of_node) {
       self->request(root_of_node, caf::infinite, node::init_cluster{configuration_})
           .then(
@@ -76,7 +87,8 @@ void operators::form() {
 }
 
 void operators::speak() {
-  if (sees_.k.now() < away_until_) return void(sees_.k.at(away_until_, sees_.k.world(), [this] { speak(); }));
+  if (away_from_ <= sees_.k.now() && sees_.k.now() < away_until_)
+    return void(sees_.k.at(away_until_, sees_.k.world(), [this] { speak(); }));
   bool calm = sees_.k.now() >= sees_.calm_from;
   if (calm || random_.below(32) == 0) switch_on();
   if (calm)
@@ -85,6 +97,7 @@ void operators::speak() {
     say_something(), say_score(), say_who_votes(), work_by_hand();
   if (auto wrong = std::exchange(wrong_plan_, std::nullopt)) say(somebody(), std::move(*wrong));
   duration pause = std::chrono::milliseconds{static_cast<std::int64_t>(20 + random_.below(longest_pause_ms_))};
+  if (calm && console_ && !directives_.empty()) pause = std::min<duration>(pause, std::chrono::seconds{1});
   // Who speaks all the time wakes whoever has overslept.
   if (calm && falls_silent_ && directives_.empty()) pause = speak_at_peace;
   sees_.k.after(sees_.seldom ? speak_seldom : pause, sees_.k.world(), [this] { speak(); });
@@ -111,7 +124,7 @@ void operators::switch_on() {
 void operators::calm_down() {
   if (!directives_.empty()) {
     auto& one = directives_[random_.below(directives_.size())];
-    return say(somebody(), command::directive{.kind = one.kind, .subject = one.subject, .lifted = true});
+    return say(somebody(), command::directive{.kind = one.kind, .subject = one.subject, .lifted = true, .node = one.node});
   }
   say(somebody(), command::cleanup{});
 }
@@ -266,12 +279,31 @@ void operators::change_configuration() {
   say(somebody(), command::config_set{configured_at_, draw_change(configuration_, random_)});
 }
 
+void operators::say_at_console(machine_index where, command::body what, bool unique) {
+  console_call call{where, console::order{what}, root_user, patience_.value_or(duration{})};
+  const auto* directive = std::get_if<command::directive>(&what);
+  if (const auto* proof = std::get_if<command::fence_proof>(&what))
+    call.what = console::fence{proof->target, proof->boot, proof->note};
+  if (directive != nullptr && directive->kind == directive_kind::fence && !directive->lifted)
+    call.what = console::fence{node_name{directive->subject}, {}, directive->note};
+  auto said = std::holds_alternative<console::order>(call.what) ? request_label(what) : "";
+  console_(std::move(call), [this, said, unique](const exchange& done) {
+    if (said.empty()) return;
+    const auto* ordered = std::get_if<console::ordered>(&done.answer);
+    if (ordered == nullptr) return sees_.given_up({done.asked_at, said, unique});
+    ++answered_;
+    if (ordered->what.refused != refusal::nothing_changes) sees_.told({done.call.where, done.asked_at, ordered->what, said});
+  });
+}
+
 void operators::say(machine_index where, command::body what, std::vector<log_index> causes) {
   auto root = sees_.root_of(where);
   if (!root) return;
   const auto* directive = std::get_if<command::directive>(&what);
   bool unique = directive != nullptr && directive->note == unique_note();
   ++asked_;
+  // An action is no request. It stands for a faulty planner.
+  if (console_ && !std::holds_alternative<command::act>(what)) return say_at_console(where, std::move(what), unique);
   auto said = request_label(what);
   node::operator_command order{fmt::format("operator {}", asked_ % lanes_), "root (0)", std::move(what)};
   order.causes = std::move(causes);

@@ -9,6 +9,7 @@
 #pragma once
 
 #include "actors/node/node_main.hpp"
+#include "tools/sim/requests/exchange.hpp"
 #include "tools/sim/scenarios/drawn_cluster.hpp"
 #include "tools/sim/kernel.hpp"
 #include "tools/sim/observer.hpp"
@@ -51,7 +52,10 @@ public:
   void begin(); // schedules the first of it
   void order(command::body what) { say(somebody(), std::move(what)); }
   void order_at(machine_index where, command::body what) { say(where, std::move(what)); }
-  void stay_away_until(instant at) { away_until_ = at; } // they lift no request and power on no machine
+  // They lift no request and power on no machine.
+  void stay_away(instant from, instant until) { away_from_ = from, away_until_ = until; }
+  void stay_away_until(instant at) { stay_away({}, at); }
+  void use_console(console_access console);
   void applied(const node::applied_command& what);
 
   [[nodiscard]] bool configured(const std::string& resource) const;
@@ -80,6 +84,8 @@ private:
   void say_for_a_while(command::directive d);
   void say(machine_index where, command::body what, std::vector<log_index> causes = {});
 
+  void say_at_console(machine_index where, command::body what, bool unique);
+
   view sees_;
   config::cluster configuration_; // the newest
   log_index configured_at_;
@@ -97,7 +103,8 @@ private:
   bool lasting_;                   // what they say; then they also work by hand on what is in maintenance
   std::optional<duration> patience_;
   std::uint64_t disruptive_;       // so many of 16 who speak want something changed
-  instant away_until_{};
+  instant away_from_{}, away_until_{};
+  console_access console_; // empty: requests go straight to the root actor
   bool formed_ = false;
   std::uint64_t asked_ = 0;
   std::uint64_t answered_ = 0;

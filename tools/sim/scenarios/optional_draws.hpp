@@ -1,14 +1,26 @@
-// Draws that a run has only with `--also NAME`. Each adds faults to the plan from its own random stream, so a new one
-// changes no existing seed.
+// The draws that only some runs have, and how often a seed selects each. Every draw has its own random stream, so a new
+// one leaves the other choices of a seed unchanged.
 #pragma once
+
+#include <string_view>
+#include <vector>
 
 #include "tools/sim/scenarios/scenario.hpp"
 
 namespace troupe::sim {
 
 [[nodiscard]] std::vector<std::string_view> optional_draw_names();
+[[nodiscard]] bool has_script(const draws& drawn); // a fixed cluster or schedule, to which nothing can be added
 
-// Applies each requested draw to the plan. The plan stays sorted by time and ends with heal.
+[[nodiscard]] std::size_t machines_of_seed(std::uint64_t seed);
+// The draws of a default run: those requested, and those that the seed selects. A theme leaves no room for incidents.
+[[nodiscard]] draws draws_of_seed(std::uint64_t seed, std::size_t machines, const draws& requested, bool with_incidents);
+
+// Thins the basic plan, with a weight for the seed and one for each kind. A storm finds races, but most judges of
+// availability need calm between two faults.
+void weigh_faults(scenario& s, std::uint64_t seed);
+
+// Applies each draw to the plan. The plan stays sorted by time and ends with heal.
 void add_optional_draws(scenario& s, std::uint64_t seed, const draws& drawn);
 
 } // namespace troupe::sim

@@ -350,6 +350,7 @@ scenario plan_from_seed(std::uint64_t seed, std::size_t machines, duration fault
   s.faults_for = faults_for;
   s.quiet_for = quiet_for;
   s.plan = planner{seed, machines, asked, drawn}.draw(faults_for);
+  if (!asked && drawn.has("weights")) weigh_faults(s, seed);
   if (!asked && drawn.has(draw::everyday)) add_everyday(s, seed);
   if (drawn.has(draw::only_watchdogs)) leave_it_to_watchdogs(s, seed);
   add_optional_draws(s, seed, drawn);

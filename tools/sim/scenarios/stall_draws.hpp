@@ -1,4 +1,4 @@
-// Fault plans in which nodes answer but make no progress. Each replaces the plan of the seed.
+// Fault plans in which nodes answer but make no progress. Each adds to the plan.
 #pragma once
 
 #include "messages/types/random.hpp"

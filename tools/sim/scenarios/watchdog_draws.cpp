@@ -113,6 +113,7 @@ std::optional<watchdog_setup> watchdog_setup_of(const draws& drawn, const std::v
 }
 
 watchdog_driver watchdog_driver_of(const draws& drawn, machine_index machine) {
+  if (drawn.has("odd-watchdogs")) return {.magic_close = machine.value != 0, .nowayout = machine.value == 1};
   return {.magic_close = machine.value != 0 || !drawn.has("watchdog-no-magic-close"),
           .nowayout = drawn.has("watchdog-nowayout")};
 }

@@ -1,4 +1,4 @@
-#include "tools/sim/judges/health.hpp"
+#include "tools/sim/judges/user/health.hpp"
 
 #include "tools/sim/judges/log_observer.hpp"
 
@@ -26,24 +26,32 @@ void world_health::see(const truth_event& event) {
   if (event.kind > truth_kind::resumed) return;
   auto& m = machines_[name_of(event.machine)];
   m.impaired_until = std::max(m.impaired_until, event.at);
-  if (event.kind == truth_kind::daemon_up) m.started = event.at;
+  if (event.kind == truth_kind::daemon_up) m.started = event.at, m.disk_failed = false;
+ if (event.kind <= truth_kind::power_off) m.power = event.kind == truth_kind::power_on;
   if (event.kind == truth_kind::daemon_up) m.daemon = true;
   if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::power_off) m.daemon = false;
   if (event.kind == truth_kind::paused) m.paused = true;
   if (event.kind == truth_kind::resumed || event.kind == truth_kind::power_off) m.paused = false;
 }
 
+void world_health::logged(const log_line& line) {
+  if (line.signal.kind == env::log_kind::disk_failed) machines_[name_of(line.machine)].disk_failed = true;
+}
+
 void world_health::struck(instant at, const fault& f) {
   using namespace faults;
   using health_detail::is_one_of;
   auto ends = std::max(at, f.lasts == duration{} ? healed_at_ : std::min(at + f.lasts, healed_at_));
+  periods_.push_back({f.what, at, ends});
   std::visit(
       [&]<class K>(const K& kind) {
         auto until = std::is_same_v<K, disk_bit_flip> ? at : ends + health_detail::aftermath(kind, ends - at);
         auto extend = [until](instant& which) { which = std::max(which, until); };
-        if constexpr (is_one_of<K, service_dies, boot_starts, calendar_jump, clock_drift, duplication>)
+        if constexpr (is_one_of<K, service_dies, boot_starts, calendar_jump, clock_drift, duplication, fence_on_fails>)
           return; // the cluster must tolerate these
-        else if constexpr (requires { kind.node; })
+        else if constexpr (is_one_of<K, power_loss, daemon_restart, daemon_leaves, machine_shutdown, faults::pause>)
+ return; // see() follows the machine itself, which fencing may bring back earlier
+ else if constexpr (requires { kind.node; })
           extend(machines_[kind.node].impaired_until);
         else if constexpr (requires { kind.from; })
           links_.push_back({kind.from, kind.to, until});
@@ -52,19 +60,19 @@ void world_health::struck(instant at, const fault& f) {
         else if constexpr (requires { kind.target; })
           devices_.push_back({{}, kind.target, until});
         else if constexpr (requires { kind.slice; })
-          extend(agents_until_[kind.slice]);
+          for (const auto& node : kind.on.empty() ? nodes(1) : kind.on) extend(agents_until_[{kind.slice, node}]);
       },
       f.what);
 }
 
 bool world_health::impaired_path::affects(const node_name& a, const node_name& b, instant since) const {
-  auto names = [](const nodes& list, const node_name& n) { return list.empty() || std::ranges::count(list, n) != 0; };
-  return until > since && names(from, a) && names(to, b);
+  
+  return until > since && includes(from, a) && includes(to, b);
 }
 
 bool world_health::machine_ok(const node_name& node, instant since) const {
   auto m = machines_.find(node);
-  return m != machines_.end() && m->second.daemon && !m->second.paused && m->second.impaired_until <= since;
+  return m != machines_.end() && m->second.daemon && !m->second.paused && !m->second.disk_failed && m->second.impaired_until <= since;
 }
 
 bool world_health::link_ok(const node_name& a, const node_name& b, instant since) const {
@@ -76,9 +84,25 @@ bool world_health::can_fence(const node_name& executor, const node_name& target,
   return std::ranges::none_of(devices_, [&](const auto& d) { return d.affects(executor, target, since); });
 }
 
-bool world_health::agent_ok(const std::string& resource, instant since) const {
-  return std::ranges::none_of(
-      agents_until_, [&](const auto& a) { return (a.first.empty() || a.first == resource) && a.second > since; });
+bool world_health::agent_ok(const std::string& resource, const node_name& node, instant since) const {
+  return std::ranges::none_of(agents_until_, [&](const auto& a) {
+    const auto& [of, on] = a.first;
+    return a.second > since && (of.empty() || of == resource) && (on.empty() || on == node);
+  });
+}
+
+bool world_health::has_power(const node_name& node) const {
+  return machines_.contains(node) && machines_.at(node).power;
+}
+
+bool world_health::is_paused(const node_name& node) const {
+  return machines_.contains(node) && machines_.at(node).paused;
+}
+
+bool world_health::is_cut(const node_name& a, const node_name& b, instant now) const {
+  return had<faults::partition>(now, [&](const auto& p) {
+    return !p.one_way && ((includes(p.from, a) && includes(p.to, b)) || (includes(p.from, b) && includes(p.to, a)));
+  });
 }
 
 bool world_health::daemon_started(const node_name& node, instant since) const {

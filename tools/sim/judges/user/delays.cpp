@@ -1,0 +1,157 @@
+#include "tools/sim/judges/user/delays.hpp"
+
+#include <fmt/format.h>
+
+#include "actors/cluster/restart_pauses.hpp"
+#include "actors/supervisor/node_loss/fence_plan.hpp"
+#include "messages/config/node_kinds.hpp"
+#include "tools/sim/trace.hpp"
+
+namespace troupe::sim {
+
+namespace delay_detail {
+
+using namespace std::chrono_literals;
+using command::directive_kind;
+using holder_row = cluster::table<cluster::holder_key>::value_type;
+
+constexpr duration reaction_time = 5s; // for placement and a few rounds of consensus
+constexpr duration stall_time = 30s;   // to tell a stalled or half-reachable node from a briefly frozen one
+
+// The nodes on which the resource may be active, as far as the cluster can know.
+std::set<node_name> possible_holders(const situation& w, const std::string& resource) {
+  std::set<node_name> found;
+  for (const auto& [key, h] : w.log().all<cluster::holder_key>())
+    if (key.resource.text == resource) found.insert(key.node);
+  for (const auto& [key, unprobed] : w.log().all<cluster::inventory_key>())
+    if (std::ranges::binary_search(unprobed.value.pending, resource_name{resource})) found.insert(key.node);
+  return found;
+}
+
+nodes assigned_nodes(const situation& w, const std::string& resource) {
+  nodes found;
+  if (const auto* assigned = w.log().find(cluster::assignment_key{resource_name{resource}}))
+    for (const auto& place : assigned->places) found.push_back(place.node);
+  return found;
+}
+
+// Retries on a node where starts keep failing are no reason while a node without failures could take the resource.
+bool backs_off(const situation& w, const std::string& resource, const node_name& node) {
+  auto failures_on = [&](const node_name& n) { return w.log().find(cluster::failure_key{resource_name{resource}, n}); };
+  const auto* f = failures_on(node);
+  if (f == nullptr || w.log().time_of(f->last) + cluster::restart_pause(f->in_a_row()) <= w.now()) return false;
+  return f->failed_starts < 2 || !stands_alone(w.config(), resource) || w.log().directive(directive_kind::move, resource) != nullptr ||
+         std::ranges::all_of(hosts_for(w, {resource}), failures_on);
+}
+
+bool fencing_goes_on(const situation& w, const node_name& node) {
+  const auto* attempt = w.log().find(cluster::attempt_key{node});
+  if (attempt == nullptr || attempt->ended == cluster::attempt::end::proved) return false;
+  if (attempt->ended == cluster::attempt::end::open)
+    return std::ranges::any_of(w.config().devices, [&](const auto& d) { return w.now() < w.log().time_of(attempt->opened_at) + d.budget + d.timeout; });
+  const auto pause = std::min<duration>(supervisor::first_fence_pause * (1 << std::min(attempt->failures, 8U)), supervisor::longest_fence_pause);
+  return w.now() < w.attempt_failed_at(node) + pause;
+}
+
+bool believed_healthy(const situation& w, const holder_row& h) {
+  const auto* believed = std::get_if<cluster::running>(&h.second.value.now);
+  const auto* real = w.find(h.first.resource.text, h.first.node);
+  return believed != nullptr && believed->healthy &&
+         (real == nullptr || real->broken || real->promoted != (h.second.value.role == config::role::promoted));
+}
+
+bool has_unnoticed_failure(const situation& w, const std::string& resource) {
+  return w.failed_at(resource) != instant{} && std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
+    return h.first.resource.text == resource && believed_healthy(w, h);
+  });
+}
+
+bool warms_up(const situation& w, const config::resource& r) {
+  return r.params.contains("warms") && std::ranges::any_of(w.instances(r.name.text), [&](const auto& each) {
+    return w.now() < each.second.since + std::chrono::milliseconds{std::stoll(r.params.at("warms"))};
+  });
+}
+
+bool waits_by_timer(const situation& w, const std::string& resource) {
+  const auto& r = *w.log().resource(resource);
+  if (w.now() < w.failed_at(resource) + time_to_notice(r).value_or(0s) && has_unnoticed_failure(w, resource)) return true;
+  return warms_up(w, r) ||
+         std::ranges::any_of(possible_holders(w, resource), [&](const auto& n) { return is_gated(w, n) || fencing_goes_on(w, n); }) ||
+         std::ranges::any_of(assigned_nodes(w, resource), [&](const auto& n) { return is_gated(w, n) || backs_off(w, resource, n); });
+}
+
+bool holds_something_left_alone(const situation& w, const node_name& node) {
+  return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
+    return h.first.node == node && w.log().resource(h.first.resource.text) != nullptr && is_left_alone(w, h.first.resource.text, node);
+  });
+}
+
+// Of an online node, which the cluster fences only if it can spare it.
+bool can_be_power_cycled(const situation& w, const node_name& node) {
+  return w.quorum().can_fence(node) && !w.config().devices.empty() && !w.quorum().depends_on(node) && !holds_something_left_alone(w, node);
+}
+
+bool holder_blocks(const situation& w, const holder_row& h) {
+  const auto& key = h.first;
+  const auto& r = *w.log().resource(key.resource.text);
+  if (is_left_alone(w, r.name.text, key.node)) return true;
+  if (const auto* stop = std::get_if<cluster::stop_failed>(&h.second.value.now)) {
+    if (stop->instead == config::consequence::block) return true;
+    if (stop->instead == config::consequence::fence && !can_be_power_cycled(w, key.node)) return true;
+  }
+  // The node has rebooted or was confirmed to be off, and the resource does not accept that proof.
+  const auto* member = w.log().find(cluster::member_key{key.node});
+  if (member == nullptr || (key.boot == member->boot && member->dead_up_to < key.boot)) return false;
+  if (r.accepts.contains(config::proof_kind::reboot) && r.accepts.contains(config::proof_kind::operator_word)) return false;
+  return !w.quorum().contains(key.node) || !can_be_power_cycled(w, key.node) ||
+         !std::ranges::all_of(w.config().devices, &config::fence_device::reboot);
+}
+
+bool node_blocks(const situation& w, const std::string& resource, const node_name& node) {
+  const bool online = w.log().is<cluster::joined>(node);
+  if (online && !w.health().agent_ok(resource, node, w.now())) return true;
+  if (w.quorum().contains(node)) return false;
+  return !w.quorum().can_fence(node) || w.is_in_mass_loss(node) || w.log().is<cluster::detached>(node);
+}
+
+bool blocks(const situation& w, const std::string& resource) {
+  const auto& r = *w.log().resource(resource);
+  if (!time_to_notice(r) && has_unnoticed_failure(w, resource)) return true;
+  // The resources of a guest leave before its machine stops, and its machine starts only when the guest is silent.
+  if (const auto* guest = config::guest_in(w.config(), r.name); guest != nullptr && w.log().is<cluster::joined>(*guest)) return true;
+  return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) { return h.first.resource == r.name && holder_blocks(w, h); }) ||
+         std::ranges::any_of(possible_holders(w, resource), [&](const auto& n) { return node_blocks(w, resource, n); });
+}
+
+} // namespace delay_detail
+
+bool is_in_progress(const situation& w, const std::string& resource) {
+  using namespace delay_detail;
+  using enum situation::call_kind;
+  if (w.quorum().may_wait() || w.now() < w.member_disturbed_at() + detection_time(w.config())) return true;
+  const auto& related = w.relations(resource).waits_for;
+  auto works = [&](const situation::call* c) {
+    if (c->kind == fencing) return w.quorum().is_half() && c->to - c->from > 1s; // a half fences without a log
+    return c->kind != check && related.contains(c->subject) && w.log().is<cluster::joined>(c->node);
+  };
+  return std::ranges::any_of(w.calls(w.now() - 1s), works) || std::ranges::any_of(related, [&](const auto& r) { return waits_by_timer(w, r); });
+}
+
+bool is_blocked(const situation& w, const std::string& resource) {
+  return !w.quorum().exists() || is_left_alone(w, resource) ||
+         std::ranges::any_of(w.relations(resource).tied, [&](const auto& r) { return delay_detail::blocks(w, r); });
+}
+
+bool outage_clock::count(const situation& w, duration extra) {
+  using namespace delay_detail;
+  counted_ += 1s;
+  saw_grey_node_ = saw_grey_node_ || w.quorum().has_grey_node();
+  const auto limit = reaction_time + w.config().tolerate + extra + (saw_grey_node_ ? stall_time + 10 * w.config().tolerate : 0s);
+  return counted_ > limit && !std::exchange(expired_, true);
+}
+
+std::string outage_clock::text() const {
+  return fmt::format("since {}, and for {} without a reason", show_time(since_), show(counted_));
+}
+
+} // namespace troupe::sim

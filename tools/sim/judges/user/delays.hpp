@@ -1,0 +1,33 @@
+// Why the cluster may leave something undone for one resource at this moment (docs/SIMULATOR.md#it-serves).
+//
+// A judge counts the seconds in which no reason applies. A reason pauses that count, and never resets it.
+#pragma once
+
+#include "tools/sim/judges/user/demand.hpp"
+
+namespace troupe::sim {
+
+// Something that ends by itself within a configured time: an agent's call, the detection of a fault, a pause between
+// retries.
+[[nodiscard]] bool is_in_progress(const situation& w, const std::string& resource);
+
+// Something that only a repair or an operator ends, such as no quorum, maintenance, or a node that cannot be fenced.
+[[nodiscard]] bool is_blocked(const situation& w, const std::string& resource);
+
+class outage_clock {
+public:
+  explicit outage_clock(instant since)
+    : since_(since) {}
+
+  // Counts one second without a reason. True once, when they exceed the limit.
+  [[nodiscard]] bool count(const situation& w, duration extra = {});
+  [[nodiscard]] instant since() const { return since_; }
+  [[nodiscard]] std::string text() const;
+
+private:
+  instant since_;
+  duration counted_{};
+  bool saw_grey_node_ = false, expired_ = false;
+};
+
+} // namespace troupe::sim

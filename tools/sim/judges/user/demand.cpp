@@ -1,0 +1,170 @@
+#include "tools/sim/judges/user/demand.hpp"
+
+#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "messages/config/node_kinds.hpp"
+#include "tools/sim/machines/process_table.hpp"
+#include "tools/sim/requests/catalog.hpp"
+
+namespace troupe::sim {
+
+namespace demand_detail {
+
+using command::directive_kind;
+
+const cluster::directive* directive_for(const situation& w, directive_kind kind, const std::string& resource, const node_name& node = {}) {
+  if (const auto* own = w.log().directive(kind, resource, node)) return own;
+  const auto& group = w.relations(resource).group;
+  return group.empty() ? nullptr : w.log().directive(kind, group, node);
+}
+
+bool names(const situation& w, const std::string& subject, const std::string& resource) {
+  return subject == resource || subject == w.relations(resource).group;
+}
+
+bool takes_resources(const situation& w, const config::node& n) {
+  const auto* evacuation = w.log().find(cluster::evacuation_key{n.name});
+  return w.quorum().contains(n.name) && !n.witness && n.runs_in.empty() && !is_gated(w, n.name) &&
+         w.log().directive(directive_kind::standby, n.name.text) == nullptr &&
+         w.log().directive(directive_kind::maintenance, n.name.text) == nullptr &&
+         (evacuation == nullptr || evacuation->state > command::evacuation_state::running) &&
+         std::ranges::none_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
+           return h.first.node == n.name && cluster::needs_death(h.second.value);
+         });
+}
+
+bool has_failed_out(const situation& w, const config::resource& r, const node_name& node) {
+  const auto* f = w.log().find(cluster::failure_key{r.name, node});
+  return f != nullptr && ((f->exit_code >= 2 && f->exit_code <= 6) || (r.failure_threshold != 0 && f->count >= r.failure_threshold));
+}
+
+bool is_allowed_on(const situation& w, const std::string& resource, const config::node& n) {
+  const auto& r = *w.log().resource(resource);
+  const auto* ban = directive_for(w, directive_kind::ban, resource, n.name);
+  auto forbids = [&](const config::location& l) { return l.weight.must_not() && names(w, l.what, resource) && (l.node == n.name || l.node.empty()); };
+  return (ban == nullptr || ban->role == config::role::promoted) && std::ranges::none_of(w.config().locations, forbids) &&
+         !(n.opt_in && config::unassigned_on(w.config(), n).contains(r.name)) && !is_unfit(w, r, n.name) &&
+         !has_failed_out(w, r, n.name) && w.health().agent_ok(resource, n.name, w.now());
+}
+
+bool can_be_promoted(const situation& w, const config::resource& r, const node_name& node) {
+  auto has_score = [&](command::lifetime lasts) { return w.log().find(cluster::attribute_key{node, lasts, promotion_attribute(r.name)}) != nullptr; };
+  const auto* f = w.log().find(cluster::failure_key{r.name, node});
+  return w.find(r.name.text, node) != nullptr && directive_for(w, directive_kind::ban, r.name.text, node) == nullptr &&
+         (r.promotable->score || has_score(command::lifetime::reboot) || has_score(command::lifetime::forever)) &&
+         (f == nullptr || r.promotable->failure_threshold == 0 || f->count < r.promotable->failure_threshold);
+}
+
+bool has_its_needs_on(const situation& w, const std::string& resource, const node_name& node) {
+  return std::ranges::all_of(w.relations(resource).needs, [&](const auto& need) {
+    const auto* there = w.find(need.resource, node);
+    return !need.same_node || (there != nullptr && (there->promoted || !need.promoted));
+  });
+}
+
+} // namespace demand_detail
+
+std::vector<service> services_of(const config::cluster& c) {
+  std::vector<service> all;
+  for (const auto& r : c.resources) {
+    all.push_back({r.name.text});
+    if (r.promotable) all.push_back({r.name.text, true});
+  }
+  return all;
+}
+
+bool is_requested(const situation& w, const service& s) {
+  using namespace demand_detail;
+  const auto* said = directive_for(w, directive_kind::target_role, s.resource);
+  const auto role = said != nullptr ? said->role : w.log().resource(s.resource)->target;
+  auto is_missing = [&](const config::ticket& t) {
+    const auto* held = w.log().find(cluster::ticket_key{t.name});
+    return names(w, t.what, s.resource) && (s.promoted || !t.promoted) && (held == nullptr || held->state != command::ticket_state::granted);
+  };
+  return (s.promoted ? role == config::role::promoted : role != config::role::stopped) && std::ranges::none_of(w.config().tickets, is_missing);
+}
+
+static std::vector<service> with_its_needs(const situation& w, const service& s) {
+  std::vector<service> needed{s};
+  for (std::size_t i = 0; i < needed.size(); ++i)
+    for (const auto& need : w.relations(needed[i].resource).needs)
+      if (const service next{need.resource, need.promoted}; std::ranges::count(needed, next) == 0) needed.push_back(next);
+  return needed;
+}
+
+bool is_wanted(const situation& w, const service& s) {
+  return std::ranges::all_of(with_its_needs(w, s), [&](const service& each) { return is_requested(w, each); });
+}
+
+bool has_its_needs(const situation& w, const std::string& resource) {
+  return std::ranges::all_of(with_its_needs(w, {resource}), [&](const service& each) { return each.resource == resource || !is_short(w, each); });
+}
+
+bool is_left_alone(const situation& w, const std::string& resource, const node_name& node) {
+  using namespace demand_detail;
+  constexpr auto kind = directive_kind::maintenance;
+  return !w.log().resource(resource)->managed || directive_for(w, kind, resource) != nullptr ||
+         w.log().directive(kind, "") != nullptr || w.log().directive(kind, node.text) != nullptr;
+}
+
+bool is_gated(const situation& w, const node_name& node) {
+  if (!w.log().is<cluster::joined>(node)) return false;
+  const auto* attempt = w.log().find(cluster::attempt_key{node});
+  return w.log().time_of(w.log().find(cluster::member_key{node})->acts_from) > w.now() || w.log().lacks_storage(node) ||
+         (attempt != nullptr && attempt->ended == cluster::attempt::end::open);
+}
+
+bool is_unfit(const situation& w, const config::resource& r, const node_name& node) {
+  if (!w.config().health || r.any_health || !w.config().health->red.must_not()) return false;
+  const auto* colour = w.log().find(cluster::attribute_key{node, command::lifetime::reboot, std::string(health_attribute)});
+  return colour != nullptr && colour->value == "red";
+}
+
+nodes hosts_for(const situation& w, const service& s) {
+  using namespace demand_detail;
+  const auto& r = *w.log().resource(s.resource);
+  const auto& relations = w.relations(s.resource);
+  nodes hosts;
+  for (const auto& n : w.config().nodes)
+    if (takes_resources(w, n) && std::ranges::all_of(relations.together, [&](const auto& each) { return is_allowed_on(w, each, n); }))
+      hosts.push_back(n.name);
+  // Drawn capacities suffice only with all nodes, and each rival can take one node.
+  const bool lacks_room = (!r.uses.empty() || r.numbered) && std::ssize(hosts) < std::ranges::count(w.config().nodes, false, &config::node::witness);
+  if (lacks_room || hosts.size() <= relations.rivals) return {};
+  std::erase_if(hosts, [&](const auto& n) { return !has_its_needs_on(w, s.resource, n) || (s.promoted && !can_be_promoted(w, r, n)); });
+  return hosts;
+}
+
+std::size_t serving_count(const situation& w, const service& s) {
+  return static_cast<std::size_t>(std::ranges::count_if(w.instances(s.resource), [&](const auto& each) {
+    const auto& [node, instance] = each;
+    const bool cut_off = w.log().is<cluster::lost>(node) && !w.quorum().contains(node);
+    return (instance.promoted || !s.promoted) && !instance.broken && !w.health().is_paused(node) && !cut_off;
+  }));
+}
+
+bool is_short(const situation& w, const service& s) {
+  const auto count = serving_count(w, s);
+  const auto most = s.promoted ? most_promoted(w.config(), s.resource) : most_instances(w.config(), s.resource);
+  return count == 0 || (count < most && count < hosts_for(w, s).size());
+}
+
+node_name outdated_on(const situation& w, const config::resource& r) {
+  const auto wanted = parameter_text(r.params);
+  for (const auto& [node, instance] : w.instances(r.name.text))
+    if (instance.parameters != wanted && instance.parameters != system_started && w.quorum().contains(node) && !is_left_alone(w, r.name.text, node))
+      return node;
+  return {};
+}
+
+std::optional<duration> time_to_notice(const config::resource& r) {
+  std::optional<duration> longest;
+  for (const auto& m : r.monitors) {
+    if (m.on_fail == config::consequence::ignore) return {};
+    const auto once = m.interval + m.timeout + (r.check ? r.check->timeout : duration{});
+    longest = std::max(longest.value_or(duration{}), (m.tolerate_failures + 1) * once);
+  }
+  return longest;
+}
+
+} // namespace troupe::sim

@@ -1,0 +1,28 @@
+// How the resources of one configuration depend on each other.
+#pragma once
+
+#include <map>
+
+#include "tools/sim/judges/excuses.hpp"
+
+namespace troupe::sim {
+
+struct dependencies {
+  struct need {
+    std::string resource;
+    bool promoted = false;
+    bool same_node = false;
+    bool ordered = false; // it must be ready before the start
+  };
+
+  std::string group;
+  std::vector<need> needs;  // it cannot serve without these
+  resource_names together;  // they must share its node; includes itself
+  resource_names tied;      // by mandatory constraints, in either direction: a dependent must stop before a restart
+  resource_names waits_for; // `tied`, and whatever an optional or serial order puts in front of these
+  std::size_t rivals = 0;   // they must not share its node
+};
+
+[[nodiscard]] std::map<std::string, dependencies> dependencies_in(const config::cluster& c);
+
+} // namespace troupe::sim

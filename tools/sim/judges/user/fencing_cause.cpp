@@ -1,0 +1,82 @@
+// I9: a node loses its power only for a cause on the machines: a fault of the node, a link or an agent, or a request.
+// needless_fencing.cpp takes the log's word for a failed stop. This judge does not.
+#include <fmt/format.h>
+
+#include "tools/sim/judges/user/delays.hpp"
+#include "tools/sim/judges/user/user_judges.hpp"
+#include "tools/sim/machines/power_grid.hpp"
+#include "tools/sim/requests/catalog.hpp"
+
+namespace troupe::sim {
+
+namespace fencing_cause_judge {
+
+using namespace std::chrono_literals;
+
+constexpr duration lands_within = 40s; // from a cause to the `off` of a slow device
+constexpr duration brief_host_fault = 15s;
+
+class cause_observer final : public user_judge {
+public:
+  using user_judge::user_judge;
+
+  void answered(instant at, const exchange& done) override {
+    if (const auto* request = std::get_if<console::fence>(&done.call.what)) cause_at_[request->target] = at;
+  }
+
+  void operation(const operation_event& op) override {
+    const auto* r = op.status.value_or(0) != 0 && op.action == "stop" ? world_.log().resource(op.slice) : nullptr;
+    if (r != nullptr) stop_failed_.insert(name_of(op.machine));
+  }
+
+  void each_second(instant at) override {
+    for (const auto& n : world_.config().nodes)
+      if (has_cause(n.name)) cause_at_[n.name] = at;
+  }
+
+  void see(const truth_event& event) override {
+    const auto node = name_of(event.machine);
+    if (event.kind == truth_kind::power_on) stop_failed_.erase(node);
+    if (event.kind != truth_kind::fence_landed) return;
+    count_case();
+    if (has_cause(node) || stop_failed_.contains(node) || event.at < cause_at_[node] + lands_within) return;
+    report(event.at, "I9", node.text + " is fenced, although it is healthy and no agent has failed a stop there", {symptom::needless_fencing, {}, node, cause_at_[node]});
+    cause_at_[node] = event.at;
+  }
+
+private:
+  void fact(instant at, const command::command& what, const cluster::state&) override {
+    const auto* attempt = std::get_if<command::fence_attempt>(&what.what);
+    if (attempt != nullptr && (has_cause(attempt->target) || at < cause_at_[attempt->target] + lands_within)) cause_at_[attempt->target] = at;
+  }
+
+  [[nodiscard]] bool has_cause(const node_name& node) const {
+    const auto& health = world_.health();
+    const auto since = world_.now() - 1s;
+    auto is_here = [&](const auto& kind) { return includes(kind.on, node); };
+    auto demands_it = [&](const auto& h) {
+      if (h.first.node != node) return false;
+      const auto* stop = std::get_if<cluster::stop_failed>(&h.second.value.now);
+      if (stop == nullptr) return h.first.boot != world_.log().find(cluster::member_key{node})->boot;
+      return stop->instead == config::consequence::fence || health.had<faults::agent_missing>({}, is_here) || health.had<faults::agent_stuck>({}, is_here);
+    };
+    auto lasts = [&](const world_health::fault_period& p) {
+      const auto* host = std::get_if<faults::launch_fails>(&p.what);
+      return host != nullptr && is_here(*host) && p.until > since && p.from + brief_host_fault < since;
+    };
+    return !health.machine_ok(node, since) || world_.log().directive(command::directive_kind::fence, node.text) != nullptr ||
+           std::ranges::any_of(world_.config().nodes, [&](const auto& n) { return !health.link_ok(node, n.name, since); }) ||
+           std::ranges::any_of(world_.log().all<cluster::holder_key>(), demands_it) || std::ranges::any_of(health.periods(), lasts);
+  }
+
+  std::map<node_name, instant> cause_at_;
+  std::set<node_name> stop_failed_; // in this boot
+};
+
+} // namespace fencing_cause_judge
+
+std::unique_ptr<observer> fencing_has_a_cause(const situation& w) {
+  return std::make_unique<fencing_cause_judge::cause_observer>(w);
+}
+
+} // namespace troupe::sim

@@ -1,0 +1,126 @@
+#include "tools/sim/judges/user/situation.hpp"
+
+#include "tools/sim/machines/process_table.hpp"
+
+namespace troupe::sim {
+
+using namespace std::chrono_literals;
+
+static constexpr std::size_t max_ended_calls = 20'000;
+
+void situation::see(const truth_event& event) {
+  now_ = event.at;
+  if (event.kind <= truth_kind::resumed) return see_machine(event);
+  if (event.slice.empty()) return;
+  auto& all = instances_[event.slice];
+  const auto node = name_of(event.machine);
+  if (event.kind == truth_kind::service_started) all[node] = {event.detail, event.at};
+  if (event.kind == truth_kind::service_stopped) all.erase(node);
+  if (event.kind == truth_kind::promoted || event.kind == truth_kind::demoted) all[node].promoted = event.kind == truth_kind::promoted;
+  if (event.kind == truth_kind::check_broken) all[node].broken = true;
+  if (event.kind == truth_kind::reloaded) all[node].parameters = event.detail;
+  if (event.kind == truth_kind::check_broken || event.detail == by_crash || event.detail == by_hand || event.detail == by_itself)
+    failed_at_[event.slice] = event.at;
+}
+
+void situation::see_machine(const truth_event& event) {
+  const auto node = name_of(event.machine);
+  health_.see(event);
+  if (log_.is<cluster::joined>(node)) member_disturbed_at_ = event.at;
+  if (event.kind != truth_kind::power_off) return;
+  quorum_.left(node);
+  std::erase_if(open_calls_, [&](const auto& c) { return c.second.node == node; });
+}
+
+void situation::struck(instant at, const fault& f) {
+  now_ = at;
+  health_.struck(at, f);
+  journals_.struck(at, f);
+  if (std::visit([](const auto& kind) { return requires { kind.from; }; }, f.what)) member_disturbed_at_ = at;
+}
+
+void situation::logged(const log_line& line) {
+  health_.logged(line);
+  journals_.logged(line);
+}
+
+void situation::operation(const operation_event& op) {
+  using enum call_kind;
+  now_ = op.at;
+  if (op.action == tells) return;
+  const auto node = name_of(op.machine);
+  if (op.began()) {
+    auto kind = op.action == checks ? check : op.action != "monitor" ? action : op.scope.starts_with("probe-") ? probe : monitor;
+    open_calls_[{op.machine, op.slice, op.scope}] = op.target.empty() ? call{kind, node, op.slice, op.at, instant::max()} : call{fencing, node, op.target, op.at, instant::max()};
+    return;
+  }
+  const bool passed = op.action == checks && op.status == 0;
+  if (passed && find(op.slice, node) != nullptr) instances_[op.slice][node].checked = true;
+  auto ended = open_calls_.extract({op.machine, op.slice, op.scope});
+  if (!ended || passed || (ended.mapped().kind == monitor && op.at < ended.mapped().from + 1s)) return;
+  ended.mapped().to = op.at;
+  ended_calls_.push_front(std::move(ended.mapped()));
+  if (ended_calls_.size() > max_ended_calls) ended_calls_.pop_back();
+}
+
+void situation::applied(instant at, machine_index who, const node::applied_command& what) {
+  if (what.after == nullptr || what.index <= log_.index()) return;
+  now_ = at;
+  journals_.applied(at, who, what);
+  const auto version = log_.config_version();
+  log_.follow(at, *what.after);
+  if (version != log_.config_version() || dependencies_.empty()) dependencies_ = dependencies_in(config());
+  if (what.what != nullptr && what.refused == refusal::none) read(what.what->what);
+}
+
+bool situation::had_fault(const node_name& node, instant since) const {
+  return !health_.machine_ok(node, since) || std::ranges::any_of(log_.voters(), [&](const voter& v) {
+    return log_.is<cluster::joined>(v.node) && !health_.link_ok(node, v.node, since);
+  });
+}
+
+void situation::read(const command::body& what) {
+  if (const auto* join = std::get_if<command::node_joined>(&what)) quorum_.joined(join->node), mass_loss_.erase(join->node);
+  if (const auto* left = std::get_if<command::node_left>(&what)) quorum_.left(left->node);
+  if (const auto* failed = std::get_if<command::fence_failed>(&what)) attempt_failed_at_[failed->target] = now_;
+  const auto* lost = std::get_if<command::node_lost>(&what);
+  if (lost == nullptr || !log_.is<cluster::under_suspicion>(lost->node)) return;
+  const auto& c = config();
+  const auto since = now_ - 10 * c.tolerate - detection_time(c);
+  const auto faulty = std::ranges::count_if(c.nodes, [&](const auto& n) { return had_fault(n.name, since); });
+  if (c.mass_loss == config::mass_loss_policy::wait && faulty > std::max<std::ptrdiff_t>(2, std::ssize(c.nodes) / 4))
+    mass_loss_.insert(lost->node);
+}
+
+void situation::each_second(instant at) {
+  now_ = at;
+  if (!log_.empty()) quorum_.update(at, log_, health_, journals_.voters_left());
+}
+
+const std::map<node_name, situation::instance>& situation::instances(const std::string& resource) const {
+  static const std::map<node_name, instance> none;
+  auto found = instances_.find(resource);
+  return found == instances_.end() ? none : found->second;
+}
+
+const situation::instance* situation::find(const std::string& resource, const node_name& node) const {
+  const auto& all = instances(resource);
+  return all.contains(node) ? &all.at(node) : nullptr;
+}
+
+std::vector<const situation::call*> situation::calls(instant since) const {
+  std::vector<const call*> found;
+  for (const auto& [key, c] : open_calls_) found.push_back(&c);
+  for (auto c = ended_calls_.begin(); c != ended_calls_.end() && c->to > since; ++c) found.push_back(&*c);
+  return found;
+}
+
+instant situation::failed_at(const std::string& resource) const {
+  return failed_at_.contains(resource) ? failed_at_.at(resource) : instant{};
+}
+
+instant situation::attempt_failed_at(const node_name& target) const {
+  return attempt_failed_at_.contains(target) ? attempt_failed_at_.at(target) : instant{};
+}
+
+} // namespace troupe::sim

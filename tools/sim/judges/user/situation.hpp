@@ -1,0 +1,73 @@
+// What really runs, which faults are active, and what the log says. The judges in this directory share one, and it sees
+// every event before they do.
+#pragma once
+
+#include "tools/sim/judges/user/dependencies.hpp"
+#include "tools/sim/judges/user/healthy_quorum.hpp"
+#include <deque>
+
+namespace troupe::sim {
+
+class situation final : public observer {
+public:
+  struct instance {
+    std::string parameters;
+    instant since{};
+    bool promoted = false;
+    bool broken = false;  // it fails its health check
+    bool checked = false; // it has passed its health check since it started
+  };
+  enum class call_kind : std::uint8_t { action, probe, monitor, check, fencing };
+  struct call { // of an agent
+    call_kind kind{};
+    node_name node;
+    std::string subject; // a resource, or the node that is fenced
+    instant from, to;
+  };
+
+  void begins(const scenario& s) override { health_.begins(s); }
+  void see(const truth_event& event) override;
+  void struck(instant at, const fault& f) override;
+  void operation(const operation_event& op) override;
+  void logged(const log_line& line) override;
+  void applied(instant at, machine_index who, const node::applied_command& what) override;
+  void each_second(instant at) override;
+
+  [[nodiscard]] instant now() const { return now_; }
+  [[nodiscard]] const log_view& log() const { return log_; }
+  [[nodiscard]] const config::cluster& config() const { return log_.config(); }
+  [[nodiscard]] const world_health& health() const { return health_; }
+  [[nodiscard]] const healthy_quorum& quorum() const { return quorum_; }
+  [[nodiscard]] const dependencies& relations(const std::string& resource) const { return dependencies_.at(resource); }
+  [[nodiscard]] const std::map<node_name, instance>& instances(const std::string& resource) const;
+  [[nodiscard]] const instance* find(const std::string& resource, const node_name& node) const;
+
+  // The calls that are open or have ended after `since`. Passed checks and quick monitors are not kept.
+  [[nodiscard]] std::vector<const call*> calls(instant since) const;
+
+  [[nodiscard]] instant member_disturbed_at() const { return member_disturbed_at_; } // its machine, disk or links
+  [[nodiscard]] instant failed_at(const std::string& resource) const;                // by itself; 0: never
+  [[nodiscard]] instant attempt_failed_at(const node_name& target) const;
+  // So many machines really had a fault when this node became suspected that the mass-loss brake applies.
+  [[nodiscard]] bool is_in_mass_loss(const node_name& node) const { return mass_loss_.contains(node); }
+
+private:
+  void see_machine(const truth_event& event);
+  void read(const command::body& what);
+  [[nodiscard]] bool had_fault(const node_name& node, instant since) const;
+
+  instant now_{}, member_disturbed_at_{};
+  log_view log_;
+  world_health health_;
+  lost_majority journals_;
+  healthy_quorum quorum_;
+  std::map<std::string, dependencies> dependencies_;
+  std::map<std::string, std::map<node_name, instance>> instances_;
+  std::map<std::tuple<machine_index, std::string, std::string>, call> open_calls_; // by slice and scope
+  std::deque<call> ended_calls_;                                                   // the latest first
+  std::map<std::string, instant> failed_at_;
+  std::map<node_name, instant> attempt_failed_at_;
+  std::set<node_name> mass_loss_;
+};
+
+} // namespace troupe::sim

@@ -1,0 +1,180 @@
+#include "tools/sim/requests/catalog.hpp"
+
+#include <fmt/format.h>
+
+#include "messages/config/node_kinds.hpp"
+#include "tools/client/views/show.hpp"
+#include "tools/client/views/status/status_findings.hpp"
+#include "tools/sim/alternatives.hpp"
+#include "tools/sim/scenarios/cluster_layers.hpp"
+#include "tools/sim/scenarios/dice.hpp"
+#include "tools/sim/scenarios/drawn_cluster.hpp"
+#include "tools/sim/scenarios/drawn_keys.hpp"
+
+namespace troupe::sim {
+
+namespace request_draws {
+
+using command::directive_kind;
+
+class generator {
+public:
+  generator(const log_view& log, const node_name& here, random_source& random)
+    : log_(log), c_(log.config()), here_(here), random_(random) {}
+
+  template <any_type_of<console::ask_actors, console::ask_attributes, console::ask_versions, console::ask_evacuations,
+                        console::ask_tokens, console::ask_backup> WithoutArguments>
+  void operator()(WithoutArguments&) {}
+  void operator()(console::ask_status& r) { r = {one_in(random_, 4), coin()}; }
+  void operator()(console::ask_history& r) { r.last = 1 + static_cast<std::uint32_t>(random_.below(40)); }
+  void operator()(console::ask_why& r) { r.subject = coin() ? node().text : resource().text; }
+  void operator()(console::ask_plan& r) { (coin() ? r.failing : r.standby) = {node()}; }
+  void operator()(console::ask_attribute& r) { r = {node(), command::lifetime::forever, "colour"}; }
+  void operator()(console::ask_config& r) {
+    if (coin()) r.version = log_.config_version();
+  }
+  void operator()(console::ask_node& r) {
+    r.node = node();
+    r.what = static_cast<console::about>(random_.below(static_cast<std::uint64_t>(console::about::check) + 1));
+    if (r.what == console::about::outputs || r.what == console::about::check) r.subject = resource().text;
+    if (r.what == console::about::check) r.check.run = random_.next();
+  }
+  void operator()(console::watch& r) {
+    if (coin()) (*this)(r.node.emplace());
+  }
+  void operator()(console::init& r) { r.configuration = c_; }
+  void operator()(console::fence& r) { r = {node(), {}, "test"}; }
+  void operator()(console::leave& r) { r.unless_needed = !one_in(random_, 4); }
+  void operator()(console::note_attribute& r) { r.what = {here_, command::lifetime::forever, "colour", number()}; }
+  void operator()(console::reseal& r) { r = {"password", "not sealed", pick(random_, c_.nodes).key}; }
+  void operator()(console::debug_start& r) {
+    r = {resource(), node(), coin()};
+    for (const auto& [key, d] : log_.all<cluster::directive_key>())
+      if (key.kind == directive_kind::target_role && log_.resource(key.subject) != nullptr) r.resource.text = key.subject;
+  }
+  void operator()(console::order& r) { std::visit(*this, static_cast<command::any_body&>(r.what)); }
+
+  template <daemon_command T>
+  void operator()(T&) {}
+  void operator()(command::cleanup& r) { r = {resource(), coin() ? node() : node_name{}}; }
+  void operator()(command::level_set& r) { r.level = known_level; }
+  void operator()(command::fork_report& r) { r.node = node(); }
+  void operator()(command::node_removal& r) { r.node = node(); } // console_users adds the other steps
+  void operator()(command::ticket_set& r) {
+    r = {std::string(drawn_ticket), coin() ? command::ticket_state::granted : static_cast<command::ticket_state>(random_.below(2))};
+  }
+  void operator()(command::attributes& r) {
+    static constexpr std::array colours{"green", "yellow", "red"};
+    r.items = {{node(), command::lifetime::reboot, std::string(health_attribute), pick(random_, colours)}};
+  }
+  void operator()(command::token_created& r) {
+    for (auto& byte : r.key.bytes) byte = static_cast<std::byte>(random_.next());
+    r.lifetime = std::chrono::minutes{1};
+  }
+  void operator()(command::token_revoked& r) {
+    const auto& tokens = log_.all<cluster::token_key>();
+    r.id = tokens.empty() ? command::id_of_token({}) : pick(random_, tokens).first.id;
+  }
+  void operator()(command::evacuation& r) {
+    using enum command::evacuation_state;
+    const auto& open = log_.all<cluster::evacuation_key>();
+    r = open.empty() ? command::evacuation{node()} : pick(random_, open).second.value;
+    r.state = r.state == pending ? running : r.state != running ? cleared : coin() ? done : abandoned;
+  }
+  void operator()(command::config_set& r) {
+    r = {log_.config_version(), c_};
+    auto& changed = pick(random_, r.configuration.resources);
+    if (coin() || changed.numbered) return draw_one_key(r.configuration, random_);
+    changed.params["size"] = number();
+    r.reloadable = {changed.name};
+  }
+  void operator()(command::directive& d) {
+    switch (d.kind) {
+    case directive_kind::standby: d.subject = node().text; break;
+    case directive_kind::maintenance: d.subject = one_in(random_, 4) ? "" : coin() ? node().text : subject(); break;
+    case directive_kind::target_role: d.subject = subject(); d.role = one_in(random_, 4) ? config::role::started : config::role::stopped; break;
+    case directive_kind::move: d.subject = subject(); d.to = node(); break;
+    case directive_kind::fence: d.subject = node().text; d.lifted = true; break; // console::fence requests it
+    case directive_kind::shutdown: break;
+    case directive_kind::ban: ban(d); break;
+    case directive_kind::restart: d.subject = subject(); break;
+    case directive_kind::rolling: rolling(d); break;
+    }
+  }
+
+private:
+  bool coin() { return one_in(random_, 2); }
+  std::string number() { return std::to_string(random_.below(1000)); }
+  node_name node() { return pick(random_, c_.nodes).name; }
+  resource_name resource() { return pick(random_, c_.resources).name; }
+  std::string subject() { return !c_.groups.empty() && one_in(random_, 4) ? pick(random_, c_.groups).name.text : resource().text; }
+
+  // From a node on which the resource runs.
+  void ban(command::directive& d) {
+    const auto& holders = log_.all<cluster::holder_key>();
+    const auto at = holders.empty() ? cluster::holder_key{resource(), 0, node()} : pick(random_, holders).first;
+    d.subject = at.resource.text;
+    d.node = at.node;
+    if (const auto* r = log_.resource(d.subject); r != nullptr && r->promotable && coin()) d.role = config::role::promoted;
+  }
+
+  void rolling(command::directive& d) {
+    const auto* stored = log_.directive(d.kind, "");
+    d.rolling = {.sequence = stored != nullptr ? stored->rolling.value().sequence + 1 : 1, .remaining = {node()}, .runner = here_};
+  }
+
+  const log_view& log_;
+  const config::cluster& c_;
+  const node_name& here_;
+  random_source& random_;
+};
+
+void add_orders(std::vector<console::request>& kinds) {
+  auto add = [&]<class T>(const T& blank) {
+    if constexpr (std::is_same_v<T, command::directive>)
+      for (int kind = 0; kind <= static_cast<int>(command::last_directive); ++kind)
+        kinds.emplace_back(console::order{command::directive{static_cast<directive_kind>(kind)}});
+    else if constexpr (!daemon_command<T>)
+      kinds.emplace_back(console::order{blank});
+  };
+  for (const auto& blank : alternatives_of<command::any_body>()) std::visit(add, blank);
+}
+
+} // namespace request_draws
+
+const std::vector<console::request>& request_kinds() {
+  static const auto all = [] {
+    auto kinds = alternatives_of<console::request>();
+    std::erase_if(kinds, [](const auto& r) { return std::holds_alternative<console::order>(r); });
+    request_draws::add_orders(kinds);
+    return kinds;
+  }();
+  return all;
+}
+
+console::request draw_request(console::request kind, const log_view& log, const node_name& node, random_source& random) {
+  std::visit(request_draws::generator(log, node, random), kind);
+  return kind;
+}
+
+std::string kind_name(const console::request& r) {
+  const auto* order = std::get_if<console::order>(&r);
+  if (order == nullptr) return alternative_name(r);
+  const auto* directive = std::get_if<command::directive>(&order->what);
+  return directive == nullptr ? alternative_name(order->what) : fmt::format("directive {}", cli::name_of(directive->kind));
+}
+
+std::string describe(const exchange& done) {
+  auto text = fmt::format("console {}: {}", kind_name(done.call.what), alternative_name(done.answer));
+  if (const auto* failed = std::get_if<console::failed>(&done.answer)) text += ", " + failed->why;
+  if (const auto* ordered = std::get_if<console::ordered>(&done.answer); ordered != nullptr && !done.was_applied())
+    text += fmt::format(", {}", name_of(ordered->what.refused));
+  if (const auto* status = std::get_if<console::node_status>(&done.answer)) {
+    text += cli::is_healthy(*status) ? ", ok" : ", not ok";
+    if (status->cluster && status->cluster->survives) text += fmt::format(", survives {}", status->cluster->survives->tolerated_losses);
+    for (const auto& problem : cli::problems(*status)) text += fmt::format("; {} {}{}", name_of(problem.cause.kind), problem.cause.node.text, problem.cause.resource.text);
+  }
+  return text;
+}
+
+} // namespace troupe::sim

@@ -1,0 +1,122 @@
+#include "tools/sim/requests/console_users.hpp"
+
+#include <algorithm>
+
+#include "tools/sim/requests/catalog.hpp"
+#include "tools/sim/scenarios/dice.hpp"
+#include "tools/sim/scenarios/drawn_keys.hpp"
+
+namespace troupe::sim {
+
+namespace user_detail {
+
+using namespace std::chrono_literals;
+
+constexpr duration settles_within = 60s; // of the unattended phase
+
+template <class Command>
+const Command* ordered_in(const console::request& r) {
+  const auto* order = std::get_if<console::order>(&r);
+  return order == nullptr ? nullptr : std::get_if<Command>(&order->what);
+}
+
+std::uint64_t draw_weight(const console::request& kind, random_source& random) {
+  if (ordered_in<command::node_removal>(kind) != nullptr) return 0; // only as an assurance
+  const auto* directive = ordered_in<command::directive>(kind);
+  const bool stops_nodes = std::holds_alternative<console::leave>(kind) || std::holds_alternative<console::fence>(kind) ||
+                           (directive != nullptr && directive->kind == command::directive_kind::shutdown);
+  if (stops_nodes) return one_in(random, 4) ? 1 : 0;
+  return random.below(2) * (1 + random.below(directive != nullptr || ordered_in<command::config_set>(kind) != nullptr ? 4 : 1));
+}
+
+} // namespace user_detail
+
+using namespace std::chrono_literals;
+
+console_users::console_users(workplace at)
+  : at_(std::move(at))
+  , random_(at_.k.random_for("console users"))
+  , longest_pause_(time_between(random_, 4s, 30s)) {
+  for (const auto& kind : request_kinds()) kinds_.insert(kinds_.end(), user_detail::draw_weight(kind, random_), &kind);
+  auto& k = at_.k;
+  k.after(5s, k.world(), [this] { monitor(); });
+  k.after(10s, k.world(), [this] { work(); });
+  if (at_.plan.unattended_for > user_detail::settles_within)
+    k.at(at_.plan.unattended_from() + user_detail::settles_within, k.world(), [this] { test_an_assurance(); });
+  k.at(instant{at_.plan.faults_for}, k.world(), [this] { undo_changes(); });
+}
+
+void console_users::applied(const node::applied_command& what) {
+  if (what.after == nullptr || what.index <= log_.index()) return;
+  log_.follow(at_.k.now(), *what.after);
+  nodes_.applied(what);
+}
+
+machine_index console_users::any_member() {
+  auto online = at_.plan.machines;
+  std::erase_if(online, [&](const node_name& n) { return !log_.is<cluster::joined>(n); });
+  return at_.k.find(online.empty() ? pick(random_, at_.plan.machines) : pick(random_, online));
+}
+
+void console_users::monitor() {
+  at_.ask({at_.k.find(pick(random_, at_.plan.machines)), console::ask_status{}}, {});
+  at_.k.after(time_between(random_, 1s, 5s), at_.k.world(), [this] { monitor(); });
+}
+
+void console_users::work() {
+  if (at_.k.now() >= at_.plan.unattended_from() || kinds_.empty()) return;
+  if (!log_.empty() && !log_.config().resources.empty()) {
+    const auto& kind = *pick(random_, kinds_);
+    send(kind);
+    if (one_in(random_, 3)) send(one_in(random_, 2) ? kind : *pick(random_, kinds_)); // the second operator
+  }
+  at_.k.after(time_between(random_, 100ms, longest_pause_), at_.k.world(), [this] { work(); });
+}
+
+void console_users::send(const console::request& kind) {
+  const auto where = any_member();
+  auto request = draw_request(kind, log_, at_.k.hardware(where).name, random_);
+  if (const auto* removal = user_detail::ordered_in<command::node_removal>(request)) return nodes_.remove(where, removal->node);
+  if (request == console::request{console::leave{true}}) return nodes_.leave(where);
+  at_.ask({where, std::move(request), one_in(random_, 8) ? ordinary_user : root_user}, {});
+}
+
+void console_users::test_an_assurance() {
+  if (log_.empty() || log_.config().resources.empty()) return;
+  at_.ask({any_member(), console::ask_status{.with_survival = true}}, [this](const exchange& done) {
+    const auto* status = std::get_if<console::node_status>(&done.answer);
+    const bool promises = status != nullptr && status->cluster && status->cluster->survives && status->cluster->survives->tolerated_losses > 0;
+    if (promises && !one_in(random_, 4)) return cause_promised_loss(*status);
+    const auto choice = random_.below(5);
+    for (auto left = 1 + random_.below(2); left > 0; --left) {
+      if (choice == 0) nodes_.leave(any_member());
+      if (choice == 1) send(console::order{command::node_removal{}});
+      if (choice == 2) send(console::order{command::directive{command::directive_kind::restart}});
+    }
+  });
+}
+
+void console_users::cause_promised_loss(const console::node_status& status) {
+  std::set<node_name> lost;
+  for (auto left = status.cluster->survives->tolerated_losses; left > 0; --left)
+    lost.insert(one_in(random_, 2) && !status.replica.leader.empty() ? status.replica.leader : at_.k.hardware(any_member()).name);
+  const auto now = at_.k.now().time_since_epoch();
+  if (now >= at_.plan.faults_for) return;
+  for (const auto& node : lost) at_.inject({now, at_.plan.faults_for - now, faults::power_loss{node, true}});
+}
+
+// The class `operators` lifts the directives.
+void console_users::undo_changes() {
+  at_.k.after(2s, at_.k.world(), [this] { undo_changes(); });
+  if (log_.empty() || nodes_.restore(any_member(), random_)) return;
+  auto order = [&](command::body what) { at_.ask({any_member(), console::order{std::move(what)}}, {}); };
+  if (auto next = without_obstacles(log_.config()); next != log_.config()) order(command::config_set{log_.config_version(), std::move(next)});
+  for (const auto& t : log_.config().tickets)
+    if (const auto* held = log_.find(cluster::ticket_key{t.name}); held == nullptr || held->state != command::ticket_state::granted)
+      order(command::ticket_set{t.name, command::ticket_state::granted});
+  for (const auto& [key, value] : log_.all<cluster::attribute_key>())
+    if (key.name == health_attribute) order(command::attributes{{{key.node, key.lasts, key.name}}});
+  for (auto left = log_.all<cluster::evacuation_key>().size(); left > 0; --left) send(console::order{command::evacuation{}});
+}
+
+} // namespace troupe::sim

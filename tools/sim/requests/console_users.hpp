@@ -1,0 +1,34 @@
+// Two operators and a monitoring system at the consoles of the nodes.
+//
+// During the faults the operators send every kind of request, with weights that the seed draws. In the unattended phase
+// they test one assurance of the cluster: they cause the loss that `status` promises to survive, or send a request that
+// must cost neither quorum nor a service. After the faults they undo their changes.
+#pragma once
+
+#include "tools/sim/requests/node_changes.hpp"
+
+namespace troupe::sim {
+
+class console_users {
+public:
+  explicit console_users(workplace at);
+  void applied(const node::applied_command& what);
+
+private:
+  void monitor();
+  void work();
+  void send(const console::request& kind);
+  void test_an_assurance();
+  void cause_promised_loss(const console::node_status& status);
+  void undo_changes();
+  [[nodiscard]] machine_index any_member();
+
+  workplace at_;
+  random_source random_;
+  log_view log_;
+  node_changes nodes_{at_, log_};
+  std::vector<const console::request*> kinds_; // each as often as its weight says
+  duration longest_pause_;
+};
+
+} // namespace troupe::sim

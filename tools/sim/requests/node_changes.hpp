@@ -1,0 +1,42 @@
+// The commands that take several requests: `troupe leave`, `node remove` and `join`. Their decisions are the product's
+// own. Only the loops around them are written here.
+#pragma once
+
+#include "actors/node/node_main.hpp"
+#include "tools/sim/kernel.hpp"
+#include "tools/sim/log_view.hpp"
+#include "tools/sim/requests/exchange.hpp"
+#include "tools/sim/scenarios/scenario.hpp"
+
+namespace troupe::sim {
+
+struct workplace {
+  kernel& k;
+  const scenario& plan;
+  console_access ask;
+  std::function<void(const fault&)> inject;
+};
+
+class node_changes {
+public:
+  node_changes(const workplace& at, const log_view& log)
+    : at_(at), log_(log) {}
+
+  void leave(machine_index where);
+  void remove(machine_index where, const node_name& node); // gives up when the faults end
+
+  // Takes one step to undo the removals. False: none is left.
+  bool restore(machine_index where, random_source& random);
+  void applied(const node::applied_command& what);
+
+private:
+  void continue_removal(machine_index where, const node_name& node);
+  void take_removal_step(const exchange& status, const node_name& node);
+
+  const workplace& at_;
+  const log_view& log_;
+  std::optional<config::cluster> complete_; // from before the first removal
+  std::set<node_name> wiped_;
+};
+
+} // namespace troupe::sim

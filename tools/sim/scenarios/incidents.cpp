@@ -1,0 +1,100 @@
+#include "tools/sim/scenarios/incidents.hpp"
+
+#include "tools/sim/scenarios/dice.hpp"
+
+namespace troupe::sim {
+
+using namespace std::chrono_literals;
+
+static duration incident_start(random_source& random) {
+  return time_between(random, 30s, 85s);
+}
+
+nodes all_except(const scenario& s, const node_name& node) {
+  auto others = s.machines;
+  std::erase(others, node);
+  return others;
+}
+
+void draw_storage_outage(scenario& s, random_source& random) {
+  const auto at = time_between(random, 25s, 60s), lasts = time_between(random, 30s, 60s);
+  const bool unkillable = one_in(random, 2);
+  for (auto left = unkillable ? 1 + random.below(2) : mount_count; left > 0; --left) {
+    const auto mount = "mount" + std::to_string(left);
+    if (unkillable)
+      s.plan.push_back({at, lasts, faults::agent_stuck{{}, mount, "", true}});
+    else
+      s.plan.push_back({at, lasts, faults::agent_hangs{{}, mount, "monitor"}});
+  }
+  for (int i = 0; i < 3; ++i)
+    s.plan.push_back({at + time_between(random, 8s, 20s), {}, faults::service_dies{s.machines.front(), {}}});
+}
+
+void draw_check_failures(scenario& s, random_source& random) {
+  auto everywhere = [&](duration at, const char* resource, bool check_only) {
+    for (const auto& node : s.machines) s.plan.push_back({at, {}, faults::service_dies{node, resource, false, check_only}});
+  };
+  for (auto at = time_between(random, 30s, 50s); at < s.faults_for; at += time_between(random, 25s, 60s)) {
+    everywhere(at, one_in(random, 2) ? "database" : "api1", one_in(random, 3));
+    const auto then = at + time_between(random, 500ms, 5s);
+    if (one_in(random, 3)) everywhere(then, "database", false);
+    if (one_in(random, 2)) s.plan.push_back({then, 300ms, faults::daemon_restart{pick(random, s.machines)}});
+  }
+}
+
+void draw_host_fault(scenario& s, random_source& random) {
+  s.plan.push_back({incident_start(random), time_between(random, 3s, 12s), faults::launch_fails{{pick(random, s.machines)}}});
+}
+
+void draw_wrong_plug(scenario& s, random_source& random) {
+  s.plan.push_back({0s, {}, faults::wrong_plug{{pick(random, s.machines)}}});
+}
+
+void draw_failing_on(scenario& s, random_source& random) {
+  const auto at = incident_start(random);
+  s.plan.push_back({at, time_between(random, 10s, 25s), faults::fence_on_fails{}});
+  s.plan.push_back({at, 10s, faults::pause{pick(random, s.machines)}});
+}
+
+void draw_dead_devices(scenario& s, random_source&) {
+  s.plan.push_back({0s, {}, faults::fence_fails{}});
+}
+
+void draw_firewall(scenario& s, random_source& random) {
+  const auto& node = pick(random, s.machines);
+  fault f{incident_start(random), time_between(random, 10s, 60s), faults::port_closed{all_except(s, node), {node}}};
+  if (one_in(random, 2)) f.what = faults::partition{all_except(s, node), {node}, true};
+  s.plan.push_back(std::move(f));
+}
+
+void draw_ups_shutdown(scenario& s, random_source& random) {
+  const auto at = incident_start(random);
+  for (const auto& node : s.machines)
+    s.plan.push_back({at + time_between(random, 0s, 1s), time_between(random, 15s, 25s), faults::machine_shutdown{node}});
+}
+
+void draw_reboot(scenario& s, random_source& random) {
+  s.plan.push_back({incident_start(random), time_between(random, 1s, 15s), faults::machine_shutdown{pick(random, s.machines)}});
+}
+
+void draw_switch_outage(scenario& s, random_source& random) {
+  s.plan.push_back({incident_start(random), time_between(random, 4s, 25s), faults::partition{}});
+}
+
+void draw_power_cut(scenario& s, random_source& random) {
+  const auto at = incident_start(random);
+  const auto& late = pick(random, s.machines);
+  for (const auto& node : s.machines)
+    s.plan.push_back({at, node == late ? time_between(random, 10s, 40s) : 1s, faults::power_loss{node, true}});
+}
+
+void draw_isolation(scenario& s, random_source& random) {
+  const auto at = incident_start(random), lasts = time_between(random, 30s, 50s);
+  const auto& node = pick(random, s.machines);
+  s.plan.push_back({at, lasts, faults::partition{{node}, all_except(s, node)}});
+  s.plan.push_back({at, lasts, faults::fence_fails{{node}}});
+  s.plan.push_back({at, lasts, faults::agent_slow{{node}, "", "stop", 30s}});
+  if (one_in(random, 2)) s.plan.push_back({at + time_between(random, 1s, 8s), lasts, faults::daemon_restart{node}});
+}
+
+} // namespace troupe::sim
