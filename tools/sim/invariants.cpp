@@ -18,6 +18,7 @@ public:
   void applied(instant at, machine_index who, const node::applied_command& what) override {
     auto [first, fresh] = seen_.try_emplace({what.lineage, what.index}, record{who, what});
     if (fresh) return;
+    if (first->second.who != who) count_case();
     const auto& earlier = first->second;
     if (earlier.what.command != what.command)
       report(at, "I1",
@@ -93,7 +94,7 @@ invariant_registry standard_invariants() {
   all.add("I7", "who has lost his journal votes with the new one", new_votes);
   all.add("I7", "who was switched off to prove him dead is switched on again", switched_on_again);
   all.add("I8", "a service that died is seen to, whatever else is slow", independence);
-  all.add("I8", "who falls silent is given up in time, and what ran there starts elsewhere", failover);
+  all.add("I8", "who falls silent is given up in time", failover);
   all.add("I8", "who is to be proved dead is tried in all ways that there are", other_ways);
   all.add("I8", "a stop for a dead node keeps its watchdog proof valid", stop_keeps_watchdog_proof);
   all.add("I8", "in a calm world nothing goes away", calm_stays_calm);
@@ -123,6 +124,7 @@ invariant_registry standard_invariants() {
   all.add("I14", "the plan heeds what is said of places", wishes_heeded);
   all.add("I14", "what is well is not moved for nothing, nor given to who may not act yet", sound_moves);
   all.add("I14", "nobody touches what is in maintenance, and its end is noticed", maintenance_kept);
+  all.add("I14", "on-fail and on-twice have their documented consequences", failure_policies);
   all.add("I15", "without a quorum a node stops what it runs, or goes on, as configured", lone_nodes);
   all.add("I6", "dependents wait for health checks", dependents_wait_for_checks);
   all.add("I9", "fencing has a cause on the machines", fencing_has_a_cause);

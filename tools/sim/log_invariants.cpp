@@ -27,6 +27,7 @@ public:
     // What was told in the last moments may still be on its way.
     while (!told_.empty() && told_.back().at + on_the_way > end) told_.pop_back();
     if (told_.empty()) return;
+    if (!reached_.empty()) count_case();
     auto [told_at, highest] = told_.back();
     for (auto& [who, index] : reached_)
       if (index < highest)
@@ -50,6 +51,7 @@ class progress_observer final : public observer {
 public:
   void told(instant, const told_outcome& t) override { last_asked_ = std::max(last_asked_, t.asked_at); }
   void at_end(instant end) override {
+    count_case();
     if (last_asked_ + patience >= end) return;
     report(end, "I7", fmt::format("nothing that was asked after {} has been answered",
                                   show(last_asked_.time_since_epoch())));

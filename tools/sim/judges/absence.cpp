@@ -85,6 +85,10 @@ public:
     calm_ = std::ranges::all_of(s.plan, [](auto& f) { return std::holds_alternative<faults::heal>(f.what); });
   }
 
+  void each_second(instant at) override {
+    if (calm_ && at > instant{finding_places} && until(at).wanted > duration{}) count_case();
+  }
+
 private:
   static constexpr duration finding_places = std::chrono::seconds{60};
   void goes_away(instant at, const std::string& slice) override {

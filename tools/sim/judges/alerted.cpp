@@ -28,7 +28,7 @@ public:
     if (op.status != 0) return;
     auto index = leading_number(op.notice);
     if (!index) return;
-    owed_[op.target].erase(*index);
+    if (owed_[op.target].erase(*index) != 0) count_case();
     if (known_ && *index <= alerts::position_of(*known_, op.target))
       report(
           op.at, "I14",
@@ -55,6 +55,7 @@ private:
   struct news {
     std::string what;
     instant at;
+    bool critical = false;
   };
 
   void fact(instant at, const command::command& what, const cluster::state&) override {
@@ -63,13 +64,26 @@ private:
       known_ = std::exchange(noted_, progress->position);
       noted_at_ = at;
     }
+    if (configured_since() == at) forget_filtered();
     std::string text;
     if (auto* l = std::get_if<command::node_lost>(&what.what)) text = l->node.text + " is lost";
     if (auto* j = std::get_if<command::node_joined>(&what.what)) text = j->node.text + " has joined";
     if (text.empty()) return;
+    const bool critical = std::holds_alternative<command::node_lost>(what.what);
     for (auto& a : configuration()->alerts)
       for (auto& recipient : a.recipients)
-        if (a.events.contains(config::alert_event::node)) owed_[recipient].insert_or_assign(newest(), news{text, at});
+        if (sends(a, critical)) owed_[recipient].insert_or_assign(newest(), news{text, at, critical});
+  }
+  static bool sends(const config::alert& a, bool critical) {
+    return a.events.contains(config::alert_event::node) && (critical || a.min_severity == config::alert_severity::info);
+  }
+  void forget_filtered() {
+    for (auto& owed : owed_)
+      std::erase_if(owed.second, [&](auto& e) {
+        return std::ranges::none_of(configuration()->alerts, [&](auto& a) {
+          return sends(a, e.second.critical) && std::ranges::count(a.recipients, owed.first) != 0;
+        });
+      });
   }
   void forget_before(instant then) {
     for (auto& [recipient, events] : owed_) std::erase_if(events, [&](auto& e) { return e.second.at <= then; });

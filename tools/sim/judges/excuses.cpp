@@ -47,7 +47,10 @@ resource_names tied_to(const config::cluster& c, resource_names resources) {
   for (std::size_t known = 0; known != resources.size();) {
     known = resources.size();
     for (const auto& g : c.groups) tie(g.name.text, g.name.text);
-    for (const auto& o : c.orders) tie(o.first, o.then);
+    for (const auto& o : c.orders) {
+      tie(o.first, o.then);
+      for (const auto& other : o.or_first) tie(other, o.then);
+    }
     for (const auto& k : c.colocations)
       if (k.weight.must() || k.weight.must_not()) tie(k.what, k.with);
   }
@@ -58,9 +61,12 @@ resource_names affected_by_requests(const cluster::state& s) {
   resource_names affected;
   bool fewer_nodes = false;
   for (const auto& [key, request] : s.all<cluster::directive_key>()) {
+    if (key.kind == command::directive_kind::rolling) continue; // only a record of progress
     affected.merge(excuses_detail::subjects_of(s, key));
     fewer_nodes |= excuses_detail::names_a_node(s, key);
   }
+  for (const auto& r : s.config().value.resources)
+    if (!r.managed || r.target == config::role::stopped) affected.insert(r.name.text);
   if (fewer_nodes)
     for (const auto& r : s.config().value.resources)
       if (places(s, r.name.text).empty()) affected.insert(r.name.text);

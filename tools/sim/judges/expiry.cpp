@@ -1,4 +1,5 @@
 // I14 as well: what an operator has said until a date ends then, by cluster time, and not before.
+#include "messages/command/directive_owners.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 
@@ -20,14 +21,17 @@ class expiry_observer final : public log_observer {
     bool time_passed = std::holds_alternative<command::tick>(what.what);
     std::erase_if(until_, [&](auto& u) {
       auto& [key, end] = u;
-      if (now.contains(key)) return false;
+      if (auto found = now.find(key); found != now.end()) // a failure policy replaces it with one that does not expire
+        return found->second.value.owner == command::on_fail_owner ||
+               found->second.value.owner == command::on_twice_owner;
       late_.erase(key);
+      if (time_passed) count_case();
       if (time_passed && after.now() < end)
         report(at, "I14", fmt::format("{} ends {} too early", named(key), show(end - after.now())));
       return true;
     });
     if (auto* d = std::get_if<command::directive>(&what.what)) {
-      cluster::directive_key key{d->kind, d->subject};
+      cluster::directive_key key{d->kind, d->subject, d->kind == command::directive_kind::ban ? d->node : node_name{}};
       until_.erase(key);
       late_.erase(key);
       if (!d->lifted && d->expires) until_[key] = *d->expires;

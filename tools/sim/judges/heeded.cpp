@@ -6,6 +6,7 @@
 // Wishes that others could outweigh are judged by services that nothing ties to others.
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/plans.hpp"
+#include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather.hpp"
 #include "tools/sim/trace.hpp"
 
@@ -52,36 +53,54 @@ private:
     }
   }
 
-  static bool in_maintenance(const cluster::state& s) {
-    return std::ranges::any_of(s.all<cluster::directive_key>(),
-                               [](auto& d) { return d.first.kind == directive_kind::maintenance; });
+  // What is left alone stays where it is.
+  void expect(bool heeded, const cluster::state& s, const std::string& resource, auto text) {
+    if (is_pinned(s, resource)) return;
+    count_case();
+    if (!heeded) wrong_.insert(resource + " " + text());
   }
   void look(const cluster::state& s) {
-    if (in_maintenance(s)) return; // what is left alone stays where it is
     auto& c = *configuration();
-    for (auto& [key, a] : s.all<cluster::assignment_key>())
-      for (auto& p : a.value.places)
-        if (in_standby(s, p.node))
-          wrong_.insert(fmt::format("{} belongs on {}, which is in standby", key.resource.text, p.node.text));
-    for (auto& [key, d] : s.all<cluster::directive_key>()) {
-      if (key.kind == directive_kind::target_role && d.value.role == config::role::stopped)
-        for (auto& r : members_of(c, key.subject))
-          if (!places(s, r).empty())
-            wrong_.insert(fmt::format("{} belongs on {}, and is to be stopped", r, places(s, r).front().node.text));
-      bool can_go = key.kind == directive_kind::move && stands_alone(c, key.subject) && may_act(s, d.value.to) &&
-                    !s.find(cluster::directive_key{directive_kind::target_role, key.subject}) &&
-                    !s.find(cluster::failure_key{resource_name{key.subject}, d.value.to});
-      if (can_go && !belongs_on(s, key.subject, d.value.to))
-        wrong_.insert(fmt::format("{} does not belong on {}, where it was moved to", key.subject, d.value.to.text));
-    }
+    for (auto& [key, d] : s.all<cluster::directive_key>()) judge_directive(s, key, d.value);
     for (auto& [key, f] : s.all<cluster::failure_key>()) judge_failures(s, key, f.value);
+    for (auto& r : c.resources)
+      if (r.target == config::role::stopped && !is_steered(s, r.name.text)) expect_nowhere(s, r.name.text);
+    for (auto& t : c.tickets) {
+      auto* held = s.find(cluster::ticket_key{t.name});
+      if (t.promoted || (held && held->value.state == command::ticket_state::granted)) continue;
+      for (auto& r : members_of(c, t.what)) expect_nowhere(s, r);
+    }
     for (auto& k : c.colocations)
       if (k.weight.must() && !k.what_role && !k.with_role && is_clone(c, k.with) && !is_clone(c, k.what))
         for (auto& what : members_of(c, k.what))
           for (auto& with : members_of(c, k.with))
             for (auto& p : places(s, what))
-              if (!belongs_on(s, with, p.node))
-                wrong_.insert(fmt::format("{} belongs on {}, and {} does not", what, p.node.text, with));
+              expect(belongs_on(s, with, p.node), s, what,
+                     [&] { return fmt::format("belongs on {}, and {} does not", p.node.text, with); });
+  }
+  void expect_nowhere(const cluster::state& s, const std::string& r) {
+    expect(places(s, r).empty(), s, r,
+           [&] { return fmt::format("belongs on {}, and is to be stopped", places(s, r).front().node.text); });
+  }
+  void judge_directive(const cluster::state& s, const cluster::directive_key& key, const cluster::directive& d) {
+    auto& c = *configuration();
+    if (key.kind == directive_kind::standby)
+      for (auto& r : c.resources)
+        expect(!belongs_on(s, r.name.text, node_name{key.subject}), s, r.name.text,
+               [&] { return fmt::format("belongs on {}, which is in standby", key.subject); });
+    for (auto& r : members_of(c, key.subject)) {
+      if (key.kind == directive_kind::target_role && d.role == config::role::stopped) expect_nowhere(s, r);
+      if (key.kind == directive_kind::ban && d.role != config::role::promoted)
+        expect(!belongs_on(s, r, key.node), s, r,
+               [&] { return fmt::format("belongs on {}, where it is banned", key.node.text); });
+    }
+    bool can_go = key.kind == directive_kind::move && stands_alone(c, key.subject) && may_host(s, key.subject, d.to) &&
+                  configured_resource(c, key.subject)->target != config::role::stopped &&
+                  !s.find(cluster::directive_key{directive_kind::target_role, key.subject}) &&
+                  !s.find(cluster::failure_key{resource_name{key.subject}, d.to});
+    if (can_go)
+      expect(belongs_on(s, key.subject, d.to), s, key.subject,
+             [&] { return fmt::format("does not belong on {}, where it was moved to", d.to.text); });
   }
 
   void judge_failures(const cluster::state& s, const cluster::failure_key& key, const cluster::failures& f) {
@@ -91,11 +110,13 @@ private:
     if (!stands_alone(c, key.resource.text) || s.find(cluster::directive_key{directive_kind::move, key.resource.text}))
       return;
     bool another = std::ranges::any_of(c.nodes, [&](auto& n) {
-      return may_act(s, n.name) && !s.find(cluster::failure_key{key.resource, n.name});
+      return may_host(s, key.resource.text, n.name) && !s.find(cluster::failure_key{key.resource, n.name});
     });
-    if (another && belongs_on(s, key.resource.text, key.node))
-      wrong_.insert(fmt::format("{} belongs on {}, where it has failed {} times and may {}", key.resource.text,
-                                key.node.text, f.count, r->failure_threshold));
+    if (another)
+      expect(!belongs_on(s, key.resource.text, key.node), s, key.resource.text, [&] {
+        return fmt::format("belongs on {}, where it has failed {} times and may {}", key.node.text, f.count,
+                           r->failure_threshold);
+      });
   }
 
   weather weather_;

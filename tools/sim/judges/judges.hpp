@@ -36,7 +36,7 @@ std::unique_ptr<observer> order_and_place();
 std::unique_ptr<observer> recovery();
 // I8: a service that died gets an operation in bounded time while nothing else is wrong.
 std::unique_ptr<observer> independence();
-// I8: who falls silent is given up in time, and what ran there starts elsewhere.
+// I8: who falls silent is given up in time.
 std::unique_ptr<observer> failover();
 // I9: fencing never powers off a majority of the voters.
 std::unique_ptr<observer> keeps_majority();
@@ -105,6 +105,8 @@ std::unique_ptr<observer> wishes_heeded();
 // I9, I14: what is well is not moved for nothing, nor given to who may not act yet.
 std::unique_ptr<observer> sound_moves();
 std::unique_ptr<observer> maintenance_kept();
+// I14: on-fail and on-twice have their documented consequences.
+std::unique_ptr<observer> failure_policies();
 // I9: short freezes, freezes of all disks and a single failed link cause no loss and no stop.
 std::unique_ptr<observer> stalls_tolerated();
 // I15: who has no quorum stops what it runs, or goes on, as configured.

@@ -79,7 +79,8 @@ bool stands_alone(const config::cluster& c, const std::string& slice) {
   const auto* r = resource_of(c, slice);
   return r != nullptr && !is_clone(c, slice) && group_of(c, slice) == nullptr && r->uses.empty() &&
          config::guest_in(c, r->name) == nullptr &&
-         std::ranges::none_of(c.orders, [&](auto& o) { return names(o.first, o.then); }) &&
+         std::ranges::none_of(
+             c.orders, [&](auto& o) { return names(o.first, o.then) || std::ranges::count(o.or_first, slice) != 0; }) &&
          std::ranges::none_of(c.colocations, [&](auto& k) { return names(k.what, k.with); }) &&
          std::ranges::none_of(c.tickets, [&](auto& t) { return names(t.what); }) &&
          std::ranges::none_of(c.locations, [&](auto& l) { return names(l.what); });

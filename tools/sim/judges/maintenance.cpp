@@ -1,6 +1,8 @@
 // I14 as well: nobody touches what is in maintenance, and what ends there is noticed all the same: its monitors go on.
+#include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/last_read.hpp"
+#include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather.hpp"
 #include "tools/sim/machines/process_table.hpp"
 
@@ -31,7 +33,7 @@ public:
     if (event.kind != truth_kind::service_stopped || event.detail != by_hand || !configuration()) return;
     auto& c = *configuration();
     auto r = std::ranges::find(c.resources, resource_name{event.slice}, &config::resource::name);
-    if (r == c.resources.end() || r->monitors.empty() || is_clone(c, event.slice)) return;
+    if (r == c.resources.end() || r->monitors.empty() || ignores_failures(*r) || is_clone(c, event.slice)) return;
     duration bound{};
     for (auto& m : r->monitors) bound = std::max(bound, (m.tolerate_failures + 1) * (m.interval + m.timeout));
     ended_[event.slice] = {event.at, event.at, bound + time_to_tell, event.machine};
@@ -90,14 +92,14 @@ private:
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     read_.fact(newest(), what);
-    std::set<std::string> now;
-    for (auto& [key, d] : after.all<cluster::directive_key>())
-      if (key.kind == command::directive_kind::maintenance) now.insert(key.subject);
+    auto now = hands_off_subjects(after);
     std::erase_if(since_, [&](auto& s) { return !now.contains(s.first); });
     for (auto& subject : now) since_.try_emplace(subject, beginning{at, newest()});
-    if (auto* a = std::get_if<command::act>(&what.what)) {
+    if (auto* a = std::get_if<command::act>(&what.what); a && a->debug == command::debug_mode{}) {
       auto since = maintained(a->at.resource.text, a->at.node);
-      bool refuses = after.has(feature::maintenance_blocks_actions);
+      bool refuses =
+          after.has(feature::maintenance_blocks_actions) &&
+          cluster::in_maintenance(after, a->at.resource, a->at.node, cluster::group_of(after, a->at.resource));
       if (since && (refuses || since->at + decided_before < at))
         report(at, "I14",
                fmt::format("{} on {} is told to {}, and has been in maintenance since {}", a->at.resource.text,
@@ -114,6 +116,7 @@ private:
                   weather_.others_well(std::nullopt, at, calm_for_maintenance) &&
                   weather_.agents_calm(slice, at, calm_for_maintenance);
     if (!judged) return true;
+    count_case();
     for (auto& [key, h] : after.all<cluster::holder_key>()) {
       if (key.resource.text != slice || key.node != name_of(e.on)) continue;
       auto* up = std::get_if<cluster::running>(&h.value.now);

@@ -35,6 +35,7 @@ public:
     auto& known = known_[who];
     known.read = read(disk);
     if (!known.read || !known.sure || known.read->journal != known.sure->journal || lies_.contains(who)) return;
+    count_case();
     auto forgotten = [&](const char* what) {
       report(at, "I2", fmt::format("n{} starts again, and its journal has forgotten {}", who.value + 1, what));
     };

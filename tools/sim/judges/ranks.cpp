@@ -2,6 +2,8 @@
 // clones that are tied to no place, of which one instance may be promoted, while all of them run and are well.
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "tools/sim/judges/excuses.hpp"
+#include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
 
 #include <fmt/format.h>
@@ -23,7 +25,8 @@ class rank_observer final : public weather_observer {
     next_look_ = at + ranked_every;
     bool calm = configured_since() + well_and_ranked <= at && all_well(at, well_and_ranked);
     for (auto& r : configuration()->resources) {
-      auto wrong = calm && !is_directed(r.name.text, after) ? better_than_promoted(r, after) : std::string{};
+      auto wrong =
+          calm && r.promotable && !is_directed(r.name.text, after) ? better_than_promoted(r, after) : std::string{};
       auto& known = wrong_[r.name.text];
       if (known.second != wrong) known = {at, wrong};
       if (!wrong.empty() && known.first + followed_within <= at)
@@ -38,13 +41,10 @@ class rank_observer final : public weather_observer {
            std::ranges::any_of(c.locations, [&](auto& l) { return l.what == r; });
   }
 
-  // Somebody wants something of it, or of more than one service.
+  // A directive names it, or a resource that would have to stop for the change must not be touched.
   [[nodiscard]] bool is_directed(const std::string& r, const cluster::state& s) const {
-    auto is_another = [&](const std::string& subject) {
-      return subject != r &&
-             std::ranges::any_of(configuration()->resources, [&](auto& x) { return x.name.text == subject; });
-    };
-    return !std::ranges::all_of(s.all<cluster::directive_key>(), [&](auto& d) { return is_another(d.first.subject); });
+    return is_steered(s, r) ||
+           std::ranges::any_of(tied_to(*configuration(), {r}), [&](auto& x) { return is_pinned(s, x); });
   }
 
   // It may be on its way down, behind a stop that takes long of what comes after it.
@@ -72,6 +72,7 @@ class rank_observer final : public weather_observer {
       if (auto* shot = s.find(cluster::attempt_key{key.node}); shot && shot->value.ended == cluster::attempt::end::open)
         return {};                                                  // nor while it is fenced
       if (cluster::not_inventoried(s, r.name, key.node)) return {}; // its node has joined, and has not looked yet
+      if (!may_host(s, r.name.text, key.node)) return {};
       auto own = cluster::promotion_score(s, r.name, key.node);
       if (!own && r.promotable->score) own = score{*r.promotable->score};
       if (!own) return {};
@@ -79,6 +80,7 @@ class rank_observer final : public weather_observer {
       if (h.value.role == config::role::promoted) promoted = key.node;
     }
     if (!promoted) return {};
+    if (said.size() > 1) count_case();
     for (auto& [node, how] : said)
       if (how > said.at(*promoted))
         return fmt::format("{} is promoted on {}, of which is said {}, and on {} it would do {}", r.name.text,

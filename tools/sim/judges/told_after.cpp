@@ -1,7 +1,9 @@
 // I14 as well: who was told that something is about to be done to another instance is told when it is done. An agent
 // that has prepared itself for a change waits for that word.
 #include "actors/cluster/holdings.hpp"
+#include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
+#include "tools/sim/machines/process_table.hpp"
 #include "tools/sim/trace.hpp"
 
 #include <fmt/format.h>
@@ -26,9 +28,10 @@ public:
     if (!op.notice.empty()) hears(op);
     if (op.notice == "post-stop") told_of_stop_[{op.slice, op.machine}] = op.at;
     if (op.notice.starts_with("post-")) {
-      r.owed.erase(op.notice.substr(5));
+      if (r.owed.erase(op.notice.substr(5)) != 0 && judged(op.slice, op.at)) count_case();
       r.told.erase(op.notice.substr(5));
     }
+    if (op.action == checks && op.status != 0 && op.status) r.last_act = op.at; // an action waits for its check
     if (!act_number(op)) return;
     r.last_act = op.at;
     r.under_way += op.began() ? 1 : r.under_way > 0 ? -1 : 0;
@@ -83,8 +86,8 @@ private:
   }
 
   [[nodiscard]] bool judged(const std::string& slice, instant at) const {
-    return !directed_ && !failed_.contains(slice) && all_well(at, well_and_told) &&
-           outside().agents_calm(slice, at, well_and_told) && configured_since() + well_and_told <= at;
+    return !failed_.contains(slice) && all_well(at, well_and_told) && outside().agents_calm(slice, at, well_and_told) &&
+           configured_since() + well_and_told <= at;
   }
   void happened(const truth_event& event) override {
     if (event.kind == truth_kind::service_started) up_.try_emplace({event.slice, event.machine}, event.at);
@@ -104,8 +107,9 @@ private:
       for (auto& n : configuration()->nodes)
         if (!cluster::acting_session(after, n.name)) told_of_stop_[{begun->resource.text, machine_of(n.name)}] = at;
     note_healthy(after);
-    directed_ = !after.all<cluster::directive_key>().empty();
     failed_.clear();
+    for (auto& r : configuration()->resources)
+      if (r.clone && r.clone->notify && is_pinned(after, r.name.text)) failed_.insert(r.name.text);
     for (auto& [key, f] : after.all<cluster::failure_key>()) failed_.insert(key.resource.text);
     for (auto& [key, h] : after.all<cluster::holder_key>()) // its agent said 0, and something of it is still there
       if (h.value.open ? h.value.open->action == config::action::stop : cluster::needs_death(h.value))
@@ -131,8 +135,7 @@ private:
   std::map<std::string, instant> held_up_;        // by a round from before, until when
   std::set<instance> healthy_;                    // instances of who asked for notices
   std::map<std::string, instant> gone_;           // with their machine
-  std::set<std::string> failed_;                  // their starts are paced, and a round waits for them
-  bool directed_ = false;
+  std::set<std::string> failed_;                  // or pinned: a round waits for their actions
 };
 
 } // namespace

@@ -41,7 +41,7 @@ void weather::struck(instant at, const fault& f) {
       [&]<class K>(const K& kind) {
         if constexpr (requires { kind.from; }) last(network_until_);
         if constexpr (requires { kind.node; }) // an optional kind impairs its node as a disk fault does
-          if (f.what.index() >= default_fault_kinds) last(disks_until_);
+          if (f.what.index() >= default_fault_kinds && !std::is_same_v<K, machine_shutdown>) last(disks_until_);
         if constexpr (std::is_same_v<K, disk_sync_fails> || std::is_same_v<K, disk_full> ||
                       std::is_same_v<K, disk_slow> || std::is_same_v<K, disk_bit_flip> ||
                       std::is_same_v<K, disk_replaced> || std::is_same_v<K, clock_drift>)

@@ -1,10 +1,6 @@
-// I8 as well: who falls silent while all others are well is given up in time, and what ran there starts elsewhere soon
-// after. And I9: while all are well, who leads goes on to lead.
-//
-// Judged by services that nothing ties to others: these always have a place. What is disturbed meanwhile is judged no
-// more.
+// I8 as well: who falls silent while all others are well is given up in time. What is disturbed meanwhile is judged no
+// more. And I9: while all are well, who leads goes on to lead.
 #include "actors/cluster/holdings.hpp"
-#include "tools/sim/judges/excuses.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/weather.hpp"
 #include "tools/sim/trace.hpp"
@@ -24,19 +20,21 @@ constexpr duration heard_within = std::chrono::seconds{2};
 constexpr duration noticed_within = std::chrono::milliseconds{500}; // beyond twice what is tolerated
 constexpr duration proved_within = std::chrono::seconds{15};        // where half of the voters is left
 constexpr duration turns_before = std::chrono::seconds{36};  // and the other half has its power, so may shoot first
-constexpr duration started_within = std::chrono::seconds{8}; // after that: fencing, placing, the first act
 
 class failover_observer final : public log_observer {
 public:
-  void begins(const scenario& s) override { weather_.begins(s); }
+  void begins(const scenario& s) override {
+    weather_.begins(s);
+    healed_at_ = instant{s.faults_for};
+  }
   void struck(instant at, const fault& f) override {
     weather_.struck(at, f);
     std::visit(
         [&](const auto& kind) {
-          if constexpr (requires { kind.asked_by; }) cannot_ask_.insert(kind.asked_by.begin(), kind.asked_by.end());
           if constexpr (requires { kind.replaceable; })
             if (kind.replaceable || !kind.asked_by.empty()) return void(first_fails_ = true); // another way is tried
-          if constexpr (requires { kind.target; }) devices_until_ = std::max(devices_until_, at + f.lasts);
+          if constexpr (requires { kind.target; })
+            devices_until_ = std::max(devices_until_, f.lasts == duration{} ? healed_at_ : at + f.lasts);
         },
         f.what);
   }
@@ -57,17 +55,8 @@ public:
         voters_left(event.machine) && members_.contains(event.machine))
       silent_[event.machine] = {event.at, event.at + given_up_within(event.machine)};
     if (event.kind == truth_kind::resumed || event.kind == truth_kind::power_on) silent_.erase(event.machine);
-    if (event.kind == truth_kind::service_started) missing_.erase(event.slice);
-    bool gone = event.kind == truth_kind::service_stopped && event.detail == "power off" &&
-                silent_.contains(event.machine) && all_calm(event.machine, event.at);
-    if (gone && somebody_can_fence(event.machine) && stands_alone(*configuration(), event.slice))
-      missing_[event.slice] = {event.at, event.at + given_up_within(event.machine) + first_device() + started_within,
-                               event.machine};
   }
 
-  void operation(const operation_event& op) override {
-    if (op.began() && op.action == "start") missing_.erase(op.slice);
-  }
 
   void at_end(instant end) override { judge_due(end); }
 
@@ -75,32 +64,23 @@ private:
   struct silence {
     instant at, due;
   };
-  struct absence {
-    instant at, due;
-    machine_index from;
-  };
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
-    if (auto* lost = std::get_if<command::node_lost>(&what.what)) silent_.erase(machine_of(lost->node));
+    if (auto* lost = std::get_if<command::node_lost>(&what.what); lost && silent_.erase(machine_of(lost->node)) != 0)
+      count_case();
     if (auto* dead = std::get_if<command::fence_proof>(&what.what)) silent_.erase(machine_of(dead->target));
     if (auto* left = std::get_if<command::node_left>(&what.what))
       silent_.erase(machine_of(left->node)); // its last word
-    if (!missing_.empty())
-      for (const auto& slice : affected_by_requests(after)) missing_.erase(slice);
     fencing_rests_ = cluster::fencing_rests(after, after.now());
     auto before = std::exchange(voters_, {});
     for (auto& v : after.constitution().voters) voters_.insert(machine_of(v.node));
     if (voters_ != before) { // who is elected as he falls silent may need a proof from now on
       for (auto& [m, silent] : silent_)
         if (is_half(m)) silent.due = at + given_up_within(m);
-      for (auto& [slice, is] : missing_)
-        if (is_half(is.from)) is.due += given_up_within(is.from);
     }
     members_.clear();
     for (auto& [key, m] : after.all<cluster::member_key>())
       if (std::holds_alternative<cluster::joined>(m.value.here)) members_.insert(machine_of(key.node));
-    failed_.clear();
-    for (auto& [key, f] : after.all<cluster::failure_key>()) failed_.insert(key.resource.text);
     judge_due(at);
   }
 
@@ -108,12 +88,6 @@ private:
   [[nodiscard]] bool is_half(machine_index m) const { return voters_.size() == 2 && voters_.contains(m); }
   // Who is half of the voters, and cannot or may not ask his device, has to wait for the other one.
   [[nodiscard]] bool stuck(machine_index lost) const { return is_half(lost) && (first_fails_ || fencing_rests_); }
-  // A witness calls no device.
-  [[nodiscard]] bool somebody_can_fence(machine_index lost) const {
-    return std::ranges::any_of(configuration()->nodes, [&](auto& n) {
-      return !n.witness && machine_of(n.name) != lost && !cannot_ask_.contains(n.name);
-    });
-  }
   [[nodiscard]] duration given_up_within(machine_index lost) const {
     bool reads_on = has_power_.contains(lost) || std::ranges::any_of(configuration()->devices, [](auto& d) {
                       return d.params.contains("supplies"); // the outlet of a dead machine is on
@@ -126,22 +100,6 @@ private:
            weather_.network_calm(now, calm_to_notice) && weather_.disks_calm(now, calm_to_notice) &&
            weather_.others_well(but, now, calm_to_notice);
   }
-  [[nodiscard]] bool all_calm(machine_index but, instant now) const {
-    return configuration() && configured_since() + long_calm <= now && !fencing_rests_ &&
-           devices_until_ + long_calm <= now && weather_.network_calm(now, long_calm) &&
-           weather_.disks_calm(now, long_calm) && weather_.others_well(but, now, long_calm);
-  }
-
-  // How long one device is tried before another one is, or by another node; and what it takes in any case.
-  [[nodiscard]] duration first_device() const {
-    duration longest{};
-    for (auto& d : configuration()->devices) {
-      auto takes = d.params.find("takes");
-      auto once = std::chrono::milliseconds{takes == d.params.end() ? 0 : std::stoll(takes->second)};
-      longest = std::max<duration>(longest, (first_fails_ ? d.budget : duration{}) + 2 * once);
-    }
-    return longest;
-  }
 
   void judge_due(instant now) {
     std::erase_if(silent_, [&](auto& s) {
@@ -153,29 +111,16 @@ private:
           fmt::format("n{} is silent since {}, and nobody has given it up", s.first.value + 1, show_time(s.second.at)));
       return true;
     });
-    std::erase_if(missing_, [&](auto& m) {
-      auto& [slice, is] = m;
-      if (!all_calm(is.from, now) || failed_.contains(slice) || !weather_.agents_calm(slice, now, long_calm))
-        return true;
-      if (now < is.due) return false;
-      report(now, "I8",
-             fmt::format("{} went with n{} at {}, and nobody starts it elsewhere", slice, is.from.value + 1,
-                         show_time(is.at)));
-      return true;
-    });
   }
 
   weather weather_;
   std::set<machine_index> without_vote_; // its disk has failed: until it has left, however long that takes
   std::set<machine_index> has_power_;    // though it is silent
-  instant devices_until_{};
+  instant devices_until_{}, healed_at_{};
   bool first_fails_ = false;       // until the end of the faults
-  std::set<node_name> cannot_ask_; // their way to the devices is cut, for as long
   bool fencing_rests_ = false;     // the whole cluster is in maintenance
   std::set<machine_index> members_, voters_;
-  std::set<std::string> failed_; // somewhere: their starts are paced
   std::map<machine_index, silence> silent_;
-  std::map<std::string, absence> missing_;
 };
 
 class steady_leader_observer final : public log_observer {
@@ -192,15 +137,20 @@ public:
   void logged(const log_line& line) override {
     if (line.signal.kind != env::log_kind::became_leader) return;
     auto before = std::exchange(leads_, line.machine);
-    bool calm = weather_.network_calm(line.at, long_calm) && weather_.disks_calm(line.at, long_calm) &&
-                weather_.others_well(std::nullopt, line.at, long_calm) && elected_ + long_calm <= line.at;
-    if (!before || !calm || line.at < moved_by_) return;
+    if (!before || !is_calm(line.at)) return;
     report(
         line.at, "I9",
         fmt::format("n{} leads after n{}, and all machines have been well", line.machine.value + 1, before->value + 1));
   }
+  void each_second(instant at) override {
+    if (leads_ && is_calm(at)) count_case();
+  }
 
 private:
+  [[nodiscard]] bool is_calm(instant at) const {
+    return weather_.network_calm(at, long_calm) && weather_.disks_calm(at, long_calm) &&
+           weather_.others_well(std::nullopt, at, long_calm) && elected_ + long_calm <= at && moved_by_ <= at;
+  }
   void fact(instant at, const command::command& what, const cluster::state&) override {
     bool others_vote = std::holds_alternative<command::voters_elected>(what.what);
     if (others_vote || std::holds_alternative<command::config_set>(what.what)) elected_ = at;

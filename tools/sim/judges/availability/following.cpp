@@ -27,7 +27,9 @@ public:
 
   void actors(instant at, machine_index who, const std::vector<watching::actor_row>&) override {
     auto due = furthest_of_the_well(at);
-    if (!members_.contains(who) || came_to_[who] >= due || !can_read(who, at)) return;
+    if (!members_.contains(who) || due == log_index{} || !can_read(who, at)) return;
+    count_case();
+    if (came_to_[who] >= due) return;
     report(at, "I7",
            fmt::format("n{} has come to {} of the log, and others to {} for {}, though he and they have been well",
                        who.value + 1, came_to_[who].value, due.value, show(read_within)));

@@ -3,6 +3,7 @@
 // Judged only where nothing global is wrong: agents of other services may be as slow as they like.
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/plans.hpp"
+#include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather.hpp"
 #include "tools/sim/machines/process_table.hpp"
 
@@ -34,14 +35,16 @@ public:
     if ((!died && !lost_role) || !configuration()) return;
     auto& c = *configuration();
     auto r = std::find_if(c.resources.begin(), c.resources.end(), [&](auto& x) { return x.name.text == event.slice; });
-    if (r == c.resources.end() || r->monitors.empty() || disturbed(event.slice, event.machine, event.at) ||
+    if (r == c.resources.end() || r->monitors.empty() || ignores_failures(*r) ||
+        disturbed(event.slice, event.machine, event.at) ||
         std::ranges::any_of(busy_, [&](auto& b) { return b.first.first == event.slice; }))
       return;
     duration bound{};
     for (auto& m : r->monitors) {
       auto one = (m.tolerate_failures + 1) * (m.interval + m.timeout);
-      bound = bound == duration{} ? one : std::min(bound, one);
+      bound = bound == duration{} || m.only_in ? std::max(bound, one) : std::min(bound, one);
     }
+    count_case();
     waiting_[event.slice] = {event.at, event.at + bound + a_moment, event.machine, died ? "died" : "lost its role"};
     // Its node hears of the end of its processes, and looks at once; less soon for what ends again and again.
     auto& before = ended_[event.slice];
@@ -55,6 +58,10 @@ public:
   void operation(const operation_event& op) override {
     if (auto died = unseen_.find(op.slice); died != unseen_.end() && died->second.where == op.machine)
       unseen_.erase(died);
+    // Its own start or promotion waits for the health check, until its timeout.
+    if (auto w = waiting_.find(op.slice);
+        w != waiting_.end() && op.action == checks && acted_on_.contains({op.slice, op.machine}))
+      w->second.due = std::max(w->second.due, op.at + a_moment);
     bool act = op.scope.find_first_not_of("0123456789") == std::string::npos;
     if (!act && !op.scope.ends_with("-stop")) return; // the one after migrate_to
     acted_on_.insert({op.slice, op.machine});
@@ -89,8 +96,9 @@ private:
     if (const auto* r = std::get_if<command::report>(&what.what))
       for (const auto& item : r->items)
         std::visit([&](auto& i) { acted_on_.erase({i.resource.text, machine_of(r->node)}); }, item);
-    directed_.clear();
-    for (auto& [key, directive] : after.all<cluster::directive_key>()) directed_.insert(key.subject);
+    directed_ = hands_off_subjects(after);
+    for (auto& [key, directive] : after.all<cluster::directive_key>())
+      if (key.kind != command::directive_kind::rolling) directed_.insert(key.subject);
     for (auto& [key, attempt] : after.all<cluster::attempt_key>()) // [K7]
       if (attempt.value.ended == cluster::attempt::end::open) directed_.insert(key.target.text);
     for (const auto& [key, member] : after.all<cluster::member_key>()) // and after it, while its call may land
@@ -118,7 +126,8 @@ private:
       if (w.second.due >= now) return false;
       report(now, "I8",
              fmt::format("{} died on n{} at {}, and nobody has looked at it for {}", w.first, w.second.where.value + 1,
-                         show_time(w.second.at), show(looked_at_within)));
+                         show_time(w.second.at), show(looked_at_within)),
+             {symptom::late_monitor, w.first, name_of(w.second.where), w.second.at});
       return true;
     });
     for (auto& w : waiting_) { // agents may take long, and orders are orders
@@ -132,7 +141,8 @@ private:
       if (waits_for_failed_stop(w.first, w.second.where)) return true;
       report(now, "I8",
              fmt::format("{} {} on n{} at {} and nothing was done about it", w.first, w.second.how,
-                         w.second.where.value + 1, show_time(w.second.at)));
+                         w.second.where.value + 1, show_time(w.second.at)),
+             {symptom::late_monitor, w.first, name_of(w.second.where), w.second.at});
       return true;
     });
   }
@@ -163,6 +173,7 @@ private:
         for (auto& m : g->members) add(m.text);
       for (auto& o : c.orders) {
         auto firsts = members_of(c, o.first);
+        firsts.insert(firsts.end(), o.or_first.begin(), o.or_first.end());
         if (std::find(firsts.begin(), firsts.end(), from) == firsts.end()) continue;
         for (auto& x : members_of(c, o.then)) add(x);
       }

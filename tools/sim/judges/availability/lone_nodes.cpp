@@ -3,6 +3,7 @@
 // off, paused or without a daemon, nobody can lead.
 #include "conf/timers.hpp"
 #include "tools/sim/judges/judges.hpp"
+#include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather.hpp"
 #include "tools/sim/trace.hpp"
 
@@ -64,6 +65,7 @@ private:
     instant stopped_at{};
     int acts = 0; // under way: a stop may have to wait for them
     std::set<std::string> runs;
+    std::set<std::string> kept; // of those: in maintenance, unmanaged or released
     bool seeks = false; // a proof
     [[nodiscard]] bool speaks() const { return daemon && !paused; }
   };
@@ -92,7 +94,11 @@ private:
   void fact(instant at, const command::command&, const cluster::state& after) override {
     voters_.clear();
     for (auto& v : after.constitution().voters) voters_.insert(machine_of(v.node));
-    directed_ = !after.all<cluster::directive_key>().empty();
+    for (auto& [who, m] : machines_) {
+      m.kept.clear();
+      for (auto& slice : m.runs)
+        if (is_hands_off(after, slice, name_of(who)) || is_released(slice)) m.kept.insert(slice);
+    }
     if (auto tolerate = configuration()->tolerate; tolerate != tolerate_) {
       tolerate_ = std::max(tolerate_, tolerate); // who waits by the longer one may
       stops_after_ = conf::derive({.tolerate = tolerate_})->no_contact_stop;
@@ -100,16 +106,28 @@ private:
     count_voters(at);
   }
 
+  [[nodiscard]] bool is_released(const std::string& slice) const {
+    return configuration()->on_removal == config::removal_policy::release &&
+           !configured_resource(*configuration(), slice);
+  }
+
   void judge(instant now) {
-    if (!alone_since_ || disks_ || directed_ || configuration()->no_quorum != config::no_quorum_policy::stop) return;
+    if (!alone_since_ || disks_ || configuration()->no_quorum != config::no_quorum_policy::stop) return;
     auto due = *alone_since_ + stops_after_ * 5 / 4 + stop_begins_within;
     if (now < due) return;
     for (auto& [who, m] : machines_) {
       bool was_in = m.speaks() && m.since + settled_in <= *alone_since_;
-      if (!was_in || m.seeks || m.runs.empty() || m.acts > 0 || m.stopped_at >= *alone_since_) continue;
+      if (!was_in || m.seeks) continue;
+      if (m.stopped_at >= *alone_since_) {
+        count_case();
+        continue;
+      }
+      auto left = std::ranges::find_if(m.runs, [&kept = m.kept](auto& slice) { return !kept.contains(slice); });
+      if (left == m.runs.end() || m.acts > 0) continue;
       report(now, "I15",
              fmt::format("n{} has been without a quorum since {} and goes on to run {}", who.value + 1,
-                         show_time(*alone_since_), *m.runs.begin()));
+                         show_time(*alone_since_), *left),
+             {symptom::other, *left, name_of(who), *alone_since_});
       m.stopped_at = now; // once
     }
   }
@@ -118,7 +136,7 @@ private:
   std::set<machine_index> voters_;
   std::optional<instant> alone_since_;
   duration tolerate_{}, stops_after_{};
-  bool disks_ = false, directed_ = false;
+  bool disks_ = false;
 };
 
 } // namespace

@@ -137,6 +137,7 @@ private:
     auto* target = after.find(cluster::member_key{shot.target});
     bool ordered = after.find(cluster::directive_key{command::directive_kind::fence, shot.target.text}) != nullptr;
     if (!target || what.from.by.user) return;
+    count_case();
     auto& m = target->value;
     // An operator may ask for a power proof if a resource did not accept the first proof.
     bool second_proof = ordered && cluster::holds_anything(after, shot.target);
@@ -151,7 +152,8 @@ private:
       drained &= key.node != shot.target || key.boot < m.boot;
     }
     if (!stop_failed && !ordered && !(left_over && drained) && !std::holds_alternative<cluster::lost>(m.here))
-      report(at, "I9", fmt::format("{} is fenced: it is not lost, and no stop failed there", shot.target.text));
+      report(at, "I9", fmt::format("{} is fenced: it is not lost, and no stop failed there", shot.target.text),
+             {symptom::needless_fencing, {}, shot.target, at});
   }
 
   weather weather_;

@@ -46,31 +46,39 @@ public:
 
   void logged(const log_line& line) override {
     if (line.signal.kind != env::log_kind::stopping_without_quorum || !configuration()) return;
-    auto tolerate = configuration()->tolerate;
-    auto stops_after = conf::derive({.tolerate = tolerate})->no_contact_stop;
-    auto calm = stops_after + tolerate / 2;
-    if (line.at < retimed_at_ + 2 * retimed_from_) return;
-    // The second of two voters may be elected some slots behind, and with small files that is a snapshot.
-    if (voters_.size() > 1 && voters_.back().second.size() == 2 && line.at < voters_.back().first + calm) return;
-    auto cut = cut_within(line.at, calm);
-    if (voter_lost_ || !weather_.disks_calm(line.at, calm) || cut > tolerate) return; // the rest is for an election
-    auto troubled = weather_.troubled(line.at, calm);
-    auto away = voteless_;
-    away.insert(troubled.begin(), troubled.end());
-    if (away.size() > (cut == duration{} ? 1 : 0)) return;
-    if (!quorum_without(away, line.at - calm)) return;
-    bool itself = troubled == std::vector{line.machine};
-    if (itself && (weather_.changed(line.machine) != weather_.last_silence(line.machine).second ||
-                   weather_.silent_within(line.machine, line.at, calm) >= stops_after * 3 / 4))
-      return;
-    report(line.at, "I9",
-           fmt::format("n{} {}; {}", line.machine.value + 1, line.text,
-                       itself             ? "it was silent for less"
-                       : cut > duration{} ? "links were in trouble for less"
-                                          : "all but one machine are well, and it is"));
+    if (auto why = why_it_has_quorum(line.machine, line.at); !why.empty())
+      report(line.at, "I9", fmt::format("n{} {}; {}", line.machine.value + 1, line.text, why),
+             {symptom::other, {}, name_of(line.machine), line.at});
+  }
+  void each_second(instant at) override {
+    if (!configuration() || (weather_.troubled(at, {}).empty() && weather_.network_calm(at, {}))) return;
+    if (!why_it_has_quorum(machine_index{0}, at).empty()) count_case();
   }
 
 private:
+  // Empty: the machine may have lost it.
+  [[nodiscard]] std::string_view why_it_has_quorum(machine_index who, instant at) const {
+    auto tolerate = configuration()->tolerate;
+    auto stops_after = conf::derive({.tolerate = tolerate})->no_contact_stop;
+    auto calm = stops_after + tolerate / 2;
+    if (at < retimed_at_ + 2 * retimed_from_) return {};
+    // The second of two voters may be elected some slots behind, and with small files that is a snapshot.
+    if (voters_.size() > 1 && voters_.back().second.size() == 2 && at < voters_.back().first + calm) return {};
+    auto cut = cut_within(at, calm);
+    if (voter_lost_ || !weather_.disks_calm(at, calm) || cut > tolerate) return {}; // the rest is for an election
+    auto troubled = weather_.troubled(at, calm);
+    auto away = voteless_;
+    away.insert(troubled.begin(), troubled.end());
+    if (away.size() > (cut == duration{} ? 1 : 0)) return {};
+    if (!quorum_without(away, at - calm)) return {};
+    bool itself = troubled == std::vector{who};
+    if (itself && (weather_.changed(who) != weather_.last_silence(who).second ||
+                   weather_.silent_within(who, at, calm) >= stops_after * 3 / 4))
+      return {};
+    if (itself) return "it was silent for less";
+    return cut > duration{} ? "links were in trouble for less" : "all but one machine are well, and it is";
+  }
+
   void fact(instant at, const command::command&, const cluster::state& after) override {
     std::set<machine_index> now;
     for (auto& v : after.constitution().voters) now.insert(machine_of(v.node));

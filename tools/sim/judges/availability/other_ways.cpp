@@ -48,6 +48,7 @@ class other_ways_observer final : public log_observer {
   }
 
   void note_who_could(instant at, const cluster::state& s) {
+    std::erase_if(able_since_, [&](auto& n) { return !s.find(cluster::member_key{n.first}); });
     for (auto& [key, m] : s.all<cluster::member_key>()) {
       auto* shot = s.find(cluster::attempt_key{key.node});
       bool could = std::holds_alternative<cluster::joined>(m.value.here) && m.value.acts_from <= s.now() &&
@@ -65,6 +66,7 @@ class other_ways_observer final : public log_observer {
   void judge(instant at, const command::fence_attempt& a) {
     auto& t = tries_[a.target];
     if (t.boot != a.boot) t = {a.boot, 0, {}, 0, 0, at};
+    if (t.on_level > 0) count_case();
     t.on_level = t.level == a.level ? t.on_level + 1 : 1;
     if (t.executor != a.executor) t.by_executor = 0, t.since = at;
     ++t.by_executor;

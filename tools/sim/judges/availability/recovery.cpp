@@ -7,6 +7,7 @@
 #include "actors/supervisor/actions/ready.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
+#include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/machines/process_table.hpp"
 
 #include <fmt/format.h>
@@ -37,7 +38,8 @@ public:
       down_.erase(event.machine);
       last_up_ = event.at;
     }
-    if (event.kind == truth_kind::service_started) runs_[event.slice][event.machine] = event.detail;
+    if (event.kind == truth_kind::service_started || event.kind == truth_kind::reloaded)
+      runs_[event.slice][event.machine] = event.detail;
     if (event.kind == truth_kind::service_stopped) runs_[event.slice].erase(event.machine);
     if (event.kind == truth_kind::promoted) promoted_[event.slice].insert(event.machine);
     if (event.kind == truth_kind::service_stopped || event.kind == truth_kind::demoted)
@@ -45,7 +47,9 @@ public:
   }
 
   void operation(const operation_event& op) override {
-    // What a lone node stops is looked for when that is over, and nothing is done on a node while an `off` for it goes on [K7].
+    if (op.action == checks && op.status.value_or(0) != 0) long_ended_ = op.at; // a start may wait for it
+    // What a lone node stops is looked for when that is over, and nothing is done on a node while an `off` for it goes
+    // on [K7].
     bool of_an_act = act_number(op) || op.scope.ends_with("-stop"); // the one after migrate_to
     if (!of_an_act && !op.scope.starts_with("alone-") && op.action != "off") return;
     std::pair key{op.machine, op.slice + "/" + op.scope};
@@ -63,6 +67,7 @@ public:
 
   void at_end(instant end) override {
     if (!last_) return report(end, "I7", "no cluster has formed");
+    count_case();
     judge_members(end);
     judge_services(end);
     judge_places(end);
@@ -75,6 +80,9 @@ public:
 
 private:
   void fact(instant at, const command::command& what, const cluster::state& after) override {
+    if (configured_since() == at && configuration()->on_removal == config::removal_policy::release)
+      for (auto& [slice, on] : runs_)
+        if (!configured_resource(*configuration(), slice)) released_.insert(slice);
     bool moves =
         std::holds_alternative<command::act>(what.what) || std::holds_alternative<command::assigned>(what.what);
     if (moves) moves_.push_back(at);
@@ -110,7 +118,8 @@ private:
       auto wanted = r.target == config::role::stopped ? 0 : most_instances(c, r.name.text);
       if (on.size() != wanted)
         report(end, "I7",
-               fmt::format("{} runs on {} machines instead of {}{}", r.name.text, on.size(), wanted, why_not(r.name)));
+               fmt::format("{} runs on {} machines instead of {}{}", r.name.text, on.size(), wanted, why_not(r.name)),
+               {on.size() < wanted ? symptom::stays_down : symptom::runs_twice, r.name.text, {}, end});
       auto ranked = r.target == config::role::promoted ? most_promoted(c, r.name.text) : 0;
       if (promoted_[r.name.text].size() != ranked)
         report(end, "I7",
@@ -121,11 +130,12 @@ private:
       for (auto& [m, with] : on)
         if (with != parameters && with != system_started)
           report(end, "I7",
-                 fmt::format("{} runs on n{} with {} instead of {}", r.name.text, m.value + 1, with, parameters));
+                 fmt::format("{} runs on n{} with {} instead of {}", r.name.text, m.value + 1, with, parameters),
+                 {symptom::old_parameters, r.name.text, name_of(m), end});
     }
     for (auto& [slice, on] : runs_) {
       auto same = [&slice = slice](auto& r) { return r.name.text == slice; };
-      if (!on.empty() && std::none_of(c.resources.begin(), c.resources.end(), same))
+      if (!on.empty() && !released_.contains(slice) && std::none_of(c.resources.begin(), c.resources.end(), same))
         report(end, "I7", fmt::format("{} was removed from the configuration and runs on", slice));
     }
   }
@@ -176,6 +186,7 @@ private:
   std::map<std::pair<machine_index, std::string>, instant> acts_; // that are under way
   instant long_ended_{};
   std::set<machine_index> down_;
+  std::set<std::string> released_; // by on-removal
   instant last_up_{};
   std::optional<cluster::state> last_;
   std::map<std::string, std::map<machine_index, std::string>> runs_; // with which parameters

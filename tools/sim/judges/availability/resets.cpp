@@ -15,18 +15,21 @@ public:
   void begins(const scenario& s) override { weather_.begins(s); }
   void struck(instant at, const fault& f) override { weather_.struck(at, f); }
   void see(const truth_event& event) override {
-    bool well = weather_.network_calm(event.at, well_and_fed) && weather_.disks_calm(event.at, well_and_fed) &&
-                weather_.others_well(std::nullopt, event.at, well_and_fed);
+    bool well = is_well(event.at);
     weather_.see(event);
-    if (event.kind == truth_kind::power_off && event.detail == by_its_watchdog && well &&
-        retimed_ + well_and_fed < event.at)
+    if (event.kind == truth_kind::power_off && event.detail == by_its_watchdog && well)
       report(event.at, "I9",
              fmt::format("n{} is reset by its watchdog, and all machines are well", event.machine.value + 1));
   }
 
 private:
+  [[nodiscard]] bool is_well(instant at) const {
+    return weather_.network_calm(at, well_and_fed) && weather_.disks_calm(at, well_and_fed) &&
+           weather_.others_well(std::nullopt, at, well_and_fed) && retimed_ + well_and_fed < at;
+  }
   // Another `tolerate` counts for the device when it is armed next.
-  void fact(instant at, const command::command&, const cluster::state&) override {
+  void fact(instant at, const command::command& what, const cluster::state&) override {
+    if (std::holds_alternative<command::lease>(what.what) && is_well(at)) count_case();
     if (configured_since() == at) retimed_ = at;
   }
 

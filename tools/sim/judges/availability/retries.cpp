@@ -2,6 +2,7 @@
 // the row of failed ones. I9: a monitor that fails less often in a row than is tolerated costs no service.
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
+#include "tools/sim/machines/process_table.hpp"
 
 #include <fmt/format.h>
 
@@ -20,7 +21,7 @@ class retry_observer final : public log_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     if (auto* a = std::get_if<command::act>(&what.what)) {
       actions_[newest()] = a->action;
-      if (a->action == config::action::start) judge_start(at, *a, after);
+      if (a->action == config::action::start && a->debug == command::debug_mode{}) judge_start(at, *a, after);
     }
     if (auto* r = std::get_if<command::report>(&what.what))
       for (auto& item : r->items)
@@ -29,9 +30,9 @@ class retry_observer final : public log_observer {
 
   void judge_start(instant at, const command::act& a, const cluster::state& s) {
     auto* past = s.find(cluster::failure_key{a.at.resource, a.at.node});
-    if (!past || past->value.in_a_row() < often ||
-        s.now() >= past->value.last + std::chrono::floor<stamp::duration>(least_pause))
-      return;
+    if (!past || past->value.in_a_row() < often) return;
+    count_case();
+    if (s.now() >= past->value.last + std::chrono::floor<stamp::duration>(least_pause)) return;
     report(at, "I14",
            fmt::format("{} on {} is started {} after its failure number {}", a.at.resource.text, a.at.node.text,
                        show(s.now() - past->value.last), past->value.count));
@@ -59,12 +60,20 @@ public:
       unseen_until_ = std::max(unseen_until_, at + f.lasts + longest_monitored);
   }
   void operation(const operation_event& op) override {
-    if (op.began() || !op.scope.starts_with("monitor-")) return;
+    if (op.began() || (!op.scope.starts_with("monitor-") && op.action != checks)) return;
     auto& m = seen_[{op.slice, name_of(op.machine)}];
+    if (op.action == checks) { // it follows a good monitor, and fails it
+      if (op.status != 0) m.in_a_row = m.before_last + 1;
+      m.most = std::max(m.most, m.in_a_row);
+      return;
+    }
+    m.before_last = m.in_a_row;
+    if (op.status < 0 || op.status > 128) m.timed_out = true;
     // Whether it is the right role the log has to say.
     bool good = op.status == 0 || (op.status == 8 && most_promoted(*configuration(), op.slice) > 0);
     m.in_a_row = good ? 0 : m.in_a_row + 1;
     m.most = std::max(m.most, m.in_a_row);
+    if (!good && m.in_a_row <= borne_by(resource_name{op.slice}, m.timed_out)) count_case();
     m.role_changed |= std::exchange(m.last_good, good ? *op.status : m.last_good) != m.last_good;
   }
 
@@ -74,6 +83,8 @@ private:
     std::uint32_t most = 0;     // since the last word about it
     int last_good = 0;
     bool role_changed = false;
+    bool timed_out = false;
+    std::uint32_t before_last = 0; // in_a_row before the latest call
   };
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
@@ -85,8 +96,8 @@ private:
       if (found == seen_.end()) continue;
       auto m = found->second;
       found->second.most = m.in_a_row;
-      found->second.role_changed = false;
-      auto tolerated = borne_by(told->resource);
+      found->second.role_changed = found->second.timed_out = false;
+      auto tolerated = borne_by(told->resource, m.timed_out);
       bool other_role =
           told->exit_code == 0 || told->exit_code == 8; // than before its promotion, if none has seen that
       auto* h = after.find(cluster::holder_key{told->resource, 0, r->node, cluster::member_of(after, r->node)->boot});
@@ -96,13 +107,17 @@ private:
       if (!right)
         report(at, "I9",
                fmt::format("{} on {} is called unhealthy after {} failed monitors in a row, and {} are tolerated",
-                           told->resource.text, r->node.text, m.most, tolerated));
+                           told->resource.text, r->node.text, m.most, tolerated),
+               {symptom::other, told->resource.text, r->node, at});
     }
   }
-  [[nodiscard]] std::uint32_t borne_by(const resource_name& name) const {
+  [[nodiscard]] std::uint32_t borne_by(const resource_name& name, bool timed_out) const {
     std::uint32_t least = 0;
     for (auto& r : configuration()->resources)
-      if (r.name == name && r.monitors.size() == 1) least = r.monitors.front().tolerate_failures;
+      if (r.name == name && r.monitors.size() == 1) {
+        least = r.monitors.front().tolerate_failures;
+        if (timed_out) least = std::min(least, r.monitors.front().tolerate_timeouts.value_or(least));
+      }
     return least;
   }
 

@@ -45,10 +45,13 @@ private:
   }
 
   void judge_room(const truth_event& start) {
-    auto left = config::find_node(*configuration(), name_of(start.machine))->capacity;
+    const auto* node = config::find_node(*configuration(), name_of(start.machine));
+    if (node == nullptr) return;
+    auto left = node->capacity;
     for (const auto& r : configuration()->resources)
       if (!r.uses.empty() && runs_[start.machine].contains(r.name.text))
         for (const auto& [kind, amount] : r.uses) left[kind] -= amount;
+    if (left != node->capacity) count_case();
     for (const auto& [kind, amount] : left)
       if (amount < 0)
         report(start.at, "I6",
@@ -59,6 +62,7 @@ private:
     for (const auto& o : configuration()->orders) {
       if (o.kind != config::order_kind::serial || (o.first != op.slice && o.then != op.slice)) continue;
       const auto& other = o.first == op.slice ? o.then : o.first;
+      count_case();
       if (!at_work_[other].empty())
         report(op.at, "I6",
                fmt::format("n{} begins to {} {}, and it is the turn of {}", op.machine.value + 1, op.action, op.slice,

@@ -16,6 +16,7 @@ constexpr std::size_t max_actors = 1'000; // of one node
 class bounds_observer final : public observer {
 public:
   void actors(instant at, machine_index who, const std::vector<watching::actor_row>& rows) override {
+    if (!rows.empty()) count_case();
     if (rows.size() > max_actors) report(at, "I10", fmt::format("n{} has {} actors", who.value + 1, rows.size()));
     for (auto& row : rows)
       if (row.waiting > max_mailbox)
@@ -26,6 +27,7 @@ public:
 class poison_observer final : public observer {
 public:
   void logged(const log_line& line) override {
+    count_case();
     if (line.signal.kind == env::log_kind::internal_error)
       report(line.at, "I11", fmt::format("n{}: {}", line.machine.value + 1, line.text));
   }
@@ -48,6 +50,12 @@ public:
     auto name = fmt::format("n{}", line.machine.value + 1);
     if (line.signal.kind == env::log_kind::journal_discarded && !lies_.contains(name))
       report(line.at, "I2", fmt::format("{}, whose disk keeps what it has synced: {}", name, line.text));
+  }
+
+  void see(const truth_event& event) override {
+    if (event.kind == truth_kind::daemon_up && event.boot > 1 &&
+        !lies_.contains(fmt::format("n{}", event.machine.value + 1)))
+      count_case();
   }
 
 private:

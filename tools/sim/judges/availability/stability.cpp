@@ -67,6 +67,7 @@ class stability_observer final : public log_observer {
     if (guest_lags(after) || guest_lags(part.after)) return;
     auto then = supervisor::make_plan(part.after, {}, *self);
     auto expected = steps_from(whole, part.steps.size()), planned = steps_from(then, 0);
+    count_case();
     if (planned == expected) return;
     report(at, "I12",
            fmt::format("after {} of {} steps of the plan at index {} the plan is another: no longer {}; but now {}. "

@@ -17,7 +17,9 @@ constexpr duration switched_on_within = std::chrono::seconds{40}; // a device ma
 class switched_on_observer final : public weather_observer {
 public:
   void operation(const operation_event& op) override {
-    if (op.target.empty() || !op.began() || op.slice.ends_with(array_device)) return;
+    if (op.target.empty() || op.slice.ends_with(array_device)) return;
+    if (op.action == "on") note_on(op);
+    if (!op.began()) return;
     auto attempt = leading_number(op.scope);
     auto& last = tried_[op.target];
     if (attempt && op.action == "off") {
@@ -27,7 +29,7 @@ public:
     }
     if (op.action != "on") return;
     last.devices.erase(op.slice); // perhaps before the proof is in the log
-    if (last.devices.empty()) owed_.erase(op.target);
+    if (last.devices.empty() && owed_.erase(op.target) != 0) count_case();
   }
   void actors(instant at, machine_index, const std::vector<watching::actor_row>&) override {
     std::erase_if(owed_, [&](auto& o) {
@@ -36,7 +38,17 @@ public:
       if (by.at + switched_on_within > at) return false;
       report(at, "I7",
              fmt::format("{} has proved {} dead at {}, and does not switch it on again", name_of(by.executor).text,
-                         target, show_time(by.at)));
+                         target, show_time(by.at)),
+             {symptom::left_powered_off, {}, node_name{target}, by.at});
+      return true;
+    });
+    std::erase_if(failed_on_, [&](auto& f) {
+      auto& [target, by] = f;
+      if (outside().changed(by.executor) > by.at) return true;
+      if (by.at + switched_on_within > at) return false;
+      report(at, "I7",
+             fmt::format("{} is still off: its power-on failed at {}, and is not retried", target, show_time(by.at)),
+             {symptom::left_powered_off, {}, node_name{target}, by.at});
       return true;
     });
   }
@@ -46,6 +58,20 @@ private:
     instant at;
     machine_index executor;
   };
+
+  // An `on` that failed is still owed while the machine is off.
+  void note_on(const operation_event& op) {
+    failed_on_.erase(op.target);
+    if (op.began() || !off_.contains(op.target) || op.status == 0) return;
+    count_case();
+    failed_on_[op.target] = {op.at, op.machine};
+  }
+  void happened(const truth_event& event) override {
+    if (event.kind == truth_kind::power_off) off_.insert(name_of(event.machine).text);
+    if (event.kind != truth_kind::power_on) return;
+    off_.erase(name_of(event.machine).text);
+    failed_on_.erase(name_of(event.machine).text);
+  }
 
   void fact(instant at, const command::command& what, const cluster::state&) override {
     auto& c = *configuration();
@@ -67,6 +93,8 @@ private:
   };
   std::map<std::string, tries> tried_; // by target
   std::map<std::string, proof> owed_;  // by target
+  std::map<std::string, proof> failed_on_; // by target
+  std::set<std::string> off_;
 };
 
 } // namespace

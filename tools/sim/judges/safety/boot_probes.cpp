@@ -23,7 +23,7 @@ public:
   }
 
   void operation(const operation_event& op) override {
-    if (op.began() && op.action == "monitor") unprobed_.erase({op.machine, op.slice});
+    if (op.began() && op.action == "monitor" && unprobed_.erase({op.machine, op.slice}) != 0) count_case();
   }
 
 private:
@@ -35,7 +35,8 @@ private:
       if (cluster::not_inventoried(after, resource, node)) return false;
       if (needs_probe(after, resource, node) && !agent_was_missing(resource, node, each.second))
         report(at, "I3",
-               fmt::format("{} counts as probed on {} after a reboot, but no probe ran", resource.text, node.text));
+               fmt::format("{} counts as probed on {} after a reboot, but no probe ran", resource.text, node.text),
+               {symptom::other, resource.text, node, each.second});
       return true;
     });
   }

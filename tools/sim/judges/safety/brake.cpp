@@ -52,7 +52,11 @@ private:
     auto* lost = std::get_if<command::node_lost>(&what.what);
     auto* m = lost ? after.find(cluster::member_key{lost->node}) : nullptr;
     if (!m) return;
-    if (!std::holds_alternative<cluster::lost>(m->value.here)) return void(spared_[lost->node] = lost->session);
+    if (!std::holds_alternative<cluster::lost>(m->value.here)) {
+      count_case(); // the brake has held
+      spared_[lost->node] = lost->session;
+      return;
+    }
     spared_.erase(lost->node);
     auto& c = *configuration();
     if (config::is_witness(c, lost->node) || cluster::machine_is_off(after, lost->node)) return; // nothing was there
@@ -67,6 +71,7 @@ private:
     bool known_dead =
         what.from.by.user || (what.from.why == reason::result && can_have_been_read_as_off(lost->node, at));
     if (others.size() < most || known_dead || c.mass_loss == config::mass_loss_policy::fence) return;
+    count_case();
     report(at, "I9",
            fmt::format("{} is given up, and {} others were within {}: that many are more likely a fault of the network",
                        lost->node.text, others.size(), show(10 * c.tolerate)));

@@ -38,6 +38,7 @@ class cluster_time_observer final : public weather_observer {
       report(at, "I13",
              fmt::format("the cluster was {} late, and has made up for {}", whole_seconds(latest_),
                          whole_seconds(made_up)));
+    if (outside > on_its_way) count_case();
     if (inside > most)
       report(at, "I13",
              fmt::format("{} have passed in the cluster since its first command, and {} outside of it",

@@ -39,6 +39,7 @@ public:
     auto shot = closed_.find(name_of(op.machine));
     if (shot == closed_.end() || *act < shot->second.attempt) return;
     auto& [attempt, said, margin] = shot->second;
+    count_case();
     if (op.at >= said + margin - clocks_drift) return;
     report(op.at, "I5",
            fmt::format("n{} begins to {} {} {} after the last word of the device that was to switch it off, and "

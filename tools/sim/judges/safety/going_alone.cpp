@@ -42,6 +42,7 @@ public:
 
 private:
   void judge(instant at, const command::voters_elected& half) {
+    count_case();
     for (const auto& v : journals_.voters_left())
       if (std::ranges::count(half.voters, v) == 0 && standing_.contains(machine_of(v.node)))
         report(
@@ -63,6 +64,7 @@ public:
     if (event.kind == truth_kind::daemon_up) up_.insert(event.machine);
     if (event.kind == truth_kind::daemon_up && up_.size() > 1)
       for (auto m : up_) must_wait_.erase(m);
+    if (event.kind == truth_kind::daemon_up && must_wait_.contains(event.machine)) count_case();
   }
 
   void operation(const operation_event& op) override {

@@ -15,6 +15,7 @@ namespace {
 
 class grant_observer final : public log_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
+    std::erase_if(lives_, [&](auto& l) { return !after.find(cluster::member_key{l.first}); }); // removed nodes
     if (auto* a = std::get_if<command::act>(&what.what)) judge_act(at, *a, after);
     if (auto* j = std::get_if<command::node_joined>(&what.what)) judge_join(at, *j, after);
     if (auto* r = std::get_if<command::report>(&what.what)) judge_report(at, *r);
@@ -25,6 +26,7 @@ class grant_observer final : public log_observer {
   }
 
   void judge_act(instant at, const command::act& a, const cluster::state& after) {
+    count_case();
     auto named = [&] {
       return fmt::format("{} on {} is told to {}", a.at.resource.text, a.at.node.text, name_of(a.action));
     };

@@ -22,7 +22,9 @@ class guard_observer final : public weather_observer {
     if (!all_well(at, well_and_guarded)) return bare_since_.clear();
     std::erase_if(bare_since_, [&](auto& b) { return after.find(b.first) == nullptr; });
     for (auto& [key, h] : after.all<cluster::holder_key>()) {
-      if (!trusts_watchdogs(after, key, h.value) || is_guarded(after, key, h.version)) {
+      bool trusts = trusts_watchdogs(after, key, h.value);
+      if (trusts) count_case();
+      if (!trusts || is_guarded(after, key, h.version)) {
         bare_since_.erase(key);
         continue;
       }

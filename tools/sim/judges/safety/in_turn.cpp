@@ -21,6 +21,7 @@ public:
     here[op.machine] = op.at;
     auto since = ordered_since_.find(op.slice);
     if (since == ordered_since_.end() || since->second + well_in_turn > op.at || !all_well(op.at, well_in_turn)) return;
+    count_case();
     for (auto& [other, began] : here)
       if (other != op.machine)
         report(op.at, "I6",

@@ -41,7 +41,9 @@ public:
 
   void told(instant at, const told_outcome& t) override {
     auto found = orders_.find(t.answer.index);
-    if (found == orders_.end() || t.order.empty() || found->second == t.order) return;
+    if (found == orders_.end() || t.order.empty()) return;
+    count_case();
+    if (found->second == t.order) return;
     report(at, "I2",
            fmt::format("somebody was told that \"{}\" is command {}, which is \"{}\"", t.order, t.answer.index.value,
                        found->second));

@@ -64,6 +64,7 @@ private:
     const auto* p = std::get_if<command::fence_proof>(&what.what);
     if (p == nullptr || p->kind != config::proof_kind::storage) return;
     auto& it = machines_[machine_of(p->target)];
+    count_case();
     if (it.has_key) report(at, "I4", fmt::format("{} is said to be shut out, and has its key", p->target.text));
     it.robbed = it.robbed || (it.has_joined && holders_ < before);
   }

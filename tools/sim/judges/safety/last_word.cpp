@@ -34,6 +34,7 @@ public:
         return false; // whose answer may still come
       bool earlier =
           written != written_.end() && written->second.at >= last.asked_at && written->second.value != last.value;
+      if (!last.in_doubt && written != written_.end() && written->second.at >= last.asked_at) count_case();
       if (earlier && !last.in_doubt)
         report(at, "I14",
                fmt::format("an agent on {} has said {} = {} last, and the log has {}, which it had said before",

@@ -1,6 +1,7 @@
 // I3: what a machine's system starts after the node's first look is looked for soon. What the look finds is judged like
 // all that a system has started (single_active.cpp).
 #include "actors/cluster/holdings.hpp"
+#include "messages/config/node_kinds.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/weather.hpp"
 
@@ -24,7 +25,8 @@ public:
       std::erase_if(looking_, [&](auto& l) { return l.first.first == event.machine; });
   }
   void operation(const operation_event& op) override {
-    unseen_.erase({op.machine, op.slice});
+    if (auto late = unseen_.extract({op.machine, op.slice}); late && was_calm(op.slice, op.at, op.at - late.mapped()))
+      count_case();
     if (op.action != "monitor") return;
     if (op.began())
       looking_[{op.machine, op.slice}] = op.at;
@@ -42,9 +44,7 @@ private:
       auto& [here, since] = each;
       if (is_excused(here, at, after)) return true;
       if (at < since + soon) return false;
-      auto span = at - since;
-      if (weather_.network_calm(at, span) && weather_.disks_calm(at, span) &&
-          weather_.others_well(std::nullopt, at, span) && weather_.agents_calm(here.second, at, span))
+      if (was_calm(here.second, at, at - since))
         report(at, "I3",
                fmt::format("the system of n{} has started {}, and nobody looks for it there", here.first.value + 1,
                            here.second));
@@ -52,6 +52,10 @@ private:
     });
   }
 
+  [[nodiscard]] bool was_calm(const std::string& slice, instant at, duration span) const {
+    return weather_.network_calm(at, span) && weather_.disks_calm(at, span) &&
+           weather_.others_well(std::nullopt, at, span) && weather_.agents_calm(slice, at, span);
+  }
   // It is to be started there anyway, or configured no more; or agents keep the node from looking.
   [[nodiscard]] bool is_excused(const place& here, instant at, const cluster::state& s) const {
     resource_name r{here.second};
@@ -60,6 +64,8 @@ private:
     bool comes = assigned != nullptr && std::ranges::count(assigned->value.places, node, &command::placement::node) > 0;
     bool busy = std::ranges::any_of(looking_,
                                     [&](auto& l) { return l.first.first == here.first && l.second + slow_look < at; });
+    const auto* n = config::find_node(s.config().value, node);
+    if (n == nullptr || config::unassigned_on(s.config().value, *n).contains(r)) return true;
     return comes || busy || cluster::standing_of(s, r) == nullptr;
   }
 

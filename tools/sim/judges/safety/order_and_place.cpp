@@ -10,6 +10,7 @@
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/last_read.hpp"
 #include "tools/sim/judges/log_observer.hpp"
+#include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/machines/process_table.hpp"
 
 #include <fmt/format.h>
@@ -87,9 +88,10 @@ private:
     last_fact_ = newest();
     read_.fact(newest(), what);
     if (configured_since() == at && configuration()) constrain(at, *configuration());
-    if (!after.all<cluster::directive_key>().empty()) directed_at_ = at;
-    for (auto& [key, d] : after.all<cluster::directive_key>())
-      if (key.kind == command::directive_kind::maintenance) maintenance_[key.subject] = newest();
+    for (auto& subject : hands_off_subjects(after)) {
+      maintenance_[subject] = newest();
+      maintained_at_[subject] = at;
+    }
     auto* a = std::get_if<command::act>(&what.what);
     if (a && (a->action == config::action::stop || a->action == config::action::demote)) judge_end(at, *a, after);
     if (a && a->action == config::action::start) {
@@ -192,7 +194,7 @@ private:
       using config::action;
       bool promotion = o.first_action == action::promote;
       bool judged = (promotion || o.first_action == action::start) && o.then_action == action::start;
-      if (o.kind == config::order_kind::mandatory && judged)
+      if (o.kind == config::order_kind::mandatory && judged && o.or_first.empty())
         pairs(o.first, o.then, [&](auto& x, auto& y) {
           order.insert({promotion ? promotion_of(x) : x, y, false, o.symmetrical, must_be_with(c, y, x)});
         });
@@ -219,10 +221,22 @@ private:
 
   [[nodiscard]] std::vector<std::string> missing_for(const std::string& slice, machine_index on, instant at) const {
     std::vector<std::string> all;
-    for (auto& [o, since] : order_)
-      if (o.then == slice && in_force(since, at) && !is_up(o, on))
-        all.push_back(fmt::format("and {} was not up{}", o.first, o.same_node ? " there" : ""));
+    for (auto& [o, since] : order_) {
+      if (o.then != slice || !in_force(since, at)) continue;
+      count_case();
+      if (!is_up(o, on)) all.push_back(fmt::format("and {} was not up{}", o.first, o.same_node ? " there" : ""));
+    }
+    for (auto& o : configuration()->orders)
+      if (o.then == slice && in_force(configured_since(), at) && lacks_alternatives(o))
+        all.push_back(fmt::format("and too few of {} and its alternatives were up", o.first));
     return all;
+  }
+  [[nodiscard]] bool lacks_alternatives(const config::order& o) const {
+    if (o.kind != config::order_kind::mandatory || o.or_first.empty()) return false;
+    auto counts = [&](auto& u) {
+      return u.second != up::no && (u.first.first == o.first || std::ranges::count(o.or_first, u.first.first) != 0);
+    };
+    return std::ranges::count_if(up_, counts) < std::max(o.at_least, 1U);
   }
 
   [[nodiscard]] std::set<std::string> held_apart(const place& from, const cluster::state& after) const {
@@ -232,11 +246,10 @@ private:
     return all;
   }
 
-  // Where there are several of the first one, another may do. In maintenance nobody is waited for.
+  // Where there are several of the first one, another may do. A dependent in maintenance is not waited for.
   void judge_end(instant at, const command::act& a, const cluster::state& after) {
     auto slice = a.at.resource.text;
     auto on = machine_of(a.at.node);
-    if (at < directed_at_ + directive_lingers) return;
     auto ends = a.action == config::action::stop ? slice : promotion_of(slice);
     for (auto& [o, since] : order_) {
       bool only_one = o.same_node || (a.action == config::action::stop ? most_instances(*configuration(), slice)
@@ -245,11 +258,19 @@ private:
         continue;
       for (auto& [where, now] : up_)
         if (where.first == o.then && now == up::yes && ((!o.same_node && !o.beside) || where.second == on) &&
-            is_known(o.then, where.second, after) && !follows_live(a, where, after))
+            is_known(o.then, where.second, after) && !follows_live(a, where, after) && !was_left_alone(where, at))
           report(at, "I6",
                  fmt::format("{} on n{} is told to {} while {} runs on n{}", slice, on.value + 1, name_of(a.action),
                              o.then, where.second.value + 1));
     }
+  }
+  [[nodiscard]] bool was_left_alone(const place& where, instant at) const {
+    auto* group = group_of(*configuration(), where.first);
+    auto stood = [&](const std::string& of) {
+      return maintained_at_.contains(of) && at < maintained_at_.at(of) + directive_lingers;
+    };
+    return cluster::in_maintenance(stood, resource_name{where.first}, name_of(where.second),
+                                   group ? group->name.text : std::string{});
   }
   // The act is a migration, and this one can move in the same way behind it.
   static bool follows_live(const command::act& a, const place& behind, const cluster::state& after) {
@@ -316,7 +337,7 @@ private:
   std::map<std::string, log_index> maintenance_; // by subject: the last command after which it stood
   log_index last_fact_;
   last_read read_;
-  instant directed_at_{-directive_lingers}; // some directive was in force
+  std::map<std::string, instant> maintained_at_; // by subject: when it last stood
   std::map<place, up> up_;
   std::map<place, std::string> starting_; // the scope of the last start
   std::set<place> tried_;                 // to be stopped by a node that was alone, or unknown to it

@@ -2,6 +2,7 @@
 // instances; an attribute that lasts until a reboot is gone after it; a failure is remembered for failure-timeout, and
 // no longer.
 #include "tools/sim/judges/judges.hpp"
+#include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather.hpp"
 
 #include <fmt/format.h>
@@ -47,8 +48,9 @@ private:
 
   void judge(const operation_event& op) {
     auto asked = asked_since_.find(op.slice);
-    bool judged = asked != asked_since_.end() && asked->second + well_for < op.at && !directed_ &&
-                  weather_.network_calm(op.at, well_for) && weather_.disks_calm(op.at, well_for) &&
+    bool judged = asked != asked_since_.end() && asked->second + well_for < op.at &&
+                  !debug_starts_.contains(*act_number(op)) && weather_.network_calm(op.at, well_for) &&
+                  weather_.disks_calm(op.at, well_for) &&
                   weather_.others_well(op.machine, op.at, well_for) && // which may just be back
                   weather_.agents_calm(op.slice, op.at, well_for);
     if (!judged) return;
@@ -57,11 +59,14 @@ private:
     auto before = round == round_began_.end() ? op.at : round->second;
     if (!weather_.agents_calm(op.slice, before, well_for))
       return; // one that could not speak to them may last until now
-    for (auto& [who, since] : up_since_[op.slice])
-      if (since + well_for < before && !told.contains(who))
+    for (auto& [who, since] : up_since_[op.slice]) {
+      if (since + well_for >= before || left_alone_at_[{op.slice, who}] >= before) continue;
+      count_case();
+      if (!told.contains(who))
         report(op.at, "I14",
                fmt::format("n{} begins to {} {}, and the instance on n{} was not told before", op.machine.value + 1,
                            op.action, op.slice, who.value + 1));
+    }
   }
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
@@ -70,7 +75,11 @@ private:
         if (auto* done = std::get_if<command::act_done>(&item); done && done->end == command::act_end::failed)
           up_since_[done->resource.text].erase(machine_of(r->node));
     if (auto* round = std::get_if<command::notice_begun>(&what.what)) round_began_[round->resource.text] = at;
-    directed_ = !after.all<cluster::directive_key>().empty();
+    if (auto* a = std::get_if<command::act>(&what.what); a && a->debug != command::debug_mode{})
+      debug_starts_.insert(newest());
+    for (auto& [slice, asked] : asked_since_)
+      for (auto& [who, since] : up_since_[slice])
+        if (is_hands_off(after, slice, name_of(who))) left_alone_at_[{slice, who}] = at;
     if (configured_since() != at) return;
     std::set<std::string> now;
     for (auto& r : configuration()->resources)
@@ -80,7 +89,8 @@ private:
   }
 
   weather weather_;
-  bool directed_ = false;
+  std::set<log_index> debug_starts_; // they notify nobody
+  std::map<std::pair<std::string, machine_index>, instant> left_alone_at_;
   std::map<std::string, instant> asked_since_; // for notices
   std::map<std::string, instant> round_began_;
   std::set<std::pair<std::string, machine_index>> died_;
@@ -92,15 +102,21 @@ private:
 
 class attribute_observer final : public log_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
+    if (auto* set = std::get_if<command::attributes>(&what.what))
+      for (auto& item : set->items)
+        if (item.lasts == command::lifetime::reboot && item.value) with_attributes_.insert(item.node);
     auto* joined = std::get_if<command::node_joined>(&what.what);
     auto* m = joined ? after.find(cluster::member_key{joined->node}) : nullptr;
     if (!m || m->value.boot != newest()) return; // not a new boot
+    if (with_attributes_.erase(joined->node) != 0) count_case();
     for (auto& [key, found] : after.all<cluster::attribute_key>())
       if (key.node == joined->node && key.lasts == command::lifetime::reboot)
         report(
             at, "I14",
             fmt::format("{} has booted, and its attribute {} is still {}", key.node.text, key.name, found.value.value));
   }
+
+  std::set<node_name> with_attributes_; // in their present boot
 };
 
 // --- failures ---
@@ -136,6 +152,7 @@ class failure_observer final : public log_observer {
     if (std::holds_alternative<command::tick>(what.what))
       for (auto& [key, f] : known_) {
         auto timeout = timeout_of(key.resource);
+        if (timeout && !now.contains(key)) count_case();
         if (now.contains(key) ||
             (timeout && f.last + std::chrono::floor<std::chrono::milliseconds>(*timeout) <= after.now()))
           continue;

@@ -44,6 +44,7 @@ public:
     auto fail = [&](const char* invariant, const char* text) {
       report(at, invariant, fmt::format("at index {} n{} {}", what.index.value, who.value + 1, text));
     };
+    if (at >= fork_from_ && ours.nodes.size() > 1) count_case();
     if (ours.state != what.state) fail("I1", "appended a command of another log to its own");
     for (const auto& [command, other] : versions) {
       if (command == what.command) continue;

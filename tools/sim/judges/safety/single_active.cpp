@@ -1,7 +1,9 @@
 // I3 and I4: how often a service runs, and how often it may run as far as anybody can know. What a machine's system has
 // started by itself is nobody's decision: it does not count, but must end soon where it is too much.
 #include "actors/cluster/holdings.hpp"
+#include "conf/timers.hpp"
 #include "tools/sim/judges/judges.hpp"
+#include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather.hpp"
 #include "tools/sim/machines/process_table.hpp"
 
@@ -40,24 +42,27 @@ private:
   std::map<std::string, std::size_t> most_;
 };
 
-// Who takes a watchdog's word for a death takes it of machines, too, that stood still with their clock, and with it.
+// A watchdog pauses with its machine's clock, and fires at most `lease-lasts` after the machine has resumed.
 class stopped_clocks {
 public:
   void see(const truth_event& event) {
-    if (event.kind == truth_kind::paused && event.detail == "with its clock") stood_still_.insert(event.machine);
-    if (event.kind == truth_kind::power_off) stood_still_.erase(event.machine);
+    if (event.kind == truth_kind::paused && event.detail == "with its clock") fires_by_[event.machine] = instant::max();
+    if (event.kind == truth_kind::resumed && fires_by_[event.machine] == instant::max())
+      fires_by_[event.machine] = event.at + lease_lasts_;
+    if (event.kind == truth_kind::power_off) fires_by_.erase(event.machine);
   }
   void note(const config::cluster& c) {
+    lease_lasts_ = std::max(lease_lasts_, conf::timers_of(c).lease_lasts); // an armed device keeps its timeout
     for (auto& r : c.resources)
       if (r.accepts.contains(config::proof_kind::watchdog)) trusting_.insert(r.name.text);
   }
-  [[nodiscard]] bool excuse(const std::string& slice, const machines& where) const {
-    return trusting_.contains(slice) &&
-           std::ranges::any_of(where, [&](machine_index m) { return stood_still_.contains(m); });
+  [[nodiscard]] bool excuse(const std::string& slice, machine_index m, instant now) const {
+    return trusting_.contains(slice) && fires_by_.contains(m) && now < fires_by_.at(m);
   }
 
 private:
-  machines stood_still_; // on this boot
+  std::map<machine_index, instant> fires_by_;
+  duration lease_lasts_{};
   std::set<std::string> trusting_;
 };
 
@@ -82,32 +87,67 @@ private:
   std::set<std::string> resting_;
 };
 
+// Counts the instances in one role: started, or promoted.
 class single_active_observer final : public log_observer {
 public:
+  explicit single_active_observer(bool promoted)
+    : promoted_(promoted) {}
+
   void see(const truth_event& event) override {
     clocks_.see(event);
     keys_.see(event);
-    if (event.kind == truth_kind::service_stopped) active_[event.slice].erase(event.machine);
-    if (event.kind != truth_kind::service_started) return;
-    if (event.detail == system_started) return;
-    auto& where = active_[event.slice];
-    where.insert(event.machine);
-    if (keys_.count(event.slice, where) <= limits_.of(event.slice) || clocks_.excuse(event.slice, where)) return;
-    report(event.at, "I3",
-           fmt::format("{} runs on{} and may run on {}", event.slice, list_of(where), limits_.of(event.slice)));
+    if (event.kind == truth_kind::service_stopped || (promoted_ && event.kind == truth_kind::demoted))
+      active_[event.slice].erase(event.machine);
+    if (event.kind != (promoted_ ? truth_kind::promoted : truth_kind::service_started) ||
+        event.detail == system_started)
+      return;
+    active_[event.slice].insert(event.machine);
+    count_case();
+    judge(event.at, event);
+  }
+  void each_second(instant at) override {
+    for (auto& [slice, start] : std::exchange(excused_, {})) judge(at, start);
   }
 
 private:
-  void fact(instant, const command::command&, const cluster::state&) override {
+  void judge(instant at, const truth_event& start) {
+    auto& slice = start.slice;
+    auto& where = active_[slice];
+    auto most = promoted_ ? most_promoted_[slice] : limits_.of(slice);
+    if (keys_.count(slice, where) <= most) return;
+    auto counted = where;
+    std::erase_if(counted, [&](auto m) { return assumed_off_.contains(m) || clocks_.excuse(slice, m, at); });
+    if (keys_.count(slice, counted) <= most) return void(excused_.try_emplace(slice, start));
+    counted.erase(start.machine);
+    report(at, "I3",
+           promoted_ ? fmt::format("{} is promoted on{} and may be on {}", slice, list_of(where), most)
+                     : fmt::format("{} runs on{} and may run on {}", slice, list_of(where), most),
+           {symptom::runs_twice, slice, name_of(counted.empty() ? start.machine : *counted.begin()), start.at});
+  }
+
+  void fact(instant at, const command::command& what, const cluster::state&) override {
+    if (auto* proof = std::get_if<command::fence_proof>(&what.what);
+        proof && proof->kind == config::proof_kind::assumed && configuration()->fencing == config::fencing_policy::off)
+      assumed_off_.insert(machine_of(proof->target));
+    if (auto* join = std::get_if<command::node_joined>(&what.what)) assumed_off_.erase(machine_of(join->node));
+    if (configured_since() != at) return;
     limits_.note(*configuration());
     clocks_.note(*configuration());
     keys_.note(*configuration());
+    for (auto& r : configuration()->resources) {
+      auto& most = most_promoted_[r.name.text];
+      most = std::max(most, most_promoted(*configuration(), r.name.text));
+    }
   }
 
+  bool promoted_;
   stopped_clocks clocks_;
   keyless keys_;
+  machines assumed_off_; // with fencing = "off", until they rejoin
   limits limits_;
+  std::map<std::string, std::size_t> most_promoted_; // in any configuration so far
   std::map<std::string, machines> active_;
+  std::map<std::string, truth_event> excused_; // starts beyond the limit, judged again until the excuse ends
 };
 
 class found_twice_observer final : public log_observer {
@@ -128,7 +168,9 @@ public:
       by_system_.erase({event.slice, event.machine});
   }
   void operation(const operation_event& op) override {
-    if (op.action == "stop") known_.erase({op.slice, op.machine});
+    if (op.action == "stop" && known_.erase({op.slice, op.machine}) != 0 &&
+        active_[op.slice].size() > limits_.of(op.slice))
+      count_case();
   }
 
 private:
@@ -146,15 +188,14 @@ private:
   }
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
-    limits_.note(*configuration());
+    if (configured_since() == at) limits_.note(*configuration());
     if (auto* r = std::get_if<command::report>(&what.what))
       for (auto& item : r->items)
         if (auto* p = std::get_if<command::probed>(&item); p && p->found != command::finding::not_held)
           if (place here{p->resource.text, machine_of(r->node)}; by_system_.contains(here))
             known_.try_emplace(here, at);
-    if (!after.all<cluster::directive_key>().empty()) known_.clear();
     for (auto& [here, since] : known_)
-      if (makes_way(here, after)) since = at;
+      if (is_pinned(after, here.first) || makes_way(here, after)) since = at;
     std::erase_if(known_, [&](auto& k) {
       auto& [here, since] = k;
       if (since + at_once >= at) return false;
@@ -165,7 +206,8 @@ private:
       if (calm && active_[here.first].size() > limits_.of(here.first))
         report(at, "I3",
                fmt::format("{} runs on{}: the system has started it on n{}, and nothing ends it", here.first,
-                           list_of(active_[here.first]), here.second.value + 1));
+                           list_of(active_[here.first]), here.second.value + 1),
+               {symptom::runs_twice, here.first, name_of(here.second), since});
       return true;
     });
   }
@@ -175,37 +217,6 @@ private:
   std::map<std::string, machines> active_;
   std::set<place> by_system_;
   std::map<place, instant> known_; // to the cluster, and not yet being stopped
-};
-
-class single_promoted_observer final : public log_observer {
-public:
-  void see(const truth_event& event) override {
-    clocks_.see(event);
-    keys_.see(event);
-    auto& where = promoted_[event.slice];
-    if (event.kind == truth_kind::service_stopped || event.kind == truth_kind::demoted) where.erase(event.machine);
-    if (event.kind != truth_kind::promoted) return;
-    where.insert(event.machine);
-    if (keys_.count(event.slice, where) <= most_[event.slice] || clocks_.excuse(event.slice, where)) return;
-    report(event.at, "I3",
-           fmt::format("{} is promoted on{} and may be on {}", event.slice, list_of(where), most_[event.slice]));
-  }
-
-private:
-  // As with instances: what was promoted within an earlier configuration's limit may go on.
-  void fact(instant, const command::command&, const cluster::state&) override {
-    clocks_.note(*configuration());
-    keys_.note(*configuration());
-    for (auto& r : configuration()->resources) {
-      auto& most = most_[r.name.text];
-      most = std::max(most, most_promoted(*configuration(), r.name.text));
-    }
-  }
-
-  stopped_clocks clocks_;
-  keyless keys_;
-  std::map<std::string, std::size_t> most_;
-  std::map<std::string, machines> promoted_;
 };
 
 // A claim: a machine that was declared lost may still run this, for all anybody knows.
@@ -234,23 +245,27 @@ public:
     if (keys_.count(event.slice, where) <= limits_.of(event.slice)) return;
     report(event.at, "I4",
            fmt::format("{} starts on n{} while it may still run on{}, declared lost and not off", event.slice,
-                       event.machine.value + 1, list_of(claims)));
+                       event.machine.value + 1, list_of(claims)),
+           {symptom::runs_twice, event.slice, name_of(*claims.begin()), event.at});
   }
 
 private:
   void fact(instant, const command::command& what, const cluster::state& after) override {
-    limits_.note(*configuration());
-    keys_.note(*configuration());
+    if (configured_since() == at) {
+      limits_.note(*configuration());
+      keys_.note(*configuration());
+    }
     if (auto* lost = std::get_if<command::node_lost>(&what.what)) {
       auto* m = after.find(cluster::member_key{lost->node});
       if (!m || !std::holds_alternative<cluster::lost>(m->value.here)) return; // the brake
       auto where = machine_of(lost->node);
       for (auto& [slice, on] : active_)
-        if (on.contains(where)) claimed_[slice].insert(where);
+        if (on.contains(where) && claimed_[slice].insert(where).second) count_case();
     }
     // Its watchdog has ended what takes its word, or it has stopped that itself: I3 sees whether it has.
+    // With fencing = "off" the node is only assumed to be off.
     if (auto* proof = std::get_if<command::fence_proof>(&what.what);
-        proof != nullptr && proof->kind == config::proof_kind::watchdog)
+        proof != nullptr && (proof->kind == config::proof_kind::watchdog || proof->kind == config::proof_kind::assumed))
       for (auto& r : configuration()->resources)
         if (r.accepts.contains(proof->kind)) claimed_[r.name.text].erase(machine_of(proof->target));
     // It came back: what it has looked for and reported is known again.
@@ -272,13 +287,13 @@ private:
 } // namespace
 
 std::unique_ptr<observer> single_active() {
-  return std::make_unique<single_active_observer>();
+  return std::make_unique<single_active_observer>(false);
 }
 std::unique_ptr<observer> found_twice() {
   return std::make_unique<found_twice_observer>();
 }
 std::unique_ptr<observer> single_promoted() {
-  return std::make_unique<single_promoted_observer>();
+  return std::make_unique<single_active_observer>(true);
 }
 std::unique_ptr<observer> fence_first() {
   return std::make_unique<fence_first_observer>();

@@ -21,6 +21,7 @@ public:
     if (!r) return;
     auto& row = in_a_row_[r->node];
     if (row.why != what.refused) row = {what.refused, 0};
+    if (what.refused != refusal::none) count_case();
     if (what.refused == refusal::none || ++row.times <= refused_at_most) return;
     report(at, "I5",
            fmt::format("{} reports, and is refused for the {}rd time in a row: {}", r->node.text, row.times,

@@ -20,6 +20,7 @@ public:
   void operation(const operation_event& op) override {
     auto number = act_number(op);
     if (!number || !op.began()) return;
+    count_case();
     auto wrong = [&](const std::string& what) {
       report(op.at, "I5",
              fmt::format("n{} begins to {} {} for act {}: {}", op.machine.value + 1, op.action, op.slice, number->value,

@@ -26,6 +26,7 @@ public:
       if (v.node == replaced->node) lost_.try_emplace(v, at);
   }
   void at_end(instant end) override {
+    if (std::ranges::any_of(lost_, [&](auto& l) { return l.second + elected_within <= end; })) count_case();
     for (auto& v : voters_)
       if (auto gone = lost_.find(v); gone != lost_.end() && gone->second + elected_within <= end)
         report(end, "I7",

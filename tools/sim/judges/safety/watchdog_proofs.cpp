@@ -17,8 +17,11 @@ class stop_proof_observer final : public log_observer {
     auto before = std::exchange(covered_, {});
     for (const auto& [key, lease] : after.all<cluster::lease_key>())
       if (off_.contains(machine_of(key.node)) && covers_all(after, key.node)) covered_.insert(key.node);
-    if (act != nullptr && act->action == config::action::stop && off_.contains(machine_of(act->at.node)) &&
-        before.contains(act->at.node) && !covered_.contains(act->at.node))
+    if (act == nullptr || act->action != config::action::stop || !off_.contains(machine_of(act->at.node)) ||
+        !before.contains(act->at.node))
+      return;
+    count_case();
+    if (!covered_.contains(act->at.node))
       report(at, "I8",
              fmt::format("the stop of {} voids the watchdog proof of {}, which is off", act->at.resource.text,
                          act->at.node.text));
@@ -54,6 +57,8 @@ class survivor_observer final : public log_observer {
   }
 
   void see(const truth_event& event) override {
+    auto survives = [&](const auto& l) { return l.first != event.machine && l.second > 2; };
+    if (event.kind == truth_kind::power_off && std::ranges::any_of(leases_, survives)) count_case();
     if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::paused) leases_.erase(event.machine);
     if (event.kind == truth_kind::power_off && event.detail == by_its_watchdog && leases_[event.machine] > 2)
       report(event.at, "I9",

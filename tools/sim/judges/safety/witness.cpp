@@ -13,6 +13,9 @@ namespace {
 class witness_observer final : public log_observer {
 public:
   void operation(const operation_event& op) override {
+    if (op.began() && act_number(op) && configuration() != nullptr &&
+        std::ranges::any_of(configuration()->nodes, &config::node::witness))
+      count_case();
     if (!op.began() || op.action == tells || configuration() == nullptr ||
         !config::is_witness(*configuration(), name_of(op.machine)))
       return;

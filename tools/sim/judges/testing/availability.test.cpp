@@ -102,7 +102,7 @@ TEST_CASE("availability: a request affects its resource and what is tied to it")
     config.orders.push_back({.first = "db", .then = "redis"});
     expected.insert("redis");
   }
-  court c(serves_while_healthy(), config);
+  court c(keeps_majority(), config);
   request(c, directive_kind::maintenance, "db");
   CHECK(affected_by_requests(c.log.s) == expected);
 }

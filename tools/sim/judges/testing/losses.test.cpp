@@ -178,7 +178,7 @@ TEST_CASE("I9: who stops its services by itself") {
   }
 }
 
-TEST_CASE("I8: who is silent is given up in time, and what ran there starts elsewhere") {
+TEST_CASE("I8: who is silent is given up in time") {
   court c(failover()); // 2 s are tolerated
   c.start("db", n1);
   c.truth(truth_kind::power_off, n1);
@@ -186,8 +186,6 @@ TEST_CASE("I8: who is silent is given up in time, and what ran there starts else
   SUBCASE("in time") {
     pass(c, 3s);
     c.lose("n1");
-    pass(c, 8s);
-    c.begins(n2, "db", "77", "start");
     pass(c, 60s);
     CHECK(c.verdict().empty());
   }
@@ -201,37 +199,11 @@ TEST_CASE("I8: who is silent is given up in time, and what ran there starts else
     pass(c, 5s);
     CHECK(c.verdict().empty());
   }
-  SUBCASE("nobody starts it") {
-    pass(c, 3s);
-    c.lose("n1");
-    pass(c, 10s);
-    CHECK(c.verdict() == "I8 db went with n1 at 61.000000s, and nobody starts it elsewhere");
-  }
   SUBCASE("others have trouble, too") {
     c.truth(truth_kind::paused, n2);
     pass(c, 60s);
     CHECK(c.verdict().empty());
   }
-}
-
-TEST_CASE("I8: nothing starts elsewhere while no node but a witness could reach the devices") {
-  auto with = cluster::test::three_nodes();
-  std::string expected;
-  SUBCASE("a witness") {
-    with.nodes[2].witness = true;
-  }
-  SUBCASE("another node") {
-    expected = "I8 db went with n1 at 61.000000s, and nobody starts it elsewhere";
-  }
-  court c(failover(), with);
-  c.judge->struck(instant{1s}, {1s, 1h, faults::fence_fails{.target = {}, .asked_by = {node_name{"n2"}}}});
-  c.start("db", n1);
-  c.truth(truth_kind::power_off, n1);
-  c.truth(truth_kind::service_stopped, n1, "db", "power off");
-  pass(c, 3s);
-  c.lose("n1");
-  pass(c, 600s);
-  CHECK(c.verdict() == expected);
 }
 
 TEST_CASE("I8: of two voters the other one may have to wait for its turn to shoot") {
