@@ -1,9 +1,12 @@
 // troupe-sim: whole clusters in virtual time, from a seed.
+#include "conf/check.hpp"
+#include "conf/file.hpp"
 #include "tools/sim/crowd/crowd.hpp"
 #include "tools/sim/crowd/meter.hpp"
 #include "tools/sim/known_failures.hpp"
 #include "tools/sim/scenarios/optional_draws.hpp"
 #include "tools/sim/plants.hpp"
+#include "tools/sim/storms/stand_in.hpp"
 #include "tools/sim/sweep.hpp"
 #include "tools/sim/storms/command.hpp"
 
@@ -33,6 +36,7 @@ struct arguments {
   std::int64_t seconds = 120;
   std::int64_t quiet = 60;
   std::string scenario_file;
+  std::string cluster_file;
   std::string trace_file;
   bool load = false;
   bool calm = false;
@@ -53,7 +57,7 @@ struct arguments {
             .of = theme_asked.empty() && hints ? hints->of : theme_named(theme_asked),
             .plants = {plants.begin(), plants.end()},
             .drawn = draws(std::move(names)),
-            .basic = basic || calm || hints != nullptr,
+            .basic = basic || calm || !cluster_file.empty() || hints != nullptr,
             .strict = strict};
   }
 };
@@ -76,6 +80,21 @@ result<world_options> world_for(const arguments& a) {
     options.plan = std::move(plan);
     return options;
   });
+}
+
+result<world_options> with_cluster_of(const std::string& path, world_options options) {
+  if (path.empty()) return options;
+  auto file = conf::read_file(path, conf::max_file);
+  if (!file) return failure(file.error().text + "\n");
+  auto checked = conf::check_text(file->text, conf::file_kind::cluster);
+  if (!checked.cluster) return failure(checked.found.text(path));
+  std::vector<node_name> names;
+  for (const auto& n : checked.cluster->nodes) names.push_back(n.name);
+  if (!std::ranges::is_permutation(names, options.plan.machines) || checked.cluster->resources.empty())
+    return failure(fmt::format("{}: needs a resource, and the nodes n1 to n{}. Rename the nodes, or set --nodes.\n", path,
+                               options.plan.machines.size()));
+  options.given = storms::stand_in(std::move(*checked.cluster), {});
+  return options;
 }
 
 int plan_command(const arguments& a) {
@@ -127,7 +146,7 @@ int crowd_command(const arguments& a) {
 }
 
 int run_command(const arguments& a) {
-  auto s = world_for(a);
+  auto s = world_for(a).and_then([&](world_options o) { return with_cluster_of(a.cluster_file, std::move(o)); });
   if (!s) {
     fmt::print(stderr, "{}", s.error().text);
     return exit_usage;
@@ -244,6 +263,7 @@ int main_of_troupe_sim(int argc, char** argv) {
   common_options(*run, a, true);
   run->add_option("--seed", a.seed, "The random seed")->required();
   run->add_option("--scenario", a.scenario_file, "Read the faults from this file; the seed decides everything else");
+  run->add_option("--cluster", a.cluster_file, "Use this cluster.toml, with the nodes n1, n2 and so on (implies --basic)");
   run->add_option("--trace", a.trace_file, "Write the full trace to this file");
   run->add_flag("--calm", a.calm, "Simulate an idle cluster: no faults, few requests, default tolerate")
       ->excludes("--scenario");

@@ -5,6 +5,7 @@
 #include "tools/sim/judges/excuses.hpp"
 #include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
+#include "tools/sim/trace.hpp"
 
 #include <fmt/format.h>
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "messages/config/node_kinds.hpp"
+#include "messages/findings/kinds.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/status_findings.hpp"
 #include "tools/sim/alternatives.hpp"
@@ -172,7 +173,7 @@ std::string describe(const exchange& done) {
   if (const auto* status = std::get_if<console::node_status>(&done.answer)) {
     text += cli::is_healthy(*status) ? ", ok" : ", not ok";
     if (status->cluster && status->cluster->survives) text += fmt::format(", survives {}", status->cluster->survives->tolerated_losses);
-    for (const auto& problem : cli::problems(*status)) text += fmt::format("; {} {}{}", name_of(problem.cause.kind), problem.cause.node.text, problem.cause.resource.text);
+    for (const auto& problem : cli::problems(*status)) text += fmt::format("; {} {}{}", console::entry_of(problem.cause.kind).name, problem.cause.node.text, problem.cause.resource.text);
   }
   return text;
 }

@@ -41,7 +41,7 @@ public:
       if (!joined_since_boot_.contains(op.machine))
         report(op.at, "I9",
                fmt::format("n{} switches {} off and has not joined since it booted", op.machine.value + 1, op.target));
-      else if (answered(op.at, target))
+      else if (was_responsive(op.at, target))
         report(
             op.at, "I9",
             fmt::format("n{} switches {} off as half of the voters, and it answers", op.machine.value + 1, op.target));
@@ -110,14 +110,14 @@ private:
       report(at, "I9",
              fmt::format("{} is declared lost, and is away for a planned restart since {}", lost.node.text,
                          show_time(away->second)));
-    if (!answered(at, m)) return;
+    if (!was_responsive(at, m)) return;
     report(at, "I9",
            fmt::format("{} is declared lost and answers{}: {}", lost.node.text,
                        away_since_.contains(m) ? "; its daemon is away, within its grace" : "", lost.evidence));
   }
 
   // All else is well, and it was not silent for long enough.
-  bool answered(instant at, machine_index m) {
+  bool was_responsive(instant at, machine_index m) {
     if (!joined_since_boot_.contains(m)) return false; // what it was lost with its power
     auto& c = *configuration();
     auto calm = 2 * c.tolerate + c.restart_grace;

@@ -250,7 +250,7 @@ public:
   }
 
 private:
-  void fact(instant, const command::command& what, const cluster::state& after) override {
+  void fact(instant at, const command::command& what, const cluster::state& after) override {
     if (configured_since() == at) {
       limits_.note(*configuration());
       keys_.note(*configuration());
