@@ -38,6 +38,7 @@ std::optional<log_index> leading_number(const std::string& scope) {
 }
 
 std::optional<log_index> act_number(const operation_event& op) {
+  if (op.slice.starts_with("check::")) return std::nullopt; // `troupe drill` numbers its own calls
   bool all_of_it = op.scope.find_first_not_of("0123456789") == std::string::npos;
   return all_of_it && op.target.empty() ? leading_number(op.scope) : std::nullopt;
 }

@@ -5,6 +5,8 @@
 // node after the other, each time without a quorum until that one is back: who was down late in the quiet time has as
 // much again, and so has who is still at work with agents that take long.
 #include "actors/supervisor/actions/ready.hpp"
+#include "messages/config/storage_fencing.hpp"
+#include "tools/sim/judges/excuses.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 #include "tools/sim/judges/restraints.hpp"
@@ -105,15 +107,34 @@ private:
       if (found.value.ended == cluster::attempt::end::open)
         report(end, "I7", fmt::format("a fence attempt on {} is open", key.target.text));
     for (auto& [key, found] : last_->all<cluster::holder_key>())
-      if (found.value.open)
+      if (found.value.open && !needs_manual_fencing(key))
         report(end, "I7", fmt::format("an act of {} on {} is open", key.resource.text, key.node.text));
     for (auto& [key, found] : last_->all<cluster::directive_key>())
       report(end, "I7", fmt::format("a directive about '{}' could not be lifted", key.subject));
   }
 
+  // The resource does not accept a reboot as a proof, and the cluster may not power-cycle the node.
+  [[nodiscard]] bool needs_manual_fencing(const cluster::holder_key& key) const {
+    auto& c = last_->config().value;
+    auto* r = configured_resource(c, key.resource.text);
+    auto* m = last_->find(cluster::member_key{key.node});
+    if (!r || !m || key.boot == m->value.boot || r->accepts.contains(config::proof_kind::reboot)) return false;
+    auto& voters = last_->constitution().voters;
+    return c.devices.empty() || (voters.size() <= 2 && std::ranges::count(voters, key.node, &voter::node) != 0) ||
+           std::ranges::any_of(c.devices, [&](auto& d) { return !d.reboot && config::switches_power_of(d, key.node); });
+  }
+  [[nodiscard]] resource_names waiting_for_operator() const {
+    resource_names blocked;
+    for (auto& [key, h] : last_->all<cluster::holder_key>())
+      if (needs_manual_fencing(key)) blocked.insert(key.resource.text);
+    return tied_to(last_->config().value, std::move(blocked));
+  }
+
   void judge_services(instant end) {
     auto& c = last_->config().value;
+    auto blocked = waiting_for_operator();
     for (auto& r : c.resources) {
+      if (blocked.contains(r.name.text)) continue;
       auto& on = runs_[r.name.text];
       auto wanted = r.target == config::role::stopped ? 0 : most_instances(c, r.name.text);
       if (on.size() != wanted)

@@ -2,6 +2,7 @@
 // the row of failed ones. I9: a monitor that fails less often in a row than is tolerated costs no service.
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
+#include "tools/sim/judges/user/health.hpp"
 #include "tools/sim/machines/process_table.hpp"
 
 #include <fmt/format.h>
@@ -53,12 +54,8 @@ class retry_observer final : public log_observer {
 
 class monitor_observer final : public log_observer {
 public:
-  // A program that is not there fails each monitor, and nobody sees it run. One that cannot be killed is not waited
-  // for.
-  void struck(instant at, const fault& f) override {
-    if (std::holds_alternative<faults::agent_missing>(f.what) || std::holds_alternative<faults::agent_stuck>(f.what))
-      unseen_until_ = std::max(unseen_until_, at + f.lasts + longest_monitored);
-  }
+  void begins(const scenario& s) override { health_.begins(s); }
+  void struck(instant at, const fault& f) override { health_.struck(at, f); }
   void operation(const operation_event& op) override {
     if (op.began() || (!op.scope.starts_with("monitor-") && op.action != checks)) return;
     auto& m = seen_[{op.slice, name_of(op.machine)}];
@@ -102,14 +99,21 @@ private:
           told->exit_code == 0 || told->exit_code == 8; // than before its promotion, if none has seen that
       auto* h = after.find(cluster::holder_key{told->resource, 0, r->node, cluster::member_of(after, r->node)->boot});
       other_role = other_role || (h && h->value.role == config::role::promoted && m.last_good == 0);
-      bool right =
-          told->healthy || other_role || at < unseen_until_ || m.role_changed || m.most == 0 || m.most > tolerated;
+      bool right = told->healthy || other_role || has_unseen_calls(told->resource.text, r->node, at) ||
+                   m.role_changed || m.most == 0 || m.most > tolerated;
       if (!right)
         report(at, "I9",
                fmt::format("{} on {} is called unhealthy after {} failed monitors in a row, and {} are tolerated",
                            told->resource.text, r->node.text, m.most, tolerated),
                {symptom::other, told->resource.text, r->node, at});
     }
+  }
+  // An agent that is missing or cannot be launched fails without a process. One that cannot be killed never ends.
+  [[nodiscard]] bool has_unseen_calls(const std::string& slice, const node_name& node, instant at) const {
+    auto hits = [&](auto& f) { return includes(f.on, node) && (f.slice.empty() || f.slice == slice); };
+    auto since = at - longest_monitored;
+    return health_.had<faults::agent_missing>(since, hits) || health_.had<faults::agent_stuck>(since, hits) ||
+           health_.had<faults::launch_fails>(since, hits);
   }
   [[nodiscard]] std::uint32_t borne_by(const resource_name& name, bool timed_out) const {
     std::uint32_t least = 0;
@@ -121,7 +125,7 @@ private:
     return least;
   }
 
-  instant unseen_until_{};
+  world_health health_;
   std::map<std::pair<std::string, node_name>, monitored> seen_;
 };
 

@@ -18,6 +18,8 @@ namespace probes_judge {
 class probes_observer final : public log_observer {
 public:
   void struck(instant at, const fault& f) override {
+    if (const auto* host = std::get_if<faults::launch_fails>(&f.what))
+      host_faults_.emplace_back(host->on, f.lasts == duration{} ? instant::max() : at + f.lasts);
     if (const auto* missing = std::get_if<faults::agent_missing>(&f.what))
       missing_.emplace_back(*missing, f.lasts == duration{} ? instant::max() : at + f.lasts);
   }
@@ -33,7 +35,8 @@ private:
       auto node = name_of(each.first.first);
       resource_name resource{each.first.second};
       if (cluster::not_inventoried(after, resource, node)) return false;
-      if (needs_probe(after, resource, node) && !agent_was_missing(resource, node, each.second))
+      if (needs_probe(after, resource, node) && !agent_was_missing(resource, node, each.second) &&
+          !failed_to_launch(after, resource, node, each.second))
         report(at, "I3",
                fmt::format("{} counts as probed on {} after a reboot, but no probe ran", resource.text, node.text),
                {symptom::other, resource.text, node, each.second});
@@ -71,6 +74,15 @@ private:
     });
   }
 
+  // Such a probe has failed, so the resource must still count as possibly active.
+  [[nodiscard]] bool failed_to_launch(const cluster::state& s, const resource_name& resource, const node_name& node,
+                                      instant since) const {
+    return s.find(cluster::holder_key{resource, 0, node, cluster::member_of(s, node)->boot}) != nullptr &&
+           std::ranges::any_of(host_faults_,
+                               [&](const auto& f) { return f.second >= since && includes(f.first, node); });
+  }
+
+  std::vector<std::pair<nodes, instant>> host_faults_; // until when
   std::map<node_name, boot_id> boots_;
   std::map<std::pair<machine_index, std::string>, instant> unprobed_; // since the join
   std::vector<std::pair<faults::agent_missing, instant>> missing_;    // until when

@@ -16,13 +16,22 @@ constexpr duration looks_for_leases = std::chrono::seconds{1};
 constexpr duration guarded_within = std::chrono::seconds{8};
 
 class guard_observer final : public weather_observer {
+  // A driver without magic close cannot guard anything. A simulated machine has one only until it first loses power.
+  void logged(const log_line& line) override {
+    if (line.where == "watchdog" && line.level == env::log_level::error) bad_driver_.try_emplace(line.machine, true);
+  }
+  void happened(const truth_event& event) override {
+    if (event.kind == truth_kind::power_off) bad_driver_[event.machine] = false;
+  }
+  [[nodiscard]] bool has_bad_driver(machine_index m) const { return bad_driver_.contains(m) && bad_driver_.at(m); }
+
   void fact(instant at, const command::command&, const cluster::state& after) override {
     if (at < next_look_) return;
     next_look_ = at + looks_for_leases;
     if (!all_well(at, well_and_guarded)) return bare_since_.clear();
     std::erase_if(bare_since_, [&](auto& b) { return after.find(b.first) == nullptr; });
     for (auto& [key, h] : after.all<cluster::holder_key>()) {
-      bool trusts = trusts_watchdogs(after, key, h.value);
+      bool trusts = trusts_watchdogs(after, key, h.value) && !has_bad_driver(machine_of(key.node));
       if (trusts) count_case();
       if (!trusts || is_guarded(after, key, h.version)) {
         bare_since_.erase(key);
@@ -55,6 +64,7 @@ class guard_observer final : public weather_observer {
   }
 
   instant next_look_{};
+  std::map<machine_index, bool> bad_driver_;
   std::map<cluster::holder_key, instant> bare_since_;
 };
 
