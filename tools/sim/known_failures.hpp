@@ -13,6 +13,7 @@ namespace troupe::sim {
 struct internal_limits;
 
 struct failure_context {
+  std::string_view invariant;
   const evidence& seen;
   const situation& world; // at most a second after the violation
   const internal_limits& limits;

@@ -44,7 +44,7 @@ private:
   }
 
   void take(violation v) {
-    const auto* known = match_known_failure({v.seen, dynamic_cast<const situation&>(*judges_.front()), world_.limits()});
+    const auto* known = match_known_failure({v.invariant, v.seen, dynamic_cast<const situation&>(*judges_.front()), world_.limits()});
     if (known != nullptr) v.known_as = known->name;
     if (known == nullptr || strict_) {
       keep_story();

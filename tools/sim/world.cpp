@@ -3,6 +3,8 @@
 #include "actors/attributes/attributes.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/history/describe.hpp"
+#include "conf/cluster/cluster_writer.hpp"
+#include "conf/toml/toml_text.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/types/assert.hpp"
 #include "tools/sim/requests/catalog.hpp"
@@ -59,6 +61,12 @@ static void add_second_addresses(config::cluster& c, const kernel& k) {
     auto text = transport::to_text(on_network(address_of(k.find(n.name)), true));
     n.addresses.push_back({text.substr(0, text.rfind(':')), cluster_port});
   }
+}
+
+static void trace_configuration(kernel& k, const config::cluster& c, std::string_view who) {
+  if (!k.record().written()) return;
+  for (const auto& s : conf::sections_of(c))
+    k.record().aside(k.now(), who, fmt::format("{} {} {}", s.kind, s.name, conf::toml_text(conf::value{{}, s.content})));
 }
 
 world::world(world_options options)
@@ -209,7 +217,7 @@ void world::let_operators_in() {
   if (options_.calm) configuration.tolerate = config::cluster{}.tolerate;
   if (options_.given) configuration = on_machines(*options_.given, identities_);
   if (options_.drawn.has(two_networks_draw)) add_second_addresses(configuration, kernel_);
-  for (auto& line : describe(configuration)) kernel_.record().aside(kernel_.now(), "cluster", line);
+  trace_configuration(kernel_, configuration, "cluster");
   guests_ = std::make_unique<guest_machines>(
       kernel_, configuration,
       guest_machines::means{
@@ -277,6 +285,8 @@ void world::ask(console_call call, answer_handler then) {
 void world::write_down(const node::applied_command& what) {
   if (what.index <= written_ || !kernel_.record().written() || !what.what) return;
   written_ = what.index;
+  if (auto* change = std::get_if<command::config_set>(&what.what->what); change && what.refused == refusal::none)
+    trace_configuration(kernel_, change->configuration, "config");
   auto refused = what.refused == refusal::none ? "" : fmt::format(" REFUSED: {}", name_of(what.refused));
   kernel_.record().aside(kernel_.now(), "log",
                          fmt::format("{} {} ({}){}", what.index.value, history::describe(what.what->what),

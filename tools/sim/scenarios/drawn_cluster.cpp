@@ -436,39 +436,6 @@ void trust_watchdogs(config::cluster& c, random_source random) {
     if (random.below(2) == 0) r.accepts.insert(config::proof_kind::watchdog);
 }
 
-std::vector<std::string> describe(const config::cluster& c) {
-  std::vector<std::string> lines;
-  lines.push_back(fmt::format("tolerate {} ms, restart-grace {} ms, late-margin {} ms, no-quorum {}, mass-loss {}",
-                              c.tolerate / 1ms, c.restart_grace / 1ms, c.late_margin / 1ms,
-                              c.no_quorum == config::no_quorum_policy::stop ? "stop" : "freeze",
-                              c.mass_loss == config::mass_loss_policy::wait ? "wait" : "fence"));
-  for (auto& r : c.resources)
-    if (r.accepts.contains(config::proof_kind::watchdog)) lines.push_back(r.name.text + ": accepts a watchdog's word");
-  for (auto& r : c.resources)
-    if (r.accepts.contains(config::proof_kind::storage)) lines.push_back(r.name.text + ": rests on the shared disks");
-  for (auto& r : c.resources)
-    if (r.clone)
-      lines.push_back(fmt::format("{}: clone, max {}{}{}", r.name.text, r.clone->max.value_or(0),
-                                  r.promotable ? fmt::format(", {} promoted", r.promotable->max) : "",
-                                  r.clone->notify ? ", told" : ""));
-  for (auto& n : c.nodes)
-    for (auto& [kind, amount] : n.capacity) lines.push_back(fmt::format("{} has {} {}", n.name.text, amount, kind));
-  for (auto& g : c.groups)
-    lines.push_back(fmt::format("{}: group of {}{}", g.name.text, g.members.size(), g.clone ? ", clone" : ""));
-  for (auto& o : c.orders)
-    lines.push_back(fmt::format("{}{} before {}{}{}", o.first_action == config::action::promote ? "promoted " : "",
-                                o.first, o.then, o.kind == config::order_kind::mandatory ? "" : ", optional",
-                                o.symmetrical ? "" : ", starts only"));
-  for (auto& k : c.colocations)
-    lines.push_back(fmt::format("{} with {}{}: {}", k.what, k.with_role ? "promoted " : "", k.with, k.weight.value()));
-  for (auto& l : c.locations)
-    lines.push_back(fmt::format("{} on {}: {}", l.what, l.node.empty() ? l.where : l.node.text, l.weight.value()));
-  for (auto& d : c.devices)
-    lines.push_back(fmt::format("{}: device, level {}, {}, {} retries, {} ms a call, {} ms in all", d.name.text,
-                                d.level, d.reboot ? "reboot" : "off", d.retries, d.timeout / 1ms, d.budget / 1ms));
-  return lines;
-}
-
 config::cluster draw_change(config::cluster c, random_source& random) {
   auto& r = c.resources[random.below(c.resources.size())];
   if (r.numbered) return c; // all numbers are alike

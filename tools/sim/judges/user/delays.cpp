@@ -86,11 +86,6 @@ bool holds_something_left_alone(const situation& w, const node_name& node) {
   });
 }
 
-// Of an online node, which the cluster fences only if it can spare it.
-bool can_be_power_cycled(const situation& w, const node_name& node) {
-  return w.quorum().can_fence(node) && !w.config().devices.empty() && !w.quorum().depends_on(node) && !holds_something_left_alone(w, node);
-}
-
 bool holder_blocks(const situation& w, const holder_row& h) {
   const auto& key = h.first;
   const auto& r = *w.log().resource(key.resource.text);
@@ -117,6 +112,7 @@ bool node_blocks(const situation& w, const std::string& resource, const node_nam
 bool blocks(const situation& w, const std::string& resource) {
   const auto& r = *w.log().resource(resource);
   if (!time_to_notice(r) && has_unnoticed_failure(w, resource)) return true;
+  if (std::ranges::any_of(assigned_nodes(w, resource), [&](const auto& n) { return is_left_alone(w, resource, n); })) return true;
   // The resources of a guest leave before its machine stops, and its machine starts only when the guest is silent.
   if (const auto* guest = config::guest_in(w.config(), r.name); guest != nullptr && w.log().is<cluster::joined>(*guest)) return true;
   return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) { return h.first.resource == r.name && holder_blocks(w, h); }) ||
@@ -124,6 +120,10 @@ bool blocks(const situation& w, const std::string& resource) {
 }
 
 } // namespace delay_detail
+
+bool can_be_power_cycled(const situation& w, const node_name& node) {
+  return w.quorum().can_fence(node) && !w.config().devices.empty() && !w.quorum().depends_on(node) && !delay_detail::holds_something_left_alone(w, node);
+}
 
 bool is_in_progress(const situation& w, const std::string& resource) {
   using namespace delay_detail;

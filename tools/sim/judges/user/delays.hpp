@@ -14,6 +14,9 @@ namespace troupe::sim {
 // Something that only a repair or an operator ends, such as no quorum, maintenance, or a node that cannot be fenced.
 [[nodiscard]] bool is_blocked(const situation& w, const std::string& resource);
 
+// Of an online node, which the cluster fences only if it can spare it.
+[[nodiscard]] bool can_be_power_cycled(const situation& w, const node_name& node);
+
 class outage_clock {
 public:
   explicit outage_clock(instant since)

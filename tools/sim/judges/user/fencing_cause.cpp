@@ -1,5 +1,6 @@
 // I9: a node loses its power only for a cause on the machines: a fault of the node, a link or an agent, or a request.
 // needless_fencing.cpp takes the log's word for a failed stop. This judge does not.
+// I4: a node with a power proof has really lost its power.
 #include <fmt/format.h>
 
 #include "tools/sim/judges/user/delays.hpp"
@@ -37,6 +38,7 @@ public:
   void see(const truth_event& event) override {
     const auto node = name_of(event.machine);
     if (event.kind == truth_kind::power_on) stop_failed_.erase(node);
+    if (event.kind == truth_kind::power_off) off_at_[node] = event.at;
     if (event.kind != truth_kind::fence_landed) return;
     count_case();
     if (has_cause(node) || stop_failed_.contains(node) || event.at < cause_at_[node] + lands_within) return;
@@ -46,8 +48,17 @@ public:
 
 private:
   void fact(instant at, const command::command& what, const cluster::state&) override {
+    if (const auto* join = std::get_if<command::node_joined>(&what.what)) boots_.try_emplace({join->node, newest()}, at);
+    if (const auto* proof = std::get_if<command::fence_proof>(&what.what)) judge_proof(at, *proof);
     const auto* attempt = std::get_if<command::fence_attempt>(&what.what);
     if (attempt != nullptr && (has_cause(attempt->target) || at < cause_at_[attempt->target] + lands_within)) cause_at_[attempt->target] = at;
+  }
+
+  void judge_proof(instant at, const command::fence_proof& proof) {
+    const auto joined = boots_.find({proof.target, proof.boot});
+    if (proof.kind != config::proof_kind::power || joined == boots_.end() || !world_.health().has_power(proof.target)) return;
+    if (off_at_.contains(proof.target) && off_at_[proof.target] + lands_within > joined->second) return; // a late join
+    report(at, "I4", proof.target.text + " counts as powered off, and has never lost its power", {symptom::runs_twice, {}, proof.target, at});
   }
 
   [[nodiscard]] bool has_cause(const node_name& node) const {
@@ -69,7 +80,8 @@ private:
            std::ranges::any_of(world_.log().all<cluster::holder_key>(), demands_it) || std::ranges::any_of(health.periods(), lasts);
   }
 
-  std::map<node_name, instant> cause_at_;
+  std::map<node_name, instant> cause_at_, off_at_;
+  std::map<std::pair<node_name, log_index>, instant> boots_; // when each joined
   std::set<node_name> stop_failed_; // in this boot
 };
 
