@@ -43,6 +43,22 @@ TEST_CASE("a debug start needs an operator, the level and the ticket") {
   CHECK(submit(script(cluster), "root") == refusal::would_run_twice);
 }
 
+TEST_CASE("a debug start needs free capacity") {
+  auto cluster = cluster::test::three_nodes();
+  cluster.nodes[1].capacity = {{"cpu", 4}};
+  for (auto& r : cluster.resources) r.uses = {{"cpu", 3}};
+  script c(cluster);
+  c.assemble();
+  CHECK(checks::debug_start_action(c.s, {db, n2}));
+  SUBCASE("another resource runs there") {
+    c.run("redis", "n2");
+  }
+  SUBCASE("another resource is about to start there") {
+    c.say(command::assigned{{{resource_name{"redis"}, {{n2}}}}});
+  }
+  CHECK_FALSE(checks::debug_start_action(c.s, {db, n2}));
+}
+
 // The last result of a drill of db on n2, whose programs end with these exit codes.
 check_result drilled(const config::cluster& cluster, const std::vector<int>& exit_codes) {
   script c(cluster);

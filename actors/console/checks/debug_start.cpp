@@ -4,6 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/console/checks/eligibility.hpp"
 #include "actors/supervisor/actions/situation.hpp"
+#include "messages/config/node_kinds.hpp"
 
 #include <fmt/format.h>
 
@@ -52,6 +53,29 @@ std::string refusal_by_other_resources(const cluster::state& s, const eligibilit
   return wait ? fmt::format("{}. Run `troupe why {}`.", supervisor::text_of(*wait), name) : "";
 }
 
+// Placement keeps ordinary starts within the capacity. A debug start bypasses placement.
+std::string refusal_by_capacity(const cluster::state& s, const eligibility& where, const command::cell& at) {
+  const auto* node = config::find_node(s.config().value, at.node);
+  if (node == nullptr) return {};
+  std::map<resource_name, const config::resource*> others;
+  for (const auto& [key, assigned] : s.all<cluster::assignment_key>())
+    if (std::ranges::count(assigned.value.places, at.node, &command::placement::node) > 0)
+      others[key.resource] = where.definition(key.resource);
+  cluster::for_each_holder_on(s, at.node, [&](const auto& key, const auto& held) {
+    others[key.resource] = cluster::definition_of(s, key.resource, held.definition);
+  });
+  others.erase(at.resource);
+  for (const auto& [kind, needed] : where.definition(at.resource)->uses) {
+    std::int64_t left = node->capacity.contains(kind) ? node->capacity.at(kind) : 0;
+    for (const auto& [name, other] : others)
+      if (other != nullptr && other->uses.contains(kind)) left -= other->uses.at(kind);
+    if (needed > 0 && needed > left)
+      return fmt::format("{} needs {} {}, and {} has {} free. Choose another node with --node.", at.resource.text,
+                         needed, kind, at.node.text, std::max<std::int64_t>(left, 0));
+  }
+  return {};
+}
+
 // The kernel refuses the action if one of these records changes before it is committed [K5].
 std::vector<command::relies_on> preconditions(const cluster::state& s, const eligibility& where,
                                               const command::cell& at) {
@@ -79,7 +103,7 @@ result<command::act> debug_start_action(const cluster::state& s, const debug_sta
   auto session = cluster::acting_session(s, asked.node);
   if (!session) return failure(asked.node.text + " is not online. Choose another node with --node.");
   command::cell at{asked.resource, 0, asked.node};
-  for (auto refusal_by : {refusal_by_policy, refusal_by_other_resources})
+  for (auto refusal_by : {refusal_by_policy, refusal_by_other_resources, refusal_by_capacity})
     if (auto why = refusal_by(s, where, at); !why.empty()) return failure(why);
   return command::act{.at = at,
                       .action = config::action::start,
