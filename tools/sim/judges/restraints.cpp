@@ -32,7 +32,8 @@ bool is_pinned(const cluster::state& s, const std::string& resource) {
     pinned = pinned || is_hands_off(s, resource, key.node) ||
              (stuck != nullptr && stuck->instead != config::consequence::usual);
   });
-  return pinned;
+  return pinned ||
+         std::ranges::any_of(places(s, resource), [&](const auto& p) { return is_hands_off(s, resource, p.node); });
 }
 
 std::set<std::string> hands_off_subjects(const cluster::state& s) {

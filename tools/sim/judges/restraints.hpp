@@ -9,7 +9,7 @@ namespace troupe::sim {
 
 // Unmanaged, or in maintenance on this node.
 [[nodiscard]] bool is_hands_off(const cluster::state& s, const std::string& resource, const node_name& node = {});
-// The same on any node that holds it, or `on-fail` forbids its stop. Its placement cannot change.
+// The same on any node that holds it or is assigned it, or `on-fail` forbids its stop.
 [[nodiscard]] bool is_pinned(const cluster::state& s, const std::string& resource);
 // The subjects of all maintenance directives, and the unmanaged resources.
 [[nodiscard]] std::set<std::string> hands_off_subjects(const cluster::state& s);

@@ -116,7 +116,7 @@ private:
     auto most = promoted_ ? most_promoted_[slice] : limits_.of(slice);
     if (keys_.count(slice, where) <= most) return;
     auto counted = where;
-    std::erase_if(counted, [&](auto m) { return assumed_off_.contains(m) || clocks_.excuse(slice, m, at); });
+    std::erase_if(counted, [&](auto m) { return assumed_off_.contains({slice, m}) || clocks_.excuse(slice, m, at); });
     if (keys_.count(slice, counted) <= most) return void(excused_.try_emplace(slice, start));
     counted.erase(start.machine);
     report(at, "I3",
@@ -128,8 +128,10 @@ private:
   void fact(instant at, const command::command& what, const cluster::state&) override {
     if (auto* proof = std::get_if<command::fence_proof>(&what.what);
         proof && proof->kind == config::proof_kind::assumed && configuration()->fencing == config::fencing_policy::off)
-      assumed_off_.insert(machine_of(proof->target));
-    if (auto* join = std::get_if<command::node_joined>(&what.what)) assumed_off_.erase(machine_of(join->node));
+      for (auto& r : configuration()->resources) assumed_off_.insert({r.name.text, machine_of(proof->target)});
+    if (auto* r = std::get_if<command::report>(&what.what))
+      for (auto& item : r->items)
+        if (auto* p = std::get_if<command::probed>(&item)) assumed_off_.erase({p->resource.text, machine_of(r->node)});
     if (configured_since() != at) return;
     limits_.note(*configuration());
     clocks_.note(*configuration());
@@ -143,7 +145,8 @@ private:
   bool promoted_;
   stopped_clocks clocks_;
   keyless keys_;
-  machines assumed_off_; // with fencing = "off", until they rejoin
+  // With fencing = "off", until the node is back, has stopped the resource and has probed it.
+  std::set<std::pair<std::string, machine_index>> assumed_off_;
   limits limits_;
   std::map<std::string, std::size_t> most_promoted_; // in any configuration so far
   std::map<std::string, machines> active_;
