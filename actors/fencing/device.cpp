@@ -94,7 +94,12 @@ caf::behavior device(device_actor* self, env::environment* env, const watching::
         auto now = env::now_of(self);
         carry_out(self, self->state.work->configure(now, std::move(c.device), now + c.check_after));
       },
-      [=](retire_device) { carry_out(self, self->state.work->retire(env::now_of(self))); },
+      [=](retire_device) {
+        // The owner drops its handle now. Without one, CAF would end this actor as unreachable during its last call,
+        // and the linked owner with it.
+        self->attach_functor([alive = caf::actor_cast<caf::actor>(self)] {});
+        carry_out(self, self->state.work->retire(env::now_of(self)));
+      },
       [=](const call_ended& c) { carry_out(self, self->state.work->answered(env::now_of(self), c.number, c.how)); },
       [=](const target_presence& p) {
         auto now = env::now_of(self);
