@@ -70,6 +70,8 @@ public:
   void at_end(instant end) override {
     if (!last_) return report(end, "I7", "no cluster has formed");
     count_case();
+    if (last_->find(cluster::directive_key{command::directive_kind::shutdown}))
+      return report(end, "I7", "the cluster shutdown is not complete", {symptom::unclean_shutdown, {}, {}, end});
     judge_members(end);
     judge_services(end);
     judge_places(end);

@@ -108,6 +108,8 @@ class attribute_observer final : public log_observer {
     auto* joined = std::get_if<command::node_joined>(&what.what);
     auto* m = joined ? after.find(cluster::member_key{joined->node}) : nullptr;
     if (!m || m->value.boot != newest()) return; // not a new boot
+    // A node that was only assumed to be off gets a new boot number without having rebooted.
+    if (std::exchange(boots_[joined->node], joined->boot) == joined->boot) return;
     if (with_attributes_.erase(joined->node) != 0) count_case();
     for (auto& [key, found] : after.all<cluster::attribute_key>())
       if (key.node == joined->node && key.lasts == command::lifetime::reboot)
@@ -117,6 +119,7 @@ class attribute_observer final : public log_observer {
   }
 
   std::set<node_name> with_attributes_; // in their present boot
+  std::map<node_name, boot_id> boots_;
 };
 
 // --- failures ---
