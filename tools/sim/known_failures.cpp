@@ -53,6 +53,10 @@ bool actions_fill_slots(const failure_context& c) {
 }
 
 bool monitors_fill_slots(const failure_context& c) {
+  auto cannot_probe = [&](const auto& owed) {
+    return callers(c, owed.first.node, {call_kind::monitor, call_kind::probe}).size() >= c.limits.operations * 3 / 4;
+  };
+  if (is_delay(c) && std::ranges::any_of(c.world.log().all<cluster::inventory_key>(), cannot_probe)) return true;
   return (is_delay(c) || c.seen.what == false_ok) && waits_for_instance(c, [&](const auto& key, const auto&) {
     return callers(c, key.node, {call_kind::monitor}).size() >= c.limits.operations / 2;
   });
@@ -64,8 +68,12 @@ bool check_blocks_stop(const failure_context& c) {
   });
 }
 
+bool was_probed_since(const failure_context& c) {
+  return std::ranges::any_of(c.world.calls(c.seen.since), [&](const auto* call) { return call->kind == call_kind::probe && call->node == c.seen.node && call->subject == c.seen.resource; });
+}
+
 bool probe_skips_check(const failure_context& c) {
-  return c.seen.what == early_dependent && std::ranges::any_of(c.world.calls(c.seen.since), [&](const auto* call) { return call->kind == call_kind::probe && call->node == c.seen.node && call->subject == c.seen.resource; });
+  return c.seen.what == early_dependent && was_probed_since(c);
 }
 
 bool failed_stop_stays(const failure_context& c) {
@@ -95,7 +103,8 @@ bool wrong_plug(const failure_context& c) {
 }
 
 bool on_not_retried(const failure_context& c) {
-  return c.seen.what == left_powered_off;
+  auto has_no_way = [&](const config::node& from) { return !c.world.health().can_fence(from.name, c.seen.node, c.seen.since - 30s); };
+  return c.seen.what == left_powered_off && (c.world.health().had<faults::fence_on_fails>(c.seen.since - 1s) || std::ranges::any_of(c.world.config().nodes, has_no_way));
 }
 
 bool ok_while_unmanaged(const failure_context& c) {
@@ -110,8 +119,44 @@ bool ok_beyond_row_limit(const failure_context& c) {
          std::max(c.world.config().resources.size(), c.world.log().all<cluster::holder_key>().size()) > c.limits.status_rows;
 }
 
+bool probe_ends_block(const failure_context& c) {
+  return c.seen.what == block_ended && was_probed_since(c);
+}
+
+bool removal_stops_last_copy(const failure_context& c) {
+  return c.seen.what == request_costs_service && !c.seen.node.empty() &&
+         std::ranges::any_of(services_of(c.world.config()), [&](const service& s) {
+           return c.world.relations(c.seen.resource).tied.contains(s.resource) && hosts_for(c.world, s).empty();
+         });
+}
+
+// Another voter counts as online although its disk or its network has a fault.
+bool has_impaired_voter(const failure_context& c) {
+  const auto& health = c.world.health();
+  const auto& voters = c.world.log().voters();
+  return std::ranges::any_of(voters, [&](const voter& v) {
+    auto reaches = [&](const voter& other) { return health.link_ok(v.node, other.node, c.seen.since); };
+    auto is_here = [&](const auto& fault) { return fault.node == v.node; };
+    return v.node != c.seen.node && c.world.log().is<cluster::joined>(v.node) &&
+           (health.had<faults::disk_slow>(c.seen.since, is_here) || health.had<faults::disk_hangs>(c.seen.since, is_here) || !std::ranges::all_of(voters, reaches));
+  });
+}
+
+bool admission_counts_impaired_voter(const failure_context& c) {
+  return c.seen.what == request_costs_quorum && has_impaired_voter(c);
+}
+
+bool promise_counts_impaired_voter(const failure_context& c) {
+  return c.seen.what == broken_promise && !c.world.quorum().exists() && has_impaired_voter(c);
+}
+
+bool promise_counts_faulty_host(const failure_context& c) {
+  return c.seen.what == broken_promise &&
+         c.world.health().had<faults::launch_fails>(c.seen.since, [&](const auto& f) { return f.on != nodes{c.seen.node}; });
+}
+
 const auto all = std::to_array<known_failure>({
-    {"monitors-fill-slots", "hung monitors keep the monitors of other resources from running", monitors_fill_slots},
+    {"monitors-fill-slots", "hung monitors keep the monitors and probes of other resources from running", monitors_fill_slots},
     {"checks-fill-slots", "starts that wait for a health check keep other actions from running", checks_fill_slots},
     {"actions-fill-slots", "slow actions keep the recovery of other resources waiting", actions_fill_slots},
     {"check-blocks-stop", "a start that waits for its health check does not give way to a stop", check_blocks_stop},
@@ -123,6 +168,11 @@ const auto all = std::to_array<known_failure>({
     {"on-not-retried", "a power-on that has failed is not retried", on_not_retried},
     {"ok-while-unmanaged", "status says ok while a resource is down in maintenance or unmanaged", ok_while_unmanaged},
     {"ok-beyond-row-limit", "status says ok because the rows with problems were cut off", ok_beyond_row_limit},
+    {"probe-ends-block", "a probe ends on-fail = block", probe_ends_block},
+    {"promise-ignores-voter", "status counts on a voter whose disk or network does not work", promise_counts_impaired_voter},
+    {"promise-ignores-host", "status counts on a node that cannot launch agents", promise_counts_faulty_host},
+    {"admission-ignores-voter", "leave and node remove count on a voter whose disk or network does not work", admission_counts_impaired_voter},
+    {"removal-stops-last-copy", "node remove stops a resource that can run nowhere else", removal_stops_last_copy},
 });
 
 } // namespace known_detail

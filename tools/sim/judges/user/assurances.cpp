@@ -18,7 +18,7 @@ namespace assurances_judge {
 
 using namespace std::chrono_literals;
 
-constexpr duration patience = 35s; // a watchdog's lease may have to expire
+constexpr duration patience = 25s; // for the obstacles that end by themselves, such as a fence device with a fallback
 
 // Only an attempt would show it. Fence devices are checked when the daemon starts, and then once an hour.
 bool is_hidden(const world_health::fault_period& p) {

@@ -46,11 +46,22 @@ bool backs_off(const situation& w, const std::string& resource, const node_name&
 
 bool fencing_goes_on(const situation& w, const node_name& node) {
   const auto* attempt = w.log().find(cluster::attempt_key{node});
-  if (attempt == nullptr || attempt->ended == cluster::attempt::end::proved) return false;
+  if (attempt == nullptr || attempt->ended == cluster::attempt::end::proved || !w.quorum().can_fence(node)) return false;
   if (attempt->ended == cluster::attempt::end::open)
     return std::ranges::any_of(w.config().devices, [&](const auto& d) { return w.now() < w.log().time_of(attempt->opened_at) + d.budget + d.timeout; });
   const auto pause = std::min<duration>(supervisor::first_fence_pause * (1 << std::min(attempt->failures, 8U)), supervisor::longest_fence_pause);
   return w.now() < w.attempt_failed_at(node) + pause;
+}
+
+// When the node's watchdog must have ended the resource. Unset: no lease covers it.
+std::optional<instant> lease_end(const situation& w, const config::resource& r, const node_name& node) {
+  const auto* lease = w.log().find(cluster::lease_key{node});
+  if (lease == nullptr || !r.accepts.contains(config::proof_kind::watchdog) || !w.log().is<cluster::lost>(node) ||
+      w.log().find(cluster::inventory_key{node}) != nullptr)
+    return {};
+  auto is_newer = [&](const auto& h) { return h.first.node == node && h.second.version > lease->seen; };
+  if (std::ranges::any_of(w.log().all<cluster::holder_key>(), is_newer)) return {};
+  return w.log().time_of(lease->renewed) + lease->lasts;
 }
 
 bool believed_healthy(const situation& w, const holder_row& h) {
@@ -76,8 +87,8 @@ bool waits_by_timer(const situation& w, const std::string& resource) {
   const auto& r = *w.log().resource(resource);
   if (w.now() < w.failed_at(resource) + time_to_notice(r).value_or(0s) && has_unnoticed_failure(w, resource)) return true;
   return warms_up(w, r) ||
-         std::ranges::any_of(possible_holders(w, resource), [&](const auto& n) { return is_gated(w, n) || fencing_goes_on(w, n); }) ||
-         std::ranges::any_of(assigned_nodes(w, resource), [&](const auto& n) { return is_gated(w, n) || backs_off(w, resource, n); });
+         std::ranges::any_of(possible_holders(w, resource), [&](const auto& n) { return is_gated(w, n) || fencing_goes_on(w, n) || (!w.quorum().can_fence(n) && w.now() < lease_end(w, r, n)); }) ||
+         std::ranges::any_of(assigned_nodes(w, resource), [&](const auto& n) { return is_gated(w, n) || (backs_off(w, resource, n) && w.health().agent_ok(resource, n, w.now())); });
 }
 
 bool holds_something_left_alone(const situation& w, const node_name& node) {
@@ -105,14 +116,14 @@ bool holder_blocks(const situation& w, const holder_row& h) {
 bool node_blocks(const situation& w, const std::string& resource, const node_name& node) {
   const bool online = w.log().is<cluster::joined>(node);
   if (online && !w.health().agent_ok(resource, node, w.now())) return true;
-  if (w.quorum().contains(node)) return false;
+  if (w.quorum().contains(node) || lease_end(w, *w.log().resource(resource), node)) return false;
   return !w.quorum().can_fence(node) || w.is_in_mass_loss(node) || w.log().is<cluster::detached>(node);
 }
 
 bool blocks(const situation& w, const std::string& resource) {
   const auto& r = *w.log().resource(resource);
   if (!time_to_notice(r) && has_unnoticed_failure(w, resource)) return true;
-  if (std::ranges::any_of(assigned_nodes(w, resource), [&](const auto& n) { return is_left_alone(w, resource, n); })) return true;
+  if (std::ranges::any_of(assigned_nodes(w, resource), [&](const auto& n) { return is_left_alone(w, resource, n) || backs_off(w, resource, n); })) return true;
   // The resources of a guest leave before its machine stops, and its machine starts only when the guest is silent.
   if (const auto* guest = config::guest_in(w.config(), r.name); guest != nullptr && w.log().is<cluster::joined>(*guest)) return true;
   return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) { return h.first.resource == r.name && holder_blocks(w, h); }) ||

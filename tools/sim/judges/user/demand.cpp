@@ -62,6 +62,18 @@ bool has_its_needs_on(const situation& w, const std::string& resource, const nod
   });
 }
 
+// For all resources of its kind. Those of a drawn cluster are equally large.
+bool has_room(const config::cluster& c, const config::resource& r, const nodes& hosts) {
+  if (r.numbered && hosts.size() * r.numbered->node_max < r.numbered->max) return false;
+  return std::ranges::all_of(r.uses, [&](const auto& use) {
+    std::ptrdiff_t places = 0;
+    for (const auto& host : hosts)
+      if (const auto& offered = config::find_node(c, host)->capacity; offered.contains(use.first))
+        places += offered.at(use.first) / std::max(use.second, 1);
+    return places >= std::ranges::count_if(c.resources, [&](const auto& other) { return other.uses.contains(use.first); });
+  });
+}
+
 } // namespace demand_detail
 
 std::vector<service> services_of(const config::cluster& c) {
@@ -128,9 +140,7 @@ nodes hosts_for(const situation& w, const service& s) {
   for (const auto& n : w.config().nodes)
     if (takes_resources(w, n) && std::ranges::all_of(relations.together, [&](const auto& each) { return is_allowed_on(w, each, n); }))
       hosts.push_back(n.name);
-  // Drawn capacities suffice only with all nodes, and each rival can take one node.
-  const bool lacks_room = (!r.uses.empty() || r.numbered) && std::ssize(hosts) < std::ranges::count(w.config().nodes, false, &config::node::witness);
-  if (lacks_room || hosts.size() <= relations.rivals) return {};
+  if (!has_room(w.config(), r, hosts) || hosts.size() <= relations.rivals) return {}; // each rival can take one node
   std::erase_if(hosts, [&](const auto& n) { return !has_its_needs_on(w, s.resource, n) || (s.promoted && !can_be_promoted(w, r, n)); });
   return hosts;
 }

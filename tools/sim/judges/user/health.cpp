@@ -43,6 +43,8 @@ void world_health::struck(instant at, const fault& f) {
   using health_detail::is_one_of;
   auto ends = std::max(at, f.lasts == duration{} ? healed_at_ : std::min(at + f.lasts, healed_at_));
   periods_.push_back({f.what, at, ends});
+  // The peers cannot tell whose firewall it is.
+  if (const auto* firewall = std::get_if<tcp_blocked>(&f.what)) links_.push_back({{firewall->node}, {}, ends});
   std::visit(
       [&]<class K>(const K& kind) {
         auto until = std::is_same_v<K, disk_bit_flip> ? at : ends + health_detail::aftermath(kind, ends - at);

@@ -67,14 +67,16 @@ void healthy_quorum::update(instant now, const log_view& log, const world_health
   grey_ = may_wait_ = false;
   if (voters_.empty()) return;
 
-  const bool cold = std::ranges::all_of(voters_, [&](const auto& n) { return health.daemon_started(n, world.since - c.boot_grace); });
+  const auto before = std::exchange(seen_at_, now) - rejoin_time(c);
+  if (std::ranges::all_of(voters_, [&](const auto& n) { return health.daemon_started(n, std::min(before, world.since - c.boot_grace)); }))
+    boot_grace_ends_ = std::max(boot_grace_ends_, before + 1s < world.since ? now + c.boot_grace : now);
   for (const auto& n : c.nodes) {
     if (c.fencing == config::fencing_policy::off || world.can_fence(voters_, n.name)) fenceable_.insert(n.name);
     if (world.fits(voters_, n.name)) {
       members_.insert(n.name);
       continue;
     }
-    may_wait_ = cold;
+    may_wait_ = now <= boot_grace_ends_;
     const bool gone = !health.has_power(n.name) || health.is_paused(n.name) ||
                       std::ranges::all_of(voters_, [&](const auto& v) { return health.is_cut(n.name, v, now); });
     grey_ = grey_ || (!gone && log.is<cluster::joined>(n.name));

@@ -29,6 +29,7 @@ public:
 private:
   std::set<node_name> members_, voters_, fenceable_, joined_since_boot_;
   std::optional<instant> half_since_;
+  instant seen_at_{}, boot_grace_ends_{}; // a quorum was last seen; after a cold start
   bool may_wait_ = false, has_spare_vote_ = false, grey_ = false;
 };
 
