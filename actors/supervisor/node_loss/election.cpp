@@ -1,6 +1,7 @@
 #include "actors/supervisor/node_loss/election.hpp"
 
 #include "actors/cluster/device_reach.hpp"
+#include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/node_loss/site_votes.hpp"
 #include "messages/config/sites.hpp"
@@ -38,7 +39,9 @@ static void let_one_go(const cluster::state& s, const std::vector<voter>& presen
   }
   if (gone == next.end()) return;
   // Not to one alone who may still be shot [K7]: nobody would be left to switch him on. Who is here waits for that.
-  auto is_gated = [&](const voter& v) { return &v != &*gone && s.now() < cluster::member_of(s, v.node)->acts_from; };
+  auto is_gated = [&](const voter& v) {
+    return &v != &*gone && (s.now() < cluster::member_of(s, v.node)->acts_from || cluster::is_being_fenced(s, v.node));
+  };
   if (next.size() == 2 && next == present && !is_detached(s, gone->node) && std::ranges::any_of(next, is_gated)) return;
   next.erase(gone);
 }

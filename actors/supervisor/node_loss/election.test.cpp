@@ -204,6 +204,17 @@ TEST_CASE("of two, nobody leaves his vote to one at whom a shot may still land")
   CHECK(wanted_voters(c.s, {}) == voters{v("n2", 2)});
 }
 
+TEST_CASE("of two, a leaving node keeps its vote while its peer is being fenced") {
+  auto c = two_nodes();
+  const voters both{v("n1", 1), v("n2", 2)};
+  REQUIRE(c.operator_says(command::voters_elected{both}) == refusal::none);
+  REQUIRE(c.operator_says(command::directive{
+              .kind = command::directive_kind::fence, .subject = "n2", .boot = c.node("n2").boot}) == refusal::none);
+  REQUIRE(c.attempt("n2", "n1") == refusal::none);
+  REQUIRE(c.say(own_standby("n1"), "n1") == refusal::none);
+  CHECK(wanted_voters(c.s, {}) == both);
+}
+
 TEST_CASE("who is away for a planned restart is not elected, although its standby was lifted") {
   auto c = two_nodes();
   REQUIRE(c.operator_says(command::voters_elected{{v("n1", 1)}}) == refusal::none);
