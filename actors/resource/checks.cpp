@@ -4,10 +4,16 @@
 #include "messages/types/assert.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace troupe::resource {
 
 void checks::begin(std::shared_ptr<const config::resource> definition, const upkeep& as, instant now) {
+  // The kernel forgets a failure when maintenance ends, so `status` is ok until a monitor reports it again.
+  std::map<std::size_t, row> failed;
+  if (maintained_ && !as.maintained && definition == definition_ && role_ == as.role)
+    for (auto& r : rows_)
+      if (r.now == health::failed) failed[r.monitor] = r;
   definition_ = std::move(definition);
   role_ = as.role;
   maintained_ = as.maintained;
@@ -22,6 +28,11 @@ void checks::begin(std::shared_ptr<const config::resource> definition, const upk
     row r;
     r.monitor = i;
     r.due = now + m.interval;
+    if (failed.contains(i)) {
+      r = failed[i];
+      r.due = now;
+      r.now = health::unknown;
+    }
     rows_.push_back(r);
   }
 }

@@ -36,6 +36,19 @@ TEST_CASE("failures in a row are borne as often as configured") {
   CHECK(w.says(exit_of(0)) == "healthy");
 }
 
+TEST_CASE("a monitor that failed in maintenance runs when it ends, and its failures still count") {
+  auto definition = std::make_shared<const config::resource>(definition_of("db", {monitor_every(1h, 1)}));
+  watched w({});
+  w.core.begin(definition, {.maintained = true}, w.now);
+  w.says(exit_of(7));
+  REQUIRE(w.says(exit_of(7)) == "failed");
+  w.core.begin(definition, {}, w.now);
+  CHECK(w.core.next_deadline() == w.now);
+  SUBCASE("still down") { CHECK(w.says(exit_of(7)) == "failed"); }
+  SUBCASE("started by hand") { CHECK(w.says(exit_of(0)) == ""); }
+  CHECK(w.core.next_deadline() == w.now + 1h);
+}
+
 TEST_CASE("one monitor without an answer says nothing about the service, two in a row do") {
   watched w({monitor_every(10s)});
   CHECK(w.says(timed_out()) == "");

@@ -419,9 +419,7 @@ TEST_CASE("in maintenance the monitors go on, and begin anew with its end: what 
   CHECK(b.want() == "");
   b.after(5s);
   b.w.watch = upkeep{};
-  CHECK(b.want() == "");
-  CHECK(b.core.next_deadline() == b.now + 10s);
-  b.after(10s);
+  CHECK(b.want() == "turn? monitor"); // at once
   b.turn(urgency::monitor);
   CHECK(b.ends(exit_of(7)) ==
         "monitored failed 7: not running; turn back"); // told again, as the state has forgotten it
