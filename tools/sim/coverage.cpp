@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "actors/cluster/state.hpp"
 #include "tools/sim/alternatives.hpp"
 #include "tools/sim/requests/catalog.hpp"
 #include "tools/sim/scenarios/drawn_keys.hpp"
@@ -20,6 +21,8 @@ const std::map<std::string_view, std::string_view> reasons{
     {"key alert.format", no_webhooks},
     {"key alert.user", "simulated processes have no users"},
     {"key resource.promotable.node-max", one_per_node},
+    {"judge I8 in a calm world nothing goes away", "it needs a plan without faults; sim_cli.py runs --calm"},
+    {"command secret_copies", "a sealed box takes its key from the system's entropy, so a run would not replay"},
     {"key group.clone.node-max", one_per_node},
 };
 
@@ -44,10 +47,15 @@ void coverage_meter::answered(instant, const exchange& done) {
   if (!refused && !std::holds_alternative<console::failed>(done.answer)) reached_.insert(coverage_detail::goal_of(done.call.what));
 }
 
-void coverage_meter::fact(instant at, const command::command& what, const cluster::state&) {
-  if (commands_.insert(what.what.index()).second) reached_.insert(coverage_detail::goal_of(what.what));
-  if (configured_since() == at)
-    for (const auto& key : keys_set_in(*configuration())) reached_.insert("key " + key);
+void coverage_meter::applied(instant, machine_index, const node::applied_command& what) {
+  if (what.what == nullptr) return;
+  const auto& body = what.what->what;
+  if (what.refused != refusal::none && !std::holds_alternative<command::denied>(body)) return; // which is always refused
+  if (commands_.insert(body.index()).second) reached_.insert(coverage_detail::goal_of(body));
+  const auto version = what.after->version_of(cluster::configuration_key{});
+  if (version <= configuration_) return;
+  configuration_ = version;
+  for (const auto& key : keys_set_in(what.after->config().value)) reached_.insert("key " + key);
 }
 
 void coverage_meter::add(const tally& effects) {

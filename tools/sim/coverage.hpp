@@ -5,22 +5,22 @@
 #include <set>
 
 #include "tools/sim/effects.hpp"
-#include "tools/sim/judges/log_observer.hpp"
+#include "tools/sim/observer.hpp"
 
 namespace troupe::sim {
 
 using coverage = std::set<std::string>; // "key cluster.tolerate", "request ask_why", "command node_lost"
 
-class coverage_meter final : public log_observer {
+class coverage_meter final : public observer {
 public:
   void answered(instant at, const exchange& done) override;
+  void applied(instant at, machine_index who, const node::applied_command& what) override;
   void add(const tally& effects);
   void add(const invariant_registry::row& judge);
   [[nodiscard]] const coverage& goals_met() const { return reached_; }
 
 private:
-  void fact(instant at, const command::command& what, const cluster::state& after) override;
-
+  std::optional<log_index> configuration_;
   coverage reached_;
   std::set<std::size_t> commands_;
 };

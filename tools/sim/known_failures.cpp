@@ -155,6 +155,13 @@ bool promise_counts_faulty_host(const failure_context& c) {
          c.world.health().had<faults::launch_fails>(c.seen.since, [&](const auto& f) { return f.on != nodes{c.seen.node}; });
 }
 
+bool rejoin_escapes_shutdown(const failure_context& c) {
+  const auto& log = c.world.log();
+  return c.seen.what == unclean_shutdown && c.seen.node.empty() && std::ranges::any_of(c.world.config().nodes, [&](const auto& n) {
+    return log.is<cluster::joined>(n.name) && log.directive(directive_kind::standby, n.name.text) == nullptr;
+  });
+}
+
 const auto all = std::to_array<known_failure>({
     {"monitors-fill-slots", "hung monitors keep the monitors and probes of other resources from running", monitors_fill_slots},
     {"checks-fill-slots", "starts that wait for a health check keep other actions from running", checks_fill_slots},
@@ -163,6 +170,7 @@ const auto all = std::to_array<known_failure>({
     {"probe-skips-check", "after a rejoin, a resource counts as ready without its health check", probe_skips_check},
     {"failed-stop-stays", "a failed stop is not retried while fencing is withheld", failed_stop_stays},
     {"shutdown-without-quorum", "without quorum, a daemon exits before its resources have stopped", shutdown_without_quorum},
+    {"rejoin-escapes-shutdown", "a node that joins during shutdown --all stays, and the others wait for it", rejoin_escapes_shutdown},
     {"host-fault-fences", "a node is fenced because it could not launch agents for some seconds", host_fault_fences},
     {"wrong-plug", "a plug that reads off for a live node is accepted as a proof", wrong_plug, true},
     {"on-not-retried", "a power-on that has failed is not retried", on_not_retried},

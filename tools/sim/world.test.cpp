@@ -451,24 +451,22 @@ TEST_CASE("a sweep tells the story of a plant, and is clean without it") {
   CHECK(sweep(how, standard_invariants()).failed.empty());
 }
 
-TEST_CASE("a sweep says which effects never came, once it has had its chances" * doctest::test_suite("slow")) {
-  // So short that there is hardly a fault, and nobody judges.
-  sweep_options how{.first = 1, .last = enough_seeds, .machines = 3, .faults_for = 6s, .quiet_for = 0s};
-  auto nothing_of = [&](effect e) {
-    auto never = sweep(how, invariant_registry{}).never;
-    return std::count(never.begin(), never.end(), e) == 1;
-  };
-  CHECK(nothing_of(effect::disk_replaced));
-  CHECK_FALSE(nothing_of(effect::fence_hung)); // nobody has said that nodes fence
-  how.node_does = {reach::fencing};
-  CHECK(nothing_of(effect::fence_hung));
-  how.last = enough_seeds - 1;
-  CHECK_FALSE(nothing_of(effect::disk_replaced));
+TEST_CASE("a sweep names the keys, requests, commands, faults and judges that it did not exercise") {
+  sweep_options how{.machines = 3, .faults_for = 4s, .quiet_for = 0s, .basic = true};
+  std::map<std::string, std::string_view> gaps;
+  for (auto& g : sweep(how, standard_invariants()).gaps) gaps[g.goal] = g.reason;
+  for (const auto* goal : {"key resource.start.on-fail", "request directive ban", "command ticket_set",
+                           "effect disk replaced", "judge I17 a shutdown stops the resources"})
+    CHECK(gaps.at(goal).empty());
+  CHECK_FALSE(gaps.at("key alert.url").empty());
+  for (const auto* goal : {"key resource.monitor.interval", "command node_joined",
+                           "judge I1 no two nodes apply different commands at one index"})
+    CHECK_FALSE(gaps.contains(goal));
 }
 
 TEST_CASE("the replay line is the whole command") {
   CHECK(replay_line(7, {.machines = 3, .plants = {"x", "y"}}) ==
-        "troupe-sim run --seed 7 --nodes 3 --seconds 120 --quiet 60 --plant x --plant y");
+        "troupe-sim run --seed 7 --nodes 3 --seconds 120 --quiet 60 --no-hints --plant x --plant y");
 }
 
 } // namespace troupe::sim::world_test

@@ -103,7 +103,7 @@ void draw_keys(config::cluster& c, random_source& random) {
   static constexpr std::array<std::uint64_t, 4> odds{2, 4, 8, 32};
   const auto one_of = pick(random, odds);
   for (const auto& l : key_draws::leaves()) {
-    if (!one_in(random, one_of)) continue;
+    if (!one_in(random, l.section->name == "group" ? 2 : one_of)) continue; // few clusters have a cloned group
     // A policy only matters for the resource that fails, so a key with many choices is set more often.
     for (auto left = std::max<std::size_t>(l.key->type.words.size(), 3) - 2; left > 0; --left)
       key_draws::set_somewhere(c, l, random);

@@ -35,7 +35,7 @@ public:
     count_case();
     for (const auto& [s, since] : wrong_since_) {
       if (world_.log().resource(s.resource) == nullptr || !is_wrong(s) || done.asked_at <= since + allowed_lag(s)) continue;
-      if (std::exchange(reported_[s], since) == since) continue;
+      if (is_checked_again(s.resource) || std::exchange(reported_[s], since) == since) continue;
       const bool down = is_short(world_, s);
       report(at, "I16", fmt::format("status on {} says ok, but {} has {} since {}", status->node.text, s.name(),
                                     down ? "been down or short of instances" : "had old parameters", show_time(since)),
@@ -44,6 +44,16 @@ public:
   }
 
 private:
+  // The end of maintenance clears a failure until the monitor has answered.
+  [[nodiscard]] bool is_checked_again(const std::string& resource) const {
+    return std::ranges::any_of(world_.log().resource(resource)->monitors, [&](const auto& m) { return world_.now() < maintenance_ended_ + m.timeout; });
+  }
+
+  void fact(instant at, const command::command&, const cluster::state&) override {
+    const auto count = std::ranges::count_if(world_.log().all<cluster::directive_key>(), [](const auto& d) { return d.first.kind == command::directive_kind::maintenance; });
+    if (std::exchange(maintenances_, count) > count) maintenance_ended_ = at;
+  }
+
   [[nodiscard]] bool is_wrong(const service& s) const {
     const auto& r = *world_.log().resource(s.resource);
     if (!is_short(world_, s)) return !s.promoted && !outdated_on(world_, r).empty();
@@ -58,6 +68,8 @@ private:
   }
 
   std::map<service, instant> wrong_since_, reported_;
+  std::ptrdiff_t maintenances_ = 0;
+  instant maintenance_ended_{};
 };
 
 } // namespace status_judge

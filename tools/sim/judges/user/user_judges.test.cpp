@@ -1,0 +1,189 @@
+#include <doctest/doctest.h>
+
+#include "tools/sim/alternatives.hpp"
+#include "tools/sim/judges/testing/court.hpp"
+#include "tools/sim/judges/user/situation.hpp"
+#include "tools/sim/judges/user/user_judges.hpp"
+#include "tools/sim/known_failures.hpp"
+#include "tools/sim/requests/catalog.hpp"
+#include "tools/sim/world.hpp"
+
+namespace troupe::sim::user_judges_test {
+
+using namespace judges_test;
+using command::directive_kind;
+using judge_factory = std::unique_ptr<observer> (*)(const situation&);
+
+// Passes each event to the situation and then to one judge, as a run does.
+struct with_situation final : observer {
+  explicit with_situation(judge_factory make)
+    : inner(make(world)) {}
+
+  void begins(const scenario& s) override { world.begins(s); }
+  void see(const truth_event& e) override { world.see(e), inner->see(e); }
+  void struck(instant at, const fault& f) override { world.struck(at, f), inner->struck(at, f); }
+  void operation(const operation_event& op) override { world.operation(op), inner->operation(op); }
+  void each_second(instant at) override { world.each_second(at), inner->each_second(at); }
+  void applied(instant at, machine_index m, const node::applied_command& c) override { world.applied(at, m, c), inner->applied(at, m, c); }
+
+  situation world;
+  std::unique_ptr<observer> inner;
+};
+
+config::cluster fenced_cluster() {
+  auto c = cluster::test::three_nodes();
+  c.boot_grace = 10s;
+  c.resources[1].promotable->score = 1;
+  c.devices.push_back({device_name{"power"}, "fence_sim", machine_names(3), {}, {}, true, 1, 2, 5s, 10s});
+  c.orders.push_back({.first = "redis", .then = "db", .kind = config::order_kind::optional});
+  return c;
+}
+
+// db runs on n1, and redis everywhere. With the default tolerate, a service may be down for 7 s without a reason.
+struct running : court {
+  explicit running(judge_factory make)
+    : court(std::make_unique<with_situation>(make), fenced_cluster()) {
+    scenario long_run;
+    long_run.faults_for = 1h;
+    judge->begins(long_run);
+    start("db", n1);
+    for (auto m : {n1, n2, n3}) start("redis", m);
+    REQUIRE_FALSE(objects_after(40s));
+  }
+
+  with_situation& both() { return static_cast<with_situation&>(*judge); }
+  const violation& first() { return both().inner->found().at(0); }
+  void strike(fault_kind what, duration lasts = {}) { judge->struck(now, {{}, lasts, std::move(what)}); }
+  void request(const command::directive& d) {
+    log.operator_says(d);
+    REQUIRE(log.last.answer.refused == refusal::none);
+    tell(d);
+  }
+  bool objects_after(duration time) {
+    for (const auto end = now + time; now < end;) judge->each_second(now += 1s);
+    return !both().inner->found().empty();
+  }
+};
+
+TEST_CASE("serving: faults and requests that concern something else excuse nothing") {
+  running c(it_serves);
+  c.stop("db", n1);
+  SUBCASE("the agent of an optional predecessor") { c.strike(faults::agent_fails{{}, "redis", ""}); }
+  SUBCASE("its own agent on one node") { c.strike(faults::agent_fails{{name_of(n3)}, "db", "start"}); }
+  SUBCASE("a fence device that nothing waits for") { c.strike(faults::fence_fails{}); }
+  SUBCASE("maintenance of an optional predecessor") { c.request({directive_kind::maintenance, "redis"}); }
+  SUBCASE("standby of one node") { c.request({directive_kind::standby, "n3"}); }
+  CHECK_FALSE(c.objects_after(7s));
+  REQUIRE(c.objects_after(1s));
+  CHECK(c.first().seen.resource == "db");
+}
+
+TEST_CASE("serving: the lasting fault of one node only extends the limit") {
+  running c(it_serves);
+  c.stop("db", n1);
+  duration limit = 57s;
+  SUBCASE("a slow disk") { c.strike(faults::disk_slow{name_of(n3), 5s}); }
+  SUBCASE("a partition") {
+    c.strike(faults::partition{{name_of(n3)}, {}});
+    limit = 17s;
+  }
+  CHECK_FALSE(c.objects_after(limit));
+  CHECK(c.objects_after(1s));
+}
+
+TEST_CASE("serving: a reason pauses the count, and does not reset it") {
+  running c(it_serves);
+  c.stop("db", n1);
+  CHECK_FALSE(c.objects_after(5s));
+  SUBCASE("maintenance") {
+    c.request({directive_kind::maintenance, "db"});
+    CHECK_FALSE(c.objects_after(100s));
+    c.request({directive_kind::maintenance, "db", true});
+  }
+  SUBCASE("standby of every node") {
+    for (const auto* node : {"n1", "n2", "n3"}) c.request({directive_kind::standby, node});
+    CHECK_FALSE(c.objects_after(100s));
+    c.request({directive_kind::standby, "n2", true});
+  }
+  SUBCASE("a slow start") {
+    c.begins(n2, "db", "77", "start");
+    CHECK_FALSE(c.objects_after(100s));
+    c.ends(n2, "db", "77", "start");
+  }
+  SUBCASE("an agent that fails everywhere") {
+    c.strike(faults::agent_fails{{}, "db", "start"}, 101s);
+    CHECK_FALSE(c.objects_after(100s));
+  }
+  SUBCASE("no quorum, and the time to rejoin") {
+    c.strike(faults::partition{}, 90s);
+    CHECK_FALSE(c.objects_after(100s));
+  }
+  CHECK_FALSE(c.objects_after(2s));
+  CHECK(c.objects_after(1s));
+}
+
+TEST_CASE("serving: a replica stands neither for the primary nor for another instance") {
+  running c(it_serves);
+  SUBCASE("no primary") { c.request({.kind = directive_kind::target_role, .subject = "redis", .role = config::role::promoted}); }
+  SUBCASE("two of three instances") { c.stop("redis", n3); }
+  REQUIRE(c.objects_after(8s));
+  CHECK(c.first().seen.resource == "redis");
+}
+
+TEST_CASE("serving: a suspicion without a mass loss excuses nothing") {
+  running c(it_serves);
+  c.truth(truth_kind::power_off, n1);
+  c.truth(truth_kind::service_stopped, n1, "db");
+  const command::suspected suspicion{name_of(n1), c.log.session("n1"), false, "test"};
+  c.log.say(suspicion);
+  c.tell(suspicion);
+  REQUIRE(c.both().world.log().is<cluster::under_suspicion>(name_of(n1)));
+  CHECK(c.objects_after(20s));
+}
+
+TEST_CASE("an accepted request must take effect on the machine") {
+  for (const auto& d : std::vector<command::directive>{
+           {directive_kind::standby, "n1"}, {directive_kind::target_role, "db"}, {directive_kind::restart, "db"},
+           {.kind = directive_kind::ban, .subject = "db", .node = name_of(n1)}})
+    for (bool obeyed : {false, true}) {
+      CAPTURE(static_cast<int>(d.kind));
+      running c(requests_take_effect);
+      c.request(d);
+      if (obeyed) c.stop("db", n1), c.stop("redis", n1);
+      CHECK(c.objects_after(8s) != obeyed);
+    }
+}
+
+TEST_CASE("answers and accepted commands must agree with the log") {
+  running c(requests_are_recorded);
+  auto answer = [&](console::request r, console::answer a, std::uint32_t user = root_user) {
+    c.both().inner->answered(c.now, {{n1, std::move(r), user}, c.now, std::move(a)});
+  };
+  const auto version = c.both().world.log().config_version();
+  answer(console::ask_config{}, console::config_answer{version, fenced_cluster()});
+  CHECK_FALSE(c.objects_after(0s));
+  SUBCASE("a request that the log lacks") { answer(console::order{command::cleanup{}}, console::ordered{{c.log.s.index()}}); }
+  SUBCASE("another configuration") { answer(console::ask_config{}, console::config_answer{version}); }
+  SUBCASE("a user without the right") { answer(console::leave{}, console::noted{}, ordinary_user); }
+  SUBCASE("a directive without its record") { let_pass(c, command::directive{directive_kind::standby, "n1"}, "root"); }
+  CHECK(c.objects_after(0s));
+}
+
+TEST_CASE("no symptom is a known failure without its cause") {
+  running c(it_serves);
+  for (int i = 0; i <= static_cast<int>(symptom::old_parameters); ++i) {
+    CAPTURE(i);
+    const evidence seen{static_cast<symptom>(i), "db", name_of(n1), c.now};
+    CHECK(match_known_failure({"I16", seen, c.both().world, {.operations = 4}}) == nullptr);
+  }
+}
+
+TEST_CASE("the generators cover every command that an operator may send") {
+  auto check = [&]<class T>(const T& blank) {
+    const bool forged = any_type_of<T, command::storage_report, command::alert_progress>;
+    CHECK(console::may_order(blank) == (!daemon_command<T> || forged));
+  };
+  for (const auto& blank : alternatives_of<command::any_body>()) std::visit(check, blank);
+}
+
+} // namespace troupe::sim::user_judges_test
