@@ -89,7 +89,9 @@ private:
         expect(!belongs_on(s, r.name.text, node_name{key.subject}), s, r.name.text,
                [&] { return fmt::format("belongs on {}, which is in standby", key.subject); });
     for (auto& r : members_of(c, key.subject)) {
-      if (key.kind == directive_kind::target_role && d.role == config::role::stopped) expect_nowhere(s, r);
+      bool has_own_target = r != key.subject && s.find(cluster::directive_key{directive_kind::target_role, r});
+      if (key.kind == directive_kind::target_role && d.role == config::role::stopped && !has_own_target)
+        expect_nowhere(s, r);
       if (key.kind == directive_kind::ban && d.role != config::role::promoted)
         expect(!belongs_on(s, r, key.node), s, r,
                [&] { return fmt::format("belongs on {}, where it is banned", key.node.text); });

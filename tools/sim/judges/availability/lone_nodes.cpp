@@ -1,6 +1,6 @@
 // I15: with no-quorum = "stop", who is left without a majority of the voters begins to stop what it runs within
 // no-contact-stop and a moment; with "freeze" it never does. Judged by the machines alone: while so many voters are
-// off, paused or without a daemon, nobody can lead.
+// off, paused, without a daemon or cut off from it, it can hear no leader.
 #include "conf/timers.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/restraints.hpp"
@@ -19,12 +19,15 @@ constexpr duration settled_in = std::chrono::seconds{20}; // a daemon that has j
 class lone_node_observer final : public log_observer {
 public:
   void begins(const scenario& s) override {
+    healed_at_ = instant{s.faults_for};
     for (std::uint32_t i = 0; i < s.machines.size(); ++i) machines_[machine_index{i}];
   }
-  void struck(instant, const fault& f) override {
-    using namespace faults;
-    // A daemon whose disk is in trouble leaves: another story.
-    disks_ |= std::holds_alternative<disk_full>(f.what) || std::holds_alternative<disk_sync_fails>(f.what);
+  void struck(instant at, const fault& f) override {
+    auto* cut = std::get_if<faults::partition>(&f.what);
+    if (!cut || cut->one_way) return;
+    judge(at);
+    cuts_.emplace_back(*cut, f.lasts == duration{} ? healed_at_ : std::min(at + f.lasts, healed_at_));
+    count_voters(at);
   }
 
   void see(const truth_event& event) override {
@@ -36,6 +39,7 @@ public:
 
   void operation(const operation_event& op) override {
     auto& m = machines_[op.machine];
+    if (op.began() && op.scope.starts_with("alone-") && must_stop(m)) count_case();
     if (op.began() && op.action == "stop") m.stopped_at = op.at;
     if (act_number(op) || op.scope.starts_with("alone-")) {
       m.acts += op.began() ? 1 : m.acts > 0 ? -1 : 0;
@@ -45,6 +49,7 @@ public:
   }
 
   void logged(const log_line& line) override {
+    if (line.signal.kind == env::log_kind::disk_failed) machines_[line.machine].leaves = true;
     // Half of the voters may go on as soon as the others are proved dead: until that has failed once, all is kept.
     if (line.signal.kind == env::log_kind::even_split)
       machines_[line.machine].seeks = true;
@@ -65,7 +70,10 @@ private:
     instant stopped_at{};
     int acts = 0; // under way: a stop may have to wait for them
     std::set<std::string> runs;
-    std::set<std::string> kept; // of those: in maintenance, unmanaged or released
+    std::map<std::string, log_index> kept_until; // in maintenance, unmanaged or released
+    log_index read{};
+    std::optional<instant> alone_since;
+    bool leaves = false; // its disk has failed
     bool seeks = false; // a proof
     [[nodiscard]] bool speaks() const { return daemon && !paused; }
   };
@@ -75,35 +83,49 @@ private:
     if (event.kind == truth_kind::daemon_up) m.daemon = true;
     if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::power_off) m.daemon = m.paused = false;
     if (event.kind == truth_kind::power_off) m.acts = 0;
-    if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::power_off) m.seeks = false;
+    if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::power_off) m.seeks = m.leaves = false;
     if (event.kind == truth_kind::paused) m.paused = true;
     if (event.kind == truth_kind::resumed) m.paused = false;
     m.since = event.at;
     count_voters(event.at);
   }
-  void count_voters(instant at) {
-    std::size_t speak = 0;
-    for (auto& v : voters_) speak += machines_[v].speaks() ? 1 : 0;
-    bool alone = !voters_.empty() && 2 * speak <= voters_.size();
-    if (!alone)
-      alone_since_.reset();
-    else if (!alone_since_)
-      alone_since_ = at;
+  [[nodiscard]] bool is_cut(machine_index a, machine_index b) const {
+    return std::ranges::any_of(cuts_, [x = name_of(a), y = name_of(b)](auto& cut) {
+      auto& p = cut.first;
+      return (includes(p.from, x) && includes(p.to, y)) || (includes(p.from, y) && includes(p.to, x));
+    });
   }
+  // Also through other nodes.
+  [[nodiscard]] std::ptrdiff_t voters_in_reach(machine_index from) const {
+    std::vector<machine_index> side{from};
+    for (std::size_t i = 0; i < side.size(); ++i)
+      for (auto& [other, m] : machines_)
+        if (m.speaks() && std::ranges::count(side, other) == 0 && !is_cut(side[i], other)) side.push_back(other);
+    return std::ranges::count_if(side, [&](auto each) { return voters_.contains(each); });
+  }
+  void count_voters(instant at) {
+    for (auto& [who, m] : machines_) {
+      if (voters_.empty() || 2 * voters_in_reach(who) > std::ssize(voters_))
+        m.alone_since.reset();
+      else if (!m.alone_since)
+        m.alone_since = at;
+    }
+  }
+  void reached(machine_index who, log_index index) override { machines_[who].read = index; }
 
   void fact(instant at, const command::command&, const cluster::state& after) override {
-    voters_.clear();
+    auto before = std::exchange(voters_, {});
     for (auto& v : after.constitution().voters) voters_.insert(machine_of(v.node));
     for (auto& [who, m] : machines_) {
-      m.kept.clear();
+      for (auto& [slice, until] : m.kept_until) until = std::min(until, newest());
       for (auto& slice : m.runs)
-        if (is_hands_off(after, slice, name_of(who)) || is_released(slice)) m.kept.insert(slice);
+        if (is_hands_off(after, slice, name_of(who)) || is_released(slice)) m.kept_until[slice] = log_index{UINT64_MAX};
     }
     if (auto tolerate = configuration()->tolerate; tolerate != tolerate_) {
       tolerate_ = std::max(tolerate_, tolerate); // who waits by the longer one may
       stops_after_ = conf::derive({.tolerate = tolerate_})->no_contact_stop;
     }
-    count_voters(at);
+    if (voters_ != before) count_voters(at);
   }
 
   [[nodiscard]] bool is_released(const std::string& slice) const {
@@ -111,32 +133,30 @@ private:
            !configured_resource(*configuration(), slice);
   }
 
+  [[nodiscard]] bool must_stop(const machine& m) const {
+    return m.alone_since && m.speaks() && m.since + settled_in <= *m.alone_since && !m.seeks && !m.leaves &&
+           m.stopped_at < *m.alone_since && configuration()->no_quorum == config::no_quorum_policy::stop;
+  }
+
   void judge(instant now) {
-    if (!alone_since_ || disks_ || configuration()->no_quorum != config::no_quorum_policy::stop) return;
-    auto due = *alone_since_ + stops_after_ * 5 / 4 + stop_begins_within;
-    if (now < due) return;
+    if (std::erase_if(cuts_, [&](auto& cut) { return cut.second <= now; }) != 0) count_voters(now);
     for (auto& [who, m] : machines_) {
-      bool was_in = m.speaks() && m.since + settled_in <= *alone_since_;
-      if (!was_in || m.seeks) continue;
-      if (m.stopped_at >= *alone_since_) {
-        count_case();
-        continue;
-      }
-      auto left = std::ranges::find_if(m.runs, [&kept = m.kept](auto& slice) { return !kept.contains(slice); });
+      if (!must_stop(m) || now < *m.alone_since + stops_after_ * 5 / 4 + stop_begins_within) continue;
+      auto left = std::ranges::find_if(m.runs, [&it = m](auto& slice) { return it.kept_until[slice] <= it.read; });
       if (left == m.runs.end() || m.acts > 0) continue;
       report(now, "I15",
              fmt::format("n{} has been without a quorum since {} and goes on to run {}", who.value + 1,
-                         show_time(*alone_since_), *left),
-             {symptom::other, *left, name_of(who), *alone_since_});
+                         show_time(*m.alone_since), *left),
+             {symptom::other, *left, name_of(who), *m.alone_since});
       m.stopped_at = now; // once
     }
   }
 
   std::map<machine_index, machine> machines_;
   std::set<machine_index> voters_;
-  std::optional<instant> alone_since_;
+  std::vector<std::pair<faults::partition, instant>> cuts_; // until when
+  instant healed_at_{};
   duration tolerate_{}, stops_after_{};
-  bool disks_ = false;
 };
 
 } // namespace

@@ -49,6 +49,7 @@ private:
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     judge_attempt(at, what, after);
+    if (std::holds_alternative<command::suspected>(what.what)) count_case(); // the leader has applied the brake
     auto* lost = std::get_if<command::node_lost>(&what.what);
     auto* m = lost ? after.find(cluster::member_key{lost->node}) : nullptr;
     if (!m) return;

@@ -47,7 +47,8 @@ private:
       if (std::ranges::count(half.voters, v) == 0 && standing_.contains(machine_of(v.node)))
         report(
             at, "I1",
-            fmt::format("half of the voters goes on alone, and {} of the other half has never been off", v.node.text));
+            fmt::format("half of the voters goes on alone, and {} of the other half has never been off", v.node.text),
+            {symptom::runs_twice, {}, v.node, at});
   }
 
   lost_majority journals_;

@@ -10,27 +10,22 @@ namespace troupe::sim {
 
 namespace {
 
+// The cluster cannot know whether a node has just died, so this holds for every stop.
 class stop_proof_observer final : public log_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     if (!after.has(feature::strict_leases)) return;
     const auto* act = std::get_if<command::act>(&what.what);
     auto before = std::exchange(covered_, {});
     for (const auto& [key, lease] : after.all<cluster::lease_key>())
-      if (off_.contains(machine_of(key.node)) && covers_all(after, key.node)) covered_.insert(key.node);
-    if (act == nullptr || act->action != config::action::stop || !off_.contains(machine_of(act->at.node)) ||
-        !before.contains(act->at.node))
+      if (covers_all(after, key.node)) covered_.insert(key.node);
+    if (act == nullptr || act->action != config::action::stop || act->migrate_to || !before.contains(act->at.node))
       return;
     count_case();
     if (!covered_.contains(act->at.node))
       report(at, "I8",
-             fmt::format("the stop of {} voids the watchdog proof of {}, which is off", act->at.resource.text,
-                         act->at.node.text));
+             fmt::format("the stop of {} voids the watchdog proof of {}", act->at.resource.text, act->at.node.text));
   }
 
-  void see(const truth_event& event) override {
-    if (event.kind == truth_kind::power_off) off_.insert(event.machine);
-    if (event.kind == truth_kind::power_on) off_.erase(event.machine);
-  }
 
   static bool covers_all(const cluster::state& s, const node_name& node) {
     std::size_t guarded = 0;
@@ -41,7 +36,6 @@ class stop_proof_observer final : public log_observer {
     return cluster::leased_by(s, node).size() == guarded;
   }
 
-  std::set<machine_index> off_;
   std::set<node_name> covered_;
 };
 
@@ -57,8 +51,10 @@ class survivor_observer final : public log_observer {
   }
 
   void see(const truth_event& event) override {
-    auto survives = [&](const auto& l) { return l.first != event.machine && l.second > 2; };
-    if (event.kind == truth_kind::power_off && std::ranges::any_of(leases_, survives)) count_case();
+    auto survives = [&](const auto& l) { return l.first != event.machine && l.second > 0; };
+    if ((event.kind == truth_kind::daemon_down || event.kind == truth_kind::paused) &&
+        std::ranges::any_of(leases_, survives))
+      count_case();
     if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::paused) leases_.erase(event.machine);
     if (event.kind == truth_kind::power_off && event.detail == by_its_watchdog && leases_[event.machine] > 2)
       report(event.at, "I9",

@@ -57,6 +57,17 @@ TEST_CASE("excuses: maintenance and the stop without quorum") {
   CHECK(c.verdict().empty() == excused);
 }
 
+TEST_CASE("excuses: a partition ends quorum unless another node relays") {
+  for (const auto& others : {nodes{name_of(n2)}, nodes{name_of(n2), name_of(n3)}}) {
+    court c(lone_nodes());
+    c.start("db", n1);
+    c.judge->struck(c.now, {{}, 40s, faults::partition{{name_of(n1)}, others}});
+    c.now += 30s;
+    c.begins(n1, "db", "monitor-7.1", "monitor");
+    CHECK(c.verdict().empty() == (others.size() == 1));
+  }
+}
+
 TEST_CASE("excuses: maintenance and a second copy") {
   court c(found_twice(), plain_resources());
   c.start("db", n2);
