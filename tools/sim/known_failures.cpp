@@ -96,7 +96,7 @@ bool host_fault_fences(const failure_context& c) {
 
 bool wrong_plug(const failure_context& c) {
   auto is_affected = [&](const config::node& n) {
-    return (n.name == c.seen.node || c.world.find(c.seen.resource, n.name) != nullptr) && c.world.log().is<cluster::down>(n.name) &&
+    return (c.seen.resource.empty() ? n.name == c.seen.node : c.world.find(c.seen.resource, n.name) != nullptr && c.world.log().is<cluster::down>(n.name)) &&
            c.world.health().had<faults::wrong_plug>({}, [&](const auto& plug) { return includes(plug.target, n.name); });
   };
   return c.seen.what == runs_twice && std::ranges::any_of(c.world.config().nodes, is_affected);

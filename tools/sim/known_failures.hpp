@@ -1,7 +1,7 @@
 // Faults of the product that the simulator finds and that are not fixed yet. A run reports them, and does not fail.
 //
 // An entry matches one symptom together with its cause on the simulated machines, so that another bug with the same
-// symptom still fails. Delete the entry with the fix. tests/simulated/sim_seeds.py has a seed for each entry.
+// symptom still fails. Delete the entry with the fix. tests/simulated/sim_default_seeds.py has a seed for each entry.
 #pragma once
 
 #include <span>

@@ -119,6 +119,9 @@ void add_cluster_layers(config::cluster& c, const draws& drawn, random_source ra
   if (drawn.has("constraints")) add_constraints(c, random);
   if (drawn.has("compute-nodes")) add_compute_node(c, random);
   if (!drawn.has("keys")) return;
+  // The cluster takes resources with equal parameters for one service under two names.
+  for (auto& r : c.resources)
+    if (!r.numbered) r.params["size"] += "-" + r.name.text;
   split_monitors(c, random);
   draw_keys(c, random);
 }
