@@ -38,6 +38,7 @@ std::optional<log_index> leading_number(const std::string& scope) {
 }
 
 std::optional<log_index> act_number(const operation_event& op) {
+  if (op.slice.starts_with("check::")) return std::nullopt; // `troupe drill` numbers its own calls
   bool all_of_it = op.scope.find_first_not_of("0123456789") == std::string::npos;
   return all_of_it && op.target.empty() ? leading_number(op.scope) : std::nullopt;
 }
@@ -79,7 +80,8 @@ bool stands_alone(const config::cluster& c, const std::string& slice) {
   const auto* r = resource_of(c, slice);
   return r != nullptr && !is_clone(c, slice) && group_of(c, slice) == nullptr && r->uses.empty() &&
          config::guest_in(c, r->name) == nullptr &&
-         std::ranges::none_of(c.orders, [&](auto& o) { return names(o.first, o.then); }) &&
+         std::ranges::none_of(
+             c.orders, [&](auto& o) { return names(o.first, o.then) || std::ranges::count(o.or_first, slice) != 0; }) &&
          std::ranges::none_of(c.colocations, [&](auto& k) { return names(k.what, k.with); }) &&
          std::ranges::none_of(c.tickets, [&](auto& t) { return names(t.what); }) &&
          std::ranges::none_of(c.locations, [&](auto& l) { return names(l.what); });

@@ -19,6 +19,8 @@ std::vector<node_name> machine_names(std::size_t count) {
 std::string to_toml(const scenario& s) {
   auto text = fmt::format("machines = {}\nfaults-for = \"{}\"\nquiet-for = \"{}\"\ntick = \"{}\"\n", s.machines.size(),
                           show(s.faults_for), show(s.quiet_for), show(s.tick));
+  if (s.unattended_for != duration{}) text += fmt::format("unattended-for = \"{}\"\n", show(s.unattended_for));
+  if (s.never_heals) text += "never-heals = true\n";
   for (const auto& f : s.plan) text += "\n" + to_toml(f);
   return text;
 }
@@ -348,6 +350,7 @@ scenario plan_from_seed(std::uint64_t seed, std::size_t machines, duration fault
   s.faults_for = faults_for;
   s.quiet_for = quiet_for;
   s.plan = planner{seed, machines, asked, drawn}.draw(faults_for);
+  if (!asked && drawn.has("weights")) weigh_faults(s, seed);
   if (!asked && drawn.has(draw::everyday)) add_everyday(s, seed);
   if (drawn.has(draw::only_watchdogs)) leave_it_to_watchdogs(s, seed);
   add_optional_draws(s, seed, drawn);

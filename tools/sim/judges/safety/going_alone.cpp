@@ -42,11 +42,13 @@ public:
 
 private:
   void judge(instant at, const command::voters_elected& half) {
+    count_case();
     for (const auto& v : journals_.voters_left())
       if (std::ranges::count(half.voters, v) == 0 && standing_.contains(machine_of(v.node)))
         report(
             at, "I1",
-            fmt::format("half of the voters goes on alone, and {} of the other half has never been off", v.node.text));
+            fmt::format("half of the voters goes on alone, and {} of the other half has never been off", v.node.text),
+            {symptom::runs_twice, {}, v.node, at});
   }
 
   lost_majority journals_;
@@ -63,6 +65,7 @@ public:
     if (event.kind == truth_kind::daemon_up) up_.insert(event.machine);
     if (event.kind == truth_kind::daemon_up && up_.size() > 1)
       for (auto m : up_) must_wait_.erase(m);
+    if (event.kind == truth_kind::daemon_up && must_wait_.contains(event.machine)) count_case();
   }
 
   void operation(const operation_event& op) override {
