@@ -1,5 +1,6 @@
 #include "messages/types/assert.hpp"
 #include "tools/sim/judges/judges.hpp"
+#include "tools/sim/judges/rules.hpp"
 #include "tools/sim/judges/safety/watchdog_proofs.hpp"
 #include "tools/sim/judges/user/situation.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
@@ -126,6 +127,11 @@ invariant_registry standard_invariants() {
   all.add("I14", "nobody touches what is in maintenance, and its end is noticed", maintenance_kept);
   all.add("I14", "on-fail and on-twice have their documented consequences", failure_policies);
   all.add("I15", "without a quorum a node stops what it runs, or goes on, as configured", lone_nodes);
+  all.add("I1", "a majority has written each committed command", majority_has_written);
+  all.add("I3", "a disk changes hands only after its user has stopped", disks_have_one_user);
+  all.add("I4", "a service that was started by hand is adopted", running_services_are_adopted);
+  all.add("I6", "orders hold after a power cut", cold_start_keeps_order);
+  all.add("I8", "a clone instance does not wait for dependents elsewhere", clones_grow_at_once);
   all.add("I6", "dependents wait for health checks", dependents_wait_for_checks);
   all.add("I9", "fencing has a cause on the machines", fencing_has_a_cause);
   all.add("I16", "when status says ok, every wanted service works", ok_is_true);

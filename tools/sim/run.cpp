@@ -1,8 +1,9 @@
 #include "tools/sim/run.hpp"
 
+#include "tools/sim/judges/rules.hpp"
 #include "tools/sim/judges/user/situation.hpp"
 #include "tools/sim/known_failures.hpp"
-#include "tools/sim/scenarios/drills.hpp"
+#include "tools/sim/scenarios/promised_loss.hpp"
 #include "tools/sim/judges/availability/lost_majority.hpp"
 #include "tools/sim/load.hpp"
 #include "tools/sim/scenarios/restore_plans.hpp"
@@ -90,7 +91,7 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
     options.calm = true;
   }
   auto judges = restores ? invariants_for_restores().make_all() : invariants.make_all();
-  auto script = prepare_drill(options);
+  auto script = prepare_promised_loss(options);
   world w{std::move(options)};
   disk_restorer restorer(w);
   if (restores) w.watch(restorer);
@@ -98,6 +99,7 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
     script->start(w);
     judges.push_back(std::move(script));
   }
+  judges.push_back(leases_are_backed(w));
   for (auto& judge : judges) w.watch(*judge);
   verdict_keeper keeper{w, judges, strict, report}; // after the judges, so that it sees what they found
   w.watch(keeper);

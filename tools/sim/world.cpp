@@ -9,12 +9,14 @@
 #include "messages/types/assert.hpp"
 #include "tools/sim/requests/catalog.hpp"
 #include "tools/sim/requests/console_users.hpp"
+#include "tools/sim/scenarios/aimed/stage.hpp"
 #include "tools/sim/scenarios/cluster_layers.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/drawn_cloud.hpp"
+#include "tools/sim/scenarios/incidents.hpp"
 #include "tools/sim/scenarios/network_draws.hpp"
+#include "tools/sim/scenarios/optional_draws.hpp"
 #include "tools/sim/scenarios/site_draws.hpp"
-#include "tools/sim/scenarios/watchdog_draws.hpp"
 #include "transport/endpoint.hpp"
 
 #include <fmt/format.h>
@@ -43,6 +45,17 @@ static node::tuning draw_sizes(const kernel& k) {
 
 static bool needs_watchdogs(const config::cluster& c) {
   return std::ranges::any_of(c.resources, [](auto& r) { return r.accepts.contains(config::proof_kind::watchdog); });
+}
+
+static bool adds_guarded_resource(const draws& drawn) {
+  return std::ranges::any_of(drawn.also(), [](const std::string& name) { return name.starts_with("watchdog-"); });
+}
+
+static watchdog_driver watchdog_driver_of(const draws& drawn, machine_index machine) {
+  if (drawn.has("watchdog-nowayout")) return {.nowayout = true};
+  if (drawn.has("watchdog-no-magic-close")) return {.magic_close = false};
+  if (!drawn.has("odd-watchdogs") || adds_guarded_resource(drawn)) return {};
+  return {.magic_close = machine.value != 0, .nowayout = machine.value == 1};
 }
 
 static config::cluster on_machines(config::cluster c, const std::vector<machine_identity>& machines) {
@@ -81,7 +94,6 @@ world::world(world_options options)
   , calendars_(kernel_, options_.with_operators && !options_.calm) {
   auto count = static_cast<std::uint32_t>(kernel_.machine_count());
   TROUPE_ASSERT(count > 0 && count <= config::max_nodes, "a world has machines, and a limit of them");
-  play_watchdog_draw();
   auto times = (count + max_machines - 1) / max_machines;
   most_at_moment_ = max_at_one_moment * times * times; // all machines may apply what all have said
   if (options_.plants.contains("full-size-segments")) fabric_.plant_full_size_segments();
@@ -119,7 +131,7 @@ world::world(world_options options)
     machines_.push_back(
         std::make_unique<machine>(machine{{}, process_table{kernel_, m, grid_}, nullptr, how, {}, init_waits, {}, {}}));
     if (options_.given ? needs_watchdogs(*options_.given)
-                       : options_.with_operators && has_watchdogs(kernel_, options_.drawn))
+                       : options_.with_operators && (has_watchdogs(kernel_, options_.drawn) || adds_guarded_resource(options_.drawn)))
       machines_.back()->watchdog = std::make_unique<sim_watchdog>(kernel_, m, watchdog_driver_of(options_.drawn, m), [this, m] {
         power_off(m, std::string(by_its_watchdog));
         power_on(m);
@@ -140,19 +152,13 @@ world::world(world_options options)
   for (const auto& f : options_.plan.plan) kernel_.at(instant{f.at}, kernel_.world(), [this, &f] { begin(f); });
 }
 
-static command::directive directive_for(watchdog_request request) {
-  using kind = command::directive_kind;
-  if (request == watchdog_request::move_db_to_n2) return {.kind = kind::move, .subject = "db", .to = node_name{"n2"}};
-  return {.kind = request == watchdog_request::maintenance ? kind::maintenance : kind::shutdown};
-}
-
-void world::play_watchdog_draw() {
-  auto setup = watchdog_setup_of(options_.drawn, options_.plan.machines);
-  if (!setup || !options_.with_operators) return;
-  options_.calm = true;
-  options_.given = std::move(setup->cluster);
-  for (auto& request : setup->requests)
-    kernel_.at(instant{request.at}, kernel_.world(), [this, request] { operators_->order(directive_for(request.what)); });
+void world::start_aimed_draws() {
+  for (const auto& d : aimed_draws_of(options_.plan, options_.drawn)) {
+    auto s = std::make_unique<stage>(*this, d.name, instant{d.until});
+    watch(*s);
+    s->after(d.from, [&on = *s, begin = d.begin] { begin(on); });
+    stages_.push_back(std::move(s));
+  }
 }
 
 void world::attach_sbd_disk() {
@@ -163,20 +169,6 @@ void world::attach_sbd_disk() {
   sbd_ = std::make_unique<sbd_disk>(
       kernel_, reset, sbd_disk::flaws{options_.drawn.has("sbd-missing"), options_.plants.contains("trust-missing-sbd")});
   for (auto& m : machines_) m->processes.fences_by(*sbd_);
-}
-
-static std::set<node_name> forgetful_machines(const scenario& s) {
-  std::set<node_name> found;
-  for (auto& f : s.plan)
-    std::visit(
-        [&]<class K>(const K& kind) {
-          using namespace faults;
-          if constexpr (std::is_same_v<K, disk_sync_fails> || std::is_same_v<K, disk_bit_flip> ||
-                        std::is_same_v<K, disk_replaced>)
-            found.insert(kind.node);
-        },
-        f.what);
-  return found;
 }
 
 void world::let_operators_in() {
@@ -201,9 +193,9 @@ void world::let_operators_in() {
   auto forgetful = forgetful_machines(options_.plan);
   if (options_.drawn.has(draw::even_voters))
     draw_voters(configuration, forgetful, kernel_.random_for("voters"), options_.drawn.has(draw::always_even));
-  if (has_watchdogs(kernel_, options_.drawn)) trust_watchdogs(configuration, kernel_.random_for("watchdogs"));
+  if (has_watchdogs(kernel_, options_.drawn) && !adds_guarded_resource(options_.drawn)) trust_watchdogs(configuration, kernel_.random_for("watchdogs"));
   if (options_.drawn.has(draw::storage)) {
-    rest_on_storage(configuration, kernel_.random_for("storage"));
+    rest_on_storage(configuration, kernel_.random_for("storage"), options_.drawn.has("storage-first"));
     storage_keeper_ = std::make_unique<storage_keeper>(kernel_, instant{options_.plan.faults_for}, [this](machine_index m) {
       power_off(m, "shut out, and rebooted");
       restore_power(m);
@@ -214,6 +206,11 @@ void world::let_operators_in() {
   if (options_.drawn.has(draw::capacity)) add_scarcity(configuration, cloud);
   if (options_.drawn.has("sites")) divide_into_sites(configuration);
   add_cluster_layers(configuration, options_.drawn, kernel_.random_for("layers"));
+  if (options_.drawn.has("site-promises"))
+    for (auto& d : configuration.devices) d.site = options_.drawn.has("remote-devices") ? "elsewhere" : "";
+  installed_ = configuration;
+  if (options_.plants.contains("misplaced-fence-device") && options_.drawn.has("sites"))
+    for (auto& d : configuration.devices) d.site = "elsewhere";
   if (options_.calm) configuration.tolerate = config::cluster{}.tolerate;
   if (options_.given) configuration = on_machines(*options_.given, identities_);
   if (options_.drawn.has(two_networks_draw)) add_second_addresses(configuration, kernel_);
@@ -233,16 +230,20 @@ void world::let_operators_in() {
                       drawn.has(draw::wrong_plans) && !options_.calm, drawn.has(draw::deadlines)},
       std::move(configuration));
   operators_->stay_away(options_.plan.unattended_from(), instant{options_.plan.faults_for});
+  const instant opening_ends{opening_of(options_.plan, drawn)};
+  operators_->change_nothing_until(opening_ends);
   if (drawn.has("console")) {
     console_access access = [this](console_call call, answer_handler then) { ask(std::move(call), std::move(then)); };
     operators_->use_console(access);
-    users_ = std::make_unique<console_users>(workplace{kernel_, options_.plan, access, [this](const fault& f) { begin(f); }});
+    users_ = std::make_unique<console_users>(workplace{kernel_, options_.plan, access, [this](const fault& f) { begin(f); }}, opening_ends);
   }
   operators_->begin();
   if (!options_.calm) let_others_in();
 }
 
 void world::let_others_in() {
+  start_aimed_draws();
+  auto may_upgrade = [this, from = instant{opening_of(options_.plan, options_.drawn)}] { return kernel_.now() >= from; };
   if (options_.drawn.has("raise-level")) // repeated, because a fault may swallow the request
     for (int quarter = 2; quarter <= 4; ++quarter)
       kernel_.at(instant{options_.plan.unattended_from().time_since_epoch() * quarter / 4}, kernel_.world(),
@@ -250,8 +251,8 @@ void world::let_others_in() {
   if (options_.drawn.has(draw::upgrades))
     upgrades_ = std::make_unique<upgrades>(
         kernel_,
-        upgrades::means{[this](command::body what) { operators_->order(std::move(what)); },
-                        [this](machine_index m, duration away) { leave(m, away); }},
+        upgrades::means{[this, may_upgrade](command::body what) { if (may_upgrade()) operators_->order(std::move(what)); },
+                        [this, may_upgrade](machine_index m, duration away) { if (may_upgrade()) leave(m, away); }},
         options_.plan.unattended_from());
   if (options_.drawn.has(draw::ping_daemons))
     ping_daemons_ = std::make_unique<ping_daemons>(kernel_, [this](machine_index m, std::string value) {

@@ -69,6 +69,9 @@ public:
 
   void ask(console_call call, answer_handler then); // needs the draw "console"
   [[nodiscard]] const internal_limits& limits() const { return limits_; }
+  [[nodiscard]] const world_options& options() const { return options_; }
+  [[nodiscard]] const config::cluster& installed() const { return installed_; } // where nodes and devices really are
+  [[nodiscard]] const sim_watchdog* watchdog_of(machine_index m) const { return machines_[m.value]->watchdog.get(); }
   kernel& inside() { return kernel_; }
   fabric& network() { return fabric_; }
   disk_image& disk(machine_index m) { return machines_[m.value]->disk; }
@@ -101,7 +104,7 @@ private:
   };
   void let_operators_in();
   void let_others_in();
-  void play_watchdog_draw();
+  void start_aimed_draws();
   void attach_sbd_disk();
   void leave(machine_index m, duration back_after); // its daemon is told to
   void start_what_the_system_starts(machine_index m, bool late);
@@ -135,6 +138,8 @@ private:
   std::unique_ptr<sbd_disk> sbd_;
   std::unique_ptr<storage_keeper> storage_keeper_;
   std::unique_ptr<ping_daemons> ping_daemons_;
+  std::vector<std::unique_ptr<observer>> stages_;
+  config::cluster installed_;
   random_source random_; // of the world's own choices
   calendars calendars_;
   std::vector<std::unique_ptr<machine>> machines_;

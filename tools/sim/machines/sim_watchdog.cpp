@@ -52,7 +52,14 @@ bool sim_watchdog::disable() {
 }
 
 void sim_watchdog::feed() {
-  look(++fed_, kernel_.hardware(machine_).clock.local(kernel_.now()) + now_.timeout);
+  now_.due = kernel_.hardware(machine_).clock.local(kernel_.now()) + now_.timeout;
+  look(++fed_, now_.due);
+}
+
+instant sim_watchdog::latest_reset() const {
+  const bool close_stops_it = now_.open && !driver_.nowayout && (now_.may_stop || !driver_.magic_close);
+  if (!now_.running || close_stops_it) return instant::max();
+  return kernel_.hardware(machine_).clock.when(now_.open ? now_.due + now_.timeout : now_.due);
 }
 
 void sim_watchdog::look(std::uint64_t fed, instant due) {

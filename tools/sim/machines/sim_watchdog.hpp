@@ -23,6 +23,9 @@ public:
   // For a daemon that starts now. Valid until the next call.
   env::watchdog* for_new_daemon(bool skips_driver_check) { return &user_.emplace(*this, skips_driver_check); }
 
+  // If the daemon stops feeding now, and dies at the worst moment. The machine's clock must be running.
+  [[nodiscard]] instant latest_reset() const;
+
   result<void> open() override;
   void close() override;
   void write(char byte) override;
@@ -37,6 +40,7 @@ private:
   static constexpr std::chrono::seconds longest_timeout{60};
   struct volatile_state { // lost with the power
     std::chrono::seconds timeout = longest_timeout;
+    instant due{}; // by the machine's clock
     bool open = false, running = false, may_stop = false, marked = false;
   };
 

@@ -33,14 +33,14 @@ std::uint64_t draw_weight(const console::request& kind, random_source& random) {
 
 using namespace std::chrono_literals;
 
-console_users::console_users(workplace at)
+console_users::console_users(workplace at, instant works_from)
   : at_(std::move(at))
   , random_(at_.k.random_for("console users"))
   , longest_pause_(time_between(random_, 4s, 30s)) {
   for (const auto& kind : request_kinds()) kinds_.insert(kinds_.end(), user_detail::draw_weight(kind, random_), &kind);
   auto& k = at_.k;
   k.after(5s, k.world(), [this] { monitor(); });
-  k.after(10s, k.world(), [this] { work(); });
+  k.at(works_from + 10s, k.world(), [this] { work(); });
   if (at_.plan.unattended_for > user_detail::settles_within)
     k.at(at_.plan.unattended_from() + user_detail::settles_within, k.world(), [this] { test_an_assurance(); });
   k.at(instant{at_.plan.faults_for}, k.world(), [this] { undo_changes(); });

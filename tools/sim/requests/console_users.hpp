@@ -11,7 +11,7 @@ namespace troupe::sim {
 
 class console_users {
 public:
-  explicit console_users(workplace at);
+  console_users(workplace at, instant works_from);
   void applied(const node::applied_command& what);
 
 private:

@@ -405,6 +405,8 @@ config::cluster draw_cluster(const std::vector<machine_identity>& machines, rand
   if (drawn.has(draw::migration) || drawn.has(draw::convoys) || drawn.has("migration-lands"))
     let_migrate(c, drawn.has(draw::convoys));
   if (drawn.has(draw::shutdown_lock)) c.shutdown_lock = some(random, 3s, 30s);
+  if (drawn.has("first:disk-freezes")) c.no_quorum = config::no_quorum_policy::stop; // `freeze` would hide a lost quorum
+  if (drawn.has("first:mass-loss")) c.mass_loss = config::mass_loss_policy::wait;
   adapt_to_fencing_draws(c, drawn);
   c.nodes.insert(c.nodes.end(), witness.begin(), witness.end());
   return c;
@@ -426,6 +428,7 @@ void draw_voters(config::cluster& c, const std::set<node_name>& forgetful, rando
 
 bool has_watchdogs(const kernel& k, const draws& drawn) {
   if (drawn.has(draw::only_watchdogs)) return true;
+  if (drawn.has("first:disk-freezes") || drawn.has("moved-by-hand")) return false; // a reset would end the incident
   return drawn.has(draw::watchdogs) && k.random_for("has watchdogs").below(4) == 0;
 }
 

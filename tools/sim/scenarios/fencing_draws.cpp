@@ -35,10 +35,11 @@ void draw_power_only(scenario& s, random_source& random) {
 }
 
 void adapt_to_fencing_draws(config::cluster& c, const draws& drawn) {
-  bool slow = drawn.has("failing-stops") || drawn.has("fence-outage");
+  bool slow = drawn.has("failing-stops") || drawn.has("fence-outage") || drawn.has("even-split");
   for (auto& d : c.devices) {
     if (slow || drawn.has("queued-off")) d.params["queues"] = "1";
     if (drawn.has("power-only")) d.reboot = true;
+    if (drawn.has("promises")) d.params["monitor_logs_in"] = "1";
     if (!slow) continue;
     d.params["takes"] = std::to_string(fencing_draw_detail::slow_switch.count());
     d.timeout += fencing_draw_detail::slow_switch;

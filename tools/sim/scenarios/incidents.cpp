@@ -97,4 +97,77 @@ void draw_isolation(scenario& s, random_source& random) {
   if (one_in(random, 2)) s.plan.push_back({at + time_between(random, 1s, 8s), lasts, faults::daemon_restart{node}});
 }
 
+void draw_even_split(scenario& s, random_source& random) {
+  auto all = s.machines;
+  if (all.size() < 2) return;
+  bool partly_fenceable = one_in(random, 2);
+  for (auto at = time_between(random, 20s, 30s); at + 30s < s.faults_for; at += time_between(random, 50s, 60s)) {
+    random.shuffle(all);
+    const auto middle = all.begin() + std::ssize(all) / 2;
+    const auto lasts = time_between(random, 15s, 30s);
+    s.plan.push_back({at, lasts, faults::partition{nodes(all.begin(), middle), nodes(middle, all.end())}});
+    partly_fenceable = !partly_fenceable;
+    if (partly_fenceable && all.size() > 2) s.plan.push_back({at, lasts, faults::fence_fails{{all.front(), all.back()}}});
+  }
+}
+
+void draw_brief_cuts(scenario& s, random_source& random) {
+  for (auto at = time_between(random, 20s, 35s); at + 25s < s.faults_for; at += time_between(random, 30s, 50s)) {
+    const auto& node = pick(random, s.machines);
+    const auto lasts = time_between(random, 6s, 15s);
+    s.plan.push_back({at, lasts, faults::partition{{node}, all_except(s, node)}});
+    if (one_in(random, 2)) s.plan.push_back({at + lasts + time_between(random, 0s, 8s), 100ms, faults::daemon_restart{node}});
+  }
+}
+
+void draw_mass_loss(scenario& s, random_source& random) {
+  if (s.machines.size() < 3) return;
+  const auto third = s.machines.begin() + 2;
+  const auto at = incident_start(random);
+  s.plan.push_back({at, time_between(random, 8s, 16s), faults::partition{nodes(s.machines.begin(), third), nodes(third, s.machines.end())}});
+}
+
+void draw_daemon_crashes(scenario& s, random_source& random) {
+  for (auto at = time_between(random, 20s, 30s); at < s.faults_for; at += time_between(random, 15s, 30s))
+    s.plan.push_back({at, time_between(random, 500ms, 6s), faults::daemon_restart{pick(random, s.machines)}});
+}
+
+void draw_false_alarms(scenario& s, random_source& random) {
+  constexpr std::int64_t generic_error = 1, not_running = 7;
+  for (auto at = time_between(random, 20s, 30s); at < s.faults_for; at += time_between(random, 20s, 35s)) {
+    const auto& node = pick(random, s.machines);
+    s.plan.push_back({at, time_between(random, 3s, 10s), faults::agent_fails{{node}, "", "monitor", one_in(random, 4) ? generic_error : not_running}});
+    s.plan.push_back({at + time_between(random, 12s, 20s), {}, faults::service_dies{node, {}}});
+  }
+}
+
+void draw_slow_disks(scenario& s, random_source& random) {
+  const auto at = incident_start(random), lasts = time_between(random, 10s, 20s);
+  for (const auto& node : s.machines) s.plan.push_back({at, lasts, faults::disk_slow{node, time_between(random, 30ms, 200ms)}});
+}
+
+void draw_bad_disk(scenario& s, random_source& random) {
+  const auto forgetful = forgetful_machines(s); // they must stay a minority
+  const auto node = forgetful.empty() ? pick(random, s.machines) : pick(random, forgetful);
+  for (auto at = time_between(random, 15s, 25s); at < 70s; at += time_between(random, 25s, 35s)) {
+    s.plan.push_back({at, time_between(random, 2s, 6s), faults::disk_sync_fails{node}});
+    s.plan.push_back({at + time_between(random, 8s, 14s), 1s, faults::power_loss{node}});
+  }
+  s.plan.push_back({time_between(random, 95s, 105s), 2s, faults::disk_replaced{node}});
+}
+
+std::set<node_name> forgetful_machines(const scenario& s) {
+  std::set<node_name> found;
+  for (auto& f : s.plan)
+    std::visit(
+        [&]<class K>(const K& kind) {
+          using namespace faults;
+          if constexpr (std::is_same_v<K, disk_sync_fails> || std::is_same_v<K, disk_bit_flip> ||
+                        std::is_same_v<K, disk_replaced>)
+            found.insert(kind.node);
+        },
+        f.what);
+  return found;
+}
+
 } // namespace troupe::sim

@@ -19,7 +19,16 @@ void draw_reboot(scenario& s, random_source& random);       // of one machine, g
 void draw_switch_outage(scenario& s, random_source& random);
 void draw_power_cut(scenario& s, random_source& random); // one machine boots much later than the others
 void draw_isolation(scenario& s, random_source& random); // of a node and its fence device, with slow stops
+void draw_even_split(scenario& s, random_source& random); // with slow fence devices
+void draw_brief_cuts(scenario& s, random_source& random); // a node returns soon after it was declared lost
+void draw_mass_loss(scenario& s, random_source& random);  // all nodes but the first two are cut off for a moment
+void draw_daemon_crashes(scenario& s, random_source& random);
+void draw_false_alarms(scenario& s, random_source& random); // monitors fail for services that run
+void draw_slow_disks(scenario& s, random_source& random);   // of all machines
+void draw_bad_disk(scenario& s, random_source& random);     // its syncs fail before power losses; then it is replaced
 
+// The machines whose disks lose or corrupt data.
+[[nodiscard]] std::set<node_name> forgetful_machines(const scenario& s);
 [[nodiscard]] nodes all_except(const scenario& s, const node_name& node);
 
 } // namespace troupe::sim

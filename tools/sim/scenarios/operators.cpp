@@ -93,10 +93,13 @@ void operators::speak() {
   if (calm || random_.below(32) == 0) switch_on();
   if (calm)
     calm_down();
+  else if (sees_.k.now() < changes_from_)
+    note_something();
   else
     say_something(), say_score(), say_who_votes(), work_by_hand();
   if (auto wrong = std::exchange(wrong_plan_, std::nullopt)) say(somebody(), std::move(*wrong));
   duration pause = std::chrono::milliseconds{static_cast<std::int64_t>(20 + random_.below(longest_pause_ms_))};
+  if (sees_.k.now() < changes_from_) pause += std::chrono::seconds{1};
   if (calm && console_ && !directives_.empty()) pause = std::min<duration>(pause, std::chrono::seconds{1});
   // Who speaks all the time wakes whoever has overslept.
   if (calm && falls_silent_ && directives_.empty()) pause = speak_at_peace;

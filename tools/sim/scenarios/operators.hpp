@@ -55,6 +55,7 @@ public:
   // They lift no request and power on no machine.
   void stay_away(instant from, instant until) { away_from_ = from, away_until_ = until; }
   void stay_away_until(instant at) { stay_away({}, at); }
+  void change_nothing_until(instant at) { changes_from_ = at; }
   void use_console(console_access console);
   void applied(const node::applied_command& what);
 
@@ -103,7 +104,7 @@ private:
   bool lasting_;                   // what they say; then they also work by hand on what is in maintenance
   std::optional<duration> patience_;
   std::uint64_t disruptive_;       // so many of 16 who speak want something changed
-  instant away_from_{}, away_until_{};
+  instant away_from_{}, away_until_{}, changes_from_{};
   console_access console_; // empty: requests go straight to the root actor
   bool formed_ = false;
   std::uint64_t asked_ = 0;

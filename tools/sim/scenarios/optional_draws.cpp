@@ -4,16 +4,16 @@
 
 #include "messages/types/assert.hpp"
 #include "tools/sim/machines/sbd_disk.hpp"
+#include "tools/sim/scenarios/aimed/aimed_draws.hpp"
 #include "tools/sim/scenarios/dice.hpp"
-#include "tools/sim/scenarios/drill_faults.hpp"
 #include "tools/sim/scenarios/fencing_draws.hpp"
 #include "tools/sim/scenarios/incidents.hpp"
 #include "tools/sim/scenarios/lasting_faults.hpp"
 #include "tools/sim/scenarios/network_draws.hpp"
 #include "tools/sim/scenarios/restore_plans.hpp"
+#include "tools/sim/scenarios/seed_deck.hpp"
 #include "tools/sim/scenarios/site_draws.hpp"
 #include "tools/sim/scenarios/stall_draws.hpp"
-#include "tools/sim/scenarios/watchdog_draws.hpp"
 
 namespace troupe::sim {
 
@@ -31,11 +31,24 @@ enum class family : std::uint8_t { none, nodes, fencing, networks };
 struct row {
   std::string_view name;
   form is;
-  std::uint64_t odds; // one seed in so many selects it; 0: only on request
+  std::uint64_t odds; // one seed in so many selects it; 0: only by the deck or on request
   void (*change_plan)(scenario&, random_source&) = nullptr; // gets the plan without its final heal
   std::size_t least_machines = 1;
   family of = family::none;
+  void (*aim)(stage&) = nullptr;
 };
+
+constexpr duration opening_time = std::chrono::seconds{120};
+constexpr duration forming_time = std::chrono::seconds{12};
+
+// Without odds it needs a healthy cluster, and always belongs to the opening.
+row aimed(std::string_view name, std::uint64_t odds, void (*aim)(stage&), std::size_t least_machines = 2) {
+  return {name, form::incident, odds, nullptr, least_machines, family::none, aim};
+}
+
+void plan_no_faults(scenario& s, random_source&) {
+  s.plan.clear();
+}
 
 const std::vector<row>& rows() {
   using enum form;
@@ -61,7 +74,11 @@ const std::vector<row>& rows() {
       {"checks", incident, 4, draw_check_failures},
       {"storage-outage", incident, 7, draw_storage_outage},
       {"host-fault", incident, 10, draw_host_fault},
+      {"false-alarms", incident, 16, draw_false_alarms},
       // Fencing
+      {"storage-first", feature, 0},
+      {"remote-devices", feature, 0},
+      {"even-split", incident, 16, draw_even_split, 2, family::fencing},
       {"queued-off", feature, 2},
       {"odd-watchdogs", feature, 3},
       {"storage", feature, 7, nullptr, 3, family::fencing},
@@ -81,36 +98,46 @@ const std::vector<row>& rows() {
       {"ups-shutdown", incident, 12, draw_ups_shutdown},
       {"reboot", incident, 6, draw_reboot},
       {"power-cut", incident, 10, draw_power_cut},
+      {"daemon-crashes", incident, 12, draw_daemon_crashes},
+      {"slow-disks", incident, 16, draw_slow_disks},
+      {"bad-disk", incident, 0, draw_bad_disk, 3},
       // Networks
+      {"mass-loss", incident, 8, draw_mass_loss, 5},
+      {"brief-cuts", incident, 16, draw_brief_cuts, 2},
       {"one-way-links", incident, 10, draw_one_way_links, 2},
       {"firewall", incident, 12, draw_firewall, 2},
       {"switch-outage", incident, 8, draw_switch_outage, 2},
       {"mtu-black-hole", incident, 10, draw_mtu_black_hole},
       {two_networks_draw, incident, 10, draw_network_failures, 2, family::networks},
       {"renumbering", incident, 20, draw_renumbering, 2, family::networks},
+      // Aimed during the run
+      aimed("aimed-faults", 6, aim_at_operations),
+      aimed("leader-changes", 16, aim_at_leaders, 3),
+      aimed("primary-loss", 0, aim_at_primary),
+      aimed("late-node", 0, aim_power_cut),
+      aimed("promises", 0, aim_at_promises),
+      aimed("site-promises", 0, aim_at_promises, 5),
+      aimed("renames", 10, rename_volumes),
+      aimed("adoption", 0, adopt_services),
+      aimed("moved-by-hand", 0, move_by_hand, 3),
+      aimed("slow-dependent", 0, extend_clone),
+      aimed("watchdog-close", 0, kill_guarding_daemon),
+      aimed("watchdog-no-magic-close", 0, kill_guarding_daemon),
+      aimed("watchdog-nowayout", 0, move_guarded),
+      aimed("watchdog-shutdown", 0, shut_down_in_maintenance),
+      aimed("watchdog-stop", 0, move_guarded_from_dead_node),
+      aimed("watchdog-migration", 0, isolate_migration_target),
+      aimed("watchdog-survivor", 0, isolate_guarded),
       // This one needs the complete plan.
       {"unattended", feature, 1, add_unattended_phase},
       // Restored snapshots and recovery
-      {"restored-snapshot", script, 40, plan_restored_snapshot, 2},
-      {"forked-snapshot", script, 40, plan_forked_snapshot, 2},
-      {"recover", script, 40, plan_recovery, 2},
-      // Resources in an unknown state
-      {"renames", script, 0, plan_maybe_unfenced_node},
-      {"moved-by-hand", script, 0, plan_unfenced_node},
-      {"adoption", script, 0, plan_slow_probes},
-      {"late-node", script, 0, plan_late_node},
-      {"slow-dependent", script, 0, plan_no_faults},
+      {"restored-snapshot", script, 0, plan_restored_snapshot, 2},
+      {"forked-snapshot", script, 0, plan_forked_snapshot, 2},
+      {"recover", script, 0, plan_recovery, 2},
       // The survival forecast
       {"promised-loss", script, 0, plan_no_faults},
       {"promised-site-loss", script, 0, plan_no_faults},
-      // Watchdogs
-      {"watchdog-close", script, 0, draw_watchdog_close},
-      {"watchdog-no-magic-close", script, 0, draw_watchdog_close},
-      {"watchdog-nowayout", script, 0, draw_watchdog_nowayout},
-      {"watchdog-shutdown", script, 0, draw_watchdog_shutdown},
-      {"watchdog-stop", script, 0, draw_watchdog_stop},
-      {"watchdog-migration", script, 0, draw_watchdog_migration},
-      {"watchdog-survivor", script, 0, draw_watchdog_survivor},
+      // SBD
       {"sbd-missing", script, 0, draw_sbd_missing},
   };
   return all;
@@ -131,6 +158,46 @@ bool has_form(const draws& drawn, form wanted) {
   return std::ranges::any_of(rows(), [&](const row& d) { return d.is == wanted && drawn.has(d.name); });
 }
 
+std::string in_opening(std::string_view name) {
+  return "first:" + std::string(name);
+}
+
+bool needs_opening(const row& d) {
+  return d.aim != nullptr && d.odds == 0;
+}
+
+bool has_opening(const draws& drawn) {
+  return std::ranges::any_of(rows(), [&](const row& d) { return drawn.has(in_opening(d.name)); });
+}
+
+// These change what the cluster can do from its first second.
+bool spoils_opening(const row& d) {
+  return d.of == family::fencing || d.of == family::nodes || d.name == "raise-level";
+}
+
+// A scenario file without an unattended phase has exactly the faults that it lists.
+bool is_written_by_hand(const scenario& s, const draws& drawn) {
+  return drawn.has("unattended") && s.unattended_for == duration{};
+}
+
+std::set<std::string> names_on(const seed_card& card) {
+  std::set<std::string> names(card.others.begin(), card.others.end());
+  for (auto name : card.opening) names.insert({std::string(name), in_opening(name)});
+  return names;
+}
+
+// Postpones the plan, except for the mistakes in the installation.
+void prepend_opening(scenario& s, std::uint64_t seed, const draws& drawn) {
+  for (auto& f : s.plan)
+    if (f.at != duration{}) f.at += opening_time;
+  const auto rest = std::exchange(s.faults_for, opening_time);
+  for (const auto& d : rows()) {
+    auto random = stream_of(seed, d.name);
+    if (d.change_plan != nullptr && drawn.has(in_opening(d.name))) d.change_plan(s, random);
+  }
+  s.faults_for += rest;
+}
+
 } // namespace draw_table
 
 std::vector<std::string_view> optional_draw_names() {
@@ -144,25 +211,27 @@ bool has_script(const draws& drawn) {
 }
 
 std::size_t machines_of_seed(std::uint64_t seed) {
-  static constexpr std::array<std::size_t, 10> sizes{2, 2, 2, 3, 3, 3, 3, 4, 5, 5};
-  auto random = draw_table::stream_of(seed, "machines");
-  return pick(random, sizes);
+  return card_of_seed(seed).machines;
 }
 
 draws draws_of_seed(std::uint64_t seed, std::size_t machines, const draws& requested, bool with_incidents) {
   using namespace draw_table;
   if (has_script(requested)) return requested.of(seed);
   auto names = requested.also();
+  if (names.empty() && with_incidents && machines == machines_of_seed(seed)) names = names_on(card_of_seed(seed));
+  if (has_script(draws(names))) return draws(std::move(names));
+  for (const auto& d : rows())
+    if (with_incidents && needs_opening(d) && requested.has(d.name)) names.insert(in_opening(d.name));
+  const bool opens = has_opening(draws(names));
   for (const auto& d : rows()) {
-    if (!selects(seed, machines, d) || (!with_incidents && d.change_plan != nullptr)) continue;
-    if (d.is == form::script) {
-      if (requested.also().empty()) return draws({std::string(d.name)});
-      continue;
-    }
+    if (!selects(seed, machines, d) || (opens && spoils_opening(d))) continue;
+    if (!with_incidents && (d.change_plan != nullptr || d.aim != nullptr)) continue;
     auto excludes = [&](const row& other) { return other.of == d.of && names.contains(std::string(other.name)); };
     if (d.of == family::none || std::ranges::none_of(rows(), excludes)) names.emplace(d.name);
   }
-  return draws(std::move(names)).of(seed);
+  auto all = draws(names).of(seed).also();
+  if ((opens || names.contains("bad-disk")) && !names.contains("witness")) all.erase("witness");
+  return draws(std::move(all));
 }
 
 void weigh_faults(scenario& s, std::uint64_t seed) {
@@ -179,15 +248,37 @@ void add_optional_draws(scenario& s, std::uint64_t seed, const draws& drawn) {
   using namespace draw_table;
   if (!drawn.has("weights") && has_form(drawn, form::incident)) s.plan = {s.plan.back()};
   for (const auto& d : rows()) {
-    if (d.change_plan == nullptr || !drawn.has(d.name)) continue;
+    if (d.change_plan == nullptr || !drawn.has(d.name) || drawn.has(in_opening(d.name))) continue;
     TROUPE_ASSERT(!s.plan.empty() && std::holds_alternative<faults::heal>(s.plan.back().what), "a plan ends with heal");
     s.plan.pop_back();
+    if (d.change_plan == add_unattended_phase && has_opening(drawn)) prepend_opening(s, seed, drawn);
     auto random = stream_of(seed, d.name);
     d.change_plan(s, random);
     std::erase_if(s.plan, [&](const fault& f) { return f.at >= s.faults_for; });
     std::ranges::stable_sort(s.plan, {}, &fault::at);
     s.plan.push_back({s.faults_for, {}, faults::heal{}});
   }
+}
+
+duration opening_of(const scenario& s, const draws& drawn) {
+  using namespace draw_table;
+  if (is_written_by_hand(s, drawn)) return {};
+  const bool needed = std::ranges::any_of(rows(), [&](const row& d) { return needs_opening(d) && drawn.has(d.name); });
+  return needed || has_opening(drawn) ? std::min(opening_time, s.faults_for - s.unattended_for) : duration{};
+}
+
+std::vector<aimed_draw> aimed_draws_of(const scenario& s, const draws& drawn) {
+  using namespace draw_table;
+  std::vector<aimed_draw> found;
+  const auto opening = opening_of(s, drawn);
+  for (const auto& d : rows()) {
+    if (d.aim == nullptr || !drawn.has(d.name) || s.machines.size() < d.least_machines || is_written_by_hand(s, drawn)) continue;
+    if (needs_opening(d) || drawn.has(in_opening(d.name)))
+      found.push_back({d.name, d.aim, forming_time, opening});
+    else
+      found.push_back({d.name, d.aim, opening + forming_time, s.faults_for - s.unattended_for});
+  }
+  return found;
 }
 
 } // namespace troupe::sim

@@ -23,4 +23,16 @@ void weigh_faults(scenario& s, std::uint64_t seed);
 // Applies each draw to the plan. The plan stays sorted by time and ends with heal.
 void add_optional_draws(scenario& s, std::uint64_t seed, const draws& drawn);
 
+// A run may begin with an opening, in which one or two incidents meet a healthy cluster and operators change nothing.
+// Most judges of availability need that. Its draws are also listed as "first:NAME". Returns its length, or 0.
+[[nodiscard]] duration opening_of(const scenario& s, const draws& drawn);
+
+class stage;
+struct aimed_draw {
+  std::string_view name;
+  void (*begin)(stage&);
+  duration from, until;
+};
+[[nodiscard]] std::vector<aimed_draw> aimed_draws_of(const scenario& s, const draws& drawn);
+
 } // namespace troupe::sim

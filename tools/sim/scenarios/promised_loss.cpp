@@ -187,6 +187,7 @@ private:
 } // namespace promised_loss_detail
 
 std::unique_ptr<drill> prepare_promised_loss(world_options& options) {
+  if (!options.drawn.has("promised-loss") && !options.drawn.has("promised-site-loss")) return nullptr;
   return std::make_unique<promised_loss_detail::promised_loss>(options);
 }
 

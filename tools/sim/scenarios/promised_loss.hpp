@@ -6,10 +6,18 @@
 // "promised-site-loss" does the same for a site, which goes dark or is cut off together with its fence devices.
 #pragma once
 
-#include "tools/sim/scenarios/drills.hpp"
+#include "tools/sim/observer.hpp"
 
 namespace troupe::sim {
 
-std::unique_ptr<drill> prepare_promised_loss(world_options& options);
+class world;
+struct world_options;
+
+class drill : public observer {
+public:
+  virtual void start(world& w) = 0;
+};
+
+std::unique_ptr<drill> prepare_promised_loss(world_options& options); // null unless the options ask for it
 
 } // namespace troupe::sim

@@ -14,7 +14,7 @@ constexpr duration takes_his_time = std::chrono::seconds{40};
 
 } // namespace keeper_detail
 
-void rest_on_storage(config::cluster& c, random_source random) {
+void rest_on_storage(config::cluster& c, random_source random, bool on_first_level) {
   config::fence_device d;
   d.name = device_name{std::string(array_device)};
   d.agent = config::scsi_agent;
@@ -26,7 +26,7 @@ void rest_on_storage(config::cluster& c, random_source random) {
   d.retries = static_cast<std::uint32_t>(random.below(3));
   d.timeout = std::chrono::seconds{2};
   d.budget = std::chrono::seconds{4};
-  auto where = random.below(4);
+  auto where = on_first_level ? 0 : random.below(4);
   for (auto& other : c.devices) {
     if (where < 2) ++other.level;
     if (where == 3) d.level = std::max(d.level, other.level + 1);

@@ -11,7 +11,7 @@
 namespace troupe::sim {
 
 // Before the power switches, beside the first of them, or after all.
-void rest_on_storage(config::cluster& c, random_source random);
+void rest_on_storage(config::cluster& c, random_source random, bool on_first_level = false);
 
 class storage_keeper {
 public:

@@ -7,6 +7,7 @@
 // A later fault or an unrelated request ends the assurance. So does a fault that no periodic check could have found.
 #include <fmt/format.h>
 
+#include "messages/config/node_kinds.hpp"
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 #include "tools/sim/requests/catalog.hpp"
@@ -36,6 +37,12 @@ public:
 
   void struck(instant at, const fault& f) override {
     const auto* loss = std::get_if<faults::power_loss>(&f.what);
+    if (promised_at_ == at && !promised_sites_.empty()) {
+      if (std::holds_alternative<faults::fence_fails>(f.what)) return; // the devices at the site
+      const auto* node = loss != nullptr ? config::find_node(world_.config(), loss->node) : nullptr;
+      if (node != nullptr && promised_sites_.contains(node->site))
+        return begin({"I16", "status promised to survive the loss of site " + node->site, node->name, true});
+    }
     const bool promised = loss != nullptr && promised_at_ == at && promised_losses_ > 0;
     if (promised) {
       --promised_losses_;
@@ -53,6 +60,10 @@ public:
     const auto& call = done.call;
     if (const auto* status = std::get_if<console::node_status>(&done.answer)) {
       promised_at_ = at;
+      promised_sites_.clear();
+      if (status->cluster && status->cluster->survives)
+        for (const auto& each : status->cluster->survives->sites)
+          if (!each.obstacle) promised_sites_.insert(each.site);
       promised_losses_ = status->cluster && status->cluster->survives ? status->cluster->survives->tolerated_losses : 0;
     }
     if (!done.was_applied() && !std::holds_alternative<console::noted>(done.answer)) return;
@@ -81,6 +92,7 @@ public:
       report(at, "I17", given_->text + ", and the cluster has lost quorum", {symptom::request_costs_quorum, {}, given_->node, no_quorum_.since()});
       return end(at);
     }
+    std::erase_if(services_, [&](const auto& s) { return fails_its_check(s.first, s.second.since()); });
     for (auto& [s, clock] : services_) {
       if (serving_count(world_, s) > 0 || (!by_status && !has_quorum()) || is_in_progress(world_, s.resource) || !clock.count(world_, patience)) continue;
       report(at, given_->invariant, fmt::format("{}, but {} is down {}", given_->text, s.name(), clock.text()),
@@ -101,6 +113,15 @@ private:
     if (configured_since() == at) std::erase_if(services_, [&](const auto& s) { return world_.log().resource(s.first.resource) == nullptr; });
   }
 
+  // A health check that needs another resource fails during that one's failover, and may reach failure-threshold.
+  [[nodiscard]] bool fails_its_check(const service& s, instant since) const {
+    return std::ranges::any_of(world_.log().all<cluster::failure_key>(), [&](const auto& f) {
+      const auto& name = f.first.resource.text;
+      return world_.relations(s.resource).tied.contains(name) && world_.log().resource(name)->params.contains("needs") &&
+             world_.log().time_of(f.second.value.last) >= since;
+    });
+  }
+
   // The cluster may do better than a healthy quorum, for example over a relay.
   [[nodiscard]] bool has_quorum() const {
     return world_.quorum().exists() || 2 * std::ranges::count_if(world_.log().voters(), [&](const voter& v) {
@@ -111,7 +132,7 @@ private:
   void begin(assurance a) {
     const auto now = world_.now();
     if (given_ || now < changed_at_ + node_reports_within || !world_.quorum().exists() ||
-        std::ranges::any_of(world_.health().periods(), [&](const auto& p) { return p.until > now && is_hidden(p); }))
+        std::ranges::any_of(world_.health().periods(), [&](const auto& p) { return p.from < now && p.until > now && is_hidden(p); }))
       return;
     count_case();
     no_quorum_ = outage_clock(now);
@@ -128,6 +149,7 @@ private:
 
   instant changed_at_{}, promised_at_{};
   std::uint32_t promised_losses_ = 0;
+  std::set<std::string> promised_sites_;
   std::optional<assurance> given_;
   std::map<service, outage_clock> services_;
   outage_clock no_quorum_{{}};

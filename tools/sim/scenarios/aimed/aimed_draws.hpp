@@ -1,0 +1,29 @@
+// The draws that act on a running cluster. Each function is called once, and schedules its steps on the stage.
+#pragma once
+
+namespace troupe::sim {
+
+class stage;
+
+// moments.cpp
+void aim_at_operations(stage& s); // a node fails just as it begins or ends an action or a fence call
+void aim_at_leaders(stage& s);    // a leader freezes with an open proposal, and wakes when its successor is cut off
+void aim_at_primary(stage& s);    // the node of a primary and a group is lost for a minute
+void aim_power_cut(stage& s);     // the node that others depend on boots last
+void aim_at_promises(stage& s);   // the node or site is lost whose loss `status` promises to survive
+
+// reconfigurations.cpp
+void rename_volumes(stage& s); // or exchange their disks
+void adopt_services(stage& s); // their probes answer in any order
+void move_by_hand(stage& s);   // an unmanaged resource, to a node that is cut off
+void extend_clone(stage& s);   // while a dependent starts slowly
+
+// guarded_resource.cpp: each adds one resource that accepts the watchdog proof
+void kill_guarding_daemon(stage& s); // on an isolated node, before the reset
+void isolate_guarded(stage& s);      // its stop is slow, and no fence device works
+void move_guarded(stage& s);         // between healthy nodes
+void move_guarded_from_dead_node(stage& s);
+void isolate_migration_target(stage& s);
+void shut_down_in_maintenance(stage& s);
+
+} // namespace troupe::sim

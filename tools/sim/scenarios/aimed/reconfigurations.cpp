@@ -1,0 +1,83 @@
+// Changes of the configuration after which the cluster must find out what runs, or must wait for the right resource.
+#include "tools/sim/scenarios/aimed/aimed_draws.hpp"
+#include "tools/sim/scenarios/aimed/stage.hpp"
+
+namespace troupe::sim {
+
+using namespace std::chrono_literals;
+
+namespace aimed_changes {
+
+void change_volumes(config::cluster& c, random_source& random) {
+  std::vector<config::resource*> volumes;
+  for (auto& r : c.resources)
+    if (r.params.contains("disk")) volumes.push_back(&r);
+  if (volumes.empty()) {
+    ensure_resource(c, "volume-a").params = {{"disk", "sda"}};
+    ensure_resource(c, "volume-b").params = {{"disk", "sdb"}, {"takes", "3000"}};
+  } else if (one_in(random, 3)) {
+    pick(random, volumes)->name.text += "x";
+  } else {
+    std::swap(volumes.front()->params["disk"], volumes.back()->params["disk"]);
+  }
+}
+
+void adopt_stack(stage& s, config::cluster& c) {
+  const auto stack = "legacy" + std::to_string(c.groups.size());
+  const auto node = s.any_host();
+  for (const auto& name : {stack + "-fs", stack + "-db", stack + "-app"}) {
+    s.on(node).start_by_itself(name);
+    ensure_resource(c, name);
+    for (const auto& n : c.nodes)
+      if (n.name == node || one_in(s.random(), 3))
+        s.inject(2s, faults::agent_slow{{n.name}, name, "monitor", s.between(1ms, 4s)});
+  }
+  c.groups.push_back({config::group_name{stack}, {resource_name{stack + "-fs"}, resource_name{stack + "-db"}}, {}});
+  c.orders.push_back({.first = stack, .then = stack + "-app"});
+  for (const auto& name : {stack, stack + "-app"}) c.locations.push_back({name, node, score{500}});
+}
+
+} // namespace aimed_changes
+
+void rename_volumes(stage& s) {
+  s.after(2s, [&s] {
+    s.repeat(10s, 25s,
+             [&s] { s.reconfigure([&](config::cluster& c) { aimed_changes::change_volumes(c, s.random()); }); });
+  });
+}
+
+void adopt_services(stage& s) {
+  s.repeat(22s, 28s, [&s] { s.reconfigure([&](config::cluster& c) { aimed_changes::adopt_stack(s, c); }); });
+}
+
+void move_by_hand(stage& s) {
+  auto manage = [&s](bool managed) {
+    s.reconfigure([&](config::cluster& c) { ensure_resource(c, "manual").managed = managed; });
+  };
+  manage(true);
+  s.after(15s, [manage] { manage(false); });
+  s.after(s.between(17s, 30s), [&s, manage] {
+    const auto from = s.host_of("manual"), to = s.any_host(from);
+    s.isolate(to, s.between(40s, 60s));
+    s.on(from).kill_service("manual", std::string(by_hand));
+    s.on(to).start_by_itself("manual");
+    s.after(s.between(12s, 25s), [manage] { manage(true); });
+  });
+}
+
+void extend_clone(stage& s) {
+  s.reconfigure([&](config::cluster& c) {
+    const auto spare = s.any_host();
+    ensure_resource(c, "broker").clone.emplace();
+    ensure_resource(c, "consumer").params["takes"] = "30000";
+    c.orders.push_back({.first = "broker", .then = "consumer"});
+    c.locations.push_back({"consumer", s.any_host(spare), score{500}});
+    c.locations.push_back({"broker", spare, score::minus_infinity()});
+  });
+  s.after(s.between(4s, 10s), [&s] {
+    s.reconfigure(
+        [](config::cluster& c) { std::erase_if(c.locations, [](const auto& l) { return l.what == "broker"; }); });
+  });
+}
+
+} // namespace troupe::sim

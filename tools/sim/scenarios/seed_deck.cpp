@@ -1,0 +1,51 @@
+#include "tools/sim/scenarios/seed_deck.hpp"
+
+namespace troupe::sim {
+
+const seed_card& card_of_seed(std::uint64_t seed) {
+  static const std::vector<seed_card> deck{
+      {5, {}, {"undeclared-sites", "aimed-faults"}},
+      {3, {"primary-loss", "renames"}, {"checks"}},
+      {2, {"even-split"}, {"host-fault"}},
+      {3, {"leader-changes"}, {"constraints"}},
+      {3, {"brief-cuts"}, {"storage", "storage-first"}},
+      {3, {"adoption", "slow-disks"}, {"storage-outage"}},
+      {2, {"fence-outage"}, {"ups-shutdown"}},
+      {3, {"watchdog-migration"}, {"aimed-faults"}},
+      {4, {"even-split"}, {"always-even"}},
+      {2, {}, {"restored-snapshot"}},
+      {3, {"disk-freezes"}, {"firewall"}},
+      {3, {"false-alarms", "slow-disks"}, {"witness", "failing-on"}},
+      {2, {"power-cut"}, {"checks", "aimed-faults"}},
+      {3, {"watchdog-nowayout", "two-networks"}, {"switch-outage"}},
+      {5, {"site-promises"}, {"sites", "witness"}},
+      {3, {"late-node"}, {"capacity", "bad-disk"}},
+      {2, {"even-split", "slow-disks"}, {"shutdown-lock"}},
+      {3, {"failing-stops"}, {"convoys"}},
+      {3, {"moved-by-hand"}, {"reboot", "long-stall"}},
+      {2, {}, {"forked-snapshot"}},
+      {4, {"primary-loss", "mtu-black-hole"}, {"compute-nodes"}},
+      {3, {"watchdog-stop"}, {"isolation"}},
+      {2, {"watchdog-survivor"}, {"even-split"}},
+      {3, {"leader-changes"}, {"raise-level", "false-alarms"}},
+      {3, {"power-only"}, {"migration-lands", "aimed-faults"}},
+      {3, {"promises", "dead-devices"}},
+      {2, {"long-stall"}, {"fence-outage"}},
+      {3, {"watchdog-shutdown"}, {"brief-cuts"}},
+      {5, {"daemon-crashes"}, {"guests"}},
+      {2, {}, {"recover"}},
+      {3, {"slow-dependent", "renumbering"}, {"sbd"}},
+      {3, {"watchdog-no-magic-close"}, {"one-way-links"}},
+      {2, {"even-split"}, {"storage-outage", "power-cut"}},
+      {3, {"bad-disk"}, {"fencing-off"}},
+      {5, {"site-promises"}, {"sites", "remote-devices"}},
+      {3, {"one-way-links"}, {"only-watchdogs", "odd-watchdogs"}},
+      {2, {"primary-loss"}, {"checks", "daemon-crashes"}},
+      {5, {"mass-loss"}, {"light", "storage", "aimed-faults"}},
+      {3, {}, {"wrong-plug", "brief-cuts"}},
+      {3, {}, {"sbd-missing"}},
+  };
+  return deck[seed % deck.size()];
+}
+
+} // namespace troupe::sim
