@@ -128,6 +128,7 @@ invariant_registry standard_invariants() {
   all.add("I14", "on-fail and on-twice have their documented consequences", failure_policies);
   all.add("I15", "without a quorum a node stops what it runs, or goes on, as configured", lone_nodes);
   all.add("I1", "a majority has written each committed command", majority_has_written);
+  all.add("I2", "a voter gives up its journal after a failed sync", failed_syncs_are_noticed);
   all.add("I3", "a disk changes hands only after its user has stopped", disks_have_one_user);
   all.add("I4", "a service that was started by hand is adopted", running_services_are_adopted);
   all.add("I6", "orders hold after a power cut", cold_start_keeps_order);

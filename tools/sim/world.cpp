@@ -191,7 +191,8 @@ void world::let_operators_in() {
     attach_sbd_disk();
   }
   auto forgetful = forgetful_machines(options_.plan);
-  if (options_.drawn.has(draw::even_voters))
+  const instant opening_ends{opening_of(options_.plan, options_.drawn)};
+  if (options_.drawn.has(opening_ends == instant{} ? draw::even_voters : draw::always_even)) // an opening needs its voters
     draw_voters(configuration, forgetful, kernel_.random_for("voters"), options_.drawn.has(draw::always_even));
   if (has_watchdogs(kernel_, options_.drawn) && !adds_guarded_resource(options_.drawn)) trust_watchdogs(configuration, kernel_.random_for("watchdogs"));
   if (options_.drawn.has(draw::storage)) {
@@ -230,7 +231,6 @@ void world::let_operators_in() {
                       drawn.has(draw::wrong_plans) && !options_.calm, drawn.has(draw::deadlines)},
       std::move(configuration));
   operators_->stay_away(options_.plan.unattended_from(), instant{options_.plan.faults_for});
-  const instant opening_ends{opening_of(options_.plan, drawn)};
   operators_->change_nothing_until(opening_ends);
   if (drawn.has("console")) {
     console_access access = [this](console_call call, answer_handler then) { ask(std::move(call), std::move(then)); };

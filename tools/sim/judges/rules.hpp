@@ -8,6 +8,7 @@ namespace troupe::sim {
 class world;
 
 std::unique_ptr<observer> majority_has_written(const situation& w);
+std::unique_ptr<observer> failed_syncs_are_noticed(const situation& w);
 std::unique_ptr<observer> disks_have_one_user(const situation& w);
 std::unique_ptr<observer> running_services_are_adopted(const situation& w);
 std::unique_ptr<observer> cold_start_keeps_order(const situation& w);

@@ -407,6 +407,7 @@ config::cluster draw_cluster(const std::vector<machine_identity>& machines, rand
   if (drawn.has(draw::shutdown_lock)) c.shutdown_lock = some(random, 3s, 30s);
   if (drawn.has("first:disk-freezes")) c.no_quorum = config::no_quorum_policy::stop; // `freeze` would hide a lost quorum
   if (drawn.has("first:mass-loss")) c.mass_loss = config::mass_loss_policy::wait;
+  if (drawn.has("first:daemon-crashes")) c.restart_grace += 2 * c.tolerate + 3s;
   adapt_to_fencing_draws(c, drawn);
   c.nodes.insert(c.nodes.end(), witness.begin(), witness.end());
   return c;

@@ -127,9 +127,16 @@ void draw_mass_loss(scenario& s, random_source& random) {
   s.plan.push_back({at, time_between(random, 8s, 16s), faults::partition{nodes(s.machines.begin(), third), nodes(third, s.machines.end())}});
 }
 
+void draw_flapping(scenario& s, random_source& random) {
+  for (auto at = time_between(random, 15s, 25s); at < s.faults_for; at += time_between(random, 6s, 20s)) {
+    const auto lasts = time_between(random, 200ms, one_in(random, 2) ? 2s : 6s);
+    s.plan.push_back({at, lasts, faults::pause{pick(random, s.machines)}});
+  }
+}
+
 void draw_daemon_crashes(scenario& s, random_source& random) {
   for (auto at = time_between(random, 20s, 30s); at < s.faults_for; at += time_between(random, 15s, 30s))
-    s.plan.push_back({at, time_between(random, 500ms, 6s), faults::daemon_restart{pick(random, s.machines)}});
+    s.plan.push_back({at, time_between(random, 500ms, 8s), faults::daemon_restart{pick(random, s.machines)}});
 }
 
 void draw_false_alarms(scenario& s, random_source& random) {
@@ -150,7 +157,7 @@ void draw_bad_disk(scenario& s, random_source& random) {
   const auto forgetful = forgetful_machines(s); // they must stay a minority
   const auto node = forgetful.empty() ? pick(random, s.machines) : pick(random, forgetful);
   for (auto at = time_between(random, 15s, 25s); at < 70s; at += time_between(random, 25s, 35s)) {
-    s.plan.push_back({at, time_between(random, 2s, 6s), faults::disk_sync_fails{node}});
+    s.plan.push_back({at, time_between(random, 4s, 8s), faults::disk_sync_fails{node}});
     s.plan.push_back({at + time_between(random, 8s, 14s), 1s, faults::power_loss{node}});
   }
   s.plan.push_back({time_between(random, 95s, 105s), 2s, faults::disk_replaced{node}});

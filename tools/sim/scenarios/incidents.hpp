@@ -22,6 +22,7 @@ void draw_isolation(scenario& s, random_source& random); // of a node and its fe
 void draw_even_split(scenario& s, random_source& random); // with slow fence devices
 void draw_brief_cuts(scenario& s, random_source& random); // a node returns soon after it was declared lost
 void draw_mass_loss(scenario& s, random_source& random);  // all nodes but the first two are cut off for a moment
+void draw_flapping(scenario& s, random_source& random);   // machines fall silent for about as long as is tolerated
 void draw_daemon_crashes(scenario& s, random_source& random);
 void draw_false_alarms(scenario& s, random_source& random); // monitors fail for services that run
 void draw_slow_disks(scenario& s, random_source& random);   // of all machines

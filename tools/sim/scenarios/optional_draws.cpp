@@ -99,6 +99,7 @@ const std::vector<row>& rows() {
       {"reboot", incident, 6, draw_reboot},
       {"power-cut", incident, 10, draw_power_cut},
       {"daemon-crashes", incident, 12, draw_daemon_crashes},
+      {"flapping", incident, 16, draw_flapping},
       {"slow-disks", incident, 16, draw_slow_disks},
       {"bad-disk", incident, 0, draw_bad_disk, 3},
       // Networks
@@ -113,6 +114,9 @@ const std::vector<row>& rows() {
       // Aimed during the run
       aimed("aimed-faults", 6, aim_at_operations),
       aimed("leader-changes", 16, aim_at_leaders, 3),
+      aimed("leader-links", 16, aim_at_leader_links, 3),
+      aimed("hung-disk", 0, aim_hung_disk),
+      aimed("late-confirmation", 0, confirm_late, 3),
       aimed("primary-loss", 0, aim_at_primary),
       aimed("late-node", 0, aim_power_cut),
       aimed("promises", 0, aim_at_promises),
@@ -223,8 +227,10 @@ draws draws_of_seed(std::uint64_t seed, std::size_t machines, const draws& reque
   for (const auto& d : rows())
     if (with_incidents && needs_opening(d) && requested.has(d.name)) names.insert(in_opening(d.name));
   const bool opens = has_opening(draws(names));
+  auto random = stream_of(seed, "opening");
+  const bool mixes = !opens || one_in(random, 6); // so that a long sweep has the combinations that the deck lacks
   for (const auto& d : rows()) {
-    if (!selects(seed, machines, d) || (opens && spoils_opening(d))) continue;
+    if (!selects(seed, machines, d) || (!mixes && spoils_opening(d))) continue;
     if (!with_incidents && (d.change_plan != nullptr || d.aim != nullptr)) continue;
     auto excludes = [&](const row& other) { return other.of == d.of && names.contains(std::string(other.name)); };
     if (d.of == family::none || std::ranges::none_of(rows(), excludes)) names.emplace(d.name);

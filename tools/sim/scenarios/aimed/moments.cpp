@@ -36,6 +36,14 @@ void depose_leader(stage& s) {
   s.after(away - 200ms, [&s, leader] { cut_off_successor(s, leader); });
 }
 
+// The loss of a node that has only clone instances would cost no service.
+node_name busy_host(stage& s) {
+  std::vector<std::string> singles;
+  for (const auto& r : s.log().config().resources)
+    if (!r.clone) singles.push_back(r.name.text);
+  return singles.empty() ? s.any_host() : s.host_of(pick(s.random(), singles));
+}
+
 bool cause_promised_loss(stage& s, const console::survival& promise) {
   auto sites = promise.sites;
   const auto& installed = s.outside().installed();
@@ -47,7 +55,7 @@ bool cause_promised_loss(stage& s, const console::survival& promise) {
       s.inject(s.time_left(), f.what);
     return true;
   }
-  if (promise.tolerated_losses > 0) s.inject(s.time_left(), faults::power_loss{s.any_host(), true});
+  if (promise.tolerated_losses > 0) s.inject(s.time_left(), faults::power_loss{busy_host(s), true});
   return promise.tolerated_losses > 0;
 }
 
@@ -81,6 +89,47 @@ void aim_at_leaders(stage& s) {
   s.repeat(11s, 16s, [&s] { s.after_next_command([&s] { aimed_moments::depose_leader(s); }); });
 }
 
+void aim_at_leader_links(stage& s) {
+  const bool inbound_first = one_in(s.random(), 2);
+  for (const bool inbound : {false, true})
+    s.after(s.between(5s, 15s) + (inbound == inbound_first ? 0s : 50s), [&s, inbound] {
+      faults::partition cut{{s.leader()}, {s.any_host(s.leader())}, true};
+      if (inbound) std::swap(cut.from, cut.to);
+      s.inject(s.between(20s, 30s), cut);
+    });
+}
+
+void aim_hung_disk(stage& s) {
+  s.after(s.between(1s, 5s), [&s] {
+    const auto node = aimed_moments::busy_host(s);
+    s.inject(s.time_left(), faults::disk_hangs{node});
+    for (int i = 0; i < 3; ++i)
+      s.after(s.between(1s, 5s), [&s, node] { s.inject({}, faults::service_dies{node, {}}); });
+  });
+}
+
+void confirm_late(stage& s) {
+  auto& k = s.outside().inside();
+  k.truth().subscribe([&s, &k](const truth_event& event) {
+    const auto node = k.hardware(event.machine).name;
+    if (event.kind != truth_kind::daemon_up || !s.log().is<cluster::lost>(node)) return;
+    const auto boot = s.log().find(cluster::member_key{node})->boot;
+    s.after({}, [&s, &k, node, boot] {
+      for (const auto& console : s.others(node)) {
+        if (console == s.leader()) continue;
+        s.inject(s.log().config().tolerate * 3 / 4, faults::partition{{console}, s.others(console), true});
+        return s.outside().people()->order_at(
+            k.find(console), command::fence_proof{node, boot, config::proof_kind::operator_word, {}, "I looked"});
+      }
+    });
+  });
+  s.repeat(25s, 35s, [&s] {
+    const auto node = s.any_host();
+    s.inject(15s, faults::fence_fails{{node}});
+    s.inject(s.between(3s, 7s), faults::power_loss{node});
+  });
+}
+
 void aim_at_primary(stage& s) {
   s.reconfigure([&](config::cluster& c) {
     auto& r = ensure_resource(c, "store");
@@ -109,7 +158,7 @@ void aim_power_cut(stage& s) {
   });
   s.after(s.between(15s, 40s), [&s] {
     const auto late = s.host_of("backend");
-    s.inject(s.between(10s, 40s), faults::power_loss{late, true});
+    s.inject(s.between(35s, 70s), faults::power_loss{late, true});
     for (const auto& node : s.others(late)) s.inject(1s, faults::power_loss{node});
   });
 }
