@@ -131,6 +131,7 @@ invariant_registry standard_invariants() {
   all.add("I2", "a voter gives up its journal after a failed sync", failed_syncs_are_noticed);
   all.add("I3", "a disk changes hands only after its user has stopped", disks_have_one_user);
   all.add("I4", "a service that was started by hand is adopted", running_services_are_adopted);
+  all.add("I5", "a refused command changes no node and no instance", refusals_change_nothing);
   all.add("I6", "orders hold after a power cut", cold_start_keeps_order);
   all.add("I8", "a clone instance does not wait for dependents elsewhere", clones_grow_at_once);
   all.add("I6", "dependents wait for health checks", dependents_wait_for_checks);

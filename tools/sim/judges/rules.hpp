@@ -7,6 +7,7 @@ namespace troupe::sim {
 
 class world;
 
+std::unique_ptr<observer> refusals_change_nothing();
 std::unique_ptr<observer> majority_has_written(const situation& w);
 std::unique_ptr<observer> failed_syncs_are_noticed(const situation& w);
 std::unique_ptr<observer> disks_have_one_user(const situation& w);

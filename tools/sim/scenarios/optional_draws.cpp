@@ -115,7 +115,7 @@ const std::vector<row>& rows() {
       aimed("aimed-faults", 6, aim_at_operations),
       aimed("leader-changes", 16, aim_at_leaders, 3),
       aimed("leader-links", 16, aim_at_leader_links, 3),
-      aimed("hung-disk", 0, aim_hung_disk),
+      aimed("stalled-node", 0, aim_stall),
       aimed("late-confirmation", 0, confirm_late, 3),
       aimed("primary-loss", 0, aim_at_primary),
       aimed("late-node", 0, aim_power_cut),
@@ -222,13 +222,13 @@ draws draws_of_seed(std::uint64_t seed, std::size_t machines, const draws& reque
   using namespace draw_table;
   if (has_script(requested)) return requested.of(seed);
   auto names = requested.also();
-  if (names.empty() && with_incidents && machines == machines_of_seed(seed)) names = names_on(card_of_seed(seed));
+  if (names.empty() && with_incidents) names = names_on(card_of_seed(seed, machines));
   if (has_script(draws(names))) return draws(std::move(names));
   for (const auto& d : rows())
     if (with_incidents && needs_opening(d) && requested.has(d.name)) names.insert(in_opening(d.name));
   const bool opens = has_opening(draws(names));
   auto random = stream_of(seed, "opening");
-  const bool mixes = !opens || one_in(random, 6); // so that a long sweep has the combinations that the deck lacks
+  const bool mixes = !opens || (requested.also().empty() && one_in(random, 6)); // combinations that the deck lacks
   for (const auto& d : rows()) {
     if (!selects(seed, machines, d) || (!mixes && spoils_opening(d))) continue;
     if (!with_incidents && (d.change_plan != nullptr || d.aim != nullptr)) continue;

@@ -2,11 +2,11 @@
 
 namespace troupe::sim {
 
-const seed_card& card_of_seed(std::uint64_t seed) {
+static const std::vector<seed_card>& seed_deck() {
   static const std::vector<seed_card> deck{
       {5, {"watchdog-close"}, {"undeclared-sites", "aimed-faults"}},
       {3, {"primary-loss", "renames"}, {"checks", "always-even"}},
-      {2, {"even-split"}, {"host-fault"}},
+      {2, {"even-split"}, {"host-fault", "long-stall"}},
       {3, {"leader-changes"}, {"constraints"}},
       {3, {"brief-cuts"}, {"storage", "storage-first"}},
       {3, {"adoption", "slow-disks"}, {"storage-outage", "leader-changes"}},
@@ -22,7 +22,7 @@ const seed_card& card_of_seed(std::uint64_t seed) {
       {3, {"late-node"}, {"capacity", "bad-disk"}},
       {2, {"even-split", "slow-disks"}, {"shutdown-lock"}},
       {3, {"failing-stops"}, {"convoys"}},
-      {3, {"moved-by-hand"}, {"reboot", "long-stall"}},
+      {3, {"moved-by-hand"}, {"reboot"}},
       {2, {}, {"forked-snapshot"}},
       {4, {"primary-loss", "mtu-black-hole"}, {"light"}},
       {3, {"watchdog-stop"}, {"isolation"}},
@@ -30,7 +30,7 @@ const seed_card& card_of_seed(std::uint64_t seed) {
       {3, {"leader-changes"}, {"raise-level", "false-alarms"}},
       {3, {"power-only"}, {"migration-lands", "aimed-faults"}},
       {3, {"promises", "dead-devices"}},
-      {2, {"hung-disk"}, {"fence-outage"}},
+      {3, {"stalled-node"}, {"fence-outage"}},
       {3, {"watchdog-shutdown"}, {"brief-cuts"}},
       {5, {"daemon-crashes"}, {"guests"}},
       {2, {}, {"recover"}},
@@ -45,7 +45,19 @@ const seed_card& card_of_seed(std::uint64_t seed) {
       {3, {"late-confirmation"}, {"only-watchdogs"}},
       {3, {}, {"sbd-missing"}},
   };
-  return deck[seed % deck.size()];
+  return deck;
+}
+
+const seed_card& card_of_seed(std::uint64_t seed) {
+  return seed_deck()[seed % seed_deck().size()];
+}
+
+seed_card card_of_seed(std::uint64_t seed, std::size_t machines) {
+  if (card_of_seed(seed).machines == machines) return card_of_seed(seed);
+  auto fitting = seed_deck();
+  std::erase_if(fitting, [&](const seed_card& card) { return card.machines != machines; });
+  fitting.push_back({machines, {}}); // without an opening, any draws can combine
+  return fitting[seed % fitting.size()];
 }
 
 } // namespace troupe::sim

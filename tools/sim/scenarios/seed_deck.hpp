@@ -16,5 +16,7 @@ struct seed_card {
 };
 
 [[nodiscard]] const seed_card& card_of_seed(std::uint64_t seed);
+// The seed's own card if it has this size, or else another of this size. That one may be blank.
+[[nodiscard]] seed_card card_of_seed(std::uint64_t seed, std::size_t machines);
 
 } // namespace troupe::sim

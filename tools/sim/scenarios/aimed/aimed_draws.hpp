@@ -9,7 +9,7 @@ class stage;
 void aim_at_operations(stage& s);   // a node fails just as it begins or ends an action or a fence call
 void aim_at_leaders(stage& s);      // a leader freezes with an open proposal, and wakes when its successor is cut off
 void aim_at_leader_links(stage& s); // one fails in one direction, and later one in the other
-void aim_hung_disk(stage& s);       // at a node whose service then fails
+void aim_stall(stage& s);           // at a node whose service then fails
 void confirm_late(stage& s);        // that a node is off; the request arrives after the node has rejoined
 void aim_at_primary(stage& s);      // the node of a primary and a group is lost for a minute
 void aim_power_cut(stage& s);       // the node that others depend on boots last

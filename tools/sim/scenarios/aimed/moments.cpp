@@ -23,16 +23,21 @@ void cut_off_successor(stage& s, const node_name& deposed) {
   if (successor == deposed || one_in(s.random(), 4)) return;
   s.inject(s.between(2s, 4s), faults::partition{{successor}, s.others(successor)});
   for (const auto& node : s.others(successor))
-    if (node != deposed && !one_in(s.random(), 3)) s.inject(10ms, faults::daemon_restart{node});
+    if (node != deposed && one_in(s.random(), 2)) s.inject(10ms, faults::daemon_restart{node});
 }
 
 void depose_leader(stage& s) {
   const auto leader = s.leader();
   const auto away = 2 * s.log().config().tolerate + s.between(500ms, 2s);
   s.inject(away + 6s, faults::fence_fails{});
-  s.inject(away, faults::partition{{leader}, s.others(leader)});
   s.request(command::attributes{{{leader, command::lifetime::forever, "seen", show(away)}}});
-  if (!one_in(s.random(), 4)) s.after(20ms, [&s, leader, away] { s.inject(away, faults::pause{leader, true}); });
+  if (one_in(s.random(), 2)) { // it proposes when it wakes, over a connection that has stayed open
+    s.inject(away + 1s, faults::partition{{leader}, {s.any_host(leader)}});
+    s.inject(away, faults::pause{leader, true});
+  } else {
+    s.inject(away, faults::partition{{leader}, s.others(leader)});
+    if (!one_in(s.random(), 4)) s.after(20ms, [&s, leader, away] { s.inject(away, faults::pause{leader, true}); });
+  }
   s.after(away - 200ms, [&s, leader] { cut_off_successor(s, leader); });
 }
 
@@ -99,10 +104,12 @@ void aim_at_leader_links(stage& s) {
     });
 }
 
-void aim_hung_disk(stage& s) {
+void aim_stall(stage& s) {
   s.after(s.between(1s, 5s), [&s] {
     const auto node = aimed_moments::busy_host(s);
-    s.inject(s.time_left(), faults::disk_hangs{node});
+    // With a spare vote, a node whose disk hangs can still follow the log.
+    const bool disk = s.log().voters().size() <= 2;
+    s.inject(s.time_left(), disk ? fault_kind{faults::disk_hangs{node}} : faults::tcp_blocked{node});
     for (int i = 0; i < 3; ++i)
       s.after(s.between(1s, 5s), [&s, node] { s.inject({}, faults::service_dies{node, {}}); });
   });
