@@ -429,7 +429,8 @@ void draw_voters(config::cluster& c, const std::set<node_name>& forgetful, rando
 
 bool has_watchdogs(const kernel& k, const draws& drawn) {
   if (drawn.has(draw::only_watchdogs)) return true;
-  if (drawn.has("first:disk-freezes") || drawn.has("moved-by-hand")) return false; // a reset would end the incident
+  if (drawn.has("first:disk-freezes") || drawn.has("moved-by-hand") || drawn.has("stalled-node"))
+    return false; // a reset would end the incident
   return drawn.has(draw::watchdogs) && k.random_for("has watchdogs").below(4) == 0;
 }
 
