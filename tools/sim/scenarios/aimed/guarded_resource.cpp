@@ -56,9 +56,7 @@ void isolate_guarded(stage& s) {
 }
 
 void move_guarded(stage& s) {
-  aimed_guard::add(s, [&s](const node_name&) {
-    s.repeat(20s, 30s, [&s] { aimed_guard::move_to(s, s.any_host(s.host_of(aimed_guard::name))); });
-  });
+  aimed_guard::add(s, [&s](const node_name& node) { aimed_guard::move_to(s, s.any_host(node)); });
 }
 
 // Only a surviving leader can order the stop before it knows of the loss.
