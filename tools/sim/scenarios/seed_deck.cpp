@@ -1,0 +1,63 @@
+#include "tools/sim/scenarios/seed_deck.hpp"
+
+namespace troupe::sim {
+
+static const std::vector<seed_card>& seed_deck() {
+  static const std::vector<seed_card> deck{
+      {5, {"watchdog-close"}, {"undeclared-sites", "aimed-faults"}},
+      {3, {"primary-loss", "renames"}, {"checks", "always-even"}},
+      {2, {"even-split"}, {"host-fault", "long-stall"}},
+      {3, {"leader-changes"}, {"constraints"}},
+      {3, {"brief-cuts"}, {"storage", "storage-first"}},
+      {3, {"adoption", "slow-disks"}, {"storage-outage", "leader-changes"}},
+      {2, {"fence-outage"}, {"ups-shutdown"}},
+      {3, {"watchdog-migration"}, {"aimed-faults"}},
+      {4, {"even-split"}, {"always-even"}},
+      {2, {}, {"restored-snapshot"}},
+      {3, {"disk-freezes"}, {"firewall", "wrong-plug", "brief-cuts"}},
+      {3, {"false-alarms", "slow-disks"}, {"witness", "failing-on"}},
+      {2, {"late-node"}, {"checks", "aimed-faults"}},
+      {3, {"watchdog-nowayout", "two-networks"}, {"switch-outage"}},
+      {5, {"site-promises"}, {"sites", "witness"}},
+      {3, {"late-node"}, {"capacity", "bad-disk"}},
+      {2, {"even-split", "slow-disks"}, {"shutdown-lock"}},
+      {3, {"failing-stops"}, {"convoys"}},
+      {3, {"moved-by-hand"}, {"reboot"}},
+      {2, {}, {"forked-snapshot"}},
+      {4, {"primary-loss", "mtu-black-hole"}, {"light"}},
+      {3, {"watchdog-stop"}, {"isolation"}},
+      {2, {"watchdog-survivor"}, {"even-split"}},
+      {3, {"leader-changes"}, {"raise-level", "false-alarms"}},
+      {3, {"power-only"}, {"migration-lands", "aimed-faults"}},
+      {3, {"promises", "dead-devices"}},
+      {3, {"stalled-node"}, {"fence-outage"}},
+      {3, {"watchdog-shutdown"}, {"brief-cuts"}},
+      {5, {"daemon-crashes"}, {"guests"}},
+      {2, {}, {"recover"}},
+      {3, {"slow-dependent", "renumbering"}, {"sbd"}},
+      {3, {"watchdog-no-magic-close"}, {"one-way-links"}},
+      {2, {"flapping"}, {"storage-outage", "power-cut", "even-split"}},
+      {3, {"bad-disk"}, {"fencing-off"}},
+      {5, {"site-promises"}, {"sites", "remote-devices"}},
+      {3, {"leader-links"}, {"only-watchdogs", "odd-watchdogs"}},
+      {2, {"primary-loss"}, {"checks", "daemon-crashes"}},
+      {5, {"mass-loss"}, {"compute-nodes", "storage", "aimed-faults"}},
+      {3, {"late-confirmation"}, {"only-watchdogs"}},
+      {3, {}, {"sbd-missing"}},
+  };
+  return deck;
+}
+
+const seed_card& card_of_seed(std::uint64_t seed) {
+  return seed_deck()[seed % seed_deck().size()];
+}
+
+seed_card card_of_seed(std::uint64_t seed, std::size_t machines) {
+  if (card_of_seed(seed).machines == machines) return card_of_seed(seed);
+  auto fitting = seed_deck();
+  std::erase_if(fitting, [&](const seed_card& card) { return card.machines != machines; });
+  fitting.push_back({machines, {}}); // without an opening, any draws can combine
+  return fitting[seed % fitting.size()];
+}
+
+} // namespace troupe::sim
