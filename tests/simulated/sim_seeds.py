@@ -1,6 +1,6 @@
-"""Fixed seeds of the simulator: a sweep that must be clean, and each planted bug at a seed that finds it.
+"""Basic runs of the simulator that must be clean, and each planted bug at a seed that finds it.
 
-A seed that ever failed stays here for good.
+A seed that ever failed stays here for good. sim_default_seeds.py has the default runs.
 """
 import re
 import subprocess
@@ -11,10 +11,8 @@ import pytest
 from project import SIM
 
 # Few, and always the same: fresh ones are for `tools/sweep`.
-SHORT = [(str(seed), shape) for seed in (1, 2, 3) for shape in ("2", "3", "3+witness", "4+always-even", "5")]
-# A sweep also fails if a kind of fault never had an effect, so each needs many seeds in one process.
-SWEEPS = [(61, 130, "5"), (1001, 1032, "3")]  # (first, last, nodes)
-# What no seed draws by itself: (seed, nodes, draw).
+SHORT = [("1", shape) for shape in ("2", "3", "3+witness", "4+always-even", "5")]
+# One draw alone: (seed, nodes, draw).
 ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
              for nodes, draw in (("5", "guests"), ("3", "capacity"), ("3", "convoys"), ("3", "shutdown-lock"),
                                  ("2", "long-stall"), ("2", "disk-freezes"), ("3", "raise-level"),
@@ -179,11 +177,11 @@ PLANTED = {
     "ring-while-waiting": "1",
     "forget-promise": "43",
     "tell-first-finding": "27",
-    "proof-by-name": "46",
+    "proof-by-name": "1",
     "no-late-margin": "2",
     "forget-failures": "1",
     "keep-attributes": "1",
-    "ignore-stalls": "6",
+    "ignore-stalls": "1",
     "stop-during-stall": "6",
     "trust-one-way-link": "2",
     "tell-nobody": "2",
@@ -193,14 +191,14 @@ PLANTED = {
     "ignore-watchdog-close": "1",
     "trust-any-watchdog": "1",
     "ignore-nowayout": "1",
-    "disarm-under-lease": "3",
+    "disarm-under-lease": "1",
     "stop-voids-lease": "1",
     "disarm-during-migration": "1",
     "lease-with-two-voters": "1",
     "trust-missing-sbd": "1",
     "ignore-replacements": "1",
     "lost-is-probed": "1",
-    "unprobed-is-stopped": "5",
+    "unprobed-is-stopped": "1",
     "trust-late-nodes": "1",
     "wait-for-any-dependent": "1",
     "promise-without-fencing": "15",
@@ -219,12 +217,13 @@ PLANTED = {
     "watchdog-for-death": "1",
     "witness-looks": "2",
 }
-# What a plant needs, and no seed draws by itself.
+# What a plant needs in a basic run.
 DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapshot", "ignore-recovery": "recover",
            "fence-each-other": "failing-stops", "retry-out-of-turn": "fence-outage", "skip-power-cycle": "power-only",
            "storage-for-death": "storage", "forget-shut-out": "storage", "let-in-unasked": "storage",
            "full-size-segments": "mtu-black-hole", "redial-blocked-address": "two-networks",
-           "ignore-stalls": "long-stall", "stop-during-stall": "disk-freezes", "trust-one-way-link": "one-way-links",
+           "proof-by-name": "late-confirmation",
+           "ignore-stalls": "stalled-node", "stop-during-stall": "disk-freezes", "trust-one-way-link": "one-way-links",
            "ignore-seed-addresses": "renumbering",
            "ignore-replacements": "renames", "lost-is-probed": "moved-by-hand", "unprobed-is-stopped": "adoption",
            "trust-late-nodes": "late-node", "wait-for-any-dependent": "slow-dependent",
@@ -250,28 +249,20 @@ def run(*arguments):
 
 def assert_clean(seed, shape, *more):
     nodes, *draws = shape.split("+")
-    code, out = run("run", "--seed", seed, "--nodes", nodes, *(f"--also={draw}" for draw in draws), *more)
+    code, out = run("run", "--basic", "--seed", seed, "--nodes", nodes, *(f"--also={draw}" for draw in draws), *more)
     assert code == 0, out
 
 
 @pytest.fixture(scope="module")
 def catalogue():
-    """{plant: (invariant, nodes, theme)}"""
+    """{plant: (invariant, nodes, theme)} of the plants that have hints."""
     rows = [re.match(r"(\S+) +(I\d+) +(\d+) nodes, (\S+) ", line) for line in run("--list-plants")[1].splitlines()]
-    return {row[1]: row.groups()[1:] for row in rows}
+    return {row[1]: row.groups()[1:] for row in rows if row}
 
 
 @pytest.mark.parametrize("seed, shape", SHORT)
 def test_seed(seed, shape):
     assert_clean(seed, shape)
-
-
-@pytest.mark.slow
-@pytest.mark.timeout(3600)
-@pytest.mark.parametrize("first, last, nodes", SWEEPS)
-def test_sweep(first, last, nodes):
-    code, out = run("sweep", "--seeds", f"{first}..{last}", "--nodes", nodes)
-    assert code == 0, out
 
 
 @pytest.mark.parametrize("seed, nodes, draw", [

@@ -27,7 +27,8 @@ const std::vector<Variant>& alternatives_of() {
 template <class... T>
 std::string alternative_name(const std::variant<T...>& value) {
   const char* mangled[] = {typeid(T).name()...};
-  const std::unique_ptr<char, void (*)(void*)> full(abi::__cxa_demangle(mangled[value.index()], nullptr, nullptr, nullptr), std::free);
+  const std::unique_ptr<char, void (*)(void*)> full(
+      abi::__cxa_demangle(mangled[value.index()], nullptr, nullptr, nullptr), std::free);
   const std::string name = full.get();
   return name.substr(name.rfind(':') + 1);
 }

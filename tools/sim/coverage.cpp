@@ -1,11 +1,11 @@
 #include "tools/sim/coverage.hpp"
 
-#include <map>
-
 #include "actors/cluster/state.hpp"
 #include "tools/sim/alternatives.hpp"
 #include "tools/sim/requests/catalog.hpp"
 #include "tools/sim/scenarios/drawn_keys.hpp"
+
+#include <map>
 
 namespace troupe::sim {
 
@@ -44,13 +44,15 @@ std::string goal_of(const invariant_registry::row& judge) {
 // A request counts only if it succeeds. Otherwise a generator of nonsense would pass.
 void coverage_meter::answered(instant, const exchange& done) {
   const bool refused = std::holds_alternative<console::ordered>(done.answer) && !done.was_applied();
-  if (!refused && !std::holds_alternative<console::failed>(done.answer)) reached_.insert(coverage_detail::goal_of(done.call.what));
+  if (!refused && !std::holds_alternative<console::failed>(done.answer))
+    reached_.insert(coverage_detail::goal_of(done.call.what));
 }
 
 void coverage_meter::applied(instant, machine_index, const node::applied_command& what) {
   if (what.what == nullptr) return;
   const auto& body = what.what->what;
-  if (what.refused != refusal::none && !std::holds_alternative<command::denied>(body)) return; // which is always refused
+  if (what.refused != refusal::none && !std::holds_alternative<command::denied>(body))
+    return; // which is always refused
   if (commands_.insert(body.index()).second) reached_.insert(coverage_detail::goal_of(body));
   const auto version = what.after->version_of(cluster::configuration_key{});
   if (version <= configuration_) return;

@@ -2,10 +2,10 @@
 // table and from the types, so a new feature is a gap until a seed draws it.
 #pragma once
 
-#include <set>
-
 #include "tools/sim/effects.hpp"
 #include "tools/sim/observer.hpp"
+
+#include <set>
 
 namespace troupe::sim {
 

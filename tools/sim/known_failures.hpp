@@ -4,9 +4,9 @@
 // symptom still fails. Delete the entry with the fix. tests/simulated/sim_default_seeds.py has a seed for each entry.
 #pragma once
 
-#include <span>
-
 #include "tools/sim/observer.hpp"
+
+#include <span>
 
 namespace troupe::sim {
 

@@ -1,8 +1,8 @@
 #include "tools/sim/log_view.hpp"
 
-#include <algorithm>
-
 #include "tools/sim/judges/plans.hpp"
+
+#include <algorithm>
 
 namespace troupe::sim {
 
@@ -15,7 +15,8 @@ void log_view::follow(instant at, const cluster::state& s) {
     if (copy.size() != source.size()) std::erase_if(copy, [&](const auto& row) { return !source.contains(row.first); });
   };
   std::apply([&](auto&... each) { (update(each), ...); }, tables_);
-  if (auto version = s.version_of(cluster::configuration_key{}); std::exchange(config_version_, version) != version || empty())
+  if (auto version = s.version_of(cluster::configuration_key{});
+      std::exchange(config_version_, version) != version || empty())
     config_ = s.config().value;
   voters_ = s.constitution().voters;
   level_ = s.constitution().level;

@@ -2,10 +2,10 @@
 // the cluster believes. It offers none of the product's conclusions.
 #pragma once
 
+#include "actors/cluster/state.hpp"
+
 #include <set>
 #include <tuple>
-
-#include "actors/cluster/state.hpp"
 
 namespace troupe::sim {
 
@@ -32,7 +32,8 @@ public:
     return found == all<Key>().end() ? nullptr : &found->second.value;
   }
   [[nodiscard]] const config::resource* resource(const std::string& name) const;
-  [[nodiscard]] const cluster::directive* directive(command::directive_kind kind, const std::string& subject, const node_name& node = {}) const {
+  [[nodiscard]] const cluster::directive* directive(command::directive_kind kind, const std::string& subject,
+                                                    const node_name& node = {}) const {
     return find(cluster::directive_key{kind, subject, node});
   }
   template <class Presence>
@@ -47,7 +48,8 @@ private:
 
   tables_of<cluster::member_key, cluster::inventory_key, cluster::holder_key, cluster::assignment_key,
             cluster::attempt_key, cluster::failure_key, cluster::directive_key, cluster::attribute_key,
-            cluster::ticket_key, cluster::token_key, cluster::evacuation_key, cluster::lease_key> tables_;
+            cluster::ticket_key, cluster::token_key, cluster::evacuation_key, cluster::lease_key>
+      tables_;
   config::cluster config_;
   std::vector<voter> voters_;
   std::set<node_name> without_storage_;

@@ -5,10 +5,18 @@
 
 namespace troupe::sim {
 
-caf::actor sim_console::start(env::environment& env, const caf::actor& root, const node::node_options& options, std::size_t status_rows) {
-  console::console_settings settings{this, "control.sock", options.name, root, {{root_user, "root (0)"}},
+caf::actor sim_console::start(env::environment& env, const caf::actor& root, const node::node_options& options,
+                              std::size_t status_rows) {
+  console::console_settings settings{
+      this,
+      "control.sock",
+      options.name,
+      root,
+      {{root_user, "root (0)"}},
       {[](std::uint32_t) { return "alice"; }, [](const std::string&) { return ordinary_user; }},
-      [] { return std::nullopt; }, [] { return env::pacemaker_presence{}; }, options.resource_agents};
+      [] { return std::nullopt; },
+      [] { return env::pacemaker_presence{}; },
+      options.resource_agents};
   settings.survives = std::make_shared<console::survival_check>(options.plants.contains("promise-without-fencing"));
   settings.status_rows = status_rows;
   return root->home_system().spawn(console::console, &env, options.directory, std::move(settings));
@@ -43,8 +51,12 @@ void sim_console::write(transport::caller_id caller, byte_buffer data) {
   auto done = std::make_shared<open_call>(std::move(waiting_.extract(found).mapped()));
   on_event_(transport::caller_gone{caller});
   if (!answer)
-    return kernel_.logs().tell({kernel_.now(), done->so_far.call.where, env::log_level::error, "console",
-                                "unreadable answer: " + answer.error().text, {env::log_kind::internal_error}});
+    return kernel_.logs().tell({kernel_.now(),
+                                done->so_far.call.where,
+                                env::log_level::error,
+                                "console",
+                                "unreadable answer: " + answer.error().text,
+                                {env::log_kind::internal_error}});
   done->so_far.answer = std::move(*answer);
   // The handler may power this machine off, so it must not run inside one of its actors.
   kernel_.after({}, kernel_.world(), [done] { done->then(done->so_far); });

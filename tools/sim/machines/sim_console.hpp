@@ -1,12 +1,12 @@
 // The control socket of one simulated daemon, with the product's console behind it. Each request is one connection.
 #pragma once
 
-#include <map>
-
 #include "actors/node/node_main.hpp"
 #include "tools/sim/kernel.hpp"
 #include "tools/sim/requests/exchange.hpp"
 #include "transport/control_socket.hpp"
+
+#include <map>
 
 namespace troupe::sim {
 
@@ -15,7 +15,8 @@ public:
   explicit sim_console(kernel& k)
     : kernel_(k) {}
 
-  [[nodiscard]] caf::actor start(env::environment& env, const caf::actor& root, const node::node_options& options, std::size_t status_rows);
+  [[nodiscard]] caf::actor start(env::environment& env, const caf::actor& root, const node::node_options& options,
+                                 std::size_t status_rows);
   void ask(console_call call, answer_handler then);
   void shut();
 

@@ -1,7 +1,5 @@
 #include "tools/sim/requests/catalog.hpp"
 
-#include <fmt/format.h>
-
 #include "messages/config/node_kinds.hpp"
 #include "messages/findings/kinds.hpp"
 #include "tools/client/views/show.hpp"
@@ -12,6 +10,8 @@
 #include "tools/sim/scenarios/drawn_cluster.hpp"
 #include "tools/sim/scenarios/drawn_keys.hpp"
 
+#include <fmt/format.h>
+
 namespace troupe::sim {
 
 namespace request_draws {
@@ -21,10 +21,14 @@ using command::directive_kind;
 class generator {
 public:
   generator(const log_view& log, const node_name& here, random_source& random)
-    : log_(log), c_(log.config()), here_(here), random_(random) {}
+    : log_(log)
+    , c_(log.config())
+    , here_(here)
+    , random_(random) {}
 
   template <any_type_of<console::ask_actors, console::ask_attributes, console::ask_versions, console::ask_evacuations,
-                        console::ask_tokens, console::ask_backup> WithoutArguments>
+                        console::ask_tokens, console::ask_backup>
+                WithoutArguments>
   void operator()(WithoutArguments&) {}
   void operator()(console::ask_status& r) { r = {one_in(random_, 4), coin()}; }
   void operator()(console::ask_history& r) { r.last = 1 + static_cast<std::uint32_t>(random_.below(40)); }
@@ -51,7 +55,8 @@ public:
   void operator()(console::debug_start& r) {
     r = {resource(), node(), coin()};
     for (const auto& [key, d] : log_.all<cluster::directive_key>())
-      if (key.kind == directive_kind::target_role && log_.resource(key.subject) != nullptr) r.resource.text = key.subject;
+      if (key.kind == directive_kind::target_role && log_.resource(key.subject) != nullptr)
+        r.resource.text = key.subject;
   }
   void operator()(console::order& r) { std::visit(*this, static_cast<command::any_body&>(r.what)); }
 
@@ -62,7 +67,8 @@ public:
   void operator()(command::fork_report& r) { r.node = node(); }
   void operator()(command::node_removal& r) { r.node = node(); } // console_users adds the other steps
   void operator()(command::ticket_set& r) {
-    r = {std::string(drawn_ticket), coin() ? command::ticket_state::granted : static_cast<command::ticket_state>(random_.below(2))};
+    r = {std::string(drawn_ticket),
+         coin() ? command::ticket_state::granted : static_cast<command::ticket_state>(random_.below(2))};
   }
   void operator()(command::attributes& r) {
     static constexpr std::array colours{"green", "yellow", "red"};
@@ -93,9 +99,18 @@ public:
     switch (d.kind) {
     case directive_kind::standby: d.subject = node().text; break;
     case directive_kind::maintenance: d.subject = one_in(random_, 4) ? "" : coin() ? node().text : subject(); break;
-    case directive_kind::target_role: d.subject = subject(); d.role = one_in(random_, 4) ? config::role::started : config::role::stopped; break;
-    case directive_kind::move: d.subject = subject(); d.to = node(); break;
-    case directive_kind::fence: d.subject = node().text; d.lifted = true; break; // console::fence requests it
+    case directive_kind::target_role:
+      d.subject = subject();
+      d.role = one_in(random_, 4) ? config::role::started : config::role::stopped;
+      break;
+    case directive_kind::move:
+      d.subject = subject();
+      d.to = node();
+      break;
+    case directive_kind::fence:
+      d.subject = node().text;
+      d.lifted = true;
+      break; // console::fence requests it
     case directive_kind::shutdown: break;
     case directive_kind::ban: ban(d); break;
     case directive_kind::restart: d.subject = subject(); break;
@@ -108,7 +123,9 @@ private:
   std::string number() { return std::to_string(random_.below(1000)); }
   node_name node() { return pick(random_, c_.nodes).name; }
   resource_name resource() { return pick(random_, c_.resources).name; }
-  std::string subject() { return !c_.groups.empty() && one_in(random_, 4) ? pick(random_, c_.groups).name.text : resource().text; }
+  std::string subject() {
+    return !c_.groups.empty() && one_in(random_, 4) ? pick(random_, c_.groups).name.text : resource().text;
+  }
 
   // From a node on which the resource runs.
   void ban(command::directive& d) {
@@ -116,12 +133,15 @@ private:
     const auto at = holders.empty() ? cluster::holder_key{resource(), 0, node()} : pick(random_, holders).first;
     d.subject = at.resource.text;
     d.node = at.node;
-    if (const auto* r = log_.resource(d.subject); r != nullptr && r->promotable && coin()) d.role = config::role::promoted;
+    if (const auto* r = log_.resource(d.subject); r != nullptr && r->promotable && coin())
+      d.role = config::role::promoted;
   }
 
   void rolling(command::directive& d) {
     const auto* stored = log_.directive(d.kind, "");
-    d.rolling = {.sequence = stored != nullptr ? stored->rolling.value().sequence + 1 : 1, .remaining = {node()}, .runner = here_};
+    d.rolling = {.sequence = stored != nullptr ? stored->rolling.value().sequence + 1 : 1,
+                 .remaining = {node()},
+                 .runner = here_};
   }
 
   const log_view& log_;
@@ -153,7 +173,8 @@ const std::vector<console::request>& request_kinds() {
   return all;
 }
 
-console::request draw_request(console::request kind, const log_view& log, const node_name& node, random_source& random) {
+console::request draw_request(console::request kind, const log_view& log, const node_name& node,
+                              random_source& random) {
   std::visit(request_draws::generator(log, node, random), kind);
   return kind;
 }
@@ -162,7 +183,8 @@ std::string kind_name(const console::request& r) {
   const auto* order = std::get_if<console::order>(&r);
   if (order == nullptr) return alternative_name(r);
   const auto* directive = std::get_if<command::directive>(&order->what);
-  return directive == nullptr ? alternative_name(order->what) : fmt::format("directive {}", cli::name_of(directive->kind));
+  return directive == nullptr ? alternative_name(order->what)
+                              : fmt::format("directive {}", cli::name_of(directive->kind));
 }
 
 std::string describe(const exchange& done) {
@@ -172,8 +194,11 @@ std::string describe(const exchange& done) {
     text += fmt::format(", {}", name_of(ordered->what.refused));
   if (const auto* status = std::get_if<console::node_status>(&done.answer)) {
     text += cli::is_healthy(*status) ? ", ok" : ", not ok";
-    if (status->cluster && status->cluster->survives) text += fmt::format(", survives {}", status->cluster->survives->tolerated_losses);
-    for (const auto& problem : cli::problems(*status)) text += fmt::format("; {} {}{}", console::entry_of(problem.cause.kind).name, problem.cause.node.text, problem.cause.resource.text);
+    if (status->cluster && status->cluster->survives)
+      text += fmt::format(", survives {}", status->cluster->survives->tolerated_losses);
+    for (const auto& problem : cli::problems(*status))
+      text += fmt::format("; {} {}{}", console::entry_of(problem.cause.kind).name, problem.cause.node.text,
+                          problem.cause.resource.text);
   }
   return text;
 }

@@ -13,11 +13,12 @@ concept any_type_of = (std::is_same_v<T, Listed> || ...);
 
 // Only daemons write these. `troupe attribute` can forge the last two, but a lying operator is outside the fault model.
 template <class T>
-concept daemon_command = any_type_of<T, command::node_joined, command::node_left, command::detach, command::suspected,
-    command::node_lost, command::assigned, command::act, command::withdraw, command::report, command::fence_attempt,
-    command::fence_failed, command::fence_proof, command::tick, command::notice_begun, command::notice_turned,
-    command::voters_elected, command::calendars, command::lease, command::denied, command::late_power_off,
-    command::secret_copies, command::storage_report, command::alert_progress>;
+concept daemon_command =
+    any_type_of<T, command::node_joined, command::node_left, command::detach, command::suspected, command::node_lost,
+                command::assigned, command::act, command::withdraw, command::report, command::fence_attempt,
+                command::fence_failed, command::fence_proof, command::tick, command::notice_begun,
+                command::notice_turned, command::voters_elected, command::calendars, command::lease, command::denied,
+                command::late_power_off, command::secret_copies, command::storage_report, command::alert_progress>;
 
 inline constexpr std::string_view health_attribute = "#health-disk";
 
@@ -25,7 +26,8 @@ inline constexpr std::string_view health_attribute = "#health-disk";
 [[nodiscard]] const std::vector<console::request>& request_kinds();
 
 // A request of the same kind that suits the cluster, for the console of `node`.
-[[nodiscard]] console::request draw_request(console::request kind, const log_view& log, const node_name& node, random_source& random);
+[[nodiscard]] console::request draw_request(console::request kind, const log_view& log, const node_name& node,
+                                            random_source& random);
 
 [[nodiscard]] std::string kind_name(const console::request& r); // "ask_status", "cleanup", "directive ban"
 [[nodiscard]] std::string describe(const exchange& done);       // for the trace

@@ -1,10 +1,10 @@
 #include "tools/sim/requests/console_users.hpp"
 
-#include <algorithm>
-
 #include "tools/sim/requests/catalog.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/drawn_keys.hpp"
+
+#include <algorithm>
 
 namespace troupe::sim {
 
@@ -23,10 +23,12 @@ const Command* ordered_in(const console::request& r) {
 std::uint64_t draw_weight(const console::request& kind, random_source& random) {
   if (ordered_in<command::node_removal>(kind) != nullptr) return 0; // only as an assurance
   const auto* directive = ordered_in<command::directive>(kind);
-  const bool stops_nodes = std::holds_alternative<console::leave>(kind) || std::holds_alternative<console::fence>(kind) ||
+  const bool stops_nodes = std::holds_alternative<console::leave>(kind) ||
+                           std::holds_alternative<console::fence>(kind) ||
                            (directive != nullptr && directive->kind == command::directive_kind::shutdown);
   if (stops_nodes) return one_in(random, 4) ? 1 : 0;
-  return random.below(2) * (1 + random.below(directive != nullptr || ordered_in<command::config_set>(kind) != nullptr ? 4 : 1));
+  return random.below(2) *
+         (1 + random.below(directive != nullptr || ordered_in<command::config_set>(kind) != nullptr ? 4 : 1));
 }
 
 } // namespace user_detail
@@ -76,7 +78,8 @@ void console_users::work() {
 void console_users::send(const console::request& kind) {
   const auto where = any_member();
   auto request = draw_request(kind, log_, at_.k.hardware(where).name, random_);
-  if (const auto* removal = user_detail::ordered_in<command::node_removal>(request)) return nodes_.remove(where, removal->node);
+  if (const auto* removal = user_detail::ordered_in<command::node_removal>(request))
+    return nodes_.remove(where, removal->node);
   if (request == console::request{console::leave{true}}) return nodes_.leave(where);
   at_.ask({where, std::move(request), one_in(random_, 8) ? ordinary_user : root_user}, {});
 }
@@ -85,7 +88,8 @@ void console_users::test_an_assurance() {
   if (log_.empty() || log_.config().resources.empty()) return;
   at_.ask({any_member(), console::ask_status{.with_survival = true}}, [this](const exchange& done) {
     const auto* status = std::get_if<console::node_status>(&done.answer);
-    const bool promises = status != nullptr && status->cluster && status->cluster->survives && status->cluster->survives->tolerated_losses > 0;
+    const bool promises = status != nullptr && status->cluster && status->cluster->survives &&
+                          status->cluster->survives->tolerated_losses > 0;
     if (promises && !one_in(random_, 4)) return cause_promised_loss(*status);
     const auto choice = random_.below(5);
     for (auto left = 1 + random_.below(2); left > 0; --left) {
@@ -99,7 +103,8 @@ void console_users::test_an_assurance() {
 void console_users::cause_promised_loss(const console::node_status& status) {
   std::set<node_name> lost;
   for (auto left = status.cluster->survives->tolerated_losses; left > 0; --left)
-    lost.insert(one_in(random_, 2) && !status.replica.leader.empty() ? status.replica.leader : at_.k.hardware(any_member()).name);
+    lost.insert(one_in(random_, 2) && !status.replica.leader.empty() ? status.replica.leader
+                                                                     : at_.k.hardware(any_member()).name);
   const auto now = at_.k.now().time_since_epoch();
   if (now >= at_.plan.faults_for) return;
   for (const auto& node : lost) at_.inject({now, at_.plan.faults_for - now, faults::power_loss{node, true}});
@@ -110,13 +115,16 @@ void console_users::undo_changes() {
   at_.k.after(2s, at_.k.world(), [this] { undo_changes(); });
   if (log_.empty() || nodes_.restore(any_member(), random_)) return;
   auto order = [&](command::body what) { at_.ask({any_member(), console::order{std::move(what)}}, {}); };
-  if (auto next = without_obstacles(log_.config()); next != log_.config()) order(command::config_set{log_.config_version(), std::move(next)});
+  if (auto next = without_obstacles(log_.config()); next != log_.config())
+    order(command::config_set{log_.config_version(), std::move(next)});
   for (const auto& t : log_.config().tickets)
-    if (const auto* held = log_.find(cluster::ticket_key{t.name}); held == nullptr || held->state != command::ticket_state::granted)
+    if (const auto* held = log_.find(cluster::ticket_key{t.name});
+        held == nullptr || held->state != command::ticket_state::granted)
       order(command::ticket_set{t.name, command::ticket_state::granted});
   for (const auto& [key, value] : log_.all<cluster::attribute_key>())
     if (key.name == health_attribute) order(command::attributes{{{key.node, key.lasts, key.name}}});
-  for (auto left = log_.all<cluster::evacuation_key>().size(); left > 0; --left) send(console::order{command::evacuation{}});
+  for (auto left = log_.all<cluster::evacuation_key>().size(); left > 0; --left)
+    send(console::order{command::evacuation{}});
 }
 
 } // namespace troupe::sim

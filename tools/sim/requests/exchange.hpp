@@ -1,10 +1,10 @@
 // A request to a daemon's console, and its answer.
 #pragma once
 
-#include <functional>
-
 #include "messages/console/console.hpp"
 #include "tools/sim/event_queue.hpp"
+
+#include <functional>
 
 namespace troupe::sim {
 

@@ -1,7 +1,5 @@
 #include "tools/sim/requests/node_changes.hpp"
 
-#include <algorithm>
-
 #include "actors/console/enrollment/admission.hpp"
 #include "conf/membership/without_node.hpp"
 #include "messages/config/node_kinds.hpp"
@@ -9,6 +7,8 @@
 #include "tools/client/rules/removal_steps.hpp"
 #include "tools/sim/machines/sim_network.hpp"
 #include "tools/sim/requests/catalog.hpp"
+
+#include <algorithm>
 
 namespace troupe::sim {
 
@@ -24,7 +24,8 @@ static std::optional<cli::setup::removal_step> removal_step_in(const exchange& d
 void node_changes::leave(machine_index where) {
   at_.ask({where, console::ask_status{}}, [this, where](const exchange& done) {
     const auto* status = std::get_if<console::node_status>(&done.answer);
-    if (status != nullptr && status->cluster && cli::why_not_leave(*status).empty()) at_.ask({where, console::leave{true}}, {});
+    if (status != nullptr && status->cluster && cli::why_not_leave(*status).empty())
+      at_.ask({where, console::leave{true}}, {});
   });
 }
 
@@ -46,7 +47,9 @@ void node_changes::take_removal_step(const exchange& status, const node_name& no
   using enum cli::setup::removal_step;
   const auto step = removal_step_in(status, node);
   if (!step || config::find_node(log_.config(), node) == nullptr) return;
-  auto order = [&](command::body what) { at_.ask({.where = status.call.where, .what = console::order{std::move(what)}, .removes = node}, {}); };
+  auto order = [&](command::body what) {
+    at_.ask({.where = status.call.where, .what = console::order{std::move(what)}, .removes = node}, {});
+  };
   auto next = log_.config();
   switch (*step) {
   case standby: return order(command::directive{command::directive_kind::standby, node.text});
@@ -86,7 +89,15 @@ void node_changes::applied(const node::applied_command& what) {
   const auto address = address_of(at_.k.find(n->name));
   const auto& sponsor = what.what->from.by.node;
   auto decision = console::decide_admission(*what.after, what.after->now(), sponsor,
-      {{}, address, token->key, {{n->name, n->key, {address}}, n->witness ? witness : n->light ? light : full, n->site, known_level}});
+                                            {{},
+                                             address,
+                                             token->key,
+                                             {{n->name, n->key, {address}},
+                                              n->witness ? witness
+                                              : n->light ? light
+                                                         : full,
+                                              n->site,
+                                              known_level}});
   if (auto* change = std::get_if<command::config_set>(&decision)) {
     auto call = std::make_shared<console_call>(console_call{at_.k.find(sponsor), console::order{std::move(*change)}});
     at_.k.after({}, at_.k.world(), [this, call] { at_.ask(*call, {}); });

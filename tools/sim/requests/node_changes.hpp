@@ -20,7 +20,8 @@ struct workplace {
 class node_changes {
 public:
   node_changes(const workplace& at, const log_view& log)
-    : at_(at), log_(log) {}
+    : at_(at)
+    , log_(log) {}
 
   void leave(machine_index where);
   void remove(machine_index where, const node_name& node); // gives up when the faults end

@@ -1,13 +1,13 @@
 #include "tools/sim/scenarios/cluster_layers.hpp"
 
-#include <algorithm>
-
 #include "messages/config/node_kinds.hpp"
 #include "tools/sim/machines/process_table.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/drawn_cluster.hpp"
 #include "tools/sim/scenarios/drawn_keys.hpp"
 #include "tools/sim/scenarios/incidents.hpp"
+
+#include <algorithm>
 
 namespace troupe::sim {
 
@@ -64,7 +64,8 @@ void add_constraints(config::cluster& c, random_source& random) {
   c.locations.push_back({.what = "source1", .node = {}, .weight = score{50}, .where = "rack == a"});
   c.locations.push_back({.what = "source2", .node = {}, .weight = {}, .where = "weight", .score_of = "weight"});
   c.colocations.push_back({"reader", {}, "source1", {}, score{20}, "rack", one_in(random, 2)});
-  c.orders.push_back({.first = "source1", .then = "reader", .or_first = {"source2"}, .at_least = one_in(random, 2) ? 2U : 0U});
+  c.orders.push_back(
+      {.first = "source1", .then = "reader", .or_first = {"source2"}, .at_least = one_in(random, 2) ? 2U : 0U});
   c.tickets.push_back({std::string(drawn_ticket), "billing", false, static_cast<config::ticket_loss>(random.below(3))});
   for (auto& d : c.devices)
     if (d.agent == "fence_sim")

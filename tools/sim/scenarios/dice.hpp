@@ -1,10 +1,10 @@
 // Short forms for drawing from a random source.
 #pragma once
 
-#include <iterator>
-
 #include "messages/types/random.hpp"
 #include "messages/types/time.hpp"
+
+#include <iterator>
 
 namespace troupe::sim {
 

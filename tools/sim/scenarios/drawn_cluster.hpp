@@ -40,9 +40,6 @@ void draw_voters(config::cluster& c, const std::set<node_name>& forgetful, rando
 bool has_watchdogs(const kernel& k, const draws& drawn);
 void trust_watchdogs(config::cluster& c, random_source random);
 
-// What it is like, a line each, for who reads a trace.
-std::vector<std::string> describe(const config::cluster& c);
-
 // A change that an operator makes: another parameter, other time-outs, one resource more or less, an order more or
 // less. As feasible as before.
 config::cluster draw_change(config::cluster before, random_source& random);

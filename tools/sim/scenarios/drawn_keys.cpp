@@ -1,12 +1,13 @@
 #include "tools/sim/scenarios/drawn_keys.hpp"
 
-#include <algorithm>
-#include <fmt/format.h>
-
 #include "conf/check.hpp"
 #include "conf/cluster/set_key.hpp"
 #include "conf/table/key_table.hpp"
 #include "tools/sim/scenarios/dice.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
 
 namespace troupe::sim {
 
@@ -15,12 +16,30 @@ namespace key_draws {
 constexpr int max_tries = 3; // for one key; validation refuses a value that does not suit its object
 
 // These must agree with the simulated machines or with other keys. drawn_cluster.cpp and cluster_layers.cpp set them.
-const std::set<std::string_view> structural{
-    "cluster.tolerate", "cluster.fencing", "node.voter", "node.witness", "node.light", "node.runs-in", "node.site",
-    "node.restricted", "node.opt-in", "node.capacity", "resource.monitor.role", "resource.check.http",
-    "resource.check.tcp", "resource.check.command", "resource.clone.max", "resource.clone.numbered",
-    "resource.promotable.max", "resource.accepts", "resource.uses", "fence.plugs", "fence.params", "fence.proves",
-    "fence.level", "alert.user"};
+const std::set<std::string_view> structural{"cluster.tolerate",
+                                            "cluster.fencing",
+                                            "node.voter",
+                                            "node.witness",
+                                            "node.light",
+                                            "node.runs-in",
+                                            "node.site",
+                                            "node.restricted",
+                                            "node.opt-in",
+                                            "node.capacity",
+                                            "resource.monitor.role",
+                                            "resource.check.http",
+                                            "resource.check.tcp",
+                                            "resource.check.command",
+                                            "resource.clone.max",
+                                            "resource.clone.numbered",
+                                            "resource.promotable.max",
+                                            "resource.accepts",
+                                            "resource.uses",
+                                            "fence.plugs",
+                                            "fence.params",
+                                            "fence.proves",
+                                            "fence.level",
+                                            "alert.user"};
 
 struct leaf {
   const conf::section_spec* section;
@@ -117,7 +136,7 @@ void draw_one_key(config::cluster& c, random_source& random) {
 
 config::cluster without_obstacles(config::cluster c) {
   for (auto& r : c.resources) {
-    r.managed = true;
+    r.managed = r.critical = true;
     r.target = r.promotable ? config::role::promoted : config::role::started;
     for (auto& m : r.monitors)
       if (m.on_fail == config::consequence::ignore) m.on_fail = config::consequence::usual;

@@ -1,12 +1,12 @@
-// Values for the keys of cluster.toml, drawn from the key table. A new row of a single or named section is drawn without
-// further work. Values go through the product's own reader and validation, as with `troupe set`.
+// Values for the keys of cluster.toml, drawn from the key table. A new row of a single or named section is drawn
+// without further work. Values go through the product's own reader and validation, as with `troupe set`.
 #pragma once
-
-#include <set>
-#include <string>
 
 #include "messages/config/config.hpp"
 #include "messages/types/random.hpp"
+
+#include <set>
+#include <string>
 
 namespace troupe::sim {
 

@@ -32,7 +32,8 @@ void draw_storage_outage(scenario& s, random_source& random) {
 
 void draw_check_failures(scenario& s, random_source& random) {
   auto everywhere = [&](duration at, const char* resource, bool check_only) {
-    for (const auto& node : s.machines) s.plan.push_back({at, {}, faults::service_dies{node, resource, false, check_only}});
+    for (const auto& node : s.machines)
+      s.plan.push_back({at, {}, faults::service_dies{node, resource, false, check_only}});
   };
   for (auto at = time_between(random, 30s, 50s); at < s.faults_for; at += time_between(random, 25s, 60s)) {
     everywhere(at, one_in(random, 2) ? "database" : "api1", one_in(random, 3));
@@ -43,7 +44,8 @@ void draw_check_failures(scenario& s, random_source& random) {
 }
 
 void draw_host_fault(scenario& s, random_source& random) {
-  s.plan.push_back({incident_start(random), time_between(random, 3s, 12s), faults::launch_fails{{pick(random, s.machines)}}});
+  s.plan.push_back(
+      {incident_start(random), time_between(random, 3s, 12s), faults::launch_fails{{pick(random, s.machines)}}});
 }
 
 void draw_wrong_plug(scenario& s, random_source& random) {
@@ -70,11 +72,13 @@ void draw_firewall(scenario& s, random_source& random) {
 void draw_ups_shutdown(scenario& s, random_source& random) {
   const auto at = incident_start(random);
   for (const auto& node : s.machines)
-    s.plan.push_back({at + time_between(random, 0s, 1s), time_between(random, 15s, 25s), faults::machine_shutdown{node}});
+    s.plan.push_back(
+        {at + time_between(random, 0s, 1s), time_between(random, 15s, 25s), faults::machine_shutdown{node}});
 }
 
 void draw_reboot(scenario& s, random_source& random) {
-  s.plan.push_back({incident_start(random), time_between(random, 1s, 15s), faults::machine_shutdown{pick(random, s.machines)}});
+  s.plan.push_back(
+      {incident_start(random), time_between(random, 1s, 15s), faults::machine_shutdown{pick(random, s.machines)}});
 }
 
 void draw_switch_outage(scenario& s, random_source& random) {
@@ -107,7 +111,8 @@ void draw_even_split(scenario& s, random_source& random) {
     const auto lasts = time_between(random, 15s, 30s);
     s.plan.push_back({at, lasts, faults::partition{nodes(all.begin(), middle), nodes(middle, all.end())}});
     partly_fenceable = !partly_fenceable;
-    if (partly_fenceable && all.size() > 2) s.plan.push_back({at, lasts, faults::fence_fails{{all.front(), all.back()}}});
+    if (partly_fenceable && all.size() > 2)
+      s.plan.push_back({at, lasts, faults::fence_fails{{all.front(), all.back()}}});
   }
 }
 
@@ -116,7 +121,8 @@ void draw_brief_cuts(scenario& s, random_source& random) {
     const auto& node = pick(random, s.machines);
     const auto lasts = time_between(random, 6s, 15s);
     s.plan.push_back({at, lasts, faults::partition{{node}, all_except(s, node)}});
-    if (one_in(random, 2)) s.plan.push_back({at + lasts + time_between(random, 0s, 8s), 100ms, faults::daemon_restart{node}});
+    if (one_in(random, 2))
+      s.plan.push_back({at + lasts + time_between(random, 0s, 8s), 100ms, faults::daemon_restart{node}});
   }
 }
 
@@ -124,7 +130,8 @@ void draw_mass_loss(scenario& s, random_source& random) {
   if (s.machines.size() < 3) return;
   const auto third = s.machines.begin() + 2;
   const auto at = incident_start(random);
-  s.plan.push_back({at, time_between(random, 8s, 16s), faults::partition{nodes(s.machines.begin(), third), nodes(third, s.machines.end())}});
+  s.plan.push_back({at, time_between(random, 8s, 16s),
+                    faults::partition{nodes(s.machines.begin(), third), nodes(third, s.machines.end())}});
 }
 
 void draw_flapping(scenario& s, random_source& random) {
@@ -143,14 +150,16 @@ void draw_false_alarms(scenario& s, random_source& random) {
   constexpr std::int64_t generic_error = 1, not_running = 7;
   for (auto at = time_between(random, 20s, 30s); at < s.faults_for; at += time_between(random, 20s, 35s)) {
     const auto& node = pick(random, s.machines);
-    s.plan.push_back({at, time_between(random, 3s, 10s), faults::agent_fails{{node}, "", "monitor", one_in(random, 4) ? generic_error : not_running}});
+    s.plan.push_back({at, time_between(random, 3s, 10s),
+                      faults::agent_fails{{node}, "", "monitor", one_in(random, 4) ? generic_error : not_running}});
     s.plan.push_back({at + time_between(random, 12s, 20s), {}, faults::service_dies{node, {}}});
   }
 }
 
 void draw_slow_disks(scenario& s, random_source& random) {
   const auto at = incident_start(random), lasts = time_between(random, 10s, 20s);
-  for (const auto& node : s.machines) s.plan.push_back({at, lasts, faults::disk_slow{node, time_between(random, 30ms, 200ms)}});
+  for (const auto& node : s.machines)
+    s.plan.push_back({at, lasts, faults::disk_slow{node, time_between(random, 30ms, 200ms)}});
 }
 
 void draw_bad_disk(scenario& s, random_source& random) {

@@ -17,8 +17,8 @@ void draw_firewall(scenario& s, random_source& random);     // drops what comes 
 void draw_ups_shutdown(scenario& s, random_source& random); // all machines shut down together
 void draw_reboot(scenario& s, random_source& random);       // of one machine, gracefully
 void draw_switch_outage(scenario& s, random_source& random);
-void draw_power_cut(scenario& s, random_source& random); // one machine boots much later than the others
-void draw_isolation(scenario& s, random_source& random); // of a node and its fence device, with slow stops
+void draw_power_cut(scenario& s, random_source& random);  // one machine boots much later than the others
+void draw_isolation(scenario& s, random_source& random);  // of a node and its fence device, with slow stops
 void draw_even_split(scenario& s, random_source& random); // with slow fence devices
 void draw_brief_cuts(scenario& s, random_source& random); // a node returns soon after it was declared lost
 void draw_mass_loss(scenario& s, random_source& random);  // all nodes but the first two are cut off for a moment

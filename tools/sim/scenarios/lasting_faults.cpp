@@ -1,9 +1,9 @@
 #include "tools/sim/scenarios/lasting_faults.hpp"
 
-#include <algorithm>
-
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/incidents.hpp"
+
+#include <algorithm>
 
 namespace troupe::sim {
 
@@ -13,7 +13,8 @@ using namespace std::chrono_literals;
 
 bool only_affects(const fault& f, const nodes& faulty) {
   auto within = [&](const nodes& list) {
-    return !list.empty() && std::ranges::all_of(list, [&](const auto& n) { return std::ranges::count(faulty, n) != 0; });
+    return !list.empty() &&
+           std::ranges::all_of(list, [&](const auto& n) { return std::ranges::count(faulty, n) != 0; });
   };
   auto test = [&](const auto& kind) {
     if constexpr (requires { kind.node; }) return within({kind.node});

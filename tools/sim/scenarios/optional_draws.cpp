@@ -1,7 +1,5 @@
 #include "tools/sim/scenarios/optional_draws.hpp"
 
-#include <algorithm>
-
 #include "messages/types/assert.hpp"
 #include "tools/sim/machines/sbd_disk.hpp"
 #include "tools/sim/scenarios/aimed/aimed_draws.hpp"
@@ -14,6 +12,8 @@
 #include "tools/sim/scenarios/seed_deck.hpp"
 #include "tools/sim/scenarios/site_draws.hpp"
 #include "tools/sim/scenarios/stall_draws.hpp"
+
+#include <algorithm>
 
 namespace troupe::sim {
 
@@ -247,7 +247,8 @@ void weigh_faults(scenario& s, std::uint64_t seed) {
   if (level == 16) return;
   std::array<std::uint64_t, std::variant_size_v<fault_kind>> weights{};
   for (auto& weight : weights) weight = level * random.below(4);
-  std::erase_if(s.plan, [&](const fault& f) { return f.at < s.faults_for && random.below(16) >= weights.at(f.what.index()); });
+  std::erase_if(s.plan,
+                [&](const fault& f) { return f.at < s.faults_for && random.below(16) >= weights.at(f.what.index()); });
 }
 
 void add_optional_draws(scenario& s, std::uint64_t seed, const draws& drawn) {
@@ -278,7 +279,8 @@ std::vector<aimed_draw> aimed_draws_of(const scenario& s, const draws& drawn) {
   std::vector<aimed_draw> found;
   const auto opening = opening_of(s, drawn);
   for (const auto& d : rows()) {
-    if (d.aim == nullptr || !drawn.has(d.name) || s.machines.size() < d.least_machines || is_written_by_hand(s, drawn)) continue;
+    if (d.aim == nullptr || !drawn.has(d.name) || s.machines.size() < d.least_machines || is_written_by_hand(s, drawn))
+      continue;
     if (needs_opening(d) || drawn.has(in_opening(d.name)))
       found.push_back({d.name, d.aim, forming_time, opening});
     else

@@ -2,10 +2,10 @@
 // one leaves the other choices of a seed unchanged.
 #pragma once
 
+#include "tools/sim/scenarios/scenario.hpp"
+
 #include <string_view>
 #include <vector>
-
-#include "tools/sim/scenarios/scenario.hpp"
 
 namespace troupe::sim {
 
@@ -14,7 +14,8 @@ namespace troupe::sim {
 
 [[nodiscard]] std::size_t machines_of_seed(std::uint64_t seed);
 // The draws of a default run: those requested, and those that the seed selects. A theme leaves no room for incidents.
-[[nodiscard]] draws draws_of_seed(std::uint64_t seed, std::size_t machines, const draws& requested, bool with_incidents);
+[[nodiscard]] draws draws_of_seed(std::uint64_t seed, std::size_t machines, const draws& requested,
+                                  bool with_incidents);
 
 // Thins the basic plan, with a weight for the seed and one for each kind. A storm finds races, but most judges of
 // availability need calm between two faults.

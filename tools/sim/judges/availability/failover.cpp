@@ -19,7 +19,7 @@ constexpr duration calm_to_notice = std::chrono::seconds{12}; // whoever leads k
 constexpr duration heard_within = std::chrono::seconds{2};
 constexpr duration noticed_within = std::chrono::milliseconds{500}; // beyond twice what is tolerated
 constexpr duration proved_within = std::chrono::seconds{15};        // where half of the voters is left
-constexpr duration turns_before = std::chrono::seconds{36};  // and the other half has its power, so may shoot first
+constexpr duration turns_before = std::chrono::seconds{36}; // and the other half has its power, so may shoot first
 
 class failover_observer final : public log_observer {
 public:
@@ -56,7 +56,6 @@ public:
       silent_[event.machine] = {event.at, event.at + given_up_within(event.machine)};
     if (event.kind == truth_kind::resumed || event.kind == truth_kind::power_on) silent_.erase(event.machine);
   }
-
 
   void at_end(instant end) override { judge_due(end); }
 
@@ -117,8 +116,8 @@ private:
   std::set<machine_index> without_vote_; // its disk has failed: until it has left, however long that takes
   std::set<machine_index> has_power_;    // though it is silent
   instant devices_until_{}, healed_at_{};
-  bool first_fails_ = false;       // until the end of the faults
-  bool fencing_rests_ = false;     // the whole cluster is in maintenance
+  bool first_fails_ = false;   // until the end of the faults
+  bool fencing_rests_ = false; // the whole cluster is in maintenance
   std::set<machine_index> members_, voters_;
   std::map<machine_index, silence> silent_;
 };

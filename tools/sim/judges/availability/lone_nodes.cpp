@@ -74,7 +74,7 @@ private:
     log_index read{};
     std::optional<instant> alone_since;
     bool leaves = false; // its disk has failed
-    bool seeks = false; // a proof
+    bool seeks = false;  // a proof
     [[nodiscard]] bool speaks() const { return daemon && !paused; }
   };
 

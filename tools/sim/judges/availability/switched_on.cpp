@@ -91,8 +91,8 @@ private:
     std::set<std::string> devices;
     instant at{}; // of the last `off`
   };
-  std::map<std::string, tries> tried_; // by target
-  std::map<std::string, proof> owed_;  // by target
+  std::map<std::string, tries> tried_;     // by target
+  std::map<std::string, proof> owed_;      // by target
   std::map<std::string, proof> failed_on_; // by target
   std::set<std::string> off_;
 };

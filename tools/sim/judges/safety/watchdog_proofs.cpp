@@ -26,7 +26,6 @@ class stop_proof_observer final : public log_observer {
              fmt::format("the stop of {} voids the watchdog proof of {}", act->at.resource.text, act->at.node.text));
   }
 
-
   static bool covers_all(const cluster::state& s, const node_name& node) {
     std::size_t guarded = 0;
     cluster::for_each_holder_on(s, node, [&](const cluster::holder_key& key, const cluster::holder& h) {

@@ -5,13 +5,13 @@
 //   `leave` is accepted without --force    quorum stays
 //
 // A later fault or an unrelated request ends the assurance. So does a fault that no periodic check could have found.
-#include <fmt/format.h>
-
 #include "messages/config/node_kinds.hpp"
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 #include "tools/sim/requests/catalog.hpp"
 #include "tools/sim/trace.hpp"
+
+#include <fmt/format.h>
 
 namespace troupe::sim {
 
@@ -26,7 +26,8 @@ bool is_hidden(const world_health::fault_period& p) {
   using namespace faults;
   auto test = [&]<class K>(const K& kind) {
     if constexpr (std::is_same_v<K, fence_fails>) return p.from != instant{} && !kind.replaceable;
-    return any_type_of<K, fence_lies, fence_hangs, fence_late, agent_fails, agent_hangs, agent_stuck, agent_slow, agent_missing, disk_full, disk_sync_fails>;
+    return any_type_of<K, fence_lies, fence_hangs, fence_late, agent_fails, agent_hangs, agent_stuck, agent_slow,
+                       agent_missing, disk_full, disk_sync_fails>;
   };
   return std::visit(test, p.what);
 }
@@ -89,14 +90,18 @@ public:
     if (!given_) return;
     const bool by_status = given_->invariant == "I16";
     if (!by_status && !has_quorum() && no_quorum_.count(world_, patience)) {
-      report(at, "I17", given_->text + ", and the cluster has lost quorum", {symptom::request_costs_quorum, {}, given_->node, no_quorum_.since()});
+      report(at, "I17", given_->text + ", and the cluster has lost quorum",
+             {symptom::request_costs_quorum, {}, given_->node, no_quorum_.since()});
       return end(at);
     }
     std::erase_if(services_, [&](const auto& s) { return fails_its_check(s.first, s.second.since()); });
     for (auto& [s, clock] : services_) {
-      if (serving_count(world_, s) > 0 || (!by_status && !has_quorum()) || is_in_progress(world_, s.resource) || !clock.count(world_, patience)) continue;
+      if (serving_count(world_, s) > 0 || (!by_status && !has_quorum()) || is_in_progress(world_, s.resource) ||
+          !clock.count(world_, patience))
+        continue;
       report(at, given_->invariant, fmt::format("{}, but {} is down {}", given_->text, s.name(), clock.text()),
-             {by_status ? symptom::broken_promise : symptom::request_costs_service, s.resource, given_->node, clock.since()});
+             {by_status ? symptom::broken_promise : symptom::request_costs_service, s.resource, given_->node,
+              clock.since()});
       return end(at);
     }
   }
@@ -110,29 +115,33 @@ private:
   };
 
   void fact(instant at, const command::command&, const cluster::state&) override {
-    if (configured_since() == at) std::erase_if(services_, [&](const auto& s) { return world_.log().resource(s.first.resource) == nullptr; });
+    if (configured_since() == at)
+      std::erase_if(services_, [&](const auto& s) { return world_.log().resource(s.first.resource) == nullptr; });
   }
 
   // A health check that needs another resource fails during that one's failover, and may reach failure-threshold.
   [[nodiscard]] bool fails_its_check(const service& s, instant since) const {
     return std::ranges::any_of(world_.log().all<cluster::failure_key>(), [&](const auto& f) {
       const auto& name = f.first.resource.text;
-      return world_.relations(s.resource).tied.contains(name) && world_.log().resource(name)->params.contains("needs") &&
+      return world_.relations(s.resource).tied.contains(name) &&
+             world_.log().resource(name)->params.contains("needs") &&
              world_.log().time_of(f.second.value.last) >= since;
     });
   }
 
   // The cluster may do better than a healthy quorum, for example over a relay.
   [[nodiscard]] bool has_quorum() const {
-    return world_.quorum().exists() || 2 * std::ranges::count_if(world_.log().voters(), [&](const voter& v) {
-      return leaders_.contains(machine_of(v.node)) && world_.health().machine_ok(v.node, world_.now());
-    }) > std::ssize(world_.log().voters());
+    return world_.quorum().exists() ||
+           2 * std::ranges::count_if(world_.log().voters(), [&](const voter& v) {
+             return leaders_.contains(machine_of(v.node)) && world_.health().machine_ok(v.node, world_.now());
+           }) > std::ssize(world_.log().voters());
   }
 
   void begin(assurance a) {
     const auto now = world_.now();
     if (given_ || now < changed_at_ + node_reports_within || !world_.quorum().exists() ||
-        std::ranges::any_of(world_.health().periods(), [&](const auto& p) { return p.from < now && p.until > now && is_hidden(p); }))
+        std::ranges::any_of(world_.health().periods(),
+                            [&](const auto& p) { return p.from < now && p.until > now && is_hidden(p); }))
       return;
     count_case();
     no_quorum_ = outage_clock(now);

@@ -1,11 +1,11 @@
 #include "tools/sim/judges/user/delays.hpp"
 
-#include <fmt/format.h>
-
 #include "actors/cluster/restart_pauses.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "tools/sim/trace.hpp"
+
+#include <fmt/format.h>
 
 namespace troupe::sim {
 
@@ -40,16 +40,21 @@ bool backs_off(const situation& w, const std::string& resource, const node_name&
   auto failures_on = [&](const node_name& n) { return w.log().find(cluster::failure_key{resource_name{resource}, n}); };
   const auto* f = failures_on(node);
   if (f == nullptr || w.log().time_of(f->last) + cluster::restart_pause(f->in_a_row()) <= w.now()) return false;
-  return f->failed_starts < 2 || !stands_alone(w.config(), resource) || w.log().directive(directive_kind::move, resource) != nullptr ||
+  return f->failed_starts < 2 || !stands_alone(w.config(), resource) ||
+         w.log().directive(directive_kind::move, resource) != nullptr ||
          std::ranges::all_of(hosts_for(w, {resource}), failures_on);
 }
 
 bool fencing_goes_on(const situation& w, const node_name& node) {
   const auto* attempt = w.log().find(cluster::attempt_key{node});
-  if (attempt == nullptr || attempt->ended == cluster::attempt::end::proved || !w.quorum().can_fence(node)) return false;
+  if (attempt == nullptr || attempt->ended == cluster::attempt::end::proved || !w.quorum().can_fence(node))
+    return false;
   if (attempt->ended == cluster::attempt::end::open)
-    return std::ranges::any_of(w.config().devices, [&](const auto& d) { return w.now() < w.log().time_of(attempt->opened_at) + d.budget + d.timeout; });
-  const auto pause = std::min<duration>(supervisor::first_fence_pause * (1 << std::min(attempt->failures, 8U)), supervisor::longest_fence_pause);
+    return std::ranges::any_of(w.config().devices, [&](const auto& d) {
+      return w.now() < w.log().time_of(attempt->opened_at) + d.budget + d.timeout;
+    });
+  const auto pause = std::min<duration>(supervisor::first_fence_pause * (1 << std::min(attempt->failures, 8U)),
+                                        supervisor::longest_fence_pause);
   return w.now() < w.attempt_failed_at(node) + pause;
 }
 
@@ -72,28 +77,37 @@ bool believed_healthy(const situation& w, const holder_row& h) {
 }
 
 bool has_unnoticed_failure(const situation& w, const std::string& resource) {
-  return w.failed_at(resource) != instant{} && std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
-    return h.first.resource.text == resource && believed_healthy(w, h);
-  });
+  return w.failed_at(resource) != instant{} &&
+         std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
+           return h.first.resource.text == resource && believed_healthy(w, h);
+         });
 }
 
 bool warms_up(const situation& w, const config::resource& r) {
   return r.params.contains("warms") && std::ranges::any_of(w.instances(r.name.text), [&](const auto& each) {
-    return w.now() < each.second.since + std::chrono::milliseconds{std::stoll(r.params.at("warms"))};
-  });
+           return w.now() < each.second.since + std::chrono::milliseconds{std::stoll(r.params.at("warms"))};
+         });
 }
 
 bool waits_by_timer(const situation& w, const std::string& resource) {
   const auto& r = *w.log().resource(resource);
-  if (w.now() < w.failed_at(resource) + time_to_notice(r).value_or(0s) && has_unnoticed_failure(w, resource)) return true;
+  if (w.now() < w.failed_at(resource) + time_to_notice(r).value_or(0s) && has_unnoticed_failure(w, resource))
+    return true;
   return warms_up(w, r) ||
-         std::ranges::any_of(possible_holders(w, resource), [&](const auto& n) { return is_gated(w, n) || fencing_goes_on(w, n) || (!w.quorum().can_fence(n) && w.now() < lease_end(w, r, n)); }) ||
-         std::ranges::any_of(assigned_nodes(w, resource), [&](const auto& n) { return is_gated(w, n) || (backs_off(w, resource, n) && w.health().agent_ok(resource, n, w.now())); });
+         std::ranges::any_of(possible_holders(w, resource),
+                             [&](const auto& n) {
+                               return is_gated(w, n) || fencing_goes_on(w, n) ||
+                                      (!w.quorum().can_fence(n) && w.now() < lease_end(w, r, n));
+                             }) ||
+         std::ranges::any_of(assigned_nodes(w, resource), [&](const auto& n) {
+           return is_gated(w, n) || (backs_off(w, resource, n) && w.health().agent_ok(resource, n, w.now()));
+         });
 }
 
 bool holds_something_left_alone(const situation& w, const node_name& node) {
   return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
-    return h.first.node == node && w.log().resource(h.first.resource.text) != nullptr && is_left_alone(w, h.first.resource.text, node);
+    return h.first.node == node && w.log().resource(h.first.resource.text) != nullptr &&
+           is_left_alone(w, h.first.resource.text, node);
   });
 }
 
@@ -108,7 +122,8 @@ bool holder_blocks(const situation& w, const holder_row& h) {
   // The node has rebooted or was confirmed to be off, and the resource does not accept that proof.
   const auto* member = w.log().find(cluster::member_key{key.node});
   if (member == nullptr || (key.boot == member->boot && member->dead_up_to < key.boot)) return false;
-  if (r.accepts.contains(config::proof_kind::reboot) && r.accepts.contains(config::proof_kind::operator_word)) return false;
+  if (r.accepts.contains(config::proof_kind::reboot) && r.accepts.contains(config::proof_kind::operator_word))
+    return false;
   return !w.quorum().contains(key.node) || !can_be_power_cycled(w, key.node) ||
          !std::ranges::all_of(w.config().devices, &config::fence_device::reboot);
 }
@@ -123,17 +138,22 @@ bool node_blocks(const situation& w, const std::string& resource, const node_nam
 bool blocks(const situation& w, const std::string& resource) {
   const auto& r = *w.log().resource(resource);
   if (!time_to_notice(r) && has_unnoticed_failure(w, resource)) return true;
-  if (std::ranges::any_of(assigned_nodes(w, resource), [&](const auto& n) { return is_left_alone(w, resource, n) || backs_off(w, resource, n); })) return true;
+  if (std::ranges::any_of(assigned_nodes(w, resource),
+                          [&](const auto& n) { return is_left_alone(w, resource, n) || backs_off(w, resource, n); }))
+    return true;
   // The resources of a guest leave before its machine stops, and its machine starts only when the guest is silent.
-  if (const auto* guest = config::guest_in(w.config(), r.name); guest != nullptr && w.log().is<cluster::joined>(*guest)) return true;
-  return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) { return h.first.resource == r.name && holder_blocks(w, h); }) ||
+  if (const auto* guest = config::guest_in(w.config(), r.name); guest != nullptr && w.log().is<cluster::joined>(*guest))
+    return true;
+  return std::ranges::any_of(w.log().all<cluster::holder_key>(),
+                             [&](const auto& h) { return h.first.resource == r.name && holder_blocks(w, h); }) ||
          std::ranges::any_of(possible_holders(w, resource), [&](const auto& n) { return node_blocks(w, resource, n); });
 }
 
 } // namespace delay_detail
 
 bool can_be_power_cycled(const situation& w, const node_name& node) {
-  return w.quorum().can_fence(node) && !w.config().devices.empty() && !w.quorum().depends_on(node) && !delay_detail::holds_something_left_alone(w, node);
+  return w.quorum().can_fence(node) && !w.config().devices.empty() && !w.quorum().depends_on(node) &&
+         !delay_detail::holds_something_left_alone(w, node);
 }
 
 bool is_in_progress(const situation& w, const std::string& resource) {
@@ -145,7 +165,8 @@ bool is_in_progress(const situation& w, const std::string& resource) {
     if (c->kind == fencing) return w.quorum().is_half() && c->to - c->from > 1s; // a half fences without a log
     return c->kind != check && related.contains(c->subject) && w.log().is<cluster::joined>(c->node);
   };
-  return std::ranges::any_of(w.calls(w.now() - 1s), works) || std::ranges::any_of(related, [&](const auto& r) { return waits_by_timer(w, r); });
+  return std::ranges::any_of(w.calls(w.now() - 1s), works) ||
+         std::ranges::any_of(related, [&](const auto& r) { return waits_by_timer(w, r); });
 }
 
 bool is_blocked(const situation& w, const std::string& resource) {
@@ -157,7 +178,8 @@ bool outage_clock::count(const situation& w, duration extra) {
   using namespace delay_detail;
   counted_ += 1s;
   saw_grey_node_ = saw_grey_node_ || w.quorum().has_grey_node();
-  const auto limit = reaction_time + w.config().tolerate + extra + (saw_grey_node_ ? stall_time + 10 * w.config().tolerate : 0s);
+  const auto limit =
+      reaction_time + w.config().tolerate + extra + (saw_grey_node_ ? stall_time + 10 * w.config().tolerate : 0s);
   return counted_ > limit && !std::exchange(expired_, true);
 }
 

@@ -12,7 +12,8 @@ namespace demand_detail {
 
 using command::directive_kind;
 
-const cluster::directive* directive_for(const situation& w, directive_kind kind, const std::string& resource, const node_name& node = {}) {
+const cluster::directive* directive_for(const situation& w, directive_kind kind, const std::string& resource,
+                                        const node_name& node = {}) {
   if (const auto* own = w.log().directive(kind, resource, node)) return own;
   const auto& group = w.relations(resource).group;
   return group.empty() ? nullptr : w.log().directive(kind, group, node);
@@ -35,20 +36,26 @@ bool takes_resources(const situation& w, const config::node& n) {
 
 bool has_failed_out(const situation& w, const config::resource& r, const node_name& node) {
   const auto* f = w.log().find(cluster::failure_key{r.name, node});
-  return f != nullptr && ((f->exit_code >= 2 && f->exit_code <= 6) || (r.failure_threshold != 0 && f->count >= r.failure_threshold));
+  return f != nullptr &&
+         ((f->exit_code >= 2 && f->exit_code <= 6) || (r.failure_threshold != 0 && f->count >= r.failure_threshold));
 }
 
 bool is_allowed_on(const situation& w, const std::string& resource, const config::node& n) {
   const auto& r = *w.log().resource(resource);
   const auto* ban = directive_for(w, directive_kind::ban, resource, n.name);
-  auto forbids = [&](const config::location& l) { return l.weight.must_not() && names(w, l.what, resource) && (l.node == n.name || l.node.empty()); };
-  return (ban == nullptr || ban->role == config::role::promoted) && std::ranges::none_of(w.config().locations, forbids) &&
+  auto forbids = [&](const config::location& l) {
+    return l.weight.must_not() && names(w, l.what, resource) && (l.node == n.name || l.node.empty());
+  };
+  return (ban == nullptr || ban->role == config::role::promoted) &&
+         std::ranges::none_of(w.config().locations, forbids) &&
          !(n.opt_in && config::unassigned_on(w.config(), n).contains(r.name)) && !is_unfit(w, r, n.name) &&
          !has_failed_out(w, r, n.name) && w.health().agent_ok(resource, n.name, w.now());
 }
 
 bool can_be_promoted(const situation& w, const config::resource& r, const node_name& node) {
-  auto has_score = [&](command::lifetime lasts) { return w.log().find(cluster::attribute_key{node, lasts, promotion_attribute(r.name)}) != nullptr; };
+  auto has_score = [&](command::lifetime lasts) {
+    return w.log().find(cluster::attribute_key{node, lasts, promotion_attribute(r.name)}) != nullptr;
+  };
   const auto* f = w.log().find(cluster::failure_key{r.name, node});
   return w.find(r.name.text, node) != nullptr && directive_for(w, directive_kind::ban, r.name.text, node) == nullptr &&
          (r.promotable->score || has_score(command::lifetime::reboot) || has_score(command::lifetime::forever)) &&
@@ -70,7 +77,8 @@ bool has_room(const config::cluster& c, const config::resource& r, const nodes& 
     for (const auto& host : hosts)
       if (const auto& offered = config::find_node(c, host)->capacity; offered.contains(use.first))
         places += offered.at(use.first) / std::max(use.second, 1);
-    return places >= std::ranges::count_if(c.resources, [&](const auto& other) { return other.uses.contains(use.first); });
+    return places >=
+           std::ranges::count_if(c.resources, [&](const auto& other) { return other.uses.contains(use.first); });
   });
 }
 
@@ -91,16 +99,19 @@ bool is_requested(const situation& w, const service& s) {
   const auto role = said != nullptr ? said->role : w.log().resource(s.resource)->target;
   auto is_missing = [&](const config::ticket& t) {
     const auto* held = w.log().find(cluster::ticket_key{t.name});
-    return names(w, t.what, s.resource) && (s.promoted || !t.promoted) && (held == nullptr || held->state != command::ticket_state::granted);
+    return names(w, t.what, s.resource) && (s.promoted || !t.promoted) &&
+           (held == nullptr || held->state != command::ticket_state::granted);
   };
-  return (s.promoted ? role == config::role::promoted : role != config::role::stopped) && std::ranges::none_of(w.config().tickets, is_missing);
+  return (s.promoted ? role == config::role::promoted : role != config::role::stopped) &&
+         std::ranges::none_of(w.config().tickets, is_missing);
 }
 
 static std::vector<service> with_its_needs(const situation& w, const service& s) {
   std::vector<service> needed{s};
   for (std::size_t i = 0; i < needed.size(); ++i)
     for (const auto& need : w.relations(needed[i].resource).needs)
-      if (const service next{need.resource, need.promoted}; std::ranges::count(needed, next) == 0) needed.push_back(next);
+      if (const service next{need.resource, need.promoted}; std::ranges::count(needed, next) == 0)
+        needed.push_back(next);
   return needed;
 }
 
@@ -109,7 +120,8 @@ bool is_wanted(const situation& w, const service& s) {
 }
 
 bool has_its_needs(const situation& w, const std::string& resource) {
-  return std::ranges::all_of(with_its_needs(w, {resource}), [&](const service& each) { return each.resource == resource || !is_short(w, each); });
+  return std::ranges::all_of(with_its_needs(w, {resource}),
+                             [&](const service& each) { return each.resource == resource || !is_short(w, each); });
 }
 
 bool is_left_alone(const situation& w, const std::string& resource, const node_name& node) {
@@ -128,7 +140,8 @@ bool is_gated(const situation& w, const node_name& node) {
 
 bool is_unfit(const situation& w, const config::resource& r, const node_name& node) {
   if (!w.config().health || r.any_health || !w.config().health->red.must_not()) return false;
-  const auto* colour = w.log().find(cluster::attribute_key{node, command::lifetime::reboot, std::string(health_attribute)});
+  const auto* colour =
+      w.log().find(cluster::attribute_key{node, command::lifetime::reboot, std::string(health_attribute)});
   return colour != nullptr && colour->value == "red";
 }
 
@@ -138,10 +151,13 @@ nodes hosts_for(const situation& w, const service& s) {
   const auto& relations = w.relations(s.resource);
   nodes hosts;
   for (const auto& n : w.config().nodes)
-    if (takes_resources(w, n) && std::ranges::all_of(relations.together, [&](const auto& each) { return is_allowed_on(w, each, n); }))
+    if (takes_resources(w, n) &&
+        std::ranges::all_of(relations.together, [&](const auto& each) { return is_allowed_on(w, each, n); }))
       hosts.push_back(n.name);
   if (!has_room(w.config(), r, hosts) || hosts.size() <= relations.rivals) return {}; // each rival can take one node
-  std::erase_if(hosts, [&](const auto& n) { return !has_its_needs_on(w, s.resource, n) || (s.promoted && !can_be_promoted(w, r, n)); });
+  std::erase_if(hosts, [&](const auto& n) {
+    return !has_its_needs_on(w, s.resource, n) || (s.promoted && !can_be_promoted(w, r, n));
+  });
   return hosts;
 }
 
@@ -162,7 +178,8 @@ bool is_short(const situation& w, const service& s) {
 node_name outdated_on(const situation& w, const config::resource& r) {
   const auto wanted = parameter_text(r.params);
   for (const auto& [node, instance] : w.instances(r.name.text))
-    if (instance.parameters != wanted && instance.parameters != system_started && w.quorum().contains(node) && !is_left_alone(w, r.name.text, node))
+    if (instance.parameters != wanted && instance.parameters != system_started && w.quorum().contains(node) &&
+        !is_left_alone(w, r.name.text, node))
       return node;
   return {};
 }

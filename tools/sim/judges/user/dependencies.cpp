@@ -48,7 +48,8 @@ struct builder {
     for (const auto& first : firsts)
       each_pair(first, o.then, [&](const auto& x, const auto& y) {
         if (o.kind != config::order_kind::mandatory) return link(waits, x, y);
-        add_need(y, {x, o.first_action == config::action::promote, is_clone(c, x) && is_clone(c, y), o.or_first.empty()});
+        add_need(y,
+                 {x, o.first_action == config::action::promote, is_clone(c, x) && is_clone(c, y), o.or_first.empty()});
       });
   }
   void add(const config::colocation& k) {

@@ -1,9 +1,9 @@
 // How the resources of one configuration depend on each other.
 #pragma once
 
-#include <map>
-
 #include "tools/sim/judges/excuses.hpp"
+
+#include <map>
 
 namespace troupe::sim {
 

@@ -1,12 +1,12 @@
 // I9: a node loses its power only for a cause on the machines: a fault of the node, a link or an agent, or a request.
 // needless_fencing.cpp takes the log's word for a failed stop. This judge does not.
 // I4: a node with a power proof has really lost its power.
-#include <fmt/format.h>
-
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 #include "tools/sim/machines/power_grid.hpp"
 #include "tools/sim/requests/catalog.hpp"
+
+#include <fmt/format.h>
 
 namespace troupe::sim {
 
@@ -42,23 +42,28 @@ public:
     if (event.kind != truth_kind::fence_landed) return;
     count_case();
     if (has_cause(node) || stop_failed_.contains(node) || event.at < cause_at_[node] + lands_within) return;
-    report(event.at, "I9", node.text + " is fenced, although it is healthy and no agent has failed a stop there", {symptom::needless_fencing, {}, node, cause_at_[node]});
+    report(event.at, "I9", node.text + " is fenced, although it is healthy and no agent has failed a stop there",
+           {symptom::needless_fencing, {}, node, cause_at_[node]});
     cause_at_[node] = event.at;
   }
 
 private:
   void fact(instant at, const command::command& what, const cluster::state&) override {
-    if (const auto* join = std::get_if<command::node_joined>(&what.what)) boots_.try_emplace({join->node, newest()}, at);
+    if (const auto* join = std::get_if<command::node_joined>(&what.what))
+      boots_.try_emplace({join->node, newest()}, at);
     if (const auto* proof = std::get_if<command::fence_proof>(&what.what)) judge_proof(at, *proof);
     const auto* attempt = std::get_if<command::fence_attempt>(&what.what);
-    if (attempt != nullptr && (has_cause(attempt->target) || at < cause_at_[attempt->target] + lands_within)) cause_at_[attempt->target] = at;
+    if (attempt != nullptr && (has_cause(attempt->target) || at < cause_at_[attempt->target] + lands_within))
+      cause_at_[attempt->target] = at;
   }
 
   void judge_proof(instant at, const command::fence_proof& proof) {
     const auto joined = boots_.find({proof.target, proof.boot});
-    if (proof.kind != config::proof_kind::power || joined == boots_.end() || !world_.health().has_power(proof.target)) return;
+    if (proof.kind != config::proof_kind::power || joined == boots_.end() || !world_.health().has_power(proof.target))
+      return;
     if (off_at_.contains(proof.target) && off_at_[proof.target] + lands_within > joined->second) return; // a late join
-    report(at, "I4", proof.target.text + " counts as powered off, and has never lost its power", {symptom::runs_twice, {}, proof.target, at});
+    report(at, "I4", proof.target.text + " counts as powered off, and has never lost its power",
+           {symptom::runs_twice, {}, proof.target, at});
   }
 
   [[nodiscard]] bool has_cause(const node_name& node) const {
@@ -69,20 +74,24 @@ private:
       if (h.first.node != node) return false;
       const auto* stop = std::get_if<cluster::stop_failed>(&h.second.value.now);
       if (stop == nullptr) return h.first.boot != world_.log().find(cluster::member_key{node})->boot;
-      return stop->instead == config::consequence::fence || health.had<faults::agent_missing>({}, is_here) || health.had<faults::agent_stuck>({}, is_here);
+      return stop->instead == config::consequence::fence || health.had<faults::agent_missing>({}, is_here) ||
+             health.had<faults::agent_stuck>({}, is_here);
     };
     auto lasts = [&](const world_health::fault_period& p) {
       const auto* host = std::get_if<faults::launch_fails>(&p.what);
       return host != nullptr && is_here(*host) && p.until > since && p.from + brief_host_fault < since;
     };
-    return !health.machine_ok(node, since) || world_.log().directive(command::directive_kind::fence, node.text) != nullptr ||
-           std::ranges::any_of(world_.config().nodes, [&](const auto& n) { return !health.link_ok(node, n.name, since); }) ||
-           std::ranges::any_of(world_.log().all<cluster::holder_key>(), demands_it) || std::ranges::any_of(health.periods(), lasts);
+    return !health.machine_ok(node, since) ||
+           world_.log().directive(command::directive_kind::fence, node.text) != nullptr ||
+           std::ranges::any_of(world_.config().nodes,
+                               [&](const auto& n) { return !health.link_ok(node, n.name, since); }) ||
+           std::ranges::any_of(world_.log().all<cluster::holder_key>(), demands_it) ||
+           std::ranges::any_of(health.periods(), lasts);
   }
 
   std::map<node_name, instant> cause_at_, off_at_;
   std::map<std::pair<node_name, log_index>, instant> boots_; // when each joined
-  std::set<node_name> stop_failed_; // in this boot
+  std::set<node_name> stop_failed_;                          // in this boot
 };
 
 } // namespace fencing_cause_judge

@@ -27,7 +27,7 @@ void world_health::see(const truth_event& event) {
   auto& m = machines_[name_of(event.machine)];
   m.impaired_until = std::max(m.impaired_until, event.at);
   if (event.kind == truth_kind::daemon_up) m.started = event.at, m.disk_failed = false;
- if (event.kind <= truth_kind::power_off) m.power = event.kind == truth_kind::power_on;
+  if (event.kind <= truth_kind::power_off) m.power = event.kind == truth_kind::power_on;
   if (event.kind == truth_kind::daemon_up) m.daemon = true;
   if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::power_off) m.daemon = false;
   if (event.kind == truth_kind::paused) m.paused = true;
@@ -52,8 +52,8 @@ void world_health::struck(instant at, const fault& f) {
         if constexpr (is_one_of<K, service_dies, boot_starts, calendar_jump, clock_drift, duplication, fence_on_fails>)
           return; // the cluster must tolerate these
         else if constexpr (is_one_of<K, power_loss, daemon_restart, daemon_leaves, machine_shutdown, faults::pause>)
- return; // see() follows the machine itself, which fencing may bring back earlier
- else if constexpr (requires { kind.node; })
+          return; // see() follows the machine itself, which fencing may bring back earlier
+        else if constexpr (requires { kind.node; })
           extend(machines_[kind.node].impaired_until);
         else if constexpr (requires { kind.from; })
           links_.push_back({kind.from, kind.to, until});
@@ -68,13 +68,14 @@ void world_health::struck(instant at, const fault& f) {
 }
 
 bool world_health::impaired_path::affects(const node_name& a, const node_name& b, instant since) const {
-  
+
   return until > since && includes(from, a) && includes(to, b);
 }
 
 bool world_health::machine_ok(const node_name& node, instant since) const {
   auto m = machines_.find(node);
-  return m != machines_.end() && m->second.daemon && !m->second.paused && !m->second.disk_failed && m->second.impaired_until <= since;
+  return m != machines_.end() && m->second.daemon && !m->second.paused && !m->second.disk_failed &&
+         m->second.impaired_until <= since;
 }
 
 bool world_health::link_ok(const node_name& a, const node_name& b, instant since) const {

@@ -17,7 +17,7 @@ class world_health {
 public:
   void begins(const scenario& s) { healed_at_ = instant{s.faults_for}; }
   void see(const truth_event& event);
- void logged(const log_line& line);
+  void logged(const log_line& line);
   void struck(instant at, const fault& f);
 
   // The daemon has been running, and no fault has affected the machine or its disk.
@@ -50,8 +50,8 @@ public:
 private:
   struct machine {
     bool power = true;
- bool disk_failed = false; // the daemon has given up its journal
- bool daemon = false;
+    bool disk_failed = false; // the daemon has given up its journal
+    bool daemon = false;
     bool paused = false;
     instant started{};
     instant impaired_until{};
@@ -64,9 +64,9 @@ private:
 
   instant healed_at_{};
   std::map<node_name, machine> machines_;
-  std::vector<impaired_path> links_, devices_;  // at most one entry for each fault of the plan
+  std::vector<impaired_path> links_, devices_;                        // at most one entry for each fault of the plan
   std::map<std::pair<std::string, node_name>, instant> agents_until_; // an empty name means all
- std::vector<fault_period> periods_;
+  std::vector<fault_period> periods_;
 };
 
 } // namespace troupe::sim

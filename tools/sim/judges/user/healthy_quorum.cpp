@@ -26,11 +26,14 @@ struct survey {
   instant since;
 
   [[nodiscard]] bool fits(const side& s, const node_name& node) const {
-    return health.machine_ok(node, since) && std::ranges::all_of(s, [&](const auto& other) { return health.link_ok(node, other, since); });
+    return health.machine_ok(node, since) &&
+           std::ranges::all_of(s, [&](const auto& other) { return health.link_ok(node, other, since); });
   }
   [[nodiscard]] bool can_fence(const side& s, const node_name& target) const {
     return std::ranges::any_of(c.devices, [&](const auto& d) { return config::switches_power_of(d, target); }) &&
-           std::ranges::any_of(s, [&](const auto& n) { return n != target && !config::is_witness(c, n) && health.can_fence(n, target, since); });
+           std::ranges::any_of(s, [&](const auto& n) {
+             return n != target && !config::is_witness(c, n) && health.can_fence(n, target, since);
+           });
   }
   // Every set of voters that reach each other, the largest first.
   [[nodiscard]] std::vector<side> sides(const std::vector<voter>& voters) const {
@@ -49,14 +52,17 @@ duration detection_time(const config::cluster& c) {
   return 3 * c.tolerate + c.restart_grace;
 }
 
-void healthy_quorum::update(instant now, const log_view& log, const world_health& health, const std::vector<voter>& with_journals) {
+void healthy_quorum::update(instant now, const log_view& log, const world_health& health,
+                            const std::vector<voter>& with_journals) {
   using namespace quorum_detail;
   const auto& c = log.config();
   const survey world{c, health, now - rejoin_time(c)};
   const auto total = log.voters().size();
   const auto sides = world.sides(with_journals);
   const auto chosen = std::ranges::find_if(sides, [&](const side& s) {
-    auto allows = [&](const voter& v) { return s.contains(v.node) ? joined_since_boot_.contains(v.node) : world.can_fence(s, v.node); };
+    auto allows = [&](const voter& v) {
+      return s.contains(v.node) ? joined_since_boot_.contains(v.node) : world.can_fence(s, v.node);
+    };
     return 2 * s.size() > total || (2 * s.size() == total && std::ranges::all_of(log.voters(), allows));
   });
   voters_ = chosen == sides.end() ? side{} : *chosen;
@@ -68,7 +74,9 @@ void healthy_quorum::update(instant now, const log_view& log, const world_health
   if (voters_.empty()) return;
 
   const auto before = std::exchange(seen_at_, now) - rejoin_time(c);
-  if (std::ranges::all_of(voters_, [&](const auto& n) { return health.daemon_started(n, std::min(before, world.since - c.boot_grace)); }))
+  if (std::ranges::all_of(voters_, [&](const auto& n) {
+        return health.daemon_started(n, std::min(before, world.since - c.boot_grace));
+      }))
     boot_grace_ends_ = std::max(boot_grace_ends_, before + 1s < world.since ? now + c.boot_grace : now);
   for (const auto& n : c.nodes) {
     if (c.fencing == config::fencing_policy::off || world.can_fence(voters_, n.name)) fenceable_.insert(n.name);

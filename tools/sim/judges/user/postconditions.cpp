@@ -1,12 +1,12 @@
 // I17: an answer of the console agrees with the log, and an accepted command has written what it says. Each type of
 // request and of command has a postcondition here; a type without one does not compile.
-#include <fmt/format.h>
-
 #include "actors/cluster/attributes.hpp"
 #include "actors/console/service/rights.hpp"
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 #include "tools/sim/requests/catalog.hpp"
+
+#include <fmt/format.h>
 
 namespace troupe::sim {
 
@@ -27,14 +27,23 @@ struct record_check {
   }
 
   template <daemon_command T>
-  bool operator()(const T&) const { return true; } // see safety/grants.cpp
+  bool operator()(const T&) const {
+    return true;
+  } // see safety/grants.cpp
   bool operator()(const command::config_set& c) const { return s.config().value == c.configuration; }
   bool operator()(const command::level_set& c) const { return s.constitution().level == c.level; }
-  bool operator()(const command::fork_report& c) const { return (s.find(cluster::fork_key{c.node}) != nullptr) == c.journal.has_value(); }
-  bool operator()(const command::node_removal& c) const { return has(cluster::member_key{c.node}, [&](const auto& m) { return m.session == c.session; }); }
-  bool operator()(const command::token_revoked& c) const { return has(cluster::token_key{c.id}, [](const auto& t) { return t.revoked; }); }
+  bool operator()(const command::fork_report& c) const {
+    return (s.find(cluster::fork_key{c.node}) != nullptr) == c.journal.has_value();
+  }
+  bool operator()(const command::node_removal& c) const {
+    return has(cluster::member_key{c.node}, [&](const auto& m) { return m.session == c.session; });
+  }
+  bool operator()(const command::token_revoked& c) const {
+    return has(cluster::token_key{c.id}, [](const auto& t) { return t.revoked; });
+  }
   bool operator()(const command::token_created& c) const {
-    return has(cluster::token_key{command::id_of_token(c.key)}, [&](const auto& t) { return t.grant == c.grant && t.expires == s.now() + c.lifetime; });
+    return has(cluster::token_key{command::id_of_token(c.key)},
+               [&](const auto& t) { return t.grant == c.grant && t.expires == s.now() + c.lifetime; });
   }
   bool operator()(const command::ticket_set& c) const {
     const auto* found = s.find(cluster::ticket_key{c.name});
@@ -53,7 +62,8 @@ struct record_check {
     return std::ranges::all_of(c.items, [&](const auto& item) {
       const auto* found = s.find(cluster::attribute_key{item.node, item.lasts, item.name});
       // The kernel deletes the promotion score of a node that has no instance.
-      return found != nullptr ? item.value == found->value.value : !item.value || item.name.starts_with(promotion_attribute({}));
+      return found != nullptr ? item.value == found->value.value
+                              : !item.value || item.name.starts_with(promotion_attribute({}));
     });
   }
   bool operator()(const command::directive& c) const {
@@ -61,9 +71,11 @@ struct record_check {
     const cluster::directive_key key{c.kind, c.subject, c.kind == ban ? c.node : node_name{}};
     if (c.lifted) return s.find(key) == nullptr;
     if (c.expires && *c.expires <= s.now()) return true;
-    if (c.kind != shutdown) return has(key, [&](const auto& d) { return d.role == c.role && d.to == c.to && d.rolling == c.rolling; });
+    if (c.kind != shutdown)
+      return has(key, [&](const auto& d) { return d.role == c.role && d.to == c.to && d.rolling == c.rolling; });
     return std::ranges::all_of(s.all<cluster::member_key>(), [&](const auto& m) {
-      return !std::holds_alternative<cluster::joined>(m.second.value.here) || s.find(cluster::directive_key{standby, m.first.node.text}) != nullptr;
+      return !std::holds_alternative<cluster::joined>(m.second.value.here) ||
+             s.find(cluster::directive_key{standby, m.first.node.text}) != nullptr;
     });
   }
 };
@@ -73,7 +85,7 @@ struct history {
   lineage_id lineage;
   std::map<log_index, instant> applied_at;
   std::map<log_index, config::cluster> configurations;
-  std::map<log_index, command::body> requests; // accepted ones
+  std::map<log_index, command::body> requests;                                     // accepted ones
   std::set<std::tuple<node_name, std::string, std::optional<std::string>>> values; // of attributes
 };
 
@@ -89,7 +101,9 @@ struct answer_check {
     return answer != nullptr && (log.empty() || test(*answer));
   }
   template <class Answer>
-  [[nodiscard]] bool is() const { return std::holds_alternative<Answer>(done.answer); }
+  [[nodiscard]] bool is() const {
+    return std::holds_alternative<Answer>(done.answer);
+  }
   template <class Test>
   [[nodiscard]] bool is_logged(Test test) const {
     return is<ordered>([&](const ordered& a) {
@@ -107,7 +121,9 @@ struct answer_check {
     return next == past.applied_at.end() || next->second >= done.asked_at;
   }
 
-  bool operator()(const order& r) const { return is_logged([&](const auto& c) { return c.index() == r.what.index(); }); }
+  bool operator()(const order& r) const {
+    return is_logged([&](const auto& c) { return c.index() == r.what.index(); });
+  }
   bool operator()(const debug_start& r) const {
     return is_logged([&](const auto& c) {
       const auto* act = std::get_if<command::act>(&c);
@@ -115,45 +131,72 @@ struct answer_check {
     });
   }
   // One of two nodes fences without the log. request_effects.cpp judges the rest.
-  bool operator()(const fence&) const { return is<ordered>([&](const auto& a) { return a.what.index <= log.index(); }); }
-  bool operator()(const leave&) const { return is<noted>(); } // see assurances.cpp
-  bool operator()(const init&) const { return is<formed>([&](const auto& a) { return a.lineage == past.lineage; }); }
-  bool operator()(const note_attribute& r) const { // without quorum, the answer comes after a second
-    return is<noted>() && (now >= done.asked_at + 900ms || past.values.contains({r.what.node, r.what.name, r.what.value}));
+  bool operator()(const fence&) const {
+    return is<ordered>([&](const auto& a) { return a.what.index <= log.index(); });
   }
-  bool operator()(const reseal&) const { return is<attribute_value>([](const auto& a) { return !a.value; }); } // it was no sealed value
+  bool operator()(const leave&) const { return is<noted>(); } // see assurances.cpp
+  bool operator()(const init&) const {
+    return is<formed>([&](const auto& a) { return a.lineage == past.lineage; });
+  }
+  bool operator()(const note_attribute& r) const { // without quorum, the answer comes after a second
+    return is<noted>() &&
+           (now >= done.asked_at + 900ms || past.values.contains({r.what.node, r.what.name, r.what.value}));
+  }
+  bool operator()(const reseal&) const {
+    return is<attribute_value>([](const auto& a) { return !a.value; });
+  } // it was no sealed value
   bool operator()(const ask_status& r) const {
     return is<node_status>([&](const auto& a) {
-      return a.node == name_of(done.call.where) && (!a.cluster || (a.cluster->index <= log.index() && (!r.up_to_date || is_current(a.cluster->index))));
+      return a.node == name_of(done.call.where) &&
+             (!a.cluster || (a.cluster->index <= log.index() && (!r.up_to_date || is_current(a.cluster->index))));
     });
   }
-  bool operator()(const watch& r) const { return r.node ? is<node_facts>() : is<noted>() || is<event_list>() || (*this)(ask_status{}); }
-  bool operator()(const ask_node& r) const {
-    return is<node_facts>([&](const auto& a) { return std::ranges::count(a.paths, r.node, &path_line::from) == std::ssize(a.paths); });
+  bool operator()(const watch& r) const {
+    return r.node ? is<node_facts>() : is<noted>() || is<event_list>() || (*this)(ask_status{});
   }
-  bool operator()(const ask_actors&) const { return is<actor_list>([](const auto& a) { return std::ranges::count(a.actors, "console", &actor_line::kind) == 1; }); }
+  bool operator()(const ask_node& r) const {
+    return is<node_facts>(
+        [&](const auto& a) { return std::ranges::count(a.paths, r.node, &path_line::from) == std::ssize(a.paths); });
+  }
+  bool operator()(const ask_actors&) const {
+    return is<actor_list>(
+        [](const auto& a) { return std::ranges::count(a.actors, "console", &actor_line::kind) == 1; });
+  }
   bool operator()(const ask_history& r) const {
     return is<event_list>([&](const auto& a) {
-      return a.events.size() <= r.last && std::ranges::all_of(a.events, [&](const auto& e) { return e.index <= log.index(); });
+      return a.events.size() <= r.last &&
+             std::ranges::all_of(a.events, [&](const auto& e) { return e.index <= log.index(); });
     });
   }
-  bool operator()(const ask_why& r) const { return is<explanation>([&](const auto& a) { return a.subject == r.subject && !a.now.empty(); }); }
+  bool operator()(const ask_why& r) const {
+    return is<explanation>([&](const auto& a) { return a.subject == r.subject && !a.now.empty(); });
+  }
   bool operator()(const ask_plan& r) const {
     auto is_gone = [&](const running_line& line) { return std::ranges::count(r.failing, line.node) != 0; };
-    return is<plan_answer>([&](const auto& a) { return past.configurations.contains(a.version) && std::ranges::none_of(a.after, is_gone); });
+    return is<plan_answer>([&](const auto& a) {
+      return past.configurations.contains(a.version) && std::ranges::none_of(a.after, is_gone);
+    });
   }
   bool operator()(const ask_attribute& r) const { // a node reads its own write before the log has it
-    return is<attribute_value>([&](const auto& a) { return !a.value || r.node == name_of(done.call.where) || past.values.contains({r.node, r.name, a.value}); });
+    return is<attribute_value>([&](const auto& a) {
+      return !a.value || r.node == name_of(done.call.where) || past.values.contains({r.node, r.name, a.value});
+    });
   }
   bool operator()(const ask_attributes&) const {
     return is<attribute_list>([&](const auto& a) {
-      return std::ranges::all_of(a.items, [&](const auto& i) { return i.name != health_attribute || past.values.contains({i.node, i.name, i.value}); });
+      return std::ranges::all_of(a.items, [&](const auto& i) {
+        return i.name != health_attribute || past.values.contains({i.node, i.name, i.value});
+      });
     });
   }
   bool operator()(const ask_config& r) const {
-    return is<config_answer>([&](const auto& a) { return r.version.value_or(a.version) == a.version && was_configured(a.version, a.configuration); });
+    return is<config_answer>([&](const auto& a) {
+      return r.version.value_or(a.version) == a.version && was_configured(a.version, a.configuration);
+    });
   }
-  bool operator()(const ask_backup&) const { return is<backup_data>([&](const auto& a) { return was_configured(a.version, a.configuration); }); }
+  bool operator()(const ask_backup&) const {
+    return is<backup_data>([&](const auto& a) { return was_configured(a.version, a.configuration); });
+  }
   bool operator()(const ask_versions&) const {
     return is<version_list>([&](const auto& a) {
       return std::ranges::count(a.versions, true, &version_line::in_force) == 1 &&
@@ -161,10 +204,15 @@ struct answer_check {
     });
   }
   bool operator()(const ask_evacuations&) const {
-    return is<evacuation_list>([&](const auto& a) { return std::ranges::all_of(a.items, [&](const auto& e) { return past.applied_at.contains(e.fenced); }); });
+    return is<evacuation_list>([&](const auto& a) {
+      return std::ranges::all_of(a.items, [&](const auto& e) { return past.applied_at.contains(e.fenced); });
+    });
   }
   bool operator()(const ask_tokens&) const {
-    return is<token_list>([&](const auto& a) { return std::ranges::all_of(a.tokens, [&](const auto& t) { return log.find(cluster::token_key{t.id}) != nullptr; }); });
+    return is<token_list>([&](const auto& a) {
+      return std::ranges::all_of(a.tokens,
+                                 [&](const auto& t) { return log.find(cluster::token_key{t.id}) != nullptr; });
+    });
   }
 };
 
@@ -176,7 +224,8 @@ public:
     if (std::holds_alternative<console::failed>(done.answer)) return;
     count_case();
     if (!std::visit(answer_check{done, past_, world_.log(), at}, done.call.what))
-      report(at, "I17", fmt::format("the answer of {} contradicts the log: {}", name_of(done.call.where).text, describe(done)));
+      report(at, "I17",
+             fmt::format("the answer of {} contradicts the log: {}", name_of(done.call.where).text, describe(done)));
     if (done.call.user != root_user && !is_permitted(console::need_of(done.call.what)))
       report(at, "I17", "a user without the right was not refused: " + describe(done));
   }

@@ -1,9 +1,9 @@
 // I6: a resource does not start before the resources that it is ordered after have passed their health checks.
-#include <fmt/format.h>
-
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 #include "tools/sim/machines/process_table.hpp"
+
+#include <fmt/format.h>
 
 namespace troupe::sim {
 
@@ -24,10 +24,14 @@ private:
     for (const auto& need : world_.relations(act->at.resource.text).needs) {
       const auto& check = world_.log().resource(need.resource)->check;
       const auto& all = world_.instances(need.resource);
-      if (!need.ordered || !check || check->only_in || all.empty() || is_clone(world_.config(), need.resource)) continue;
+      if (!need.ordered || !check || check->only_in || all.empty() || is_clone(world_.config(), need.resource))
+        continue;
       count_case();
-      if (std::ranges::any_of(all, [](const auto& each) { return each.second.checked || each.second.parameters == system_started; })) continue;
-      report(at, "I6", fmt::format("{} starts, and {} has never passed its health check", act->at.resource.text, need.resource),
+      if (std::ranges::any_of(
+              all, [](const auto& each) { return each.second.checked || each.second.parameters == system_started; }))
+        continue;
+      report(at, "I6",
+             fmt::format("{} starts, and {} has never passed its health check", act->at.resource.text, need.resource),
              {symptom::early_dependent, need.resource, all.begin()->first, all.begin()->second.since});
     }
   }

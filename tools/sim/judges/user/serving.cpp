@@ -1,8 +1,8 @@
 // I8: every resource, clone instance and primary that can run on a healthy quorum does.
-#include <fmt/format.h>
-
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
+
+#include <fmt/format.h>
 
 namespace troupe::sim {
 
@@ -30,15 +30,19 @@ public:
       if (!could_run(s)) continue;
       count_case();
       if (!is_in_progress(world_, s.resource) && clock.count(world_))
-        report(at, "I8", fmt::format("{} {} {}; {} could run it", s.name(), serving_count(world_, s) == 0 ? "is down" : "lacks an instance",
-                                     clock.text(), hosts_for(world_, s).front().text), {symptom::stays_down, s.resource, {}, clock.since()});
+        report(at, "I8",
+               fmt::format("{} {} {}; {} could run it", s.name(),
+                           serving_count(world_, s) == 0 ? "is down" : "lacks an instance", clock.text(),
+                           hosts_for(world_, s).front().text),
+               {symptom::stays_down, s.resource, {}, clock.since()});
     }
   }
 
 private:
   // A needed service that is down is judged by itself.
   [[nodiscard]] bool could_run(const service& s) const {
-    return world_.quorum().exists() && is_wanted(world_, s) && has_its_needs(world_, s.resource) && !hosts_for(world_, s).empty() && !is_blocked(world_, s.resource);
+    return world_.quorum().exists() && is_wanted(world_, s) && has_its_needs(world_, s.resource) &&
+           !hosts_for(world_, s).empty() && !is_blocked(world_, s.resource);
   }
 
   std::map<service, outage_clock> outages_;

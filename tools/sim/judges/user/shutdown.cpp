@@ -1,9 +1,9 @@
 // I17: when a machine shuts down, its daemon stops the managed resources before it exits.
-#include <fmt/format.h>
-
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 #include "tools/sim/machines/process_table.hpp"
+
+#include <fmt/format.h>
 
 namespace troupe::sim {
 
@@ -28,10 +28,13 @@ public:
     count_case();
     for (const auto& [key, h] : world_.log().all<cluster::holder_key>()) {
       const auto& r = key.resource.text;
-      if (key.node != node || world_.find(r, node) == nullptr || world_.log().resource(r) == nullptr || is_left_alone(world_, r, node) ||
-          std::holds_alternative<cluster::stop_failed>(h.value.now) || !world_.health().agent_ok(r, node, began.mapped()))
+      if (key.node != node || world_.find(r, node) == nullptr || world_.log().resource(r) == nullptr ||
+          is_left_alone(world_, r, node) || std::holds_alternative<cluster::stop_failed>(h.value.now) ||
+          !world_.health().agent_ok(r, node, began.mapped()))
         continue;
-      return report(event.at, "I17", fmt::format("the daemon of {} exits for a shutdown, and {} still runs", node.text, r), {symptom::unclean_shutdown, r, node, began.mapped()});
+      return report(event.at, "I17",
+                    fmt::format("the daemon of {} exits for a shutdown, and {} still runs", node.text, r),
+                    {symptom::unclean_shutdown, r, node, began.mapped()});
     }
   }
 

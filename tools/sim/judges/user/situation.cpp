@@ -16,10 +16,12 @@ void situation::see(const truth_event& event) {
   const auto node = name_of(event.machine);
   if (event.kind == truth_kind::service_started) all[node] = {event.detail, event.at};
   if (event.kind == truth_kind::service_stopped) all.erase(node);
-  if (event.kind == truth_kind::promoted || event.kind == truth_kind::demoted) all[node].promoted = event.kind == truth_kind::promoted;
+  if (event.kind == truth_kind::promoted || event.kind == truth_kind::demoted)
+    all[node].promoted = event.kind == truth_kind::promoted;
   if (event.kind == truth_kind::check_broken) all[node].broken = true;
   if (event.kind == truth_kind::reloaded) all[node].parameters = event.detail;
-  if (event.kind == truth_kind::check_broken || event.detail == by_crash || event.detail == by_hand || event.detail == by_itself)
+  if (event.kind == truth_kind::check_broken || event.detail == by_crash || event.detail == by_hand ||
+      event.detail == by_itself)
     failed_at_[event.slice] = event.at;
 }
 
@@ -36,7 +38,14 @@ void situation::struck(instant at, const fault& f) {
   now_ = at;
   health_.struck(at, f);
   journals_.struck(at, f);
-  if (std::visit([](const auto& kind) { return requires { kind.from; }; }, f.what)) member_disturbed_at_ = at;
+  if (std::visit(
+          [](const auto& kind) {
+            return requires {
+              kind.from;
+            };
+          },
+          f.what))
+    member_disturbed_at_ = at;
 }
 
 void situation::logged(const log_line& line) {
@@ -50,8 +59,13 @@ void situation::operation(const operation_event& op) {
   if (op.action == tells) return;
   const auto node = name_of(op.machine);
   if (op.began()) {
-    auto kind = op.action == checks ? check : op.action != "monitor" ? action : op.scope.starts_with("probe-") ? probe : monitor;
-    open_calls_[{op.machine, op.slice, op.scope}] = op.target.empty() ? call{kind, node, op.slice, op.at, instant::max()} : call{fencing, node, op.target, op.at, instant::max()};
+    auto kind = op.action == checks              ? check
+                : op.action != "monitor"         ? action
+                : op.scope.starts_with("probe-") ? probe
+                                                 : monitor;
+    open_calls_[{op.machine, op.slice, op.scope}] = op.target.empty()
+                                                        ? call{kind, node, op.slice, op.at, instant::max()}
+                                                        : call{fencing, node, op.target, op.at, instant::max()};
     return;
   }
   const bool passed = op.action == checks && op.status == 0;
@@ -80,7 +94,8 @@ bool situation::had_fault(const node_name& node, instant since) const {
 }
 
 void situation::read(const command::body& what) {
-  if (const auto* join = std::get_if<command::node_joined>(&what)) quorum_.joined(join->node), mass_loss_.erase(join->node);
+  if (const auto* join = std::get_if<command::node_joined>(&what))
+    quorum_.joined(join->node), mass_loss_.erase(join->node);
   if (const auto* left = std::get_if<command::node_left>(&what)) quorum_.left(left->node);
   if (const auto* failed = std::get_if<command::fence_failed>(&what)) attempt_failed_at_[failed->target] = now_;
   const auto* lost = std::get_if<command::node_lost>(&what);

@@ -4,6 +4,7 @@
 
 #include "tools/sim/judges/user/dependencies.hpp"
 #include "tools/sim/judges/user/healthy_quorum.hpp"
+
 #include <deque>
 
 namespace troupe::sim {

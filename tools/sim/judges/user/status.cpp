@@ -1,12 +1,12 @@
 // I16: when `status` says ok, every wanted service runs with its current parameters and passes its health check. It may
 // lag by the time that a monitor or the failure detector needs.
-#include <fmt/format.h>
-
 #include "tools/client/views/status/status_findings.hpp"
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 #include "tools/sim/requests/exchange.hpp"
 #include "tools/sim/trace.hpp"
+
+#include <fmt/format.h>
 
 namespace troupe::sim {
 
@@ -34,11 +34,13 @@ public:
     if (status == nullptr || !status->cluster || !cli::is_healthy(*status)) return;
     count_case();
     for (const auto& [s, since] : wrong_since_) {
-      if (world_.log().resource(s.resource) == nullptr || !is_wrong(s) || done.asked_at <= since + allowed_lag(s)) continue;
+      if (world_.log().resource(s.resource) == nullptr || !is_wrong(s) || done.asked_at <= since + allowed_lag(s))
+        continue;
       if (is_checked_again(s.resource) || std::exchange(reported_[s], since) == since) continue;
       const bool down = is_short(world_, s);
-      report(at, "I16", fmt::format("status on {} says ok, but {} has {} since {}", status->node.text, s.name(),
-                                    down ? "been down or short of instances" : "had old parameters", show_time(since)),
+      report(at, "I16",
+             fmt::format("status on {} says ok, but {} has {} since {}", status->node.text, s.name(),
+                         down ? "been down or short of instances" : "had old parameters", show_time(since)),
              {down ? symptom::false_ok : symptom::old_parameters, s.resource, status->node, since});
     }
   }
@@ -46,19 +48,25 @@ public:
 private:
   // The end of maintenance clears a failure until the monitor has answered.
   [[nodiscard]] bool is_checked_again(const std::string& resource) const {
-    return std::ranges::any_of(world_.log().resource(resource)->monitors, [&](const auto& m) { return world_.now() < maintenance_ended_ + m.timeout; });
+    return std::ranges::any_of(world_.log().resource(resource)->monitors,
+                               [&](const auto& m) { return world_.now() < maintenance_ended_ + m.timeout; });
   }
 
   void fact(instant at, const command::command&, const cluster::state&) override {
-    const auto count = std::ranges::count_if(world_.log().all<cluster::directive_key>(), [](const auto& d) { return d.first.kind == command::directive_kind::maintenance; });
+    const auto count = std::ranges::count_if(world_.log().all<cluster::directive_key>(), [](const auto& d) {
+      return d.first.kind == command::directive_kind::maintenance;
+    });
     if (std::exchange(maintenances_, count) > count) maintenance_ended_ = at;
   }
 
   [[nodiscard]] bool is_wrong(const service& s) const {
     const auto& r = *world_.log().resource(s.resource);
     if (!is_short(world_, s)) return !s.promoted && !outdated_on(world_, r).empty();
-    auto misleads = [&](const auto& h) { return h.first.resource == r.name && !world_.health().agent_ok(s.resource, h.first.node, world_.now()); };
-    return is_wanted(world_, s) && time_to_notice(r) && std::ranges::none_of(world_.log().all<cluster::holder_key>(), misleads);
+    auto misleads = [&](const auto& h) {
+      return h.first.resource == r.name && !world_.health().agent_ok(s.resource, h.first.node, world_.now());
+    };
+    return is_wanted(world_, s) && time_to_notice(r) &&
+           std::ranges::none_of(world_.log().all<cluster::holder_key>(), misleads);
   }
 
   [[nodiscard]] duration allowed_lag(const service& s) const {

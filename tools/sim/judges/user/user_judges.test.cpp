@@ -1,12 +1,13 @@
-#include <doctest/doctest.h>
+#include "tools/sim/judges/user/user_judges.hpp"
 
 #include "tools/sim/alternatives.hpp"
 #include "tools/sim/judges/testing/court.hpp"
 #include "tools/sim/judges/user/situation.hpp"
-#include "tools/sim/judges/user/user_judges.hpp"
 #include "tools/sim/known_failures.hpp"
 #include "tools/sim/requests/catalog.hpp"
 #include "tools/sim/world.hpp"
+
+#include <doctest/doctest.h>
 
 namespace troupe::sim::user_judges_test {
 
@@ -24,7 +25,9 @@ struct with_situation final : observer {
   void struck(instant at, const fault& f) override { world.struck(at, f), inner->struck(at, f); }
   void operation(const operation_event& op) override { world.operation(op), inner->operation(op); }
   void each_second(instant at) override { world.each_second(at), inner->each_second(at); }
-  void applied(instant at, machine_index m, const node::applied_command& c) override { world.applied(at, m, c), inner->applied(at, m, c); }
+  void applied(instant at, machine_index m, const node::applied_command& c) override {
+    world.applied(at, m, c), inner->applied(at, m, c);
+  }
 
   situation world;
   std::unique_ptr<observer> inner;
@@ -68,11 +71,21 @@ struct running : court {
 TEST_CASE("serving: faults and requests that concern something else excuse nothing") {
   running c(it_serves);
   c.stop("db", n1);
-  SUBCASE("the agent of an optional predecessor") { c.strike(faults::agent_fails{{}, "redis", ""}); }
-  SUBCASE("its own agent on one node") { c.strike(faults::agent_fails{{name_of(n3)}, "db", "start"}); }
-  SUBCASE("a fence device that nothing waits for") { c.strike(faults::fence_fails{}); }
-  SUBCASE("maintenance of an optional predecessor") { c.request({directive_kind::maintenance, "redis"}); }
-  SUBCASE("standby of one node") { c.request({directive_kind::standby, "n3"}); }
+  SUBCASE("the agent of an optional predecessor") {
+    c.strike(faults::agent_fails{{}, "redis", ""});
+  }
+  SUBCASE("its own agent on one node") {
+    c.strike(faults::agent_fails{{name_of(n3)}, "db", "start"});
+  }
+  SUBCASE("a fence device that nothing waits for") {
+    c.strike(faults::fence_fails{});
+  }
+  SUBCASE("maintenance of an optional predecessor") {
+    c.request({directive_kind::maintenance, "redis"});
+  }
+  SUBCASE("standby of one node") {
+    c.request({directive_kind::standby, "n3"});
+  }
   CHECK_FALSE(c.objects_after(7s));
   REQUIRE(c.objects_after(1s));
   CHECK(c.first().seen.resource == "db");
@@ -82,7 +95,9 @@ TEST_CASE("serving: the lasting fault of one node only extends the limit") {
   running c(it_serves);
   c.stop("db", n1);
   duration limit = 57s;
-  SUBCASE("a slow disk") { c.strike(faults::disk_slow{name_of(n3), 5s}); }
+  SUBCASE("a slow disk") {
+    c.strike(faults::disk_slow{name_of(n3), 5s});
+  }
   SUBCASE("a partition") {
     c.strike(faults::partition{{name_of(n3)}, {}});
     limit = 17s;
@@ -124,8 +139,12 @@ TEST_CASE("serving: a reason pauses the count, and does not reset it") {
 
 TEST_CASE("serving: a replica stands neither for the primary nor for another instance") {
   running c(it_serves);
-  SUBCASE("no primary") { c.request({.kind = directive_kind::target_role, .subject = "redis", .role = config::role::promoted}); }
-  SUBCASE("two of three instances") { c.stop("redis", n3); }
+  SUBCASE("no primary") {
+    c.request({.kind = directive_kind::target_role, .subject = "redis", .role = config::role::promoted});
+  }
+  SUBCASE("two of three instances") {
+    c.stop("redis", n3);
+  }
   REQUIRE(c.objects_after(8s));
   CHECK(c.first().seen.resource == "redis");
 }
@@ -142,9 +161,11 @@ TEST_CASE("serving: a suspicion without a mass loss excuses nothing") {
 }
 
 TEST_CASE("an accepted request must take effect on the machine") {
-  for (const auto& d : std::vector<command::directive>{
-           {directive_kind::standby, "n1"}, {directive_kind::target_role, "db"}, {directive_kind::restart, "db"},
-           {.kind = directive_kind::ban, .subject = "db", .node = name_of(n1)}})
+  for (const auto& d :
+       std::vector<command::directive>{{directive_kind::standby, "n1"},
+                                       {directive_kind::target_role, "db"},
+                                       {directive_kind::restart, "db"},
+                                       {.kind = directive_kind::ban, .subject = "db", .node = name_of(n1)}})
     for (bool obeyed : {false, true}) {
       CAPTURE(static_cast<int>(d.kind));
       running c(requests_take_effect);
@@ -162,10 +183,18 @@ TEST_CASE("answers and accepted commands must agree with the log") {
   const auto version = c.both().world.log().config_version();
   answer(console::ask_config{}, console::config_answer{version, fenced_cluster()});
   CHECK_FALSE(c.objects_after(0s));
-  SUBCASE("a request that the log lacks") { answer(console::order{command::cleanup{}}, console::ordered{{c.log.s.index()}}); }
-  SUBCASE("another configuration") { answer(console::ask_config{}, console::config_answer{version}); }
-  SUBCASE("a user without the right") { answer(console::leave{}, console::noted{}, ordinary_user); }
-  SUBCASE("a directive without its record") { let_pass(c, command::directive{directive_kind::standby, "n1"}, "root"); }
+  SUBCASE("a request that the log lacks") {
+    answer(console::order{command::cleanup{}}, console::ordered{{c.log.s.index()}});
+  }
+  SUBCASE("another configuration") {
+    answer(console::ask_config{}, console::config_answer{version});
+  }
+  SUBCASE("a user without the right") {
+    answer(console::leave{}, console::noted{}, ordinary_user);
+  }
+  SUBCASE("a directive without its record") {
+    let_pass(c, command::directive{directive_kind::standby, "n1"}, "root");
+  }
   CHECK(c.objects_after(0s));
 }
 

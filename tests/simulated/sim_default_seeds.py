@@ -1,0 +1,69 @@
+"""Default runs of the simulator: they are clean, exercise everything, and find the known failures and planted bugs."""
+import re
+import subprocess
+
+import pytest
+
+from project import SIM
+
+# A seed for each entry of tools/sim/known_failures.cpp. A sweep prints the seeds that show each one.
+KNOWN = {
+}
+# The plants without hints. Any 40 consecutive seeds should find each.
+PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9"}
+# Add a seed here after you have fixed the bug that it found.
+CLEAN = [1, 2, 3, 4, 6, 8]
+
+
+def run(*arguments):
+    done = subprocess.run([SIM, *map(str, arguments)], capture_output=True, text=True, check=False)
+    return done.returncode, done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("seed", CLEAN)
+def test_seed(seed):
+    code, out = run("run", "--seed", seed)
+    assert code == 0, out
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(3600)
+def test_every_gap_has_a_reason():
+    code, out = run("sweep", "--seeds", "1..120", "--require-coverage")
+    assert code == 0, out
+
+
+def test_a_gap_fails_a_sweep_on_request():
+    assert run("sweep", "--seeds", "2")[0] == 0
+    code, out = run("sweep", "--seeds", "2", "--require-coverage")
+    assert code == 1 and "NEVER: key node.runs-in:" in out and "VIOLATED" not in out, out
+
+
+def test_the_lists_are_complete():
+    assert {line.split()[0] for line in run("--list-known")[1].splitlines()} == set(KNOWN)
+    assert set(re.findall(r"^(\S+) +I\d+ +- nodes", run("--list-plants")[1], re.MULTILINE)) == set(PLANTS)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", KNOWN)
+def test_known_failure(name):
+    code, out = run("run", "--seed", KNOWN[name])
+    assert f"KNOWN {name}:" in out, "Delete the entry if the fault is fixed. Otherwise find a new seed with a sweep."
+    assert code == 0, out
+    assert run("run", "--seed", KNOWN[name], "--strict")[0] == 1
+
+
+@pytest.mark.parametrize("name", PLANTS)
+def test_plant(name):
+    code, out = run("sweep", "--seeds", "1..40", "--plant", name)
+    assert code == 1 and f"VIOLATED {PLANTS[name]}:" in out, out
+    assert run("run", "--seed", re.search(r"^seed (\d+) FAILED", out, re.MULTILINE)[1])[0] == 0
+
+
+def test_a_group_fails_over_during_a_long_cut(folder):
+    plan = folder / "cut.toml"
+    plan.write_text('machines = 3\nfaults-for = "200s"\nquiet-for = "40s"\n'
+                    'fault = [{ at = "40s", kind = "partition", from = ["n1"], to = ["n2", "n3"] }]\n')
+    arguments = ("run", "--seed", 4400005, "--scenario", plan)
+    assert run(*arguments)[0] == 0
+    assert "VIOLATED I8:" in run(*arguments, "--plant", "groups-wait-for-fenced")[1]
