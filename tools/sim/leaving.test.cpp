@@ -72,4 +72,18 @@ TEST_CASE("a node that is asked to end while it joins anew leaves in order") {
   }
 }
 
+TEST_CASE("a shutdown does not wait for a daemon that joined after the request") {
+  world_options o{.seed = 5, .calm = true};
+  o.plan.machines = machine_names(3);
+  o.plan.faults_for = 10min;
+  o.plan.plan = {{69s, 10s, faults::agent_slow{{}, "", "stop", 2s}}, {70200ms, 100ms, faults::daemon_restart{n2}}};
+  world w{std::move(o)};
+  w.people()->stay_away_until(instant{10min});
+  w.run_until(instant{70s});
+  auto life = w.inside().hardware(n1).life;
+  w.people()->order_at(n1, command::directive{command::directive_kind::shutdown});
+  w.run_until(instant{170s});
+  CHECK(w.inside().hardware(n1).life > life);
+}
+
 } // namespace troupe::sim::leaving_test

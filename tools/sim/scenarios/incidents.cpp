@@ -102,17 +102,17 @@ void draw_isolation(scenario& s, random_source& random) {
 }
 
 void draw_even_split(scenario& s, random_source& random) {
-  auto all = s.machines;
-  if (all.size() < 2) return;
+  auto shuffled = s.machines;
+  if (shuffled.size() < 2) return;
   bool partly_fenceable = one_in(random, 2);
   for (auto at = time_between(random, 20s, 30s); at + 30s < s.faults_for; at += time_between(random, 50s, 60s)) {
-    random.shuffle(all);
-    const auto middle = all.begin() + std::ssize(all) / 2;
+    random.shuffle(shuffled);
+    const auto middle = shuffled.begin() + std::ssize(shuffled) / 2;
     const auto lasts = time_between(random, 15s, 30s);
-    s.plan.push_back({at, lasts, faults::partition{nodes(all.begin(), middle), nodes(middle, all.end())}});
+    s.plan.push_back({at, lasts, faults::partition{nodes(shuffled.begin(), middle), nodes(middle, shuffled.end())}});
     partly_fenceable = !partly_fenceable;
-    if (partly_fenceable && all.size() > 2)
-      s.plan.push_back({at, lasts, faults::fence_fails{{all.front(), all.back()}}});
+    if (partly_fenceable && shuffled.size() > 2)
+      s.plan.push_back({at, lasts, faults::fence_fails{{shuffled.front(), shuffled.back()}}});
   }
 }
 

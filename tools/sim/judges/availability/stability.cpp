@@ -22,7 +22,7 @@ namespace troupe::sim {
 
 namespace {
 
-constexpr std::uint64_t one_in = 64; // commands
+constexpr std::uint64_t judged_every = 64; // commands
 constexpr std::uint64_t stride = 16; // so that which part is carried out varies
 
 using step = std::tuple<supervisor::step_kind, resource_name, node_name, supervisor::step_action, std::string>;
@@ -54,7 +54,7 @@ std::string text_of(const supervisor::plan& p) {
 
 class stability_observer final : public log_observer {
   void fact(instant at, const command::command&, const cluster::state& after) override {
-    if (newest().value % one_in != 0 || fencing_is_open(after)) return;
+    if (newest().value % judged_every != 0 || fencing_is_open(after)) return;
     auto self = somebody(after);
     if (!self) return;
     auto whole = supervisor::make_plan(after, {}, *self);
