@@ -163,15 +163,6 @@ bool admission_counts_impaired_voter(const failure_context& c) {
   return c.seen.what == request_costs_quorum && has_impaired_voter(c);
 }
 
-bool promise_counts_impaired_voter(const failure_context& c) {
-  return c.seen.what == broken_promise && !c.world.quorum().exists() && has_impaired_voter(c);
-}
-
-bool promise_counts_faulty_host(const failure_context& c) {
-  return c.seen.what == broken_promise && c.world.health().had<faults::launch_fails>(
-                                              c.seen.since, [&](const auto& f) { return f.on != nodes{c.seen.node}; });
-}
-
 const auto all = std::to_array<known_failure>({
     {"monitors-fill-slots", "hung monitors keep the monitors and probes of other resources from running",
      monitors_fill_slots},
@@ -188,9 +179,6 @@ const auto all = std::to_array<known_failure>({
     {"ok-while-unmanaged", "status says ok while a resource is down in maintenance or unmanaged", ok_while_unmanaged},
     {"ok-beyond-row-limit", "status says ok because the rows with problems were cut off", ok_beyond_row_limit},
     {"probe-ends-block", "a probe ends on-fail = block", probe_ends_block},
-    {"promise-ignores-voter", "status counts on a voter whose disk or network does not work",
-     promise_counts_impaired_voter},
-    {"promise-ignores-host", "status counts on a node that cannot launch agents", promise_counts_faulty_host},
     {"admission-ignores-voter", "leave and node remove count on a voter whose disk or network does not work",
      admission_counts_impaired_voter},
     {"removal-stops-last-copy", "node remove stops a resource that can run nowhere else", removal_stops_last_copy},

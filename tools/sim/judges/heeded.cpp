@@ -100,7 +100,7 @@ private:
                   configured_resource(c, key.subject)->target != config::role::stopped &&
                   !s.find(cluster::directive_key{directive_kind::target_role, key.subject}) &&
                   !s.find(cluster::failure_key{resource_name{key.subject}, d.to});
-    if (can_go)
+    if (can_go && s.find(cluster::assignment_key{resource_name{key.subject}})) // a new one waits for its probes
       expect(belongs_on(s, key.subject, d.to), s, key.subject,
              [&] { return fmt::format("does not belong on {}, where it was moved to", d.to.text); });
   }

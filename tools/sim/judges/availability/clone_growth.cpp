@@ -25,7 +25,6 @@ public:
       if (assigned == nullptr || !is_independent(r)) continue;
       for (const auto& place : assigned->places) {
         if (!is_due(r.name.text, place.node)) continue;
-        count_case();
         const std::pair key{r.name.text, place.node};
         const auto since = due_since_[key] = before.contains(key) ? before.at(key) : at;
         if (at == since + patience)
@@ -38,6 +37,16 @@ public:
 
 private:
   static constexpr duration patience = 12s;
+
+  // A correct cluster starts the instance before each_second() sees that it is due.
+  void fact(instant, const command::command& what, const cluster::state&) override {
+    const auto* act = std::get_if<command::act>(&what.what);
+    if (act == nullptr || act->action != config::action::start) return;
+    const auto& r = *world_.log().resource(act->at.resource.text);
+    if (r.clone && is_independent(r) && !world_.instances(r.name.text).empty() &&
+        world_.log().all<cluster::directive_key>().empty())
+      count_case();
+  }
 
   [[nodiscard]] bool is_independent(const config::resource& r) const {
     const auto& c = world_.config();

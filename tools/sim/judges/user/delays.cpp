@@ -119,9 +119,10 @@ bool holder_blocks(const situation& w, const holder_row& h) {
     if (stop->instead == config::consequence::block) return true;
     if (stop->instead == config::consequence::fence && !can_be_power_cycled(w, key.node)) return true;
   }
-  // The node has rebooted or was confirmed to be off, and the resource does not accept that proof.
+  // The node has rebooted, or was confirmed or assumed to be off, and the resource does not accept that proof.
   const auto* member = w.log().find(cluster::member_key{key.node});
   if (member == nullptr || (key.boot == member->boot && member->dead_up_to < key.boot)) return false;
+  if (w.config().fencing == config::fencing_policy::off) return !r.accepts.contains(config::proof_kind::assumed);
   if (r.accepts.contains(config::proof_kind::reboot) && r.accepts.contains(config::proof_kind::operator_word))
     return false;
   return !w.quorum().contains(key.node) || !can_be_power_cycled(w, key.node) ||
