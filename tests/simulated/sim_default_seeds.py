@@ -8,6 +8,21 @@ from project import SIM
 
 # A seed for each entry of tools/sim/known_failures.cpp. A sweep prints the seeds that show each one.
 KNOWN = {
+    "monitors-fill-slots": 103,
+    "checks-fill-slots": 1,
+    "actions-fill-slots": 85,
+    "check-blocks-stop": 53,
+    "probe-skips-check": 12,
+    "failed-stop-stays": 297,
+    "shutdown-without-quorum": 0,
+    "host-fault-fences": 657,
+    "wrong-plug": 50,
+    "on-not-retried": 100,
+    "ok-while-unmanaged": 18,
+    "ok-beyond-row-limit": 58,
+    "probe-ends-block": 131,
+    "admission-ignores-voter": 155,
+    "removal-stops-last-copy": 24,
 }
 # The plants without hints. Any 40 consecutive seeds should find each.
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9"}

@@ -71,6 +71,7 @@ void draw_firewall(scenario& s, random_source& random) {
 
 void draw_ups_shutdown(scenario& s, random_source& random) {
   const auto at = incident_start(random);
+  s.plan.push_back({at, 30s, faults::agent_slow{{pick(random, s.machines)}, "", "stop", 3s}}); // within the timeouts
   for (const auto& node : s.machines)
     s.plan.push_back(
         {at + time_between(random, 0s, 1s), time_between(random, 15s, 25s), faults::machine_shutdown{node}});

@@ -70,6 +70,12 @@ void add_unattended_phase(scenario& s, random_source& random) {
     f.lasts = (only_affects(f, faulty) ? s.faults_for : begins) - f.at;
   }
   s.plan.push_back({begins + 1s, {}, faults::repair{healthy}});
+  // Until now, an operator would have powered the machine on.
+  if (std::ranges::any_of(s.plan,
+                          [](const fault& f) { return std::holds_alternative<faults::fence_on_fails>(f.what); })) {
+    s.plan.push_back({begins + 15s, 25s, faults::fence_on_fails{}});
+    s.plan.push_back({begins + 15s, 20s, faults::pause{pick(random, s.machines)}});
+  }
   for (const auto& node : faulty) {
     const auto at = begins + time_between(random, 0s, 25s);
     s.plan.push_back({at, s.faults_for - at, lasting_fault(s, node, random)});

@@ -24,7 +24,7 @@ public:
     for (const auto& d : duties()) {
       auto& clock = open_.insert(*before.try_emplace(d, at).first).first->second;
       if (!world_.quorum().contains(d.node) || is_left_alone(world_, d.resource, d.node) ||
-          is_blocked(world_, d.resource))
+          is_blocked(world_, d.resource) || waits_for_blocked_stop(d.resource))
         continue;
       count_case();
       if (!is_in_progress(world_, d.resource) && clock.count(world_))
@@ -83,6 +83,21 @@ private:
     case rolling: break; // only stores the client's progress
     }
     return {};
+  }
+
+  // An optional order applies when both stops are due, and that of an instance on a lost node stays due.
+  [[nodiscard]] bool waits_for_blocked_stop(const std::string& resource) const {
+    const auto& c = world_.config();
+    return std::ranges::any_of(c.orders, [&](const config::order& o) {
+      const auto later = members_of(c, o.then);
+      auto cannot_stop = [&](const auto& h) {
+        const auto& name = h.first.resource.text;
+        return std::ranges::count(later, name) != 0 && !is_left_alone(world_, name, h.first.node) &&
+               is_blocked(world_, name);
+      };
+      return o.symmetrical && world_.relations(resource).tied.contains(members_of(c, o.first).front()) &&
+             std::ranges::any_of(world_.log().all<cluster::holder_key>(), cannot_stop);
+    });
   }
 
   [[nodiscard]] bool can_move(const std::string& resource, const node_name& to) const {

@@ -29,8 +29,7 @@ public:
     for (const auto& [key, h] : world_.log().all<cluster::holder_key>()) {
       const auto& r = key.resource.text;
       if (key.node != node || world_.find(r, node) == nullptr || world_.log().resource(r) == nullptr ||
-          is_left_alone(world_, r, node) || std::holds_alternative<cluster::stop_failed>(h.value.now) ||
-          !world_.health().agent_ok(r, node, began.mapped()))
+          is_left_alone(world_, r, node) || std::holds_alternative<cluster::stop_failed>(h.value.now))
         continue;
       return report(event.at, "I17",
                     fmt::format("the daemon of {} exits for a shutdown, and {} still runs", node.text, r),
