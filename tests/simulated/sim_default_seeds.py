@@ -14,7 +14,7 @@ KNOWN = {
     "check-blocks-stop": 53,
     "probe-skips-check": 12,
     "failed-stop-stays": 297,
-    "shutdown-without-quorum": 0,
+    "shutdown-without-quorum": 1026,
     "host-fault-fences": 657,
     "wrong-plug": 50,
     "on-not-retried": 100,
