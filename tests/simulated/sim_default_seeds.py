@@ -15,6 +15,7 @@ KNOWN = {
     "probe-skips-check": 12,
     "failed-stop-stays": 297,
     "shutdown-without-quorum": 1026,
+    "shutdown-waits-for-old-boot": 464,
     "host-fault-fences": 657,
     "wrong-plug": 50,
     "on-not-retried": 100,

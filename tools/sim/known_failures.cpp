@@ -97,6 +97,15 @@ bool shutdown_without_quorum(const failure_context& c) {
   return c.seen.what == unclean_shutdown && (!c.world.quorum().exists() || c.world.quorum().is_half());
 }
 
+bool shutdown_waits_for_old_boot(const failure_context& c) {
+  const auto& log = c.world.log();
+  return c.seen.what == unclean_shutdown && c.seen.resource.empty() &&
+         std::ranges::any_of(log.all<cluster::holder_key>(), [&](const auto& h) {
+           return log.directive(command::directive_kind::standby, h.first.node.text) != nullptr &&
+                  h.first.boot < log.find(cluster::member_key{h.first.node})->boot;
+         });
+}
+
 bool host_fault_fences(const failure_context& c) {
   return c.seen.what == needless_fencing &&
          c.world.health().had<faults::launch_fails>(c.seen.since,
@@ -173,6 +182,8 @@ const auto all = std::to_array<known_failure>({
     {"failed-stop-stays", "a failed stop is not retried while fencing is withheld", failed_stop_stays},
     {"shutdown-without-quorum", "without quorum, a daemon exits before its resources have stopped",
      shutdown_without_quorum},
+    {"shutdown-waits-for-old-boot", "a shutdown waits five minutes for an instance that needs a power proof",
+     shutdown_waits_for_old_boot, true},
     {"host-fault-fences", "a node is fenced because it could not launch agents for some seconds", host_fault_fences},
     {"wrong-plug", "a plug that reads off for a live node is accepted as a proof", wrong_plug, true},
     {"on-not-retried", "a power-on that has failed is not retried", on_not_retried},

@@ -89,10 +89,14 @@ public:
     if (calm_ && at > instant{finding_places} && until(at).wanted > duration{}) count_case();
   }
 
+  void struck(instant, const fault& f) override { // an aimed fault is not in the plan
+    calm_ = calm_ && std::holds_alternative<faults::heal>(f.what);
+  }
+
 private:
   static constexpr duration finding_places = std::chrono::seconds{60};
   void goes_away(instant at, const std::string& slice) override {
-    if (calm_ && at > instant{finding_places})
+    if (calm_ && at > configured_since() + finding_places)
       report(at, "I8", fmt::format("{} goes away, and nothing is wrong in this world", slice));
   }
   bool calm_ = false;

@@ -82,6 +82,13 @@ void draw_reboot(scenario& s, random_source& random) {
       {incident_start(random), time_between(random, 1s, 15s), faults::machine_shutdown{pick(random, s.machines)}});
 }
 
+void draw_enabled_units(scenario& s, random_source& random) {
+  for (const auto* resource : {"service01", "service02", "front-2"})
+    s.plan.push_back({10s, {}, faults::boot_starts{{}, resource}});
+  for (auto at = time_between(random, 15s, 30s); at < s.faults_for; at += time_between(random, 30s, 45s))
+    s.plan.push_back({at, 1s, faults::power_loss{pick(random, s.machines)}});
+}
+
 void draw_switch_outage(scenario& s, random_source& random) {
   s.plan.push_back({incident_start(random), time_between(random, 4s, 25s), faults::partition{}});
 }

@@ -12,10 +12,11 @@ void draw_check_failures(scenario& s, random_source& random); // around "databas
 void draw_host_fault(scenario& s, random_source& random);     // a node cannot launch agents for some seconds
 void draw_wrong_plug(scenario& s, random_source& random);
 void draw_failing_on(scenario& s, random_source& random);
-void draw_dead_devices(scenario& s, random_source& random); // no fence device has ever worked
-void draw_firewall(scenario& s, random_source& random);     // drops what comes in, and passes what goes out
-void draw_ups_shutdown(scenario& s, random_source& random); // all machines shut down together
-void draw_reboot(scenario& s, random_source& random);       // of one machine, gracefully
+void draw_dead_devices(scenario& s, random_source& random);  // no fence device has ever worked
+void draw_firewall(scenario& s, random_source& random);      // drops what comes in, and passes what goes out
+void draw_ups_shutdown(scenario& s, random_source& random);  // all machines shut down together
+void draw_reboot(scenario& s, random_source& random);        // of one machine, gracefully
+void draw_enabled_units(scenario& s, random_source& random); // machines reboot, and start resources by themselves
 void draw_switch_outage(scenario& s, random_source& random);
 void draw_power_cut(scenario& s, random_source& random);  // one machine boots much later than the others
 void draw_isolation(scenario& s, random_source& random);  // of a node and its fence device, with slow stops

@@ -98,6 +98,7 @@ const std::vector<row>& rows() {
       {"ups-shutdown", incident, 12, draw_ups_shutdown},
       {"reboot", incident, 6, draw_reboot},
       {"power-cut", incident, 10, draw_power_cut},
+      {"enabled-units", incident, 0, draw_enabled_units},
       {"daemon-crashes", incident, 12, draw_daemon_crashes},
       {"flapping", incident, 16, draw_flapping},
       {"slow-disks", incident, 16, draw_slow_disks},

@@ -40,7 +40,7 @@ static const std::vector<seed_card>& seed_deck() {
       {3, {"bad-disk"}, {"fencing-off"}},
       {5, {"site-promises"}, {"sites", "remote-devices", "ups-shutdown"}},
       {3, {"leader-links"}, {"only-watchdogs", "odd-watchdogs"}},
-      {2, {"primary-loss"}, {"checks", "daemon-crashes", "failing-on"}},
+      {2, {"primary-loss"}, {"checks", "enabled-units"}},
       {5, {"mass-loss"}, {"compute-nodes", "storage", "aimed-faults"}},
       {3, {"late-confirmation"}, {"only-watchdogs"}},
       {3, {}, {"sbd-missing"}},
