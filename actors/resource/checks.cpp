@@ -10,8 +10,9 @@ namespace troupe::resource {
 
 void checks::begin(std::shared_ptr<const config::resource> definition, const upkeep& as, instant now) {
   // The kernel forgets a failure when maintenance ends, so `status` is ok until a monitor reports it again.
+  bool check_again = running() && maintained_ && !as.maintained && !told_healthy_;
   std::map<std::size_t, row> failed;
-  if (maintained_ && !as.maintained && definition == definition_ && role_ == as.role)
+  if (check_again && definition == definition_ && role_ == as.role)
     for (auto& r : rows_)
       if (r.now == health::failed) failed[r.monitor] = r;
   definition_ = std::move(definition);
@@ -27,12 +28,9 @@ void checks::begin(std::shared_ptr<const config::resource> definition, const upk
     if (m.only_in && *m.only_in != role_) continue;
     row r;
     r.monitor = i;
-    r.due = now + m.interval;
-    if (failed.contains(i)) {
-      r = failed[i];
-      r.due = now;
-      r.now = health::unknown;
-    }
+    if (failed.contains(i)) r = failed[i];
+    r.now = health::unknown;
+    r.due = check_again ? now : now + m.interval;
     rows_.push_back(r);
   }
 }

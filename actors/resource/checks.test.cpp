@@ -49,6 +49,15 @@ TEST_CASE("a monitor that failed in maintenance runs when it ends, and its failu
   CHECK(w.core.next_deadline() == w.now + 1h);
 }
 
+TEST_CASE("a resource that failed in maintenance is checked when it ends, also after a configuration change") {
+  watched w({monitor_every(1h)}, {.maintained = true});
+  REQUIRE(w.says(exit_of(7)) == "failed");
+  auto changed = std::make_shared<const config::resource>(definition_of("db", {monitor_every(2h)}));
+  w.core.begin(changed, {.healthy = false, .maintained = true}, w.now);
+  w.core.begin(changed, {}, w.now);
+  CHECK(w.core.next_deadline() == w.now);
+}
+
 TEST_CASE("one monitor without an answer says nothing about the service, two in a row do") {
   watched w({monitor_every(10s)});
   CHECK(w.says(timed_out()) == "");

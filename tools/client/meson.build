@@ -46,7 +46,8 @@ cli_text_lib = static_library('cli_text',
   include_directories: root_inc, dependencies: [exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 cli_text_dep = declare_dependency(link_with: cli_text_lib, include_directories: root_inc,
   dependencies: [exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
-unit_tests += [['membership', files('rules/removal_steps.test.cpp'), [cli_text_dep]]]
+unit_tests += [['membership', files('rules/leave_check.test.cpp',
+    'rules/removal_steps.test.cpp'), [cli_text_dep]]]
 
 child_process_dep = declare_dependency(dependencies: conf_dep,
   link_with: static_library('child_process', 'child_process.cpp', include_directories: root_inc, dependencies: conf_dep))

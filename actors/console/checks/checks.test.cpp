@@ -49,9 +49,11 @@ TEST_CASE("a debug start needs free capacity") {
   for (auto& r : cluster.resources) r.uses = {{"cpu", 3}};
   script c(cluster);
   c.assemble();
-  CHECK(checks::debug_start_action(c.s, {db, n2}));
+  auto planned = checks::debug_start_action(c.s, {db, n2});
+  REQUIRE(planned);
   SUBCASE("another resource runs there") {
     c.run("redis", "n2");
+    CHECK(c.operator_says(*planned) == refusal::stale_if);
   }
   SUBCASE("another resource is about to start there") {
     c.say(command::assigned{{{resource_name{"redis"}, {{n2}}}}});

@@ -86,6 +86,9 @@ std::vector<command::relies_on> preconditions(const cluster::state& s, const eli
     cluster::for_each_holder_of(s, e.other, [&](const auto& key, const auto&) {
       if (e.mandatory && (!e.same_node || key.node == at.node)) out.push_back({kind::cell, e.other, 0, key.node});
     });
+  if (!where.definition(at.resource)->uses.empty()) // a second debug start may take the capacity first
+    for (const auto& other : s.config().value.resources)
+      if (!other.uses.empty() && other.name != at.resource) out.push_back({kind::cell, other.name, 0, at.node});
   out.resize(std::min(out.size(), command::max_ifs));
   for (auto& each : out) each.version = cluster::version_of(s, each);
   return out;

@@ -4,7 +4,19 @@
 #include "tools/client/views/status/status_findings.hpp"
 #include "tools/client/views/status/survival.hpp"
 
+#include <algorithm>
+
 namespace troupe::cli {
+
+// A voter that is being fenced may still answer, but its vote is about to go. Empty: the others have quorum.
+static node_name needed_fence_target(const console::node_status& status, const std::vector<node_name>& voters) {
+  auto staying = heard_by(status);
+  std::erase_if(staying, [&](const auto& n) { return n == status.node || std::ranges::count(voters, n) == 0; });
+  for (const auto& attempt : status.cluster->attempts)
+    if (!attempt.failed && std::erase(staying, attempt.target) > 0 && 2 * staying.size() <= voters.size())
+      return attempt.target;
+  return {};
+}
 
 std::string why_not_leave(const console::node_status& status) {
   constexpr duration election_time = std::chrono::seconds{1}; // after this, a cluster with quorum has a new leader
@@ -17,6 +29,10 @@ std::string why_not_leave(const console::node_status& status) {
   if (auto cost = console::cost_of_going(voters, heard_by(status), status.node); !cost.empty())
     return "refused: " + cost +
            ". Run `troupe shutdown --all` to stop the whole cluster, or add --force to stop this node anyway.";
+  if (auto target = needed_fence_target(status, voters); !target.empty())
+    return "refused: " + target.text +
+           " is being fenced, and the remaining nodes would have no quorum. Wait until it has rejoined, or add --force "
+           "to stop this node anyway.";
   if (auto cost = cost_across_cut(*status.cluster, status.node); !cost.empty())
     return "refused: " + cost + ". Fix the link first, or add --force to stop this node anyway.";
   if (status.unled && *status.unled > election_time)
