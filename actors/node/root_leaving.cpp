@@ -54,7 +54,6 @@ bool is_needed(const root_actor* self) {
   for (auto& [key, m] : s.all<cluster::member_key>()) {
     // Who is away for a planned restart neither stops nor says anything.
     if (key.node == self->state.options.name || !std::holds_alternative<cluster::joined>(m.value.here)) continue;
-    if (!cluster::is_told_to_go(s, m.value)) continue; // it joined after the request, and will not stop
     if (self->state.leads || has_lease_to_withdraw(self, key.node)) return true;
     if (cluster::holds_anything(s, key.node) && !cluster::holds_only_what_is_left_alone(s, key.node)) return true;
   }

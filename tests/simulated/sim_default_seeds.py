@@ -25,6 +25,7 @@ KNOWN = {
     "admission-ignores-voter": 155,
     "removal-stops-last-copy": 24,
 }
+KNOWN_WITHOUT_A_SEED = {"rejoin-escapes-shutdown"}  # see tools/sim/leaving.test.cpp
 # The plants without hints. Any 40 consecutive seeds should find each.
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9"}
 # Add a seed here after you have fixed the bug that it found.
@@ -56,7 +57,7 @@ def test_a_gap_fails_a_sweep_on_request():
 
 
 def test_the_lists_are_complete():
-    assert {line.split()[0] for line in run("--list-known")[1].splitlines()} == set(KNOWN)
+    assert {line.split()[0] for line in run("--list-known")[1].splitlines()} == set(KNOWN) | KNOWN_WITHOUT_A_SEED
     assert set(re.findall(r"^(\S+) +I\d+ +- nodes", run("--list-plants")[1], re.MULTILINE)) == set(PLANTS)
 
 

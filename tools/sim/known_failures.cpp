@@ -37,7 +37,7 @@ resource_names callers(const failure_context& c, const node_name& node, std::set
 
 // A node owes the resource an action or a probe, has no slot for it, and some of its slots hold calls of this kind.
 bool waits_for_slot(const failure_context& c, call_kind kind) {
-  using enum call_kind;
+  using enum situation::call_kind;
   auto is_full = [&](const node_name& node) {
     return !callers(c, node, {kind}).empty() &&
            callers(c, node, {action, probe, monitor, check}).size() >= c.limits.operations;
@@ -103,6 +103,16 @@ bool shutdown_waits_for_old_boot(const failure_context& c) {
          std::ranges::any_of(log.all<cluster::holder_key>(), [&](const auto& h) {
            return log.directive(command::directive_kind::standby, h.first.node.text) != nullptr &&
                   h.first.boot < log.find(cluster::member_key{h.first.node})->boot;
+         });
+}
+
+bool rejoin_escapes_shutdown(const failure_context& c) {
+  const auto& log = c.world.log();
+  const auto& directives = log.all<cluster::directive_key>();
+  const auto shutdown = directives.find({command::directive_kind::shutdown});
+  return c.seen.what == unclean_shutdown && c.seen.node.empty() && shutdown != directives.end() &&
+         std::ranges::any_of(log.all<cluster::member_key>(), [&](const auto& m) {
+           return m.second.value.session.value > shutdown->second.version.value;
          });
 }
 
@@ -184,6 +194,8 @@ const auto all = std::to_array<known_failure>({
      shutdown_without_quorum},
     {"shutdown-waits-for-old-boot", "a shutdown waits five minutes for an instance that needs a power proof",
      shutdown_waits_for_old_boot, true},
+    {"rejoin-escapes-shutdown", "a node that joins during shutdown --all stays, and the others wait for it",
+     rejoin_escapes_shutdown},
     {"host-fault-fences", "a node is fenced because it could not launch agents for some seconds", host_fault_fences},
     {"wrong-plug", "a plug that reads off for a live node is accepted as a proof", wrong_plug, true},
     {"on-not-retried", "a power-on that has failed is not retried", on_not_retried},
