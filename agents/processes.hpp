@@ -92,6 +92,8 @@ public:
   // there are none any more, and were at the last call. Else, where there are none, never. A later call for the slice takes
   // the place of this one.
   virtual void watch(const watched& what, gone on_end) = 0;
+  // Which of these slices have an operation that is using a processor, waits for one, or is about to be launched.
+  virtual void find_busy(std::vector<std::string> slices, std::function<void(std::vector<std::string>)> on_found) = 0;
   // What lives here, from this session of the daemon or an earlier one. An error: it cannot be told, which is not
   // "nothing": ask again, or take it for alive.
   virtual void list(std::function<void(result<living>)> on_list) = 0;

@@ -37,6 +37,9 @@ public:
   }
   void watch(const watched& what, gone on_end) override { real_.watch(what, std::move(on_end)); }
   void list(std::function<void(result<living>)> on_list) override { real_.list(std::move(on_list)); }
+  void find_busy(std::vector<std::string> slices, std::function<void(std::vector<std::string>)> on_found) override {
+    real_.find_busy(std::move(slices), std::move(on_found));
+  }
 
 private:
   std::vector<std::string> with_former(const std::string& slice, const std::vector<std::string>& present);

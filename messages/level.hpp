@@ -2,14 +2,14 @@
 //
 // Replicas that run different versions must compute the same state, byte for byte. Any change to the effect or the
 // encoding of a command is therefore a feature of a new level. A cluster starts at the level of its founder, and
-// command::level_set raises it once every member supports the new level. Levels up to 8 are released.
+// command::level_set raises it once every member supports the new level. Levels up to 9 are released.
 #pragma once
 
 #include <cstdint>
 
 namespace troupe {
 
-inline constexpr std::uint32_t known_level = 9; // the highest level that this program supports
+inline constexpr std::uint32_t known_level = 10; // the highest level that this program supports
 
 // The value of a feature is the level that introduced it, so features of the same level compare equal.
 enum class feature : std::uint32_t {
@@ -115,6 +115,16 @@ enum class feature : std::uint32_t {
   restricted_nodes = 9, // node key `restricted`
   alert_user = 9, // alert key `user`
   clone_ids = 9, // resource and group key `clone-id`
+
+  readiness = 10, // waiting for a health check is a state of the instance, not an open action
+  host_status = 10, // a node reports that it cannot launch agents, and its late monitors
+  operation_limit = 10, // cluster key `max-operations`
+  probes_keep_failures = 10, // a probe changes only whether an instance is present
+  recovery_tracking = 10, // a failure record shows whether the resource has been healthy since
+  stop_retries = 10, // a failed stop is retried while fencing is withheld or delayed
+  lost_starts = 10, // the loss of a node during a start counts as a failure of that start
+  reload_after_migration = 10, // a migrated instance keeps the definition that it was started with
+  complete_shutdowns = 10, // a shutdown of the cluster also applies to nodes that join meanwhile
 };
 
 constexpr std::uint32_t level_for(feature f) {

@@ -61,8 +61,24 @@ struct of_item {
     auto result = r.ok ? event_result::ok : event_result::failed;
     return {.kind = kind::reload_result, .result = result, .exit_code = r.exit_code, .cause = r.note};
   }
+  event_data operator()(const command::checked& c) const {
+    if (c.result == command::check_result::pending) return {.kind = kind::check_pending, .cause = c.note};
+    return {.kind = kind::check_result,
+            .action = c.after == command::check_after::start     ? event_action::start
+                      : c.after == command::check_after::promote ? event_action::promote
+                                                                 : event_action::none,
+            .result = c.result == command::check_result::passed ? event_result::ok : event_result::failed,
+            .exit_code = c.exit_code,
+            .cause = c.note};
+  }
   event_data operator()(const command::notified& n) const { return {.kind = kind::notify_result, .request = n.round}; }
 };
+
+event_data of_host(const command::host_status& h, const node_name& node) {
+  if (!h.launch_error.empty()) return {.kind = kind::launch_fault, .node = node, .cause = h.launch_error};
+  if (h.late_monitors.empty()) return {.kind = kind::host_healthy, .node = node};
+  return {.kind = kind::monitors_late, .node = node, .resource = h.late_monitors.front()};
+}
 
 event_data of_evacuation(const command::evacuation& c) {
   using step = command::evacuation_state;
@@ -188,6 +204,7 @@ struct of_command {
   }
   event_data operator()(const command::report& c) {
     for (const auto& item : c.items) add(data_of(item, c.node));
+    if (c.host) add(of_host(*c.host, c.node));
     return {.kind = kind::report, .node = c.node};
   }
   event_data operator()(const command::fence_attempt& c) {

@@ -7,7 +7,7 @@
 #include "actors/consensus/journal/segment.hpp"
 #include "actors/consensus/options.hpp"
 #include "actors/env/env.hpp"
-#include "actors/resource/turnstile.hpp"
+#include "actors/resource/limits.hpp"
 #include "actors/watching/directory.hpp"
 #include "agents/fence/protocol.hpp"
 #include "agents/ocf/operation.hpp"

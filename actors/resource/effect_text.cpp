@@ -26,6 +26,10 @@ struct item_text {
   std::string operator()(const command::reloaded& r) const {
     return with(r.ok ? "reloaded" : "reload failed", r.exit_code, r.note);
   }
+  std::string operator()(const command::checked& c) const {
+    constexpr const char* results[] = {"health check pending", "health check passed", "health check failed"};
+    return with(results[static_cast<std::size_t>(c.result)], c.exit_code, c.note);
+  }
   std::string operator()(const command::notified& n) const {
     return fmt::format("notification {} delivered", n.round.value);
   }

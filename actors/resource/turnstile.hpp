@@ -11,13 +11,12 @@
 #pragma once
 
 #include "actors/resource/lifecycle.hpp"
+#include "actors/resource/limits.hpp"
 
 #include <deque>
 #include <map>
 
 namespace troupe::resource {
-
-inline constexpr std::size_t least_operations = 8; // at once; trouped gives twice the processors where that is more
 
 class turnstile {
 public:

@@ -61,6 +61,7 @@ public:
   void end_slice(const std::string& slice, duration grace, done on_end) override;
   void end_scope(const scope_name& scope, duration grace, done on_end) override;
   void list(std::function<void(result<living>)> on_list) override;
+  void find_busy(std::vector<std::string> slices, std::function<void(std::vector<std::string>)> on_found) override;
   // Only where nothing leaves its cgroup: whose processes have to be looked for among all is not watched.
   void watch(const watched& what, gone on_end) override;
 
@@ -131,6 +132,7 @@ private:
   void arm_look();
   [[nodiscard]] result<bool> program_lives(const scope_name& scope) const;
   [[nodiscard]] result<living> now_living() const;
+  [[nodiscard]] std::vector<std::string> busy_among(std::vector<std::string> slices) const;
 
   struct birth_wanted {
     scope_name scope;

@@ -62,6 +62,11 @@ section_spec cluster_section() {
           "What happens to a resource that is removed from the configuration. `release` leaves healthy instances "
           "running; those that have failed, are in transition or are on a lost node are still stopped.")
           .since(feature::on_removal),
+      key("max-operations", &cluster::max_operations,
+          count(config::lowest_max_operations, config::highest_max_operations),
+          "How many operations a node runs at a time, including those that only wait. Lower it if many simultaneous "
+          "starts overload the memory or the storage.")
+          .since(feature::operation_limit),
       health_key(),
       key("attributes", &cluster::attributes, parameters(),
           "Initial values of cluster attributes, which agents read with `crm_attribute --type crm_config`. A value "

@@ -7,6 +7,7 @@
 #include "messages/command/call_details.hpp"
 #include "messages/command/enrollment.hpp"
 #include "messages/command/evacuation.hpp"
+#include "messages/command/node_reports.hpp"
 #include "messages/command/outcome.hpp"
 #include "messages/command/procedures.hpp"
 #include "messages/command/updates.hpp"
@@ -255,12 +256,25 @@ struct reloaded { // the result of `reload-agent`
   call_details call{};
   bool operator==(const reloaded&) const = default;
 };
-using report_item = std::variant<act_done, probed, monitored, notified, reloaded>;
+struct checked { // the health check of an instance that is not ready (feature::readiness)
+  resource_name resource{};
+  std::uint32_t ordinal = 0;
+  log_index wait{}; // see cluster::check_wait; 0 with `pending`: the node begins a wait
+  check_after after{};
+  check_result result{};
+  std::int32_t exit_code = 0;
+  std::string note{};
+  config::consequence on_fail = config::consequence::usual; // if a failure counts as that of a monitor
+  call_details call{};
+  bool operator==(const checked&) const = default;
+};
+using report_item = std::variant<act_done, probed, monitored, notified, reloaded, checked>;
 struct report {
   node_name node{};
   session_id session{};
   std::uint64_t number = 0;          // 1, 2, 3 ... within the session [K9]
   std::vector<report_item> items{};
+  std::optional<host_status> host{}; // set when it has changed
   bool operator==(const report&) const = default;
 };
 

@@ -172,6 +172,18 @@ void fill_item(wire::command::ReportItem::Builder w, const reloaded& c) {
   r.setDefinition(c.definition.value);
   r.setOk(c.ok);
 }
+void fill_item(wire::command::ReportItem::Builder w, const checked& c) {
+  w.setResource(c.resource.text);
+  w.setOrdinal(c.ordinal);
+  w.setExitCode(c.exit_code);
+  fill_call(w, c.call);
+  w.setNote(c.note);
+  w.setOnFail(to_wire(c.on_fail));
+  auto check = w.initChecked();
+  check.setWait(c.wait.value);
+  check.setAfter(to_wire(c.after));
+  check.setResult(to_wire(c.result));
+}
 void fill(wire_command::Builder b, const report& c) {
   auto w = b.initReport();
   w.setNode(c.node.text);
@@ -180,6 +192,7 @@ void fill(wire_command::Builder b, const report& c) {
   auto items = w.initItems(list_size(c.items));
   for (unsigned i = 0; i < items.size(); ++i)
     std::visit([&](auto& item) { fill_item(items[i], item); }, c.items[i]);
+  if (c.host) fill_host(w.initHost(), *c.host);
 }
 
 void fill(wire_command::Builder b, const fence_attempt& c) {
@@ -364,6 +377,16 @@ report_item item_from(wire::command::ReportItem::Reader r) {
   case wire::command::ReportItem::RELOADED:
     return reloaded{resource, r.getOrdinal(), log_index{r.getReloaded().getDefinition()}, r.getReloaded().getOk(),
                     r.getExitCode(), note, call};
+  case wire::command::ReportItem::CHECKED:
+    return checked{resource,
+                   r.getOrdinal(),
+                   log_index{r.getChecked().getWait()},
+                   enum_from(r.getChecked().getAfter(), check_after::discovery, "cause of a check"),
+                   enum_from(r.getChecked().getResult(), check_result::failed, "result of a check"),
+                   r.getExitCode(),
+                   note,
+                   enum_from(r.getOnFail(), config::last_consequence, "consequence"),
+                   call};
   case wire::command::ReportItem::NOTIFIED:
     return notified{resource, r.getOrdinal(), log_index{r.getNotified().getRound()},
                     enum_from(r.getNotified().getStage(), notice_stage::after, "stage")};
@@ -385,6 +408,7 @@ report report_from(wire::command::Report::Reader r) {
   report out{name_from<node_name>(r.getNode(), "node"), session_id{r.getSession()}, r.getNumber(), {}};
   bounded(r.getItems().size(), max_report_items, "items of a report");
   for (auto item : r.getItems()) out.items.push_back(item_from(item));
+  if (r.hasHost()) out.host = host_from(r.getHost());
   return out;
 }
 
@@ -553,8 +577,13 @@ bool can_encode(const body& what, std::uint32_t level) {
   if (is_enrollment(what)) return has(level, feature::enrollment);
   if (std::holds_alternative<evacuation>(what)) return has(level, feature::evacuation);
   if (auto* d = std::get_if<directive>(&what); d && d->kind > last_legacy_directive) return has(level, feature_of(d->kind));
-  if (const auto* r = std::get_if<report>(&what); r && !has(level, feature::reload_agent))
-    return std::ranges::none_of(r->items, [](auto& item) { return std::holds_alternative<reloaded>(item); });
+  if (const auto* r = std::get_if<report>(&what)) {
+    auto is_too_new = [&](const report_item& item) {
+      return (std::holds_alternative<reloaded>(item) && !has(level, feature::reload_agent)) ||
+             (std::holds_alternative<checked>(item) && !has(level, feature::readiness));
+    };
+    return (!r->host || has(level, feature::host_status)) && std::ranges::none_of(r->items, is_too_new);
+  }
   if (std::holds_alternative<secret_copies>(what)) return has(level, feature::secret_copies);
   // Other commands lose only details for people, such as call_details. They must never be held back for that.
   if (has(level, feature::typed_schema) || !std::holds_alternative<config_set>(what)) return true;

@@ -59,6 +59,20 @@ inline command::calendars calendars_from(wire::command::Calendars::Reader r) {
   return c;
 }
 
+inline void fill_host(wire::command::HostStatus::Builder w, const command::host_status& h) {
+  w.setLaunchError(h.launch_error);
+  auto late = w.initLateMonitors(list_size(h.late_monitors));
+  for (unsigned i = 0; i < late.size(); ++i) late.set(i, h.late_monitors[i].text);
+  w.setMoreLateMonitors(h.more_late_monitors);
+}
+
+inline command::host_status host_from(wire::command::HostStatus::Reader r) {
+  command::host_status h{text_from(r.getLaunchError(), command::max_note, "launch error"), {}, r.getMoreLateMonitors()};
+  bounded(r.getLateMonitors().size(), command::max_late_monitors, "late monitors");
+  for (auto name : r.getLateMonitors()) h.late_monitors.push_back(name_from<resource_name>(name, "resource"));
+  return h;
+}
+
 inline void fill_planned(wire::command::Planned::Builder w, const command::planned& p) {
   fill_places(w.initStarting(list_size(p.starting)), p.starting);
   fill_places(w.initStopping(list_size(p.stopping)), p.stopping);

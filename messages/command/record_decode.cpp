@@ -62,17 +62,26 @@ member member_from(wire::state::Member::Reader r) {
   m.reports = r.getReports();
   m.acts_from = stamp_from(r.getActsFrom());
   m.max_level = r.getMaxLevel();
+  m.host = host_from(r.getHost());
   return m;
+}
+
+std::optional<check_wait> check_wait_from(wire::state::Holder::Reader r) {
+  if (!r.hasUnready()) return std::nullopt;
+  auto wait = r.getUnready();
+  return check_wait{log_index{wait.getId()},
+                    enum_from(wait.getAfter(), command::check_after::discovery, "cause of a check"),
+                    text_from(wait.getError(), command::max_note, "error")};
 }
 
 phase phase_from(wire::state::Holder::Reader r) {
   switch (r.getPhase()) {
   case 0: return starting{r.getArriving()};
-  case 1: return running{r.getHealthy(), r.getExitCode(), r.getToDemote()};
+  case 1: return running{r.getHealthy(), r.getExitCode(), r.getToDemote(), check_wait_from(r)};
   case 2: return failed{r.getExitCode(), r.getDemoteFailed()};
   case 3:
     return stop_failed{r.getExitCode(), r.getStuck(),
-                       enum_from(r.getOnFail(), config::last_consequence, "consequence")};
+                       enum_from(r.getOnFail(), config::last_consequence, "consequence"), r.getStopRetries()};
   case 4: return unknown{};
   default: throw malformed{"unknown phase"};
   }
@@ -174,6 +183,8 @@ failures failures_from(wire::state::Failures::Reader r) {
   if (r.getWasFenced()) f.died_with_it = std::chrono::floor<std::chrono::seconds>(stamp_from(r.getFencedAt()));
   f.operation = enum_from(r.getOperation(), failed_operation::reload, "operation");
   f.output = text_from(r.getOutput(), command::max_agent_output, "agent output");
+  f.unrecovered = r.getUnrecovered();
+  f.lost_starts = r.getLostStarts();
   return f;
 }
 

@@ -65,6 +65,7 @@ void fill(wire_entry::Builder e, const member_key& key, const member& m) {
   w.setReports(m.reports);
   w.setActsFrom(to_wire(m.acts_from));
   w.setMaxLevel(m.max_level);
+  if (m.host != command::host_status{}) fill_host(w.initHost(), m.host);
 }
 
 void fill(wire_entry::Builder e, const inventory_key& key, const inventory& value) {
@@ -86,10 +87,18 @@ void fill(wire_entry::Builder e, const holder_key& key, const holder& h) {
   if (auto* r = std::get_if<running>(&h.now)) {
     w.setExitCode(r->exit_code), w.setHealthy(r->healthy);
     w.setToDemote(r->to_demote);
+    if (r->unready) {
+      auto wait = w.initUnready();
+      wait.setId(r->unready->id.value);
+      wait.setAfter(to_wire(r->unready->after));
+      wait.setError(r->unready->error);
+    }
   }
   if (auto* f = std::get_if<failed>(&h.now)) w.setExitCode(f->exit_code), w.setDemoteFailed(f->demote);
-  if (auto* f = std::get_if<stop_failed>(&h.now))
+  if (auto* f = std::get_if<stop_failed>(&h.now)) {
     w.setExitCode(f->exit_code), w.setStuck(f->stuck), w.setOnFail(to_wire(f->instead));
+    w.setStopRetries(f->retries);
+  }
   w.setRole(to_wire(h.role));
   if (h.open) {
     w.setOpenAct(h.open->id.value);
@@ -141,6 +150,8 @@ void fill(wire_entry::Builder e, const failure_key& key, const failures& f) {
   if (f.died_with_it) w.setFencedAt(to_wire(stamp{*f.died_with_it}));
   w.setOperation(to_wire(f.operation));
   w.setOutput(f.output);
+  w.setUnrecovered(f.unrecovered);
+  w.setLostStarts(f.lost_starts);
 }
 
 void fill(wire_entry::Builder e, const directive_key& key, const directive& d) {

@@ -103,6 +103,7 @@ struct member {
   std::uint64_t reports = 0;          // number of the last report of this session [K9]
   stamp acts_from{};                  // the gate: no acts before [K7]
   std::uint32_t max_level = 1;
+  command::host_status host{};        // as this session has reported it
   bool operator==(const member&) const = default;
 };
 
@@ -131,10 +132,17 @@ struct starting { // may run already
   bool arriving = false;
   bool operator==(const starting&) const = default;
 };
+struct check_wait { // feature::readiness
+  log_index id{}; // the command that began the wait
+  command::check_after after{};
+  std::string error{}; // of the first attempt that failed
+  bool operator==(const check_wait&) const = default;
+};
 struct running {
   bool healthy = true;                // by its monitors
   std::int32_t exit_code = 0;
   bool to_demote = false; // it has failed as the promoted one, and is to run on unpromoted (level 8)
+  std::optional<check_wait> unready{}; // its health check has not passed yet
   bool operator==(const running&) const = default;
 };
 struct failed { // its start, promote or demote failed, or its probe found it so: it has to be stopped
@@ -148,6 +156,7 @@ struct stop_failed { // only a proof of death, or a later good stop, helps
   // Fence or block: that is what its definition wants when it fails, and nobody tries to stop it before a cleanup. From
   // level 8 on.
   config::consequence instead = config::consequence::usual;
+  std::uint32_t retries = 0; // automatic stops that have failed since the first one (feature::stop_retries)
   bool operator==(const stop_failed&) const = default;
 };
 struct unknown { // left over from a boot or session that nobody could ask
@@ -238,6 +247,8 @@ struct failures {
   std::uint32_t bygone = 0;          // of `count`: it has been well for a while after these (level 8)
   failed_operation operation{};      // of the last failure (feature::failure_records)
   std::string output{};              // of its agent call (feature::call_details)
+  bool unrecovered = false;          // the resource has not been healthy since (feature::recovery_tracking)
+  std::uint32_t lost_starts = 0;     // of `count`: the node was lost during a start (feature::lost_starts)
   [[nodiscard]] std::uint32_t in_a_row() const { return count - bygone; }
   bool operator==(const failures&) const = default;
 };

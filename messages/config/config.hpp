@@ -44,6 +44,7 @@ inline constexpr std::uint32_t max_timeouts = 100;   // of a monitor, tolerated
 inline constexpr std::uint32_t max_depth = 255;      // of a monitor
 inline constexpr std::uint32_t max_fence_level = 9;
 inline constexpr std::uint32_t max_fence_retries = 20;
+inline constexpr std::uint32_t lowest_max_operations = 4, highest_max_operations = 4'096;
 inline constexpr std::chrono::minutes longest_migration{240};
 inline constexpr std::chrono::hours longest_shutdown_lock{168};
 inline constexpr std::size_t max_alerts = 32;
@@ -338,6 +339,7 @@ inline constexpr duration default_tolerate = std::chrono::seconds{2};
 inline constexpr duration default_restart_grace = std::chrono::seconds{5};
 inline constexpr duration default_boot_grace = std::chrono::seconds{120};
 inline constexpr duration default_late_margin = std::chrono::seconds{10};
+inline constexpr std::uint32_t default_max_operations = 512;
 
 struct cluster {
   std::string name;
@@ -364,8 +366,9 @@ struct cluster {
   removal_policy on_removal = removal_policy::stop;
   std::vector<ticket> tickets;
   parameters attributes; // initial values of cluster attributes
+  std::uint32_t max_operations = default_max_operations; // on one node at a time, including those that sleep
 
-  static constexpr std::size_t member_count = 24; // for the codec, which can count only the members of an aggregate
+  static constexpr std::size_t member_count = 25; // for the codec, which can count only the members of an aggregate
 
   // In config.cpp: every source would make them again.
   cluster();

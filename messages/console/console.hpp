@@ -120,6 +120,7 @@ struct reseal { // a secret that is sealed for this node; answered with attribut
 };
 struct note_attribute { // answered with `noted` when it stands in the log, or will
   command::attribute_item what{};
+  duration dampen{}; // how long a change is held back; 0: not at all
   bool operator==(const note_attribute&) const = default;
 };
 struct leave { // this node's daemon leaves the cluster in order, and ends; answered with `noted`

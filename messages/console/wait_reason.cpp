@@ -24,6 +24,8 @@ std::string_view name_of(wait_reason why) {
   case wait_reason::guest_in_use: return "guest-in-use";
   case wait_reason::guest_alive: return "guest-alive";
   case wait_reason::replaces: return "replaces";
+  case wait_reason::health_check: return "health-check";
+  case wait_reason::launch_fault: return "launch-fault";
   case wait_reason::alone: return "alone";
   case wait_reason::fence_ordered: return "fence-ordered";
   case wait_reason::unknown: break;

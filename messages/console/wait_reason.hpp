@@ -27,6 +27,8 @@ enum class wait_reason : std::uint8_t {
   guest_in_use,     // it hosts the node, where the resource must stop first
   guest_alive,      // it hosts the node, which is not known to be off
   replaces,         // the resource is active on the node, and may be the same service
+  health_check,     // its own health check has not passed yet
+  launch_fault,     // the node cannot launch agents
   alone,            // its own node stopped it for lack of quorum
   fence_ordered,    // of a node, not an instance: an operator has requested its fencing
   unknown,          // sent by a newer daemon

@@ -71,8 +71,13 @@ std::span<const std::string_view> value_names(event_kind) {
                                                "restart_cancelled",
                                                "rolling_step",
                                                "rolling_stopped",
-                                               "rolling_ended"};
-  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::rolling_ended) + 1);
+                                               "rolling_ended",
+                                               "check_pending",
+                                               "check_result",
+                                               "launch_fault",
+                                               "monitors_late",
+                                               "host_healthy"};
+  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::host_healthy) + 1);
   return names;
 }
 

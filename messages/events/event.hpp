@@ -85,6 +85,11 @@ enum class event_kind : std::uint8_t {
   rolling_step,
   rolling_stopped,
   rolling_ended,
+  check_pending,
+  check_result,
+  launch_fault,
+  monitors_late,
+  host_healthy,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };

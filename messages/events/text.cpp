@@ -155,6 +155,12 @@ std::string without_cause(const event_data& d) {
   case kind::reload_result:
     if (d.result == event_result::ok) return instance_of(d) + " reloaded on " + node;
     return instance_of(d) + " failed to reload on " + node + exit_code_of(d);
+  case kind::check_pending: return instance_of(d) + " waits for its health check on " + node;
+  case kind::check_result:
+    return instance_of(d) + (d.result == event_result::ok ? " passed" : " failed") + " its health check on " + node;
+  case kind::launch_fault: return node + " cannot launch agents";
+  case kind::monitors_late: return "monitors are late on " + node;
+  case kind::host_healthy: return node + " runs agents and monitors normally again";
   case kind::notify_result: return instance_of(d) + " notified on " + node;
   case kind::fence_started: return fencing_started(d);
   case kind::fence_failed: return "fencing of " + node + " failed";

@@ -136,6 +136,9 @@ void fill_item(wire::legacy_command::ReportItem::Builder w, const notified& c) {
 void fill_item(wire::legacy_command::ReportItem::Builder, const reloaded&) {
   TROUPE_ASSERT(false, "a reload needs feature::reload_agent");
 }
+void fill_item(wire::legacy_command::ReportItem::Builder, const checked&) {
+  TROUPE_ASSERT(false, "a check result needs feature::readiness");
+}
 void fill(wire_command::Builder b, const report& c) {
   auto w = b.initReport();
   w.setNode(c.node.text);

@@ -229,6 +229,11 @@ struct ReportItem {
       definition @12 :UInt64;
       ok @13 :Bool;
     }
+    checked :group {
+      wait @14 :UInt64;
+      after @15 :UInt8;
+      result @16 :UInt8;
+    }
   }
   onFail @10 :UInt8;          # monitored: what its definition wants to follow; level 8
   call @11 :CallDetails;
@@ -239,6 +244,13 @@ struct Report {
   session @1 :UInt64;
   number @2 :UInt64;
   items @3 :List(ReportItem);
+  host @4 :HostStatus;
+}
+
+struct HostStatus {
+  launchError @0 :Text;
+  lateMonitors @1 :List(Text);
+  moreLateMonitors @2 :UInt32;
 }
 
 struct FenceAttempt {

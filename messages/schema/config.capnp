@@ -293,4 +293,5 @@ struct Cluster {
   onRemoval @22 :RemovalPolicy;
   tickets @23 :List(Ticket) $maxItems(.maxConstraints);
   attributes @24 :List(Parameter) $maxItems(.maxParameters);
+  maxOperations @25 :UInt32 = 512 $min(4) $max(4096);
 }

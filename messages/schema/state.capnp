@@ -90,6 +90,7 @@ struct Member {
   maxLevel @14 :UInt32;
   detachedUntil @15 :Int64;
   braked @16 :Bool;
+  host @17 :Command.HostStatus;
 }
 
 struct Inventory {
@@ -120,6 +121,14 @@ struct Holder {
   demoteFailed @18 :Bool;   # failed
   stuck @19 :Bool;          # stop failed
   openDebug @20 :UInt8;
+  unready @21 :CheckWait;   # running
+  stopRetries @22 :UInt32;  # stop failed
+}
+
+struct CheckWait {
+  id @0 :UInt64;
+  after @1 :UInt8;
+  error @2 :Text;
 }
 
 struct Attempt {
@@ -151,6 +160,8 @@ struct Failures {
   fencedAt @10 :Int64;
   operation @11 :UInt8;
   output @12 :Text;
+  unrecovered @13 :Bool;
+  lostStarts @14 :UInt32;
 }
 
 struct StoredDirective {

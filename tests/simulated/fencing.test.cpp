@@ -60,6 +60,9 @@ public:
   void end_scope(const agents::scope_name& scope, duration grace, done on_end) override {
     real_.end_scope(scope, grace, std::move(on_end));
   }
+  void find_busy(std::vector<std::string> slices, std::function<void(std::vector<std::string>)> on_found) override {
+    real_.find_busy(std::move(slices), std::move(on_found));
+  }
   void list(std::function<void(result<agents::living>)> on_list) override {
     if (tells_) return real_.list(std::move(on_list));
     on_list(failure("/proc: Too many open files"));

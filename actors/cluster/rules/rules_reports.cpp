@@ -273,6 +273,8 @@ void item(reading& in, command::reloaded done) {
   t.update(key, [&](holder& h) { h.now = failed{done.exit_code}; });
 }
 
+void item(reading&, const command::checked&) {}
+
 void item(reading& in, const command::notified& n) {
   notices_key key{n.resource};
   auto* open = in.t.now().find(key);

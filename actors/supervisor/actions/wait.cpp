@@ -47,6 +47,8 @@ std::string text_of(const wait& w) {
   case hold::guest_in_use: return subject + " waits: " + w.resource.text + " must stop on its guest " + w.other.text;
   case hold::guest_alive:
     return subject + " waits: its guest " + w.other.text + " is not known to be off, and may already run elsewhere";
+  case hold::health_check: return subject + " waits for its health check to pass";
+  case hold::launch_fault: return subject + " waits: " + w.other.text + " cannot launch agents";
   case hold::fence_ordered:
   case hold::alone:
   case hold::unknown: break;

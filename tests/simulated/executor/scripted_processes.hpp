@@ -35,6 +35,11 @@ public:
     watches[what.slice] = std::move(on_end);
   }
   void list(std::function<void(result<agents::living>)> on_list) override { on_list(lives); }
+  void find_busy(std::vector<std::string> slices, std::function<void(std::vector<std::string>)> on_found) override {
+    std::erase_if(slices, [&](const std::string& slice) { return asleep.contains(slice); });
+    on_found(std::move(slices));
+  }
+  std::set<std::string> asleep; // slices whose operations use no processor
 
   // What is under way, sorted, joined by "; ".
   [[nodiscard]] std::string under_way() const {

@@ -42,6 +42,7 @@ void process_table::run(const scope_name& scope, command call, processes::done o
   }
   auto& op = running_[scope];
   op.number = ++last_;
+  op.began = kernel_.now();
   op.plan = std::move(plan_);
   op.call = std::move(call);
   op.waiting.push_back(std::move(on_end));
@@ -201,6 +202,12 @@ living process_table::list() const {
   }
   found.slices.assign(slices.begin(), slices.end());
   return found;
+}
+
+bool process_table::is_busy(const std::string& slice) const {
+  for (auto at = running_.lower_bound({slice, {}}); at != running_.end() && at->first.slice == slice; ++at)
+    if (kernel_.now() < at->second.began + agent_computes) return true;
+  return false;
 }
 
 void process_table::watch(const std::string& slice, std::function<void()> on_end) {

@@ -27,6 +27,7 @@ namespace troupe::sim {
 
 inline constexpr duration slice_end_takes = std::chrono::milliseconds{20};
 inline constexpr duration end_is_heard = std::chrono::milliseconds{1};
+inline constexpr duration agent_computes = std::chrono::milliseconds{150}; // at most; then it only waits
 inline constexpr std::size_t max_running_agents = 10'000; // on one machine
 
 // OCF exit codes that the simulated agents use.
@@ -71,6 +72,7 @@ public:
   void end_slice(const std::string& slice, duration grace, agents::processes::done on_end);
   void end_scope(const agents::scope_name& scope, duration grace, agents::processes::done on_end);
   [[nodiscard]] agents::living list() const;
+  [[nodiscard]] bool is_busy(const std::string& slice) const; // an operation there uses a processor
   void watch(const std::string& slice, std::function<void()> on_end);
   void forget_callbacks(); // the daemon died; its children go on
 
@@ -95,6 +97,7 @@ private:
     bool orphaned = false;    // of an earlier life of the daemon
     bool notes = false;       // an attribute; its end waits for the answer
     bool over = false;        // but for that
+    instant began{};
   };
   struct ending { // of a scope, or of a whole slice and its service
     std::string slice;
@@ -163,6 +166,7 @@ public:
   void end_slice(const std::string& slice, duration grace, done on_end) override;
   void end_scope(const agents::scope_name& scope, duration grace, done on_end) override;
   void list(std::function<void(result<agents::living>)> on_list) override;
+  void find_busy(std::vector<std::string> slices, std::function<void(std::vector<std::string>)> on_found) override;
   void watch(const agents::watched& what, gone on_end) override;
   void shut();
 

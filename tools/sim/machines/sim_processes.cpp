@@ -26,6 +26,12 @@ void sim_processes::list(std::function<void(result<living>)> on_list) {
   });
 }
 
+void sim_processes::find_busy(std::vector<std::string> slices, std::function<void(std::vector<std::string>)> on_found) {
+  if (shut_) return;
+  std::erase_if(slices, [this](const std::string& slice) { return !table_.is_busy(slice); });
+  on_found(std::move(slices));
+}
+
 void sim_processes::watch(const watched& what, gone on_end) {
   if (!shut_) table_.watch(what.slice, [on_end = std::move(on_end)] { on_end(agents::generation::original); });
 }
