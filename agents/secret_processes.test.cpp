@@ -20,6 +20,7 @@ struct talkative final : processes {
   void end_slice(const std::string&, duration, done) override {}
   void end_scope(const scope_name&, duration, done) override {}
   void watch(const watched&, gone) override {}
+  void find_busy(std::vector<std::string>, std::function<void(std::vector<std::string>)>) override {}
   void list(std::function<void(result<living>)>) override {}
 };
 

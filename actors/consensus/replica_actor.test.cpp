@@ -47,6 +47,7 @@ struct no_processes final : agents::processes {
   void end_slice(const std::string&, duration, done) override {}
   void end_scope(const agents::scope_name&, duration, done) override {}
   void watch(const agents::watched&, gone) override {}
+  void find_busy(std::vector<std::string>, std::function<void(std::vector<std::string>)>) override {}
   void list(std::function<void(result<agents::living>)>) override {}
 };
 struct zeros final : env::entropy {

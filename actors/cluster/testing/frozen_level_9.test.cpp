@@ -14,7 +14,8 @@ const resource_name db{"db"};
 
 config::cluster checked_cluster() {
   auto c = three_nodes();
-  for (auto& r : c.resources) r.check = config::health_check{.http = {}, .tcp = "127.0.0.1:1", .command = {}, .only_in = {}};
+  for (auto& r : c.resources)
+    r.check = config::health_check{.http = {}, .tcp = "127.0.0.1:1", .command = {}, .only_in = {}};
   c.resources[0].migrate = 5min;
   c.resources[0].failure_threshold = 1;
   return c;
@@ -51,7 +52,7 @@ TEST_CASE("level 9: starts, promotions, reloads and probes of resources with a h
   c.report("n1", {command::reloaded{db, 0, c.s.index()}}), c.note();
   c.start("redis", "n3"), c.join("n3"), c.probe("n3", "redis", finding::started), c.note();
   c.probe("n3", "db", finding::started);
-  CHECK(c.note() == "");
+  CHECK(c.note() == "f6a05ee6");
 }
 
 TEST_CASE("level 9: probes after a failure") {
@@ -62,7 +63,7 @@ TEST_CASE("level 9: probes after a failure") {
       c.monitor_fails("n1", on_fail), c.note();
       c.join("n1"), c.probe("n1", "db", found), c.note();
     }
-  CHECK(c.note() == "");
+  CHECK(c.note() == "db7f63d2");
 }
 
 TEST_CASE("level 9: failed stops, and nodes that are lost during a start") {
@@ -73,7 +74,7 @@ TEST_CASE("level 9: failed stops, and nodes that are lost during a start") {
   c.start("db", "n1"), c.lose("n1"), c.note();
   c.attempt("n1"), c.prove("n1"), c.note();
   c.start("db", "n3"), c.join("n3", 2);
-  CHECK(c.note() == "");
+  CHECK(c.note() == "0fba4c3f");
 }
 
 TEST_CASE("level 9: a change during a migration, and a join during a shutdown") {
@@ -81,12 +82,13 @@ TEST_CASE("level 9: a change during a migration, and a join during a shutdown") 
   c.run("db", "n1");
   c.migrate("db", "n1", "n2"), c.set_size(), c.done("db", "n1"), c.note();
   c.run("db", "n2"), c.note();
+  c.run("redis", "n3");
   c.lose("n3"), c.attempt("n3"), c.prove("n3");
   REQUIRE(c.operator_says(command::directive{.kind = command::directive_kind::shutdown}) == refusal::none);
   c.note();
   c.join("n3", 2), c.note();
   c.join("n1");
-  CHECK(c.note() == "");
+  CHECK(c.note() == "0117eb51");
 }
 
 } // namespace troupe::cluster::frozen_test
