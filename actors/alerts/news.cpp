@@ -1,5 +1,6 @@
 #include "actors/alerts/news.hpp"
 
+#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "agents/ocf/exit_codes.hpp"
@@ -132,6 +133,12 @@ struct news::maker {
       if (const auto* seen = std::get_if<command::monitored>(&item)) {
         auto type = seen->healthy ? event_type::action_succeeded : event_type::action_failed;
         add_action(c.node, {seen->resource, "monitor", type, seen->exit_code, seen->note, seen->call});
+      }
+      if (const auto* check = std::get_if<command::checked>(&item)) {
+        auto action = cluster::action_of(check->after);
+        auto type = check->result == command::check_result::passed ? event_type::action_succeeded : event_type::action_failed;
+        add_action(c.node, {check->resource, action ? std::string(config::name_of(*action)) : "monitor", type,
+                            check->exit_code, check->note, check->call});
       }
     }
   }

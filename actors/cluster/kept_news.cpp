@@ -4,6 +4,8 @@
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
+#include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/reserved_attributes.hpp"
 #include "messages/command/command_codec.hpp"
 
@@ -58,6 +60,13 @@ bool is_own(const state& s, const command::attribute_item& i) {
   return reserved != nullptr && reserved->no_alert_since && s.has(*reserved->no_alert_since) && !is_device_news(s, i);
 }
 
+// The alert for a start or a promotion with a health check waits for that check.
+bool is_check_news(const command::report_item& item) {
+  const auto* c = std::get_if<command::checked>(&item);
+  return c != nullptr && (c->result == command::check_result::failed ||
+                          (c->result == command::check_result::passed && action_of(c->after)));
+}
+
 // Leaves of a report the ends of acts that were tried, and what monitors say.
 std::vector<config::action> sift(const state& s, command::report& r) {
   std::vector<config::action> actions;
@@ -65,11 +74,15 @@ std::vector<config::action> sift(const state& s, command::report& r) {
   for (auto& item : r.items) {
     const auto* done = std::get_if<command::act_done>(&item);
     bool has_run = done != nullptr && (done->end != command::act_end::not_run || done->exit_code != 0);
-    if (has_run) // it is open, or the report was refused
-      actions.push_back(
-          s.find(holder_key{done->resource, done->ordinal, r.node, member_of(s, r.node)->boot})->value.open->action);
-    if (has_run || std::holds_alternative<command::monitored>(item)) kept.push_back(std::move(item));
+    if (has_run) { // it is open, or the report was refused
+      const auto& h = s.find(holder_key{done->resource, done->ordinal, r.node, member_of(s, r.node)->boot})->value;
+      if (done->end == command::act_end::ok && rules::needs_check_after_action(s, done->resource, h)) continue;
+      actions.push_back(h.open->action);
+    }
+    if (has_run || std::holds_alternative<command::monitored>(item) || is_check_news(item))
+      kept.push_back(std::move(item));
   }
+  r.host.reset();
   r.items = std::move(kept);
   return actions;
 }

@@ -1,6 +1,7 @@
 #include "actors/cluster/restarts.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
 
 #include <algorithm>
 #include <set>
@@ -80,8 +81,7 @@ std::uint32_t places_of(const state& s, const resource_name& resource) {
 restart_baseline healthy_instances(const state& s, const resource_name& resource) {
   restart_baseline out{resource};
   for_each_holder_of(s, resource, [&](const holder_key&, const holder& h) {
-    const auto* up = std::get_if<running>(&h.now);
-    if (up == nullptr || !up->healthy || h.open) return;
+    if (!is_ready(h) || h.open) return;
     ++out.running;
     if (h.role == config::role::promoted) ++out.promoted;
   });

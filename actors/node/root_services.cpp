@@ -57,6 +57,7 @@ caf::actor spawn_executor(root_actor* self) {
   s.root = caf::actor_cast<caf::actor>(self);
   s.agents = state.options.resource_agents;
   s.acts_of_any_session = planted(self, "acts-from-log");
+  s.ignores_limit = planted(self, "ignore-max-operations");
   s.believes_in_nothing = planted(self, "skip-probe");
   s.tells_first_finding = planted(self, "tell-first-finding");
   s.at_once = std::max(state.options.sizes.least_operations, state.options.operations_at_once);

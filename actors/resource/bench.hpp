@@ -63,6 +63,11 @@ inline std::string words(const command::report_item& item) {
     return fmt::format("notified {} {}", n->round.value, n->stage == command::notice_stage::after ? "after" : "before");
   if (auto* r = std::get_if<command::reloaded>(&item))
     return fmt::format("reloaded {} {}", r->definition.value, r->exit_code);
+  if (auto* c = std::get_if<command::checked>(&item)) {
+    constexpr const char* results[] = {"pending", "passed", "failed"};
+    return fmt::format("check {} {}{}", c->wait.value, results[static_cast<std::size_t>(c->result)],
+                       c->note.empty() ? "" : ": " + c->note);
+  }
   auto& m = std::get<command::monitored>(item);
   return fmt::format("monitored {} {}{}", m.healthy ? "healthy" : "failed", m.exit_code,
                      m.note.empty() ? "" : ": " + m.note);
@@ -83,6 +88,7 @@ public:
   call_number last;          // of the call that is under way
   agents::command last_call; // of run_program
   command::call_details last_details;
+  ask_turn last_ask;
   hear_of_ends heard;        // the last one
 
   // What was put out since the last look, one word or a few each: "turn? act", "run 12 start", "end 12", "empty", ...
@@ -165,7 +171,9 @@ private:
     return text;
   }
   std::string words(const effect& e) {
+    if (auto* a = std::get_if<ask_turn>(&e)) last_ask = *a;
     if (auto* a = std::get_if<ask_turn>(&e)) return fmt::format("turn? {}", word(a->how));
+    if (std::holds_alternative<launch_failed>(e)) return "launch failed";
     if (std::holds_alternative<give_turn_back>(e)) return "turn back";
     if (auto* r = std::get_if<run_program>(&e)) {
       last = r->number;

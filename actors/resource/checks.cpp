@@ -21,6 +21,7 @@ void checks::begin(std::shared_ptr<const config::resource> definition, const upk
   told_healthy_ = as.healthy;
   hears_ = ends::all;
   hurry_from_ = {};
+  suspects_crash_ = false;
   pause_ = least_hurry_pause;
   rows_.clear();
   for (std::size_t i = 0; i < definition_->monitors.size(); ++i) {
@@ -48,6 +49,7 @@ void checks::process_ended(agents::generation of, instant now) {
   auto at = original ? now : std::max(now, hurry_from_);
   first.due = std::min(first.due, at);
   hears_ = first.due > now ? ends::of_originals : ends::none;
+  suspects_crash_ = suspects_crash_ || original;
   if (original) return;
   if (now - hurry_from_ > 8 * pause_) pause_ = least_hurry_pause; // it has been quiet
   hurry_from_ = at + pause_;
@@ -81,6 +83,7 @@ std::optional<verdict> checks::answered(std::size_t monitor, const verdict& said
   auto& r = *found;
   if (found == rows_.begin()) hears_ = ends::all;
   auto& m = definition_->monitors[monitor];
+  if (said.answered) suspects_crash_ = false;
   r.due = now + (said.answered ? m.interval : std::min(m.interval, after_silence));
   if (said.good) {
     r.failures = 0;

@@ -36,11 +36,14 @@ public:
   [[nodiscard]] std::optional<std::size_t> due(instant now) const; // index of the monitor: the longest overdue one
   [[nodiscard]] std::optional<instant> next_deadline() const;
   void process_ended(agents::generation of, instant now);
+  // An original process has ended, and no monitor has answered since.
+  [[nodiscard]] bool suspects_crash() const { return suspects_crash_; }
   // Whose end would bring a monitor sooner. Of what has failed nobody's: its recovery would wait for that monitor.
   enum class ends : std::uint8_t { none, of_originals, all };
   [[nodiscard]] ends wants_to_hear_of() const { return rows_.empty() || !told_healthy_ ? ends::none : hears_; }
   // More calls in a row had no answer than its `tolerate_timeouts` bear, and a restart or a demotion is to follow.
   [[nodiscard]] bool hangs() const;
+  void told_unhealthy() { told_healthy_ = false; } // by a report that no monitor caused
   // The answer of that monitor; set when what is told changes.
   std::optional<verdict> answered(std::size_t monitor, const verdict& said, instant now);
 
@@ -63,6 +66,7 @@ private:
   instant hurry_from_{};                // not before, unless that was an original
   duration pause_ = least_hurry_pause;
   bool told_healthy_ = true;
+  bool suspects_crash_ = false;
 };
 
 } // namespace troupe::resource

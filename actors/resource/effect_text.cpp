@@ -43,6 +43,7 @@ struct effect_text {
     if (!l.found) return "not running";
     return with(l.stopped ? "stopped because this node is isolated" : "failed to stop", 0, l.note);
   }
+  std::string operator()(const launch_failed& l) const { return "cannot launch the agent: " + l.error; }
   std::string operator()(const give_turn_back&) const { return {}; }
   std::string operator()(const hear_of_ends&) const { return {}; }
   template <class Other> // it runs something, or ends it

@@ -33,10 +33,16 @@ instance_entry* find(executor_actor* self, const sender& from) {
 
 void give_pictures(executor_actor* self) {
   auto& state = self->state;
-  for (auto& p : state.view->changes()) {
+  auto changes = state.view->changes();
+  // The first to ask get the free slots.
+  std::ranges::stable_sort(changes, std::greater{}, [&](const picture& p) {
+    return std::pair{p.now.recovers, state.view->priority_of(p.what.resource)};
+  });
+  for (auto& p : changes) {
     if (p.now.nothing() && !state.instances.contains(p.what)) continue;
     auto& entry = entry_of(self, p.what);
     entry.nothing_wanted = p.now.nothing();
+    entry.monitored = p.now.watch.has_value();
     entry.resting = false;
     entry.number = ++state.last_number;
     self->send(entry.actor, picture_is{entry.number, std::move(p.now)});
@@ -52,8 +58,11 @@ void glance_in_time(executor_actor* self) {
 
 void give_turns(executor_actor* self) {
   auto& state = self->state;
-  for (auto& t : state.turns->next(state.contact->fresh(env::now_of(self))))
+  auto now = env::now_of(self);
+  if (state.view->follows() && !state.set.ignores_limit) state.turns->set_hard_limit(state.view->configuration().max_operations);
+  for (auto& t : state.turns->next(state.contact->fresh(now), now))
     self->send(state.instances.at(t.who).actor, your_turn{t.how});
+  sample_load(self);
 }
 
 void on_rest(executor_actor* self, const rests& r) {
@@ -78,14 +87,14 @@ void note(executor_actor* self, const happened& h) {
     state.env->log.write(told.level, "resource/" + slice_of(what), told.text);
   } else if (auto check = history::data_of(h.item, state.set.self); check.result == console::event_result::failed) {
     say(self, env::log_level::warning, console::text_of(check));
-  } else if (check.kind == console::event_kind::monitor_result || check.kind == console::event_kind::reload_result) {
+  } else if (check.kind != console::event_kind::probe_result && check.kind != console::event_kind::notify_result) {
     say(self, env::log_level::info, console::text_of(check));
   }
 }
 
 void send_report(executor_actor* self) {
   auto& state = self->state;
-  auto report = state.reports->next(*state.view, env::now_of(self));
+  auto report = state.reports->next(*state.view, env::now_of(self), state.host.status());
   if (!report) return;
   auto session = report->session;
   command::command c;
@@ -159,6 +168,7 @@ void settle(executor_actor* self) {
   glance_in_time(self);
   give_pictures(self);
   give_turns(self);
+  watch_host(self);
   send_report(self);
   ask_for_contact(self);
   look_at_units(self);
@@ -201,7 +211,8 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
       [=](const lives_here& l) { end_leftovers(self, l.found), then(); },
       [=](const leftover_ended& l) { on_leftover(self, l), then(); },
       [=](const turn_wanted& t) {
-        if (find(self, t.from)) self->state.turns->ask(t.from.who, t.how);
+        auto& s = self->state;
+        if (find(self, t.from)) s.turns->ask(t.from.who, t.what, s.view->priority_of(t.from.who.resource), env::now_of(self));
         then();
       },
       [=](const turn_returned& t) {
@@ -219,6 +230,9 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
       },
       [=](const rests& r) { on_rest(self, r), then(); },
       [=](const stopped_alone& s) { on_stopped_alone(self, s), then(); },
+      [=](const load_sampled& l) { on_load_sampled(self, l), then(); },
+      [=](const launch_tested& l) { self->state.host.test_ended(host_fault_in(l.how), env::now_of(self)), then(); },
+      [=](const launch_failed& l) { self->state.host.launch_failed(l.error, env::now_of(self)), then(); },
       [=](const units_shown& u) { on_units_shown(self, u); },
       [=](env::wake w) {
         if (!self->state.alarm.rang(w)) return;

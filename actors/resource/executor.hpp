@@ -25,6 +25,7 @@
 #include "actors/resource/contact_watch.hpp"
 #include "actors/resource/debug_output.hpp"
 #include "actors/resource/glances.hpp"
+#include "actors/resource/host_watch.hpp"
 #include "actors/resource/lone_stop.hpp"
 #include "actors/resource/reporter.hpp"
 #include "actors/resource/resource_actor.hpp"
@@ -42,7 +43,8 @@ struct executor_settings {
   caf::actor root;
   agents::ocf::installation agents;
   std::size_t at_once = least_operations; // trouped: twice the processors, where that is more
-  bool acts_of_any_session = false;       // plants
+  bool ignores_limit = false;             // plants
+  bool acts_of_any_session = false;
   bool believes_in_nothing = false;       // what a probe has found is told as nothing
   bool tells_first_finding = false;       // of what an instance's monitors find only the first word is told
 };
@@ -52,6 +54,7 @@ struct instance_entry {
   std::uint64_t life = 0;
   std::uint64_t number = 0; // of our last word to it
   bool nothing_wanted = true;
+  bool monitored = false;
   bool resting = false; // since our last word
   bool stops_alone = false; // and has not said how that has ended
 };
@@ -113,6 +116,9 @@ struct executor_state {
   bool stopped_as_dead = false;  // since the last session: what the state still shows here is not stopped once more
   enum class final_stop : std::uint8_t { none, running, reported } stops_all{}; // see stop_all
   std::unique_ptr<turnstile> turns;
+  std::vector<instance> in_sample;
+  host_watch host;
+  command::host_status logged_host;
   std::map<instance, instance_entry> instances;
   std::uint64_t last_life = 0, last_number = 0;
   unit_look units;
@@ -138,6 +144,11 @@ void on_stopped_alone(executor_actor* self, const stopped_alone& s);
 void on_stop_all(executor_actor* self, const stop_all& request);
 void change_mode(executor_actor* self);
 std::string mode_text(const executor_mode& m);
+
+// executor_host.cpp
+void sample_load(executor_actor* self);
+void on_load_sampled(executor_actor* self, const load_sampled& sample);
+void watch_host(executor_actor* self);
 
 // executor_units.cpp
 void look_at_units(executor_actor* self); // if that is due

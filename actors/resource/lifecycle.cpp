@@ -33,6 +33,8 @@ void lifecycle::want(wanted now_wanted, instant now, effects& out) {
   if (!wanted_.glance || other_session) glanced_ = false;
   drop_what_is_not_wanted(other_session, now, out);
   watch_again(now);
+  follow_check_wait(other_session, now);
+  cancel_blocked_call(now, out);
   answer_withdrawal(out);
   proceed(now, out);
 }
@@ -83,11 +85,13 @@ void lifecycle::drop_what_is_not_wanted(bool other_session, instant now, effects
   }
   auto* c = std::get_if<calling>(&state_);
   if (c && std::holds_alternative<glance_job>(c->what) && !wanted_.glance) return drop(now, out);
+  if (auto* check = c ? std::get_if<check_job>(&c->what) : nullptr)
+    if (!is_unready() || wanted_.watch->check_wait != check->wait || notice_wanted()) return drop(now, out);
   if (!c || !std::holds_alternative<monitor_job>(c->what)) return;
   // watch is unset while an act is open.
   bool still_watched =
       wanted_.watch && checks_.definition() == wanted_.how->definition.get() && checks_.role() == wanted_.watch->role;
-  if (!still_watched || (hangs_ && notice_wanted())) drop(now, out);
+  if (!still_watched || ((hangs_ || c->blocked_since) && notice_wanted())) drop(now, out);
 }
 
 // What was begun ends before anything else is begun. An end that is under way already is just not heard any more.
@@ -113,17 +117,20 @@ std::optional<lifecycle::job> lifecycle::choose(instant now) const {
   if (notice_wanted()) return notice_job{*wanted_.tell};
   if (reload_wanted()) return reload_job{wanted_.reload->defined_at};
   if (auto monitor = checks_.due(now)) return monitor_job{*monitor};
+  if (auto due = next_check(); due && *due <= now) return check_job{check_.wait};
   if (glance_wanted()) return glance_job{};
   return {};
 }
 
-std::optional<urgency> lifecycle::pending(instant now) const {
+std::optional<claim> lifecycle::pending(instant now) const {
   auto next = choose(now);
   if (!next) return {};
-  if (std::holds_alternative<act_job>(*next)) return urgency::act;
-  if (std::holds_alternative<notice_job>(*next)) return urgency::notice;
-  if (std::holds_alternative<probe_job>(*next)) return wanted_.soon ? urgency::awaited : urgency::probe;
-  return std::holds_alternative<reload_job>(*next) ? urgency::probe : urgency::monitor;
+  if (std::holds_alternative<act_job>(*next)) return claim{urgency::act, wanted_.recovers};
+  if (std::holds_alternative<notice_job>(*next)) return claim{urgency::notice};
+  if (std::holds_alternative<probe_job>(*next)) return claim{wanted_.soon ? urgency::awaited : urgency::probe};
+  if (std::holds_alternative<reload_job>(*next)) return claim{urgency::probe};
+  if (std::holds_alternative<check_job>(*next) && !check_.failed_once) return claim{urgency::notice};
+  return claim{urgency::monitor, std::holds_alternative<monitor_job>(*next) && checks_.suspects_crash()};
 }
 
 void lifecycle::proceed(instant now, effects& out) {
@@ -134,7 +141,7 @@ void lifecycle::proceed(instant now, effects& out) {
   if (!next) return; // a turn that was asked for is given back when it comes
   if (asked_ && *asked_ >= *next) return;
   asked_ = next;
-  out.push_back(ask_turn{*next});
+  out.push_back(ask_turn{next->how, next->recovery});
 }
 
 void lifecycle::listen(instant now, effects& out) {
@@ -160,7 +167,7 @@ void lifecycle::turn(urgency granted, instant now, effects& out) {
   TROUPE_ASSERT(!has_turn_, "a second turn before the first was given back");
   asked_.reset();
   auto next = pending(now);
-  if (std::holds_alternative<resting>(state_) && next && *next <= granted) {
+  if (std::holds_alternative<resting>(state_) && next && next->how <= granted) {
     has_turn_ = true;
     return begin(*choose(now), now, out);
   }
@@ -176,6 +183,7 @@ void lifecycle::rest(instant now, effects& out) {
 }
 
 void lifecycle::tick(instant now, effects& out) {
+  cancel_blocked_call(now, out);
   if (auto* c = std::get_if<calling>(&state_); c && c->again && now >= *c->again) return call(now, out);
   proceed(now, out);
 }
@@ -184,7 +192,8 @@ std::optional<instant> lifecycle::next_deadline() const {
   if (auto* c = std::get_if<calling>(&state_); c && c->again) return c->again;
   // Whatever is under way wakes us by its end; whatever waits for a turn, by the turn.
   if (!std::holds_alternative<resting>(state_) || asked_) return {};
-  return checks_.next_deadline();
+  auto monitor = checks_.next_deadline(), check = next_check();
+  return monitor && check ? std::min(monitor, check) : monitor ? monitor : check;
 }
 
 bool lifecycle::at_rest() const {
@@ -211,6 +220,7 @@ agents::scope_name lifecycle::scope_of(const job& j) {
 void lifecycle::begin(const job& j, instant now, effects& out) {
   since_ = now;
   details_ = {};
+  if (auto* check = std::get_if<check_job>(&j)) return begin_check(*check, now, out);
   // Neither configured nor held, and yet to be looked at: nobody can ask for it any more, but its slice can be emptied.
   if (!wanted_.how && std::holds_alternative<probe_job>(j)) return empty(j, 0, out);
   bool waits_for_it = std::holds_alternative<notice_job>(j) || std::holds_alternative<act_job>(j);
@@ -267,6 +277,7 @@ void lifecycle::launch(calling c, instant now, effects& out) {
 
 void lifecycle::call(instant now, effects& out) {
   auto& c = std::get<calling>(state_);
+  c.again.reset();
   if (c.health) return call_health_check(now, out);
   if (c.call.unit) return call_for_unit(now, out);
   auto run = c.call.call;
@@ -278,7 +289,6 @@ void lifecycle::call(instant now, effects& out) {
 // All its programs together have the time of the one operation.
 void lifecycle::call_for_unit(instant now, effects& out) {
   auto& c = std::get<calling>(state_);
-  c.again.reset();
   if (c.failure) return out.push_back(run_program{next_call(), c.scope, c.call.unit->read_journal()});
   if (now >= c.until) return ended(next_call(), agents::exited{128 + SIGTERM, true, {}, {}}, now, out);
   auto run = c.call.unit->next();
@@ -314,13 +324,16 @@ void lifecycle::ended(call_number number, const agents::outcome& how, instant no
   if (number != last_call_) return;
   auto before = std::exchange(state_, resting{});
   if (auto* c = std::get_if<calling>(&before)) {
-    auto answer = checked_answer_of(*c, how, now);
+    auto answer = retry_launch(*c, how, now, out) ? std::nullopt : checked_answer_of(*c, how, now);
     if (!answer) {
       bool pause = c->again.has_value();
       state_ = std::move(*c);
       return pause ? void() : call(now, out);
     }
-    if (c->call.unit) units_ = c->call.unit->groups();
+    if (c->call.unit) {
+      units_ = c->call.unit->groups();
+      invocations_ = c->call.unit->invocations();
+    }
     std::visit([&](auto& j) { judge(*c, j, *answer, now, out); }, c->what);
   } else if (auto* e = std::get_if<emptying>(&before)) {
     emptied(*e, how, out);
@@ -341,7 +354,8 @@ void lifecycle::empty(const job& j, std::int32_t exit_code, effects& out) {
 lifecycle::activity lifecycle::doing() const {
   activity out;
   if (auto* c = std::get_if<calling>(&state_))
-    out.what = (c->health ? "health check after " : "") + name_of(c->what);
+    out.what = (c->health && !std::holds_alternative<check_job>(c->what) ? "health check after " : "") +
+               name_of(c->what) + (c->blocked_since ? ": cannot launch the agent" : "");
   else if (auto* l = std::get_if<looking>(&state_))
     out.what = name_of(l->what) + ": listing processes";
   else if (auto* e = std::get_if<emptying>(&state_))
@@ -350,7 +364,7 @@ lifecycle::activity lifecycle::doing() const {
     out.what = std::holds_alternative<dropping>(state_) ? "canceling an operation" : "idle";
   if (!std::holds_alternative<resting>(state_)) out.since = since_;
   static constexpr std::array by_urgency{"a monitor", "a probe", "a probe", "a notification", "an action"};
-  if (asked_) out.next = by_urgency.at(static_cast<std::size_t>(*asked_));
+  if (asked_) out.next = by_urgency.at(static_cast<std::size_t>(asked_->how));
   return out;
 }
 
@@ -359,6 +373,7 @@ std::string lifecycle::name_of(const job& j) const {
   if (std::holds_alternative<probe_job>(j)) return "probe";
   if (std::holds_alternative<glance_job>(j)) return "glance";
   if (std::holds_alternative<reload_job>(j)) return "reload";
+  if (std::holds_alternative<check_job>(j)) return "health check";
   if (std::holds_alternative<notice_job>(j)) return "notice";
   if (std::holds_alternative<pulse_job>(j)) return "monitor (checking for a hang)";
   return std::holds_alternative<monitor_job>(j) ? "monitor" : "stop (no quorum)";

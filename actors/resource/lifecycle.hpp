@@ -17,6 +17,8 @@
 // - What runs as a unit of systemd does not live in the slice: an empty one says nothing of it. systemd's word must be
 //   had, and without systemctl there is none.
 // - A good `migrate_to` is followed by the agent's `stop`, within the same act: agents leave to that what is to be tidied.
+// - An instance that is not ready repeats its health check (lifecycle_readiness.cpp).
+// - A program that the host cannot launch is tried again (lifecycle_launch.cpp).
 // - Notices come after acts and probes. Whatever its agent answers, the instance has been told.
 // - When a process ends of those that were there when it was last well, a monitor is due at once (checks). The monitor
 //   decides as always: an agent may know that the service is well without it.
@@ -42,20 +44,23 @@
 #include "actors/resource/calls.hpp"
 #include "actors/resource/checks.hpp"
 #include "actors/resource/pulse.hpp"
+#include "actors/resource/turns.hpp"
 
 #include <string>
 #include <variant>
 
 namespace troupe::resource {
 
-// In rising order. Awaited: a probe of what is to run, which starts nowhere before it was looked for everywhere.
-enum class urgency : std::uint8_t { monitor, probe, awaited, notice, act };
+inline constexpr duration health_retry_pause = std::chrono::milliseconds{500};
+// An agent that has used nearly all of the operation's time still leaves this long for the check.
+inline constexpr duration shortest_health_attempt = std::chrono::seconds{1};
 
 // --- effects ---
 using call_number = ordinal<struct call_tag>; // of a question to env.processes; an answer to an older one is not heard
 
 struct ask_turn { // again with a higher one: moves up
   urgency how{};
+  bool recovery = false;
 };
 struct give_turn_back {};
 struct run_program {
@@ -87,8 +92,11 @@ struct lone_stop_ended {
   std::string note;
   bool found = true;
 };
-using effect =
-    std::variant<ask_turn, give_turn_back, run_program, end_scope, end_slice, list_processes, tell, hear_of_ends, lone_stop_ended>;
+struct launch_failed { // the host had no means to launch a program
+  std::string error;
+};
+using effect = std::variant<ask_turn, give_turn_back, run_program, end_scope, end_slice, list_processes, tell,
+                            hear_of_ends, lone_stop_ended, launch_failed>;
 using effects = std::vector<effect>;
 
 class lifecycle {
@@ -159,7 +167,12 @@ private:
     log_index definition;
     bool operator==(const reload_job&) const = default;
   };
-  using job = std::variant<probe_job, glance_job, act_job, monitor_job, lone_job, notice_job, pulse_job, reload_job>;
+  struct check_job { // one attempt of an instance that is not ready
+    log_index wait;
+    bool operator==(const check_job&) const = default;
+  };
+  using job =
+      std::variant<probe_job, glance_job, act_job, monitor_job, lone_job, notice_job, pulse_job, reload_job, check_job>;
 
   struct resting {};
   struct health_attempt {
@@ -177,6 +190,8 @@ private:
     bool hands_over = false;        // it is `migrate_to`
     std::optional<agents::exited> failure{}; // of a unit, while its journal is being read
     std::optional<health_attempt> health{};  // the agent has succeeded; `until` and `again` apply to the check
+    bool launched = false;                   // some program of this call has run
+    std::optional<instant> blocked_since{};  // the next program cannot be launched
   };
   struct looking {
     job what;
@@ -197,7 +212,7 @@ private:
   [[nodiscard]] bool reload_wanted() const { return wanted_.reload && wanted_.reload->defined_at != reloaded_; }
   [[nodiscard]] bool notice_wanted() const { return wanted_.tell && wanted_.round && wanted_.tell != told_; }
   [[nodiscard]] std::optional<job> choose(instant now) const;
-  [[nodiscard]] std::optional<urgency> pending(instant now) const;
+  [[nodiscard]] std::optional<claim> pending(instant now) const;
   [[nodiscard]] std::string name_of(const job& j) const;
 
   void watch_again(instant now);
@@ -217,6 +232,21 @@ private:
   std::optional<agents::outcome> checked_answer_of(calling& c, const agents::outcome& how, instant now) const;
   [[nodiscard]] const config::health_check* health_check_after(const calling& c, const agents::outcome& of_agent) const;
   void call_health_check(instant now, effects& out);
+
+  // lifecycle_readiness.cpp
+  void follow_check_wait(bool other_session, instant now);
+  [[nodiscard]] bool is_unready() const { return wanted_.watch && wanted_.watch->check_wait != log_index{}; }
+  [[nodiscard]] std::optional<instant> next_check() const;
+  [[nodiscard]] const config::health_check* check_in_role(config::role role) const;
+  void begin_check(const check_job& j, instant now, effects& out);
+  void end_check_wait(command::checked result, instant now, effects& out);
+  [[nodiscard]] bool is_warming_after_restart(const calling& c, const verdict& v) const;
+
+  // lifecycle_launch.cpp
+  bool retry_launch(calling& c, const agents::outcome& how, instant now, effects& out) const;
+  [[nodiscard]] bool retries_launch(const calling& c, instant now) const;
+  void cancel_blocked_call(instant now, effects& out);
+
   void look(const job& j, verdict so_far, effects& out);
   void empty(const job& j, std::int32_t exit_code, effects& out);
 
@@ -228,6 +258,7 @@ private:
   void judge(const calling& c, const lone_job& j, const agents::outcome& how, instant now, effects& out);
   void judge(const calling& c, const pulse_job& j, const agents::outcome& how, instant now, effects& out);
   void judge(const calling& c, const reload_job& j, const agents::outcome& how, instant now, effects& out);
+  void judge(const calling& c, const check_job& j, const agents::outcome& how, instant now, effects& out);
   void emptied(const emptying& e, const agents::outcome& how, effects& out);
   void started_nothing(const act_job& j, const verdict& v, effects& out);
   void act_is_done(const act_job& j, command::act_end end, const verdict& v, effects& out);
@@ -245,10 +276,20 @@ private:
   instant since_{};
   call_number last_call_; // answers to others are not heard
   std::uint64_t last_scope_ = 0;
-  std::optional<urgency> asked_;
+  std::optional<claim> asked_;
   bool has_turn_ = false;
 
   checks checks_;
+  struct check_progress {
+    log_index wait{};
+    instant since{}, until{};
+    instant due{};
+    bool maintained = false;
+    bool failed_once = false;
+    bool answered = false; // the result is in a report
+  } check_;
+  std::optional<std::pair<instant, instant>> action_time_; // begin and deadline of the action before the next wait
+  std::string invocations_, ready_invocations_; // of a unit: as last seen, and when it was last ready
   std::uint64_t last_heard_ = 0; // number of the last hear_of_ends
   struct listening {             // since the monitors have begun
     bool begun = false;

@@ -2,6 +2,7 @@
 #include "actors/resource/call_details.hpp"
 #include "actors/resource/lifecycle.hpp"
 #include "agents/text.hpp"
+#include "messages/actions.hpp"
 
 #include <algorithm>
 
@@ -34,6 +35,7 @@ static bool refuses(const agent_call& call, const agents::outcome& how) {
 
 void lifecycle::judge(const calling& c, const probe_job& j, const agents::outcome& how, instant now, effects& out) {
   auto v = of_probe(how);
+  if (ready_invocations_.empty()) ready_invocations_ = invocations_;
   details_ = details_of(how, now - since_, v.found == finding::failed);
   // Then what lives in its slice is all there can be of it; but a unit of systemd does not live there.
   if (!c.call.unit && finds_nothing(c.call, how) && !j.held) return look(j, {false, false, v.exit_code, {}}, out);
@@ -54,6 +56,11 @@ void lifecycle::judge(const calling& c, const act_job& j, const agents::outcome&
   details_ = details_of(how, now - since_, !v.good);
   if (std::holds_alternative<agents::stuck>(how)) return act_is_done(j, act_end::stuck, v, out);
   bool stop = j.action == config::action::stop;
+  if (j.action == config::action::start) ready_invocations_ = invocations_;
+  action_time_.reset();
+  if (v.good && brings_up(j.action)) action_time_ = {c.until - c.call.call.timeout, c.until};
+  if (j.action == config::action::start && !c.launched && host_fault_in(how) && !wanted_.arrives)
+    return started_nothing(j, v, out);
   if (v.good && c.hands_over && wanted_.how) return stop_what_has_left(j, now, out);
   if (v.good && stop) return empty(j, 0, out);
   if (stop && (not_started_ || wanted_.unseen) && refuses(c.call, how)) return look(j, std::move(v), out);
@@ -70,6 +77,12 @@ void lifecycle::started_nothing(const act_job& j, const verdict& v, effects& out
 
 void lifecycle::judge(const calling& c, const monitor_job& j, const agents::outcome& how, instant now, effects& out) {
   auto v = of_monitor(how, c.call.agent, c.call.call.timeout, checks_.role());
+  if (c.health && v.good) ready_invocations_ = invocations_;
+  if (is_warming_after_restart(c, v)) {
+    out.push_back(tell{command::checked{what_.resource, what_.ordinal, {}, command::check_after::unit_restart,
+                                        command::check_result::pending, 0, v.note}});
+    v = {true, true, 0, {}};
+  }
   if (auto told = checks_.answered(j.index, v, now)) {
     const auto& monitor = checks_.definition()->monitors[j.index];
     auto details = details_of(how, now - since_, !told->good);

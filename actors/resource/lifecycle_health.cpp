@@ -1,6 +1,8 @@
-// The health check within the lifecycle. It runs only after the agent has reported success for a start, a promotion or
-// a recurring monitor, and can only turn that success into a generic error. It therefore never makes a resource count
-// as stopped, never bans a node as exit codes 2 to 6 do, and never affects a probe, a demotion or a stop.
+// The health check that follows a successful agent call. It can only turn that success into a generic error. It
+// therefore never makes a resource count as stopped, and never bans a node as exit codes 2 to 6 do.
+//
+// It follows each monitor of a ready instance. It is also part of a debug start, and of each start and promotion at a
+// level without feature::readiness.
 #include "actors/resource/lifecycle.hpp"
 #include "agents/health/check.hpp"
 #include "messages/actions.hpp"
@@ -9,39 +11,37 @@
 
 namespace troupe::resource {
 
-static constexpr duration health_retry_pause = std::chrono::milliseconds{500};
-// An agent that has used nearly all of the operation's time still leaves this long for the check.
-static constexpr duration shortest_health_attempt = std::chrono::seconds{1};
-
 const config::health_check* lifecycle::health_check_after(const calling& c, const agents::outcome& of_agent) const {
   if (!wanted_.how || !wanted_.how->definition->check) return nullptr;
   auto role = config::role::started;
   if (const auto* act = std::get_if<act_job>(&c.what)) {
+    bool debug = wanted_.act && wanted_.act->debug != command::debug_mode::none;
+    if (has(wanted_.level, feature::readiness) && !debug) return nullptr;
     if (!brings_up(act->action) || !of_action(of_agent, {}, {}).good) return nullptr;
     if (act->action == config::action::promote) role = config::role::promoted;
   } else {
     role = checks_.role();
+    if (is_unready() && !check_.answered) return nullptr;
     if (!std::holds_alternative<monitor_job>(c.what) || !of_monitor(of_agent, {}, {}, role).good) return nullptr;
   }
-  const auto& check = *wanted_.how->definition->check;
-  return check.only_in.value_or(role) == role ? &check : nullptr;
+  return check_in_role(role);
 }
 
 // Each attempt has its own scope: a timeout kills the scope, and that of a start contains the service.
 void lifecycle::call_health_check(instant now, effects& out) {
   auto& c = std::get<calling>(state_);
-  c.again.reset();
   c.scope.scope = fmt::format("check-{}.{}.{}", wanted_.session.value, series_, ++last_scope_);
   c.call.call.environment.emplace("PATH", here_.where.path); // the call for a systemd unit has no environment
   auto run =
       agents::health::program_for(c.health->check, {here_.self.text, c.health->address}, c.call.call.environment);
-  if (std::holds_alternative<act_job>(c.what))
+  if (!std::holds_alternative<monitor_job>(c.what))
     run.timeout = std::min(run.timeout, std::max(c.until - now, shortest_health_attempt));
   c.call.call.timeout = run.timeout; // for the report of a timeout
   out.push_back(run_program{next_call(), c.scope, std::move(run)});
 }
 
 std::optional<agents::outcome> lifecycle::checked_answer_of(calling& c, const agents::outcome& how, instant now) const {
+  if (std::holds_alternative<check_job>(c.what)) return how;
   // The check is looked up for each attempt, so a corrected configuration also helps a start that is waiting.
   auto next_attempt = [&](agents::outcome of_agent) -> std::optional<agents::outcome> {
     const auto* check = health_check_after(c, of_agent);

@@ -28,6 +28,18 @@ struct checked : bench {
     turn();
     return ends(of_agent);
   }
+  std::string awaits_check(command::check_after after, bool maintained = false) {
+    w.held = true;
+    w.act.reset();
+    w.watch = upkeep{config::role::started, true, maintained, log_index{50}, after};
+    return want();
+  }
+  std::string attempt_ends(duration later, const agents::outcome& result) {
+    now += later;
+    after(0s);
+    REQUIRE(turn().starts_with("run check-"));
+    return ends(result);
+  }
   std::uint64_t id = 0;
 };
 
@@ -35,8 +47,11 @@ bool runs_check(const std::string& effects) {
   return effects.starts_with("run check-");
 }
 
-TEST_CASE("health check: a start is complete when the check passes") {
+constexpr auto level_without_readiness = level_for(feature::readiness) - 1;
+
+TEST_CASE("health check: without readiness, a start is complete when the check passes") {
   checked b;
+  b.w.level = level_without_readiness;
   CHECK(b.agent_ends(action::start) == "run check-7.1.1 n1");
   CHECK(b.last_call.timeout == 10s);
   CHECK(b.last_call.environment.at("OCF_RESKEY_port") == "5432");
@@ -46,8 +61,9 @@ TEST_CASE("health check: a start is complete when the check passes") {
   CHECK(b.ends(exit_of(0)) == "done 1 ok 0; turn back");
 }
 
-TEST_CASE("health check: a start fails at its timeout, or at once if the program is missing") {
+TEST_CASE("health check: without readiness, a start fails at its timeout, or at once if the program is missing") {
   checked b;
+  b.w.level = level_without_readiness;
   b.agent_ends(action::start);
   b.ends(timed_out());
   CHECK(runs_check(b.after(57s)));
@@ -93,6 +109,7 @@ TEST_CASE("health check: not after a probe, a demotion, a stop or a failure of t
 
 TEST_CASE("health check: only in the promoted role") {
   checked b;
+  b.w.level = level_without_readiness;
   b.r.check->only_in = config::role::promoted;
   b.configure();
   CHECK(b.agent_ends(action::start) == "done 1 ok 0; turn back");
@@ -107,6 +124,7 @@ TEST_CASE("health check: only in the promoted role") {
 
 TEST_CASE("health check: an interruption ends the check and not the service") {
   checked b;
+  b.w.level = level_without_readiness;
   b.agent_ends(action::start);
   SUBCASE("the session ends") {
     CHECK(b.session(0) == "end check-7.1.1");
@@ -136,6 +154,108 @@ TEST_CASE("health check: HTTP for an active systemd unit") {
   CHECK(b.last_call.arguments.back() == "http://[fd00::1]:5000/");
   CHECK(b.last_call.environment.empty());
   CHECK(b.ends(exit_of(22)).starts_with("monitored failed 1:"));
+}
+
+using command::check_after;
+
+TEST_CASE("readiness: the start ends with its agent, and no turn is held between the attempts of the check") {
+  checked b;
+  CHECK(b.agent_ends(action::start) == "done 1 ok 0; turn back");
+  CHECK(b.awaits_check(check_after::start) == "turn? notice");
+  CHECK(b.attempt_ends(0s, exit_of(1, "cold\n")) == "check 50 pending: health check /bin/ready failed: cold; turn back");
+  CHECK(b.last_call.environment.at("OCF_RESKEY_port") == "5432");
+  CHECK(b.core.next_deadline() == b.now + 500ms);
+  CHECK(b.attempt_ends(500ms, exit_of(1)) == "turn back");
+  CHECK(b.attempt_ends(500ms, exit_of(0)) == "check 50 passed; turn back");
+  CHECK(b.after(1s) == "");
+}
+
+TEST_CASE("readiness: the agent and the check share the start timeout") {
+  checked b;
+  b.r.monitors.clear();
+  b.configure();
+  b.act(1, action::start);
+  b.turn();
+  b.now += 50s;
+  b.ends(exit_of(0));
+  b.awaits_check(check_after::start);
+  CHECK(b.attempt_ends(7s, exit_of(1)).starts_with("check 50 pending"));
+  CHECK(b.last_call.timeout == 3s);
+  CHECK(b.attempt_ends(3s, exit_of(1)).starts_with("check 50 failed"));
+}
+
+TEST_CASE("readiness: an attempt gives way") {
+  checked b;
+  b.awaits_check(check_after::start);
+  REQUIRE(b.turn() == "run check-7.1.1 n1");
+  SUBCASE("to a stop") {
+    CHECK(b.act(2, action::stop) == "end check-7.1.1");
+    CHECK(b.ends(exit_of(0)) == "turn back; turn? act");
+  }
+  SUBCASE("to a notification") {
+    CHECK(b.round(3, command::notice_stage::before) == "end check-7.1.1");
+  }
+}
+
+TEST_CASE("readiness: monitors call only the agent meanwhile") {
+  checked b;
+  b.awaits_check(check_after::start);
+  b.attempt_ends(0s, exit_of(1));
+  CHECK(b.monitor_ends(exit_of(0)).starts_with("turn back"));
+  CHECK(b.monitor_ends(exit_of(7)).starts_with("monitored failed 7"));
+}
+
+TEST_CASE("readiness: a result that was lost with its session is reported again") {
+  checked b;
+  b.awaits_check(check_after::reload);
+  b.attempt_ends(0s, exit_of(0));
+  b.session(8);
+  b.awaits_check(check_after::reload);
+  CHECK(b.attempt_ends(0s, exit_of(0)) == "check 50 passed; turn back");
+}
+
+TEST_CASE("readiness: the wait does not time out in maintenance") {
+  checked b;
+  b.r.monitors.clear();
+  b.configure();
+  b.awaits_check(check_after::discovery, true);
+  CHECK(b.attempt_ends(1h, exit_of(1)).starts_with("check 50 pending"));
+  b.awaits_check(check_after::discovery);
+  CHECK(b.attempt_ends(59s, exit_of(1)) == "turn back");
+  CHECK(b.attempt_ends(1s, exit_of(1)).starts_with("check 50 failed"));
+}
+
+TEST_CASE("readiness: a check that is removed counts as passed") {
+  checked b;
+  b.r.check.reset();
+  b.configure();
+  b.awaits_check(check_after::start);
+  CHECK(b.turn() == "check 50 passed; turn back");
+}
+
+TEST_CASE("readiness: a unit that systemd has restarted gets time for its check") {
+  auto active = [](const std::string& invocation) {
+    return agents::exited{0, false, "LoadState=loaded\nActiveState=active\nInvocationID=" + invocation + "\n", {}};
+  };
+  checked b;
+  b.r.agent = {"systemd", "", "keystone"};
+  b.configure();
+  b.runs();
+  b.monitor_ends(active("a1"));
+  b.ends(exit_of(0));
+  SUBCASE("the same invocation") {
+    b.monitor_ends(active("a1"));
+    CHECK(b.ends(exit_of(1)).starts_with("monitored failed 1"));
+  }
+  SUBCASE("another invocation") {
+    b.monitor_ends(active("b2"));
+    CHECK(b.ends(exit_of(1)) == "check 0 pending: health check /bin/ready failed: exit code 1; turn back");
+    b.awaits_check(check_after::unit_restart);
+    CHECK(b.attempt_ends(0s, exit_of(0)) == "check 50 passed; turn back");
+    b.runs();
+    b.monitor_ends(active("b2"));
+    CHECK(b.ends(exit_of(1)).starts_with("monitored failed 1"));
+  }
 }
 
 } // namespace troupe::resource::health_test

@@ -4,10 +4,13 @@ resource_core_lib = static_library('resource_core',
     'call_details.cpp', 'calls.cpp',
     'checks.cpp',
     'effect_text.cpp',
+    'host_watch.cpp',
     'kept_down.cpp',
     'lifecycle.cpp',
     'lifecycle_ends.cpp',
     'lifecycle_health.cpp',
+    'lifecycle_launch.cpp',
+    'lifecycle_readiness.cpp',
     'lone_stop.cpp',
     'node_view.cpp',
     'node_view_secrets.cpp',
@@ -18,7 +21,7 @@ resource_core_lib = static_library('resource_core',
 resource_core_dep = declare_dependency(link_with: resource_core_lib, include_directories: root_inc,
   dependencies: [cluster_core_dep, agents_dep, env_dep, history_core_dep, fmt_dep])
 
-actor_sources += files('executor.cpp', 'executor_modes.cpp', 'executor_units.cpp', 'resource_actor.cpp')
+actor_sources += files('executor.cpp', 'executor_host.cpp', 'executor_modes.cpp', 'executor_units.cpp', 'resource_actor.cpp')
 
 unit_tests += [['resource',
   files(
@@ -30,9 +33,11 @@ unit_tests += [['resource',
     'hang.test.cpp',
     'lifecycle.test.cpp',
     'lifecycle_health.test.cpp',
+    'lifecycle_launch.test.cpp',
     'order.test.cpp',
     'reload.test.cpp',
     'reporter.test.cpp',
+    'turnstile.test.cpp',
     'unit.test.cpp',
     'view.test.cpp'),
   [resource_core_dep]]]

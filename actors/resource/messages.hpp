@@ -50,7 +50,7 @@ struct sender {
 };
 struct turn_wanted {
   sender from;
-  urgency how{};
+  claim what;
 };
 struct turn_returned {
   sender from;
@@ -89,6 +89,12 @@ struct lives_here { // to the executor, at its start
 };
 struct leftover_ended {
   agents::scope_name scope;
+  agents::outcome how;
+};
+struct load_sampled { // to the executor
+  std::vector<std::string> busy_slices;
+};
+struct launch_tested { // to the executor
   agents::outcome how;
 };
 struct units_shown { // to the executor: what systemd does at boot
@@ -151,6 +157,9 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::ask_resource)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::resource_activity)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::ask_executor)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::executor_activity)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::load_sampled)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::launch_tested)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::launch_failed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::units_shown)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::ask_boot_units)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::boot_units)

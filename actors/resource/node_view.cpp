@@ -2,6 +2,7 @@
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reload.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/resource/kept_down.hpp"
@@ -72,6 +73,8 @@ void node_view::row(const cluster::row_change<cluster::configuration_key>& c) {
   if (!c.now) return;
   configuration_ = std::make_shared<const cluster::configuration>(c.now->value);
   configured_at_ = c.now->version;
+  priorities_ = cluster::priorities(configuration_->value);
+  std::erase_if(failed_, [this](auto& name) { return !configuration_->resources.contains(name); });
   unsought_ = config::never_on(configuration_->value, self_);
   group_of_.clear();
   for (auto& g : configuration_->value.groups)
@@ -109,7 +112,19 @@ void node_view::row(const cluster::row_change<cluster::inventory_key>& c) {
   for (auto& name : changed) dirty_.insert({name, 0});
 }
 
+// Only the order of operations depends on this, so it need not survive a restart of the daemon.
+void node_view::track_failure(const cluster::row_change<cluster::holder_key>& c) {
+  if (!c.now) {
+    if (!present_.contains(c.key.node)) failed_.insert(c.key.resource);
+  } else if (c.now->origin.why == reason::recovery || c.now->origin.why == reason::predecessor) {
+    failed_.insert(c.key.resource);
+  } else if (cluster::is_ready(c.now->value) && !c.now->value.open) {
+    failed_.erase(c.key.resource);
+  }
+}
+
 void node_view::row(const cluster::row_change<cluster::holder_key>& c) {
+  track_failure(c);
   if (c.key.node != self_) return handed_over(c);
   if (!c.now || !cluster::arrives(c.now->value)) comes_from_.erase(c.key.resource);
   if (c.now)
@@ -390,6 +405,7 @@ wanted node_view::want(const instance& what) const {
   auto* f = std::get_if<cluster::failed>(&h->now);
   out.unseen = h->found && f && agents::ocf::reach_of(f->exit_code) == agents::ocf::reach::node;
   if (!lacks_secret || !h->open || h->open->action != config::action::start) out.act = h->open;
+  out.recovers = out.act && failed_.contains(what.resource);
   out.arrives = cluster::arrives(*h);
   if (auto source = comes_from_.find(what.resource); source != comes_from_.end()) out.from = source->second;
   auto there = arrives_at_.find(what.resource);
@@ -403,8 +419,10 @@ wanted node_view::want(const instance& what) const {
   if (r && r->healthy && !h->open && !not_probed && !rests) out.reload = reload_for(what, *h);
   if (out.reload) return out;
   if (r && !h->open && !not_probed && (!rests || has(level_, feature::watched_maintenance)) &&
-      (rests || !is_leaving(what, *h)))
-    out.watch = upkeep{h->role, r->healthy, rests};
+      (rests || !is_leaving(what, *h))) {
+    auto wait = r->unready.value_or(cluster::check_wait{});
+    out.watch = upkeep{h->role, r->healthy, rests, wait.id, wait.after};
+  }
   return out;
 }
 
@@ -453,6 +471,9 @@ bool node_view::left_alone(const holding& one) const {
   using config::proof_kind;
   auto& accepts = one.how.definition->accepts;
   if (accepts.contains(proof_kind::watchdog) || accepts.contains(proof_kind::assumed)) return false;
+  auto* h = held(one.what);
+  auto* stuck = h ? std::get_if<cluster::stop_failed>(&h->now) : nullptr;
+  if (stuck && stuck->instead == config::consequence::block) return true;
   return !one.how.definition->managed || maintained(one.what.resource);
 }
 

@@ -12,6 +12,7 @@
 #pragma once
 
 #include "actors/cluster/changes.hpp"
+#include "actors/cluster/priorities.hpp"
 #include "actors/resource/wanted.hpp"
 
 #include <set>
@@ -82,6 +83,8 @@ public:
   [[nodiscard]] std::vector<holding> possible_strays() const;
   [[nodiscard]] const config::cluster& configuration() const;
   [[nodiscard]] log_index configured_at() const { return configured_at_; }
+  [[nodiscard]] bool has_feature(feature f) const { return has(level_, f); }
+  [[nodiscard]] std::int32_t priority_of(const resource_name& r) const { return priorities_.of(r); }
   [[nodiscard]] bool has_looked() const { return pending_.empty(); } // for all that may be here
 
 private:
@@ -101,6 +104,7 @@ private:
   template <class Key>
   void row(const cluster::row_change<Key>&) {} // none of ours
   void handed_over(const cluster::row_change<cluster::holder_key>& c); // to another node
+  void track_failure(const cluster::row_change<cluster::holder_key>& c);
   void notice_death(standing before, std::vector<holding> held);
 
   [[nodiscard]] bool boot_is_dead() const;
@@ -137,6 +141,8 @@ private:
   std::map<cluster::definition_key, std::shared_ptr<const config::resource>> definitions_;
   std::shared_ptr<const cluster::configuration> configuration_;
   log_index configured_at_;
+  cluster::priorities priorities_;
+  std::set<resource_name> failed_; // it has failed or lost its node, and has not been ready since
   std::map<resource_name, std::string> group_of_;
   std::set<std::string> maintenance_; // subjects
   std::map<std::string, config::role> targets_; // an operator's words, by subject

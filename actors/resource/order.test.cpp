@@ -2,7 +2,6 @@
 #include "actors/resource/bench.hpp"
 #include "actors/resource/contact_watch.hpp"
 #include "actors/resource/lone_stop.hpp"
-#include "actors/resource/turnstile.hpp"
 
 #include <doctest/doctest.h>
 
@@ -16,107 +15,7 @@ instance named(const std::string& name) {
   return {resource_name{name}, 0};
 }
 
-std::string names(const std::vector<turnstile::turn>& turns) {
-  std::string out;
-  for (auto& t : turns) out += (out.empty() ? "" : " ") + t.who.resource.text;
-  return out;
-}
-
 } // namespace
-
-TEST_CASE("turns: acts first, each in the order of asking") {
-  turnstile t(4);
-  t.ask(named("m"), urgency::monitor);
-  t.ask(named("p"), urgency::probe);
-  t.ask(named("b"), urgency::act);
-  t.ask(named("a"), urgency::act);
-  CHECK(names(t.next(true)) == "b a m p");
-  t.ask(named("n"), urgency::monitor);
-  t.ask(named("c"), urgency::act);
-  CHECK(names(t.next(true)) == "");
-  t.give_back(named("a"));
-  CHECK(names(t.next(true)) == "c");
-}
-
-TEST_CASE("turns: what is to run is looked for before what is not") {
-  turnstile t(4);
-  for (auto each : {"a", "b", "c", "d"}) t.ask(named(each), urgency::probe);
-  t.ask(named("wanted"), urgency::awaited);
-  CHECK(names(t.next(true)) == "wanted a b");
-}
-
-TEST_CASE("turns: however many probes wait, what runs is looked after") {
-  turnstile t(8);
-  for (int i = 0; i < 100; ++i) t.ask(named("p" + std::to_string(i)), urgency::awaited);
-  CHECK(names(t.next(true)) == "p0 p1 p2 p3 p4 p5");
-  for (auto each : {"m0", "m1", "m2"}) t.ask(named(each), urgency::monitor);
-  for (auto each : {"p0", "p1", "p2"}) t.give_back(named(each));
-  CHECK(names(t.next(true)) == "m0 m1 p6");
-  t.ask(named("told"), urgency::notice);
-  t.give_back(named("p3"));
-  CHECK(names(t.next(true)) == "told");
-}
-
-TEST_CASE("turns: while acts take all places, monitors go on, one at a time") {
-  turnstile t(4);
-  for (auto each : {"a", "b", "c", "d", "e"}) t.ask(named(each), urgency::act);
-  CHECK(names(t.next(true)) == "a b c d");
-  for (auto each : {"m0", "m1"}) t.ask(named(each), urgency::monitor);
-  CHECK(names(t.next(true)) == "m0");
-  t.give_back(named("m0"));
-  CHECK(names(t.next(true)) == "m1");
-  t.give_back(named("m1"));
-  CHECK(names(t.next(true)) == "");
-  t.give_back(named("a"));
-  CHECK(names(t.next(true)) == "e");
-}
-
-TEST_CASE("turns: while acts take all places, notices go on, one at a time") {
-  turnstile t(4);
-  for (auto each : {"a", "b", "c", "d", "e"}) t.ask(named(each), urgency::act);
-  for (auto each : {"n0", "n1"}) t.ask(named(each), urgency::notice);
-  CHECK(names(t.next(true)) == "a b c d n0");
-  t.give_back(named("n0"));
-  CHECK(names(t.next(true)) == "n1");
-}
-
-TEST_CASE("turns: not even the first notice takes the last place of acts") {
-  turnstile t(4);
-  for (auto each : {"p0", "p1", "p2"}) t.ask(named(each), urgency::probe);
-  CHECK(names(t.next(true)) == "p0 p1 p2");
-  t.ask(named("n"), urgency::notice);
-  CHECK(names(t.next(true)) == "");
-}
-
-TEST_CASE("turns: monitors take half of the places, with probes three quarters; acts find the rest") {
-  turnstile t(8);
-  for (int i = 0; i < 8; ++i) t.ask(named("m" + std::to_string(i)), urgency::monitor);
-  CHECK(names(t.next(true)) == "m0 m1 m2 m3");
-  for (int i = 0; i < 4; ++i) t.ask(named("p" + std::to_string(i)), urgency::probe);
-  CHECK(names(t.next(true)) == "p0 p1");
-  for (int i = 0; i < 3; ++i) t.ask(named("a" + std::to_string(i)), urgency::act);
-  CHECK(names(t.next(true)) == "a0 a1");
-  t.give_back(named("a1"));
-  CHECK(names(t.next(true)) == "a2");
-  CHECK(t.under_way() == 8);
-  CHECK(t.waiting() == 6);
-}
-
-TEST_CASE("turns: no act without contact; what asks again moves up; what is gone has no place") {
-  turnstile t(4);
-  t.ask(named("a"), urgency::act);
-  t.ask(named("m"), urgency::monitor);
-  CHECK(names(t.next(false)) == "m");
-  CHECK(t.acts_wait());
-  CHECK(names(t.next(true)) == "a");
-  t.ask(named("x"), urgency::monitor);
-  t.ask(named("y"), urgency::monitor);
-  t.ask(named("y"), urgency::act);
-  CHECK(names(t.next(true)) == "y x");
-  t.forget(named("a"));
-  t.forget(named("y"));
-  CHECK(t.under_way() == 2);
-}
 
 namespace {
 

@@ -19,6 +19,7 @@ std::size_t size_of(const command::report_item& item) {
   if (auto* done = std::get_if<command::act_done>(&item)) size += done->note.size();
   if (auto* m = std::get_if<command::monitored>(&item)) size += m->note.size();
   if (auto* r = std::get_if<command::reloaded>(&item)) size += r->note.size();
+  if (auto* c = std::get_if<command::checked>(&item)) size += c->note.size();
   if (auto* call = details_in(item); call && *call != command::call_details{}) size += fixed + call->output.size();
   return size;
 }
@@ -53,10 +54,10 @@ void reporter::drop_closed(const node_view& view) {
   });
 }
 
-std::optional<command::report> reporter::next(const node_view& view, instant now) {
+std::optional<command::report> reporter::next(const node_view& view, instant now, const command::host_status& host) {
   if (view.session() > session_) begin_session(view.session());
   if (retry_at_ && now >= *retry_at_) retry_at_.reset(); // also while nothing may be said, or its alarm rings for ever
-  if (view.session() != session_ || view.here() != standing::active || !on_its_way_.empty() || lost_its_way())
+  if (view.session() != session_ || view.here() != standing::active || in_flight_ || lost_its_way())
     return {};
   if (retry_at_) return {};
   if (resume_at_ && view.index() < *resume_at_) return {};
@@ -65,7 +66,10 @@ std::optional<command::report> reporter::next(const node_view& view, instant now
     number_ = view.reports();
     drop_closed(view);
   }
-  if (waiting_.empty()) return {};
+  bool host_changed = host != host_accepted_ && view.has_feature(feature::host_status);
+  if (waiting_.empty() && !host_changed) return {};
+  in_flight_ = true;
+  host_sent_ = host_changed ? host : host_accepted_;
   std::size_t bytes = 0;
   auto end = waiting_.begin();
   for (; end != waiting_.end() && on_its_way_.size() < command::max_report_items; ++end) {
@@ -74,15 +78,16 @@ std::optional<command::report> reporter::next(const node_view& view, instant now
     on_its_way_.push_back(std::move(*end));
   }
   waiting_.erase(waiting_.begin(), end);
-  return command::report{self_, session_, number_ + 1, on_its_way_};
+  return command::report{self_, session_, number_ + 1, on_its_way_, host_changed ? std::optional(host) : std::nullopt};
 }
 
 void reporter::answered(session_id of, const outcome& what) {
-  if (of != session_ || on_its_way_.empty()) return; // of an earlier one
+  if (of != session_ || !std::exchange(in_flight_, false)) return; // of an earlier one
   auto sent = std::exchange(on_its_way_, {});
   why_ = what.refused;
   if (what.refused == refusal::none) {
     ++number_;
+    host_accepted_ = host_sent_;
     refused_ = 0;
     return;
   }
@@ -95,6 +100,7 @@ void reporter::answered(session_id of, const outcome& what) {
 
 void reporter::not_taken(session_id of, instant now) {
   if (of != session_) return;
+  in_flight_ = false;
   auto sent = std::exchange(on_its_way_, {});
   waiting_.insert(waiting_.begin(), std::make_move_iterator(sent.begin()), std::make_move_iterator(sent.end()));
   retry_at_ = now + desk_retry;

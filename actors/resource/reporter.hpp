@@ -26,14 +26,14 @@ public:
   // What happened in that session; what an older one had to say is dropped.
   void add(session_id of, command::report_item item);
   // The next report, if one may go now. It is under way until answered() or not_taken().
-  std::optional<command::report> next(const node_view& view, instant now);
+  std::optional<command::report> next(const node_view& view, instant now, const command::host_status& host = {});
   void answered(session_id of, const outcome& what);
   void not_taken(session_id of, instant now); // it never left this node
   [[nodiscard]] std::optional<instant> next_deadline() const { return retry_at_; }
   // Reports are refused for reasons that more of them do not mend.
   [[nodiscard]] bool lost_its_way() const { return refused_ > max_refused_in_a_row; }
   [[nodiscard]] refusal last_refusal() const { return why_; }
-  [[nodiscard]] bool idle() const { return waiting_.empty() && on_its_way_.empty(); }
+  [[nodiscard]] bool idle() const { return waiting_.empty() && !in_flight_; }
 
 private:
   void settle_last();
@@ -45,6 +45,8 @@ private:
   std::uint64_t number_ = 0; // of the last report that was accepted
   std::deque<command::report_item> waiting_;
   std::vector<command::report_item> on_its_way_;
+  bool in_flight_ = false;
+  command::host_status host_sent_, host_accepted_;
   std::optional<log_index> resume_at_; // refused there: the view must have come so far
   std::optional<instant> retry_at_;
   unsigned refused_ = 0; // in a row

@@ -55,7 +55,10 @@ void carry_out_one(instance_actor* self, hear_of_ends& e) {
 }
 void carry_out_one(instance_actor* self, ask_turn& e) {
   auto& set = self->state.set;
-  self->send(set.executor, turn_wanted{set.self, e.how});
+  self->send(set.executor, turn_wanted{set.self, {e.how, e.recovery}});
+}
+void carry_out_one(instance_actor* self, launch_failed& e) {
+  self->send(self->state.set.executor, std::move(e));
 }
 void carry_out_one(instance_actor* self, give_turn_back&) {
   auto& set = self->state.set;

@@ -39,6 +39,14 @@ bool missing(const agents::outcome& o) {
   return n && (n->error_number == ENOENT || n->error_number == ENOTDIR || n->error_number == EACCES);
 }
 
+std::optional<std::string> host_fault_in(const agents::outcome& o) {
+  auto* n = std::get_if<not_started>(&o);
+  if (!n) return {};
+  for (int error : {EAGAIN, ENOMEM, ENOSPC, EDQUOT, EMFILE, ENFILE, EIO, EROFS, ETXTBSY})
+    if (n->error_number == error) return n->reason;
+  return {};
+}
+
 std::optional<std::int32_t> answer(const agents::outcome& o) {
   auto* e = std::get_if<exited>(&o);
   return e && !e->timed_out ? std::optional<std::int32_t>(e->status) : std::nullopt;

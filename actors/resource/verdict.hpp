@@ -16,6 +16,8 @@ inline constexpr std::int32_t exit_no_permission = 4; // OCF: also what it finds
 
 // The program is not there: another candidate may be.
 bool missing(const agents::outcome& o);
+// The reason, if the host had no means to launch the program. This says nothing about the resource.
+std::optional<std::string> host_fault_in(const agents::outcome& o);
 // The exit code, if an agent has ended by itself.
 std::optional<std::int32_t> answer(const agents::outcome& o);
 

@@ -40,6 +40,8 @@ struct upkeep { // it runs and no act is open: its monitors recur
   config::role role = config::role::started;
   bool healthy = true;     // as the state has it
   bool maintained = false; // what they find is only told; with the end of it they begin anew
+  log_index check_wait{};  // see cluster::check_wait; 0: the instance is ready
+  command::check_after check_after{};
   bool operator==(const upkeep&) const = default;
 };
 
@@ -68,6 +70,7 @@ struct wanted {
   // The cluster has started nothing here on this boot: it is held because its agent would not even look for it.
   bool unseen = false;
   std::optional<cluster::open_act> act;
+  bool recovers = false; // the action follows a failure or the loss of a node
   node_name to;         // the open stop hands it over to that node while it runs; empty: it just stops
   bool arrives = false; // the open start only sees whether it has come from another node
   node_name from;       // that one; empty: this daemon has not seen it leave

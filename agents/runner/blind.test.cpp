@@ -49,7 +49,7 @@ TEST_CASE("whoever cannot look does not say that a slice is empty, or that nothi
       CHECK(listed.error().text.ends_with(reason));
       auto again = bench::wait(s.b.start({"vip", "1"}, {{"/bin/true"}, {}, {}, generous, {}}));
       REQUIRE(std::holds_alternative<not_started>(again));
-      CHECK(std::get<not_started>(again).error_number == EBUSY);
+      CHECK(std::get<not_started>(again).error_number == EAGAIN);
       CHECK(std::get<not_started>(again).reason.ends_with(reason));
     }
     CHECK(lives(s.pid));

@@ -137,7 +137,7 @@ tl::expected<process_runner::operation, not_started> process_runner::launch(cons
                                                                             const command& call) {
   if (call.arguments.empty()) return tl::unexpected(not_started{EINVAL, "no program was specified"});
   auto lives = enclosure_->occupied({scope.slice, scope.scope});
-  if (!lives) return tl::unexpected(not_started{EBUSY, not_known({scope.slice, scope.scope}, lives.error()).what});
+  if (!lives) return tl::unexpected(not_started{EAGAIN, not_known({scope.slice, scope.scope}, lives.error()).what});
   if (*lives)
     return tl::unexpected(not_started{EBUSY, survivors({scope.slice, scope.scope}).what + ", left over from an earlier operation"});
   auto input = input_of(call.input);

@@ -139,6 +139,9 @@ std::optional<outcome> operation::looked(const exited& said) {
   groups_.clear();
   for (const auto& s : all)
     if (!s.group.empty()) groups_.push_back(s.group);
+  invocations_.clear();
+  for (const auto& s : all)
+    if (!is_down(s)) invocations_ += s.invocation;
   if (all.size() != asked().size() || what_is(all.front()) == found::unknown)
     return wait("systemd does not respond: " + words_of(said));
   if (what_ == action::stop) return now() == step::look ? before_stop(all) : after_stop(all);

@@ -70,6 +70,8 @@ public:
   [[nodiscard]] bool on_its_way() const { return pause_; }
   // The cgroups in which it, and what it stands for, was last seen to run.
   [[nodiscard]] const std::vector<std::string>& groups() const { return groups_; }
+  // Differs after the unit or one of its parts was restarted.
+  [[nodiscard]] const std::string& invocations() const { return invocations_; }
 
 private:
   enum class step { look, place, compare, reload, act, judge, remove };
@@ -99,6 +101,7 @@ private:
   bool daemon_ends_ = false;       // systemd stops the daemon: no order may be waited for
   std::string words_;              // systemctl's, of the start or stop
   std::vector<std::string> groups_;
+  std::string invocations_;
   std::string awaited_;            // what is waited for: the reason if the time is over
   bool pause_ = false;
   bool adopts_ = false;

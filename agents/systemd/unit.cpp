@@ -47,6 +47,7 @@ void take(unit_state& into, std::string_view key, std::string value, std::string
   if (key == "ConsistsOf" || key == "BoundBy") add_names(into.parts, value);
   if (key == "RequiredBy") add_names(into.needed_by, value);
   if (key == "DropInPaths") into.lacks_drop_in = value.find(drop_in_name) == std::string::npos;
+  if (key == "InvocationID") into.invocation = value;
   if (key == "NeedDaemonReload") into.outdated = value == "yes";
 }
 

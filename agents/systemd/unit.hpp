@@ -33,12 +33,13 @@ struct unit_state {
   std::vector<std::string> needed_by{};  // units that require it, which systemd stops with it as well
   std::string group{};                   // its cgroup; empty: it has no processes
   bool lacks_drop_in = false;            // systemd has not loaded `drop_in_name` for it
+  std::string invocation{};              // changes each time the unit is started
 };
 
 // The arguments by which `show` says all that read_state() wants to know.
 inline constexpr const char* asked_properties =
     "--property=LoadState,ActiveState,SubState,UnitFileState,Result,ExecMainStatus,Job,KillMode,ControlGroup,"
-    "NeedDaemonReload,TimeoutStopUSec,ConsistsOf,BoundBy,RequiredBy,DropInPaths";
+    "NeedDaemonReload,TimeoutStopUSec,ConsistsOf,BoundBy,RequiredBy,DropInPaths,InvocationID";
 unit_state read_state(std::string_view shown);               // of one unit
 std::vector<unit_state> read_states(std::string_view shown); // of several, in the order in which they were named
 

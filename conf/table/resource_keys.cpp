@@ -244,7 +244,7 @@ section_spec resource_section() {
       key("managed", &resource::managed, boolean(),
           "If false, the resource is monitored but never started, stopped or recovered."),
       key("priority", &resource::priority, integer(-score::limit, score::limit),
-          "Resources with a higher priority are placed first, and win if not all can run."),
+          "Resources with a higher priority are placed and started first, and win if not all can run."),
       key("stickiness", &resource::stickiness, any_score(), "How strongly the resource prefers its current node.")
           .if_unset("`stickiness` of `[cluster]`"),
       key("failure-threshold", &resource::failure_threshold, count(0, config::max_failures),

@@ -190,7 +190,7 @@ constexpr kind_entry entries[] = {
     {node_unreachable, "node-unreachable", warning, scope::node, general, "{node} does not answer this node", "",
      "Check trouped on {node}, and the network"},
     {node_joining, "node-joining", progress, scope::node, general, "{node} is joining the cluster"},
-    {launch_failing, "launch-failing", warning, scope::none, general, "{node} cannot launch agents: {cause}",
+    {launch_failing, "launch-failing", warning, scope::node, general, "{node} cannot launch agents: {cause}",
      "Its resources are not monitored, and it gets no new ones",
      "Check the free space in /run, the memory and the process limit on {node}"},
     {monitors_late, "monitors-late", warning, scope::none, general, "The monitors of {resources} are late on {node}",

@@ -23,6 +23,7 @@ UNITS = {
                    "ExecStopPost=/bin/sh -c 'systemctl is-active trouped > /run/daemon-at-stop; true'\n",
     "slow.service": "[Service]\nExecStart=/bin/sh -c 'trap \"sleep 2; exit 0\" TERM; while :; do sleep 0.1; done'\n"
                     "KillMode=mixed\n",
+    "warming.service": "[Service]\nRuntimeDirectory=warming\nExecStart=/bin/sleep infinity\n",
     "broken.service": "[Service]\nExecStart=/nonexistent\n",
     "picky.service": "[Service]\nExecStartPre=/bin/sh -c 'echo syntax error in line 7; sleep 1; exit 1'\n"
                      "ExecStart=/bin/sleep infinity\nStandardOutput=journal\n",
@@ -138,6 +139,21 @@ def n():
         print(node.story())  # shown if the test has failed
     finally:
         node.end()
+
+
+def test_a_restart_by_systemd_waits_for_the_health_check(n):
+    n.form(warming='check.command = ["/usr/bin/test", "-e", "/run/warming/ready"]\nstart.timeout = "1h"\n')
+
+    def await_check_and_pass():
+        n.wait("the check is pending", lambda: select(n.troupe("status", "--json").json, "check-pending"))
+        n.run("touch", "/run/warming/ready")
+        n.wait("all is well", lambda: not n.troupe("status", "--json").json["pending"])
+    await_check_and_pass()
+    n.systemctl("restart", "warming")  # which empties its directory
+    invocation = n.show("warming", "InvocationID")
+    await_check_and_pass()
+    assert n.show("warming", "InvocationID") == invocation
+    assert n.troupe("status", "--json").json["cluster"]["failures"] == []
 
 
 def test_runs_and_is_recovered(n):

@@ -8,28 +8,24 @@ from project import SIM
 
 # A seed for each entry of tools/sim/known_failures.cpp. A sweep prints the seeds that show each one.
 KNOWN = {
-    "monitors-fill-slots": 103,
-    "checks-fill-slots": 1,
-    "actions-fill-slots": 85,
-    "check-blocks-stop": 53,
-    "probe-skips-check": 12,
     "failed-stop-stays": 297,
     "shutdown-without-quorum": 1026,
     "shutdown-waits-for-old-boot": 464,
-    "host-fault-fences": 657,
     "wrong-plug": 50,
     "on-not-retried": 100,
     "ok-while-unmanaged": 18,
     "ok-beyond-row-limit": 58,
-    "probe-ends-block": 131,
     "admission-ignores-voter": 155,
     "removal-stops-last-copy": 24,
 }
 KNOWN_WITHOUT_A_SEED = {"rejoin-escapes-shutdown"}  # see tools/sim/leaving.test.cpp
 # The plants without hints. Any 40 consecutive seeds should find each.
-PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9"}
+PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
+          "ignore-max-operations": "I10"}
 # Add a seed here after you have fixed the bug that it found.
 CLEAN = [1, 2, 3, 4, 6, 8]
+# These run only in the full tier.
+CLEAN += [pytest.param(seed, marks=pytest.mark.slow) for seed in (12, 53, 85, 103, 131, 297, 464, 657, 1026)]
 
 
 def run(*arguments):

@@ -135,6 +135,7 @@ invariant_registry standard_invariants() {
   all.add("I6", "orders hold after a power cut", cold_start_keeps_order);
   all.add("I8", "a clone instance does not wait for dependents elsewhere", clones_grow_at_once);
   all.add("I6", "dependents wait for health checks", dependents_wait_for_checks);
+  all.add("I10", "a node runs at most max-operations", operations_are_limited);
   all.add("I9", "fencing has a cause on the machines", fencing_has_a_cause);
   all.add("I16", "when status says ok, every wanted service works", ok_is_true);
   all.add("I16", "a promised loss is survived, and an accepted request costs no quorum or service", assurances_hold);

@@ -10,8 +10,6 @@ namespace known_detail {
 using namespace std::chrono_literals;
 using enum symptom;
 
-using call_kind = situation::call_kind;
-
 bool is_delay(const failure_context& c) {
   static const std::set late{stays_down,   request_not_done, old_parameters,
                              late_monitor, broken_promise,   request_costs_service};
@@ -25,60 +23,6 @@ bool waits_for_instance(const failure_context& c, Test test) {
     return c.world.relations(c.seen.resource).waits_for.contains(h.first.resource.text) &&
            test(h.first, h.second.value);
   });
-}
-
-// The resources that occupy a slot of the node with such calls.
-resource_names callers(const failure_context& c, const node_name& node, std::set<call_kind> kinds) {
-  resource_names found;
-  for (const auto* call : c.world.calls(c.world.now() - 1s))
-    if (call->node == node && kinds.contains(call->kind)) found.insert(call->subject);
-  return found;
-}
-
-// A node owes the resource an action or a probe, has no slot for it, and some of its slots hold calls of this kind.
-bool waits_for_slot(const failure_context& c, call_kind kind) {
-  using enum situation::call_kind;
-  auto is_full = [&](const node_name& node) {
-    return !callers(c, node, {kind}).empty() &&
-           callers(c, node, {action, probe, monitor, check}).size() >= c.limits.operations;
-  };
-  return is_delay(c) && (waits_for_instance(c, [&](const auto& key, const auto&) { return is_full(key.node); }) ||
-                         std::ranges::any_of(c.world.log().all<cluster::inventory_key>(),
-                                             [&](const auto& i) { return is_full(i.first.node); }));
-}
-
-bool checks_fill_slots(const failure_context& c) {
-  return waits_for_slot(c, call_kind::check);
-}
-
-bool actions_fill_slots(const failure_context& c) {
-  return waits_for_slot(c, call_kind::action);
-}
-
-bool monitors_fill_slots(const failure_context& c) {
-  auto cannot_probe = [&](const auto& owed) {
-    return callers(c, owed.first.node, {call_kind::monitor, call_kind::probe}).size() >= c.limits.operations * 3 / 4;
-  };
-  if (is_delay(c) && std::ranges::any_of(c.world.log().all<cluster::inventory_key>(), cannot_probe)) return true;
-  return (is_delay(c) || c.seen.what == false_ok) && waits_for_instance(c, [&](const auto& key, const auto&) {
-           return callers(c, key.node, {call_kind::monitor}).size() >= c.limits.operations / 2;
-         });
-}
-
-bool check_blocks_stop(const failure_context& c) {
-  return is_delay(c) && waits_for_instance(c, [&](const auto& key, const auto& h) {
-           return h.open && callers(c, key.node, {call_kind::check}).contains(key.resource.text);
-         });
-}
-
-bool was_probed_since(const failure_context& c) {
-  return std::ranges::any_of(c.world.calls(c.seen.since), [&](const auto* call) {
-    return call->kind == call_kind::probe && call->node == c.seen.node && call->subject == c.seen.resource;
-  });
-}
-
-bool probe_skips_check(const failure_context& c) {
-  return c.seen.what == early_dependent && was_probed_since(c);
 }
 
 bool failed_stop_stays(const failure_context& c) {
@@ -116,12 +60,6 @@ bool rejoin_escapes_shutdown(const failure_context& c) {
          });
 }
 
-bool host_fault_fences(const failure_context& c) {
-  return c.seen.what == needless_fencing &&
-         c.world.health().had<faults::launch_fails>(c.seen.since,
-                                                    [&](const auto& f) { return includes(f.on, c.seen.node); });
-}
-
 bool wrong_plug(const failure_context& c) {
   auto is_affected = [&](const config::node& n) {
     return (c.seen.resource.empty()
@@ -154,10 +92,6 @@ bool ok_beyond_row_limit(const failure_context& c) {
              c.limits.status_rows;
 }
 
-bool probe_ends_block(const failure_context& c) {
-  return c.seen.what == block_ended && was_probed_since(c);
-}
-
 bool removal_stops_last_copy(const failure_context& c) {
   return c.seen.what == request_costs_service && !c.seen.node.empty() &&
          std::ranges::any_of(services_of(c.world.config()), [&](const service& s) {
@@ -183,12 +117,6 @@ bool admission_counts_impaired_voter(const failure_context& c) {
 }
 
 const auto all = std::to_array<known_failure>({
-    {"monitors-fill-slots", "hung monitors keep the monitors and probes of other resources from running",
-     monitors_fill_slots},
-    {"checks-fill-slots", "starts that wait for a health check keep other actions from running", checks_fill_slots},
-    {"actions-fill-slots", "slow actions keep the recovery of other resources waiting", actions_fill_slots},
-    {"check-blocks-stop", "a start that waits for its health check does not give way to a stop", check_blocks_stop},
-    {"probe-skips-check", "after a rejoin, a resource counts as ready without its health check", probe_skips_check},
     {"failed-stop-stays", "a failed stop is not retried while fencing is withheld", failed_stop_stays},
     {"shutdown-without-quorum", "without quorum, a daemon exits before its resources have stopped",
      shutdown_without_quorum},
@@ -196,12 +124,10 @@ const auto all = std::to_array<known_failure>({
      shutdown_waits_for_old_boot, true},
     {"rejoin-escapes-shutdown", "a node that joins during shutdown --all stays, and the others wait for it",
      rejoin_escapes_shutdown},
-    {"host-fault-fences", "a node is fenced because it could not launch agents for some seconds", host_fault_fences},
     {"wrong-plug", "a plug that reads off for a live node is accepted as a proof", wrong_plug, true},
     {"on-not-retried", "a power-on that has failed is not retried", on_not_retried},
     {"ok-while-unmanaged", "status says ok while a resource is down in maintenance or unmanaged", ok_while_unmanaged},
     {"ok-beyond-row-limit", "status says ok because the rows with problems were cut off", ok_beyond_row_limit},
-    {"probe-ends-block", "a probe ends on-fail = block", probe_ends_block},
     {"admission-ignores-voter", "leave and node remove count on a voter whose disk or network does not work",
      admission_counts_impaired_voter},
     {"removal-stops-last-copy", "node remove stops a resource that can run nowhere else", removal_stops_last_copy},

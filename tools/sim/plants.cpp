@@ -31,6 +31,7 @@ static constexpr std::array all{
     plant{"skip-probe", "I3", "whatever a probe finds is told as nothing"},
     plant{"skip-boot-probes", "I3", "a node that has rebooted counts as probed", 3},
     plant{"tell-first-finding", "I8", "of what an instance's monitors find only the first word is told", 3, theme::agents},
+    plant{"ignore-max-operations", "I10", "a node runs any number of operations at a time", 0},
     plant{"ring-while-waiting", "I10",
           "the director's alarm rings for a placement that waits for the last one's outcome"},
     plant{"demote-frees", "I3", "what is being demoted is taken for demoted"},

@@ -103,7 +103,6 @@ world::world(world_options options)
     sizes.least_operations = 4 + random.below(3);
     if (one_in(random, 4)) limits_.status_rows = 4 + random.below(12);
   }
-  limits_.operations = sizes.least_operations;
   auto is_light = [this](std::uint32_t i) { return options_.given && config::is_light(*options_.given, identities_[i].name); };
   for (std::uint32_t i = 0; i < count; ++i) {
     machine_index m{i};

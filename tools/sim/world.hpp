@@ -49,7 +49,6 @@ struct world_options {
 class console_users;
 
 struct internal_limits {
-  std::size_t operations = 0; // at once on a node
   std::size_t status_rows = console::max_rows;
 };
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "messages/config/node_kinds.hpp"
 
@@ -71,7 +72,9 @@ struct phase_of {
 console::holder_line line_of(const holder_key& key, const holder& h) {
   console::holder_line out{key.resource, key.ordinal, key.node, {}, h.role, 0, {}};
   std::visit(phase_of{out}, h.now);
-  if (h.open) out.open = h.open->action;
+  // For clients, a start or a promotion is complete when the health check has passed.
+  out.open = unfinished_action(h);
+  if (unconfirmed_action(h) == config::action::start) out.now = console::phase::starting;
   return out;
 }
 

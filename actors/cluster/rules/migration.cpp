@@ -1,5 +1,6 @@
 // What moves while it runs: questions about its holders (holdings.hpp).
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/restarts.hpp"
 
 namespace troupe::cluster {
@@ -8,7 +9,7 @@ bool can_migrate(const state& s, const holder_key& key) {
   auto* configured = standing_of(s, key.resource);
   auto* h = s.find(key);
   auto* up = h ? std::get_if<running>(&h->value.now) : nullptr;
-  if (!configured || configured->may != allowance{} || !up || !up->healthy) return false;
+  if (!configured || configured->may != allowance{} || !up || !up->healthy || unconfirmed_action(h->value)) return false;
   if (restart_due(s, key.resource, key.node)) return false;
   auto* now = definition_of(s, key.resource, configured->defined_at);
   return h->value.definition == configured->defined_at && now && now->migrate.count() > 0;

@@ -1,6 +1,7 @@
 // Who is a member, in which session and boot. [K8] the loss brake, [K9] Join is compare-and-set.
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "messages/config/sites.hpp"
 
@@ -58,11 +59,14 @@ void end_acts_of(transaction& t, const node_name& node, log_index boot) {
   for_each_holder_on(t.now(), node, [&](const holder_key& key, const holder& h) {
     if (key.boot == boot && h.open) open.push_back(key);
   });
-  for (auto& key : open)
+  for (auto& key : open) {
+    if (t.now().find(key)->value.open->action == config::action::promote)
+      begin_check_wait(t, key, command::check_after::promote);
     t.update(key, [](holder& h) {
       h.open.reset();
       if (std::holds_alternative<starting>(h.now) && !arrives(h)) h.now = unknown{};
     });
+  }
 }
 
 // Taken for dead without a proof, which only `fencing = "off"` does, and not before level 6: it lives, and is a boot of
@@ -124,6 +128,7 @@ void effect(transaction& t, const provenance&, const command::node_joined& c) {
     m.session = session_id{t.at().value};
     m.here = joined{};
     m.reports = 0;
+    m.host = {};
     m.max_level = c.max_level;
   });
   put_inventory(t, c.node, boot, everything_to_probe(t.now(), c.node));

@@ -2,10 +2,10 @@
 // session, frees a holder: a monitor that finds nothing frees nothing.
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/restarts.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/reload.hpp"
-#include "actors/cluster/restart_pauses.hpp"
+#include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/trust/restrictions.hpp"
 #include "agents/ocf/exit_codes.hpp"
@@ -34,64 +34,14 @@ const holder* find_open(const state& s, const command::report& r, const command:
   return open ? &found->value : nullptr;
 }
 
-failed_operation operation_of(config::action action) {
-  switch (action) {
-  case config::action::start: return failed_operation::start;
-  case config::action::stop: return failed_operation::stop;
-  case config::action::promote: return failed_operation::promote;
-  case config::action::demote: return failed_operation::demote;
-  }
-  return failed_operation::unknown;
-}
-
-std::uint32_t up_one(std::uint32_t in_a_row, bool more) {
-  return std::min(in_a_row + (more ? 1 : 0), max_in_a_row);
-}
-
 template <class Item>
 void count_failure(transaction& t, const node_name& node, const Item& reported, failed_operation operation,
                    const std::string& note) {
-  const auto& s = t.now();
-  failure_key key{reported.resource, node};
-  auto* found = s.find(key);
-  auto f = found ? found->value : failures{};
-  if (s.has(feature::failure_streaks) && has_been_well(f, s.now())) f.bygone = f.count;
-  ++f.count;
-  f.last = s.now();
-  f.exit_code = reported.exit_code;
-  f.note = note;
-  f.failed_starts = up_one(f.failed_starts, operation == failed_operation::start);
-  if (s.has(feature::promote_failure_counts))
-    f.failed_promotes = up_one(f.failed_promotes, operation == failed_operation::promote);
-  if (s.has(feature::failure_records)) f.operation = operation;
-  if (s.has(feature::call_details)) f.output = reported.call.output;
-  t.put(key, std::move(f));
-  if (operation != failed_operation::probe) abort_restarts(t, reported.resource, node);
+  rules::count_failure(t, {reported.resource, node}, {operation, reported.exit_code, note, reported.call.output});
 }
 
 void count_failed_probe(transaction& t, const node_name& node, const command::probed& p) {
   count_failure(t, node, p, failed_operation::probe, t.now().has(feature::failure_records) ? "" : compat::probe_note(p));
-}
-
-// It can be promoted here after all.
-void clear_failed_promotes(transaction& t, const resource_name& resource, const node_name& node) {
-  failure_key key{resource, node};
-  if (t.now().find(key)) t.update(key, [](failures& f) { f.failed_promotes = 0; });
-}
-
-// It can start here after all: only how often it failed remains to be said. If its agent had said "not here", then not
-// even that (level 8): somebody has mended what it did not like, and the word would bar it from here once more.
-void clear_failed_starts(transaction& t, const resource_name& resource, const node_name& node) {
-  failure_key key{resource, node};
-  auto* before = t.now().find(key);
-  bool was_refused = before && agents::ocf::reach_of(before->value.exit_code) == agents::ocf::reach::node;
-  if (was_refused && t.now().has(feature::start_lifts_ban))
-    t.erase(key);
-  else if (before)
-    t.update(key, [](failures& f) {
-      f.failed_starts = 0;
-      f.died_with_it.reset();
-    });
 }
 
 bool bans_nodes_alone(const state& s) {
@@ -152,8 +102,8 @@ void item(reading& in, const command::act_done& done) {
   }
   bool went_wrong = done.end == act_end::failed || done.end == act_end::stuck;
   if (went_wrong) count_failure(t, r.node, done, operation_of(action), done.note);
-  if (done.end == act_end::ok && action == action::start) clear_failed_starts(t, done.resource, r.node);
-  if (done.end == act_end::ok && action == action::promote) clear_failed_promotes(t, done.resource, r.node);
+  bool unconfirmed = done.end == act_end::ok && needs_check_after_action(t.now(), done.resource, *open);
+  if (done.end == act_end::ok && !unconfirmed) note_success(t, key, action);
   // Half of the way: nobody knows where it is, so it is to be stopped on both nodes.
   if (arrival) t.update(*arrival, [&](holder& h) { h.now = failed{done.exit_code}; });
   bool lost_on_the_way =
@@ -174,7 +124,11 @@ void item(reading& in, const command::act_done& done) {
     bool started = (done.end == act_end::ok && action == action::demote) ||
                    (done.end == act_end::not_run && action == action::promote);
     if (started) h.role = config::role::started;
+    if (auto* up = std::get_if<running>(&h.now); up && action == action::demote && done.end == act_end::ok)
+      up->unready.reset();
   });
+  if (unconfirmed)
+    return begin_check_wait(t, key, action == action::start ? command::check_after::start : command::check_after::promote);
   if (done.end == act_end::ok && action == action::promote) forget_outdated_scores(t, done.resource);
   if (done.end == act_end::failed && action != action::stop) answer_failure(t, key, then, done.exit_code);
 }
@@ -188,6 +142,7 @@ void note_unasked(transaction& t, const command::probed& p, const node_name& nod
   if (config::is_witness(t.now().config().value, node) || !may_report_stray(t.now(), node, p)) return;
   auto role = p.found == command::finding::promoted ? config::role::promoted : config::role::started;
   t.put(key, {running{}, role, std::nullopt, configured->defined_at, true});
+  begin_check_wait(t, key, command::check_after::discovery);
   answer_twice(t, p.resource);
 }
 
@@ -197,6 +152,27 @@ bool ends_untold(const state& s, const holder_key& key, const holder& h) {
   auto* round = s.find(notices_key{key.resource});
   return !round || round->value.operation != config::action::stop ||
          std::ranges::count(round->value.what.stopping, key.node, &command::placement::node) == 0;
+}
+
+// `on-fail = "block"` lasts until a cleanup, whether or not anything is left of the instance.
+bool is_blocked(const state& s, const holder_key& key, const holder& h) {
+  auto* stuck = std::get_if<stop_failed>(&h.now);
+  return s.has(feature::probes_keep_failures) && stuck && stuck->instead == config::consequence::block &&
+         s.find(failure_key{key.resource, key.node});
+}
+
+// A probe shows whether an instance is present. What an action, a monitor or a check has shown stays true.
+std::optional<phase> phase_kept_by_probe(const state& s, const holder& before, const command::probed& p) {
+  if (!s.has(feature::probes_keep_failures) || before.doubtful) return std::nullopt;
+  if (std::holds_alternative<failed>(before.now) || std::holds_alternative<stop_failed>(before.now)) return before.now;
+  auto* up = std::get_if<running>(&before.now);
+  if (!up || p.found == command::finding::failed) return std::nullopt;
+  auto kept = *up;
+  if (p.found != command::finding::promoted) {
+    if (kept.to_demote) kept = running{};
+    if (unconfirmed_action(before) == config::action::promote) kept.unready.reset();
+  }
+  return kept;
 }
 
 void item(reading& in, const command::probed& p) {
@@ -209,6 +185,8 @@ void item(reading& in, const command::probed& p) {
   auto* configured = standing_of(t.now(), p.resource);
   if (p.found == command::finding::not_held && before && arrives(before->value) && is_held_elsewhere(t.now(), key)) {
     // It is still on its way: that it is not here yet says nothing.
+  } else if (p.found == command::finding::not_held && before && is_blocked(t.now(), key, before->value)) {
+    return;
   } else if (p.found == command::finding::not_held) {
     if (before && ends_untold(t.now(), key, before->value)) note_untold(t, p.resource, r.node);
     free_holder(t, key);
@@ -222,7 +200,11 @@ void item(reading& in, const command::probed& p) {
     bool found = before ? before->value.found : bans_nodes_alone(t.now());
     bool doubtful = p.found == command::finding::failed &&
                     (before ? before->value.doubtful : t.now().has(feature::failed_probe_tracking));
-    t.put(key, {now, role, std::nullopt, defined_at, found, doubtful});
+    auto kept = before ? phase_kept_by_probe(t.now(), before->value, p) : std::nullopt;
+    auto after = before && !before->value.found ? command::check_after::start : command::check_after::discovery;
+    t.put(key, {kept.value_or(now), role, std::nullopt, defined_at, found, doubtful});
+    if (kept && !std::holds_alternative<running>(*kept)) return; // the failure record stays too
+    if (!kept) begin_check_wait(t, key, after);
     if (p.found == command::finding::failed) count_failed_probe(t, r.node, p);
     if (!before) answer_twice(t, p.resource);
   }
@@ -243,11 +225,14 @@ void item(reading& in, const command::monitored& m) {
   auto* found = t.now().find(key);
   if (!found || !std::holds_alternative<running>(found->value.now)) return; // overtaken by an act
   bool failed = !m.healthy && !in_watched_maintenance(t.now(), m.resource, r.node);
+  if (m.healthy && check_wait_of(found->value)) return; // only the check ends the wait
+  bool wrong_role = m.exit_code == command::exit_running_promoted || m.exit_code == command::exit_failed_promoted;
+  if (failed && unconfirmed_action(found->value) && !wrong_role)
+    return fail_unconfirmed_action(t, key, {{}, m.exit_code, m.note, m.call.output});
   if (failed) count_failure(t, r.node, m, failed_operation::monitor, m.note);
   // Found promoted where it should not be: nobody else is promoted until that is undone [K2].
   auto* configured = standing_of(t.now(), m.resource);
-  bool promoted = configured && configured->may.promoted_max > 0 && !m.healthy &&
-                  (m.exit_code == command::exit_running_promoted || m.exit_code == command::exit_failed_promoted);
+  bool promoted = configured && configured->may.promoted_max > 0 && !m.healthy && wrong_role;
   t.update(key, [&](holder& h) {
     h.now = running{m.healthy, m.healthy ? 0 : m.exit_code};
     if (promoted) h.role = config::role::promoted;
@@ -264,8 +249,9 @@ void item(reading& in, command::reloaded done) {
   // Overtaken by an action. The node reloads again afterwards, if the instance still runs.
   if (found->value.open || !std::holds_alternative<running>(found->value.now)) return;
   if (done.ok) {
-    if (done.definition == configured->defined_at) set_definition(t, key, done.definition);
-    return;
+    if (done.definition != configured->defined_at) return;
+    set_definition(t, key, done.definition);
+    return begin_check_wait(t, key, command::check_after::reload);
   }
   // "Not implemented" and similar codes must not ban the node. The restart shows whether the resource can run there.
   done.exit_code = static_cast<std::int32_t>(agents::ocf::code::generic);
@@ -273,7 +259,10 @@ void item(reading& in, command::reloaded done) {
   t.update(key, [&](holder& h) { h.now = failed{done.exit_code}; });
 }
 
-void item(reading&, const command::checked&) {}
+void item(reading& in, const command::checked& c) {
+  holder_key key{c.resource, c.ordinal, in.r.node, member_of(in.t.now(), in.r.node)->boot};
+  if (auto failure = apply_check_result(in.t, key, c)) item(in, *failure);
+}
 
 void item(reading& in, const command::notified& n) {
   notices_key key{n.resource};
@@ -292,15 +281,26 @@ refusal check(const state& s, const provenance& from, const command::report& r) 
   if (!is_present(*m)) return refusal::not_joined;
   if (r.number != m->reports + 1) return refusal::out_of_order;
   if (r.items.size() > command::max_report_items) return refusal::too_large;
+  if (!s.has(feature::host_status) && r.host) return refusal::bad_level;
   for (auto& i : r.items)
     if (auto* done = std::get_if<command::act_done>(&i); done && !find_open(s, r, *done)) return refusal::act_closed;
   return refusal::none;
 }
 
 void effect(transaction& t, const provenance&, const command::report& r) {
-  t.update(member_key{r.node}, [&](member& m) { m.reports = r.number; });
+  t.update(member_key{r.node}, [&](member& m) {
+    m.reports = r.number;
+    if (r.host) m.host = *r.host;
+  });
+  auto boot = member_of(t.now(), r.node)->boot;
   reading in{t, r};
-  for (auto& i : r.items) std::visit([&](auto& one) { item(in, one); }, i);
+  for (auto& i : r.items)
+    std::visit(
+        [&](auto& one) {
+          item(in, one);
+          note_recovery(t, {one.resource, one.ordinal, r.node, boot});
+        },
+        i);
   close(in);
 }
 

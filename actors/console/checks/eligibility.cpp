@@ -2,6 +2,7 @@
 
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "conf/cluster/removal.hpp"
 #include "messages/config/node_kinds.hpp"
 
@@ -82,7 +83,7 @@ std::vector<dependency> eligibility::missing_dependencies(const resource_name& r
     bool active = false;
     cluster::for_each_holder_of(state_, d.resource, [&](const auto& key, const cluster::holder& h) {
       if ((d.colocated || local_clone) && key.node != node) return;
-      active |= std::holds_alternative<cluster::running>(h.now) && !h.open &&
+      active |= std::holds_alternative<cluster::running>(h.now) && !cluster::unfinished_action(h) &&
                 (!d.promoted || h.role == config::role::promoted);
     });
     return active;

@@ -1,9 +1,14 @@
 #include "actors/console/inquiry/instance_findings.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reload.hpp"
+#include "actors/cluster/record_text.hpp"
+#include "agents/ocf/exit_codes.hpp"
 #include "messages/findings/kinds.hpp"
 
+#include <algorithm>
+#include <map>
 #include <set>
 
 namespace troupe::console {
@@ -36,9 +41,79 @@ static void add_one_for_all(cluster_status& out, finding_kind kind, const std::v
   add(out.findings, std::move(f));
 }
 
+// So many of one kind leave room in the list for findings of other kinds.
+static constexpr std::size_t max_instance_findings = 32;
+
+static void add_check_waits(cluster_status& out, const cluster::state& s) {
+  std::size_t added = 0;
+  for (const auto& [key, entry] : s.all<cluster::holder_key>()) {
+    const auto* wait = cluster::check_wait_of(entry.value);
+    if (wait == nullptr || entry.value.open || !cluster::acting_session(s, key.node)) continue;
+    if (++added > max_instance_findings) return;
+    add(out.findings,
+        {.kind = finding_kind::check_pending, .node = key.node, .resource = key.resource, .cause = wait->error});
+  }
+}
+
+// The failed instance is still being restarted, on its node or, if there is only one, on another.
+static bool is_being_recovered(const cluster::state& s, const cluster::failure_key& key) {
+  const auto* configured = cluster::standing_of(s, key.resource);
+  const auto* assigned = s.find(cluster::assignment_key{key.resource});
+  if (configured == nullptr || assigned == nullptr) return false;
+  if (cluster::left_alone(s, key.resource, key.node, cluster::group_of(s, key.resource))) return false;
+  bool serves = false;
+  cluster::for_each_holder_of(s, key.resource, [&](const cluster::holder_key& at, const cluster::holder& h) {
+    serves = serves || ((at.node == key.node || configured->may.max == 1) && cluster::is_ready(h));
+  });
+  if (serves) return false;
+  const auto& places = assigned->value.places;
+  if (configured->may.max == 1) return !places.empty();
+  return std::ranges::count(places, key.node, &command::placement::node) > 0;
+}
+
+// A failed resource is a problem until it is healthy again.
+static void add_unrecovered(cluster_status& out, const cluster::state& s) {
+  std::map<resource_name, const cluster::table<cluster::failure_key>::value_type*> newest;
+  for (const auto& row : s.all<cluster::failure_key>()) {
+    if (!row.second.value.unrecovered || newest.size() == max_instance_findings) continue;
+    if (!is_being_recovered(s, row.first)) continue;
+    auto*& known = newest[row.first.resource];
+    if (known == nullptr || known->second.value.last < row.second.value.last) known = &row;
+  }
+  for (const auto& [resource, row] : newest) {
+    const auto& f = row->second.value;
+    add(out.findings, {.kind = f.failed_starts > 0 ? finding_kind::start_failed : finding_kind::resource_failed,
+                       .node = row->first.node,
+                       .resource = resource,
+                       .count = f.count,
+                       .exit_code = f.exit_code,
+                       .result = agents::ocf::exit_text(f.exit_code),
+                       .cause = cluster::failure_detail(f)});
+  }
+}
+
+static void add_host_findings(cluster_status& out, const cluster::state& s) {
+  std::size_t added = 0;
+  for (const auto& [key, entry] : s.all<cluster::member_key>()) {
+    const auto& host = entry.value.host;
+    if (host == command::host_status{} || !cluster::acting_session(s, key.node)) continue;
+    if (++added > max_instance_findings) return;
+    if (!host.launch_error.empty())
+      add(out.findings, {.kind = finding_kind::launch_failing, .node = key.node, .cause = host.launch_error});
+    else
+      add(out.findings, {.kind = finding_kind::monitors_late,
+                         .node = key.node,
+                         .resources = host.late_monitors,
+                         .more_resources = host.more_late_monitors});
+  }
+}
+
 void add_instance_findings(cluster_status& out, const cluster::state& s) {
   add_one_for_all(out, finding_kind::resource_adopted, adopted_instances(s));
   add_one_for_all(out, finding_kind::reload_pending, cluster::due_reloads(s));
+  add_host_findings(out, s);
+  add_unrecovered(out, s);
+  add_check_waits(out, s);
 }
 
 } // namespace troupe::console

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "agents/services/advice.hpp"
 
 #include <algorithm>
@@ -16,8 +17,7 @@ agents::services::replica_set replicas_of(const cluster::state& s, const config:
     if (agents::services::is_named_after(key.name, r.name)) by_node[key.node].attributes[key.name] = found.value.value;
   cluster::for_each_holder_of(s, r.name, [&](const cluster::holder_key& at, const cluster::holder& h) {
     by_node[at.node].may_be_active = true;
-    const auto* runs = std::get_if<cluster::running>(&h.now);
-    if (runs != nullptr && runs->healthy && !h.open) by_node[at.node].healthy_role = h.role;
+    if (cluster::is_ready(h) && !h.open) by_node[at.node].healthy_role = h.role;
   });
   agents::services::replica_set out{.resource = r, .cluster_attributes = by_node[{}].attributes};
   for (const auto& n : s.config().value.nodes) {

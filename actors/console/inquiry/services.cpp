@@ -6,6 +6,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
 #include "actors/cluster/power_cycle.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/missing_needs.hpp"
@@ -32,7 +33,9 @@ using cluster::holder_key;
 
 bool any_open(const cluster::state& s, const resource_name& r) {
   bool open = false;
-  cluster::for_each_holder_of(s, r, [&](const holder_key&, const holder& h) { open = open || h.open; });
+  cluster::for_each_holder_of(s, r, [&](const holder_key&, const holder& h) {
+    open = open || h.open || cluster::check_wait_of(h);
+  });
   return open;
 }
 

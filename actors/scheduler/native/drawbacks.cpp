@@ -1,6 +1,7 @@
 #include "actors/scheduler/native/drawbacks.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/scheduler/native/companions.hpp"
 
 #include <algorithm>
@@ -69,6 +70,8 @@ private:
     if (std::holds_alternative<cluster::starting>(h.now)) return condition::coming;
     auto* up = std::get_if<cluster::running>(&h.now);
     if (!up || !up->healthy) return condition::unwell;
+    auto unconfirmed = cluster::unconfirmed_action(h);
+    if (unconfirmed == config::action::start || (unconfirmed && promoted)) return condition::coming;
     bool goes_on = !h.open || (h.open->action != config::action::stop && !promoted);
     return goes_on && (!promoted || h.role == config::role::promoted) ? condition::up : condition::coming;
   }

@@ -170,6 +170,7 @@ std::string_view state_text(node_use u) {
   case node_use::keeps_only: return "expected to rejoin, takes no new resources";
   case node_use::resting: return "flapping, used only as a last resort";
   case node_use::gated: return "takes no new resources while a fence action may take effect";
+  case node_use::faulty: return "cannot launch agents, takes no new resources";
   case node_use::standby: return "in standby";
   case node_use::emptied: return "its virtual machine is stopping or stopped";
   case node_use::maintenance: return "in maintenance";
@@ -197,7 +198,8 @@ std::string line_of(const node_reasons& n) {
     text += state_text(n.use);
   else
     text += banned ? "not allowed" : (n.total < 0 ? "not allowed, score " : "score ") + score_text(n.total);
-  bool nothing_new = n.use == node_use::keeps_only || n.use == node_use::gated || n.use == node_use::resting;
+  bool nothing_new = n.use == node_use::keeps_only || n.use == node_use::gated || n.use == node_use::resting ||
+                     n.use == node_use::faulty;
   if (nothing_new && n.out != ruled_out::by_use) text += ", " + std::string(state_text(n.use));
   if (n.failed_starts > 0) text += ", starts failed";
   for (auto& each : n.drawbacks) text += ", " + each;
@@ -250,6 +252,7 @@ std::string_view name_of(node_use u) {
   case node_use::keeps_only: return "expected back, gets nothing new";
   case node_use::resting: return "lost three times within an hour, gets what has no other place";
   case node_use::gated: return "gets nothing new yet: a fencing of it may still land";
+  case node_use::faulty: return "cannot launch agents, gets nothing new";
   case node_use::standby: return "standby";
   case node_use::emptied: return "its machine is to be stopped, or does not run";
   case node_use::maintenance: return "in maintenance";

@@ -397,7 +397,8 @@ private:
     exhaust(s);
     exhaust_promoted(s);
     for (auto n : f_.how.node_order)
-      if (now_.use_of(n.at()) == node_use::keeps_only || now_.use_of(n.at()) == node_use::gated) nothing_new(s, n);
+      if (auto use = now_.use_of(n.at()); use == node_use::keeps_only || use == node_use::gated || use == node_use::faulty)
+        nothing_new(s, n);
     return s;
   }
 
@@ -413,7 +414,16 @@ private:
     }
   }
 
+  void promote_nothing_new(score_sheet& s, std::size_t n) {
+    auto is_primary_here = [n](const present_place& p) { return p.node == n && p.role == config::role::promoted; };
+    for (std::size_t r = 0; r < c_.resources.size(); ++r)
+      if (c_.resources[r].promotable && std::ranges::none_of(now_.present(r), is_primary_here))
+        s.promoted.push_back({outermost(f_, f_.unit_of[resource_id{r}]), node_id{n}, -score::limit});
+  }
+
   void exhaust_promoted(score_sheet& s) {
+    for (std::size_t n = 0; n < c_.nodes.size(); ++n)
+      if (now_.use_of(n) == node_use::faulty) promote_nothing_new(s, n);
     for (auto& [key, past] : state_.all<cluster::failure_key>()) {
       auto r = now_.resource(key.resource);
       auto n = now_.node(key.node);

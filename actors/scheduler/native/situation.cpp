@@ -80,6 +80,7 @@ void situation::read_nodes() {
     bool up = use == node_use::candidate || use == node_use::keeps_only;
     if (use == node_use::candidate && cluster::rests_until(state_, name)) use = node_use::resting;
     if (up && use != node_use::keeps_only && state_.now() < m->acts_from) use = node_use::gated;
+    if (up && use != node_use::keeps_only && !m->host.launch_error.empty()) use = node_use::faulty;
     if (up && to_be_fenced(state_, name, stop_failed[i]))
       use = node_use::condemned;
     else if (up && directive(directive_kind::standby, name.text))
@@ -162,8 +163,14 @@ std::vector<present_place> situation::present(std::size_t r) const {
     if (uses_[n] != node_use::keeps_only || std::ranges::count(held_[r], n, &present_place::node) > 0) return false;
     return std::holds_alternative<cluster::under_suspicion>(cluster::member_of(state_, config_.nodes[n].name)->here);
   };
-  for (auto& p : *assigned_[r])
-    if (auto n = node(p.node); n && !never_arrived(*n)) places.push_back({*n, p.role});
+  for (auto& p : *assigned_[r]) {
+    auto n = node(p.node);
+    if (!n || never_arrived(*n)) continue;
+    if (uses_[*n] != node_use::faulty)
+      places.push_back({*n, p.role});
+    else if (auto there = std::ranges::find(held_[r], *n, &present_place::node); there != held_[r].end())
+      places.push_back({*n, std::min(p.role, there->role)});
+  }
   return places;
 }
 

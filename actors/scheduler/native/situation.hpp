@@ -15,6 +15,7 @@ enum class node_use : std::uint8_t {
   keeps_only,  // detached or under suspicion: keeps what it has, gets nothing new
   resting,     // was lost too often (cluster::rests_until): comes last, see drawbacks.hpp
   gated,       // joined, but a fencing of it may still land [K7]: likewise
+  faulty,      // cannot launch agents: keeps its instances and their roles, and gets nothing new
   standby,     // an operator wants it empty
   emptied,     // a guest whose machine is to be stopped
   maintenance, // an operator wants nothing on it touched: it keeps what it has, whatever becomes of the node

@@ -3,6 +3,7 @@
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reload.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/explain.hpp"
@@ -87,7 +88,17 @@ private:
   // Reports of a node about itself, which are numbered.
   void report(const node_name& node, std::vector<command::report_item> items) {
     auto* m = cluster::member_of(s_, node);
-    say(command::report{node, m->session, m->reports + 1, std::move(items)}, node);
+    std::vector<holder_key> reported;
+    for (auto& item : items)
+      std::visit([&](auto& i) { reported.push_back({i.resource, i.ordinal, node, m->boot}); }, item);
+    if (say(command::report{node, m->session, m->reports + 1, std::move(items)}, node) != refusal::none) return;
+    for (auto& key : reported) pass_check(key);
+  }
+
+  void pass_check(const holder_key& key) {
+    auto* found = s_.find(key);
+    if (auto* wait = found ? cluster::check_wait_of(found->value) : nullptr)
+      report(key.node, {command::checked{key.resource, key.ordinal, wait->id, wait->after, command::check_result::passed}});
   }
 
   void note(step_kind kind, const resource_name& r, const node_name& n, std::string text, std::string because,
@@ -214,10 +225,19 @@ private:
   // --- what is under way already ---
 
   void finish_what_is_under_way() {
-    for (auto& [key, found] : std::map(s_.all<holder_key>()))
-      if (found.value.open && cluster::acting_session(s_, key.node) &&
-          cluster::member_of(s_, key.node)->boot == key.boot && room())
+    for (auto& [key, found] : std::map(s_.all<holder_key>())) {
+      if (!cluster::acting_session(s_, key.node) || cluster::member_of(s_, key.node)->boot != key.boot || !room())
+        continue;
+      if (found.value.open) {
         finish(key, found.value);
+        continue;
+      }
+      if (auto action = cluster::unconfirmed_action(found.value))
+        note(step_kind::act, key.resource, key.node,
+             fmt::format("{} {} on {}", name_of(*action), key.resource.text, key.node.text), "in progress",
+             console::step_action_of(*action));
+      pass_check(key);
+    }
     for (auto& [key, found] : std::map(s_.all<cluster::attempt_key>()))
       if (found.value.ended == cluster::attempt::end::open && room()) prove(key.target, "");
     for (auto& [key, found] : std::map(s_.all<cluster::notices_key>())) tell_all(key.resource);

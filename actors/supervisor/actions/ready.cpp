@@ -1,10 +1,12 @@
 #include "actors/supervisor/actions/ready.hpp"
 
+#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/supervisor/actions/notices.hpp"
 #include "actors/supervisor/actions/outlook.hpp"
 #include "actors/supervisor/actions/situation.hpp"
+#include "messages/actions.hpp"
 
 #include <algorithm>
 
@@ -69,7 +71,7 @@ private:
     if (cluster::arrives(h) && !h.open) return arriving(at, h);
     bool stray = h.found && cluster::is_stray(s_, key);
     bool good = !h.open && !stray && sees_.stays(r_, key.node);
-    if (good && fits(at, h)) return;
+    if (good && fits(at, h)) return cluster::check_wait_of(h) ? hold_on(at, hold::health_check) : void();
     if (!sees_.managed(r_, key.node)) return hold_on(at, hold::unmanaged);
     if (h.open) return open(at, h);
     if (auto w = sees_.node_waits(at, stray)) return out_.waits.push_back(*w);
@@ -114,8 +116,10 @@ private:
 
   // An act that is on its way. A start that is not wanted any more is taken back if it has not begun.
   void open(const cell& at, const cluster::holder& h) {
-    bool unwanted = h.open->action == action::start && !sees_.place(r_, at.node) && !h.open->withdrawn &&
-                    h.open->debug == command::debug_mode::none;
+    bool cannot_launch = !cluster::member_of(s_, at.node)->host.launch_error.empty();
+    bool unwanted = (h.open->action == action::start && !sees_.place(r_, at.node)) ||
+                    (cannot_launch && brings_up(h.open->action) && !cluster::arrives(h));
+    unwanted = unwanted && !h.open->withdrawn && h.open->debug == command::debug_mode::none;
     if (unwanted) out_.steps.push_back({at, command::withdraw{at, h.open->id}, reason::withdrawn, {h.open->id}});
     hold_on(at, hold::act_open);
   }
@@ -155,7 +159,7 @@ private:
 
   static bool works(const cluster::holder& h) {
     auto* up = std::get_if<cluster::running>(&h.now);
-    return up && up->healthy;
+    return up && up->healthy && !cluster::unconfirmed_action(h);
   }
 
   [[nodiscard]] bool moves_in_health(const cell& at, const cluster::holder& h) const {
@@ -330,6 +334,7 @@ void readiness::note_replacements(const cluster::state& s) {
 
 void readiness::know(const config::cluster& c) {
   context_.replaced.reset();
+  priorities_ = cluster::priorities(c);
   if (!ignores_orders_) return void(known_.emplace(c));
   auto without = c;
   without.orders.clear();
@@ -353,7 +358,7 @@ void readiness::all_of(const cluster::state& s) {
 }
 
 readiness::seen readiness::seen_of(const cluster::state& s, const cluster::member& m) {
-  return {m.here.index(), m.session, m.acts_from > s.now() ? m.acts_from : stamp{}};
+  return {m.here.index(), m.session, m.acts_from > s.now() ? m.acts_from : stamp{}, !m.host.launch_error.empty()};
 }
 
 // A member's record also counts its reports, which concern nobody here.
@@ -450,6 +455,8 @@ std::vector<advice> readiness::take(const cluster::state& s) {
       waiting_[name] = one.waits;
     out.push_back(std::move(one));
   }
+  if (!priorities_.all_equal())
+    std::ranges::stable_sort(out, std::greater{}, [this](const advice& a) { return priorities_.of(a.resource); });
   return out;
 }
 

@@ -14,6 +14,7 @@
 #pragma once
 
 #include "actors/cluster/changes.hpp"
+#include "actors/cluster/priorities.hpp"
 #include "actors/supervisor/actions/ordering.hpp"
 #include "actors/supervisor/actions/planner_plants.hpp"
 #include "actors/supervisor/actions/wait.hpp"
@@ -84,6 +85,7 @@ private:
     std::size_t presence = 0;
     session_id session;
     stamp gate{}; // until then nothing may be done there; none: open
+    bool cannot_launch = false;
     bool operator==(const seen&) const = default;
   };
   void know(const config::cluster& c);
@@ -92,6 +94,7 @@ private:
   bool ignores_orders_;
   planning_context context_;
   std::optional<ordering> known_;
+  cluster::priorities priorities_;
   std::map<node_name, seen> nodes_;
   std::map<node_name, std::vector<resource_name>> unprobed_;
   std::set<resource_name> changed_; // it, and whatever it concerns, is to be looked at

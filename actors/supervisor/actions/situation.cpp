@@ -2,6 +2,7 @@
 
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/guests.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reload.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "actors/cluster/storage_access.hpp"
@@ -126,6 +127,8 @@ bool situation::forfeits_role(const cell& at) {
 bool situation::up(const edge& e, const node_name& n) {
   auto* h = holder(e.other, n);
   if (!h || !stays(e.other, n)) return false;
+  auto unconfirmed = cluster::unconfirmed_action(*h);
+  if (unconfirmed == action::start || unconfirmed == e.first_action) return false;
   if (e.first_action != action::promote) return true;
   // Who is to be demoted keeps nobody up: they go first, and it waits for them.
   auto* p = place(e.other, n);
@@ -134,8 +137,11 @@ bool situation::up(const edge& e, const node_name& n) {
 }
 
 bool situation::surely_up(const edge& e, const node_name& n) {
-  return up(e, n) && !cluster::not_inventoried(s_, e.other, n) && !is_unconfirmed(n) &&
-         alias_on(e.other, n) == alias::none;
+  if (!up(e, n)) return false;
+  // While an instance is checked again, its dependents keep running but none starts.
+  auto* check = cluster::check_wait_of(*holder(e.other, n));
+  if (check && !cluster::action_of(check->after)) return false;
+  return !cluster::not_inventoried(s_, e.other, n) && !is_unconfirmed(n) && alias_on(e.other, n) == alias::none;
 }
 
 bool situation::is_unconfirmed(const node_name& n) const {
@@ -194,7 +200,7 @@ bool situation::on_its_way(const edge& e, const node_name& n) {
   for (auto& p : places(e.other)) {
     if (!concerns(e, p, n)) continue;
     auto* h = holder(e.other, p.node);
-    if (h && h->open) return true;
+    if (h && (h->open || (cluster::unconfirmed_action(*h) && stays(e.other, p.node)))) return true;
     if (untried(e.other, p.node) && !start_waits(e.other, p.node)) return true;
   }
   return false;
@@ -226,6 +232,11 @@ std::optional<wait> situation::node_waits(const cell& at, bool stray) const {
 static std::optional<wait> storage_waits(const cluster::state& s, const cell& at) {
   if (!cluster::waits_for_storage(s, at.resource, at.node)) return std::nullopt;
   return wait{at, hold::not_let_in, {}, at.node};
+}
+
+static std::optional<wait> launch_waits(const cluster::state& s, const cell& at) {
+  if (cluster::member_of(s, at.node)->host.launch_error.empty()) return std::nullopt;
+  return wait{at, hold::launch_fault, {}, at.node};
 }
 
 // Only plants wait for a fenced node to rejoin.
@@ -329,6 +340,7 @@ std::optional<wait> situation::arrival_waits(const resource_name& r, const node_
   cell at{r, 0, n};
   if (auto w = node_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
+  if (auto w = launch_waits(s_, at)) return w;
   if (auto w = company_waits(at)) return w;
   if (auto w = capacity_waits(at)) return w;
   return order_waits(at, action::start);
@@ -385,6 +397,7 @@ bool situation::passes_soon(const wait& first) {
         if (up && !h->open->withdrawn) return true;
         continue;
       }
+      if (h && cluster::unconfirmed_action(*h) && stays(w.resource, p.node)) return true;
       if (h && is_migrating(w.resource)) return true;
       bool rises = h && p.role == role::promoted && h->role != role::promoted && stays(w.resource, p.node);
       if ((h && !rises) || failures(w.resource, p.node) > 0) continue;
@@ -404,6 +417,7 @@ std::optional<situation::delay> situation::begin_starting(const cell& at, Ask as
     if (auto w = fenced_node_waits(s_, at)) return w;
   if (auto w = replacement_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
+  if (auto w = launch_waits(s_, at)) return w;
   if (auto w = company_waits(at)) return w;
   if (auto w = capacity_waits(at)) return w;
   if (auto& guest = known_.guest_in(at.resource); !guest.empty() && !cluster::may_boot(s_, guest))
@@ -421,6 +435,8 @@ std::optional<wait> situation::promote_waits(const resource_name& r, const node_
   cell at{r, 0, n};
   if (auto w = node_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
+  if (auto w = launch_waits(s_, at)) return w;
+  if (auto* h = holder(r, n); h && cluster::unconfirmed_action(*h)) return wait{at, hold::health_check, {}, {}};
   if (auto w = room_waits(at, true)) return w;
   if (context_.plants.primary_waits_for_fenced)
     if (auto w = fenced_node_waits(s_, at)) return w;

@@ -7,6 +7,7 @@
 // waits does it for something that happens: no circle can arise, and who waits for anything else, was lost, or pauses
 // after failures is passed over. Rejected: orders between the instances, as between resources. Each would hang on all
 // before it, and on what these wait for.
+#include "actors/cluster/readiness.hpp"
 #include "actors/supervisor/actions/pacing.hpp"
 #include "actors/supervisor/actions/situation.hpp"
 
@@ -63,7 +64,7 @@ const situation::turn& situation::turn_of(const std::vector<resource_name>& inst
   auto under_way = [&](action what) {
     return [this, what](auto& r, auto& n) {
       auto* h = holder(r, n);
-      return h && h->open && h->open->action == what && cluster::acting_session(s_, n);
+      return h && cluster::unfinished_action(*h) == what && cluster::acting_session(s_, n);
     };
   };
   turn next{first(nodes.begin(), nodes.end(), under_way(action::start)),
@@ -92,7 +93,7 @@ std::optional<wait> situation::later_one_waits(const command::cell& at) {
   if (!known_.in_turn(at.resource)) return std::nullopt;
   for (auto& p : places(at.resource)) {
     auto* h = holder(at.resource, p.node);
-    bool starts = h && h->open && h->open->action == action::start;
+    bool starts = h && cluster::unfinished_action(*h) == action::start;
     if (failures(at.resource, p.node) == 0 && (starts || comes_now(at.resource, p.node)))
       return wait{at, hold::turn, {}, p.node};
   }

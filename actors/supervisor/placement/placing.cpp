@@ -41,7 +41,8 @@ bool too_early_to_place(const cluster::state& s, const resource_name& r) {
 }
 
 placing::seen placing::seen_of(const cluster::state& s, const node_name& node, const cluster::member& m) {
-  return {m.here.index(), m.session, m.acts_from > s.now() ? m.acts_from : stamp{}, cluster::rests_until(s, node).has_value()};
+  return {m.here.index(), m.session, m.acts_from > s.now() ? m.acts_from : stamp{}, cluster::rests_until(s, node).has_value(),
+          !m.host.launch_error.empty()};
 }
 
 void placing::know(const cluster::state& s) {
@@ -95,7 +96,8 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       // and whether a clone's instance is up, to who is where it runs.
       bool condemns = h->now && std::holds_alternative<cluster::stop_failed>(h->now->value.now);
       if (!h->now || condemns || promotion_waited(s, h->key.resource) || followed_.contains(h->key.resource) ||
-          machines_.contains(h->key.resource) || !s.find(cluster::assignment_key{h->key.resource}))
+          nodes_[h->key.node].cannot_launch || machines_.contains(h->key.resource) ||
+          !s.find(cluster::assignment_key{h->key.resource}))
         dirty(h->now ? h->now->version : changed.at);
     } else if (auto* to = std::get_if<cluster::row_change<cluster::assignment_key>>(&one)) {
       (void)promotion_waited(s, to->key.resource); // one that takes the promotion away makes the next one a first

@@ -49,6 +49,7 @@ private:
     session_id session;
     stamp gate{}; // until then nothing new is placed there; none: open
     bool rests = false;
+    bool cannot_launch = false;
     bool operator==(const seen&) const = default;
   };
   static seen seen_of(const cluster::state& s, const node_name& node, const cluster::member& m);

@@ -21,6 +21,7 @@ public:
 
   void run(const agents::scope_name& scope, agents::command run, done on_end) override {
     if (scope.slice == resource::unit_looks) return void(looks.push_back({"look", std::move(run), std::move(on_end)}));
+    if (scope.slice == resource::launch_test_slice) return on_end(agents::exited{});
     if (scope.scope.starts_with("glance-")) return on_end(agents::exited{unasked.contains(scope.slice) ? 0 : 7, false, {}, {}});
     auto what = shown(scope) + " " + run.arguments.at(1);
     waiting.push_back({std::move(what), std::move(run), std::move(on_end)});

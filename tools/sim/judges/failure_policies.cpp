@@ -153,6 +153,8 @@ class policy_observer final : public log_observer {
       if (m == nullptr || m->boot != key.boot || std::holds_alternative<cluster::down>(m->here) ||
           cluster::standing_of(after, key.resource) == nullptr)
         return true;
+      if (!after.has(feature::probes_keep_failures) && cluster::not_inventoried(after, key.resource, key.node))
+        return true; // see docs/UPGRADES.md
       return cleanup != nullptr && (cleanup->resource.empty() || cleanup->resource == key.resource) &&
              (cleanup->node.empty() || cleanup->node == key.node);
     });

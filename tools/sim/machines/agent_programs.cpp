@@ -184,10 +184,11 @@ void process_table::act(const std::string& slice, const std::string& action, con
   auto parameters = parameter_text(given);
   unseen_.erase(slice); // a start makes it the cluster's own
   auto found = services_.find(slice);
+  auto warm_from = kernel_.now() + std::chrono::milliseconds{given.contains("warms") ? std::stoll(given.at("warms")) : 0};
   if (action == "start") {
     if (found != services_.end()) return;
     auto& started = services_[slice] = {false, parameters};
-    if (given.contains("warms")) started.warm_from = kernel_.now() + std::chrono::milliseconds{std::stoll(given.at("warms"))};
+    started.warm_from = warm_from;
     if (given.contains("needs")) started.needs = given.at("needs");
     kernel_.tell(truth_kind::service_started, machine_, slice, parameters);
   } else if (action == "stop") {
@@ -195,6 +196,7 @@ void process_table::act(const std::string& slice, const std::string& action, con
   } else if (action == "reload-agent") {
     if (found == services_.end()) return;
     found->second.parameters = parameters;
+    found->second.warm_from = warm_from;
     kernel_.effects().add(effect::reloaded);
     kernel_.tell(truth_kind::reloaded, machine_, slice, parameters);
   } else if (found != services_.end() && found->second.promoted != (action == "promote")) {

@@ -8,7 +8,7 @@
 // could not say so.
 // Two parameters of a resource shape its agent: `takes`, how long a start takes, in milliseconds; and `notes =
 // "scores"`: like a database's agent it notes how well its instance would do if promoted, and waits until that is
-// noted. Two more shape its health check: it passes `warms` milliseconds after the start, and only while the service
+// noted. Two more shape its health check: it passes `warms` milliseconds after a start or reload, and only while the service
 // `needs` runs on some machine.
 #pragma once
 

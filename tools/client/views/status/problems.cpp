@@ -31,7 +31,7 @@ urgency worst_of(const finding_list& group) {
 
 bool waits_for_node(wait_reason why) {
   return why == wait_reason::unclean || why == wait_reason::not_joined || why == wait_reason::gated ||
-         why == wait_reason::not_probed || why == wait_reason::not_let_in;
+         why == wait_reason::not_probed || why == wait_reason::not_let_in || why == wait_reason::launch_fault;
 }
 
 // These make it unnecessary to say what else the resource waits for.
@@ -133,7 +133,8 @@ private:
     const auto& c = *status_.cluster;
     for (const auto& s : c.services) services_[s.resource] = &s;
     for (const auto& w : c.waits)
-      if (w.why != wait_reason::act_open && !w.resource.empty()) waits_[w.resource].push_back(&w);
+      if (w.why != wait_reason::act_open && w.why != wait_reason::health_check && !w.resource.empty())
+        waits_[w.resource].push_back(&w);
     for (const auto& s : c.services)
       if (s.now != service_state::good && s.now != service_state::stopped) trace(s.resource, 0);
     for (const auto& each : waits_) trace(each.first, 0);

@@ -11,6 +11,20 @@ namespace status_detail {
 
 using console::finding_kind;
 
+bool is_failure(const console::finding& f) {
+  return f.kind == finding_kind::start_failed || f.kind == finding_kind::promote_failed ||
+         f.kind == finding_kind::resource_failed;
+}
+
+// A failure that has not been recovered may also follow from the rows of the status.
+void merge(finding_list& found, const console::finding& from_daemon) {
+  auto has_same_resource = [&](const console::finding& f) { return f.resource == from_daemon.resource; };
+  if (is_failure(from_daemon) &&
+      std::ranges::any_of(found, [&](const auto& f) { return is_failure(f) && has_same_resource(f); }))
+    return;
+  found.push_back(from_daemon);
+}
+
 finding_list collect_findings(const console::node_status& s) {
   auto found = s.findings;
   add_local_findings(s, found);
@@ -20,7 +34,7 @@ finding_list collect_findings(const console::node_status& s) {
     add_fencing_findings(*s.cluster, found);
     add_resource_findings(*s.cluster, found);
     for (const auto& f : s.cluster->findings) // a daemon up to level 8 sends its device errors in both lists
-      if (f.kind != finding_kind::other || std::ranges::count(s.fence_troubles, f.what) == 0) found.push_back(f);
+      if (f.kind != finding_kind::other || std::ranges::count(s.fence_troubles, f.what) == 0) merge(found, f);
   }
   for (auto& f : found) f = describe(std::move(f));
   return found;

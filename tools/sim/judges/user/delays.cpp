@@ -85,7 +85,7 @@ bool has_unnoticed_failure(const situation& w, const std::string& resource) {
 
 bool warms_up(const situation& w, const config::resource& r) {
   return r.params.contains("warms") && std::ranges::any_of(w.instances(r.name.text), [&](const auto& each) {
-           return w.now() < each.second.since + std::chrono::milliseconds{std::stoll(r.params.at("warms"))};
+           return w.now() < each.second.warms_since + std::chrono::milliseconds{std::stoll(r.params.at("warms"))};
          });
 }
 
@@ -96,7 +96,7 @@ bool waits_by_timer(const situation& w, const std::string& resource) {
   return warms_up(w, r) ||
          std::ranges::any_of(possible_holders(w, resource),
                              [&](const auto& n) {
-                               return is_gated(w, n) || fencing_goes_on(w, n) ||
+                               return is_gated(w, n) || fencing_goes_on(w, n) || is_at_operation_limit(w, n) ||
                                       (!w.quorum().can_fence(n) && w.now() < lease_end(w, r, n));
                              }) ||
          std::ranges::any_of(assigned_nodes(w, resource), [&](const auto& n) {

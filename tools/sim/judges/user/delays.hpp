@@ -33,4 +33,7 @@ private:
   bool saw_grey_node_ = false, expired_ = false;
 };
 
+// The calls on the node fill `max-operations`, or their share of it.
+bool is_at_operation_limit(const situation& w, const node_name& node);
+
 } // namespace troupe::sim

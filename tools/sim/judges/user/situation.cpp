@@ -14,12 +14,15 @@ void situation::see(const truth_event& event) {
   if (event.slice.empty()) return;
   auto& all = instances_[event.slice];
   const auto node = name_of(event.machine);
-  if (event.kind == truth_kind::service_started) all[node] = {event.detail, event.at};
+  if (event.kind == truth_kind::service_started) all[node] = {event.detail, event.at, event.at};
   if (event.kind == truth_kind::service_stopped) all.erase(node);
   if (event.kind == truth_kind::promoted || event.kind == truth_kind::demoted)
     all[node].promoted = event.kind == truth_kind::promoted;
   if (event.kind == truth_kind::check_broken) all[node].broken = true;
-  if (event.kind == truth_kind::reloaded) all[node].parameters = event.detail;
+  if (event.kind == truth_kind::reloaded) {
+    all[node].parameters = event.detail;
+    all[node].warms_since = event.at;
+  }
   if (event.kind == truth_kind::check_broken || event.detail == by_crash || event.detail == by_hand ||
       event.detail == by_itself)
     failed_at_[event.slice] = event.at;

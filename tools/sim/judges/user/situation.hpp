@@ -14,6 +14,7 @@ public:
   struct instance {
     std::string parameters;
     instant since{};
+    instant warms_since{}; // its start, or its last reload
     bool promoted = false;
     bool broken = false;  // it fails its health check
     bool checked = false; // it has passed its health check since it started

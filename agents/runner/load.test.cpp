@@ -1,0 +1,29 @@
+#include "agents/runner/test_bench.hpp"
+
+#include <thread>
+
+namespace troupe::runner_test {
+
+static std::vector<std::string> busy_slices(bench& b) {
+  std::promise<std::vector<std::string>> found;
+  b.runner->find_busy({"spins", "sleeps", "unknown"}, [&](auto slices) { found.set_value(std::move(slices)); });
+  return found.get_future().get();
+}
+
+TEST_CASE("an operation is busy while one of its processes is runnable") {
+  for (auto kind : kinds()) {
+    bench b{kind};
+    b.make_pipe("spinning");
+    auto spins = b.start({"spins", "1"}, b.script("(: >$T/spinning; while :; do :; done); :"));
+    auto sleeps = b.start({"sleeps", "1"}, b.script("sleep 600"));
+    b.hear("spinning");
+    const std::vector<std::string> expected{"spins"};
+    const auto until = std::chrono::steady_clock::now() + generous;
+    auto found = busy_slices(b);
+    for (; found != expected && std::chrono::steady_clock::now() < until; std::this_thread::yield())
+      found = busy_slices(b);
+    CHECK(found == expected);
+  }
+}
+
+} // namespace troupe::runner_test
