@@ -12,6 +12,7 @@ subdir('fuzz')
 unit_tests += [['integration',
   files(
     'simulated/as_written_absence.test.cpp',
+    'simulated/lost_starts.test.cpp',
     'simulated/as_written_nodes.test.cpp',
     'simulated/as_written_restricted.test.cpp',
     'simulated/as_written_orders.test.cpp',

@@ -2,6 +2,8 @@
 
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/leaving_mark.hpp"
+#include "actors/cluster/lost_starts.hpp"
+#include "actors/cluster/stop_retries.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/config/storage_fencing.hpp"
 
@@ -242,7 +244,10 @@ std::optional<log_index> unstopped_since(const state& s, const resource_name& r,
     auto& [key, found] = *at;
     if (key.resource != r) break;
     bool failed_there = key.node == node && std::holds_alternative<stop_failed>(found.value.now);
-    if (failed_there) first = std::min(first.value_or(found.version), found.version);
+    if (!failed_there) continue;
+    auto* failure = s.find(failure_key{r, node}); // a retry changes the holder, and not this record
+    auto since = failure ? std::min(failure->version, found.version) : found.version;
+    first = std::min(first.value_or(since), since);
   }
   return first;
 }
@@ -266,13 +271,18 @@ bool within_breakage(stamp a, stamp b) {
   return std::chrono::abs(a - b) <= same_breakage;
 }
 
+// A lost node does not show that the configuration is broken.
+bool agent_failed_start(const failures& f) {
+  return f.failed_starts > losses_during(f, config::action::start);
+}
+
 std::optional<broken_resource> failed_to_start_elsewhere(const state& s, const resource_name& r, const node_name& node,
                                                          const failures& here) {
-  if (here.failed_starts == 0) return std::nullopt;
+  if (!agent_failed_start(here)) return std::nullopt;
   auto& all = s.all<failure_key>();
   for (auto at = all.lower_bound({r, node_name{}}); at != all.end() && at->first.resource == r; ++at) {
     auto& there = at->second.value;
-    if (at->first.node != node && there.failed_starts > 0 && within_breakage(there.last, here.last))
+    if (at->first.node != node && agent_failed_start(there) && within_breakage(there.last, here.last))
       return broken_resource{r, breakage::start_elsewhere, at->first.node, r};
   }
   return std::nullopt;
@@ -373,6 +383,11 @@ std::vector<broken_resource> broken_beyond_node(const state& s, const node_name&
   });
   if (!all) found.clear();
   return found;
+}
+
+bool is_spared(const state& s, const resource_name& resource, const node_name& node) {
+  auto* here = s.find(failure_key{resource, node});
+  return here && broken(s, resource, node, here->value);
 }
 
 bool failed_stops_are_tried_again(const state& s, const node_name& node) {

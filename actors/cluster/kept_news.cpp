@@ -5,6 +5,7 @@
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/stop_retries.hpp"
 #include "messages/command/command_codec.hpp"
 
 #include <algorithm>
@@ -64,6 +65,9 @@ std::vector<config::action> sift(const state& s, command::report& r) {
   std::vector<command::report_item> kept;
   for (auto& item : r.items) {
     const auto* done = std::get_if<command::act_done>(&item);
+    if (done != nullptr &&
+        is_failed_retry(s, {done->resource, done->ordinal, r.node, member_of(s, r.node)->boot}, *done))
+      continue;
     bool has_run = done != nullptr && (done->end != command::act_end::not_run || done->exit_code != 0);
     if (has_run) // it is open, or the report was refused
       actions.push_back(

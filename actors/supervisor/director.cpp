@@ -145,6 +145,7 @@ void advise_all(director_actor* self) {
   auto& state = self->state;
   auto late = state.late.update(seen(self), env::now_of(self));
   if (!late) return; // the replica's first list of contacts is on its way
+  state.ready.set_time(time_now(self));
   state.ready.set_late_nodes(std::move(*late));
   state.ready.set_failing_nodes(failing_nodes(seen(self), state.set.self, state.responding, time_now(self)));
   for (auto& a : state.ready.take(seen(self))) {
@@ -174,6 +175,7 @@ void fence(director_actor* self) {
   auto& state = self->state;
   for (auto& c : state.fences.look(seen(self), state.set.self, env::now_of(self)))
     propose(self, std::move(c.what), c.from.why, std::move(c.from.causes));
+  if (state.ready.set_stop_retries(state.fences.due_stop_retries())) advise_all(self);
 }
 
 void go_on(director_actor* self);
@@ -262,6 +264,8 @@ void rearm(director_actor* self) {
   if (!state.contacts_asked) state.alarm.set(self, state.losses->next_look());
   state.alarm.set(self, state.fences.next_deadline());
   state.alarm.set(self, state.late.next_deadline());
+  if (auto end = state.ready.next_pause_end())
+    state.alarm.set(self, env::now_of(self) + span_within(time_now(self), *end, stamp::duration{1}, longest_past));
   if (election_due(self)) state.alarm.set(self, state.elect_at);
   // While an Assigned is on its way its outcome is what wakes us: an alarm that is due would only ring again at once.
   bool waits = state.assigned_on_its_way && !state.set.rings_while_waiting;
@@ -347,6 +351,7 @@ caf::behavior director(director_actor* self, env::environment* env, const watchi
   state.losses->trace_to(directory->decisions(watching::area::loss_watch));
   state.fences.plant(set.fence_bugs);
   state.fences.responding({});
+  state.fences.enable_stop_retries();
   state.ready = readiness(set.ignores_orders, set.planning);
   state.late = late_nodes(set.just_started);
   state.set = std::move(set);

@@ -213,6 +213,7 @@ PLANTED = {
     "fence-each-other": "1",
     "retry-out-of-turn": "1",
     "skip-power-cycle": "2",
+    "forget-lost-starts": "1",
     "one-proof-for-all": "30",
     "watchdog-for-death": "1",
     "witness-looks": "2",
@@ -235,6 +236,7 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "disarm-during-migration": "watchdog-migration",
            "lease-with-two-voters": "watchdog-survivor",
            "trust-missing-sbd": "sbd-missing",
+           "forget-lost-starts": "crashing-start",
            "promise-without-fencing": "promised-loss",
            "misplaced-fence-device": "promised-site-loss",
            "watchdog-for-death": "only-watchdogs"}

@@ -117,6 +117,7 @@ invariant_registry standard_invariants() {
   all.add("I14", "what lasts until a reboot is gone after it", gone_after_reboot);
   all.add("I14", "failures are forgotten in time, not before", failures_age);
   all.add("I14", "what fails again and again is started with pauses", failures_pause);
+  all.add("I14", "a start that crashes its machine counts as failed", lost_starts_count);
   all.add("I14", "who was told before is told after", told_after);
   all.add("I14", "what is said until a date ends then", ends_in_time);
   all.add("I14", "of what an agent says of its node the last word stands", last_word);

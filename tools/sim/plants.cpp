@@ -57,6 +57,7 @@ static constexpr std::array all{
     plant{"fence-each-other", "I9", "a node fences while it is being fenced", 3, {}, "failing-stops"},
     plant{"retry-out-of-turn", "I9", "with the link cut, fencing is retried at any time", 2, {}, "fence-outage"},
     plant{"skip-power-cycle", "I8", "a rebooted node is never fenced to get a power proof", 3, {}, "power-only"},
+    plant{"forget-lost-starts", "I14", "the loss of a node during a start is not counted", 3, {}, "crashing-start"},
 
     // Stalled nodes
     plant{"ignore-stalls", "I8", "a node that answers counts as healthy", 3, {}, "stalled-node"},

@@ -33,6 +33,7 @@ enum class plant : std::uint8_t {
   watchdog_for_death, // a watchdog's word frees all that its node holds
   fence_each_other,   // fence attempts that conflict are accepted
   witness_looks,      // a witness that joins has to look for services
+  forget_lost_starts, // the loss of a node during a start is not counted
 };
 struct plant_name {
   plant what;
@@ -59,6 +60,7 @@ inline constexpr auto all_plants = std::to_array<plant_name>({
     {plant::watchdog_for_death, "watchdog-for-death"},
     {plant::fence_each_other, "fence-each-other"},
     {plant::witness_looks, "witness-looks"},
+    {plant::forget_lost_starts, "forget-lost-starts"},
 });
 
 class plants {

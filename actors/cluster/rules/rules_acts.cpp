@@ -5,7 +5,9 @@
 #include "actors/cluster/evacuation.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "actors/cluster/stop_retries.hpp"
 #include "actors/cluster/storage_access.hpp"
 
 #include <algorithm>
@@ -28,14 +30,20 @@ bool ends_stray(const state& s, const command::act& c, const member& m) {
   return down && is_stray(s, {c.at.resource, c.at.ordinal, c.at.node, m.boot});
 }
 
+// Nor does a late power-off harm the retry of a failed stop. Failing devices would otherwise keep the gate closed.
+bool retries_stop(const state& s, const command::act& c, const member& m) {
+  return c.action == config::action::stop && is_retryable_stop(s, {c.at.resource, c.at.ordinal, c.at.node, m.boot});
+}
+
 refusal check_target(const state& s, const command::act& c) {
   auto* m = member_of(s, c.at.node);
   if (!m) return refusal::unknown_node;
   if (!std::holds_alternative<joined>(m->here)) return refusal::not_joined;
   if (m->session != c.session) return refusal::stale_session;
   auto* attempt = s.find(attempt_key{c.at.node});
-  if (attempt && attempt->value.ended == attempt::end::open) return refusal::gated;
-  if (s.now() < m->acts_from && !ends_stray(s, c, *m)) return refusal::gated;
+  if (attempt && attempt->value.ended == attempt::end::open)
+    return retries_stop(s, c, *m) ? refusal::stale_if : refusal::gated; // the leader plans both, so they can cross
+  if (s.now() < m->acts_from && !ends_stray(s, c, *m) && !retries_stop(s, c, *m)) return refusal::gated;
   return not_inventoried(s, c.at.resource, c.at.node) ? refusal::not_inventoried : refusal::none;
 }
 
@@ -137,6 +145,7 @@ refusal check(const state& s, const provenance& from, const command::act& c) {
   if (!debug && is_overtaken_by_maintenance(s, c)) return refusal::stale_if;
   bool up = c.action == config::action::start || c.action == config::action::promote;
   if (up && waits_for_storage(s, c.at.resource, c.at.node)) return refusal::gated;
+  if (up && !debug && !(here && arrives(*here)) && suspect_in_progress(s, c.at, c.action)) return refusal::stale_if;
   switch (c.action) {
   case config::action::start: return check_start(s, c, here);
   case config::action::promote: return check_promote(s, c, here);
@@ -152,9 +161,12 @@ void effect(transaction& t, const provenance&, const command::act& c) {
   open_act open{t.at(), c.action, false, t.now().now()};
   open.debug = c.debug;
   if (c.action == config::action::start) {
-    auto defined_at = standing_of(t.now(), c.at.resource)->defined_at;
     auto* before = t.now().find(key);
-    t.put(key, {starting{before && arrives(before->value)}, config::role::started, open, defined_at});
+    bool lands = before && arrives(before->value);
+    // A migrated instance still runs with the parameters of its start. A reload or a restart follows if they have changed.
+    bool keeps_definition = lands && t.now().has(feature::reload_after_migration);
+    auto defined_at = keeps_definition ? before->value.definition : standing_of(t.now(), c.at.resource)->defined_at;
+    t.put(key, {starting{lands}, config::role::started, open, defined_at});
     return;
   }
   if (auto& to = c.migrate_to)

@@ -5,6 +5,7 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
+#include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
@@ -90,6 +91,7 @@ static bool is_to_be_stopped(const holder& h) {
 }
 
 void free_by_proof(transaction& t, const holder_key& key) {
+  count_lost_start(t, key);
   free_holder(t, key);
   if (auto arrival = arrival_of(t.now(), key.resource); arrival && !t.now().find(*arrival)->value.open)
     t.update(*arrival, [](holder& h) { h.now = failed{1}; });

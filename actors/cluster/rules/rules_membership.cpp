@@ -1,6 +1,7 @@
 // Who is a member, in which session and boot. [K8] the loss brake, [K9] Join is compare-and-set.
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "messages/config/sites.hpp"
 
@@ -109,6 +110,7 @@ void effect(transaction& t, const provenance&, const command::node_joined& c) {
     t.erase(fence);
     take_back_fencing(t, c.node);
   }
+  review_lost_starts(t, c.node, before, same_boot);
   t.erase(lease_key{c.node});
   // A new daemon ends what an earlier one has left. But on the same boot it may be the same one, whose `off` goes on.
   bool may_call = same_boot && t.now().has(feature::late_power_off);

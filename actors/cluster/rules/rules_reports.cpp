@@ -2,11 +2,13 @@
 // session, frees a holder: a monitor that finds nothing frees nothing.
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/reload.hpp"
 #include "actors/cluster/restart_pauses.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "actors/cluster/stop_retries.hpp"
 #include "actors/cluster/trust/restrictions.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/config/node_kinds.hpp"
@@ -76,6 +78,7 @@ void count_failed_probe(transaction& t, const node_name& node, const command::pr
 // It can be promoted here after all.
 void clear_failed_promotes(transaction& t, const resource_name& resource, const node_name& node) {
   failure_key key{resource, node};
+  clear_lost_starts(t, key, config::action::promote);
   if (t.now().find(key)) t.update(key, [](failures& f) { f.failed_promotes = 0; });
 }
 
@@ -83,6 +86,7 @@ void clear_failed_promotes(transaction& t, const resource_name& resource, const 
 // even that (level 8): somebody has mended what it did not like, and the word would bar it from here once more.
 void clear_failed_starts(transaction& t, const resource_name& resource, const node_name& node) {
   failure_key key{resource, node};
+  clear_lost_starts(t, key, config::action::start);
   auto* before = t.now().find(key);
   bool was_refused = before && agents::ocf::reach_of(before->value.exit_code) == agents::ocf::reach::node;
   if (was_refused && t.now().has(feature::start_lifts_ban))
@@ -135,6 +139,7 @@ void item(reading& in, const command::act_done& done) {
   holder_key key{done.resource, done.ordinal, r.node, boot};
   using config::action;
   using command::act_end;
+  if (end_stop_retry(t, key, done)) return;
 
   // What arrives may be there whatever its agent says.
   bool arriving = arrives(*open);

@@ -1,9 +1,11 @@
 #include "actors/console/inquiry/instance_findings.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/reload.hpp"
 #include "messages/findings/kinds.hpp"
 
+#include <algorithm>
 #include <set>
 
 namespace troupe::console {
@@ -36,7 +38,35 @@ static void add_one_for_all(cluster_status& out, finding_kind kind, const std::v
   add(out.findings, std::move(f));
 }
 
+// Reported until the resource has the role again: on some node or, for a clone that is assigned there, on this one.
+static bool still_misses_role(const cluster::state& s, const cluster::failure_key& key, config::role role) {
+  const auto* assigned = s.find(cluster::assignment_key{key.resource});
+  if (assigned == nullptr || cluster::left_alone(s, key.resource, {}, cluster::group_of(s, key.resource))) return false;
+  const bool per_node = role != config::role::promoted && assigned->value.places.size() > 1;
+  return std::ranges::any_of(assigned->value.places, [&](const command::placement& p) {
+    if ((per_node && p.node != key.node) || (role == config::role::promoted && p.role != role)) return false;
+    const auto* m = cluster::member_of(s, p.node);
+    const auto* h = m != nullptr ? s.find(cluster::holder_key{key.resource, p.ordinal, p.node, m->boot}) : nullptr;
+    return h == nullptr || !std::holds_alternative<cluster::running>(h->value.now) ||
+           (role == config::role::promoted && (h->value.role != role || h->value.open));
+  });
+}
+
+static void add_lost_starts(cluster_status& out, const cluster::state& s) {
+  for (const auto& [key, found] : s.all<cluster::failure_key>()) {
+    if (found.value.lost_starts == 0) continue;
+    const bool start = cluster::losses_during(found.value, config::action::start) > 0;
+    if (!still_misses_role(s, key, start ? config::role::started : config::role::promoted)) continue;
+    add(out.findings, {.kind = finding_kind::start_lost_node,
+                       .node = key.node,
+                       .resource = key.resource,
+                       .action = start ? config::action::start : config::action::promote,
+                       .count = found.value.lost_starts});
+  }
+}
+
 void add_instance_findings(cluster_status& out, const cluster::state& s) {
+  add_lost_starts(out, s);
   add_one_for_all(out, finding_kind::resource_adopted, adopted_instances(s));
   add_one_for_all(out, finding_kind::reload_pending, cluster::due_reloads(s));
 }

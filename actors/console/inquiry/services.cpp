@@ -5,6 +5,7 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
+#include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/storage_access.hpp"
@@ -137,6 +138,8 @@ private:
     for (auto& step : steps) {
       auto* past = s_.find(cluster::failure_key{step.at.resource, step.at.node});
       auto until = past ? supervisor::pacing::paused_until(step, past->value, now_) : std::nullopt;
+      if (auto* act = std::get_if<command::act>(&step.what))
+        if (auto end = cluster::lost_start_pause(s_, step.at, act->action); end > now_) until = std::max(until, end);
       if (!until) return std::nullopt;
       first = std::min(first.value_or(*until), *until);
     }

@@ -5,6 +5,7 @@
 #include "actors/cluster/evacuation.hpp"
 #include "actors/cluster/health.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/node_facts.hpp"
 #include "agents/ocf/exit_codes.hpp"
@@ -407,8 +408,8 @@ private:
       auto threshold = unit.kind == resource_kind::primitive ? c_.resources[unit.what.at()].failure_threshold : 0;
       for (auto n : f_.how.node_order) {
         if (threshold == 0) break;
-        auto* past = state_.find(cluster::failure_key{c_.resources[unit.what.at()].name, c_.nodes[n.at()].name});
-        if (past && past->value.count >= threshold) s.exhaust(f_, u, n);
+        cluster::failure_key key{c_.resources[unit.what.at()].name, c_.nodes[n.at()].name};
+        if (cluster::threshold_count(state_, key, config::role::started) >= threshold) s.exhaust(f_, u, n);
       }
     }
   }
@@ -419,7 +420,7 @@ private:
       auto n = now_.node(key.node);
       if (!r || !n || !c_.resources[*r].promotable) continue;
       auto threshold = c_.resources[*r].promotable->failure_threshold;
-      if (threshold > 0 && past.value.count >= threshold)
+      if (threshold > 0 && cluster::threshold_count(state_, key, config::role::promoted) >= threshold)
         s.promoted.push_back({outermost(f_, f_.unit_of[resource_id{*r}]), node_id{*n}, -score::limit});
     }
   }

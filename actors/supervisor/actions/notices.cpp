@@ -1,5 +1,6 @@
 #include "actors/supervisor/actions/notices.hpp"
 
+#include "actors/cluster/stop_retries.hpp"
 #include "actors/supervisor/actions/pacing.hpp"
 
 #include <algorithm>
@@ -185,7 +186,8 @@ private:
     bool any = false;
     cluster::for_each_holder_of(s_, r_, [&](const cluster::holder_key& key, const cluster::holder& h) {
       auto* m = cluster::member_of(s_, key.node);
-      any = any || (h.open && m && m->boot == key.boot && cluster::acting_session(s_, key.node));
+      any = any || (h.open && m && m->boot == key.boot && cluster::acting_session(s_, key.node) &&
+                    !cluster::is_retryable_stop(s_, key));
     });
     return any;
   }
@@ -218,8 +220,17 @@ private:
 
 } // namespace
 
+// The retry of a failed stop belongs to no round: it may hang again, and would delay a promotion each time.
 void arrange_notices(situation& sees, advice& due) {
+  std::vector<step> retries;
+  std::erase_if(due.steps, [&](const step& s) {
+    auto boot = cluster::member_of(sees.state(), s.at.node)->boot;
+    if (!sees.retries_stop({s.at.resource, s.at.ordinal, s.at.node, boot})) return false;
+    retries.push_back(s);
+    return true;
+  });
   arrangement(sees, due).make();
+  due.steps.insert(due.steps.end(), retries.begin(), retries.end());
 }
 
 } // namespace troupe::supervisor

@@ -72,8 +72,9 @@ private:
     if (good && fits(at, h)) return;
     if (!sees_.managed(r_, key.node)) return hold_on(at, hold::unmanaged);
     if (h.open) return open(at, h);
-    if (auto w = sees_.node_waits(at, stray)) return out_.waits.push_back(*w);
-    if (auto* stuck = std::get_if<cluster::stop_failed>(&h.now); stuck && sees_.failures(r_, key.node) > 0)
+    bool retry = sees_.retries_stop(key);
+    if (auto w = sees_.node_waits(at, stray || retry)) return out_.waits.push_back(*w);
+    if (auto* stuck = std::get_if<cluster::stop_failed>(&h.now); stuck && !retry && sees_.failures(r_, key.node) > 0)
       return hold_on(at, stuck->instead == config::consequence::usual ? hold::failed_stop : hold::not_touched);
     if (auto target = good || stray ? std::nullopt : broken_off_on()) return hold_on(at, hold::active_elsewhere, *target);
     good ? change_role(at, h) : bring_down(at, h, stray);
@@ -443,6 +444,7 @@ std::vector<advice> readiness::take(const cluster::state& s) {
   for (auto& name : std::exchange(dirty_, {})) {
     auto one = adviser(sees, name).run();
     if (auto before = waiting_.find(name); before != waiting_.end()) add_what_freed_it(s, one, before->second);
+    note_pauses(one);
     if (one.waits_for_what_comes) hopeful_.insert(name);
     if (one.waits.empty())
       waiting_.erase(name);

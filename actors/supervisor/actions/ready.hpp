@@ -35,6 +35,8 @@ struct planning_context {
   std::set<node_name> late{};                     // see late_nodes.hpp
   planner_plants plants{};
   std::set<node_name> failing{}; // see failing_nodes.hpp
+  std::map<cluster::holder_key, log_index> stop_retries{}; // see stop_retry_plan.hpp
+  std::optional<stamp> now{};                              // cluster time; unset: the pause after lost starts is skipped
 };
 
 struct step { // a command that is due: an Act or a Withdraw; of a round of notices, whose cell has no node
@@ -68,6 +70,9 @@ public:
   void again(const resource_name& resource) { dirty_.insert(resource); }
   void set_late_nodes(std::set<node_name> late);
   void set_failing_nodes(std::set<node_name> failing);
+  bool set_stop_retries(const std::map<cluster::holder_key, log_index>& due); // true: they have changed
+  void set_time(stamp now);
+  [[nodiscard]] std::optional<stamp> next_pause_end() const { return pause_ends_; }
 
   // Advice for every resource that was concerned since the last call, also when nothing is due for it any more.
   std::vector<advice> take(const cluster::state& s);
@@ -89,6 +94,8 @@ private:
   void know(const config::cluster& c);
   static seen seen_of(const cluster::state& s, const cluster::member& m);
   void note_replacements(const cluster::state& s);
+  void note_pauses(const advice& given);
+  std::optional<stamp> pause_ends_;
   bool ignores_orders_;
   planning_context context_;
   std::optional<ordering> known_;

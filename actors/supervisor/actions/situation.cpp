@@ -400,6 +400,7 @@ template <class Ask>
 std::optional<situation::delay> situation::begin_starting(const cell& at, Ask ask) {
   if (auto w = node_waits(at)) return w;
   if (auto w = room_waits(at, false)) return w;
+  if (auto w = lost_start_waits(at, action::start)) return w;
   if (context_.plants.groups_wait_for_fenced && !known_.group_of(at.resource).empty())
     if (auto w = fenced_node_waits(s_, at)) return w;
   if (auto w = replacement_waits(at)) return w;
@@ -422,6 +423,7 @@ std::optional<wait> situation::promote_waits(const resource_name& r, const node_
   if (auto w = node_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = room_waits(at, true)) return w;
+  if (auto w = lost_start_waits(at, action::promote)) return w;
   if (context_.plants.primary_waits_for_fenced)
     if (auto w = fenced_node_waits(s_, at)) return w;
   if (auto w = replacement_waits(at)) return w;

@@ -77,6 +77,10 @@ public:
   [[nodiscard]] std::optional<wait> replacement_waits(const command::cell& at);
   [[nodiscard]] std::optional<wait> retirement_waits(const command::cell& at, const cluster::holder& h);
 
+  // retry_waits.cpp
+  [[nodiscard]] bool retries_stop(const cluster::holder_key& key) const;
+  [[nodiscard]] std::optional<wait> lost_start_waits(const command::cell& at, config::action action) const;
+
   // How often an instance was looked at for all that was asked: once for each of the two.
   [[nodiscard]] std::size_t worked_out() const { return stays_.worked_out() + starts_.worked_out(); }
   // For the second half of a migration, as for a start. Not for a convoy: that follows afterwards.

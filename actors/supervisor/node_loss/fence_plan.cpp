@@ -20,13 +20,12 @@ using namespace cluster;
 
 namespace fence_detail {
 
-// The newest stop that failed on the node's present boot; nullptr: none.
-const entry<holder>* failed_stop_on(const state& s, const node_name& node, log_index boot) {
-  const entry<holder>* newest = nullptr;
-  for (const auto& [key, found] : s.all<holder_key>()) {
-    bool failed_there = key.node == node && key.boot == boot && needs_death(found.value);
-    if (failed_there && (newest == nullptr || found.version > newest->version)) newest = &found;
-  }
+// The newest stop that failed on the node's present boot. Retries do not count.
+std::optional<log_index> failed_stop_on(const state& s, const node_name& node, log_index boot) {
+  std::optional<log_index> newest;
+  for (const auto& [key, found] : s.all<holder_key>())
+    if (key.node == node && key.boot == boot && needs_death(found.value))
+      newest = std::max(newest, unstopped_since(s, key.resource, node));
   return newest;
 }
 
@@ -59,8 +58,8 @@ const entry<attempt>* attempt_for(const state& s, const node_name& target, const
   if (order != nullptr && row->value.id < order->version) return nullptr;
   if (const auto* gone = std::get_if<lost>(&m.here)) return row->value.opened_at < gone->since ? nullptr : row;
   if (order != nullptr) return row; // whatever else fails there: other levels and executors must have their turn
-  const auto* stop = failed_stop_on(s, target, m.boot);
-  return stop != nullptr && row->value.id < stop->version ? nullptr : row;
+  auto stop = failed_stop_on(s, target, m.boot);
+  return stop && row->value.id < *stop ? nullptr : row;
 }
 
 bool covers(const config::fence_device& d, const node_name& target) {
@@ -167,6 +166,8 @@ std::vector<command::command> fence_plan::look(const state& s, const node_name& 
   auto targets = candidates(s);
   std::erase_if(paces_, [&](const auto& each) { return !targets.contains(each.first); });
   if (std::exchange(newest_stamp_, s.now()) != s.now()) newest_stamp_seen_ = now;
+  due_retries_.clear();
+  if (retry_plan_) retry_plan_->observe(s, now, cluster_time(now));
   for (auto& [target, p] : paces_) {
     if (!p.pending) continue;
     bool arrived = s.version_of(attempt_key{target}) != p.pending_after;
@@ -180,8 +181,34 @@ std::vector<command::command> fence_plan::look(const state& s, const node_name& 
              now, out);
     bool proposes = !waiting_.empty() && waiting_.back().target == target && waiting_.back().why == fence_wait::proposed;
     if (auto p = paces_.find(target); p != paces_.end() && !proposes) p->second.pending.reset();
+    plan_stop_retries(s, target, now);
   }
   return out;
+}
+
+stamp fence_plan::cluster_time(instant now) const {
+  return newest_stamp_ + std::chrono::floor<stamp::duration>(now - newest_stamp_seen_);
+}
+
+// Whatever keeps a node from being fenced, its failed stops are retried meanwhile.
+void fence_plan::plan_stop_retries(const state& s, const node_name& target, instant now) {
+  if (!retry_plan_ || waiting_.empty() || waiting_.back().target != target) return;
+  auto why = waiting_.back().why;
+  auto& p = paces_[target];
+  if (why != fence_wait::proposed && why != fence_wait::tried_again) p.due_since.reset();
+  if (why == fence_wait::proposed || why == fence_wait::under_way) return;
+  if (auto next = retry_plan_->collect(s, target, now, p.due_since, due_retries_)) wake_at(*next);
+}
+
+// The node could be fenced now. If its stops failed some time ago, they may succeed by now.
+bool fence_plan::waits_for_last_retry(const view& v, pace& p, instant now) {
+  if (!retry_plan_ || v.order != nullptr) return false;
+  if (!p.due_since) p.due_since = now;
+  auto until = *p.due_since + last_stop_retry_wait;
+  if (now >= until || !retry_plan_->needs_last_retry(v.s, v.target, *p.due_since)) return false;
+  wake_at(until);
+  wait(v, fence_wait::tried_again, "the failed stop is being retried before the node is fenced");
+  return true;
 }
 
 void fence_plan::consider(const view& v, instant now, std::vector<command::command>& out) {
@@ -279,6 +306,7 @@ void fence_plan::consider_machine(const view& v, pace& p, instant now, std::vect
                     (machine_is_off(v.s, v.target) ? " is reported as stopped, but the node still responds" : " is being stopped"));
   auto session = acting_session(v.s, v.self);
   if (!session) return wait(v, fence_wait::no_executor, "the leader has not joined yet");
+  if (waits_for_last_retry(v, p, now)) return;
   auto why = v.order != nullptr ? reason::operator_request : v.lost ? reason::fence_unclean : reason::fence_failed_stop;
   propose(v, p, now, command::fence_attempt{v.target, v.node.boot, v.self, *session, by_its_machine}, why, out);
   wait(v, fence_wait::proposed, fmt::format("its machine {} is about to be stopped", machine.text));
@@ -374,6 +402,7 @@ void fence_plan::consider_attempt(const view& v, pace& p, instant now, std::vect
   const auto& by = next_executor(all, v.last);
   command::fence_attempt c{v.target, v.node.boot, by, *acting_session(v.s, by), level};
   if (waits_for_quorum(v, p, c, now)) return;
+  if (level == *levels.begin() && waits_for_last_retry(v, p, now)) return;
   if (!acting_session(v.s, p.proposed_to)) p.proposed.reset(); // it is gone: the kernel refuses what names it
   if (!p.proposed) p.proposed_to = by;
   auto why = v.order != nullptr           ? reason::operator_request
@@ -415,9 +444,9 @@ void fence_plan::propose(const view& v, pace& p, instant now, command::body what
   command::command c;
   c.from.why = why;
   c.from.by.node = v.self;
-  const auto* stop = v.lost ? nullptr : failed_stop_on(v.s, v.target, v.node.boot);
+  auto stop = v.lost ? std::nullopt : failed_stop_on(v.s, v.target, v.node.boot);
   c.from.causes.push_back(v.order != nullptr ? v.order->version
-                          : stop != nullptr  ? stop->version
+                          : stop             ? *stop
                                              : v.s.version_of(member_key{v.target}));
   if (v.last != nullptr) c.from.causes.push_back(v.last->value.id);
   c.what = std::move(what);

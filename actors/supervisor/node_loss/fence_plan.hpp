@@ -19,7 +19,7 @@
 // however it does, also under suspicion; a new order begins at once, with the first level.
 //
 // Not for what is broken beyond the node (cluster::broken_beyond_node): a broken configuration would have every node
-// fenced, one after the other and again and again, and everything on them. It waits for an operator. Nor for what an
+// fenced, one after the other and again and again, and everything on them. Its stop is retried instead. Nor for what an
 // operator has in maintenance, or does not want managed; nor for anything as long as the whole cluster is in maintenance.
 //
 // A guest has no device: while its attempt is open ready() stops its machine, and it is proved dead when that is nowhere.
@@ -42,6 +42,7 @@
 #pragma once
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/supervisor/node_loss/stop_retry_plan.hpp"
 
 #include <map>
 #include <optional>
@@ -73,7 +74,7 @@ enum class fence_wait : std::uint8_t {
   no_fencing,      // no device is configured at all
   stop_unfenced,   // fencing is off, and a stop failed: nothing is assumed of a node that is here
   broken_resource, // what could not be stopped is broken elsewhere, too
-  tried_again,     // the failed stop was cleaned up: first it is tried once more
+  tried_again,     // the failed stop is retried first: after a cleanup, or because fencing was delayed
   left_alone,      // what could not be stopped is in maintenance, or not managed
   suspected,       // its loss is beyond the brake
   away,            // for a planned restart
@@ -103,11 +104,14 @@ public:
 
   // The members that answer the leader's heartbeat. Until the first call, all count as answering.
   void responding(std::vector<node_name> members) { responding_ = std::move(members); }
+  // Only for the leader. A plan assumes that each step succeeds, which would be too hopeful for such a retry.
+  void enable_stop_retries() { retry_plan_.emplace(); }
   void plant(fence_plants bugs) { bugs_ = bugs; }
 
   // As of the last look.
   [[nodiscard]] std::optional<instant> next_deadline() const { return deadline_; }
   [[nodiscard]] const std::vector<fence_standing>& waiting() const { return waiting_; } // by target
+  [[nodiscard]] const stop_retries& due_stop_retries() const { return due_retries_; }
 
 private:
   struct pace {               // of one target
@@ -127,6 +131,7 @@ private:
     std::optional<command::fence_attempt> pending; // proposed, and not yet in the state
     log_index pending_after{};                     // the version of the target's attempt record at that time
     std::optional<instant> vote_missing_since;
+    std::optional<instant> due_since; // nothing but a last retry of its failed stops has delayed fencing since
     bool site_offline = false; // at the last look
   };
   struct view { // one target in this look
@@ -140,6 +145,9 @@ private:
   };
 
   bool waits_for_stops(const view& v, pace& p, instant now);
+  bool waits_for_last_retry(const view& v, pace& p, instant now);
+  void plan_stop_retries(const cluster::state& s, const node_name& target, instant now);
+  [[nodiscard]] stamp cluster_time(instant now) const;
   void consider_reboot(const view& v, pace& p, instant now, std::vector<command::command>& out);
   void consider(const view& v, instant now, std::vector<command::command>& out);
   bool consider_off_machine(const view& v, instant now, std::vector<command::command>& out);
@@ -163,6 +171,8 @@ private:
   std::optional<std::vector<node_name>> responding_;
   stamp newest_stamp_{}; // cluster time is counted on from here while the log is idle
   instant newest_stamp_seen_{};
+  std::optional<stop_retry_plan> retry_plan_;
+  stop_retries due_retries_;
   fence_plants bugs_;
 };
 

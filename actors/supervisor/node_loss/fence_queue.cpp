@@ -72,7 +72,7 @@ std::vector<node_name> fence_plan::free_executors(const view& v, std::uint32_t l
   std::vector<command::fence_attempt> proposed;
   for (const auto& [target, p] : paces_)
     if (p.pending && target != v.target) proposed.push_back(*p.pending);
-  auto time = newest_stamp_ + std::chrono::floor<stamp::duration>(now - newest_stamp_seen_);
+  auto time = cluster_time(now);
   std::vector<node_name> able;
   std::optional<fence_obstacle> shortest;
   for (const auto& [key, m] : v.s.all<member_key>()) {

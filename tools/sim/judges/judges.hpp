@@ -62,6 +62,8 @@ std::unique_ptr<observer> switched_on_again();
 std::unique_ptr<observer> monitors_borne();
 // I14: what fails again and again is started with growing pauses, and a good start ends the row.
 std::unique_ptr<observer> failures_pause();
+// I14: the loss of a node during a start counts as a failure of that start.
+std::unique_ptr<observer> lost_starts_count();
 // I14: who was told that something is about to be done is told when it is.
 std::unique_ptr<observer> told_after();
 // I14: what is said until a date ends then.

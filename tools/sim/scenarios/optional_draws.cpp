@@ -116,6 +116,7 @@ const std::vector<row>& rows() {
       aimed("aimed-faults", 6, aim_at_operations),
       aimed("leader-changes", 16, aim_at_leaders, 3),
       aimed("leader-links", 16, aim_at_leader_links, 3),
+      aimed("crashing-start", 12, crash_at_start),
       aimed("stalled-node", 0, aim_stall),
       aimed("late-confirmation", 0, confirm_late, 3),
       aimed("primary-loss", 0, aim_at_primary),

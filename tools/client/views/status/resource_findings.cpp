@@ -69,7 +69,10 @@ void add_current_failure(const cluster_status& c, const service_line& s, finding
                          (s.now == service_state::not_promoted || (placed && place->role == config::role::promoted));
     if (start || promote || s.again || std::ranges::count(failed_now, f.node) > 0) newest = &f;
   }
-  if (newest == nullptr) return;
+  auto is_lost_start = [&](const finding& f) {
+    return f.kind == finding_kind::start_lost_node && f.resource == s.resource && f.node == newest->node;
+  };
+  if (newest == nullptr || std::ranges::any_of(c.findings, is_lost_start)) return;
   const auto kind = newest->failed_starts > 0     ? finding_kind::start_failed
                     : newest->failed_promotes > 0 ? finding_kind::promote_failed
                                                   : finding_kind::resource_failed;

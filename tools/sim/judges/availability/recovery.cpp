@@ -4,6 +4,7 @@
 // nothing may be open, and nothing may still be on the move. Failed stops and lost disks can make a cluster fence one
 // node after the other, each time without a quorum until that one is back: who was down late in the quiet time has as
 // much again, and so has who is still at work with agents that take long.
+#include "actors/cluster/lost_starts.hpp"
 #include "actors/supervisor/actions/ready.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "tools/sim/judges/excuses.hpp"
@@ -89,6 +90,8 @@ private:
         if (!configured_resource(*configuration(), slice)) released_.insert(slice);
     bool moves =
         std::holds_alternative<command::act>(what.what) || std::holds_alternative<command::assigned>(what.what);
+    if (auto* act = std::get_if<command::act>(&what.what); act && cluster::lost_start_pause(after, act->at, act->action))
+      long_ended_ = at; // it had to wait for its pause
     if (moves) moves_.push_back(at);
     while (!moves_.empty() && moves_.front() + still_for <= at) moves_.pop_front();
     if (at + std::chrono::seconds{15} > end_) last_ = after; // operators ask all the time
@@ -130,6 +133,11 @@ private:
     resource_names blocked;
     for (auto& [key, h] : last_->all<cluster::holder_key>())
       if (needs_manual_fencing(key)) blocked.insert(key.resource.text);
+    for (auto& [key, assigned] : last_->all<cluster::assignment_key>())
+      for (auto& p : assigned.value.places)
+        for (auto action : {config::action::start, config::action::promote})
+          if (cluster::lost_start_pause(*last_, {key.resource, p.ordinal, p.node}, action) > last_->now() - std::chrono::ceil<stamp::duration>(settling))
+            blocked.insert(key.resource.text);
     return tied_to(last_->config().value, std::move(blocked));
   }
 

@@ -4,6 +4,7 @@
 // an instance that the system has started beside the cluster need not wait. Nobody can keep a call to its time
 // on a machine that is paused.
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/stop_retries.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 
@@ -35,7 +36,7 @@ public:
       return;
     }
     auto act = act_number(op);
-    if (!act || !op.began() || ends_stray_.contains(*act)) return;
+    if (!act || !op.began() || exempt_.contains(*act)) return;
     auto shot = closed_.find(name_of(op.machine));
     if (shot == closed_.end() || *act < shot->second.attempt) return;
     auto& [attempt, said, margin] = shot->second;
@@ -57,8 +58,8 @@ private:
   void fact(instant, const command::command& c, const cluster::state& after) override {
     if (auto* act = std::get_if<command::act>(&c.what)) {
       auto* m = cluster::member_of(after, act->at.node);
-      if (m && cluster::is_stray(after, {act->at.resource, act->at.ordinal, act->at.node, m->boot}))
-        ends_stray_.insert(after.index());
+      cluster::holder_key key{act->at.resource, act->at.ordinal, act->at.node, m ? m->boot : log_index{}};
+      if (cluster::is_stray(after, key) || cluster::is_retryable_stop(after, key)) exempt_.insert(after.index());
     }
     for (auto& [key, found] : after.all<cluster::attempt_key>()) {
       auto& a = found.value;
@@ -73,7 +74,7 @@ private:
   std::map<log_index, machine_index> called_from_;
   std::set<log_index> paused_;
   std::map<node_name, closed_attempt> closed_;
-  std::set<log_index> ends_stray_;
+  std::set<log_index> exempt_; // stops of stray instances, and retries of failed stops
 };
 
 } // namespace

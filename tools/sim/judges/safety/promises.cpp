@@ -1,6 +1,8 @@
 // I14: what agents and operators rely on. Who asked for notices is told before something is done to one of the
 // instances; an attribute that lasts until a reboot is gone after it; a failure is remembered for failure-timeout, and
 // no longer.
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/stop_retries.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather.hpp"
@@ -49,7 +51,7 @@ private:
   void judge(const operation_event& op) {
     auto asked = asked_since_.find(op.slice);
     bool judged = asked != asked_since_.end() && asked->second + well_for < op.at &&
-                  !debug_starts_.contains(*act_number(op)) && weather_.network_calm(op.at, well_for) &&
+                  !unannounced_.contains(*act_number(op)) && weather_.network_calm(op.at, well_for) &&
                   weather_.disks_calm(op.at, well_for) &&
                   weather_.others_well(op.machine, op.at, well_for) && // which may just be back
                   weather_.agents_calm(op.slice, op.at, well_for);
@@ -75,8 +77,10 @@ private:
         if (auto* done = std::get_if<command::act_done>(&item); done && done->end == command::act_end::failed)
           up_since_[done->resource.text].erase(machine_of(r->node));
     if (auto* round = std::get_if<command::notice_begun>(&what.what)) round_began_[round->resource.text] = at;
-    if (auto* a = std::get_if<command::act>(&what.what); a && a->debug != command::debug_mode{})
-      debug_starts_.insert(newest());
+    if (auto* a = std::get_if<command::act>(&what.what); a) {
+      cluster::holder_key key{a->at.resource, a->at.ordinal, a->at.node, cluster::member_of(after, a->at.node)->boot};
+      if (a->debug != command::debug_mode{} || cluster::is_retryable_stop(after, key)) unannounced_.insert(newest());
+    }
     for (auto& [slice, asked] : asked_since_)
       for (auto& [who, since] : up_since_[slice])
         if (is_hands_off(after, slice, name_of(who))) left_alone_at_[{slice, who}] = at;
@@ -89,7 +93,7 @@ private:
   }
 
   weather weather_;
-  std::set<log_index> debug_starts_; // they notify nobody
+  std::set<log_index> unannounced_; // debug starts, and retries of failed stops
   std::map<std::pair<std::string, machine_index>, instant> left_alone_at_;
   std::map<std::string, instant> asked_since_; // for notices
   std::map<std::string, instant> round_began_;
@@ -176,7 +180,8 @@ class failure_observer final : public log_observer {
     std::erase_if(known_, [&](auto& k) { return !now.contains(k.first); });
     for (auto& [key, found] : now) {
       auto& f = known_[key];
-      if (f.count != found.value.count) f = {found.value.count, after.now(), {}};
+      if (f.count < found.value.count) f = {found.value.count, after.now(), {}};
+      if (f.count > found.value.count) f.count = found.value.count; // a lost start was taken back
       auto timeout = timeout_of(key.resource);
       bool due = timeout && f.last + std::chrono::ceil<std::chrono::milliseconds>(*timeout) <= after.now() &&
                  !kept_on_purpose(after, key, found.value);

@@ -1,5 +1,6 @@
 #include "tools/sim/judges/user/delays.hpp"
 
+#include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/restart_pauses.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "messages/config/node_kinds.hpp"
@@ -89,11 +90,35 @@ bool warms_up(const situation& w, const config::resource& r) {
          });
 }
 
+// A failed stop is retried with growing pauses, so the end of its cause may go unnoticed for one pause.
+bool waits_for_stop_retry(const situation& w, const std::string& resource) {
+  return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
+    const auto* stop = std::get_if<cluster::stop_failed>(&h.second.value.now);
+    if (stop == nullptr || h.first.resource.text != resource || stop->instead != config::consequence::usual)
+      return false;
+    const auto pause = std::min<duration>(supervisor::first_stop_retry_pause * (1 << std::min(stop->retries, 8U)),
+                                          supervisor::longest_stop_retry_pause);
+    return !w.health().agent_ok(resource, h.first.node, w.now() - pause);
+  });
+}
+
+// The longest pause that the manual allows after repeated losses of a node during a start.
+bool pauses_after_losses(const situation& w, const std::string& resource) {
+  std::uint32_t losses = 0;
+  instant last{};
+  for (const auto& [key, f] : w.log().all<cluster::failure_key>()) {
+    if (key.resource.text != resource || f.value.lost_starts == 0) continue;
+    losses += f.value.lost_starts;
+    last = std::max(last, w.log().time_of(f.value.last));
+  }
+  return losses >= 2 && w.now() < last + cluster::first_lost_start_pause * (1 << std::min(losses, 6U));
+}
+
 bool waits_by_timer(const situation& w, const std::string& resource) {
   const auto& r = *w.log().resource(resource);
   if (w.now() < w.failed_at(resource) + time_to_notice(r).value_or(0s) && has_unnoticed_failure(w, resource))
     return true;
-  return warms_up(w, r) ||
+  return warms_up(w, r) || waits_for_stop_retry(w, resource) ||
          std::ranges::any_of(possible_holders(w, resource),
                              [&](const auto& n) {
                                return is_gated(w, n) || fencing_goes_on(w, n) ||
@@ -138,6 +163,7 @@ bool node_blocks(const situation& w, const std::string& resource, const node_nam
 
 bool blocks(const situation& w, const std::string& resource) {
   const auto& r = *w.log().resource(resource);
+  if (pauses_after_losses(w, resource)) return true;
   if (!time_to_notice(r) && has_unnoticed_failure(w, resource)) return true;
   if (std::ranges::any_of(assigned_nodes(w, resource),
                           [&](const auto& n) { return is_left_alone(w, resource, n) || backs_off(w, resource, n); }))

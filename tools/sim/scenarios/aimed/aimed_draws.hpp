@@ -13,6 +13,7 @@ void aim_stall(stage& s);           // at a node whose service then fails
 void confirm_late(stage& s);        // that a node is off; the request arrives after the node has rejoined
 void aim_at_primary(stage& s);      // the node of a primary and a group is lost for a minute
 void aim_power_cut(stage& s);       // the node that others depend on boots last
+void crash_at_start(stage& s);      // the start of a new resource crashes its machine, up to three times
 void aim_at_promises(stage& s);     // the node or site is lost whose loss `status` promises to survive
 
 // reconfigurations.cpp

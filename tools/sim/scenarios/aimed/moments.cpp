@@ -170,6 +170,22 @@ void aim_power_cut(stage& s) {
   });
 }
 
+void crash_at_start(stage& s) {
+  s.outside().inside().operations().subscribe([&s, left = 1 + s.random().below(3)](const operation_event& op) mutable {
+    if (left == 0 || op.slice != "pool" || op.action != "start" || !op.began()) return;
+    --left;
+    s.after({}, [&s, node = s.outside().inside().hardware(op.machine).name] {
+      s.inject(s.between(1s, 8s), faults::power_loss{node});
+    });
+  });
+  s.after(s.between(20s, 30s), [&s] {
+    s.reconfigure([&](config::cluster& c) {
+      ensure_resource(c, "pool").failure_threshold = static_cast<std::uint32_t>(s.random().below(2));
+      if (one_in(s.random(), 2)) ensure_resource(c, "pool-neighbour").failure_threshold = 1;
+    });
+  });
+}
+
 // A request would end the promise, so the operators stay away.
 void aim_at_promises(stage& s) {
   auto& w = s.outside();
