@@ -7,6 +7,7 @@
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/stop_retries.hpp"
 #include "messages/command/command_codec.hpp"
 
 #include <algorithm>
@@ -73,6 +74,9 @@ std::vector<config::action> sift(const state& s, command::report& r) {
   std::vector<command::report_item> kept;
   for (auto& item : r.items) {
     const auto* done = std::get_if<command::act_done>(&item);
+    if (done != nullptr &&
+        is_failed_retry(s, {done->resource, done->ordinal, r.node, member_of(s, r.node)->boot}, *done))
+      continue;
     bool has_run = done != nullptr && (done->end != command::act_end::not_run || done->exit_code != 0);
     if (has_run) { // it is open, or the report was refused
       const auto& h = s.find(holder_key{done->resource, done->ordinal, r.node, member_of(s, r.node)->boot})->value;

@@ -1,11 +1,13 @@
 // The failure record of a resource on a node.
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/restart_pauses.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/actions.hpp"
 
 #include <algorithm>
 
@@ -75,6 +77,7 @@ static void clear_failed_starts(transaction& t, const failure_key& key) {
 
 void note_success(transaction& t, const holder_key& key, config::action action) {
   const failure_key past{key.resource, key.node};
+  if (brings_up(action)) clear_lost_starts(t, past, action);
   if (action == config::action::start) clear_failed_starts(t, past);
   if (action != config::action::promote) return;
   if (t.now().find(past) != nullptr) t.update(past, [](failures& f) { f.failed_promotes = 0; });

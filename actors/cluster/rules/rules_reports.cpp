@@ -7,6 +7,7 @@
 #include "actors/cluster/reload.hpp"
 #include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "actors/cluster/stop_retries.hpp"
 #include "actors/cluster/trust/restrictions.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/config/node_kinds.hpp"
@@ -85,6 +86,7 @@ void item(reading& in, const command::act_done& done) {
   holder_key key{done.resource, done.ordinal, r.node, boot};
   using config::action;
   using command::act_end;
+  if (end_stop_retry(t, key, done)) return;
 
   // What arrives may be there whatever its agent says.
   bool arriving = arrives(*open);
