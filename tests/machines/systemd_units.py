@@ -254,6 +254,17 @@ def test_daemon_stopped(n):
     assert "shutdown complete" in log, log
 
 
+def test_a_stop_that_outlasts_the_timeout_of_the_daemons_unit(n):
+    n.form(slow="")
+    n.await_phase("slow", "running")
+    drop_in = "/run/systemd/system/trouped.service.d"
+    n.run("sh", "-c", f"mkdir -p {drop_in}; printf '[Service]\\nTimeoutStopSec=1s\\n' >{drop_in}/short.conf")
+    n.systemctl("daemon-reload")
+    assert n.show("trouped", "TimeoutStopUSec") == "1s"
+    n.systemctl("stop", "trouped")
+    assert (n.show("trouped", "Result"), n.show("slow", "ActiveState")) == ("success", "inactive")
+
+
 def test_shutdown_of_the_machine(n):
     """systemd has stopped nothing before the daemon has; the daemon is not kept waiting for what waits for it."""
     n.form(web="", slow="")

@@ -19,6 +19,7 @@
 #include "tools/trouped/name_lists.hpp"
 #include "tools/trouped/precedence.hpp"
 #include "tools/trouped/readiness.hpp"
+#include "tools/trouped/stop_extension.hpp"
 #include "transport/loop/loop_control.hpp"
 #include "transport/loop/loop_network.hpp"
 #include "transport/loop/watch.hpp"
@@ -163,9 +164,11 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
 
   // The first signal asks the node to leave, which takes as long as its services need; the second one ends it at once.
   int asked = 0; // the loop's thread's alone
+  stop_extension more_time(on, ready);
   auto on_signal = [&, leaver = root] {
     if (++asked > 1) std::_Exit(1);
     log.write(env::log_level::info, "trouped", "shutting down gracefully. Send the signal again to exit at once.");
+    more_time.extend();
     end.expect();
     caf::anon_send(leaver, node::leave{});
   };

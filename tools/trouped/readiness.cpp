@@ -17,14 +17,21 @@ readiness::readiness() {
 }
 
 void readiness::report() const {
+  send("READY=1", 0);
+}
+
+void readiness::extend_timeout(std::chrono::microseconds from_now) const {
+  send("EXTEND_TIMEOUT_USEC=" + std::to_string(from_now.count()), MSG_DONTWAIT);
+}
+
+void readiness::send(std::string_view message, int flags) const {
   sockaddr_un address{};
   if (socket_.empty() || socket_.size() > sizeof address.sun_path) return;
   address.sun_family = AF_UNIX;
   socket_.copy(address.sun_path, socket_.size());
   if (socket_.front() == '@') address.sun_path[0] = '\0'; // the abstract namespace
-  constexpr std::string_view message = "READY=1";
   agents::descriptor fd(::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0));
-  ::sendto(fd.get(), message.data(), message.size(), MSG_NOSIGNAL, reinterpret_cast<const sockaddr*>(&address),
+  ::sendto(fd.get(), message.data(), message.size(), MSG_NOSIGNAL | flags, reinterpret_cast<const sockaddr*>(&address),
            static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + socket_.size()));
 }
 
