@@ -19,9 +19,16 @@ static refusal check_fencing(const state& s, const command::directive& c) {
   return c.boot == m->boot && !is_past_fencing(s, node_name{c.subject}) ? refusal::none : refusal::boot_gone;
 }
 
+// A node that is still carrying out a shutdown repeats the request for nodes that have joined since. The join itself
+// cannot decide that: after a power cut in the middle of a shutdown, it looks the same and must start the cluster.
+static bool repeats_shutdown(const state& s, const provenance& from, const command::directive& c) {
+  auto* m = member_of(s, from.by.node);
+  return s.has(feature::complete_shutdowns) && c.kind == kind::shutdown && m && is_told_to_go(s, *m);
+}
+
 refusal check_order(const state& s, const provenance& from, const command::directive& c) {
   if (!s.has(feature::fence_and_shutdown_requests)) return refusal::bad_level;
-  if (!from.by.user) return refusal::not_its_own;
+  if (!from.by.user && !repeats_shutdown(s, from, c)) return refusal::not_its_own;
   if (c.kind == kind::fence) return check_fencing(s, c);
   if (!c.subject.empty()) return refusal::unknown_node;
   return c.lifted ? refusal::no_directive : refusal::none;
