@@ -125,7 +125,7 @@ void rearm(root_actor* self) {
   state.alarm.set(self, state.fork_check_at);
   if (state.old) state.alarm.set(self, state.asks_until);
   if (may_join(self)) state.alarm.set(self, state.join_at); // else one that is due would only ring again at once
-  if (state.leaving) state.alarm.set(self, std::min(state.leaving_ends, state.leaving_look));
+  if (state.leaving) state.alarm.set(self, state.leaving_look);
 }
 
 caf::behavior root(root_actor* self, env::environment* env, node_options options) {
@@ -196,6 +196,7 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
         if (auto whom = find_service(self, service::detector)) self->send(whom, f);
       },
       [=](const resource::all_stopped& s) { on_stale_resources_stopped(self, s); },
+      [=](const resource::stopped_locally& s) { on_stopped_locally(self, s), rearm(self); },
       [=](const fork_disk_result& d) { on_fork_disk(self, d), rearm(self); },
       [=](const cluster::ledger_halted& h) {
         if (h.outgrown) return give_up(self, h.why); // found lost, it is fenced, and what it cannot care for moves

@@ -15,8 +15,10 @@
 #include "actors/detector/messages.hpp"
 #include "actors/links/links.hpp"
 #include "actors/node/charter_files.hpp"
+#include "actors/node/drain.hpp"
 #include "actors/node/founder.hpp"
 #include "actors/node/node_main.hpp"
+#include "actors/resource/local_stop.hpp"
 #include "actors/resource/messages.hpp"
 
 #include <map>
@@ -30,11 +32,10 @@ inline constexpr duration join_seldom = std::chrono::seconds{60}; // at most: ea
 
 inline constexpr std::size_t max_restarts = 5; // of services, within restart_window; then the node gives up
 inline constexpr duration restart_window = std::chrono::minutes{1};
-inline constexpr duration drain_limit = std::chrono::minutes{5};  // of leaving in order
 // So long the daemon of a node whose services are left alone may be away, until it counts as lost.
 inline constexpr duration planned_absence = std::chrono::minutes{30};
 static_assert(planned_absence < command::max_detach);             // for calendars that differ
-inline constexpr duration alone_limit = std::chrono::seconds{10}; // of the same without a word of a leader
+inline constexpr duration alone_limit = std::chrono::seconds{10}; // how long a shutdown waits for quorum
 inline constexpr duration look_for_leader = std::chrono::seconds{1};
 // Between two standbys, or two last words, of a node that leaves: each is a command in the log.
 inline constexpr duration leave_again = std::chrono::seconds{1};
@@ -47,6 +48,13 @@ enum class leaving_step : std::uint8_t {
   draining, // a standby of our own is in the log; what runs here goes elsewhere
   going,    // NodeLeft is on its way to the log, or Detach
   waving,   // the detector says goodbye
+};
+
+// The cluster cannot drain this node, so the executor stops the resources by itself.
+struct local_stop {
+  resource::stop_locally request;
+  bool then_rejoin = false; // so that the cluster learns the result; otherwise the daemon exits
+  instant deadline{};
 };
 
 struct stale_log { // this node is giving up a forked log
@@ -113,7 +121,11 @@ struct root_state {
   bool for_good = false;               // an operator's word: whoever started us is not to start us again
   bool cost_told = false;              // what our going costs the others
   std::optional<cluster::mirror> seen; // while leaving: what is still here
-  instant leaving_ends{};
+  drain_deadline drain;
+  std::optional<local_stop> stopping;
+  std::uint64_t local_stops = 0;       // requests so far
+  std::optional<instant> leave_by;     // set after a stalled drain: the node no longer waits for its peers
+  bool cluster_stopped = false;        // in a cluster shutdown: no resource was left to stop at some moment
   instant leaving_look{}; // whether anybody leads
   instant may_go{};       // after a refusal
   std::string rejoin_if_kept; // why a session was asked for while the last word was on its way: if that is refused
@@ -171,6 +183,7 @@ void on_state(root_actor* self, const cluster::state_is& s);
 void on_state(root_actor* self, const cluster::state_changed& s);
 void look_whether_gone(root_actor* self); // everything that was here, or is to be moved; then it goes as well
 void on_leaving_time(root_actor* self);
+void on_stopped_locally(root_actor* self, const resource::stopped_locally& done);
 void lift_own_standby(root_actor* self);              // that an earlier life's leaving left behind
 void end(root_actor* self, const caf::error& reason); // with all of the tree
 

@@ -8,6 +8,10 @@
 // majority the others could stop nothing any more. Then all go at once, and the leader last, who brings their last words
 // to the log. It has nobody left to bring its own.
 //
+// Nodes that are shut down separately at the same time also keep quorum for each other (drain.hpp).
+//
+// If the cluster cannot drain the node, the executor stops the resources by itself before the daemon exits.
+//
 // Where the voters are an even number the node's vote goes first (supervisor/election): the others must not need it.
 //
 // Rejected: a command of its own for draining. It would be a second way to say that a node should hold nothing.
@@ -16,9 +20,11 @@
 #include "actors/consensus/messages.hpp"
 #include "actors/node/root.hpp"
 #include "actors/watchdog/watchdog.hpp"
+#include "messages/config/trust.hpp"
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace troupe::node {
@@ -27,6 +33,8 @@ namespace {
 
 constexpr duration farewell = std::chrono::seconds{5}; // at most, for the last words
 constexpr duration last_write_limit = std::chrono::seconds{30};
+constexpr duration rejoin_limit = std::chrono::minutes{1};      // to rejoin, probe and leave after a local stop
+constexpr duration local_stop_margin = std::chrono::minutes{1}; // for the executor to become ready
 
 bool is_to_go(const root_actor* self) {
   auto& s = self->state;
@@ -54,8 +62,8 @@ bool is_needed(const root_actor* self) {
   for (auto& [key, m] : s.all<cluster::member_key>()) {
     // Who is away for a planned restart neither stops nor says anything.
     if (key.node == self->state.options.name || !std::holds_alternative<cluster::joined>(m.value.here)) continue;
-    if (self->state.leads || has_lease_to_withdraw(self, key.node)) return true;
-    if (cluster::holds_anything(s, key.node) && !cluster::holds_only_what_is_left_alone(s, key.node)) return true;
+    if (self->state.cluster_stopped && !cluster::is_told_to_go(s, m.value)) continue; // the cluster is starting again
+    if (self->state.leads || has_lease_to_withdraw(self, key.node) || has_resources_to_stop(s, key.node)) return true;
   }
   return false;
 }
@@ -128,6 +136,20 @@ void drain(root_actor* self) {
   announce_leaving(self, std::move(d));
 }
 
+// A node that joins during a cluster shutdown would take over the resources, so the request is repeated for it.
+void include_late_nodes(root_actor* self) {
+  auto& state = self->state;
+  auto& s = state.seen->now();
+  if (state.cluster_stopped || !s.has(feature::complete_shutdowns)) return;
+  if (config::is_restricted(s.config().value, state.options.name)) return;
+  bool late = std::ranges::any_of(s.all<cluster::member_key>(), [&](auto& m) {
+    return std::holds_alternative<cluster::joined>(m.second.value.here) && !cluster::is_told_to_go(s, m.second.value);
+  });
+  if (!late) return;
+  auto& request = s.find(cluster::directive_key{command::directive_kind::shutdown})->value;
+  announce_leaving(self, command::directive{.kind = command::directive_kind::shutdown, .note = request.note});
+}
+
 // The cluster knows our session, and that we are here.
 bool session_stands(const root_actor* self) {
   auto& state = self->state;
@@ -194,21 +216,25 @@ void look_whether_gone(root_actor* self) {
   auto* standby = now.find(own_standby(self));
   if (!standby) return drain(self); // so that nothing new comes here
   if (env::now_of(self) < state.may_go) return;
+  bool drained = !has_resources_to_stop(now, name);
+  bool waits_for_peers = !state.leave_by;
   if (is_to_go(self)) {
-    if (cluster::holds_only_what_is_left_alone(now, name)) tell_watchdog(self, watchdog::withdraw_lease{});
-    if (is_needed(self) || has_lease_to_withdraw(self, name)) return;
-    bool nothing = !cluster::holds_anything(now, name);
-    if (state.leads && (nothing || cluster::holds_only_what_is_left_alone(now, name))) return wave(self);
-  }
-  if (vote_is_needed(self)) { // the state will show that it is not
-    // Under an operator's standby, the leader cannot tell otherwise that this node wants to give up its vote.
+    include_late_nodes(self);
+    if (drained) tell_watchdog(self, watchdog::withdraw_lease{});
+    if (!drained || (waits_for_peers && is_needed(self)) || has_lease_to_withdraw(self, name)) return;
+    if (state.leads && !is_needed(self)) return wave(self);
+  } else if (!drained || vote_is_needed(self) ||
+             (waits_for_peers && !state.leaves_broken && leaving_peer_needs_vote(now, name))) {
+    // Under an operator's standby, the other nodes cannot tell otherwise that this node is shutting down.
     if (!cluster::leaves_alone(now, name))
       announce_leaving(self, command::attributes{{cluster::leaving_mark(name, state.session)}});
     return;
   }
   if (!cluster::holds_anything(now, name)) return go(self, command::node_left{name, *state.session});
-  if (!cluster::holds_only_what_is_left_alone(now, name)) return;
-  say(self, env::log_level::info, "exiting without stopping resources: they are in maintenance or unmanaged");
+  say(self, env::log_level::info,
+      cluster::holds_only_what_is_left_alone(now, name)
+          ? "exiting without stopping resources: they are in maintenance or unmanaged"
+          : "exiting: resources from an earlier boot of this node stay blocked until it is fenced");
   auto until = std::chrono::floor<stamp::duration>(state.env->calendar.now() + planned_absence);
   go(self, command::detach{name, *state.session, until});
 }
@@ -220,7 +246,9 @@ void begin_leaving(root_actor* self, std::string why) {
   if (!state.ledger) return end(self, caf::exit_reason::user_shutdown);
   say(self, env::log_level::info, "leaving the cluster: moving or stopping resources first");
   state.leaving = leaving_step::draining;
-  state.leaving_ends = env::now_of(self) + drain_limit;
+  state.drain = drain_deadline(env::now_of(self));
+  state.leave_by.reset();
+  state.stopping.reset();
   state.leaving_look = env::now_of(self);
   self->send(state.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
 }
@@ -247,6 +275,7 @@ void on_state(root_actor* self, const cluster::state_is& s) {
   auto& state = self->state;
   if (!state.leaving) return;
   state.seen.emplace(*s.whole);
+  if (is_to_go(self) && !any_online_node_has_resources_to_stop(state.seen->now())) state.cluster_stopped = true;
   if (state.cost_told) return look_whether_gone(self);
   auto told = [self] {
     self->state.cost_told = true;
@@ -265,43 +294,103 @@ void on_state(root_actor* self, const cluster::state_changed& s) {
   auto& state = self->state;
   if (!state.seen) return;
   state.seen->follow(*s.what);
+  if (!state.cluster_stopped && is_to_go(self))
+    state.cluster_stopped = !any_online_node_has_resources_to_stop(state.seen->now());
   look_whether_gone(self);
 }
 
-static void go_as_it_is(root_actor* self, const std::string& why) {
-  auto& state = self->state;
-  if (state.leaving == leaving_step::waving) return; // it ends in a moment
-  bool nothing = state.seen && !cluster::holds_anything(state.seen->now(), state.options.name);
-  say(self, nothing ? env::log_level::info : env::log_level::warning,
-      fmt::format("could not leave the cluster gracefully: {}. {}", why,
-                  nothing ? "No resources run on this node." : "Resources on this node keep running."),
-      env::log_kind::leave_failed);
+namespace {
+
+// The cluster does not know that the node has left, and treats it as lost. Only a node without resources is harmless.
+void exit_without_leaving(root_actor* self, const std::string& why, const std::string& outcome, bool harmless) {
+  say(self, harmless ? env::log_level::info : env::log_level::warning,
+      fmt::format("could not leave the cluster gracefully: {}. {}", why, outcome), env::log_kind::leave_failed);
   tell_watchdog(self, watchdog::let_go_if_unleased{});
   write_down(self, [](root_actor* it) { end(it, caf::exit_reason::user_shutdown); });
 }
 
-// The node is found as it goes when it comes back.
+enum class obstacle : std::uint8_t { no_quorum, stalled, final };
+
+// Called once a second for as long as the obstacle lasts.
+void stop_locally(root_actor* self, obstacle what, const std::string& why) {
+  auto& state = self->state;
+  if (!state.leaving || state.leaving == leaving_step::waving) return;
+  bool until_quorum = what == obstacle::no_quorum;
+  if (!state.stopping || (state.stopping->request.until_quorum && !until_quorum)) {
+    auto limit = local_stop_margin + (state.seen ? local_stop_limit(state.seen->now(), state.options.name) : duration{});
+    state.stopping = local_stop{{++state.local_stops, why, until_quorum}, what == obstacle::stalled, env::now_of(self) + limit};
+  }
+  auto executor = find_service(self, service::executor);
+  if (!executor || !state.seen) return;
+  state.stopping->request.left_running = resources_left_running(state.seen->now(), state.options.name);
+  self->send(executor, state.stopping->request);
+}
+
+// Resources are not stopped for a silence that the cluster tolerates.
+duration quorum_patience(const root_actor* self) {
+  auto& state = self->state;
+  if (!state.seen || !has_resources_to_stop(state.seen->now(), state.options.name)) return alone_limit;
+  return std::max(alone_limit, conf::timers_of(state.seen->now().config().value).no_contact_stop);
+}
+
+// The ledger names a leader until there is another one; when it was heard, the replica knows.
+void check_quorum(root_actor* self) {
+  self->request(self->state.replica, alone_limit, consensus::ask_contacts{})
+      .then(
+          [self](const consensus::contact_list& c) {
+            if (env::now_of(self) >= c.leader_heard + quorum_patience(self))
+              return stop_locally(self, obstacle::no_quorum, "no quorum");
+            auto& stopping = self->state.stopping;
+            if (stopping && stopping->request.until_quorum) stopping.reset();
+          },
+          [self](const caf::error&) {
+            stop_locally(self, obstacle::no_quorum, "the consensus component is not responding");
+          });
+}
+
+} // namespace
+
+void on_stopped_locally(root_actor* self, const resource::stopped_locally& done) {
+  auto& state = self->state;
+  if (!state.leaving || state.leaving == leaving_step::waving) return;
+  if (!state.stopping || state.stopping->request.number != done.number) return;
+  auto stop = *std::exchange(state.stopping, std::nullopt);
+  if (stop.then_rejoin) {
+    state.leave_by = env::now_of(self) + rejoin_limit;
+    return look_whether_gone(self);
+  }
+  // Otherwise the watchdog resets the machine after the daemon has exited.
+  watchdog::stopped stopped;
+  for (auto& what : done.stopped) stopped.instances.emplace(what.resource, what.ordinal);
+  if (!done.stopped.empty()) tell_watchdog(self, std::move(stopped));
+  bool all = stop.request.left_running.empty();
+  auto outcome = done.failed > 0 ? fmt::format("{} resources failed to stop and may still be running.", done.failed)
+                 : all           ? "No resources run on this node."
+                                 : "Unmanaged resources and resources in maintenance keep running.";
+  exit_without_leaving(self, stop.request.why, outcome, done.failed == 0 && all);
+}
+
 void on_leaving_time(root_actor* self) {
   auto& state = self->state;
   auto now = env::now_of(self);
-  if (!state.leaving) return;
-  if (state.leaving == leaving_step::waving) { // what it waits for has limits of its own
-    state.leaving_ends = state.leaving_look = now + last_write_limit;
-    return;
-  }
-  if (now >= state.leaving_ends) return go_as_it_is(self, "timed out");
-  if (now < state.leaving_look) return;
+  if (!state.leaving || now < state.leaving_look) return;
   state.leaving_look = now + look_for_leader;
-  if (!is_reckoned_with(self)) return end(self, caf::exit_reason::user_shutdown);
-  if (!state.session && !state.join_sent && !state.kept_out.empty()) return go_as_it_is(self, state.kept_out);
+  if (state.leaving == leaving_step::waving) return; // what it waits for has limits of its own
+  if (state.stopping && now >= state.stopping->deadline)
+    return exit_without_leaving(self, state.stopping->request.why, "Stopping the resources timed out.", false);
+  if (state.stopping && !state.stopping->request.until_quorum) return stop_locally(self, obstacle::final, {});
+  if (!is_reckoned_with(self)) { // only a fenced node can still run resources then
+    if (state.self && cluster::is_lost_or_dead(*state.self))
+      return stop_locally(self, obstacle::final, "the cluster considers this node fenced");
+    return end(self, caf::exit_reason::user_shutdown);
+  }
+  if (!state.session && !state.join_sent && !state.kept_out.empty())
+    return stop_locally(self, obstacle::final, state.kept_out);
+  if (state.seen) state.drain.observe(state.seen->now(), now);
+  if (!state.stopping && now >= state.leave_by.value_or(state.drain.get()))
+    return stop_locally(self, state.leave_by ? obstacle::final : obstacle::stalled, "the shutdown makes no progress");
   look_whether_gone(self);
-  // The ledger names a leader until there is another one; when it was heard, the replica knows.
-  self->request(state.replica, alone_limit, consensus::ask_contacts{})
-      .then(
-          [self](const consensus::contact_list& c) {
-            if (env::now_of(self) >= c.leader_heard + alone_limit) go_as_it_is(self, "no quorum");
-          },
-          [self](const caf::error&) { go_as_it_is(self, "the consensus component is not responding"); });
+  check_quorum(self);
 }
 
 void lift_own_standby(root_actor* self) {

@@ -198,6 +198,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
         then();
       },
       [=](const stop_all& s) { on_stop_all(self, s), then(); },
+      [=](const stop_locally& s) { on_stop_locally(self, s), then(); },
       [=](const lives_here& l) { end_leftovers(self, l.found), then(); },
       [=](const leftover_ended& l) { on_leftover(self, l), then(); },
       [=](const turn_wanted& t) {

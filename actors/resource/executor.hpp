@@ -25,6 +25,7 @@
 #include "actors/resource/contact_watch.hpp"
 #include "actors/resource/debug_output.hpp"
 #include "actors/resource/glances.hpp"
+#include "actors/resource/local_stop.hpp"
 #include "actors/resource/lone_stop.hpp"
 #include "actors/resource/reporter.hpp"
 #include "actors/resource/resource_actor.hpp"
@@ -112,6 +113,8 @@ struct executor_state {
   bool contact_answered = false; // just now: what is going on follows from that answer
   bool stopped_as_dead = false;  // since the last session: what the state still shows here is not stopped once more
   enum class final_stop : std::uint8_t { none, running, reported } stops_all{}; // see stop_all
+  std::optional<stop_locally> local_stop;                                       // in progress
+  std::uint64_t local_stop_answered = 0;
   std::unique_ptr<turnstile> turns;
   std::map<instance, instance_entry> instances;
   std::uint64_t last_life = 0, last_number = 0;
@@ -136,6 +139,7 @@ void end_leftovers(executor_actor* self, const result<agents::living>& found);
 void on_leftover(executor_actor* self, const leftover_ended& l);
 void on_stopped_alone(executor_actor* self, const stopped_alone& s);
 void on_stop_all(executor_actor* self, const stop_all& request);
+void on_stop_locally(executor_actor* self, const stop_locally& request);
 void change_mode(executor_actor* self);
 std::string mode_text(const executor_mode& m);
 

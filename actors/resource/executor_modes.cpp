@@ -85,14 +85,36 @@ void stop_what_may_go(executor_actor* self, lone_stop& plan, bool if_found = fal
   }
 }
 
-void be_alone(executor_actor* self, env::log_kind trigger, std::string why, bool for_ever) {
+// The first stops go out before the instances learn that the session has ended. One that is already stopping then
+// continues, instead of being killed and started again.
+void stop_by_itself(executor_actor* self, const std::vector<holding>& held, env::log_kind trigger, std::string why,
+                    bool for_ever) {
   auto& state = self->state;
-  auto held = for_ever ? state.view->holdings() : state.view->to_stop_alone();
   say(self, env::log_level::warning, fmt::format("stopping resources on this node ({} active): {}", held.size(), why),
       {trigger});
   state.mode = alone{std::move(why), for_ever, lone_stop(held, state.view->configuration()), 0, {}, trigger};
   state.view->session_is({});
   if (for_ever) state.view->forget_taken();
+  stop_what_may_go(self, std::get<alone>(state.mode).plan);
+}
+
+void be_alone(executor_actor* self, env::log_kind trigger, std::string why, bool for_ever) {
+  auto& view = *self->state.view;
+  stop_by_itself(self, for_ever ? view.holdings() : view.to_stop_alone(), trigger, std::move(why), for_ever);
+}
+
+void answer_local_stop(executor_actor* self, std::vector<instance> stopped, std::size_t failed) {
+  auto& state = self->state;
+  state.local_stop_answered = std::exchange(state.local_stop, std::nullopt)->number;
+  self->send(state.set.root, stopped_locally{state.local_stop_answered, std::move(stopped), failed});
+}
+
+// False: the stop has ended, and the node may rejoin.
+bool continue_local_stop(executor_actor* self, alone& a) {
+  stop_what_may_go(self, a.plan);
+  if (!a.plan.finished() || !everything_rests(self)) return true;
+  answer_local_stop(self, a.stopped, a.failed);
+  return false;
 }
 
 void continue_final_stop(executor_actor* self) {
@@ -111,11 +133,11 @@ void go_on_alone(executor_actor* self, alone& a) {
   if (state.stops_all != executor_state::final_stop::none) return continue_final_stop(self);
   if (state.view->here() == standing::dead && !std::exchange(a.for_ever, true)) state.view->forget_taken();
   bool heard = !a.for_ever && state.contact->fresh(env::now_of(self));
+  if (heard && state.local_stop && state.local_stop->until_quorum) state.local_stop.reset();
+  if (state.local_stop && continue_local_stop(self, a)) return;
   if (heard) a.plan.no_more();
-  if (!heard && a.plan.has_spared() && a.plan.finished() && state.contact->alone()) { // it is gone again
-    be_alone(self, a.trigger, std::string(a.why), a.for_ever);
-    return stop_what_may_go(self, std::get<alone>(state.mode).plan);
-  }
+  if (!heard && a.plan.has_spared() && a.plan.finished() && state.contact->alone()) // it is gone again
+    return be_alone(self, a.trigger, std::string(a.why), a.for_ever);
   stop_what_may_go(self, a.plan);
   if (!(a.for_ever ? a.plan.finished() : heard) || !everything_rests(self)) return;
   state.stopped_as_dead = a.for_ever;
@@ -164,6 +186,22 @@ void on_stop_all(executor_actor* self, const stop_all& request) {
   state.stops_all = executor_state::final_stop::running;
   if (!state.view->follows()) return self->delayed_send(self, list_again, request); // no state yet
   if (!std::holds_alternative<alone>(state.mode)) be_alone(self, env::log_kind::stopping_on_fork, request.why, false);
+}
+
+// Regardless of `no-quorum`. A plan that is already being carried out covers at least the same resources.
+void on_stop_locally(executor_actor* self, const stop_locally& request) {
+  auto& state = self->state;
+  bool ready = !std::holds_alternative<starting>(state.mode) && state.view->follows() &&
+               !state.contact->catches_up(env::now_of(self));
+  if (!ready || state.stops_all != executor_state::final_stop::none || request.number <= state.local_stop_answered)
+    return;
+  state.local_stop = request;
+  auto* earlier = std::get_if<alone>(&state.mode);
+  if (earlier && !earlier->plan.has_spared()) return;
+  auto held = state.view->holdings();
+  std::erase_if(held, [&](const holding& h) { return request.left_running.contains(h.what.resource); });
+  if (held.empty() && !earlier) return answer_local_stop(self, {}, 0);
+  stop_by_itself(self, held, env::log_kind::leave_failed, request.why, false);
 }
 
 void on_stopped_alone(executor_actor* self, const stopped_alone& s) {

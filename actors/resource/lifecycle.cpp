@@ -1,6 +1,7 @@
 #include "actors/resource/lifecycle.hpp"
 
 #include "agents/lsb/script.hpp"
+#include "messages/actions.hpp"
 #include "messages/types/assert.hpp"
 
 #include <fmt/format.h>
@@ -38,7 +39,17 @@ void lifecycle::want(wanted now_wanted, instant now, effects& out) {
 }
 
 void lifecycle::stop_alone(blueprint how, instant now, effects& out, bool if_found) {
-  TROUPE_ASSERT(!has_session(), "a node with a session is told what to stop");
+  if (has_session()) { // it ends here: a stop or demotion in progress continues, and anything else is killed
+    auto* act = act_under_way();
+    auto* c = std::get_if<calling>(&state_);
+    auto* e = std::get_if<emptying>(&state_);
+    if (act && !config::brings_up(act->action) && (e || (c && !c->hands_over))) {
+      (e ? e->what : c->what) = lone_job{act->action == config::action::demote};
+      lone_ = how;
+      lone_if_found_ = false;
+    }
+    want({}, now, out);
+  }
   lone_ = std::move(how);
   lone_if_found_ = if_found;
   proceed(now, out);

@@ -91,6 +91,7 @@ caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::
       [=](const let_go&) { carry_out(self, self->state.core->let_go()); },
       [=](const let_go_if_unleased&) { carry_out(self, self->state.core->let_go_if_unleased()); },
       [=](const withdraw_lease&) { carry_out(self, self->state.core->withdraw_lease(env::now_of(self))); },
+      [=](const stopped& s) { carry_out(self, self->state.core->stopped(env::now_of(self), s.instances)); },
       [=](env::wake w) {
         if (self->state.alarm.rang(w)) carry_out(self, self->state.core->tick(env::now_of(self)));
       },

@@ -20,6 +20,9 @@ struct own_session { // from the root, at each join
 struct let_go {};
 struct let_go_if_unleased {};
 struct withdraw_lease {};
+struct stopped {
+  std::set<guard::instance> instances;
+};
 
 struct keeper_settings {
   node_name self;
@@ -46,3 +49,4 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watchdog::own_session)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watchdog::let_go)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watchdog::let_go_if_unleased)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watchdog::withdraw_lease)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watchdog::stopped)

@@ -186,7 +186,7 @@ constexpr kind_entry entries[] = {
     {node_restarting, "node-restarting", progress, scope::node, general, "trouped on {node} is restarting",
      "Its resources keep running, but are not monitored"},
     {node_leaving, "node-leaving", progress, scope::node, general, "{node} is shutting down: moving its resources",
-     "After five minutes trouped exits anyway, and {node} is treated as lost"},
+     "If this makes no progress for five minutes, {node} stops its resources itself"},
     {node_unreachable, "node-unreachable", warning, scope::node, general, "{node} does not answer this node", "",
      "Check trouped on {node}, and the network"},
     {node_joining, "node-joining", progress, scope::node, general, "{node} is joining the cluster"},
