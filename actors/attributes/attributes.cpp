@@ -28,6 +28,7 @@ void rearm(attributes_actor* self) {
   for (auto& [number, one] : state.waiting)
     if (!first || one.until < *first) first = one.until;
   state.alarm.set(self, first);
+  state.alarm.set(self, state.delayed.next_deadline(state.leads));
 }
 
 void go_on(attributes_actor* self) {
@@ -54,9 +55,32 @@ void go_on(attributes_actor* self) {
           });
 }
 
+// Not through the ledger's queue, which would deliver an outdated write to a later leader.
+void write_delayed(attributes_actor* self) {
+  auto& state = self->state;
+  cluster::propose_now all;
+  for (auto& write : state.delayed.due_writes(env::now_of(self))) {
+    auto& c = all.commands.emplace_back();
+    c.from.why = reason::result;
+    c.from.by.node = state.self;
+    c.what = std::move(write);
+  }
+  if (!all.commands.empty()) self->send(state.ledger, std::move(all));
+}
+
+template <class News>
+void follow(attributes_actor* self, const News& news) {
+  auto& state = self->state;
+  state.notes.take(news);
+  state.delayed.take(news, state.notes, env::now_of(self));
+  state.alarm.set(self, state.delayed.next_deadline(state.leads));
+}
+
 void on_time(attributes_actor* self) {
   auto& state = self->state;
   auto now = env::now_of(self);
+  if (state.leads) write_delayed(self);
+  state.delayed.clean_up(state.notes, now);
   for (auto at = state.waiting.begin(); at != state.waiting.end();) {
     auto& one = at->second;
     if (now < one.until) {
@@ -75,7 +99,7 @@ void on_time(attributes_actor* self) {
 caf::result<attribute_noted> on_note(attributes_actor* self, const note_attribute& asked_for) {
   auto& state = self->state;
   auto promise = self->make_response_promise();
-  auto taken_in = state.notes.note(asked_for.what);
+  auto taken_in = state.delayed.note(state.notes, asked_for.what, state.ignores_delays ? duration{} : asked_for.delay);
   if (taken_in.how == taken::same) {
     promise.deliver(attribute_noted{});
   } else if (taken_in.how == taken::full) {
@@ -83,8 +107,8 @@ caf::result<attribute_noted> on_note(attributes_actor* self, const note_attribut
   } else {
     bool for_ever = asked_for.what.lasts == command::lifetime::forever;
     state.waiting[taken_in.number] = {promise, env::now_of(self) + (for_ever ? long_patience : patience), for_ever};
-    go_on(self);
   }
+  go_on(self);
   return caf::delegated<attribute_noted>{};
 }
 
@@ -105,17 +129,19 @@ console::attribute_list list_of(const book& notes) {
 } // namespace
 
 caf::behavior attributes(attributes_actor* self, const watching::directory_ptr& directory, node_name name,
-                         caf::actor ledger) {
+                         caf::actor ledger, bool ignores_delays) {
   self->publish(directory, "node/attributes", "attributes");
   self->state.self = std::move(name);
+  self->state.ignores_delays = ignores_delays;
   self->state.ledger = std::move(ledger);
   self->send(self->state.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
   return {
-      [=](const cluster::state_is& s) { self->state.notes.take(*s.whole); },
-      [=](const cluster::state_changed& s) { self->state.notes.take(*s.what); },
-      [=](const cluster::leader_is&) {},
+      [=](const cluster::state_is& s) { follow(self, *s.whole); },
+      [=](const cluster::state_changed& s) { follow(self, *s.what); },
+      [=](const cluster::leader_is& l) { self->state.leads = l.ours, rearm(self); },
+      [=](const cluster::not_proposed&) {}, // due_writes() repeats them
       [=](const note_attribute& asked_for) { return on_note(self, asked_for); },
-      [=](const read_attribute& r) { return attribute_read{self->state.notes.read(r.what)}; },
+      [=](const read_attribute& r) { return attribute_read{dampening::read(self->state.notes, r.what)}; },
       [=](list_attributes) { return list_of(self->state.notes); },
       [=](env::wake w) {
         if (self->state.alarm.rang(w)) on_time(self);

@@ -7,7 +7,7 @@
 // meant to last for ever is refused then: it must not be believed noted when it is not.
 #pragma once
 
-#include "actors/attributes/book.hpp"
+#include "actors/attributes/dampening.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/watching/observed.hpp"
@@ -20,6 +20,7 @@ inline constexpr duration desk_retry = std::chrono::milliseconds{200}; // the le
 
 struct note_attribute { // answered with attribute_noted, or an error that says why
   command::attribute_item what;
+  duration delay{}; // see dampening.hpp
 };
 struct attribute_noted {};
 struct read_attribute { // answered with attribute_read
@@ -40,6 +41,9 @@ struct attributes_state {
   node_name self;
   caf::actor ledger;
   book notes;
+  dampening delayed;
+  bool leads = false;
+  bool ignores_delays = false; // a plant
   std::map<ticket, asked> waiting;
   std::optional<instant> again_at; // the desk was full
   env::alarm alarm;
@@ -47,7 +51,7 @@ struct attributes_state {
 using attributes_actor = caf::stateful_actor<attributes_state, watching::observed<caf::event_based_actor>>;
 
 caf::behavior attributes(attributes_actor* self, const watching::directory_ptr& directory, node_name name,
-                         caf::actor ledger);
+                         caf::actor ledger, bool ignores_delays);
 
 } // namespace troupe::attributes
 

@@ -86,6 +86,11 @@ std::optional<std::string> book::read(const attribute_key& asked) const {
   return {};
 }
 
+std::optional<std::string> book::committed(const attribute_key& key) const {
+  auto found = said_.find(key);
+  return found == said_.end() ? std::nullopt : std::optional(found->second);
+}
+
 std::map<attribute_key, std::string> book::all() const {
   auto out = said_;
   out.insert(of_records_.begin(), of_records_.end());

@@ -33,6 +33,10 @@ public:
   // nullopt: nobody has said. What is configured for a node counts as said for ever.
   [[nodiscard]] std::optional<std::string> read(const cluster::attribute_key& key) const;
 
+  // The value in the log, without the changes that are on their way.
+  [[nodiscard]] std::optional<std::string> committed(const cluster::attribute_key& key) const;
+  [[nodiscard]] cluster::attribute_key as_configured(cluster::attribute_key key) const;
+
   // All that have a value, as read() tells each.
   [[nodiscard]] std::map<cluster::attribute_key, std::string> all() const;
 
@@ -64,7 +68,6 @@ private:
   template <class Key>
   void row(const cluster::row_change<Key>&) {} // none of ours
   void forget_landed();
-  [[nodiscard]] cluster::attribute_key as_configured(cluster::attribute_key key) const;
 
   std::map<cluster::attribute_key, std::string> said_, of_records_, configured_;
   std::set<node_name> nodes_; // configured

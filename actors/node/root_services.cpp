@@ -43,7 +43,8 @@ caf::actor spawn_detector(root_actor* self) {
 
 caf::actor spawn_attributes(root_actor* self) {
   auto& state = self->state;
-  return self->spawn<caf::monitored>(attributes::attributes, state.directory, state.options.name, state.ledger);
+  return self->spawn<caf::monitored>(attributes::attributes, state.directory, state.options.name, state.ledger,
+                                     planted(self, "ignore-dampening"));
 }
 
 caf::actor spawn_executor(root_actor* self) {

@@ -154,6 +154,7 @@ TEST_CASE("requests come back as they were") {
                            order{command::cleanup{resource_name{"vip"}, node_name{"n1"}}},
                            ask_attribute{{}, command::lifetime::forever, "primary"},
                            note_attribute{{node_name{"n1"}, command::lifetime::reboot, "master-db", "-INFINITY"}},
+                           note_attribute{{node_name{"n1"}, command::lifetime::reboot, "pingd", "0"}, std::chrono::seconds{5}},
                            note_attribute{{node_name{"n1"}, command::lifetime::forever, "site", {}}},
                            ask_attributes{},
                            ask_config{},

@@ -219,6 +219,7 @@ static bool is(wire_fields& w, ask_attribute& x) {
   return w.member("askAttribute", x);
 }
 static bool is(wire_fields& w, note_attribute& x) {
+  w("dampen", x.dampen);
   return w.member("noteAttribute", x.what);
 }
 static bool is(wire_fields& w, ask_config& x) {

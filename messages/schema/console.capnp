@@ -42,6 +42,7 @@ struct Request @0xc3a58e2f70d1964b {
   subjects @30 :List(Text); # of history
   hasSince @31 :Bool;
   since @32 :Int64;
+  dampen @33 :Int64;        # of noteAttribute; nanoseconds
 }
 
 struct NodeQuestion @0xb8a4e153e69ef4c0 {

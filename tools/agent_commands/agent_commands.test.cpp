@@ -164,6 +164,15 @@ TEST_CASE("such an attribute can be asked for: agents do; and a name that only r
   CHECK(updater("-n #health-cpu -U red -d 30s") == "set n1 reboot #health-cpu=red");
 }
 
+TEST_CASE("attrd_updater passes its delay on") {
+  auto delay_in = [](const char* line) { return read_attrd_updater(words_of(line), on_n1)->delay; };
+  CHECK(delay_in("-n a -v 1 -d 5") == std::chrono::seconds{5});
+  CHECK(delay_in("-n a -B 1 --delay 2min") == std::chrono::minutes{2});
+  CHECK(delay_in("-D -n a -d 500ms") == std::chrono::milliseconds{500});
+  for (auto line : {"-n a -U 1", "-n a -U 1 -d 0", "-n a -U 1 -d soon", "-n a -U 1 -d 5 --private"})
+    CHECK(delay_in(line) == duration{});
+}
+
 TEST_CASE("an update may count up") {
   CHECK(read_crm_attribute(words_of("-n a -v value++"), on_n1)->adds == 1);
   CHECK(read_attrd_updater(words_of("-n a -U value+=5"), on_n1)->adds == 5);

@@ -1,5 +1,6 @@
 #include "tools/agent_commands/attribute_order.hpp"
 
+#include "agents/metadata.hpp"
 #include "conf/pacemaker_words.hpp"
 #include "messages/promotion.hpp"
 #include "tools/agent_commands/options.hpp"
@@ -86,8 +87,7 @@ result<command::lifetime> lifetime_of(const std::string& word) {
   return failure("'" + word + "' is not a valid lifetime: use reboot or forever");
 }
 
-// The last of them counts, as each of them says what is wanted; a name alone is a question. How long changes are
-// gathered (dampening) is of no matter: they go at once, and many as one.
+// The last of them counts, as each of them says what is wanted; a name alone is a question.
 attribute_order::what wanted_by(const std::vector<given>& all, std::string_view updates, char removes, char queries) {
   auto wanted = has(all, 'Y') || has(all, 'R') ? what::nothing : what::query;
   for (auto& g : all) {
@@ -251,6 +251,9 @@ result<attribute_order> read_attrd_updater(const std::vector<std::string>& words
   out.wanted = wanted_by(*all, "UvB", 'D', 'Q');
   out.how = show::attrd;
   out.of_all = has(*all, 'A');
+  // As in Pacemaker, an invalid delay is ignored, and a private attribute is never delayed.
+  if (auto delay = last_of(*all, 'd'); delay && !has(*all, 'p'))
+    out.delay = agents::parse_time(lowercase(*delay)).value_or(duration{});
   return finished(std::move(out), *all, "UvB", from);
 }
 

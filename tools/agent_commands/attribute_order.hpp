@@ -32,6 +32,7 @@ struct attribute_order {
   std::optional<console::request> instead{};
   std::optional<std::string> pattern{}; // a query of all names that match; empty matches every name
   bool as_xml = false;
+  duration delay{}; // of an update or removal
 };
 
 result<attribute_order> read_crm_attribute(const std::vector<std::string>& words, const surroundings& from);

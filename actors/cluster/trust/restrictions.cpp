@@ -18,6 +18,8 @@ constexpr std::uint64_t node_bits = std::uint64_t{0xffff} << 48; // of a client 
 bool may_set(const config::cluster& c, const node_name& author, const command::attribute_item& item) {
   const auto* node = config::find_node(c, author);
   if (item.node != author || node == nullptr) return false;
+  if (item.name.starts_with(dampen_attribute)) // the leader copies it to the attribute that it names
+    return may_set(c, author, {item.node, item.lasts, item.name.substr(dampen_attribute.size()), {}});
   if (const auto* reserved = find_reserved_attribute(item.name)) return reserved->self_reported;
   const bool configured = config::configured_attribute(*node, item.name) != nullptr;
   return !configured || !spoken_of(c.locations).contains(item.name);

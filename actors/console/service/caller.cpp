@@ -495,7 +495,7 @@ void carry_out(caller_actor* self, const note_attribute& asked) {
       if (became.refused == refusal::none) return reply(self, noted{});
       reply(self, failed{std::string(plain_text(became.refused))});
     });
-  ask_book<attributes::attribute_noted>(self, attributes::note_attribute{asked.what},
+  ask_book<attributes::attribute_noted>(self, attributes::note_attribute{asked.what, asked.dampen},
                                         [](attributes::attribute_noted&) { return noted{}; });
 }
 

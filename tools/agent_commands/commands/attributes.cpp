@@ -126,7 +126,7 @@ static void run_attribute_order(session& s, attribute_order o, pugi::xml_node xm
   if (derived) return change_derived(s, std::move(o));
   if (o.adds) item.value = increased(stored_value(s, item), *o.adds);
   if (!item.value && item.lasts == command::lifetime::forever && !s.called_by_agent()) return delete_permanent(s, o);
-  s.ask<console::noted>(console::note_attribute{item});
+  s.ask<console::noted>(console::note_attribute{item, o.delay});
 }
 
 call attribute_call(const result<attribute_order>& order) {
