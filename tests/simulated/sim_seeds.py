@@ -196,6 +196,7 @@ PLANTED = {
     "disarm-during-migration": "1",
     "lease-with-two-voters": "1",
     "trust-missing-sbd": "1",
+    "ignore-dampening": "1",
     "ignore-replacements": "1",
     "lost-is-probed": "1",
     "unprobed-is-stopped": "1",
@@ -234,7 +235,7 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "stop-voids-lease": "watchdog-stop",
            "disarm-during-migration": "watchdog-migration",
            "lease-with-two-voters": "watchdog-survivor",
-           "trust-missing-sbd": "sbd-missing",
+           "trust-missing-sbd": "sbd-missing", "ignore-dampening": "dampening",
            "promise-without-fencing": "promised-loss",
            "misplaced-fence-device": "promised-site-loss",
            "watchdog-for-death": "only-watchdogs"}

@@ -1,4 +1,5 @@
 #include "messages/types/assert.hpp"
+#include "tools/sim/judges/delayed_attributes.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/rules.hpp"
 #include "tools/sim/judges/safety/watchdog_proofs.hpp"
@@ -120,6 +121,7 @@ invariant_registry standard_invariants() {
   all.add("I14", "who was told before is told after", told_after);
   all.add("I14", "what is said until a date ends then", ends_in_time);
   all.add("I14", "of what an agent says of its node the last word stands", last_word);
+  all.add("I14", "a delayed attribute changes after its delay, on all nodes together", delayed_attributes);
   all.add("I14", "who is to be told what becomes of nodes is told", alerted);
   all.add("I14", "the best instance is promoted", best_promoted);
   all.add("I14", "the plan heeds what is said of places", wishes_heeded);

@@ -2,8 +2,6 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/env/caf.hpp"
 #include "tools/sim/judges/judges.hpp"
-#include "tools/sim/judges/user/situation.hpp"
-#include "tools/sim/known_failures.hpp"
 #include "tools/sim/observer.hpp"
 #include "tools/sim/world.hpp"
 
@@ -73,29 +71,6 @@ TEST_CASE("a node that is asked to end while it joins anew leaves in order") {
     CAPTURE(after.count());
     CHECK(lost_and_asked_to_end(after) == "away, present, lost, present, left, present");
   }
-}
-
-// Default seeds rarely reach this known failure. With its fix, require that all daemons exit.
-TEST_CASE("a join during a shutdown is reported as a known failure") {
-  world_options o{.seed = 5, .calm = true};
-  o.plan.machines = machine_names(3);
-  o.plan.plan = {{69s, 10s, faults::agent_slow{{}, "", "stop", 2s}}, {70200ms, 100ms, faults::daemon_restart{n2}}};
-  world w{std::move(o)};
-  situation seen;
-  auto judge = recovery();
-  w.watch(seen);
-  w.watch(*judge);
-  w.people()->stay_away_until(instant{10min});
-  w.run_until(instant{70s});
-  w.people()->order_at(n1, command::directive{command::directive_kind::shutdown});
-  w.run_until(instant{175s});
-  w.people()->order_at(n1, command::cleanup{}); // shows the judge the final state
-  w.run();
-  judge->at_end(w.inside().now());
-  REQUIRE(judge->found().size() == 1);
-  const auto* known = match_known_failure({"I7", judge->found().front().seen, seen, w.limits()});
-  REQUIRE(known != nullptr);
-  CHECK(known->name == "rejoin-escapes-shutdown");
 }
 
 } // namespace troupe::sim::leaving_test

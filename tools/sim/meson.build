@@ -146,6 +146,8 @@ sim_lib = static_library('sim',
     'machines/sim_console.cpp',
     'scenarios/cluster_layers.cpp',
     'scenarios/drawn_keys.cpp',
+    'judges/delayed_attributes.cpp',
+    'machines/gateway_monitors.cpp',
   override_options: for_speed, include_directories: root_inc, dependencies: [sim_core_dep, actors_dep, supervisor_core_dep, succession_dep, one_thread_dep, cli_text_dep])
 sim_dep = declare_dependency(link_with: sim_lib, include_directories: root_inc,
   dependencies: [sim_core_dep, actors_dep, one_thread_dep, cli_text_dep])
@@ -179,7 +181,8 @@ unit_tests += [['sim',
     'scenarios/scenario.test.cpp',
     'machines/sim_network.test.cpp',
     'unreadable_command.test.cpp',
-    'world.test.cpp'),
+    'world.test.cpp',
+    'shutdown.test.cpp'),
   [sim_core_dep, sim_dep, conf_dep]]]
 
 subdir('storms')

@@ -101,6 +101,7 @@ static constexpr std::array all{
           "watchdog-survivor"},
     plant{"trust-missing-sbd", "I3", "the SBD agent does not check that sbd runs", 3, {},
           "sbd-missing"},
+    plant{"ignore-dampening", "I14", "a delayed attribute changes at once", 3, {}, "dampening"},
 
 };
 

@@ -1,5 +1,6 @@
 #include "tools/sim/world.hpp"
 
+#include "tools/sim/machines/gateway_monitors.hpp"
 #include "actors/attributes/attributes.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/history/describe.hpp"
@@ -258,6 +259,8 @@ void world::let_others_in() {
     ping_daemons_ = std::make_unique<ping_daemons>(kernel_, [this](machine_index m, std::string value) {
       note(m, {kernel_.hardware(m).name, command::lifetime::reboot, std::string(reach_attribute), std::move(value)}, [] {});
     });
+  if (options_.drawn.has("dampening"))
+    start_gateway_monitors(kernel_, [this](machine_index m, const command::attribute_item& what) { note(m, what, [] {}); });
 }
 
 world::~world() {
@@ -397,7 +400,7 @@ void world::note(machine_index m, const command::attribute_item& what, std::func
         .then(
             [=](const node::node_parts& parts) {
               if (!parts.attributes) return answered();
-              self->request(parts.attributes, caf::infinite, attributes::note_attribute{what})
+              self->request(parts.attributes, caf::infinite, attributes::note_attribute{what, delay_of(what.name)})
                   .then([noted](const attributes::attribute_noted&) { noted(); }, failed);
             },
             failed);

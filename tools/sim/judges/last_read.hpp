@@ -32,7 +32,7 @@ public:
     if (kind == env::log_kind::journal_discarded) begins_anew_.insert(line.machine);
     if (kind == env::log_kind::leave_failed) last_word_[line.machine] = read_[line.machine];
     if (kind == env::log_kind::joined) begins_anew_.erase(line.machine);
-    if (begins_self_stop(kind))
+    if (begins_self_stop(kind) || kind == env::log_kind::leave_failed)
       when_alone_[line.machine] = begins_anew_.contains(line.machine) ? log_index{} : read_[line.machine];
   }
 

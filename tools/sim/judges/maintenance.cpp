@@ -40,7 +40,7 @@ public:
   }
 
   void logged(const log_line& line) override {
-    if (!begins_self_stop(line.signal.kind)) return;
+    if (!begins_self_stop(line.signal.kind) && line.signal.kind != env::log_kind::leave_failed) return;
     bool dead = line.signal.kind == env::log_kind::stopping_as_fenced;
     dead ? void(taken_for_dead_.insert(line.machine)) : void(taken_for_dead_.erase(line.machine));
     alone_.insert(line.machine);

@@ -71,6 +71,7 @@ const std::vector<row>& rows() {
       {"convoys", feature, 8},
       {"migration-lands", feature, 8},
       {"shutdown-lock", feature, 8},
+      {"dampening", feature, 8},
       {"checks", incident, 4, draw_check_failures},
       {"storage-outage", incident, 7, draw_storage_outage},
       {"host-fault", incident, 10, draw_host_fault},

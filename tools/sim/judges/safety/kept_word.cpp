@@ -3,6 +3,7 @@
 #include "actors/history/describe.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
+#include "tools/sim/machines/gateway_monitors.hpp"
 
 #include <fmt/format.h>
 
@@ -55,6 +56,7 @@ public:
   }
 
   void noted(instant at, const noted_attribute& n) override {
+    if (n.what.name == gateway_attribute) return; // see delayed_attributes
     if (at - n.asked_at >= answered_by_the_log) return;
     auto found = notes_.find({n.what.node, n.what.lasts, n.what.name});
     auto good = [&](const word& w) {

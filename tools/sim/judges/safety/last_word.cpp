@@ -1,6 +1,7 @@
 // I14 as well: of what an agent says of its node the last word stands. It may say one thing and take it back at once,
 // while the first is still on its way to the log.
 #include "tools/sim/judges/weather_observer.hpp"
+#include "tools/sim/machines/gateway_monitors.hpp"
 
 #include <fmt/format.h>
 
@@ -16,6 +17,7 @@ constexpr duration written_within = std::chrono::seconds{5};
 class last_word_observer final : public weather_observer {
 public:
   void noted(instant at, const noted_attribute& n) override {
+    if (n.what.name == gateway_attribute) return; // see delayed_attributes
     auto& known = said_[{n.what.node, n.what.lasts, n.what.name}];
     if (n.asked_at < known.asked_at) return; // an answer that was overtaken
     known.in_doubt = n.asked_at == known.asked_at && n.what.value != known.value;
