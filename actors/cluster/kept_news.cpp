@@ -5,8 +5,8 @@
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/stop_retries.hpp"
 #include "messages/command/command_codec.hpp"
 

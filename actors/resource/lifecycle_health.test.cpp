@@ -162,7 +162,8 @@ TEST_CASE("readiness: the start ends with its agent, and no turn is held between
   checked b;
   CHECK(b.agent_ends(action::start) == "done 1 ok 0; turn back");
   CHECK(b.awaits_check(check_after::start) == "turn? notice");
-  CHECK(b.attempt_ends(0s, exit_of(1, "cold\n")) == "check 50 pending: health check /bin/ready failed: cold; turn back");
+  CHECK(b.attempt_ends(0s, exit_of(1, "cold\n")) ==
+        "check 50 pending: health check /bin/ready failed: cold; turn back");
   CHECK(b.last_call.environment.at("OCF_RESKEY_port") == "5432");
   CHECK(b.core.next_deadline() == b.now + 500ms);
   CHECK(b.attempt_ends(500ms, exit_of(1)) == "turn back");

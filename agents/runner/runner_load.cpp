@@ -27,8 +27,10 @@ std::vector<std::string> process_runner::busy_among(std::vector<std::string> sli
   const std::vector<process_stat> none;
   const auto everything = exact() ? none : all_processes().value_or(none); // one scan serves all sessions
   auto is_busy = [&](const scope_name& scope, const operation& op) {
-    if (exact()) return std::ranges::any_of(enclosure_->members({scope.slice, scope.scope}).value_or(none), is_runnable);
-    return std::ranges::any_of(everything, [&](const auto& p) { return p.session == op.process.pid && is_runnable(p); });
+    if (exact())
+      return std::ranges::any_of(enclosure_->members({scope.slice, scope.scope}).value_or(none), is_runnable);
+    return std::ranges::any_of(everything,
+                               [&](const auto& p) { return p.session == op.process.pid && is_runnable(p); });
   };
   std::erase_if(slices, [&](const std::string& slice) {
     for (auto at = running_.lower_bound({slice, {}}); at != running_.end() && at->first.slice == slice; ++at)

@@ -80,8 +80,8 @@ phase phase_from(wire::state::Holder::Reader r) {
   case 1: return running{r.getHealthy(), r.getExitCode(), r.getToDemote(), check_wait_from(r)};
   case 2: return failed{r.getExitCode(), r.getDemoteFailed()};
   case 3:
-    return stop_failed{r.getExitCode(), r.getStuck(),
-                       enum_from(r.getOnFail(), config::last_consequence, "consequence"), r.getStopRetries()};
+    return stop_failed{r.getExitCode(), r.getStuck(), enum_from(r.getOnFail(), config::last_consequence, "consequence"),
+                       r.getStopRetries()};
   case 4: return unknown{};
   default: throw malformed{"unknown phase"};
   }

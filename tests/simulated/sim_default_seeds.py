@@ -8,9 +8,6 @@ from project import SIM
 
 # A seed for each entry of tools/sim/known_failures.cpp. A sweep prints the seeds that show each one.
 KNOWN = {
-    "failed-stop-stays": 297,
-    "shutdown-without-quorum": 1026,
-    "shutdown-waits-for-old-boot": 464,
     "wrong-plug": 50,
     "on-not-retried": 100,
     "ok-while-unmanaged": 18,
@@ -18,7 +15,6 @@ KNOWN = {
     "admission-ignores-voter": 155,
     "removal-stops-last-copy": 24,
 }
-KNOWN_WITHOUT_A_SEED = {"rejoin-escapes-shutdown"}  # see tools/sim/leaving.test.cpp
 # The plants without hints. Any 40 consecutive seeds should find each.
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
           "ignore-max-operations": "I10"}
@@ -53,7 +49,7 @@ def test_a_gap_fails_a_sweep_on_request():
 
 
 def test_the_lists_are_complete():
-    assert {line.split()[0] for line in run("--list-known")[1].splitlines()} == set(KNOWN) | KNOWN_WITHOUT_A_SEED
+    assert {line.split()[0] for line in run("--list-known")[1].splitlines()} == set(KNOWN)
     assert set(re.findall(r"^(\S+) +I\d+ +- nodes", run("--list-plants")[1], re.MULTILINE)) == set(PLANTS)
 
 

@@ -196,6 +196,7 @@ PLANTED = {
     "disarm-during-migration": "1",
     "lease-with-two-voters": "1",
     "trust-missing-sbd": "1",
+    "ignore-dampening": "1",
     "ignore-replacements": "1",
     "lost-is-probed": "1",
     "unprobed-is-stopped": "1",
@@ -237,6 +238,7 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "lease-with-two-voters": "watchdog-survivor",
            "trust-missing-sbd": "sbd-missing",
            "forget-lost-starts": "crashing-start",
+           "ignore-dampening": "dampening",
            "promise-without-fencing": "promised-loss",
            "misplaced-fence-device": "promised-site-loss",
            "watchdog-for-death": "only-watchdogs"}

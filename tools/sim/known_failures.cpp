@@ -10,56 +10,6 @@ namespace known_detail {
 using namespace std::chrono_literals;
 using enum symptom;
 
-bool is_delay(const failure_context& c) {
-  static const std::set late{stays_down,   request_not_done, old_parameters,
-                             late_monitor, broken_promise,   request_costs_service};
-  return late.contains(c.seen.what) && c.world.log().resource(c.seen.resource) != nullptr;
-}
-
-// An instance of the resource, or of one that it waits for.
-template <class Test>
-bool waits_for_instance(const failure_context& c, Test test) {
-  return std::ranges::any_of(c.world.log().all<cluster::holder_key>(), [&](const auto& h) {
-    return c.world.relations(c.seen.resource).waits_for.contains(h.first.resource.text) &&
-           test(h.first, h.second.value);
-  });
-}
-
-bool failed_stop_stays(const failure_context& c) {
-  return is_delay(c) && waits_for_instance(c, [&](const auto& key, const auto& h) {
-           const auto& quorum = c.world.quorum();
-           auto is_same_failure = [&](const auto& f) {
-             return f.first.resource == key.resource && (f.second.value.died_with_it || f.first.node != key.node);
-           };
-           return std::holds_alternative<cluster::stop_failed>(h.now) && quorum.contains(key.node) &&
-                  (!can_be_power_cycled(c.world, key.node) ||
-                   std::ranges::any_of(c.world.log().all<cluster::failure_key>(), is_same_failure));
-         });
-}
-
-bool shutdown_without_quorum(const failure_context& c) {
-  return c.seen.what == unclean_shutdown && (!c.world.quorum().exists() || c.world.quorum().is_half());
-}
-
-bool shutdown_waits_for_old_boot(const failure_context& c) {
-  const auto& log = c.world.log();
-  return c.seen.what == unclean_shutdown && c.seen.resource.empty() &&
-         std::ranges::any_of(log.all<cluster::holder_key>(), [&](const auto& h) {
-           return log.directive(command::directive_kind::standby, h.first.node.text) != nullptr &&
-                  h.first.boot < log.find(cluster::member_key{h.first.node})->boot;
-         });
-}
-
-bool rejoin_escapes_shutdown(const failure_context& c) {
-  const auto& log = c.world.log();
-  const auto& directives = log.all<cluster::directive_key>();
-  const auto shutdown = directives.find({command::directive_kind::shutdown});
-  return c.seen.what == unclean_shutdown && c.seen.node.empty() && shutdown != directives.end() &&
-         std::ranges::any_of(log.all<cluster::member_key>(), [&](const auto& m) {
-           return m.second.value.session.value > shutdown->second.version.value;
-         });
-}
-
 bool wrong_plug(const failure_context& c) {
   auto is_affected = [&](const config::node& n) {
     return (c.seen.resource.empty()
@@ -117,13 +67,6 @@ bool admission_counts_impaired_voter(const failure_context& c) {
 }
 
 const auto all = std::to_array<known_failure>({
-    {"failed-stop-stays", "a failed stop is not retried while fencing is withheld", failed_stop_stays},
-    {"shutdown-without-quorum", "without quorum, a daemon exits before its resources have stopped",
-     shutdown_without_quorum},
-    {"shutdown-waits-for-old-boot", "a shutdown waits five minutes for an instance that needs a power proof",
-     shutdown_waits_for_old_boot, true},
-    {"rejoin-escapes-shutdown", "a node that joins during shutdown --all stays, and the others wait for it",
-     rejoin_escapes_shutdown},
     {"wrong-plug", "a plug that reads off for a live node is accepted as a proof", wrong_plug, true},
     {"on-not-retried", "a power-on that has failed is not retried", on_not_retried},
     {"ok-while-unmanaged", "status says ok while a resource is down in maintenance or unmanaged", ok_while_unmanaged},

@@ -398,7 +398,8 @@ private:
     exhaust(s);
     exhaust_promoted(s);
     for (auto n : f_.how.node_order)
-      if (auto use = now_.use_of(n.at()); use == node_use::keeps_only || use == node_use::gated || use == node_use::faulty)
+      if (auto use = now_.use_of(n.at());
+          use == node_use::keeps_only || use == node_use::gated || use == node_use::faulty)
         nothing_new(s, n);
     return s;
   }
