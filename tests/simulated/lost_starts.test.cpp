@@ -13,7 +13,9 @@ const std::string threshold = "failure-threshold = 1\n";
 
 struct crashing : world {
   explicit crashing(const std::string& text)
-    : world(text) {
+    : crashing(read_text(whole(text, {}))) {}
+  explicit crashing(const config::cluster& c)
+    : world(c) {
     for (const auto& n : s.config().value.nodes) probe_all(n.name.text);
     clock += 1min;
   }
@@ -102,7 +104,8 @@ TEST_CASE("lost starts: a power cut of all nodes is not the fault of a start") {
 
 TEST_CASE("lost starts: a clone and a single node start again at once after a power cut") {
   for (const bool single : {true, false}) {
-    crashing w((single ? node("n1") : three()) + dummy("pool", threshold + (single ? "" : "clone = {}\n")));
+    const auto pool = dummy("pool", threshold + (single ? "" : "clone = {}\n"));
+    crashing w(read_text(single ? conf::cluster_text::head + node("n1") + pool : whole(three() + pool, {})));
     const auto begun = w.act_now();
     for (const auto& n : w.s.config().value.nodes) w.reboot(n.name.text);
     CHECK(w.losses("pool", "n1") == 1);
@@ -125,7 +128,8 @@ TEST_CASE("lost starts: a loss with another known cause does not count") {
     w.reboot("n1");
   }
   SUBCASE("an operator's fencing, with a slow device") {
-    w.direct(directive_kind::fence, "n1");
+    REQUIRE(w.operator_says(command::directive{
+                .kind = directive_kind::fence, .subject = "n1", .boot = w.node("n1").boot}) == refusal::none);
     REQUIRE(w.attempt("n1") == refusal::none);
     w.clock += 3s;
     w.lose("n1");

@@ -126,7 +126,8 @@ TEST_CASE("stop retries: a delayed fencing waits for one retry, and not for long
     c.pass(last_stop_retry_wait);
   }
   SUBCASE("an operator does not wait") {
-    c.s.operator_says(command::directive{.kind = command::directive_kind::fence, .subject = "n1"});
+    c.s.operator_says(
+        command::directive{.kind = command::directive_kind::fence, .subject = "n1", .boot = c.s.node("n1").boot});
   }
   CHECK(c.look_and_commit() == expected);
 }
