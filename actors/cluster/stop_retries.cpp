@@ -1,5 +1,6 @@
 #include "actors/cluster/stop_retries.hpp"
 
+#include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/rules/rules.hpp"
 
 #include <algorithm>
@@ -33,6 +34,20 @@ bool predates_cleanup(const state& s, const holder_key& key) {
          s.find(failure_key{key.resource, key.node}) == nullptr && h.open && h.open->id < s.version_of(cleanup_key{});
 }
 
+// Beyond this fail count a node stays avoided, so a resource cannot circle between nodes that recover only for a stop.
+constexpr std::uint32_t max_excused_failures = 10;
+
+// The resource has failed on other nodes too, and this node has recovered without a reboot. So the node was not the
+// cause of its failed starts.
+void excuse_failed_starts(transaction& t, const failure_key& here) {
+  auto is_elsewhere = [&](const auto& row) {
+    return row.first.resource == here.resource && row.first.node != here.node;
+  };
+  if (t.now().find(here)->value.count > max_excused_failures) return;
+  if (std::ranges::any_of(t.now().all<failure_key>(), is_elsewhere))
+    t.update(here, [](failures& f) { f.failed_starts = losses_during(f, action::start); });
+}
+
 } // namespace stop_retry_detail
 
 bool is_retryable_stop(const state& s, const holder_key& key) {
@@ -52,6 +67,7 @@ bool rules::end_stop_retry(transaction& t, const holder_key& key, const command:
   const bool is_retry = is_retryable_stop(t.now(), key);
   if (!is_retry && !predates_cleanup(t.now(), key)) return false;
   if (done.end == command::act_end::ok) note_untold(t, key.resource, key.node); // a retry has no notification round
+  if (done.end == command::act_end::ok && is_retry) excuse_failed_starts(t, {key.resource, key.node});
   if (!has_failed(done)) return false;
   t.update(key, [](holder& h) {
     h.open.reset();

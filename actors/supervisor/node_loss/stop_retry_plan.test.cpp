@@ -159,6 +159,23 @@ TEST_CASE("stop retries: a long outage fences no further node") {
   }
 }
 
+TEST_CASE("stop retries: after a shared outage, a node is not avoided for its failed start") {
+  for (const bool shared : {true, false}) {
+    failed_stop c(without_fencing());
+    c.s.stop("db", "n1");
+    c.s.done("db", "n1");
+    if (!shared) c.s.operator_says(command::cleanup{});
+    c.s.start("db", "n2");
+    c.s.done("db", "n2", act_end::failed, 1);
+    for (const auto end : {act_end::failed, act_end::ok}) {
+      c.s.stop("db", "n2");
+      c.s.done("db", "n2", end);
+    }
+    CHECK(c.s.s.find(cluster::failure_key{resource_name{"db"}, node_name{"n2"}})->value.failed_starts ==
+          (shared ? 0 : 1));
+  }
+}
+
 TEST_CASE("stop retries: a cleanup during a retry gets a stop of its own") {
   failed_stop c(without_fencing());
   c.look();
