@@ -126,7 +126,8 @@ TEST_CASE("stop retries: a delayed fencing waits for one retry, and not for long
     c.pass(last_stop_retry_wait);
   }
   SUBCASE("an operator does not wait") {
-    c.s.operator_says(command::directive{.kind = command::directive_kind::fence, .subject = "n1"});
+    c.s.operator_says(
+        command::directive{.kind = command::directive_kind::fence, .subject = "n1", .boot = c.s.node("n1").boot});
   }
   CHECK(c.look_and_commit() == expected);
 }
@@ -155,6 +156,23 @@ TEST_CASE("stop retries: a long outage fences no further node") {
     REQUIRE(c.retries());
     c.s.done("db", "n4", act_end::failed, 1);
     REQUIRE(c.why("n4") == fence_wait::broken_resource);
+  }
+}
+
+TEST_CASE("stop retries: after a shared outage, a node is not avoided for its failed start") {
+  for (const bool shared : {true, false}) {
+    failed_stop c(without_fencing());
+    c.s.stop("db", "n1");
+    c.s.done("db", "n1");
+    if (!shared) c.s.operator_says(command::cleanup{});
+    c.s.start("db", "n2");
+    c.s.done("db", "n2", act_end::failed, 1);
+    for (const auto end : {act_end::failed, act_end::ok}) {
+      c.s.stop("db", "n2");
+      c.s.done("db", "n2", end);
+    }
+    CHECK(c.s.s.find(cluster::failure_key{resource_name{"db"}, node_name{"n2"}})->value.failed_starts ==
+          (shared ? 0 : 1));
   }
 }
 
