@@ -111,6 +111,15 @@ TEST_CASE("restart: in random clusters it ends, and takes each instance down onc
   CHECK(restarts > 200);
 }
 
+TEST_CASE("restart: an instance of an earlier boot is refused") {
+  auto db = plain("db");
+  db.accepts = {config::proof_kind::power};
+  planned c(of({db}));
+  c.run("db", "n1");
+  c.join("n1", 2);
+  CHECK(c.operator_says(command::directive{directive_kind::restart, "db"}) == refusal::not_held);
+}
+
 TEST_CASE("restart: a related resource must wait") {
   restarting p;
   for (const auto* name : {"db", "web"})

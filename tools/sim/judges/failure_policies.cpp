@@ -63,7 +63,7 @@ bool follows(config::twice_policy policy, const cluster::state& s, const resourc
 class policy_observer final : public log_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     end_blocks(what.what, after);
-    if (const auto* act = std::get_if<command::act>(&what.what)) judge_action(at, *act);
+    if (const auto* act = std::get_if<command::act>(&what.what)) judge_action(at, *act, after);
     const auto* r = std::get_if<command::report>(&what.what);
     if (r == nullptr) return;
     const auto* member = cluster::member_of(after, r->node);
@@ -160,13 +160,17 @@ class policy_observer final : public log_observer {
     });
   }
 
-  void judge_action(instant at, const command::act& act) {
+  void judge_action(instant at, const command::act& act, const cluster::state& s) {
     if (!act.migrate_to) actions_[newest()] = act.action;
     if (act.debug != command::debug_mode{}) return;
+    const auto* h = s.find(
+        cluster::holder_key{act.at.resource, act.at.ordinal, act.at.node, cluster::member_of(s, act.at.node)->boot});
+    const bool stops_found_copy = h != nullptr && h->value.found && act.action == config::action::stop;
     std::erase_if(blocked_, [&](const auto& block) {
       const auto& [key, since] = block;
       if (key.resource != act.at.resource || (key.node != act.at.node && is_clone(*configuration(), key.resource.text)))
         return false;
+      if (stops_found_copy && key.node != act.at.node) return false; // see docs/SAFETY.md, "Stray instances"
       report(at, "I14",
              fmt::format("{} on {} is told to {}, although on-fail has blocked it since {}", key.resource.text,
                          act.at.node.text, config::name_of(act.action), show_time(since)),

@@ -1,5 +1,7 @@
 // What becomes of failures. I14: what has failed again and again is started with growing pauses, and a good start ends
 // the row of failed ones. I9: a monitor that fails less often in a row than is tolerated costs no service.
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 #include "tools/sim/judges/user/health.hpp"
@@ -43,7 +45,9 @@ class retry_observer final : public log_observer {
     auto action = actions_.extract(done.act);
     auto* past = s.find(cluster::failure_key{done.resource, r.node});
     bool good = !action.empty() && action.mapped() == config::action::start && done.end == command::act_end::ok;
-    if (good && past && past->value.failed_starts > 0)
+    auto* h = s.find(cluster::holder_key{done.resource, done.ordinal, r.node, cluster::member_of(s, r.node)->boot});
+    bool unconfirmed = h && cluster::unconfirmed_action(h->value); // it has started when its check passes
+    if (good && !unconfirmed && past && past->value.failed_starts > 0)
       report(at, "I14",
              fmt::format("{} has started on {}, and {} starts that failed before count as if it had not",
                          done.resource.text, r.node.text, past->value.failed_starts));
