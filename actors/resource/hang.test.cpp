@@ -80,7 +80,7 @@ TEST_CASE("nothing is killed that is not known to hang") {
     monitors = {exit_of(1)};
   }
   SUBCASE("its agent could not be run") {
-    monitors = {agents::not_started{12, "no memory"}};
+    monitors = {agents::not_started{8, "Exec format error"}};
   }
   SUBCASE("it has answered since") {
     monitors.emplace_back(exit_of(8));

@@ -45,7 +45,7 @@ void lifecycle::stop_alone(blueprint how, instant now, effects& out, bool if_fou
     auto* act = act_under_way();
     auto* c = std::get_if<calling>(&state_);
     auto* e = std::get_if<emptying>(&state_);
-    if (act && !config::brings_up(act->action) && (e || (c && !c->hands_over))) {
+    if (act && !config::brings_up(act->action) && (e || (c && !c->hands_over && !c->blocked_since))) {
       (e ? e->what : c->what) = lone_job{act->action == config::action::demote};
       lone_ = how;
       lone_if_found_ = false;

@@ -178,7 +178,7 @@ TEST_CASE("probes: what they find") {
        {row{exit_of(7), "probed not-held 7"}, row{exit_of(4), "probed failed 4"}, row{exit_of(0), "probed started 0"},
         row{exit_of(190), "probed started 190"}, row{exit_of(8), "probed promoted 8"},
         row{exit_of(9), "probed failed 9"}, row{exit_of(1), "probed failed 1"}, row{timed_out(), "probed failed 143"},
-        row{agents::not_started{12, "no memory"}, "probed failed 1"}, row{agents::stuck{"x"}, "probed failed 1"}}) {
+        row{agents::not_started{8, "Exec format error"}, "probed failed 1"}, row{agents::stuck{"x"}, "probed failed 1"}}) {
     bench b;
     b.w.probe = true;
     CHECK(b.want() == "turn? probe");

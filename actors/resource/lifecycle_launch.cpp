@@ -12,7 +12,8 @@ bool lifecycle::retries_launch(const calling& c, instant now) const {
   const auto* lone = std::get_if<lone_job>(&c.what);
   if (c.failure || std::holds_alternative<glance_job>(c.what) || std::holds_alternative<pulse_job>(c.what) ||
       (lone != nullptr && lone->looks))
-    return false; // their results are optional
+    return false;                                               // their results are optional
+  if (std::holds_alternative<notice_job>(c.what)) return false; // a failover on other nodes may wait for it
   if (now < c.blocked_since.value_or(now) + launch_patience) return true;
   if (std::holds_alternative<monitor_job>(c.what))
     return !checks_.suspects_crash() && listens_.ended != agents::generation::original;

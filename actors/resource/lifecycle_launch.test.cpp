@@ -77,6 +77,14 @@ TEST_CASE("launch fault: a probe fails only if a start may wait for it") {
   }
 }
 
+TEST_CASE("launch fault: a notification is not retried, because other nodes wait for it") {
+  bench b;
+  b.runs();
+  b.round(3, command::notice_stage::before);
+  b.turn();
+  CHECK(b.ends(no_space) == "launch failed; notified 3 before; turn back");
+}
+
 TEST_CASE("launch fault: an agent that cannot be executed is not a fault of the host") {
   bench b;
   b.act(1, action::stop);

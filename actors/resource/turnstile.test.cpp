@@ -150,6 +150,7 @@ TEST_CASE("turns: recovery goes first, then priority") {
   queue t(4);
   t.ask_many("busy", 4, urgency::act);
   t.next();
+  t.now += head_start;
   t.ask("low", urgency::act, -5);
   t.ask("plain", urgency::act);
   t.ask("high", urgency::act, 100);

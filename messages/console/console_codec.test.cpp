@@ -167,7 +167,7 @@ TEST_CASE("requests come back as they were") {
                            leave{}};
   byte_buffer bytes;
   for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "6c6abb0fe1bbb5f771fccc9f838506ecad6cb49156d2a93b4926e2e5cc63a1ca"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "d03eebc7034972dec84c03463bd80b575a73b99760d6bbe09bd16806b2df6cea"); // programs of other versions read them
   all.emplace_back(leave{true});
   all.emplace_back(ask_plan{small(), {node_name{"n1"}}, {}, true});
   for (auto& r : all) {

@@ -90,7 +90,8 @@ private:
     auto* m = cluster::member_of(s_, node);
     std::vector<holder_key> reported;
     for (auto& item : items)
-      std::visit([&](auto& i) { reported.push_back({i.resource, i.ordinal, node, m->boot}); }, item);
+      if (!std::holds_alternative<command::notified>(item))
+        std::visit([&](auto& i) { reported.push_back({i.resource, i.ordinal, node, m->boot}); }, item);
     if (say(command::report{node, m->session, m->reports + 1, std::move(items)}, node) != refusal::none) return;
     for (auto& key : reported) pass_check(key);
   }

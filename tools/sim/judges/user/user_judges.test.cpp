@@ -203,7 +203,7 @@ TEST_CASE("no symptom is a known failure without its cause") {
   for (int i = 0; i <= static_cast<int>(symptom::old_parameters); ++i) {
     CAPTURE(i);
     const evidence seen{static_cast<symptom>(i), "db", name_of(n1), c.now};
-    CHECK(match_known_failure({"I16", seen, c.both().world, {.operations = 4}}) == nullptr);
+    CHECK(match_known_failure({"I16", seen, c.both().world, {}}) == nullptr);
   }
 }
 
