@@ -26,7 +26,8 @@ def configuration(c, hung, waiting):
                    for i in range(hung))
     text += "".join(resource(f"api{i}", "bench:marker", told, 'check.command = ["/bin/false"]\nstart.timeout = "1h"\n'
                              'monitor.interval = "10s"', "n1") for i in range(waiting))
-    text += resource("db", "troupe:service", f'log = {toml(c.run_log.path)}, run = "/run"', 'monitor.interval = "1h"', "n1")
+    text += resource("db", "troupe:service", f'log = {toml(c.run_log.path)}, run = "/run"',
+                     'monitor.interval = "1h"', "n1")
     text += c.services(1, on="n3") + '[[location]]\nresource = "r0"\nnode = "n1"\nscore = 500\n'
     return c.config_of(text, f"{TOLERATE}s")
 

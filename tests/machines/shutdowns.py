@@ -18,7 +18,8 @@ def test_the_last_node_stops_its_resources_without_quorum(make_lab):
     for name in ("n2", "n3"):
         assert c[name].machine.signal_daemon(signal.SIGTERM) == 0
     c["n1"].machine.tell(str(int(signal.SIGTERM)))
-    c.wait("n1 stops its resources itself", lambda: "stopping resources on this node" in c["n1"].machine.log.read_text())
+    c.wait("n1 stops its resources itself",
+           lambda: "stopping resources on this node" in c["n1"].machine.log.read_text())
     hold.unlink()
     assert c["n1"].machine.expect("ended") == "0"
     assert [name for _, _, name, action in c.run_log.lines() if action == "stop"] == ["app", "db"]

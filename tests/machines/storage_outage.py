@@ -5,7 +5,8 @@ AGENT = """#!/bin/sh
 state=/run/$OCF_RESOURCE_INSTANCE.state
 [ "$1" != meta-data ] && [ -e "$OCF_RESKEY_outage" ] && exit 1
 case $1 in
-meta-data) echo '<resource-agent name="mount"><parameters><parameter name="outage"/><parameter name="path"/></parameters>
+meta-data) echo '<resource-agent name="mount"><parameters>
+  <parameter name="outage"/><parameter name="path"/></parameters>
   <actions><action name="start"/><action name="stop"/><action name="monitor"/></actions></resource-agent>' ;;
 start) touch "$state" ;;
 stop) rm -f "$state" ;;

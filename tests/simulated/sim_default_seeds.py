@@ -9,8 +9,8 @@ from project import SIM
 # A seed for each entry of tools/sim/known_failures.cpp. A sweep prints the seeds that show each one.
 KNOWN = {
     "wrong-plug": 50,
-    "on-not-retried": 100,
-    "ok-while-unmanaged": 18,
+    "on-not-retried": 60,
+    "ok-while-unmanaged": 2,
     "ok-beyond-row-limit": 58,
     "admission-ignores-voter": 155,
     "removal-stops-last-copy": 24,
@@ -21,7 +21,7 @@ PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "bot
 # Add a seed here after you have fixed the bug that it found.
 CLEAN = [1, 2, 3, 4, 6, 8]
 # These run only in the full tier.
-CLEAN += [pytest.param(seed, marks=pytest.mark.slow) for seed in (12, 53, 85, 103, 131, 297, 464, 657, 1026)]
+CLEAN += [pytest.param(seed, marks=pytest.mark.slow) for seed in (12, 20, 24, 41, 50, 53, 85, 103, 131, 297, 464, 657, 1026)]
 
 
 def run(*arguments):
