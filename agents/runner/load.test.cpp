@@ -1,7 +1,5 @@
 #include "agents/runner/test_bench.hpp"
 
-#include <thread>
-
 namespace troupe::runner_test {
 
 static std::vector<std::string> busy_slices(bench& b) {
@@ -18,10 +16,9 @@ TEST_CASE("an operation is busy while one of its processes is runnable") {
     auto sleeps = b.start({"sleeps", "1"}, b.script("sleep 600"));
     b.hear("spinning");
     const std::vector<std::string> expected{"spins"};
-    const auto until = std::chrono::steady_clock::now() + generous;
+    constexpr int max_samples = 1'000'000; // only ends a test that has failed
     auto found = busy_slices(b);
-    for (; found != expected && std::chrono::steady_clock::now() < until; std::this_thread::yield())
-      found = busy_slices(b);
+    for (int i = 0; found != expected && i < max_samples; ++i) found = busy_slices(b);
     CHECK(found == expected);
   }
 }

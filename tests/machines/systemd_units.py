@@ -230,8 +230,9 @@ def test_daemon_killed(n):
 
 def test_what_cannot_start_says_why(n):
     n.form(broken="")
-    said = n.wait("the reason is told", lambda: (out := n.troupe("status").out) and "exit code 203" in out and out)
-    assert "broken.service failed to start (exit code 203)" in said, said
+    # On a busy machine, systemd may report a first start as successful, and a monitor then finds the failure.
+    n.wait("the reason is told", lambda: "broken.service failed to start (exit code 203)" in n.troupe("status").out)
+    assert n.troupe("status", "--json").json["cluster"]["failures"][0]["exit_code"] == 1
 
 
 def test_why_shows_the_journal_of_a_failed_unit(n):

@@ -19,8 +19,10 @@ def checked(flag, more=""):
     return f'check.command = ["/usr/bin/test", "!", "-e", "{flag}"]\nstart.timeout = "1h"\n{more}'
 
 
-def form(c, text, count, **settings):
-    c.form(c.config(text, tolerate="3s", **settings))
+def form(c, text, count, max_operations=512, **settings):
+    path = c.config(text, tolerate="3s", **settings)
+    path.write_text(path.read_text().replace("[cluster]\n", f"[cluster]\nmax-operations = {max_operations}\n"))
+    c.form(path)
     c.wait("everything runs", lambda: len(c.holders() or {}) == count and c["n1"].says()["health"] == "ok")
 
 

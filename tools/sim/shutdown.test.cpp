@@ -39,6 +39,7 @@ public:
   void see(const truth_event& e) override {
     const auto node = name_of(e.machine).text;
     if (e.kind == truth_kind::service_started) running.insert(e.slice), events.push_back(e.slice + " starts");
+    if (e.kind == truth_kind::service_started) started_on[e.slice] = node;
     if (e.kind == truth_kind::service_stopped) running.erase(e.slice), events.push_back(e.slice + " stops");
     if (e.kind == truth_kind::fence_landed) events.push_back(node + " is fenced");
     if (e.kind == truth_kind::power_off && e.detail == by_its_watchdog) events.push_back(node + " is reset");
@@ -69,6 +70,7 @@ public:
   std::vector<std::string> events;
   std::map<machine_index, std::set<std::string>> exited;
   std::map<std::string, int> stop_calls;
+  std::map<std::string, std::string> started_on; // most recently
   world machines;
 
 private:
@@ -78,7 +80,12 @@ private:
     o.plan.faults_for = 10h;
     std::string members;
     for (const auto& name : o.plan.machines) members += as_written::node(name.text);
-    o.given = as_written::read_text(as_written::whole(members + resources, settings));
+    auto text = as_written::whole(members + resources, settings);
+    if (nodes == 2) { // n3 is the last fence target
+      const auto third = text.rfind("n3"), comma = text.rfind(',', third);
+      text.erase(comma, third + 3 - comma);
+    }
+    o.given = as_written::read_text(text);
     o.given->devices[0].agent = "fence_sim";
     o.given->devices[0].targets = o.plan.machines;
     return o;
@@ -175,8 +182,9 @@ TEST_CASE("shutdown: a node whose stop is blocked stops by itself, and leaves wi
   s.pass(4min);
   CHECK(s.story().empty());
   s.begin(faults::fence_fails{}, 3min);
-  CHECK_FALSE(s.await_exit(n1, 3min).contains("db"));
-  CHECK(s.story() == "db stops");
+  s.await_exit(n1, 3min);
+  CHECK(s.story() == "db stops, db starts");
+  CHECK(s.started_on["db"] == "n3");
 }
 
 TEST_CASE("shutdown: the watchdog does not reset a node that has stopped its resources without quorum") {
