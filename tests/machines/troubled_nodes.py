@@ -91,6 +91,15 @@ def test_a_failed_resource_is_a_problem_until_it_is_healthy(make_lab):
     c.wait("all is well", lambda: c["n1"].says()["health"] == "ok")
 
 
+def test_the_recipe_moves_a_resource_that_fails_its_check(make_lab):
+    c = make_lab()
+    recipe = 'monitor = { interval = "1s", tolerate-failures = 1 }\nfailure-threshold = 1\nfailure-timeout = "1h"\n'
+    form(c, resource(c, "site", checked("/run/sick", recipe)), 1)
+    c["n1"].machine.path("/run/sick").touch()
+    c.wait("site runs on another node", lambda: (c.holders() or {}).get("site") in (["n2"], ["n3"]))
+    assert len(c.run_log.starts("site")) == 2  # it was not restarted on n1 first
+
+
 def test_a_full_run_is_reported_and_no_node_is_fenced(make_lab):
     c = make_lab()
     form(c, resource(c, "db"), 1)
