@@ -80,8 +80,8 @@ struct operator_command {
 
 // Leave in order: run nothing any more, leave the cluster, end. What runs here is moved or stopped by the cluster
 // first, but for what is in maintenance or not managed: with that alone left the node ends, and may be away for
-// planned_absence. When it takes longer than drain_limit, or there is no cluster to speak to, the node ends with its
-// services running, as after a crash of the daemon.
+// planned_absence. If the drain stalls or there is no quorum, the node stops its managed resources itself before it
+// ends (drain.hpp).
 struct leave {};
 struct leave_for_good { // the same, as an operator says it to this node
   std::string user;

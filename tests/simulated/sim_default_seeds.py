@@ -13,7 +13,7 @@ KNOWN = {
     "ok-while-unmanaged": 2,
     "ok-beyond-row-limit": 58,
     "admission-ignores-voter": 155,
-    "removal-stops-last-copy": 24,
+    "removal-stops-last-copy": 105,
 }
 # The plants without hints. Any 40 consecutive seeds should find each.
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",

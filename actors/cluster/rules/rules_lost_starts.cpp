@@ -2,8 +2,10 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/lost_starts.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/restart_pauses.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/actions.hpp"
 
 #include <algorithm>
 
@@ -23,13 +25,9 @@ struct unfinished {
 };
 
 std::optional<unfinished> unfinished_start(const holder& h) {
-  if (h.open && (h.open->action == action::start || h.open->action == action::promote))
-    return unfinished{h.open->action, h.open->id, h.open->since};
-  const auto* up = std::get_if<running>(&h.now);
-  if (h.open || up == nullptr || !up->unready) return std::nullopt;
-  if (up->unready->after == command::check_after::start) return unfinished{action::start, up->unready->id};
-  if (up->unready->after == command::check_after::promote) return unfinished{action::promote, up->unready->id};
-  return std::nullopt;
+  const auto what = unfinished_action(h);
+  if (!what || !brings_up(*what)) return std::nullopt;
+  return h.open ? unfinished{*what, h.open->id, h.open->since} : unfinished{*what, check_wait_of(h)->id};
 }
 
 // A graceful shutdown begins with a standby.

@@ -120,6 +120,14 @@ TEST_CASE("readiness: during a repeated check dependents keep running, and none 
   CHECK(c.go() == lines{"stop db n1"});
 }
 
+TEST_CASE("readiness: the loss of the node during the wait counts as a lost start") {
+  warming c;
+  c.lose("n1");
+  REQUIRE(c.attempt("n1") == refusal::none);
+  REQUIRE(c.prove("n1") == refusal::none);
+  CHECK(c.db_failures().lost_starts == 1);
+}
+
 TEST_CASE("readiness: the result of an earlier wait is ignored") {
   warming c;
   const auto earlier = c.wait_of("db", "n1")->id;

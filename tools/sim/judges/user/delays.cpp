@@ -1,6 +1,5 @@
 #include "tools/sim/judges/user/delays.hpp"
 
-#include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/restart_pauses.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "messages/config/node_kinds.hpp"
@@ -102,16 +101,24 @@ bool waits_for_stop_retry(const situation& w, const std::string& resource) {
   });
 }
 
-// The longest pause that the manual allows after repeated losses of a node during a start.
+// The pause that docs/TROUBLESHOOTING.md gives after repeated losses of a node during a start.
 bool pauses_after_losses(const situation& w, const std::string& resource) {
-  std::uint32_t losses = 0;
+  const auto threshold = w.log().resource(resource)->failure_threshold;
+  std::uint32_t losses = 0, lost_nodes = 0;
+  bool is_risky = false;
   instant last{};
   for (const auto& [key, f] : w.log().all<cluster::failure_key>()) {
-    if (key.resource.text != resource || f.value.lost_starts == 0) continue;
+    if (key.resource.text != resource) continue;
+    is_risky = is_risky || (threshold > 0 && f.value.count >= threshold);
+    if (f.value.lost_starts == 0) continue;
     losses += f.value.lost_starts;
+    ++lost_nodes;
+    is_risky = is_risky || !w.log().is<cluster::joined>(key.node);
     last = std::max(last, w.log().time_of(f.value.last));
   }
-  return losses >= 2 && w.now() < last + cluster::first_lost_start_pause * (1 << std::min(losses, 6U));
+  if (losses < 2) return false;
+  const auto pause = 30s * (1 << std::min(losses - 2, 6U)) * (lost_nodes > 1 && is_risky ? 4 : 1);
+  return w.now() < last + std::min<duration>(pause, 30min);
 }
 
 bool waits_by_timer(const situation& w, const std::string& resource) {
