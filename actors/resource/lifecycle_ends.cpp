@@ -61,7 +61,8 @@ void lifecycle::judge(const calling& c, const act_job& j, const agents::outcome&
   if (v.good && brings_up(j.action)) action_time_ = {c.until - c.call.call.timeout, c.until};
   if (j.action == config::action::start && !c.launched && host_fault_in(how) && !wanted_.arrives)
     return started_nothing(j, v, out);
-  if (v.good && c.hands_over && wanted_.how) return stop_what_has_left(j, now, out);
+  // If the target was fenced meanwhile, the kernel would take a failed migration for a failed stop.
+  if (c.hands_over && wanted_.how && (v.good || wanted_.to.empty())) return stop_what_has_left(j, now, out);
   if (v.good && stop) return empty(j, 0, out);
   if (stop && (not_started_ || wanted_.unseen) && refuses(c.call, how)) return look(j, std::move(v), out);
   if (j.action == config::action::start) {

@@ -22,7 +22,7 @@ PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "bot
 CLEAN = [1, 2, 3, 4, 6, 8]
 # These run only in the full tier.
 CLEAN += [pytest.param(seed, marks=pytest.mark.slow)
-          for seed in (12, 20, 24, 41, 50, 53, 85, 103, 131, 297, 464, 657, 1026)]
+          for seed in (12, 20, 24, 41, 50, 53, 85, 100, 103, 131, 297, 464, 657, 1026)]
 
 
 def run(*arguments):
