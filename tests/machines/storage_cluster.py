@@ -78,6 +78,8 @@ def test_is_shut_out_until_it_boots(c: Cluster, disk: Disk) -> None:
     assert "n1 is fenced from its storage" in c["n2"].troupe("why", "data").out
     assert disk.story().count(("n1", "registers")) == 1 and disk.writers() == ["n1", "n2"], disk.story()
 
+    # A crash before the stop is reported would begin another fence attempt, whose gate delays the failback.
+    c.wait("the stop is in the log", lambda: c.holders(c["n2"]) == {"data": ["n2"]})
     c["n1"].machine.crash()
     c["n1"].machine.boot()
     c.wait("it is let in again, and gets the service back", lambda: disk.writers() == ["n1", "n2", "n1"])
