@@ -125,6 +125,9 @@ enum class feature : std::uint32_t {
   lost_starts = 10, // the loss of a node during a start counts as a failure of that start
   reload_after_migration = 10, // a migrated instance keeps the definition that it was started with
   complete_shutdowns = 10, // a shutdown of the cluster also applies to nodes that join meanwhile
+  attribute_dampening = 10, // a change of an attribute can be delayed
+  restart_needs_instance = 10, // a restart is refused if only an earlier boot has an instance
+  node_findings = 10, // a node's findings are records instead of attributes
 };
 
 constexpr std::uint32_t level_for(feature f) {

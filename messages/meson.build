@@ -50,6 +50,7 @@ packed_dep = declare_dependency(link_with: packed_lib, include_directories: root
 
 command_lib = static_library('command', 'command/command_codec.cpp', 'command/command_pieces.cpp', 'command/genesis_codec.cpp',
   'command/record_decode.cpp', 'command/record_encode.cpp', 'command/updates_wire.cpp', 'command/procedures_wire.cpp',
+  'command/findings_wire.cpp',
   override_options: for_speed, include_directories: root_inc, dependencies: [config_codec_dep, packed_dep])
 command_dep = declare_dependency(link_with: command_lib, include_directories: root_inc,
   dependencies: [config_codec_dep, packed_dep])
@@ -73,6 +74,7 @@ consensus_codec_dep = declare_dependency(link_with: consensus_codec_lib, include
 # The conversation over the control socket.
 console_codec_lib = static_library('console_codec', 'console/console.cpp', 'console/console_codec.cpp', 'console/console_fields.cpp',
     'findings/catalog.cpp',
+    'findings/published.cpp',
     'findings/text.cpp',
   'console/forecast.cpp', 'console/wait_reason.cpp',
     'events/event.cpp',

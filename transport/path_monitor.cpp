@@ -24,6 +24,8 @@ void path_monitor::end_round() {
   datagrams_.clear();
   for (auto& [name, all] : peers_) {
     bool peer_replied = std::ranges::any_of(all, [](const auto& each) { return !each.second.small.waiting; });
+    if (probed_.erase(name) > 0 && peer_replied) unanswered_.erase(name);
+    if (!peer_replied) unanswered_.insert(name);
     for (auto& [address, p] : all) {
       if (peer_replied) p.small.end_round();
       for (auto* other : {&p.large, &p.full, &p.tcp}) {
@@ -38,6 +40,7 @@ void path_monitor::end_round() {
 void path_monitor::next_round(const std::set<node_name>& peers) {
   end_round();
   std::erase_if(peers_, [this](const auto& each) { return !is_reachable(each.first); });
+  std::erase_if(unanswered_, [this](const auto& name) { return !peers_.contains(name); });
   auto next = peers.upper_bound(last_peer_);
   for (std::size_t seen = 0, probed = 0; seen < peers.size() && probed < max_peers_per_round; ++seen, ++next) {
     if (next == peers.end()) next = peers.begin();
@@ -51,6 +54,7 @@ void path_monitor::next_round(const std::set<node_name>& peers) {
 void path_monitor::probe_peer(const peer_link& link) {
   const auto& addresses = link.addresses().configured();
   auto& all = peers_[link.peer().name];
+  probed_.insert(link.peer().name);
   std::erase_if(all, [&](const auto& each) { return std::ranges::count(addresses, each.first) == 0; });
   for (const auto& address : addresses) {
     auto& p = all[address];
@@ -69,7 +73,8 @@ void path_monitor::probe_udp(const peer_link& link, const endpoint& address, std
   result.waiting = true;
   datagrams_[channel] = &result;
   auto probe = encode_probe(board_.me(), link.peer().key, channel, size);
-  unsigned copies = result.lost > 0 && !result.failed() ? copies_after_loss : 1;
+  const bool after_loss = result.lost > 0 || unanswered_.contains(link.peer().name);
+  unsigned copies = after_loss && !result.failed() ? copies_after_loss : 1;
   for (unsigned i = 0; i < copies; ++i) network_.send(address, probe);
 }
 
@@ -102,6 +107,15 @@ bool path_monitor::consume(const network_event& event) {
   network_.close(probe->first);
   streams_.erase(probe);
   return true;
+}
+
+bool path_monitor::is_unreached(const peer_link& link) const {
+  const auto& name = link.peer().name;
+  if (!link.state().datagrams || unanswered_.contains(name)) return true;
+  const auto known = peers_.find(name);
+  return !link.state().stream && known != peers_.end() && std::ranges::all_of(known->second, [](const auto& each) {
+    return each.second.small.failed() || each.second.tcp.lost > 0;
+  });
 }
 
 std::vector<path_problem> path_monitor::problems() const {

@@ -1,7 +1,7 @@
 // Probes each configured address of each reachable peer. A link uses one address at a time and small packets, so it
 // does not notice a dead spare network, blocked TCP on a spare network, or an MTU black hole.
 //
-// The results are only warnings. Replies are not authenticated, so no link and no decision may depend on them.
+// The results are only warnings. Replies are not authenticated, so no link and no action may depend on them.
 // The monitor has no clock: its owner starts each round, and a probe that is still unanswered then counts as lost.
 // Probes use the channels of link number 0, which no link has.
 #pragma once
@@ -42,6 +42,9 @@ public:
   // Returns true if the event belongs to a probe. All other events are for the switchboard.
   bool consume(const network_event& event);
   [[nodiscard]] std::vector<path_problem> problems() const;
+  // True if the link is silent, the peer has answered at no address in its last round, or TCP passes to none.
+  // A link alone shows only one direction: a peer that receives nothing still sends.
+  [[nodiscard]] bool is_unreached(const peer_link& link) const;
 
 private:
   struct check {
@@ -70,6 +73,8 @@ private:
   std::map<channel_id, check*> datagrams_;
   std::map<stream_id, check*> streams_;
   node_name last_peer_;
+  std::set<node_name> probed_;     // in this round
+  std::set<node_name> unanswered_; // in their last round
   std::uint16_t last_channel_ = 0;
 };
 

@@ -85,6 +85,21 @@ TEST_CASE("path monitor: no false warning") {
   for (int i = 0; i < 100; ++i) REQUIRE(w.after_rounds(1).empty());
 }
 
+TEST_CASE("path monitor: a peer that sends but receives nothing is unreached") {
+  probed_pair w;
+  auto is_unreached = [&] { return w.at("n1").monitor->is_unreached(w.link("n1", "n2")); };
+  w.after_rounds(2);
+  CHECK_FALSE(is_unreached());
+  auto open_port = std::exchange(
+      w.on_the_wire, [](const endpoint& from, const endpoint&, byte_buffer&) { return from == test_endpoint(2); });
+  w.after_rounds(2);
+  REQUIRE(w.link("n1", "n2").state().datagrams);
+  CHECK(is_unreached());
+  w.on_the_wire = open_port;
+  w.after_rounds(2);
+  CHECK_FALSE(is_unreached());
+}
+
 TEST_CASE("path monitor: an older daemon gets no padded probes") {
   probed_pair w(padded_probe_level - 1);
   w.record = true;

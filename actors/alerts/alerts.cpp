@@ -3,6 +3,7 @@
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/quorum_messages.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "messages/findings/kinds.hpp"
 
 namespace troupe::alerts {
 
@@ -22,15 +23,12 @@ namespace troupe::alerts {
 
 namespace {
 
-constexpr std::string_view trouble_prefix = "trouble/alert/";
-
-void submit(alerts_actor* self, command::body what) {
+cluster::submit submission(alerts_actor* self, command::body what) {
   command::command c;
   c.from.why = reason::result;
   c.from.by.node = self->state.set.self;
   c.what = std::move(what);
-  self->request(self->state.set.ledger, caf::infinite, cluster::submit{"alerts", std::move(c)})
-      .then([](const cluster::told_outcome&) {}, [](const caf::error&) {}); // the mailroom says it again
+  return {"alerts", std::move(c)};
 }
 
 void carry_out(alerts_actor* self, const mailroom::call& c) {
@@ -47,30 +45,45 @@ void carry_out(alerts_actor* self, const mailroom::call& c) {
 }
 
 void carry_out(alerts_actor* self, const mailroom::note& n) {
-  submit(self, command::alert_progress{n.alert, n.up_to});
+  self->request(self->state.set.ledger, caf::infinite, submission(self, command::alert_progress{n.alert, n.up_to}))
+      .then([](const cluster::told_outcome&) {}, [](const caf::error&) {}); // the mailroom says it again
 }
 
-// As other troubles that a node alone can see (actors/console/inquiry/weakness.hpp).
+void set_findings(alerts_state& state) {
+  std::vector<console::finding> all;
+  for (const auto& [alert, cause] : state.failing)
+    all.push_back(
+        {.kind = console::finding_kind::alert_failing, .node = state.set.self, .name = alert, .cause = cause});
+  state.findings.set(command::finding_source::alerts, std::move(all));
+}
+
+void publish(alerts_actor* self) {
+  auto next = self->state.findings.next();
+  if (!next) return;
+  self->request(self->state.set.ledger, caf::infinite, submission(self, std::move(*next)))
+      .then(
+          [self](const cluster::told_outcome& told) {
+            self->state.findings.answered(told.answer);
+            publish(self);
+          },
+          [self](const caf::error&) { self->state.findings.answered(std::nullopt); });
+}
+
 void carry_out(alerts_actor* self, const mailroom::trouble& t) {
   auto kind = t.lost_events ? env::log_kind::alerts_dropped : env::log_kind::none;
   if (!t.text.empty()) self->state.env->log.signal({kind}, env::log_level::warning, "alerts", t.text);
-  auto value = t.text.empty()
-                   ? std::nullopt
-                   : std::optional(console::shortened(t.text, 2 * console::max_noted) + ". Run `troupe alert test " +
-                                   t.alert + "` on " + self->state.set.self.text);
-  submit(self, command::attributes{
-                   {{self->state.set.self, command::lifetime::reboot, std::string(trouble_prefix) + t.alert, value}}});
+  if (t.text.empty())
+    self->state.failing.erase(t.alert);
+  else
+    self->state.failing[t.alert] = t.text;
+  set_findings(self->state);
 }
 
 void go_on(alerts_actor* self) {
   auto& state = self->state;
   for (auto& each : state.room.step(env::now_of(self))) std::visit([self](auto& one) { carry_out(self, one); }, each);
   state.alarm.set(self, state.room.next_deadline());
-}
-
-void follow(alerts_actor* self, const cluster::attribute_key& key, const std::string* value) {
-  if (key.node == self->state.set.self && key.name.starts_with(trouble_prefix) && value == nullptr)
-    self->state.room.forgotten(key.name.substr(trouble_prefix.size()));
+  publish(self);
 }
 
 void follow(alerts_actor* self, const cluster::alert_progress_key& key, const command::alert_position* at) {
@@ -98,6 +111,8 @@ void begin(alerts_actor* self, const cluster::state& s) {
   configure(self, s.config().value, s.version_of(cluster::configuration_key{}));
   for (const auto& [key, found] : news) take(self, key.at, found.value);
   self->state.applied = s.index();
+  self->state.findings.take(s);
+  set_findings(self->state);
   if (!std::exchange(self->state.watches_quorum, true)) // only now are there recipients
     self->send(self->state.set.replica, consensus::watch_quorum{caf::actor_cast<caf::actor>(self)});
 }
@@ -119,9 +134,8 @@ void take(alerts_actor* self, const consensus::quorum_change& change) {
 
 void follow(alerts_actor* self, const cluster::delta& d) {
   self->state.applied = d.at;
+  self->state.findings.take(d);
   for (const auto& each : d.changes) {
-    if (const auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&each))
-      follow(self, a->key, a->now ? &a->now->value.value : nullptr);
     if (const auto* p = std::get_if<cluster::row_change<cluster::alert_progress_key>>(&each))
       follow(self, p->key, p->now ? &p->now->value : nullptr);
     const auto* c = std::get_if<cluster::row_change<cluster::configuration_key>>(&each);
@@ -141,6 +155,7 @@ caf::behavior alerts(alerts_actor* self, env::environment* env, const watching::
   self->publish(directory, "node/alerts", "alerts");
   self->state.env = env;
   self->state.set = std::move(set);
+  self->state.findings = attributes::finding_publisher(self->state.set.self);
   self->state.life = env->entropy.number();
   self->send(self->state.set.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
   return {

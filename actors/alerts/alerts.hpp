@@ -5,6 +5,7 @@
 
 #include "actors/alerts/mailroom.hpp"
 #include "actors/alerts/news.hpp"
+#include "actors/attributes/finding_publisher.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/env/env.hpp"
 #include "actors/watching/observed.hpp"
@@ -23,6 +24,8 @@ struct alerts_state {
   alerts_settings set;
   news reader;
   mailroom room;
+  std::map<std::string, std::string> failing; // the cause, by alert
+  attributes::finding_publisher findings;
   std::string cluster;
   log_index applied{};
   bool light = false; // there may be thousands of light nodes, so they send nothing

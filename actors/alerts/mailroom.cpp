@@ -70,10 +70,6 @@ void mailroom::hears_from(log_index first) {
   hears_from_ = first;
 }
 
-void mailroom::forgotten(const std::string& alert) {
-  if (auto found = desks_.find(alert); found != desks_.end()) found->second.told.clear();
-}
-
 void mailroom::lead(bool ours) {
   bool begins = ours && !leads_;
   leads_ = ours;

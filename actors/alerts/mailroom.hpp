@@ -54,8 +54,7 @@ public:
   void progress(const std::string& alert, const std::optional<mark>& up_to); // as the log says; what it says first
   // `since`: the configuration's version. An alert of which the log says nothing yet begins there.
   void configure(const std::vector<config::alert>& alerts, log_index since);
-  void hears_from(log_index first);         // all events from this command on are taken
-  void forgotten(const std::string& alert); // the log has its trouble no more, say because this node was lost meanwhile
+  void hears_from(log_index first); // all events from this command on are taken
   void lead(bool ours);
   void take(const event& e);
   void ended(instant now, std::uint64_t number, const call_result& result);

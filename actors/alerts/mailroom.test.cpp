@@ -113,8 +113,6 @@ TEST_CASE("who hangs delays nobody, and who fails is tried again more and more s
   CHECK(n.step(1s) == lines{"mail/boss 12.0"});
   n.end("mail/boss", "exit status 1");
   CHECK(n.step() == lines{"mail: Alert mail does not reach boss: exit status 1"});
-  n.room.forgotten("mail");
-  CHECK(n.step() == lines{"mail: Alert mail does not reach boss: exit status 1"});
   CHECK(n.step(4s) == lines{"mail/boss 12.0"});
   n.end("mail/boss");
   CHECK(n.step(1s) == lines{"mail/boss 13.0", "mail: ", "mail up to 12 (13)"});

@@ -1,12 +1,14 @@
 #include "actors/alerts/news.hpp"
 
-#include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
+#include "actors/cluster/trouble_attributes.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/command/command_codec.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/config/ticket.hpp"
+#include "messages/findings/kinds.hpp"
+#include "messages/findings/published.hpp"
 
 #include <fmt/format.h>
 
@@ -72,18 +74,30 @@ struct news::maker {
         {{"task", task}, {"rc", good ? "0" : "1"}, {"desc", text}});
   }
   // The event has no node: a script must not conclude that the checking node was fenced.
-  void add_device(const command::attribute_item& item) {
-    auto subject = cluster::subject_of_fence_trouble(item.name);
-    const auto& device = subject.device.text;
-    auto use = item.node.text + (subject.target.empty() ? "" : " to fence " + subject.target.text);
-    auto text = item.value ? fmt::format("Fence device {} cannot be used from {}: {}", device, use, *item.value)
-                           : fmt::format("Fence device {} works again from {}", device, use);
-    add(config::alert_event::fencing, item.value ? event_type::device_unusable : event_type::device_usable, {}, text,
+  void add_device(const node_name& from_node, const console::finding& f, bool fails) {
+    const auto& device = f.device.text;
+    auto use =
+        from_node.text + (f.kind == console::finding_kind::fence_target_failing ? " to fence " + f.node.text : "");
+    auto text = fails ? fmt::format("Fence device {} cannot be used from {}: {}", device, use, f.cause)
+                      : fmt::format("Fence device {} works again from {}", device, use);
+    add(config::alert_event::fencing, fails ? event_type::device_unusable : event_type::device_usable, {}, text,
         {{"task", "monitor"},
-         {"rc", item.value ? "1" : "0"},
+         {"rc", fails ? "1" : "0"},
          {"desc", text},
          {"device", device},
-         {"checked_from", item.node.text}});
+         {"checked_from", from_node.text}});
+  }
+  void add_finding(const command::findings_changed& c, const command::published_finding& published, bool raised) {
+    const auto f = describe(console::from_published(cluster::findings_key_of(c.node, c.source), published));
+    if (c.source == command::finding_source::devices) return add_device(c.node, f, raised);
+    const auto type = published.level == command::finding_level::critical
+                          ? (raised ? event_type::problem_raised : event_type::problem_cleared)
+                          : (raised ? event_type::warning_raised : event_type::warning_cleared);
+    auto e =
+        to.about_node(type, f.node, raised ? "warning" : "warning cleared", raised ? text_of(f) : "Cleared: " + f.what);
+    e.facts.insert(
+        {{"finding", published.kind}, {"rsc", f.resource.text}, {"device", f.device.text}, {"name", f.name}});
+    add(std::move(e));
   }
   void add_attribute(const command::attribute_item& item) {
     add(config::alert_event::attribute, event_type::attribute_changed, item.node,
@@ -124,8 +138,18 @@ struct news::maker {
         {{{}, command::lifetime::forever, config::ticket_attribute(c.name), std::string(name_of(c.state))}}});
   }
   void operator()(const command::attributes& c) {
-    for (const auto& item : c.items)
-      item.name.starts_with(cluster::fence_trouble_attribute) ? add_device(item) : add_attribute(item);
+    for (const auto& item : c.items) {
+      if (!item.name.starts_with(cluster::fence_trouble_attribute)) {
+        add_attribute(item);
+        continue;
+      }
+      const auto f = cluster::finding_from_attribute({item.node, item.lasts, item.name}, item.value.value_or(""));
+      add_device(item.node, f, item.value.has_value());
+    }
+  }
+  void operator()(const command::findings_changed& c) {
+    for (const auto& f : c.cleared) add_finding(c, f, false);
+    for (const auto& f : c.raised) add_finding(c, f, true);
   }
   void operator()(const command::report& c) {
     for (const auto& item : c.items) {

@@ -2,6 +2,8 @@
 
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/script.hpp"
+#include "messages/findings/kinds.hpp"
+#include "messages/findings/published.hpp"
 
 #include <doctest/doctest.h>
 
@@ -31,8 +33,8 @@ config::cluster with_alerts() {
 struct listener : cluster::test::script {
   news reader;
 
-  listener()
-    : script(with_alerts()) {
+  explicit listener(std::uint32_t level = known_level)
+    : script(with_alerts(), level) {
     reader.configure(s.config().value);
     assemble();
   }
@@ -169,7 +171,12 @@ TEST_CASE("beyond their limit the oldest go, and the gap is marked") {
 }
 
 TEST_CASE("a fence device is reported when it fails and when it works again") {
-  listener l;
+  std::uint32_t level = 9;
+  SUBCASE("as an attribute") {}
+  SUBCASE("as a record") {
+    level = known_level;
+  }
+  listener l(level);
   auto fenced = with_alerts();
   fenced.fencing = config::fencing_policy::devices;
   auto& power = fenced.devices.emplace_back();
@@ -180,7 +187,14 @@ TEST_CASE("a fence device is reported when it fails and when it works again") {
   REQUIRE(l.say(command::config_set{l.s.version_of(cluster::configuration_key{}), fenced}) == refusal::none);
   const std::string name = "trouble/fence/power";
   auto note = [&](std::optional<std::string> cause) {
-    l.say(command::attributes{{{node_name{"n1"}, command::lifetime::reboot, name, std::move(cause)}}});
+    command::findings_changed change{node_name{"n1"}, l.session("n1"), command::finding_source::devices};
+    (cause ? change.raised : change.cleared)
+        .push_back(console::to_published(
+            {.kind = console::finding_kind::fence_device_failing, .device = power.name, .cause = cause.value_or("")}));
+    if (level == known_level)
+      l.say(change);
+    else
+      l.say(command::attributes{{{node_name{"n1"}, command::lifetime::reboot, name, std::move(cause)}}});
   };
   note("no route");
   CHECK(l.one().type == agents::alert::event_type::device_unusable);
@@ -188,6 +202,27 @@ TEST_CASE("a fence device is reported when it fails and when it works again") {
   CHECK(l.heard().empty());
   note({});
   CHECK(l.one().type == agents::alert::event_type::device_usable);
+}
+
+TEST_CASE("a warning is sent when it begins and when it ends, and a notice never") {
+  listener l;
+  const node_name n2{"n2"};
+  auto report = [&](console::finding_kind kind, const char* cause, bool raised) {
+    command::findings_changed change{n2, l.session("n2")};
+    (raised ? change.raised : change.cleared)
+        .push_back(console::to_published({.kind = kind, .node = n2, .cause = cause}));
+    REQUIRE(l.say(change, "n2") == refusal::none);
+  };
+  report(console::finding_kind::history_not_written, "no space", true);
+  CHECK(l.one().type == agents::alert::event_type::warning_raised);
+  CHECK(l.one().node == "n2");
+  CHECK(l.one().facts.at("finding") == "history-not-written");
+  report(console::finding_kind::history_not_written, "read-only", true);
+  CHECK(l.heard().empty());
+  report(console::finding_kind::disk_slow, "", true);
+  CHECK(l.heard().empty());
+  report(console::finding_kind::history_not_written, "read-only", false);
+  CHECK(l.one().type == agents::alert::event_type::warning_cleared);
 }
 
 } // namespace troupe::news_test

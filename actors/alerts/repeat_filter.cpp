@@ -13,7 +13,8 @@ std::string fact(const event& e, const char* name) {
 
 std::vector<std::string> subject_of(const event& e) {
   bool of_resource = e.kind == config::alert_event::resource; // it moves between nodes
-  return {of_resource ? "" : e.node, fact(e, "rsc"), fact(e, "device"), fact(e, "attribute_name")};
+  return {of_resource ? "" : e.node, fact(e, "rsc"),     fact(e, "device"),
+          fact(e, "attribute_name"), fact(e, "finding"), fact(e, "name")};
 }
 
 // Leaves out the text and the duration, which differ between repeats of one failure.

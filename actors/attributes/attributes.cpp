@@ -31,28 +31,53 @@ void rearm(attributes_actor* self) {
   state.alarm.set(self, state.delayed.next_deadline(state.leads));
 }
 
+void go_on(attributes_actor* self);
+
+// `answered` gets no outcome if the ledger's queue was full.
+void submit(attributes_actor* self, command::body what, std::function<void(std::optional<outcome>)> answered) {
+  command::command c;
+  c.from.why = reason::result;
+  c.from.by.node = self->state.self;
+  c.what = std::move(what);
+  self->request(self->state.ledger, caf::infinite, cluster::submit{"attributes", std::move(c)})
+      .then(
+          [self, answered](const cluster::told_outcome& told) {
+            answered(told.answer);
+            go_on(self);
+          },
+          [self, answered](const caf::error&) {
+            answered(std::nullopt);
+            self->state.again_at = env::now_of(self) + desk_retry;
+            go_on(self);
+          });
+}
+
 void go_on(attributes_actor* self) {
   auto& state = self->state;
   rearm(self);
   if (state.again_at && env::now_of(self) < *state.again_at) return;
   state.again_at.reset();
-  auto next = state.notes.next();
-  if (!next) return;
-  command::command c;
-  c.from.why = reason::result;
-  c.from.by.node = state.self;
-  c.what = std::move(*next);
-  self->request(state.ledger, caf::infinite, cluster::submit{"attributes", std::move(c)})
-      .then(
-          [self](const cluster::told_outcome& told) {
-            settle(self, self->state.notes.answered(told.answer), told.answer.refused);
-            go_on(self);
-          },
-          [self](const caf::error&) {
-            self->state.notes.not_taken();
-            self->state.again_at = env::now_of(self) + desk_retry;
-            go_on(self);
-          });
+  if (auto next = state.delayed.next())
+    submit(self, std::move(*next), [self](std::optional<outcome> result) { self->state.delayed.answered(result); });
+  if (auto next = state.notes.next())
+    submit(self, std::move(*next), [self](std::optional<outcome> result) {
+      if (!result) return self->state.notes.not_taken();
+      settle(self, self->state.notes.answered(*result), result->refused);
+    });
+  if (auto next = state.findings.next())
+    submit(self, std::move(*next), [self](std::optional<outcome> result) { self->state.findings.answered(result); });
+}
+
+void on_findings(attributes_actor* self, publish_findings& p) {
+  if (p.source == command::finding_source::cluster && !self->state.leads) return;
+  self->state.findings.set(p.source, std::move(p.findings));
+  go_on(self);
+}
+
+void on_leader(attributes_actor* self, bool leads) {
+  self->state.leads = leads;
+  if (!leads) self->state.findings.release(command::finding_source::cluster);
+  rearm(self);
 }
 
 // Not through the ledger's queue, which would deliver an outdated write to a later leader.
@@ -73,14 +98,15 @@ void follow(attributes_actor* self, const News& news) {
   auto& state = self->state;
   state.notes.take(news);
   state.delayed.take(news, state.notes, env::now_of(self));
-  state.alarm.set(self, state.delayed.next_deadline(state.leads));
+  state.findings.take(news);
+  go_on(self);
 }
 
 void on_time(attributes_actor* self) {
   auto& state = self->state;
   auto now = env::now_of(self);
   if (state.leads) write_delayed(self);
-  state.delayed.clean_up(state.notes, now);
+  state.delayed.clean_up(now);
   for (auto at = state.waiting.begin(); at != state.waiting.end();) {
     auto& one = at->second;
     if (now < one.until) {
@@ -132,16 +158,18 @@ caf::behavior attributes(attributes_actor* self, const watching::directory_ptr& 
                          caf::actor ledger, bool ignores_delays) {
   self->publish(directory, "node/attributes", "attributes");
   self->state.self = std::move(name);
+  self->state.findings = finding_publisher(self->state.self);
   self->state.ignores_delays = ignores_delays;
   self->state.ledger = std::move(ledger);
   self->send(self->state.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
   return {
       [=](const cluster::state_is& s) { follow(self, *s.whole); },
       [=](const cluster::state_changed& s) { follow(self, *s.what); },
-      [=](const cluster::leader_is& l) { self->state.leads = l.ours, rearm(self); },
+      [=](const cluster::leader_is& l) { on_leader(self, l.ours); },
+      [=](publish_findings& p) { on_findings(self, p); },
       [=](const cluster::not_proposed&) {}, // due_writes() repeats them
       [=](const note_attribute& asked_for) { return on_note(self, asked_for); },
-      [=](const read_attribute& r) { return attribute_read{dampening::read(self->state.notes, r.what)}; },
+      [=](const read_attribute& r) { return attribute_read{self->state.delayed.read(self->state.notes, r.what)}; },
       [=](list_attributes) { return list_of(self->state.notes); },
       [=](env::wake w) {
         if (self->state.alarm.rang(w)) on_time(self);

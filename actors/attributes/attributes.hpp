@@ -8,6 +8,7 @@
 #pragma once
 
 #include "actors/attributes/dampening.hpp"
+#include "actors/attributes/finding_publisher.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/watching/observed.hpp"
@@ -31,6 +32,11 @@ struct attribute_read {
   std::optional<std::string> value;
 };
 
+struct publish_findings { // see finding_publisher::set()
+  command::finding_source source{};
+  std::vector<console::finding> findings;
+};
+
 struct asked {
   caf::response_promise by;
   instant until{};
@@ -42,6 +48,7 @@ struct attributes_state {
   caf::actor ledger;
   book notes;
   dampening delayed;
+  finding_publisher findings;
   bool leads = false;
   bool ignores_delays = false; // a plant
   std::map<ticket, asked> waiting;
@@ -56,6 +63,7 @@ caf::behavior attributes(attributes_actor* self, const watching::directory_ptr& 
 } // namespace troupe::attributes
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::attributes::note_attribute)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::attributes::publish_findings)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::attributes::attribute_noted)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::attributes::read_attribute)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::attributes::list_attributes)

@@ -2,8 +2,10 @@
 
 #include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/record_text.hpp"
+#include "actors/cluster/trouble_attributes.hpp"
 #include "messages/config/sites.hpp"
 #include "messages/console/console.hpp"
+#include "messages/findings/published.hpp"
 
 #include <iterator>
 #include <strings.h>
@@ -15,6 +17,7 @@ using cluster::attribute_key;
 void book::take(const cluster::state& whole) {
   said_.clear();
   of_records_.clear();
+  of_findings_.clear();
   configured_.clear();
   whole.for_each([this](const auto& key, const auto& entry) {
     using key_type = std::remove_cvref_t<decltype(key)>;
@@ -65,6 +68,19 @@ void book::row(const cluster::row_change<cluster::storage_key>& c) { list_record
 void book::row(const cluster::row_change<cluster::ticket_key>& c) { list_record(of_records_, c); }
 void book::row(const cluster::row_change<cluster::cleanup_key>& c) { list_record(of_records_, c); }
 void book::row(const cluster::row_change<cluster::recovery_key>& c) { list_record(of_records_, c); }
+
+void book::row(const cluster::row_change<cluster::findings_key>& c) {
+  if (auto listed = of_findings_.extract(c.key))
+    for (const auto& key : listed.mapped()) of_records_.erase(key);
+  if (!c.now || c.key.node.empty()) return;
+  for (const auto& each : c.now->value.items) {
+    const auto f = console::from_published(c.key, each);
+    const auto name = cluster::trouble_name(f);
+    if (!name || name->size() > command::max_attribute_name) continue;
+    const auto& key = of_findings_[c.key].emplace_back(attribute_key{c.key.node, command::lifetime::reboot, *name});
+    of_records_[key] = console::cut(cluster::trouble_text(f), command::max_attribute_value);
+  }
+}
 
 void book::forget_landed() {
   if (index_ >= landing_at_) landing_.clear();

@@ -37,6 +37,7 @@ public:
   [[nodiscard]] std::optional<std::string> committed(const cluster::attribute_key& key) const;
   [[nodiscard]] cluster::attribute_key as_configured(cluster::attribute_key key) const;
 
+  [[nodiscard]] bool has_node(const node_name& node) const { return nodes_.contains(node); }
   // All that have a value, as read() tells each.
   [[nodiscard]] std::map<cluster::attribute_key, std::string> all() const;
 
@@ -65,11 +66,13 @@ private:
   void row(const cluster::row_change<cluster::ticket_key>& c);
   void row(const cluster::row_change<cluster::cleanup_key>& c);
   void row(const cluster::row_change<cluster::recovery_key>& c);
+  void row(const cluster::row_change<cluster::findings_key>& c);
   template <class Key>
   void row(const cluster::row_change<Key>&) {} // none of ours
   void forget_landed();
 
   std::map<cluster::attribute_key, std::string> said_, of_records_, configured_;
+  std::map<cluster::findings_key, std::vector<cluster::attribute_key>> of_findings_; // their keys in of_records_
   std::set<node_name> nodes_; // configured
   changes waiting_, on_its_way_;
   changes singly_;       // refused together with others; they go before what waits

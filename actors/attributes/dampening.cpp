@@ -1,115 +1,114 @@
 #include "actors/attributes/dampening.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 namespace troupe::attributes {
 
-namespace dampening_detail {
-
-using cluster::attribute_key;
-using std::chrono::milliseconds;
-
-struct delayed_value {
-  std::optional<std::string> value;
-  duration delay{};
-};
-
-attribute_key published_key(attribute_key key) {
-  key.name.insert(0, cluster::dampen_attribute);
-  return key;
-}
-
-// "5000ms=VALUE", or "5000ms" for a deletion.
-std::string encode(const delayed_value& v) {
-  return std::to_string(std::chrono::ceil<milliseconds>(v.delay).count()) + "ms" + (v.value ? "=" + *v.value : "");
-}
-
-std::optional<delayed_value> decode(const std::optional<std::string>& text) {
-  if (!text) return std::nullopt;
-  std::uint32_t count = 0;
-  const auto* last = text->data() + text->size();
-  auto [end, error] = std::from_chars(text->data(), last, count);
-  std::string_view rest(end, static_cast<std::size_t>(last - end));
-  if (error != std::errc{} || (rest != "ms" && !rest.starts_with("ms="))) return std::nullopt;
-  delayed_value out{std::nullopt, std::min<duration>(milliseconds{count}, max_delay)};
-  if (rest != "ms") out.value = rest.substr(3);
-  return out;
-}
-
-bool can_be_delayed(const attribute_key& key) {
+static bool can_be_delayed(const cluster::attribute_key& key) {
   return key.lasts == command::lifetime::reboot && !key.node.empty() && !key.name.empty() &&
-         key.name.size() + cluster::dampen_attribute.size() <= command::max_attribute_name &&
          cluster::find_reserved_attribute(key.name) == nullptr;
 }
 
-} // namespace dampening_detail
-
 void dampening::take(const cluster::state& whole, const book& notes, instant now) {
-  supported_ = whole.has(cluster::attribute_dampening);
-  std::vector<cluster::attribute_key> known;
-  for (const auto& [name, a] : attributes_)
-    for (const auto& p : a.nodes) known.push_back({p.first, command::lifetime::reboot, name});
-  for (const auto& key : known) refresh(key, notes, now);
-  for (const auto& row : whole.all<cluster::attribute_key>()) refresh(row.first, notes, now);
+  supported_ = whole.has(feature::attribute_dampening);
+  const auto before = std::exchange(records_, {});
+  for (const auto& [key, record] : whole.all<cluster::delayed_key>()) records_[key] = record.value;
+  for (const auto* records : {&before, &std::as_const(records_)})
+    for (const auto& each : *records) refresh(each.first, notes, now);
+  advance(whole.index());
 }
 
 void dampening::take(const cluster::delta& news, const book& notes, instant now) {
+  std::set<cluster::delayed_key> changed;
   for (const auto& c : news.changes) {
-    if (const auto* row = std::get_if<cluster::row_change<cluster::attribute_key>>(&c)) refresh(row->key, notes, now);
+    if (const auto* row = std::get_if<cluster::row_change<cluster::delayed_key>>(&c)) {
+      records_.erase(row->key);
+      if (row->now) records_[row->key] = row->now->value;
+      changed.insert(row->key);
+    }
+    if (const auto* row = std::get_if<cluster::row_change<cluster::attribute_key>>(&c))
+      changed.insert({row->key.node, row->key.name});
     if (const auto* row = std::get_if<cluster::row_change<cluster::charter_key>>(&c); row != nullptr && row->now)
-      supported_ = has(row->now->value.level, cluster::attribute_dampening);
+      supported_ = has(row->now->value.level, feature::attribute_dampening);
   }
+  for (const auto& key : changed) refresh(key, notes, now);
+  advance(news.at);
 }
 
-void dampening::refresh(const cluster::attribute_key& changed, const book& notes, instant now) {
-  using namespace dampening_detail;
-  auto key = changed;
-  if (key.name.starts_with(cluster::dampen_attribute)) key.name.erase(0, cluster::dampen_attribute.size());
-  if (!can_be_delayed(key)) return;
-  auto wanted = decode(notes.committed(published_key(key)));
-  if (!wanted) {
+void dampening::advance(log_index index) {
+  index_ = index;
+  if (!sent_at_ || index_ < *sent_at_) return;
+  sent_.reset();
+  sent_at_.reset();
+}
+
+void dampening::refresh(const cluster::delayed_key& key, const book& notes, instant now) {
+  const auto record = records_.find(key);
+  if (record == records_.end()) {
     auto a = attributes_.find(key.name);
     if (a != attributes_.end() && a->second.nodes.erase(key.node) > 0 && a->second.nodes.empty()) attributes_.erase(a);
     return;
   }
+  const auto& wanted = record->second;
   auto& a = attributes_[key.name];
   auto [at, is_new] = a.nodes.try_emplace(key.node);
   auto& p = at->second;
-  bool differs = wanted->value != notes.committed(key);
-  bool new_value = is_new || p.value != wanted->value;
+  bool differs = wanted.value != notes.committed({key.node, command::lifetime::reboot, key.name});
+  bool new_value = is_new || p.value != wanted.value;
   if (new_value || (differs && !p.differs)) a.last_change = now;
   if (is_new || differs != p.differs) p.since = now;
   if (p.differs && !differs && !new_value) retry_ = {}, retry_at_ = {};
-  p = {std::move(wanted->value), wanted->delay, differs, p.since};
+  p = {wanted.value, wanted.delay, differs, p.since};
 }
 
-const dampening::published* dampening::find(const cluster::attribute_key& key) const {
+const dampening::published* dampening::find(const cluster::delayed_key& key) const {
   auto a = attributes_.find(key.name);
   if (a == attributes_.end()) return nullptr;
   auto p = a->second.nodes.find(key.node);
   return p == a->second.nodes.end() ? nullptr : &p->second;
 }
 
-book::noted dampening::note(book& notes, const command::attribute_item& item, duration delay) {
-  using namespace dampening_detail;
-  auto key = notes.as_configured({item.node, item.lasts, item.name});
-  if (!supported_ || !can_be_delayed(key)) return notes.note(item);
-  auto record = published_key(key);
-  delay = std::clamp(delay, duration{}, max_delay);
-  if (!notes.read(record) && (delay == duration{} || notes.read(key) == item.value)) return notes.note(item);
-  command::attribute_item publish{record.node, record.lasts, record.name, encode({item.value, delay})};
-  if (publish.value->size() > command::max_attribute_value) publish.value.reset();
-  auto taken_in = notes.note(publish);
-  if (taken_in.how == taken::full) return taken_in;
-  if (own_.size() < cluster::max_attributes) own_.insert(key);
-  return publish.value && delay != duration{} ? taken_in : notes.note(item);
+std::optional<command::delayed_value> dampening::newest(const cluster::delayed_key& key) const {
+  if (const auto waiting = unsent_.find(key); waiting != unsent_.end()) return waiting->second;
+  if (sent_ && sent_->node == key.node && sent_->name == key.name) return sent_->change;
+  const auto record = records_.find(key);
+  return record != records_.end() ? std::optional(record->second) : std::nullopt;
 }
 
-std::optional<std::string> dampening::read(const book& notes, const cluster::attribute_key& key) {
-  using namespace dampening_detail;
-  auto wanted = can_be_delayed(key) ? decode(notes.read(published_key(key))) : std::nullopt;
+book::noted dampening::note(book& notes, const command::attribute_item& item, duration delay) {
+  const auto key = notes.as_configured({item.node, item.lasts, item.name});
+  if (!supported_ || !can_be_delayed(key) || !notes.has_node(key.node)) return notes.note(item);
+  const cluster::delayed_key record{key.node, key.name};
+  const command::delayed_value change{
+      item.value, std::clamp(std::chrono::ceil<std::chrono::milliseconds>(delay), {}, command::max_attribute_delay)};
+  const bool at_once = change.delay.count() == 0;
+  const auto before = newest(record);
+  if (!before && (at_once || notes.read(key) == item.value)) return notes.note(item);
+  if (before != change) {
+    if (unsent_.size() >= max_pending && !unsent_.contains(record)) return {taken::full, 0};
+    unsent_[record] = change;
+  }
+  if (own_.size() < cluster::max_attributes) own_.insert(record);
+  return at_once ? notes.note(item) : book::noted{taken::same, 0};
+}
+
+std::optional<std::string> dampening::read(const book& notes, const cluster::attribute_key& key) const {
+  const auto wanted = can_be_delayed(key) ? newest({notes.as_configured(key).node, key.name}) : std::nullopt;
   return wanted ? wanted->value : notes.read(key);
+}
+
+std::optional<command::attribute_delayed> dampening::next() {
+  if (sent_ || unsent_.empty()) return std::nullopt;
+  auto first = unsent_.extract(unsent_.begin());
+  sent_ = {first.key().node, first.key().name, std::move(first.mapped())};
+  return sent_;
+}
+
+void dampening::answered(std::optional<outcome> result) {
+  TROUPE_ASSERT(sent_, "only a command that was sent is answered");
+  if (!result) unsent_.try_emplace({sent_->node, sent_->name}, sent_->change);
+  sent_at_ = result ? result->index : index_;
+  advance(index_);
 }
 
 std::optional<instant> dampening::write_at(const attribute& a) {
@@ -141,15 +140,16 @@ std::vector<command::attributes> dampening::due_writes(instant now) {
   return out;
 }
 
-void dampening::clean_up(book& notes, instant now) {
-  std::erase_if(own_, [&](const cluster::attribute_key& key) {
+void dampening::clean_up(instant now) {
+  std::erase_if(own_, [&](const cluster::delayed_key& key) {
     const auto* p = find(key);
     if (p == nullptr || p->differs || now < p->since + keep_published) return false;
-    auto record = dampening_detail::published_key(key);
-    bool is_newest = notes.read(record) == notes.committed(record);
-    if (is_newest && notes.note({record.node, record.lasts, record.name, {}}).how != taken::full) return true;
-    attributes_.at(key.name).nodes.at(key.node).since = now; // try again later
-    return false;
+    if (newest(key) != records_.at(key)) {
+      attributes_.at(key.name).nodes.at(key.node).since = now; // try again later
+      return false;
+    }
+    unsent_[key] = std::nullopt;
+    return true;
   });
 }
 

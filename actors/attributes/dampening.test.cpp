@@ -28,6 +28,11 @@ struct scene {
     delayed.take(log.s, notes, now);
   }
   void commit() {
+    while (auto next = delayed.next()) {
+      log.say(*next);
+      delayed.answered(log.last.answer);
+      follow();
+    }
     while (auto next = notes.next()) {
       log.say(*next);
       notes.answered(log.last.answer);
@@ -48,7 +53,7 @@ struct scene {
         if (has_quorum) log.say(write);
         follow();
       }
-      delayed.clean_up(notes, now);
+      delayed.clean_up(now);
       commit();
     }
     now = end;
@@ -66,12 +71,12 @@ struct scene {
 TEST_CASE("dampening: a short change has no effect, but the agent reads it back") {
   scene s;
   s.note("n1", "0");
-  CHECK(dampening::read(s.notes, pingd("n1")) == "0");
+  CHECK(s.delayed.read(s.notes, pingd("n1")) == "0");
   CHECK(s.pass(9s) == "1000 1000");
   s.note("n1", "1000");
   CHECK(s.pass(1min) == "1000 1000");
   CHECK(s.writes == 0);
-  CHECK(s.notes.all().size() == 2);
+  CHECK(s.log.s.all<cluster::delayed_key>().empty());
 }
 
 TEST_CASE("dampening: a change on any node restarts the delay, and all nodes change in one command") {
@@ -84,8 +89,9 @@ TEST_CASE("dampening: a change on any node restarts the delay, and all nodes cha
   CHECK(s.pass(3s) == "1000 1000");
   CHECK(s.pass(1s) == "0 -");
   CHECK(s.writes == 1);
+  CHECK(s.log.s.all<cluster::delayed_key>().size() == 2);
   s.pass(1min);
-  CHECK(s.notes.all().size() == 1);
+  CHECK(s.log.s.all<cluster::delayed_key>().empty());
 }
 
 TEST_CASE("dampening: a flapping node postpones the others only for a limited time") {
@@ -146,11 +152,11 @@ TEST_CASE("dampening: a restricted node cannot set a reserved attribute through 
   auto may_publish = [&](const char* name) {
     command::command c;
     c.from.by.node = node_name{"n1"};
-    c.what = command::attributes{{{node_name{"n1"}, command::lifetime::reboot, name, "1ms=1"}}};
+    c.what = command::attribute_delayed{node_name{"n1"}, name, {{"1", 1ms}}};
     return cluster::only_concerns_author(s.log.s, c);
   };
-  CHECK(may_publish("dampen/pingd"));
-  CHECK_FALSE(may_publish("dampen/slowest-off"));
+  CHECK(may_publish("pingd"));
+  CHECK_FALSE(may_publish("slowest-off"));
 }
 
 } // namespace troupe::dampening_test

@@ -1,39 +1,41 @@
 #include "actors/cluster/device_reach.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/node_findings.hpp"
+#include "actors/cluster/trouble_attributes.hpp"
 #include "messages/config/storage_fencing.hpp"
+#include "messages/findings/kinds.hpp"
 
 #include <algorithm>
 
 namespace troupe::cluster {
 
+static bool reports_device_fault(const state& s, const node_name& node, console::finding_kind kind,
+                                 const device_name& device, const node_name& subject) {
+  return std::ranges::any_of(findings_of(s, node), [&](const console::finding& f) {
+    return f.kind == kind && f.device == device && f.node == subject;
+  });
+}
+
 bool has_trouble_with(const state& s, const node_name& node, const config::fence_device& device) {
-  auto name = std::string(fence_trouble_attribute) + device.name.text;
-  return s.find(attribute_key{node, command::lifetime::reboot, name}) != nullptr;
-}
-
-std::string fence_trouble_name(const fence_trouble_subject& subject) {
-  return std::string(fence_trouble_attribute) + subject.device.text +
-         (subject.target.empty() ? "" : "/" + subject.target.text);
-}
-
-fence_trouble_subject subject_of_fence_trouble(std::string_view attribute) {
-  TROUPE_ASSERT(attribute.starts_with(fence_trouble_attribute), "the attribute reports a fence device");
-  std::string rest(attribute.substr(fence_trouble_attribute.size()));
-  auto slash = rest.find('/');
-  return {device_name{rest.substr(0, slash)}, node_name{slash == std::string::npos ? "" : rest.substr(slash + 1)}};
+  return reports_device_fault(s, node, console::finding_kind::fence_device_failing, device.name, node);
 }
 
 bool cannot_fence(const state& s, const node_name& executor, const config::fence_device& device,
                   const node_name& target) {
   return has_trouble_with(s, executor, device) ||
-         s.find(attribute_key{executor, command::lifetime::reboot, fence_trouble_name({device.name, target})}) !=
-             nullptr;
+         reports_device_fault(s, executor, console::finding_kind::fence_target_failing, device.name, target);
 }
 
 bool has_failed_disk(const state& s, const node_name& node, const config::fence_device& device) {
-  auto name = std::string(failed_disk_attribute) + device.name.text;
-  return s.find(attribute_key{node, command::lifetime::reboot, name}) != nullptr;
+  return reports_device_fault(s, node, console::finding_kind::fence_disk_failed, device.name, node);
+}
+
+bool concerns_device_reach(const change& c) {
+  if (const auto* row = std::get_if<row_change<attribute_key>>(&c))
+    return row->key.name.starts_with(fence_trouble_attribute);
+  const auto* row = std::get_if<row_change<findings_key>>(&c);
+  return row != nullptr && row->key.source == command::finding_source::devices;
 }
 
 bool death_can_be_proved_again(const state& s, const node_name& node) {

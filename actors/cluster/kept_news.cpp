@@ -2,12 +2,13 @@
 
 #include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/calendars.hpp"
-#include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/node_findings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reserved_attributes.hpp"
 #include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/stop_retries.hpp"
+#include "actors/cluster/trouble_attributes.hpp"
 #include "messages/command/command_codec.hpp"
 
 #include <algorithm>
@@ -35,9 +36,9 @@ bool is_wanted(const state& s, alert_event kind) {
 // A node can no longer use a fence device, or can again. A different error from the same device is not news.
 bool is_device_news(const state& s, const command::attribute_item& i) {
   if (!i.name.starts_with(fence_trouble_attribute) || !s.has(feature::device_alerts)) return false;
-  auto device = subject_of_fence_trouble(i.name).device;
+  auto device = finding_from_attribute({i.node, i.lasts, i.name}, {}).device;
   bool had_failed = s.find(attribute_key{i.node, i.lasts, i.name}) != nullptr;
-  return had_failed != i.value.has_value() && is_wanted(s, alert_event::fencing) &&
+  return had_failed != i.value.has_value() && !s.has(feature::node_findings) && is_wanted(s, alert_event::fencing) &&
          std::ranges::count(s.config().value.devices, device, &config::fence_device::name) > 0;
 }
 
@@ -47,6 +48,8 @@ std::optional<alert_event> kind_of(const state& s, const command::body& what) {
     return alert_event::node;
   if (std::holds_alternative<command::fence_failed>(what) || std::holds_alternative<command::fence_proof>(what))
     return alert_event::fencing;
+  if (const auto* found = std::get_if<command::findings_changed>(&what))
+    return found->source == command::finding_source::devices ? alert_event::fencing : alert_event::node;
   const auto* noted = std::get_if<command::attributes>(&what);
   if (noted != nullptr && std::ranges::any_of(noted->items, [&](const auto& i) { return is_device_news(s, i); }))
     return alert_event::fencing;
@@ -122,6 +125,10 @@ void keep_news(transaction& t, const command::command& c) {
   if (auto* a = std::get_if<command::attributes>(&told.what)) {
     std::erase_if(a->items, [&](const auto& item) { return news_detail::is_own(s, item); });
     if (a->items.empty()) return;
+  }
+  if (auto* f = std::get_if<command::findings_changed>(&told.what)) {
+    keep_transitions(s, *f);
+    if (f->raised.empty() && f->cleared.empty()) return;
   }
   kept.what = command::encode(told);
   bool large = kept.what.size() > news_detail::small_news;

@@ -14,8 +14,6 @@ namespace troupe::cluster {
 
 inline constexpr std::string_view slowest_off_attribute = "slowest-off"; // a duration, as in cluster.toml
 inline constexpr std::string_view sbd_attribute = "sbd/";                // followed by the name of the device
-inline constexpr std::string_view dampen_attribute = "dampen/"; // followed by the name of the delayed attribute
-inline constexpr feature attribute_dampening{10};
 
 struct reserved_attribute {
   std::string_view name;
@@ -34,7 +32,6 @@ inline constexpr std::array reserved_attributes{
                        .no_alert_since = feature::reserved_attributes,
                        .self_reported = true},
     reserved_attribute{.name = compat::cleanup_attribute, .no_alert_since = feature::reserved_attributes},
-    reserved_attribute{.name = dampen_attribute, .is_prefix = true, .no_alert_since = attribute_dampening},
     reserved_attribute{.name = slowest_off_attribute},
     reserved_attribute{.name = config::ticket_prefix, .is_prefix = true},
 };

@@ -185,8 +185,6 @@ command::restart_progress rules::begin_restart(const state& s, const command::di
   return p;
 }
 
-static constexpr feature restart_needs_instance{10};
-
 refusal rules::check_restart(const state& s, const command::directive& c) {
   using namespace restart_detail;
   auto p = begin_restart(s, c);
@@ -201,7 +199,8 @@ refusal rules::check_restart(const state& s, const command::directive& c) {
   if (p.remaining.empty()) return refusal::not_held;
   // An instance of an earlier boot cannot be stopped, and its restart would count as complete at once.
   auto is_in_current_boot = [&](const restart_instance& i) { return holder_on(s, i.resource, i.node) != nullptr; };
-  if (s.has(restart_needs_instance) && std::ranges::none_of(p.remaining, is_in_current_boot)) return refusal::not_held;
+  if (s.has(feature::restart_needs_instance) && std::ranges::none_of(p.remaining, is_in_current_boot))
+    return refusal::not_held;
   abort_if_disturbed(s, p);
   if (p.state == restart_state::running) return refusal::none;
   return p.state == restart_state::node_lost ? refusal::not_joined : refusal::wrong_phase;

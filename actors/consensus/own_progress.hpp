@@ -27,6 +27,7 @@ public:
   // The time that the last write took, or that the oldest pending write has taken so far if that is longer.
   [[nodiscard]] duration write_latency(instant now) const;
   [[nodiscard]] bool disk_slow(instant now) const { return write_latency(now) >= limits_.slow_write; }
+  [[nodiscard]] bool last_write_was_slow() const { return last_latency_ >= limits_.slow_write; }
   [[nodiscard]] duration disk_blocked_for(instant now) const; // writes are pending and none has finished
   [[nodiscard]] bool latency_outdated(instant now) const;
   [[nodiscard]] duration log_idle_for(instant now) const { return now - advanced_at_; }

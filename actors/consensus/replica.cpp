@@ -293,6 +293,7 @@ replica_status replica::status() const {
                    0,
                    leader(),
                    {}};
+  s.disk_slow = own_.last_write_was_slow();
   if (std::holds_alternative<campaigning>(state_)) s.now = role::candidate;
   if (auto* l = std::get_if<leading_state>(&state_)) {
     s.now = role::leader;
@@ -302,9 +303,6 @@ replica_status replica::status() const {
   } else if (!leader().empty()) {
     s.learners = mute_;
     if (watch_.via() != leader()) s.relay = watch_.via();
-    for (const auto& v : voters_.voters())
-      if (me() != nullptr && v.node != leader() && std::ranges::binary_search(vouched_, v.node))
-        s.fellows.push_back(v.node);
   } else {
     for (const auto& v : voters_.voters())
       if (tie_.has_given_up(v)) s.learners.push_back(v.node);

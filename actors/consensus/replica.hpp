@@ -64,7 +64,7 @@ struct replica_status { // for people and for observers
   // without a leader they themselves.
   std::vector<node_name> learners{};
   node_name relay{}; // the leader is heard only through this voter; empty: directly
-  std::vector<node_name> fellows{}; // of a voter that follows: the other followers with a vote whom the leader hears
+  bool disk_slow = false; // the last journal write took long enough to prevent an election
 };
 
 class replica {

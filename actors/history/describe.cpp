@@ -4,6 +4,7 @@
 #include "messages/config/storage_fencing.hpp"
 #include "messages/console/procedure_text.hpp"
 #include "messages/events/released.hpp"
+#include "messages/findings/published.hpp"
 #include "messages/promotion.hpp"
 
 #include <algorithm>
@@ -257,6 +258,19 @@ struct of_command {
   event_data operator()(const command::fork_report& c) {
     return {.kind = kind::log_forked, .result = c.journal ? event_result::failed : event_result::ok, .node = c.node};
   }
+  event_data operator()(const command::findings_changed& c) {
+    const auto key = cluster::findings_key_of(c.node, c.source);
+    auto add_all = [&](kind what, const std::vector<command::published_finding>& findings) {
+      for (const auto& each : findings) {
+        const auto f = console::describe(from_published(key, each));
+        add({.kind = what, .node = f.node, .resource = f.resource, .name = each.kind, .cause = cut(f.what, max_noted)});
+      }
+    };
+    add_all(kind::finding_cleared, c.cleared);
+    add_all(kind::finding_raised, c.raised);
+    return {.kind = kind::findings_changed, .node = c.node};
+  }
+  event_data operator()(const command::attribute_delayed&) { return {.kind = kind::attributes}; } // see is_for_people()
   event_data operator()(const command::alert_progress&) { return {.kind = kind::attributes}; } // see is_for_people()
   event_data operator()(const command::attributes& c) {
     for (const auto& item : c.items) add(of_attribute(item));
@@ -304,6 +318,7 @@ event_data data_of(const command::report_item& item, const node_name& node) {
 
 bool is_for_people(const command::command& c) {
   if (c.from.by.user && std::holds_alternative<command::tick>(c.what)) return false; // only orders a read
+  if (std::holds_alternative<command::attribute_delayed>(c.what)) return false; // the change is shown when it applies
   return c.from.by.user || !std::holds_alternative<command::alert_progress>(c.what);
 }
 

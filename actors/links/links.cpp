@@ -94,6 +94,9 @@ links_status status_of(links_actor* self) {
       out.links.push_back({name, link->state().datagrams, link->state().stream});
     else
       out.on_demand.push_back(name);
+  for (auto& l : out.links)
+    if (auto* link = board.link(l.peer); self->state.paths->is_unreached(*link) && !link->addresses().configured().empty())
+      out.unreached.emplace_back(l.peer, link->addresses().configured().front());
   for (std::size_t i = 0; i < transport::refusal_kinds; ++i) {
     auto why = static_cast<transport::refusal>(i);
     auto& tally = board.refusals().of(why);

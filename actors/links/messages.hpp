@@ -96,6 +96,7 @@ struct links_status { // for people
   std::vector<node_name> on_demand{};  // all other nodes: a link is made when there is something to say
   std::vector<refused> refused_so_far; // kinds that occurred
   std::vector<transport::path_problem> problems{};
+  std::vector<std::pair<node_name, transport::endpoint>> unreached{}; // with their first address
 };
 
 // --- from env.network ---

@@ -102,6 +102,7 @@ struct node_parts {
   std::optional<session_id> session; // unset: not joined
   std::string kept_out;              // why not; empty: nothing is wrong
   console::agent_folders agents;
+  caf::actor alerts{}; // while alerts are configured
 };
 
 } // namespace troupe::node

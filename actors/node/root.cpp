@@ -180,7 +180,8 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
                           s.session,
                           s.kept_out,
                           {s.options.resource_agents.folders, s.options.fence_agents.folders,
-                           s.options.resource_agents.no_commands}};
+                           s.options.resource_agents.no_commands},
+                          part(service::alerts)};
       },
       [=](operator_command& asked) { return delegate_command(self, asked); },
       [=](cluster::close_lane& c) { // by the way of the commands in it, so that it comes after them

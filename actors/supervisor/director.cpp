@@ -212,8 +212,9 @@ void reconsider_voters(director_actor* self) {
 
 bool concerns_voters(const cluster::delta& d) {
   return std::ranges::any_of(d.changes, [](const cluster::change& c) {
+    if (cluster::concerns_device_reach(c)) return true;
     if (auto* noted = std::get_if<cluster::row_change<cluster::attribute_key>>(&c))
-      return noted->key.name.starts_with(cluster::fence_trouble_attribute) || noted->key.name == cluster::leaving_attribute;
+      return noted->key.name == cluster::leaving_attribute;
     return std::holds_alternative<cluster::row_change<cluster::member_key>>(c) ||
            std::holds_alternative<cluster::row_change<cluster::attempt_key>>(c) ||
            std::holds_alternative<cluster::row_change<cluster::configuration_key>>(c) ||

@@ -2,8 +2,8 @@
 
 namespace troupe::agents::alert {
 
-// The end of a quorum loss or of a device failure has the severity of its start, so that no filter passes only the
-// start.
+// The end of a quorum loss, a device failure or a finding has the severity of its start, so that no filter passes
+// only the start.
 event_traits traits_of(event_type type) {
   using enum config::alert_severity;
   using enum event_type;
@@ -23,6 +23,10 @@ event_traits traits_of(event_type type) {
   case action_failed: return {.name = "action-failed", .severity = warning, .folds = true};
   case stop_failed: return {.name = "stop-failed", .severity = critical, .folds = true};
   case attribute_changed: return {.name = "attribute-changed", .severity = info, .folds = true};
+  case warning_raised: return {.name = "warning-raised", .severity = warning, .folds = true};
+  case warning_cleared: return {.name = "warning-cleared", .severity = warning, .folds = true};
+  case problem_raised: return {.name = "problem-raised", .severity = critical, .folds = true};
+  case problem_cleared: return {.name = "problem-cleared", .severity = critical, .folds = true};
   case test: break;
   }
   return {.name = "test", .severity = info};

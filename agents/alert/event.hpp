@@ -26,6 +26,10 @@ enum class event_type : std::uint8_t {
   action_failed,
   stop_failed,
   attribute_changed,
+  warning_raised,
+  warning_cleared,
+  problem_raised,
+  problem_cleared,
   test,
 };
 

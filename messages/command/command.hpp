@@ -5,8 +5,10 @@
 #pragma once
 
 #include "messages/command/call_details.hpp"
+#include "messages/command/delayed_attributes.hpp"
 #include "messages/command/enrollment.hpp"
 #include "messages/command/evacuation.hpp"
+#include "messages/command/node_findings.hpp"
 #include "messages/command/node_reports.hpp"
 #include "messages/command/outcome.hpp"
 #include "messages/command/procedures.hpp"
@@ -411,7 +413,8 @@ using any_body =
     std::variant<node_joined, node_left, detach, suspected, node_lost, config_set, directive, cleanup, assigned, act,
                  withdraw, report, fence_attempt, fence_failed, fence_proof, level_set, tick, attributes, notice_begun,
                  notice_turned, voters_elected, calendars, lease, denied, late_power_off, storage_report, ticket_set,
-                 fork_report, alert_progress, evacuation, secret_copies, token_created, token_revoked, node_removal>;
+                 fork_report, alert_progress, evacuation, secret_copies, token_created, token_revoked, node_removal,
+                 findings_changed, attribute_delayed>;
 // A class of its own, so that what copies, moves and compares all kinds is compiled once, in command.cpp, and not in every
 // source that touches a command.
 struct body : any_body {

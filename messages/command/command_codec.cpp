@@ -2,6 +2,7 @@
 
 #include "messages/command/command_wire.hpp"
 #include "messages/command/procedures_wire.hpp"
+#include "messages/command/findings_wire.hpp"
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/legacy/legacy.hpp"
@@ -267,6 +268,8 @@ void fill(wire_command::Builder b, const node_removal& c) {
   w.setNode(c.node.text);
   w.setSession(c.session.value);
 }
+void fill(wire_command::Builder b, const findings_changed& c) { findings_wire::write(b.initFindingsChanged(), c); }
+void fill(wire_command::Builder b, const attribute_delayed& c) { findings_wire::write(b.initAttributeDelayed(), c); }
 void fill(wire_command::Builder b, const evacuation& c) { updates_wire::write(b.initEvacuation(), c); }
 void fill(wire_command::Builder b, const ticket_set& c) { updates_wire::write(b.initTicketSet(), c); }
 void fill(wire_command::Builder b, const fork_report& c) { updates_wire::write(b.initForkReport(), c); }
@@ -528,6 +531,8 @@ body body_from(wire_command::Reader r) {
                         session_id{r.getNodeRemoval().getSession()}};
   case wire_command::EVACUATION: return updates_wire::read(r.getEvacuation());
   case wire_command::TICKET_SET: return updates_wire::read(r.getTicketSet());
+  case wire_command::FINDINGS_CHANGED: return findings_wire::read(r.getFindingsChanged());
+  case wire_command::ATTRIBUTE_DELAYED: return findings_wire::read(r.getAttributeDelayed());
   case wire_command::FORK_REPORT: return updates_wire::read(r.getForkReport());
   case wire_command::ALERT_PROGRESS: return updates_wire::read(r.getAlertProgress());
   case wire_command::DENIED: return denied{text_from(r.getDenied(), max_note, "order")};
@@ -575,6 +580,8 @@ byte_buffer encode_compatible(const body& what) {
 
 bool can_encode(const body& what, std::uint32_t level) {
   if (is_enrollment(what)) return has(level, feature::enrollment);
+  if (std::holds_alternative<findings_changed>(what)) return has(level, feature::node_findings);
+  if (std::holds_alternative<attribute_delayed>(what)) return has(level, feature::attribute_dampening);
   if (std::holds_alternative<evacuation>(what)) return has(level, feature::evacuation);
   if (auto* d = std::get_if<directive>(&what); d && d->kind > last_legacy_directive) return has(level, feature_of(d->kind));
   if (const auto* r = std::get_if<report>(&what)) {

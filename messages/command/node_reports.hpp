@@ -15,7 +15,7 @@ enum class check_after : std::uint8_t {
   promote,
   reload,
   unit_restart, // systemd restarted the unit without the cluster
-  discovery,    // a probe found the instance running, or its maintenance ended
+  discovery,    // a probe found the instance running
 };
 
 enum class check_result : std::uint8_t { pending, passed, failed };

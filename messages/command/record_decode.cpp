@@ -1,4 +1,5 @@
 #include "messages/command/command_wire.hpp"
+#include "messages/command/findings_wire.hpp"
 #include "messages/command/procedures_wire.hpp"
 #include "messages/command/record_codec.hpp"
 #include "messages/command/updates_wire.hpp"
@@ -274,6 +275,14 @@ void read_entry(wire_entry::Reader e, Put put) {
         last_answer{a.getSequence(), {log_index{a.getIndex()}, enum_from(a.getRefused(), last_refusal, "refusal")}});
   }
   case wire_entry::CHARTER: return put(charter_key{}, charter_from(e.getCharter()));
+  case wire_entry::FINDINGS: {
+    auto c = findings_wire::read(e.getFindings());
+    return put(findings_key{c.node, c.source}, findings_record{std::move(c.raised)});
+  }
+  case wire_entry::DELAYED: {
+    auto c = findings_wire::read(e.getDelayed());
+    return put(delayed_key{c.node, c.name}, c.change.value_or(command::delayed_value{}));
+  }
   case wire_entry::ATTRIBUTE: {
     auto a = e.getAttribute();
     return put(attribute_key{node_from(a.getNode()), enum_from(a.getLasts(), command::lifetime::forever, "lifetime"),

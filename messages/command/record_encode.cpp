@@ -1,4 +1,5 @@
 #include "messages/command/command_wire.hpp"
+#include "messages/command/findings_wire.hpp"
 #include "messages/command/procedures_wire.hpp"
 #include "messages/command/record_codec.hpp"
 #include "messages/command/updates_wire.hpp"
@@ -270,6 +271,12 @@ void fill(wire_entry::Builder e, const storage_key& key, const storage_record& r
   updates_wire::write(e.initStorage(), key.node, record);
 }
 
+void fill(wire_entry::Builder e, const findings_key& key, const findings_record& record) {
+  findings_wire::write(e.initFindings(), {key.node, {}, key.source, record.items});
+}
+void fill(wire_entry::Builder e, const delayed_key& key, const command::delayed_value& record) {
+  findings_wire::write(e.initDelayed(), {key.node, key.name, record});
+}
 void fill(wire_entry::Builder e, const token_key&, const token_record& record) {
   updates_wire::write(e.initToken(), record);
 }

@@ -76,8 +76,11 @@ std::span<const std::string_view> value_names(event_kind) {
                                                "check_result",
                                                "launch_fault",
                                                "monitors_late",
-                                               "host_healthy"};
-  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::host_healthy) + 1);
+                                               "host_healthy",
+                                               "findings_changed",
+                                               "finding_raised",
+                                               "finding_cleared"};
+  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::finding_cleared) + 1);
   return names;
 }
 

@@ -90,6 +90,9 @@ enum class event_kind : std::uint8_t {
   launch_fault,
   monitors_late,
   host_healthy,
+  findings_changed,
+  finding_raised,
+  finding_cleared,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };

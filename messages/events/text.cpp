@@ -176,6 +176,9 @@ std::string without_cause(const event_data& d) {
   case kind::clock_skew: return "clock of " + node + " is " + offset_of(d) + " the other nodes";
   case kind::level_raised: return fmt::format("cluster level raised to {}", d.level);
   case kind::timer_expired: return "timer expired";
+  case kind::findings_changed: return "findings of " + node + " changed";
+  case kind::finding_raised: return d.cause;
+  case kind::finding_cleared: return "cleared: " + d.cause;
   case kind::attributes: return "attributes changed";
   case kind::attribute_set: return attribute_of(d) + " set to " + (d.value.empty() ? "an empty value" : d.value);
   case kind::attribute_removed: return attribute_of(d) + " removed";

@@ -234,6 +234,12 @@ void fill(wire_command::Builder, const token_revoked&) {
 void fill(wire_command::Builder, const node_removal&) {
   TROUPE_ASSERT(false, "the command needs feature::enrollment");
 }
+void fill(wire_command::Builder, const findings_changed&) {
+  TROUPE_ASSERT(false, "the command needs feature::node_findings");
+}
+void fill(wire_command::Builder, const attribute_delayed&) {
+  TROUPE_ASSERT(false, "the command needs feature::attribute_dampening");
+}
 void fill(wire_command::Builder, const evacuation&) {
   TROUPE_ASSERT(false, "an evacuation needs feature::evacuation");
 }

@@ -254,6 +254,12 @@ void fill(wire_entry::Builder, const clock_history_key&, const clock_history&) {
 void fill(wire_entry::Builder, const token_key&, const token_record&) {
   TROUPE_ASSERT(false, "a token needs feature::enrollment");
 }
+void fill(wire_entry::Builder, const findings_key&, const findings_record&) {
+  TROUPE_ASSERT(false, "the record needs feature::node_findings");
+}
+void fill(wire_entry::Builder, const delayed_key&, const command::delayed_value&) {
+  TROUPE_ASSERT(false, "the record needs feature::attribute_dampening");
+}
 void fill(wire_entry::Builder, const evacuation_key&, const command::evacuation&) {
   TROUPE_ASSERT(false, "an evacuation needs feature::evacuation");
 }

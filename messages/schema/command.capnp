@@ -80,6 +80,8 @@ struct Command {
     tokenCreated @37 :TokenCreated;
     tokenRevoked @38 :Text;
     nodeRemoval @39 :NodeLeft;
+    findingsChanged @40 :FindingsChanged;
+    attributeDelayed @41 :AttributeDelayed;
   }
 }
 
@@ -380,4 +382,42 @@ struct AlertPosition {
 struct AlertProgress {
   alert @0 :Text;
   position @1 :AlertPosition; # absent: the alert was removed
+}
+
+struct Finding {
+  kind @0 :Text;
+  node @1 :Text;
+  resource @2 :Text;
+  device @3 :Text;
+  name @4 :Text;
+  level @5 :UInt8;
+  nodes @6 :List(Text);
+  resources @7 :List(Text);
+  moreResources @8 :UInt32;
+  count @9 :UInt32;
+  votesNeeded @10 :UInt32;
+  votesTotal @11 :UInt32;
+  action @12 :Text;
+  result @13 :Text;
+  cause @14 :Text;
+}
+
+struct FindingsChanged {    # a record has no session, and lists its findings as `raised`
+  node @0 :Text;
+  session @1 :UInt64;
+  source @2 :UInt8;
+  raised @3 :List(Finding);
+  cleared @4 :List(Finding);
+}
+
+struct AttributeDelayed {
+  node @0 :Text;
+  name @1 :Text;
+  change @2 :Change;        # null: the record is removed
+
+  struct Change {
+    delay @0 :UInt32;       # milliseconds
+    deletes @1 :Bool;
+    value @2 :Text;
+  }
 }

@@ -41,6 +41,8 @@ struct Entry {
     clockHistory @28 :List(ClockPeriod);
     evacuation @29 :Command.Evacuation;
     token @30 :Token;
+    findings @31 :Command.FindingsChanged;
+    delayed @32 :Command.AttributeDelayed;
   }
 }
 

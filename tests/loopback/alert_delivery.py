@@ -99,6 +99,16 @@ def test_device_health_follows_its_secret(loopback):
     c.wait("the wrong password is noticed", lambda: any("Unable to log in" in e["text"] for e in events(c)))
 
 
+@pytest.mark.slow
+def test_a_lasting_problem_is_sent_until_it_is_cleared(loopback):
+    c = loopback
+    form(c, recorder(c) + frail("broken"))
+    raised = c.wait("the problem is sent", lambda: events(c, event="problem-raised", rsc="broken"), 120)[0]
+    assert (raised["kind"], raised["severity"]) == ("node", "critical")
+    c["n1"].order("resource", "remove", "broken")
+    c.wait("its end is sent", lambda: events(c, event="problem-cleared", finding=raised["finding"]), 120)
+
+
 def test_a_refused_event_does_not_block_later_ones(loopback):
     c = loopback
     picky = RECORDER.replace("echo", '[ "$CRM_alert_attribute_name" = wanted ] && echo')

@@ -117,6 +117,26 @@ def test_tcp_blocked_on_the_first_network(lab, firewall):
 
 
 @pytest.mark.slow
+def test_closed_port_withdraws_the_failover_promise(lab):
+    c = lab()
+    form(c)
+    leader = c[c.leader()]
+    closed = next(node for node in c if node is not leader and node.name != "n1")
+    other = next(node for node in c if node not in (leader, closed))
+    c.wait("one loss is tolerated", lambda: leader.says()["survival"]["tolerated_losses"] == 1)
+    address = other.address.split(":")[0]
+    drop(closed.machine.first, "ip", "input", f"ip saddr {address} th dport 5410")
+
+    def reports(node):
+        return node.findings("peer-unreachable") + node.findings("link-down")
+    for node in c:
+        found = c.wait(f"{node.name} names the link", lambda: reports(node))
+        assert ":5410" in found[0]["cause"]
+    assert leader.says()["survival"]["obstacle"]["kind"] == "cut-link"
+    drop(closed.machine.first, "ip", "input")
+    c.wait("the promise returns", lambda: not reports(leader) and leader.says()["survival"]["tolerated_losses"] == 1)
+
+
 def test_dead_spare_network(lab):
     c = lab(names=TWO_NODES)
     form_on_two_networks(c)

@@ -84,6 +84,13 @@ void forget_outdated_scores(transaction& t, const resource_name& resource); // o
 void forget_transient(transaction& t, const node_name& node); // what was noted of it until it starts anew
 void forget_attributes(transaction& t, const node_name& node); // all of it
 
+// --- rules_findings.cpp ---
+refusal check(const state& s, const provenance& from, const command::findings_changed& c);
+refusal check(const state& s, const provenance& from, const command::attribute_delayed& c);
+void effect(transaction& t, const provenance& from, const command::findings_changed& c);
+void effect(transaction& t, const provenance& from, const command::attribute_delayed& c);
+void forget_published(transaction& t, const node_name& node);
+
 // rules_updates.cpp
 refusal check(const state& s, const provenance& from, const command::ticket_set& c);
 refusal check(const state& s, const provenance& from, const command::fork_report& c);

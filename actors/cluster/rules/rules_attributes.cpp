@@ -70,6 +70,7 @@ void forget_secrets(transaction& t, const node_name& node) {
 
 void forget_transient(transaction& t, const node_name& node) {
   forget(t, node, [](const attribute_key& key) { return key.lasts == command::lifetime::reboot; });
+  forget_published(t, node);
 }
 
 // While there is a primary, who is not there misses its writes. Agents take such a score back at their next look, if at all,
@@ -99,6 +100,7 @@ void forget_outdated_scores(transaction& t, const resource_name& resource) {
 
 void forget_attributes(transaction& t, const node_name& node) {
   if (!node.empty()) forget(t, node, [](const attribute_key&) { return true; });
+  forget_published(t, node);
   t.erase(storage_key{node});
   t.erase(fork_key{node});
   t.erase(evacuation_key{node});

@@ -18,8 +18,6 @@ constexpr std::uint64_t node_bits = std::uint64_t{0xffff} << 48; // of a client 
 bool may_set(const config::cluster& c, const node_name& author, const command::attribute_item& item) {
   const auto* node = config::find_node(c, author);
   if (item.node != author || node == nullptr) return false;
-  if (item.name.starts_with(dampen_attribute)) // the leader copies it to the attribute that it names
-    return may_set(c, author, {item.node, item.lasts, item.name.substr(dampen_attribute.size()), {}});
   if (const auto* reserved = find_reserved_attribute(item.name)) return reserved->self_reported;
   const bool configured = config::configured_attribute(*node, item.name) != nullptr;
   return !configured || !spoken_of(c.locations).contains(item.name);
@@ -38,6 +36,12 @@ struct allow_list {
   bool operator()(const command::lease& c) const { return is_daemon_of(c.node); }
   bool operator()(const command::storage_report& c) const { return is_daemon_of(c.node); }
   bool operator()(const command::fork_report& c) const { return is_daemon_of(c.node); }
+  bool operator()(const command::findings_changed& c) const {
+    return is_daemon_of(c.node) && c.source != command::finding_source::cluster;
+  }
+  bool operator()(const command::attribute_delayed& c) const { // the leader copies it to the attribute
+    return may_set(configuration, by.node, {c.node, command::lifetime::reboot, c.name, {}});
+  }
   bool operator()(const command::directive& c) const { // a graceful shutdown drains the node
     return c.kind == command::directive_kind::standby && is_daemon_of(node_name{c.subject}) && c.node.empty() &&
            !c.rolling;

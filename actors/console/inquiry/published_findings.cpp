@@ -1,9 +1,9 @@
 #include "actors/console/inquiry/published_findings.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/node_findings.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "messages/findings/kinds.hpp"
-#include "messages/types/assert.hpp"
 
 #include <algorithm>
 #include <map>
@@ -12,50 +12,34 @@ namespace troupe::console {
 
 namespace published {
 
-struct attribute_kind {
-  std::string_view prefix;
-  finding_kind kind;
-};
-
-constexpr attribute_kind attribute_kinds[] = {
-    {fence_trouble_attribute, finding_kind::fence_device_failing},
-    {leader_link_attribute, finding_kind::link_down},
-    {fellow_link_attribute, finding_kind::link_down},
-    {"trouble/alert/", finding_kind::alert_failing},
-    {"trouble/commands", finding_kind::agent_commands_missing},
-    {"trouble/data/inodes", finding_kind::disk_inodes_low},
-    {"trouble/data/space", finding_kind::disk_space_low},
-    {cluster::failed_disk_attribute, finding_kind::fence_disk_failed},
-    {"trouble/history", finding_kind::history_not_written},
-    {"trouble/network/ethernet-mtu", finding_kind::mtu_below_ethernet},
-    {"trouble/network/mtu", finding_kind::mtu_too_small},
-    {"trouble/network/tcp", finding_kind::tcp_blocked},
-    {"trouble/network/unreachable", finding_kind::network_down},
-    {"trouble/pacemaker/enabled/", finding_kind::pacemaker_enabled},
-    {"trouble/pacemaker/running/", finding_kind::pacemaker_running},
-};
-
 bool is_online(const cluster::state& s, const node_name& node) {
   const auto* m = cluster::member_of(s, node);
   return m != nullptr && m->configured && std::holds_alternative<cluster::joined>(m->here);
 }
 
-finding from_attribute(const cluster::attribute_key& key, const std::string& value) {
-  finding f{.node = key.node};
-  for (const auto& each : attribute_kinds) {
-    if (!key.name.starts_with(each.prefix)) continue;
-    f.kind = each.kind;
-    (entry_of(f.kind).scope == finding_scope::device ? f.device.text : f.name) =
-        cut(key.name.substr(each.prefix.size()), config::max_name);
+// One finding for each link. It is down if the leader's messages are relayed, or if both ends report it.
+void add_links(cluster_status& out, const cluster::state& s, const std::vector<finding>& reports) {
+  for (auto f : reports) {
+    const node_name peer{f.name};
+    auto find = [&](finding_kind kind, const node_name& from, const node_name& to) -> const finding* {
+      const auto found = std::ranges::find_if(
+          reports, [&](const finding& r) { return r.kind == kind && r.node == from && r.name == to.text; });
+      return found != reports.end() ? &*found : nullptr;
+    };
+    if (f.kind == finding_kind::peer_unreachable) {
+      if (!is_online(s, peer) || find(finding_kind::link_down, f.node, peer) != nullptr ||
+          find(finding_kind::link_down, peer, f.node) != nullptr)
+        continue;
+      const auto* reverse = find(finding_kind::peer_unreachable, peer, f.node);
+      // A released daemon also reports a peer that has only just started.
+      if (reverse != nullptr ? peer < f.node : !s.has(feature::node_findings)) continue;
+      if (reverse != nullptr) f.kind = finding_kind::link_down;
+      if (reverse != nullptr && !f.cause.empty()) f.cause += " and " + reverse->cause;
+    }
+    for (auto& m : out.members)
+      if (m.node == f.node) m.cut_from = peer;
+    add(out.findings, std::move(f));
   }
-  (f.kind == finding_kind::fence_device_failing ? f.cause : f.what) = value;
-  return f;
-}
-
-// True for one of the two ends.
-bool both_report(const cluster::state& s, const node_name& from, const node_name& to) {
-  const cluster::attribute_key reverse{to, command::lifetime::reboot, std::string(fellow_link_attribute) + from.text};
-  return from < to && is_online(s, to) && s.find(reverse) != nullptr;
 }
 
 void add_device(cluster_status& out, const cluster::state& s, const config::fence_device& d,
@@ -76,14 +60,9 @@ void add_device(cluster_status& out, const cluster::state& s, const config::fenc
 // One finding for each target, with all nodes that report it.
 using target_findings = std::map<std::pair<device_name, node_name>, finding>;
 
-bool collect_target(target_findings& all, const cluster::attribute_key& key, const std::string& cause) {
-  if (!key.name.starts_with(fence_trouble_attribute)) return false;
-  auto subject = cluster::subject_of_fence_trouble(key.name);
-  if (subject.target.empty()) return false;
-  finding first{
-      .kind = finding_kind::fence_target_failing, .node = subject.target, .device = subject.device, .cause = cause};
-  all.try_emplace({subject.device, subject.target}, first).first->second.nodes.push_back(key.node);
-  return true;
+void collect_target(target_findings& all, const finding& f) {
+  if (auto [at, is_first] = all.try_emplace({f.device, f.node}, f); !is_first)
+    at->second.nodes.push_back(f.nodes.at(0));
 }
 
 finding_kind kind_of_evacuation(const command::evacuation& e) {
@@ -104,13 +83,6 @@ void add_unfenceable_nodes(cluster_status& out, const config::cluster& c) {
 
 } // namespace published
 
-std::string attribute_name_of(const finding& f) {
-  using namespace published;
-  const auto* found = std::ranges::find(attribute_kinds, f.kind, &attribute_kind::kind);
-  TROUPE_ASSERT(found != std::end(attribute_kinds), "this kind of finding can be published");
-  return std::string(found->prefix) + f.device.text + f.name;
-}
-
 void add_published_findings(cluster_status& out, const cluster::state& s) {
   using namespace published;
   for (const auto& [key, forked] : s.all<cluster::fork_key>()) {
@@ -124,21 +96,21 @@ void add_published_findings(cluster_status& out, const cluster::state& s) {
   add_unfenceable_nodes(out, s.config().value);
   std::map<device_name, std::vector<finding>> devices;
   target_findings targets;
-  for (const auto& [key, a] : s.all<cluster::attribute_key>()) {
-    if (!key.name.starts_with(trouble_attribute) || !is_online(s, key.node)) continue;
-    if (collect_target(targets, key, a.value.value)) continue;
-    const auto f = from_attribute(key, a.value.value);
-    if (f.kind == finding_kind::link_down) {
-      const node_name peer{f.name};
-      if (key.name.starts_with(fellow_link_attribute) && !both_report(s, f.node, peer)) continue;
-      for (auto& m : out.members)
-        if (m.node == f.node) m.cut_from = peer;
+  std::vector<finding> links;
+  for (const auto& [key, m] : s.all<cluster::member_key>()) {
+    if (!is_online(s, key.node)) continue;
+    for (auto& f : cluster::findings_of(s, key.node)) {
+      if (f.kind == finding_kind::fence_target_failing)
+        collect_target(targets, f);
+      else if (f.kind == finding_kind::fence_device_failing)
+        devices[f.device].push_back(std::move(f));
+      else if (f.kind == finding_kind::link_down || f.kind == finding_kind::peer_unreachable)
+        links.push_back(std::move(f));
+      else if (f.kind != finding_kind::alert_failing || !s.config().value.alerts.empty()) // else its sender has ended
+        add(out.findings, std::move(f));
     }
-    if (f.kind == finding_kind::fence_device_failing)
-      devices[f.device].push_back(f);
-    else
-      add(out.findings, f);
   }
+  add_links(out, s, links);
   for (const auto& d : s.config().value.devices)
     if (const auto found = devices.find(d.name); found != devices.end()) add_device(out, s, d, found->second);
   for (const auto& d : s.config().value.devices)

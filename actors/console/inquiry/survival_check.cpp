@@ -1,8 +1,10 @@
 #include "actors/console/inquiry/survival_check.hpp"
 
 #include "actors/cluster/device_reach.hpp"
+#include "actors/cluster/node_findings.hpp"
 #include "actors/console/inquiry/weakness.hpp"
 #include "actors/supervisor/survival/survival.hpp"
+#include "messages/findings/kinds.hpp"
 
 #include <algorithm>
 
@@ -20,15 +22,12 @@ supervisor::known_faults faults_of(const cluster::state& s, const own_knowledge&
     for (const auto& [device, target] : known.failing_targets)
       if (device == d.name && !cluster::cannot_fence(s, known.self, d, target))
         faults.failing_targets.emplace(device, target);
-  auto reports = [&](std::string_view link, const voter& from, const voter& to) {
-    return s.find(cluster::attribute_key{from.node, command::lifetime::reboot, std::string(link) + to.node.text}) !=
-           nullptr;
-  };
-  for (const auto& a : s.constitution().voters)
-    for (const auto& b : s.constitution().voters)
-      if (reports(leader_link_attribute, a, b) ||
-          (reports(fellow_link_attribute, a, b) && reports(fellow_link_attribute, b, a)))
-        faults.cut_links.emplace(a.node, b.node);
+  for (const auto& v : s.constitution().voters)
+    for (const auto& f : cluster::findings_of(s, v.node)) {
+      if (f.kind == finding_kind::link_down || f.kind == finding_kind::peer_unreachable)
+        faults.cut_links.emplace(v.node, node_name{f.name});
+      if (f.kind == finding_kind::disk_slow) faults.slow_disks.insert(v.node);
+    }
   return faults;
 }
 

@@ -277,7 +277,7 @@ TEST_CASE("what is down in maintenance is told, and pending only if its node may
   CHECK(told(c) == std::vector{describe(down)});
 }
 
-TEST_CASE("a cut link to the leader is told on one word, and one between followers on that of both") {
+TEST_CASE("a cut link to the leader is down on one report, and one between followers on those of both") {
   shop c;
   auto cut_from = [&] {
     cluster_status out;
@@ -288,8 +288,8 @@ TEST_CASE("a cut link to the leader is told on one word, and one between followe
     return links;
   };
   c.note("n1", "trouble/link/fellow/n2", "as n1 says");
-  CHECK(c.told().empty());
-  CHECK(cut_from().empty());
+  CHECK(c.told() == lines{"peer-unreachable n1 n2"});
+  CHECK(cut_from() == "n1-n2 ");
   c.note("n2", "trouble/link/fellow/n1", "as n2 says");
   CHECK(c.told() == lines{"link-down n1 n2"});
   CHECK(cut_from() == "n1-n2 ");

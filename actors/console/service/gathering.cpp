@@ -184,7 +184,7 @@ void gather(caf::event_based_actor* self, const gathering_ptr& g, const node::no
   if (parts.executor)
     ask_one<resource::boot_units>(self, g, parts.executor, resource::ask_boot_units{},
                                   [](gathering& to, resource::boot_units& u) {
-                                    for (auto& f : u.findings) add(to.so_far.findings, std::move(f));
+                                    for (auto& f : u.findings) to.observed.push_back(std::move(f));
                                   });
   ask_one<history::history_trouble>(self, g, parts.history, history::ask_history_trouble{},
                                     [](gathering& to, history::history_trouble& t) {

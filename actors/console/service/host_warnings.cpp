@@ -1,6 +1,5 @@
 #include "actors/console/service/host_warnings.hpp"
 
-#include "actors/console/inquiry/published_findings.hpp"
 #include "messages/findings/kinds.hpp"
 #include "transport/endpoint.hpp"
 #include "transport/packet_sizes.hpp"
@@ -36,7 +35,7 @@ host_warnings path_warnings(const node_name& self, const std::vector<transport::
   auto check = [&](path_fault fault, finding_kind kind, std::size_t bytes = 0) {
     const finding f{
         .kind = kind, .node = self, .count = static_cast<std::uint32_t>(bytes), .cause = paths_with(fault, problems)};
-    if (!f.cause.empty()) out[attribute_name_of(f)] = describe(f);
+    if (!f.cause.empty()) out[kind] = describe(f);
   };
   check(path_fault::unreachable, finding_kind::network_down);
   check(path_fault::tcp_blocked, finding_kind::tcp_blocked);
@@ -49,8 +48,7 @@ host_warnings disk_warnings(const node_name& self, const env::disk_space& space,
   host_warnings out;
   auto check = [&](finding_kind kind, std::uint64_t available, std::uint64_t limit) {
     const finding f{.kind = kind, .node = self};
-    const auto name = attribute_name_of(f);
-    if (available < limit + (active.contains(name) ? limit / 4 : 0)) out[name] = describe(f);
+    if (available < limit + (active.contains(kind) ? limit / 4 : 0)) out[kind] = describe(f);
   };
   check(finding_kind::disk_space_low, space.free_bytes,
         std::clamp(space.total_bytes / 10, min_free_space_limit, max_free_space_limit));
@@ -64,7 +62,7 @@ host_warnings pacemaker_warnings(const node_name& self, const env::pacemaker_pre
                   .node = self,
                   .name = running ? found.running : found.enabled};
   if (f.name.empty()) return {};
-  return {{attribute_name_of(f), describe(f)}};
+  return {{f.kind, describe(f)}};
 }
 
 } // namespace troupe::console

@@ -12,8 +12,7 @@
 
 namespace troupe::console {
 
-// By the name of the node attribute that shows the warning on other nodes. Remarks are shown only locally.
-using host_warnings = std::map<std::string, finding>;
+using host_warnings = std::map<finding_kind, finding>;
 
 // One warning for each kind of fault.
 [[nodiscard]] host_warnings path_warnings(const node_name& self, const std::vector<transport::path_problem>& problems);

@@ -1,5 +1,6 @@
 #include "actors/console/service/host_warnings.hpp"
 
+#include "messages/findings/kinds.hpp"
 #include "transport/endpoint.hpp"
 
 #include <doctest/doctest.h>
@@ -15,7 +16,7 @@ TEST_CASE("host warnings: the free space limit depends on the size of the disk")
   using sizes = std::pair<std::uint64_t, std::uint64_t>;
   for (auto each : {sizes{48, 16}, sizes{1000, 100}, sizes{1'000'000, 512}}) {
     CHECK(for_disk(each.first, each.second).empty());
-    CHECK(for_disk(each.first, each.second - 1).contains("trouble/data/space"));
+    CHECK(for_disk(each.first, each.second - 1).contains(console::finding_kind::disk_space_low));
   }
 }
 
@@ -26,7 +27,8 @@ TEST_CASE("host warnings: the disk warning does not flap at its limit") {
 }
 
 TEST_CASE("host warnings: a disk with free space can run out of inodes") {
-  CHECK(console::disk_warnings(node_name{"n1"}, {1U << 30, 1U << 29, 3}, {}).contains("trouble/data/inodes"));
+  CHECK(console::disk_warnings(node_name{"n1"}, {1U << 30, 1U << 29, 3}, {})
+            .contains(console::finding_kind::disk_inodes_low));
 }
 
 TEST_CASE("host warnings: a thousand dead paths make one short warning") {
@@ -34,7 +36,7 @@ TEST_CASE("host warnings: a thousand dead paths make one short warning") {
                                transport::path_fault::unreachable};
   auto warnings = console::path_warnings(node_name{"n1"}, std::vector(1000, dead));
   REQUIRE(warnings.size() == 1);
-  CHECK(warnings.at("trouble/network/unreachable").cause ==
+  CHECK(warnings.at(console::finding_kind::network_down).cause ==
         "n2 at 10.0.0.2:1, n2 at 10.0.0.2:1, n2 at 10.0.0.2:1, n2 at 10.0.0.2:1 and others");
 }
 

@@ -9,6 +9,7 @@ actor_sources += files(
     'doorkeeper.cpp',
     'gathering.cpp',
     'host_warnings.cpp',
+    'lasting_warnings.cpp',
     'letters.cpp',
     'live.cpp',
     'peers.cpp',
@@ -17,9 +18,9 @@ actor_sources += files(
 actor_tests += files(
     'doorkeeper.test.cpp',
     'host_warnings.test.cpp',
+    'lasting_warnings.test.cpp',
     'peers.test.cpp',
     'rights.test.cpp',
     'round_trips.test.cpp',
     'summary.test.cpp',
-    'troubles.test.cpp',
     'veil.test.cpp')

@@ -1,154 +1,147 @@
 #include "actors/console/service/troubles.hpp"
 
 #include "actors/consensus/messages.hpp"
-#include "actors/console/inquiry/published_findings.hpp"
+#include "actors/console/service/lasting_warnings.hpp"
+#include "actors/history/messages.hpp"
 #include "actors/links/messages.hpp"
 #include "actors/node/node_main.hpp"
+#include "actors/resource/messages.hpp"
 #include "messages/findings/kinds.hpp"
+#include "transport/endpoint.hpp"
 
 namespace troupe::console {
 
-noted_troubles troubles_of(const node_name& self, const seen_troubles& now) {
-  noted_troubles out;
-  for (auto& [device, why] : now.devices.why)
-    out[std::string(fence_trouble_attribute) + device.text] = shortened(why, max_noted);
-  for (auto& [device, plugs] : now.devices.plugs)
-    for (auto& [target, why] : plugs) out[cluster::fence_trouble_name({device, target})] = shortened(why, max_noted);
-  auto publish = [&](finding_kind kind, const std::string& cause, const device_name& device = {}) {
-    finding f{.kind = kind, .node = self, .device = device, .cause = shortened(cause, max_noted)};
-    out[attribute_name_of(f)] = text_of(describe(f));
-  };
-  for (auto& [device, why] : now.devices.weaknesses) publish(finding_kind::fence_disk_failed, why, device);
-  if (!now.history.empty()) publish(finding_kind::history_not_written, now.history);
-  if (!now.no_commands.empty()) publish(finding_kind::agent_commands_missing, now.no_commands);
-  auto cut_from = [&](std::string_view prefix, const node_name& other, const node_name& via) {
-    out[std::string(prefix) + other.text] =
-        text_of(describe({.kind = finding_kind::link_down, .node = self, .name = other.text, .nodes = {via}}));
-  };
-  if (!now.relay.empty()) cut_from(leader_link_attribute, now.leader, now.relay);
-  for (auto& voter : now.unheard) cut_from(fellow_link_attribute, voter, now.leader);
+std::vector<finding> device_findings(const node_name& self, const fencing::device_troubles& found) {
+  std::vector<finding> out;
+  for (auto& [device, why] : found.why)
+    out.push_back({.kind = finding_kind::fence_device_failing,
+                   .node = self,
+                   .device = device,
+                   .cause = shortened(why, max_noted)});
+  for (auto& [device, plugs] : found.plugs)
+    for (auto& [target, why] : plugs)
+      out.push_back({.kind = finding_kind::fence_target_failing,
+                     .node = target,
+                     .device = device,
+                     .nodes = {self},
+                     .cause = shortened(why, max_noted)});
   return out;
 }
 
 namespace {
 
+using command::finding_source;
+
 constexpr duration patience_with_parts = std::chrono::seconds{2};
 
-command::attribute_item item_of(const node_name& self, const std::string& name, std::optional<std::string> value) {
-  return {self, command::lifetime::reboot, name, std::move(value)};
-}
+// One periodic check. An unanswered question leaves the last findings of that part in place.
+struct round_of_checks {
+  troubles_actor* self;
+  node::node_parts parts;
+  bool look_due; // also the parts that change seldom
 
-// Only what is news goes to the log; what was forgotten because this node was lost meanwhile is news again.
-void note(troubles_actor* self, const caf::actor& attributes, const std::string& name,
-          std::optional<std::string> value) {
-  attributes::read_attribute asked{{self->state.self, command::lifetime::reboot, name}};
-  self->request(attributes, patience_with_parts, asked)
-      .then(
-          [self, attributes, name, value](const attributes::attribute_read& now) {
-            if (now.value == value) return;
-            // Whether it has got into the log is seen at the next look.
-            self->request(attributes, caf::infinite, attributes::note_attribute{item_of(self->state.self, name, value)})
-                .then([](const attributes::attribute_noted&) {}, [](const caf::error&) {});
-          },
-          [](const caf::error&) {});
-}
-
-void tell(troubles_actor* self, const caf::actor& attributes, noted_troubles now) {
-  for (auto& [name, warning] : self->state.warnings)
-    if (warning.how != severity::remark) now[name] = text_of(warning);
-  auto& noted = self->state.noted;
-  for (auto& [name, why] : now) note(self, attributes, name, why);
-  for (auto& name : std::exchange(noted, {}))
-    if (!now.contains(name)) note(self, attributes, name, std::nullopt);
-  for (auto& [name, why] : now) noted.insert(name);
-}
-
-void recall(troubles_actor* self, const attribute_list& all) {
-  auto& state = self->state;
-  for (auto& item : all.items)
-    if (item.node == state.self && item.name.starts_with(trouble_attribute)) state.noted.insert(item.name);
-  state.knows_earlier = true;
-}
-
-void look_at_fellows(troubles_actor* self, const node::node_parts& parts, seen_troubles seen,
-                     std::vector<node_name> fellows) {
-  self->request(parts.links, patience_with_parts, links::ask_links{})
-      .then(
-          [self, parts, seen = std::move(seen), fellows = std::move(fellows)](const links::links_status& s) mutable {
-            for (auto& l : s.links)
-              if (!l.datagrams && std::ranges::count(fellows, l.peer) > 0) seen.unheard.push_back(l.peer);
-            tell(self, parts.attributes, troubles_of(self->state.self, seen));
-          },
-          [](const caf::error&) {});
-}
-
-void look_at_link(troubles_actor* self, const node::node_parts& parts, seen_troubles seen) {
-  self->request(parts.replica, patience_with_parts, consensus::ask_status{})
-      .then(
-          [self, parts, seen = std::move(seen)](const consensus::replica_status& s) mutable {
-            seen.leader = s.leader;
-            seen.relay = s.relay;
-            if (!s.fellows.empty()) return look_at_fellows(self, parts, std::move(seen), s.fellows);
-            tell(self, parts.attributes, troubles_of(self->state.self, seen));
-          },
-          [](const caf::error&) {});
-}
-
-void look(troubles_actor* self, const node::node_parts& parts) {
-  if (!parts.session || !parts.fencing || !parts.attributes) return; // nobody would take it in
-  if (!self->state.knows_earlier) {
-    self->request(parts.attributes, patience_with_parts, attributes::list_attributes{})
-        .then([self, parts](const attribute_list& all) { recall(self, all), look(self, parts); },
-              [](const caf::error&) {});
-    return;
+  template <class Answer, class Question, class Take>
+  void ask(const caf::actor& whom, Question question, Take take, duration patience = patience_with_parts) const {
+    if (!whom) return;
+    self->request(whom, patience, std::move(question))
+        .then([round = *this, take](Answer& a) { take(round, a); }, [](const caf::error&) {});
   }
-  self->request(parts.fencing, patience_with_parts, fencing::ask_troubles{})
-      .then(
-          [self, parts](const fencing::device_troubles& devices) {
-            self->state.failed_devices = devices.why;
-            self->state.failed_plugs = devices.plugs;
-            self->request(parts.history, patience_with_parts, history::ask_history_trouble{})
-                .then(
-                    [self, parts, devices](const history::history_trouble& history) {
-                      look_at_link(self, parts, {devices, history.why, parts.agents.no_commands});
-                    },
-                    [](const caf::error&) {});
-          },
-          [](const caf::error&) {});
-}
 
-// Returns true if the warnings have changed.
-bool update_warnings(troubles_state& state, const links::links_status& status) {
+  void publish(finding_source source, std::vector<finding> findings) const {
+    if (parts.attributes) self->send(parts.attributes, attributes::publish_findings{source, std::move(findings)});
+  }
+
+  void update(observer_part part, std::vector<finding> findings) const {
+    if (std::exchange(self->state.host[part], findings) == findings && !look_due) return;
+    std::vector<finding> all;
+    for (auto& [each, found] : self->state.host) all.insert(all.end(), found.begin(), found.end());
+    publish(finding_source::host, std::move(all));
+  }
+
+  void update(observer_part part, finding_kind kind, const std::string& cause) const {
+    std::vector<finding> found;
+    if (!cause.empty()) found.push_back({.kind = kind, .node = self->state.self, .cause = shortened(cause, max_noted)});
+    update(part, std::move(found));
+  }
+};
+
+void update_warnings(troubles_state& state, const links::links_status& status) {
   auto current = path_warnings(state.self, status.problems);
   if (auto space = state.data_space()) current.merge(disk_warnings(state.self, *space, state.warnings));
   current.merge(pacemaker_warnings(state.self, state.pacemaker()));
-  for (auto& [name, warning] : current)
-    if (auto old = state.warnings.find(name); old == state.warnings.end() || old->second != warning)
+  for (auto& [kind, warning] : current)
+    if (auto old = state.warnings.find(kind); old == state.warnings.end() || old->second != warning)
       state.log->write(env::log_level::warning, "host", text_of(warning));
-  for (auto& [name, warning] : state.warnings)
-    if (!current.contains(name)) state.log->write(env::log_level::info, "host", "warning cleared: " + warning.what);
-  return std::exchange(state.warnings, current) != current;
+  for (auto& [kind, warning] : state.warnings)
+    if (!current.contains(kind)) state.log->write(env::log_level::info, "host", "warning cleared: " + warning.what);
+  state.warnings = std::move(current);
 }
 
-void check_devices(troubles_actor* self, const node::node_parts& parts) {
-  if (!parts.session || !parts.fencing) return;
-  self->request(parts.fencing, patience_with_parts, fencing::ask_troubles{})
-      .then(
-          [self, parts](const fencing::device_troubles& devices) {
-            if (devices.why != self->state.failed_devices || devices.plugs != self->state.failed_plugs)
-              look(self, parts);
-          },
-          [](const caf::error&) {});
+void on_paths(const round_of_checks& round, const links::links_status& status) {
+  auto& state = round.self->state;
+  update_warnings(state, status);
+  std::vector<finding> warnings, peers;
+  for (auto& [kind, warning] : state.warnings) warnings.push_back(warning);
+  round.update(observer_part::host, std::move(warnings));
+  for (auto& [peer, address] : status.unreached)
+    peers.push_back({.kind = finding_kind::peer_unreachable,
+                     .node = state.self,
+                     .name = peer.text,
+                     .cause = transport::to_text(address)});
+  round.publish(finding_source::links, std::move(peers));
+}
+
+void on_devices(const round_of_checks& round, const fencing::device_troubles& found) {
+  auto& state = round.self->state;
+  auto failing = device_findings(state.self, found);
+  if (std::exchange(state.devices, failing) != failing || round.look_due)
+    round.publish(finding_source::devices, std::move(failing));
+  std::vector<finding> disks;
+  for (auto& [device, why] : found.weaknesses)
+    disks.push_back({.kind = finding_kind::fence_disk_failed,
+                     .node = state.self,
+                     .device = device,
+                     .cause = shortened(why, max_noted)});
+  round.update(observer_part::fencing, std::move(disks));
+}
+
+void on_replica(const round_of_checks& round, const consensus::replica_status& s) {
+  auto& name = round.self->state.self;
+  std::vector<finding> found;
+  if (!s.relay.empty())
+    found.push_back({.kind = finding_kind::link_down, .node = name, .name = s.leader.text, .nodes = {s.relay}});
+  if (s.disk_slow) found.push_back({.kind = finding_kind::disk_slow, .node = name});
+  round.update(observer_part::replica, std::move(found));
+}
+
+void on_warnings(const round_of_checks& round, const found_warnings& found) {
+  auto& state = round.self->state;
+  auto before = std::exchange(state.cluster_warnings, found.current);
+  round.publish(finding_source::cluster, lasting_warnings(found, before.value_or(std::vector<finding>{})));
+}
+
+void on_state(const round_of_checks& round, const cluster::state_is& s) {
+  auto thinker = round.self->spawn(warning_search, round.self->state.directory);
+  round.ask<found_warnings>(thinker, s, on_warnings, look_at_troubles);
 }
 
 void check_host(troubles_actor* self, const node::node_parts& parts, bool look_due) {
-  self->request(parts.links, patience_with_parts, links::probe_paths{})
-      .then(
-          [self, parts, look_due](const links::links_status& status) {
-            if (update_warnings(self->state, status) || look_due) return look(self, parts);
-            check_devices(self, parts);
-          },
-          [](const caf::error&) {});
+  const round_of_checks round{self, parts, look_due};
+  round.ask<links::links_status>(parts.links, links::probe_paths{}, on_paths);
+  if (!parts.session) return;
+  round.ask<fencing::device_troubles>(parts.fencing, fencing::ask_troubles{}, on_devices);
+  round.ask<consensus::replica_status>(parts.replica, consensus::ask_status{}, on_replica);
+  if (!look_due) return;
+  round.update(observer_part::agents, finding_kind::agent_commands_missing, parts.agents.no_commands);
+  round.ask<history::history_trouble>(parts.history, history::ask_history_trouble{}, [](auto& r, auto& history) {
+    r.update(observer_part::history, finding_kind::history_not_written, history.why);
+  });
+  round.ask<resource::boot_units>(parts.executor, resource::ask_boot_units{},
+                                  [](auto& r, auto& units) { r.update(observer_part::units, units.findings); });
+  if (parts.director && parts.alerts)
+    round.ask<cluster::state_is>(parts.ledger, cluster::ask_state{}, on_state);
+  else
+    self->state.cluster_warnings.reset();
 }
 
 } // namespace
@@ -158,6 +151,7 @@ caf::behavior troubles(troubles_actor* self, const watching::directory_ptr& dire
   self->publish(directory, "node/console/troubles", "troubles");
   self->state.self = std::move(name);
   self->state.root = std::move(root);
+  self->state.directory = directory;
   self->state.log = &env->log;
   self->state.data_space = std::move(data_space);
   self->state.pacemaker = std::move(pacemaker);

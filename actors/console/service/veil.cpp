@@ -94,8 +94,6 @@ struct veil {
 
 std::string masked_attribute(const std::string& name, const std::string& value) {
   if (name.starts_with(config::secret_attribute)) return "(sealed)";
-  if (name.starts_with(cluster::dampen_attribute))
-    return masked_attribute(name.substr(cluster::dampen_attribute.size()), value);
   // These names end with the name of a resource or ticket, which may look like that of a password.
   bool composed = name.starts_with(promotion_attribute({})) || cluster::find_reserved_attribute(name) != nullptr;
   return composed ? value : cut(conf::masked_value(name, value), command::max_attribute_value);

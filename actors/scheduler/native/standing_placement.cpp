@@ -77,6 +77,8 @@ void standing_placement::note(const cluster::delta& changed) {
     void operator()(const cluster::row_change<cluster::succession_key>&) {}
     void operator()(const cluster::row_change<cluster::kept_version_key>&) {}
     void operator()(const cluster::row_change<cluster::news_key>&) {}
+    void operator()(const cluster::row_change<cluster::findings_key>&) {}
+    void operator()(const cluster::row_change<cluster::delayed_key>&) {}
     void operator()(const cluster::row_change<cluster::fork_key>&) {}
     void operator()(const cluster::row_change<cluster::alert_progress_key>&) {}
     void operator()(const cluster::row_change<cluster::cleanup_key>&) {}

@@ -1,6 +1,7 @@
 #include "actors/supervisor/node_loss/election.hpp"
 
 #include "actors/cluster/device_reach.hpp"
+#include "actors/cluster/trouble_attributes.hpp"
 #include "actors/cluster/testing/script.hpp"
 
 #include <doctest/doctest.h>

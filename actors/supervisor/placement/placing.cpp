@@ -103,10 +103,11 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       (void)promotion_waited(s, to->key.resource); // one that takes the promotion away makes the next one a first
       // Somebody else's, which what is under way has not seen; or one that says whether a guest is to be emptied.
       if (running_ || machines_.contains(to->key.resource)) dirty(changed.at);
+    } else if (cluster::concerns_device_reach(one)) { // it postpones a drain
+      dirty(changed.at);
     } else if (auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&one)) {
       // Of the attributes promotion scores matter to a place, and what locations speak of.
       if (cluster::promoted_by(s, a->key.name) || spoken_of_.contains(a->key.name) ||
-          a->key.name.starts_with(cluster::fence_trouble_attribute) || // it postpones a drain
           (s.config().value.health && a->key.name.starts_with(cluster::health_prefix)))
         dirty(a->now ? a->now->version : changed.at);
     } else if (auto* storage = std::get_if<cluster::row_change<cluster::storage_key>>(&one)) {

@@ -20,6 +20,7 @@ using console::obstacle_kind;
 bool device_fails(const cluster::state& s, const known_faults& faults, const config::fence_device& d,
                   const node_name& executor, const node_name& target) {
   if (faults.lost_sites.contains(std::string(config::site_of(s.config().value, d, target)))) return true;
+  if (!cluster::member_of(s, executor)->host.launch_error.empty()) return true;
   if (faults.untested_devices.contains(d.name)) return false;
   if (faults.failing_targets.contains({d.name, target})) return true;
   if (faults.failing_devices.contains(d.name) || cluster::cannot_fence(s, executor, d, target)) return true;
@@ -70,7 +71,7 @@ std::vector<voter> connected_voters(const known_faults& faults, const std::vecto
 }
 
 bool cannot_vote(const known_faults& faults, const node_name& node) {
-  return faults.stalled.contains(node) || faults.learners.contains(node);
+  return faults.stalled.contains(node) || faults.learners.contains(node) || faults.slow_disks.contains(node);
 }
 
 failover_obstacle missing_votes(const cluster::state& s, const known_faults& faults) {

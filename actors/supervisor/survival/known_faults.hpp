@@ -17,6 +17,7 @@ struct known_faults {
   std::set<device_name> untested_devices{};                      // new or changed, and assumed to work
   std::set<std::string> lost_sites{};                            // their fence devices fail
   std::set<std::pair<device_name, node_name>> failing_targets{}; // like failing_devices, for one plug
+  std::set<node_name> slow_disks{};                              // an election that needs their votes may not complete
   bool operator==(const known_faults&) const = default;
 };
 

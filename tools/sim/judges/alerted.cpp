@@ -68,6 +68,10 @@ private:
     std::string text;
     if (auto* l = std::get_if<command::node_lost>(&what.what)) text = l->node.text + " is lost";
     if (auto* j = std::get_if<command::node_joined>(&what.what)) text = j->node.text + " has joined";
+    if (auto* f = std::get_if<command::findings_changed>(&what.what);
+        f && f->source != command::finding_source::devices)
+      for (auto& ended : f->cleared)
+        if (ended.level != command::finding_level::notice) text = ended.kind + " has ended";
     if (text.empty()) return;
     const bool critical = std::holds_alternative<command::node_lost>(what.what);
     for (auto& a : configuration()->alerts)

@@ -2,7 +2,6 @@
 // changes on all nodes in one command.
 #include "tools/sim/judges/delayed_attributes.hpp"
 
-#include "actors/cluster/reserved_attributes.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
 #include "tools/sim/machines/gateway_monitors.hpp"
 
@@ -45,7 +44,7 @@ private:
     const bool membership = std::holds_alternative<command::node_joined>(what.what) ||
                             std::holds_alternative<command::node_lost>(what.what) ||
                             std::holds_alternative<command::node_left>(what.what);
-    if (membership || !after.has(cluster::attribute_dampening)) disturbed_at_ = at;
+    if (membership || !after.has(feature::attribute_dampening)) disturbed_at_ = at;
     auto before = std::exchange(values_, {});
     for (const auto& [key, m] : after.all<cluster::member_key>()) {
       if (!std::holds_alternative<cluster::joined>(m.value.here)) continue;

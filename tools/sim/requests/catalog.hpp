@@ -18,7 +18,8 @@ concept daemon_command =
                 command::assigned, command::act, command::withdraw, command::report, command::fence_attempt,
                 command::fence_failed, command::fence_proof, command::tick, command::notice_begun,
                 command::notice_turned, command::voters_elected, command::calendars, command::lease, command::denied,
-                command::late_power_off, command::secret_copies, command::storage_report, command::alert_progress>;
+                command::late_power_off, command::secret_copies, command::storage_report, command::alert_progress,
+                command::findings_changed, command::attribute_delayed>;
 
 inline constexpr std::string_view health_attribute = "#health-disk";
 

@@ -1,0 +1,56 @@
+#include "actors/console/service/lasting_warnings.hpp"
+
+#include "actors/cluster/node_findings.hpp"
+#include "actors/console/inquiry/cluster_health.hpp"
+#include "messages/findings/kinds.hpp"
+#include "messages/findings/published.hpp"
+
+#include <algorithm>
+
+namespace troupe::console {
+
+// The kinds that reach alerts through the node that has observed them.
+static std::set<finding_kind> kinds_sent_by_nodes(const cluster::state& s) {
+  std::set kinds{finding_kind::log_forked};
+  for (const auto& [key, record] : s.all<cluster::findings_key>()) {
+    if (key.source == command::finding_source::cluster) continue;
+    for (const auto& f : record.value.items) kinds.insert(finding_kind_named(f.kind));
+  }
+  if (kinds.contains(finding_kind::peer_unreachable)) kinds.insert(finding_kind::link_down);
+  return kinds;
+}
+
+found_warnings find_warnings(const cluster::state& s, stamp now) {
+  found_warnings out;
+  if (const auto* record = s.find(cluster::findings_key_of({}, command::finding_source::cluster)))
+    out.published = record->value.items;
+  auto wants_them = [](const config::alert& a) { return a.events.contains(config::alert_event::node); };
+  if (!s.has(feature::node_findings) || std::ranges::none_of(s.config().value.alerts, wants_them)) return out;
+  const auto sent_by_nodes = kinds_sent_by_nodes(s);
+  for (auto& f : cluster_findings(s, std::max(now, s.now())))
+    if (urgency_of(f) <= urgency::warning && !sent_by_nodes.contains(f.kind) &&
+        out.current.size() < command::max_published_findings)
+      out.current.push_back(std::move(f));
+  return out;
+}
+
+std::vector<finding> lasting_warnings(const found_warnings& found, const std::vector<finding>& before) {
+  auto known = found.published;
+  for (const auto& f : before) known.push_back(to_published(f));
+  auto lasting = found.current;
+  std::erase_if(lasting, [&](const finding& f) {
+    const auto published = to_published(f);
+    return std::ranges::none_of(known, [&](const auto& old) { return old.identity() == published.identity(); });
+  });
+  return lasting;
+}
+
+caf::behavior warning_search(warning_search_actor* self, const watching::directory_ptr& directory) {
+  self->publish(directory, "node/console/troubles/inquiry", "inquiry");
+  return {[=](const cluster::state_is& s) {
+    self->quit();
+    return find_warnings(*s.whole, s.now);
+  }};
+}
+
+} // namespace troupe::console

@@ -1,0 +1,54 @@
+#include "actors/console/service/lasting_warnings.hpp"
+
+#include "actors/cluster/testing/script.hpp"
+#include "messages/findings/kinds.hpp"
+#include "messages/findings/published.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::lasting_warnings_test {
+
+using console::finding_kind;
+
+static cluster::test::script with_lost_node(bool has_alert) {
+  auto c = cluster::test::three_nodes();
+  if (has_alert) {
+    auto& alert = c.alerts.emplace_back();
+    alert.name = config::alert_name{"mail"};
+    alert.program = "/a";
+    alert.events = {config::alert_event::node};
+  }
+  cluster::test::script log(c);
+  log.assemble();
+  log.run("db", "n3");
+  log.lose("n3");
+  return log;
+}
+
+TEST_CASE("lasting warnings: a problem is sent at its second look, and a new leader keeps it") {
+  auto log = with_lost_node(true);
+  const auto first = console::find_warnings(log.s, log.s.now());
+  REQUIRE_FALSE(first.current.empty());
+  CHECK(console::lasting_warnings(first, {}).empty());
+  CHECK(console::lasting_warnings(first, first.current) == first.current);
+
+  const auto& sent = first.current.front();
+  log.say(command::findings_changed{
+      node_name{"n1"}, log.session("n1"), command::finding_source::cluster, {console::to_published(sent)}});
+  CHECK(console::lasting_warnings(console::find_warnings(log.s, log.s.now()), {}) == std::vector{sent});
+}
+
+TEST_CASE("lasting warnings: nothing is searched without an alert") {
+  const auto log = with_lost_node(false);
+  CHECK(console::find_warnings(log.s, log.s.now()).current.empty());
+}
+
+TEST_CASE("lasting warnings: the leader does not repeat what a node has sent") {
+  auto log = with_lost_node(true);
+  const auto full = console::to_published({.kind = finding_kind::disk_space_low, .node = node_name{"n2"}});
+  REQUIRE(log.say(command::findings_changed{node_name{"n2"}, log.session("n2"), {}, {full}}, "n2") == refusal::none);
+  const auto found = console::find_warnings(log.s, log.s.now()).current;
+  CHECK(std::ranges::count(found, finding_kind::disk_space_low, &console::finding::kind) == 0);
+}
+
+} // namespace troupe::lasting_warnings_test
