@@ -74,7 +74,7 @@ consensus_codec_dep = declare_dependency(link_with: consensus_codec_lib, include
 console_codec_lib = static_library('console_codec', 'console/console.cpp', 'console/console_codec.cpp', 'console/console_fields.cpp',
     'findings/catalog.cpp',
     'findings/text.cpp',
-  'console/forecast.cpp', 'console/wait_reason.cpp',
+  'console/failovers.cpp', 'console/forecast.cpp', 'console/health.cpp', 'console/wait_reason.cpp',
     'events/event.cpp',
     'events/event_fields.cpp',
     'events/filter.cpp',

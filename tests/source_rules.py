@@ -117,5 +117,21 @@ def test_headers_have_pragma_once(texts):
     assert [p for p, t in texts.items() if p.suffix == ".hpp" and "#pragma once" not in t] == []
 
 
+def test_every_finding_kind_has_a_test(texts):
+    """A test expects the kind, by its name or its enumerator. A finding that a test only constructs does not count."""
+    catalog = "\n".join(texts[pathlib.Path("messages/findings/catalog.cpp")])
+    kinds = re.findall(r'^ +\{(\w+), "([\w-]+)"', catalog, re.MULTILINE)
+    assert len(kinds) > 100, "the catalog has a new format"
+    lines = [line.split("//")[0] for path, text in texts.items() for line in text
+             if path.name.endswith(".test.cpp") and path.parts[0] != "messages"]
+    lines += [line.split("# ")[0] for path in (SOURCE / "tests").glob("*/*.py")
+              for line in path.read_text(encoding="utf-8").splitlines()]
+    tests = "\n".join(line for line in lines if "TEST_CASE" not in line)
+    expected = set(re.findall(r"(?<!\.kind = )\bfinding_kind::(\w+)", tests))
+    for text in re.findall(r'"([^"\n]*)"', tests):
+        expected.update(re.findall(r"[\w-]+", text))
+    assert [name for kind, name in kinds if kind not in expected and name not in expected] == []
+
+
 def test_every_timer_is_used(texts):
     assert idle_timers(texts) == []

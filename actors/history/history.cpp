@@ -2,6 +2,7 @@
 
 #include "actors/history/describe.hpp"
 #include "actors/history/log_entry.hpp"
+#include "messages/console/failovers.hpp"
 
 #include <fmt/format.h>
 
@@ -82,6 +83,9 @@ caf::behavior keeping(history_actor* self) {
       [=](ask_kept_events) {
         auto& all = self->state.book.kept();
         return kept_events{std::make_shared<const std::vector<event>>(all.begin(), all.end())};
+      },
+      [=](ask_failover_events) {
+        return kept_events{std::make_shared<const std::vector<event>>(events_of_failovers(self->state.book.kept()))};
       },
       [=](const ask_history& a) {
         auto& book = self->state.book;

@@ -27,6 +27,7 @@ struct note_recovery {
 };
 
 struct ask_kept_events {}; // answered with kept_events
+struct ask_failover_events {}; // answered with kept_events: see console::events_of_failovers()
 struct kept_events {
   std::shared_ptr<const std::vector<console::event>> events; // all that is in memory, oldest first
 };
@@ -43,6 +44,7 @@ struct history_trouble {
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_command)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_recovery)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_kept_events)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_failover_events)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::kept_events)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_history_trouble)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::history_trouble)

@@ -77,6 +77,12 @@ bool checks::hangs() const {
   });
 }
 
+bool checks::is_overdue() const {
+  return told_healthy_ && std::ranges::any_of(rows_, [&](const row& r) {
+    return r.failures > 0 && !r.heard && definition_->monitors[r.monitor].on_fail != config::consequence::ignore;
+  });
+}
+
 std::optional<verdict> checks::answered(std::size_t monitor, const verdict& said, instant now) {
   auto found = std::find_if(rows_.begin(), rows_.end(), [&](auto& r) { return r.monitor == monitor; });
   TROUPE_ASSERT(found != rows_.end(), "an answer of a monitor that does not recur");

@@ -43,6 +43,8 @@ public:
   [[nodiscard]] ends wants_to_hear_of() const { return rows_.empty() || !told_healthy_ ? ends::none : hears_; }
   // More calls in a row had no answer than its `tolerate_timeouts` bear, and a restart or a demotion is to follow.
   [[nodiscard]] bool hangs() const;
+  // A monitor gave no answer, which is tolerated so far. Nothing confirms that the instance is healthy.
+  [[nodiscard]] bool is_overdue() const;
   void told_unhealthy() { told_healthy_ = false; } // by a report that no monitor caused
   // The answer of that monitor; set when what is told changes.
   std::optional<verdict> answered(std::size_t monitor, const verdict& said, instant now);

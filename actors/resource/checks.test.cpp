@@ -36,6 +36,18 @@ TEST_CASE("failures in a row are borne as often as configured") {
   CHECK(w.says(exit_of(0)) == "healthy");
 }
 
+TEST_CASE("a monitor is overdue from a tolerated timeout until it answers or fails") {
+  const agents::outcome timeout = agents::exited{1, true, "", ""};
+  watched w({monitor_every(10s, 0)});
+  CHECK(w.says(timeout) == "");
+  CHECK(w.core.is_overdue());
+  w.says(exit_of(0));
+  CHECK_FALSE(w.core.is_overdue());
+  w.says(timeout);
+  CHECK(w.says(timeout) == "failed");
+  CHECK_FALSE(w.core.is_overdue());
+}
+
 TEST_CASE("a monitor that failed in maintenance runs when it ends, and its failures still count") {
   auto definition = std::make_shared<const config::resource>(definition_of("db", {monitor_every(1h, 1)}));
   watched w({});

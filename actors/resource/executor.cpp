@@ -229,6 +229,13 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
         self->state.reports->add(h.session, std::move(h.item));
         then();
       },
+      [=](const monitor_overdue& m) {
+        if (m.overdue)
+          self->state.overdue_monitors[m.from.who] = m.from.life;
+        else
+          self->state.overdue_monitors.erase(m.from.who);
+        then();
+      },
       [=](const rests& r) { on_rest(self, r), then(); },
       [=](const stopped_alone& s) { on_stopped_alone(self, s), then(); },
       [=](const load_sampled& l) { on_load_sampled(self, l), then(); },

@@ -121,6 +121,7 @@ struct executor_state {
   std::unique_ptr<turnstile> turns;
   std::vector<instance> in_sample;
   host_watch host;
+  std::map<instance, std::uint64_t> overdue_monitors; // with the life of the actor that reported it
   command::host_status logged_host;
   std::map<instance, instance_entry> instances;
   std::uint64_t last_life = 0, last_number = 0;

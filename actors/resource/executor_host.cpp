@@ -34,6 +34,11 @@ static void find_late_monitors(executor_actor* self, instant now) {
   std::set<resource_name> late;
   for (const auto& what : state.turns->monitors_waiting_since(now - monitor_is_late_after))
     if (state.instances.at(what).monitored) late.insert(what.resource);
+  std::erase_if(state.overdue_monitors, [&](const auto& each) {
+    const auto found = state.instances.find(each.first);
+    return found == state.instances.end() || found->second.life != each.second;
+  });
+  for (const auto& [what, life] : state.overdue_monitors) late.insert(what.resource);
   state.host.set_late_monitors(late, now);
 }
 
@@ -44,7 +49,7 @@ static void log_changes(executor_actor* self) {
     say(self, now.launch_error.empty() ? env::log_level::info : env::log_level::error,
         now.launch_error.empty() ? "agents can be launched again" : "cannot launch agents: " + now.launch_error);
   if (before.late_monitors.empty() && !now.late_monitors.empty())
-    say(self, env::log_level::warning, "monitors are late: too many operations are running");
+    say(self, env::log_level::warning, "monitors are late: they time out, or too many operations are running");
 }
 
 void watch_host(executor_actor* self) {
@@ -53,7 +58,8 @@ void watch_host(executor_actor* self) {
   if (state.host.begin_test(now))
     state.env->processes.run({launch_test_slice, "test-" + std::to_string(++state.last_life)},
                              {{launch_test_program}, {}, {}, launch_test_timeout, {}}, reply_to<launch_tested>(self));
-  if (state.host.late_monitors_due(state.turns->waiting() > 0, now)) find_late_monitors(self, now);
+  if (state.host.late_monitors_due(state.turns->waiting() > 0 || !state.overdue_monitors.empty(), now))
+    find_late_monitors(self, now);
   state.alarm.set(self, state.host.next_deadline());
   if (state.host.status() != state.logged_host) log_changes(self);
 }

@@ -28,7 +28,7 @@ public:
   void test_ended(const std::optional<std::string>& error, instant now);
   void launch_failed(const std::string& error, instant now);
 
-  // True: call set_late_monitors(). `any_waiting`: some operation is waiting for its turn.
+  // True: call set_late_monitors(). `any_waiting`: an operation is waiting for its turn, or a monitor has timed out.
   bool late_monitors_due(bool any_waiting, instant now);
   void set_late_monitors(const std::set<resource_name>& late, instant now);
 

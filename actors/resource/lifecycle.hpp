@@ -120,6 +120,7 @@ public:
 
   // Nothing goes on and nothing is to be done but recurring monitors.
   [[nodiscard]] bool at_rest() const;
+  [[nodiscard]] bool monitor_is_overdue() const { return checks_.is_overdue(); }
   [[nodiscard]] const wanted& wants() const { return wanted_; }
 
   struct activity {

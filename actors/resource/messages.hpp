@@ -64,6 +64,10 @@ struct rests { // nothing goes on but recurring monitors
   sender from;
   std::uint64_t number = 0;
 };
+struct monitor_overdue { // sent when checks::is_overdue() changes
+  sender from;
+  bool overdue = false;
+};
 struct stopped_alone {
   sender from;
   bool stopped = false;
@@ -147,6 +151,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::turn_wanted)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::turn_returned)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::happened)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::rests)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::monitor_overdue)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::stopped_alone)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::call_ended)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::call_listed)

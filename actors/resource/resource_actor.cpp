@@ -93,6 +93,13 @@ void tell_rest(instance_actor* self) {
   self->send(state.set.executor, rests{state.set.self, state.number});
 }
 
+void tell_overdue(instance_actor* self) {
+  auto& state = self->state;
+  const bool overdue = state.core->monitor_is_overdue();
+  if (std::exchange(state.told_overdue, overdue) != overdue)
+    self->send(state.set.executor, monitor_overdue{state.set.self, overdue});
+}
+
 void trace(const instance_state& state, instant now, const effects& all) {
   if (!state.trace.is_read()) return;
   auto doing = state.core->doing();
@@ -111,6 +118,7 @@ void step(instance_actor* self, Do what) {
   what(*state.core, now, out);
   trace(state, now, out);
   for (auto& e : out) std::visit([self](auto& one) { carry_out_one(self, one); }, e);
+  tell_overdue(self);
   tell_rest(self);
   state.alarm.set(self, state.core->next_deadline());
 }

@@ -24,6 +24,7 @@ struct instance_state {
   duration took{};                        // what was under way at the last input
   std::uint64_t number = 0;               // of the executor's last word
   std::optional<std::uint64_t> told_rest; // at which one we said that we rest
+  bool told_overdue = false;
   std::vector<last_words> said;           // newest last, one of each kind of call; for people
   std::string debug_text;                 // the output of the debug start that is in progress
 };

@@ -8,6 +8,7 @@
 #include "messages/command/command.hpp"
 #include "messages/console/checks.hpp"
 #include "messages/console/forecast.hpp"
+#include "messages/console/health.hpp"
 #include "messages/console/wait_reason.hpp"
 #include "messages/events/filter.hpp"
 #include "messages/events/text.hpp"
@@ -23,6 +24,7 @@ inline constexpr std::uint32_t protocol = 1;
 inline constexpr std::size_t max_request = (std::size_t{8} << 20) + 4096; // a command at its own limit, and the rest
 inline constexpr std::size_t max_answer = std::size_t{7} << 20;           // below what a caller may leave unread
 inline constexpr std::size_t max_rows = 4'096;    // of one list in an answer; what was left out is counted
+inline constexpr std::size_t all_rows = SIZE_MAX; // for a list that is not sent as it is
 inline constexpr std::size_t max_listed = std::size_t{4} << 20; // bytes of attributes in an answer
 inline constexpr std::size_t max_history = 1'000; // lines of one answer
 inline constexpr std::size_t max_shown = 1024;    // bytes of a free text in an answer; the rest is cut
@@ -495,6 +497,8 @@ struct node_status {
   std::vector<finding> findings{}; // of this node itself
   std::optional<duration> unled{}; // it hears no leader, for so long; unset: it does
   std::vector<node_name> unproved{}; // its half of the voters needs their deaths; first who needs an operator's word
+  std::optional<health_report> health{}; // judged before the lists were cut; not sent by daemons up to level 9
+  std::optional<failover_summary> last_failover{}; // only sent with the survival forecast
   bool operator==(const node_status&) const = default;
 };
 

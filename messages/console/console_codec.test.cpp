@@ -218,6 +218,16 @@ TEST_CASE("answers come back as they were") {
   }
 }
 
+TEST_CASE("a status carries the health and the last failover") {
+  auto status = full_status();
+  const auto& f = status.cluster->findings.front();
+  status.health = {{{f, {f}, urgency::warning}}, fencing_state::needs_quorum};
+  status.last_failover = {node_name{"n3"}, stamp{1s}, stamp{4s}, true, 2, 1};
+  auto read = decode_answer(encode(status));
+  REQUIRE(read);
+  CHECK(*read == answer{status});
+}
+
 TEST_CASE("a clone on as many nodes as there may be is in the status") {
   auto status = full_status();
   auto& places = status.cluster->services.front().places;
@@ -308,9 +318,12 @@ TEST_CASE("a list of findings is bounded, and keeps the worst severity of what i
   for (std::size_t i = 0; i < max_findings; ++i)
     add(all, {.how = severity::remark, .what = std::string(2 * max_shown, 'x')});
   CHECK(all.back() == finding{.how = severity::remark, .what = std::string(max_shown - 3, 'x') + "..."});
-  add(all, {.kind = finding_kind::multiple_active});
+  CHECK(limited(all) == all);
   add(all, {.kind = finding_kind::clock_skew});
-  CHECK(all.size() == max_findings);
+  add(all, {.how = severity::danger, .what = "one of many"});
+  all = limited(all);
+  REQUIRE(all.size() == max_findings);
+  CHECK(all[max_findings - 2].kind == finding_kind::clock_skew);
   CHECK(all.back().kind == finding_kind::truncated);
   CHECK(all.back().count == 3);
   CHECK(all.back().how == severity::danger);

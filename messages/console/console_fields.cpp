@@ -95,6 +95,9 @@ static console::phase last_of(wire_fields&, console::phase) {
 static console::severity last_of(wire_fields&, console::severity) {
   return console::severity::remark;
 }
+static console::urgency last_of(wire_fields&, console::urgency) {
+  return console::urgency::notice;
+}
 static console::service_state last_of(wire_fields&, console::service_state) {
   return console::service_state::not_promoted;
 }
@@ -486,6 +489,23 @@ static void fields(wire_fields& w, refused_line& x) {
   w("last", x.last);
   w("age", x.age);
 }
+static void fields(wire_fields& w, problem& x) {
+  w("cause", x.cause);
+  w("consequences", x.consequences, max_findings);
+  w("urgency", x.label);
+}
+static void fields(wire_fields& w, health_report& x) {
+  w("problems", x.problems);
+  as_word(w, "fencing", x.fencing);
+}
+static void fields(wire_fields& w, failover_summary& x) {
+  w("node", x.node);
+  w("began", x.from);
+  w("ended", x.to);
+  w("over", x.over);
+  w("recovered", x.recovered);
+  w("notRecovered", x.not_recovered);
+}
 static void fields(wire_fields& w, node_status& x) {
   w("node", x.node);
   w.unless(session_id{}, "session", x.session);
@@ -506,6 +526,8 @@ static void fields(wire_fields& w, node_status& x) {
   w("noAgentCommands", x.agents.no_commands);
   w("unproved", x.unproved, config::max_nodes);
   w.maybe("isUnled", "unled", x.unled);
+  w.maybe("hasHealth", "health", x.health);
+  w.maybe("hasLastFailover", "lastFailover", x.last_failover);
 }
 
 // --- why, plan, config ---

@@ -54,8 +54,12 @@ struct finding {
 // severity and text: another node or an agent-specific check has described it.
 [[nodiscard]] finding describe(finding f);
 
-// Appends describe(f). A full list ends with a finding of kind `truncated`.
+// Appends describe(f).
 void add(std::vector<finding>& to, finding f);
+
+// At most `max` of the described findings, in their order. The kinds take turns, so that a frequent one displaces no
+// other. The last one then has the kind `truncated`, and the worst severity of those that were dropped.
+[[nodiscard]] std::vector<finding> limited(std::vector<finding> all, std::size_t max = max_findings);
 
 // All sentences of a described finding on one line.
 [[nodiscard]] std::string text_of(const finding& f);

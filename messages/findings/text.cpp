@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <tuple>
 
 namespace troupe::console {
 
@@ -108,13 +110,28 @@ finding describe(finding f) {
 }
 
 void add(std::vector<finding>& to, finding f) {
-  f = describe(std::move(f));
-  if (to.size() < max_findings) return to.push_back(std::move(f));
-  auto& last = to.back();
-  const auto worst = std::min(last.how, f.how);
-  last =
-      describe({.kind = finding_kind::truncated, .count = last.kind == finding_kind::truncated ? last.count + 1 : 2});
-  last.how = worst;
+  to.push_back(describe(std::move(f)));
+}
+
+std::vector<finding> limited(std::vector<finding> all, std::size_t max) {
+  TROUPE_ASSERT(max > 0, "there is room for the finding that counts the rest");
+  if (all.size() <= max) return all;
+  std::map<finding_kind, std::size_t> seen;
+  std::vector<std::tuple<std::size_t, urgency, std::size_t>> ranked; // turn, urgency, position
+  for (std::size_t i = 0; i < all.size(); ++i) ranked.emplace_back(seen[all[i].kind]++, urgency_of(all[i]), i);
+  std::ranges::sort(ranked);
+  std::vector<bool> kept(all.size());
+  for (std::size_t i = 0; i + 1 < max; ++i) kept[std::get<2>(ranked[i])] = true;
+  std::vector<finding> out;
+  auto rest = describe({.kind = finding_kind::truncated, .count = static_cast<std::uint32_t>(all.size() - max + 1)});
+  rest.how = severity::remark;
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if (kept[i])
+      out.push_back(std::move(all[i]));
+    else
+      rest.how = std::min(rest.how, all[i].how);
+  out.push_back(std::move(rest));
+  return out;
 }
 
 std::string text_of(const finding& f) {

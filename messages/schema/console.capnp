@@ -382,6 +382,30 @@ struct Status @0x8f614aeb3c9d5207 {
   isUnled @18 :Bool;
   unled @19 :Int64;
   unproved @20 :List(Text);
+  hasHealth @21 :Bool;
+  health @22 :Health;
+  hasLastFailover @23 :Bool;
+  lastFailover @24 :FailoverSummary;
+}
+
+struct Problem @0xd7a3c91e5b48f026 {
+  cause @0 :Finding;
+  consequences @1 :List(Finding);
+  urgency @2 :UInt8;
+}
+
+struct Health @0xe81b6f24c0d95a37 {
+  problems @0 :List(Problem);
+  fencing @1 :Text;
+}
+
+struct FailoverSummary @0xf92c70a5d1e6b348 {
+  node @0 :Text;
+  began @1 :Int64;
+  ended @2 :Int64;
+  over @3 :Bool;
+  recovered @4 :UInt32;
+  notRecovered @5 :UInt32;
 }
 
 struct ActorList @0xa0725bfc4dae6318 {

@@ -22,14 +22,8 @@ cli_text_lib = static_library('cli_text',
     'views/refusal_text.cpp',
     'views/forecast/rehearsal.cpp',
     'views/forecast/rehearsal_text.cpp',
-    'views/status/fencing_findings.cpp',
-    'views/status/local_findings.cpp',
-    'views/status/node_findings.cpp',
     'views/status/sites.cpp',
     'views/status/problem_text.cpp',
-    'views/status/problems.cpp',
-    'views/status/quorum.cpp',
-    'views/status/resource_findings.cpp',
     'views/status/services_text.cpp',
     'views/status/status_json.cpp',
     'views/show.cpp',
@@ -43,9 +37,9 @@ cli_text_lib = static_library('cli_text',
     'views/vouch_text.cpp',
     'views/agent_output.cpp',
   'views/why_text.cpp',
-  include_directories: root_inc, dependencies: [exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
+  include_directories: root_inc, dependencies: [health_core_dep, exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 cli_text_dep = declare_dependency(link_with: cli_text_lib, include_directories: root_inc,
-  dependencies: [exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
+  dependencies: [health_core_dep, exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 unit_tests += [['membership', files('rules/leave_check.test.cpp',
     'rules/removal_steps.test.cpp'), [cli_text_dep]]]
 
@@ -68,6 +62,7 @@ unit_tests += [['tools', files(
     'views/forecast/rehearsal.test.cpp',
     'views/status/silence.test.cpp',
     'views/status/problems.test.cpp',
+    'views/status/rare_findings.test.cpp',
     'views/status/status_findings.test.cpp',
     'views/status/status_json.test.cpp',
     'views/status/status_text.test.cpp',

@@ -1,4 +1,4 @@
-#include "tools/client/views/status/quorum.hpp"
+#include "actors/console/health/quorum.hpp"
 #include "tools/metrics/collector.hpp"
 
 #include <algorithm>
@@ -46,7 +46,7 @@ void add_corosync(const answers& of, collector& to) {
   const auto* help = "Votes that are expected, present (total_votes) and needed (quorum)";
   for (const auto& [type, value] : {std::pair{"expected_votes", all}, std::pair{"highest_expected", all},
                                     std::pair{"quorum", static_cast<double>(s.cluster->voters.size() / 2 + 1)},
-                                    std::pair{"total_votes", static_cast<double>(cli::quorum_of(s).votes)}})
+                                    std::pair{"total_votes", static_cast<double>(console::quorum_of(s).votes)}})
     to.add("ha_cluster_corosync_quorum_votes", help, {{"type", type}}, value);
   to.add("ha_cluster_corosync_ring_errors", "Number of members that this node cannot reach", {},
          static_cast<double>(silent_links(s)));

@@ -1,5 +1,5 @@
+#include "actors/console/health/quorum.hpp"
 #include "actors/console/inquiry/weakness.hpp"
-#include "tools/client/views/status/quorum.hpp"
 #include "tools/metrics/collector.hpp"
 
 #include <algorithm>
@@ -11,7 +11,7 @@ bool is_directed(const console::cluster_status& c, command::directive_kind kind,
 }
 
 bool is_online(const console::node_status& s, const console::member_line& m) {
-  return m.here == console::presence::joined && (!s.replica.leader.empty() || cli::is_reachable(s, m.node));
+  return m.here == console::presence::joined && (!s.replica.leader.empty() || console::is_reachable(s, m.node));
 }
 
 bool is_trouble_of(const device_name& device, const command::attribute_item& said) {
@@ -19,7 +19,7 @@ bool is_trouble_of(const device_name& device, const command::attribute_item& sai
 }
 
 std::vector<family> families(answers of) {
-  if (of.status) of.status = cli::without_stale_reports(std::move(*of.status));
+  if (of.status) of.status = console::without_stale_reports(std::move(*of.status));
   collector all;
   add_pacemaker(of, all);
   add_corosync(of, all);

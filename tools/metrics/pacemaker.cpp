@@ -28,7 +28,7 @@ void add_nodes(const console::node_status& s, collector& to) {
     const auto& name = m.node.text;
     bool online = is_online(s, m);
     bool standby = is_directed(c, command::directive_kind::standby, name);
-    bool unclean = (m.here == presence::lost || m.here == presence::suspected) && cli::is_waited_for(c, m.node);
+    bool unclean = (m.here == presence::lost || m.here == presence::suspected) && console::is_waited_for(c, m.node);
     const std::array<std::pair<const char*, bool>, 9> all_states{{
         {"dc", s.replica.leader == m.node},
         {"expected_up", m.here != presence::left},

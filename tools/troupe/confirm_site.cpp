@@ -1,6 +1,6 @@
 #include "tools/troupe/confirm_site.hpp"
 
-#include "tools/client/views/status/quorum.hpp"
+#include "actors/console/health/quorum.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/terminal.hpp"
 

@@ -1,9 +1,9 @@
 #include "tools/troupe/directive_options.hpp"
 
+#include "actors/console/health/status_rows.hpp"
 #include "messages/types/utf8.hpp"
 #include "tools/client/views/progress_text.hpp"
 #include "tools/client/views/show.hpp"
-#include "tools/client/views/status/finders.hpp"
 #include "tools/client/views/status/status_findings.hpp"
 #include "tools/troupe/terminal.hpp"
 

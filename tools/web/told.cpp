@@ -96,7 +96,7 @@ nlohmann::ordered_json failovers_json(const std::deque<console::event>& events) 
   return list_of(cli::failovers_of(events), [](const cli::failover& f) {
     auto since = [&](stamp at) { return span(f.from, at).count(); }; // milliseconds
     return ordered_json{{"node", f.node},
-                        {"told", text_of(f)},
+                        {"told", cli::failover_text(f)},
                         {"lost", f.lost.value},
                         {"at", cli::text_of(f.from)},
                         {"lasts", since(f.to)},

@@ -143,7 +143,8 @@ console::cluster_status status_of(const state& s, std::size_t rows) {
     auto& d = found.value;
     append(out.directives, out.left_out,
            {key.kind, key.subject, d.role, d.to, cut(d.owner, max_noted), cut(d.note, max_noted), d.expires, {}, d.ticket,
-            key.node, d.restart, d.rolling});
+            key.node, d.restart, d.rolling},
+           rows);
   }
   return out;
 }

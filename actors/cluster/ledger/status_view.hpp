@@ -7,7 +7,7 @@
 namespace troupe::cluster {
 
 // Its times are cluster time, until show_dates makes them what people's clocks show; `now` is cluster time, too.
-// `rows` limits the holders and the failures.
+// `rows` limits the holders, the failures and the directives.
 console::cluster_status status_of(const state& s, std::size_t rows = console::max_rows);
 void show_dates(console::cluster_status& out, const state& s, stamp now);
 

@@ -1,12 +1,10 @@
 #include "actors/console/inquiry/inquiry.hpp"
 
 #include "actors/cluster/ledger/status_view.hpp"
-#include "actors/console/inquiry/fence_order.hpp"
+#include "actors/console/inquiry/cluster_health.hpp"
 #include "actors/console/inquiry/new_faults.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
-#include "actors/console/inquiry/service_advice.hpp"
 #include "actors/console/inquiry/services.hpp"
-#include "actors/console/inquiry/unreadable_secrets.hpp"
 #include "actors/console/inquiry/versions.hpp"
 #include "actors/console/inquiry/weakness.hpp"
 #include "actors/console/inquiry/why.hpp"
@@ -15,20 +13,16 @@ namespace troupe::console {
 
 namespace {
 
-cluster_status status(const inquire_status& asked) {
+node_status status(const inquire_status& asked) {
   auto s = as_known_here(asked.whole, asked.known);
-  auto out = cluster::status_of(*s, asked.rows);
-  out.halted = cut(asked.halted, max_shown);
   auto now = std::max(asked.now, s->now());
-  add_services(out, *s, now, asked.rows);
-  add_stopped(out, asked.known, asked.rows);
+  auto out = whole_status(*s, now);
+  out.halted = cut(asked.halted, max_shown);
+  add_stopped(out, asked.known);
+  add_next_losses(out, *s, now);
   cluster::show_dates(out, *s, now);
-  add_weaknesses(out, *s, now);
-  add_service_advice(out, *s, now);
-  add_unreadable_secrets(out, *s);
-  add_ordered_fencings(out, *s, asked.rows);
   if (asked.survives && !asked.known.unled) out.survives = asked.survives->of(*s, asked.known, now);
-  return out;
+  return complete_status(asked.local, std::move(out), asked.rows);
 }
 
 answer why(const inquire_why& asked) {
@@ -44,7 +38,7 @@ caf::behavior inquiry(inquiry_actor* self, const watching::directory_ptr& direct
   return {
       [=](const inquire_status& asked) {
         self->quit();
-        return status(asked);
+        return worked_out{status(asked)};
       },
       [=](const inquire_why& asked) {
         self->quit();

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "actors/cluster/ledger/messages.hpp"
+#include "actors/console/inquiry/local_status.hpp"
 #include "actors/console/inquiry/own_knowledge.hpp"
 #include "actors/console/inquiry/survival_check.hpp"
 #include "actors/env/caf.hpp"
@@ -14,11 +15,12 @@ namespace troupe::console {
 
 inline constexpr duration inquiry_patience = std::chrono::seconds{20};
 
-struct inquire_status { // answered with cluster_status
+struct inquire_status { // answered with worked_out
   cluster::state_ptr whole;
   std::string halted;
   stamp now; // cluster time
   own_knowledge known;
+  local_status local;
   std::shared_ptr<survival_check> survives{}; // null: no forecast
   std::size_t rows = max_rows;                // see console_settings::status_rows
 };

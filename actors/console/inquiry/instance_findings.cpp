@@ -42,15 +42,10 @@ static void add_one_for_all(cluster_status& out, finding_kind kind, const std::v
   add(out.findings, std::move(f));
 }
 
-// So many of one kind leave room in the list for findings of other kinds.
-static constexpr std::size_t max_instance_findings = 32;
-
 static void add_check_waits(cluster_status& out, const cluster::state& s) {
-  std::size_t added = 0;
   for (const auto& [key, entry] : s.all<cluster::holder_key>()) {
     const auto* wait = cluster::check_wait_of(entry.value);
     if (wait == nullptr || entry.value.open || !cluster::acting_session(s, key.node)) continue;
-    if (++added > max_instance_findings) return;
     add(out.findings,
         {.kind = finding_kind::check_pending, .node = key.node, .resource = key.resource, .cause = wait->error});
   }
@@ -76,7 +71,7 @@ static bool is_being_recovered(const cluster::state& s, const cluster::failure_k
 static void add_unrecovered(cluster_status& out, const cluster::state& s) {
   std::map<resource_name, const cluster::table<cluster::failure_key>::value_type*> newest;
   for (const auto& row : s.all<cluster::failure_key>()) {
-    if (!row.second.value.unrecovered || newest.size() == max_instance_findings) continue;
+    if (!row.second.value.unrecovered) continue;
     if (!is_being_recovered(s, row.first)) continue;
     auto*& known = newest[row.first.resource];
     if (known == nullptr || known->second.value.last < row.second.value.last) known = &row;
@@ -94,11 +89,9 @@ static void add_unrecovered(cluster_status& out, const cluster::state& s) {
 }
 
 static void add_host_findings(cluster_status& out, const cluster::state& s) {
-  std::size_t added = 0;
   for (const auto& [key, entry] : s.all<cluster::member_key>()) {
     const auto& host = entry.value.host;
     if (host == command::host_status{} || !cluster::acting_session(s, key.node)) continue;
-    if (++added > max_instance_findings) return;
     if (!host.launch_error.empty())
       add(out.findings, {.kind = finding_kind::launch_failing, .node = key.node, .cause = host.launch_error});
     else

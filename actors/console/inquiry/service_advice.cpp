@@ -52,7 +52,7 @@ void add_service_advice(cluster_status& out, const cluster::state& s, stamp now)
   for (const auto& line : out.services) {
     const bool undecided = line.now == service_state::not_promoted;
     const bool slow = line.cloned && service_advice::first_start_is_slow(s, line.resource, now);
-    if ((!undecided && !slow) || out.findings.size() >= max_findings) continue;
+    if (!undecided && !slow) continue;
     auto r = std::ranges::find(all, line.resource, &config::resource::name);
     if (r == all.end()) continue;
     const auto set = service_advice::replicas_of(s, *r);
@@ -62,7 +62,7 @@ void add_service_advice(cluster_status& out, const cluster::state& s, stamp now)
       add(out.findings, agents::services::how_to_choose_primary(set));
   }
   for (const auto& r : all)
-    if (agents::services::has_replication_checks(r) && out.findings.size() < max_findings)
+    if (agents::services::has_replication_checks(r))
       for (auto& found : agents::services::check_replication(service_advice::replicas_of(s, r)))
         add(out.findings, std::move(found));
 }

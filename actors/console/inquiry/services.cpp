@@ -78,11 +78,10 @@ service_state state_of(const cluster::state& s, const service_line& line, const 
 
 class viewer {
 public:
-  viewer(const cluster::state& s, cluster_status& out, stamp now, std::size_t rows)
+  viewer(const cluster::state& s, cluster_status& out, stamp now)
     : s_(s)
     , out_(out)
     , now_(now)
-    , rows_(rows)
     , known_(s.config().value)
     , sees_(s, known_)
     , missed_(cluster::missed_tickets(s)) {}
@@ -125,7 +124,9 @@ private:
     line.too_many = runs_too_often(s_, r.name);
     if (line.now == service_state::not_placed && placed_nowhere(r.name))
       line.now = line.managed ? service_state::nowhere : service_state::left_alone;
-    if (line.now == service_state::nowhere && misses_ticket(line, false)) line.now = service_state::stopped;
+    bool is_down = line.now == service_state::nowhere ||
+                   (line.now == service_state::left_alone && line.places.empty() && !any_held(s_, r.name));
+    if (is_down && misses_ticket(line, false)) line.now = service_state::stopped;
     if (line.now == service_state::due) line.again = paused_until(advice.steps);
     add(std::move(line), advice);
   }
@@ -165,16 +166,13 @@ private:
     auto* found = s_.find(cluster::assignment_key{line.resource});
     if (!found) return;
     line.assigned = found->version;
-    auto& places = found->value.places;
-    places_ += places.size();
-    if (places_ <= max_places_shown) line.places = places;
+    line.places = found->value.places;
   }
 
   void add(service_line line, const supervisor::advice& advice) {
-    append(out_.services, out_.left_out, std::move(line), rows_);
+    out_.services.push_back(std::move(line));
     for (auto& w : advice.waits)
-      append(out_.waits, out_.left_out,
-             {w.at.resource, w.at.ordinal, w.at.node, w.why, text_of(w), w.other, w.resource}, rows_);
+      out_.waits.push_back({w.at.resource, w.at.ordinal, w.at.node, w.why, text_of(w), w.other, w.resource});
   }
 
   void removed() {
@@ -192,10 +190,8 @@ private:
   const cluster::state& s_;
   cluster_status& out_;
   stamp now_;
-  std::size_t rows_;
   supervisor::ordering known_;
   supervisor::situation sees_;
-  std::size_t places_ = 0;
   std::map<std::pair<std::string, bool>, std::string> missed_;
   std::optional<std::set<resource_name>> nowhere_; // asked only if something has no assignment
 };
@@ -210,9 +206,9 @@ void overdue(cluster_status& out, const cluster::state& s, stamp now) {
     if (now - h.open->since <= limit) continue;
     auto* m = cluster::member_of(s, key.node);
     bool reachable = m && m->boot == key.boot && std::holds_alternative<cluster::joined>(m->here);
-    append(out.overdue, out.left_out,
-           {key.resource, key.ordinal, key.node, h.open->action, h.open->id, h.open->since, limit, now - h.open->since,
-            reachable});
+    if (reachable && !m->host.launch_error.empty()) continue; // the timeout begins when the agent is launched
+    out.overdue.push_back({key.resource, key.ordinal, key.node, h.open->action, h.open->id, h.open->since, limit,
+                           now - h.open->since, reachable});
   }
 }
 
@@ -298,25 +294,26 @@ void proofs(cluster_status& out, const cluster::state& s) {
 
 } // namespace service_view
 
-void add_services(cluster_status& out, const cluster::state& s, stamp now, std::size_t rows) {
-  service_view::viewer(s, out, now, rows).services();
+void add_services(cluster_status& out, const cluster::state& s, stamp now) {
+  service_view::viewer(s, out, now).services();
   add_missing_needs(out, s);
   for (auto& a : out.attempts) a.age = now - a.opened_at;
   service_view::overdue(out, s, now);
   service_view::proofs(out, s);
 }
 
-void add_stopped(cluster_status& out, const own_knowledge& known, std::size_t rows) {
+void add_stopped(cluster_status& out, const own_knowledge& known) {
+  if (known.stopped.instances.empty()) return;
   finding stopped{.kind = finding_kind::stopped_without_quorum, .node = known.self, .cause = known.stopped.why};
   for (auto& [resource, ordinal] : known.stopped.instances) {
     stopped.resources.push_back(resource);
-    auto line = std::ranges::find(out.services, resource, &service_line::resource);
-    if (line != out.services.end()) line->now = service_state::waits;
-    append(out.waits, out.left_out,
-           {resource, ordinal, known.self, wait_reason::alone, stopped_text(resource, known.self, known.stopped.why)},
-           rows);
+    out.waits.push_back(
+        {resource, ordinal, known.self, wait_reason::alone, stopped_text(resource, known.self, known.stopped.why)});
   }
-  if (!stopped.resources.empty()) add(out.findings, std::move(stopped));
+  const std::set names(stopped.resources.begin(), stopped.resources.end());
+  for (auto& line : out.services)
+    if (names.contains(line.resource)) line.now = service_state::waits;
+  add(out.findings, std::move(stopped));
 }
 
 } // namespace troupe::console

@@ -10,13 +10,10 @@
 
 namespace troupe::console {
 
-inline constexpr std::size_t max_places_shown = 16'384; // of all services together; then they come without
-
 // Fills services, waits, overdue and proofs. `now` is cluster time: that of the newest command may be long past.
-// `rows` limits the services and the waits.
-void add_services(cluster_status& out, const cluster::state& s, stamp now, std::size_t rows = max_rows);
+void add_services(cluster_status& out, const cluster::state& s, stamp now);
 
 // Why what this node has stopped by itself does not run.
-void add_stopped(cluster_status& out, const own_knowledge& known, std::size_t rows = max_rows);
+void add_stopped(cluster_status& out, const own_knowledge& known);
 
 } // namespace troupe::console

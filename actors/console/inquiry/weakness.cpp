@@ -11,6 +11,7 @@
 #include "actors/console/inquiry/instance_findings.hpp"
 #include "actors/console/inquiry/published_findings.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
+#include "actors/console/inquiry/unmanaged_findings.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "conf/timers.hpp"
@@ -46,12 +47,13 @@ public:
     gates();
     rests();
     locks();
-    down_in_maintenance();
+    add_unmanaged_findings(out_, s_);
     add_published_findings(out_, s_);
     add_instance_findings(out_, s_);
     tickets();
     unguarded();
     beyond_devices();
+    without_devices();
     hasty_watchdogs();
     for (auto& n : s_.config().value.nodes)
       if (auto found = storage_finding(s_, n.name)) add(out_.findings, std::move(*found));
@@ -62,7 +64,10 @@ public:
       m.given_up = m.configured && cluster::is_given_up(s_, m.node);
     }
     if (!s_.all<failure_key>().empty()) kept_away();
-    if (is_weakened()) next_losses();
+  }
+
+  void forecast(std::size_t work) {
+    if (is_weakened()) next_losses(work);
   }
 
 private:
@@ -78,29 +83,6 @@ private:
     for (auto& [key, d] : s_.all<cluster::directive_key>())
       if (cluster::is_shutdown_lock(key, d.value)) waiting[d.value.to].emplace_back(key.subject);
     for (auto& [node, names] : waiting) say({.kind = finding_kind::shutdown_locked, .node = node, .resources = names});
-  }
-
-  // Nothing is assigned to it and nothing waits, so no other line would tell. Mostly that is the operator's doing, who
-  // added or stopped it. But what accepts a watchdog's proof its node stops unasked, when it is cut off.
-  void down_in_maintenance() {
-    std::set<resource_name> waiting;
-    for (auto& w : out_.waits) waiting.insert(w.resource);
-    std::map<std::pair<finding_kind, std::string>, std::vector<resource_name>>
-        down; // by the subject of the maintenance
-    for (auto& line : out_.services) {
-      bool told = line.now != service_state::left_alone || waiting.contains(line.resource);
-      if (told || !line.places.empty() || cluster::may_be_active(s_, line.resource).active > 0) continue;
-      std::array subjects{std::string{}, line.group, line.resource.text};
-      auto subject = std::ranges::find_if(subjects, [&](auto& of) {
-        return s_.find(cluster::directive_key{directive_kind::maintenance, of}) != nullptr;
-      });
-      if (subject == subjects.end()) continue;
-      auto* d = cluster::definition_of(s_, line.resource, cluster::standing_of(s_, line.resource)->defined_at);
-      auto kind = d->accepts.contains(config::proof_kind::watchdog) ? finding_kind::down_in_maintenance
-                                                                    : finding_kind::stopped_in_maintenance;
-      down[{kind, *subject}].push_back(line.resource);
-    }
-    for (auto& [of, names] : down) say({.kind = of.first, .resource = names[0], .name = of.second, .resources = names});
   }
 
   void recovered() {
@@ -215,6 +197,22 @@ private:
       say({.kind = finding_kind::manual_failover_only, .resources = names});
   }
 
+  void without_devices() {
+    auto& c = s_.config().value;
+    if (c.fencing != config::fencing_policy::devices) return;
+    std::set<node_name> targets;
+    for (auto& d : c.devices) targets.insert(d.targets.begin(), d.targets.end());
+    bool uses_watchdogs =
+        std::ranges::any_of(c.resources, [](auto& r) { return r.accepts.contains(config::proof_kind::watchdog); });
+    finding f{.kind = finding_kind::node_without_fence_device};
+    for (auto& n : c.nodes) {
+      // Whether an offline node has a watchdog is not known.
+      bool guarded = uses_watchdogs && (!is_joined(n.name) || s_.find(cluster::lease_key{n.name}) != nullptr);
+      if (!targets.contains(n.name) && !n.witness && n.runs_in.empty() && !guarded) f.nodes.push_back(n.name);
+    }
+    if (!f.nodes.empty()) say(std::move(f));
+  }
+
   // --- what failures keep from a node ---
 
   void kept_away() {
@@ -320,10 +318,10 @@ private:
     return out;
   }
 
-  void next_losses() {
+  void next_losses(std::size_t work) {
     auto& c = s_.config().value;
     auto each = std::max<std::size_t>(1, c.nodes.size() * c.resources.size());
-    auto left = std::max<std::size_t>(1, max_supposed / each);
+    auto left = std::max<std::size_t>(1, work / each);
     auto copy = s_;
     for (auto& node : in_use()) {
       if (left-- == 0) return say({.kind = finding_kind::failover_check_incomplete});
@@ -361,6 +359,10 @@ private:
 
 void add_weaknesses(cluster_status& out, const cluster::state& s, stamp now) {
   weakness_view::finder(out, s, now).find();
+}
+
+void add_next_losses(cluster_status& out, const cluster::state& s, stamp now, std::size_t work) {
+  weakness_view::finder(out, s, now).forecast(work);
 }
 
 } // namespace troupe::console

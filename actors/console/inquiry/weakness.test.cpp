@@ -64,6 +64,7 @@ struct shop : script {
   std::vector<finding> found() {
     cluster_status out;
     add_weaknesses(out, s, clock);
+    add_next_losses(out, s, clock);
     return out.findings;
   }
   lines told() {
@@ -252,29 +253,6 @@ TEST_CASE("what no device can free is named beside the devices") {
   c.fencing = config::fencing_policy::devices;
   c.resources[0].accepts = {config::proof_kind::operator_word};
   CHECK(shop(c).told() == lines{"manual-failover-only [db]"});
-}
-
-TEST_CASE("what is down in maintenance is told, and pending only if its node may have stopped it unasked") {
-  auto told = [](const config::cluster& c) {
-    script run(c);
-    for (auto name : {"n1", "n2", "n3"}) {
-      run.join(name);
-      run.probe(name, "db");
-    }
-    REQUIRE(run.operator_says(command::directive{.kind = directive_kind::maintenance, .subject = "db"}) ==
-            refusal::none);
-    cluster_status out;
-    add_services(out, run.s, run.clock);
-    add_weaknesses(out, run.s, run.clock);
-    return out.findings;
-  };
-  resource_name db{"db"};
-  finding down{.kind = finding_kind::stopped_in_maintenance, .resource = db, .name = "db", .resources = {db}};
-  auto c = shop::only_db();
-  CHECK(told(c) == std::vector{describe(down)});
-  c.resources[0].accepts.insert(config::proof_kind::watchdog);
-  down.kind = finding_kind::down_in_maintenance;
-  CHECK(told(c) == std::vector{describe(down)});
 }
 
 TEST_CASE("a cut link to the leader is told on one word, and one between followers on that of both") {

@@ -5,7 +5,6 @@
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/console/inquiry/stall_findings.hpp"
 #include "actors/console/service/host_warnings.hpp"
-#include "actors/console/service/summary.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/fencing/messages.hpp"
 #include "actors/history/messages.hpp"
@@ -32,10 +31,10 @@ namespace status_parts {
 struct gathering {
   status_place where;
   std::function<void(answer)> then;
-  node_status so_far;
-  std::optional<consensus::replica_status> replica;
+  local_status local;
+  own_knowledge known;
   std::optional<instant> leader_heard;
-  std::vector<finding> observed; // by this node, which also publishes them
+  caf::actor ledger; // null: this node is in no cluster
   int missing = 0;
 };
 
@@ -53,26 +52,31 @@ void gathered(caf::event_based_actor*, const std::shared_ptr<knowing>& k) {
 
 using gathering_ptr = std::shared_ptr<gathering>;
 
-// A node without quorum cannot publish, so its own observation replaces the published one.
-void add_observed(node_status& out, const finding& f) {
-  auto same = [&](const finding& old) { return old.kind == f.kind && old.node == f.node && old.device == f.device; };
-  // The published finding about a target also names the other nodes that cannot fence it.
-  if (out.cluster && f.kind == finding_kind::fence_target_failing && std::ranges::any_of(out.cluster->findings, same))
-    return;
-  if (out.cluster) std::erase_if(out.cluster->findings, same);
-  add(out.findings, f);
+// Without the state there is little to judge, so it needs no thread.
+void answer_without_state(gathering& g) {
+  g.then(complete_status(std::move(g.local), std::nullopt));
+}
+
+// The rest takes thinking: on a copy of the state, in an actor of its own.
+void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g) {
+  auto silent = [g](const caf::error&) { answer_without_state(*g); };
+  self->request(g->ledger, part_patience, cluster::ask_state{})
+      .then(
+          [self, g, silent](const cluster::state_is& s) {
+            inquire_status question{s.whole, s.halted, s.now, g->known, g->local, g->where.survives, g->where.rows};
+            auto thinks = self->spawn(inquiry, g->where.directory, g->where.path + "/inquiry");
+            self->request(thinks, inquiry_patience, std::move(question))
+                .then([g](worked_out& told) { g->then(std::move(told.what)); }, silent);
+          },
+          silent);
 }
 
 void gathered(caf::event_based_actor* self, const gathering_ptr& g) {
   if (--g->missing > 0) return;
-  auto& out = g->so_far;
-  for (const auto& f : g->observed) add_observed(out, f);
-  if (g->replica) {
-    out.replica = line_of(*g->replica);
-    if (out.cluster) set_standings(out.cluster->voters, out.node, *g->replica);
-    if (g->replica->leader.empty() && g->leader_heard) out.unled = env::now_of(self) - *g->leader_heard;
-  }
-  g->then(std::move(out));
+  if (const auto& replica = g->local.replica; replica && replica->leader.empty() && g->leader_heard)
+    g->local.status.unled = env::now_of(self) - *g->leader_heard;
+  if (g->ledger) return ask_state_part(self, g);
+  answer_without_state(*g);
 }
 
 template <class Answer, class Gathering, class Asked, class Take>
@@ -88,51 +92,32 @@ void ask_one(caf::event_based_actor* self, const std::shared_ptr<Gathering>& g, 
           [self, g](const caf::error&) { gathered(self, g); });
 }
 
-// The ledger's part takes thinking: on a copy of the state, in an actor of its own.
-void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g, const caf::actor& ledger,
-                    const own_knowledge& known) {
-  auto silent = [self, g](const caf::error&) { gathered(self, g); };
-  self->request(ledger, part_patience, cluster::ask_state{})
-      .then(
-          [self, g, silent, known](const cluster::state_is& s) {
-            inquire_status question{s.whole, s.halted, s.now, known, g->where.survives, g->where.rows};
-            auto thinks = self->spawn(inquiry, g->where.directory, g->where.path + "/inquiry");
-            self->request(thinks, inquiry_patience, question)
-                .then(
-                    [self, g](cluster_status& told) {
-                      g->so_far.cluster = std::move(told);
-                      gathered(self, g);
-                    },
-                    silent);
-          },
-          silent);
-}
-
 void take_links(gathering& g, links::links_status& s) {
-  for (auto& [name, warning] : path_warnings(g.so_far.node, s.problems)) g.observed.push_back(std::move(warning));
-  for (auto& l : s.links) g.so_far.links.push_back({l.peer, l.datagrams, l.stream});
+  for (auto& [name, warning] : path_warnings(g.local.status.node, s.problems))
+    g.local.observed.push_back(std::move(warning));
+  for (auto& l : s.links) g.local.status.links.push_back({l.peer, l.datagrams, l.stream});
   for (auto& r : s.refused_so_far)
-    g.so_far.refused.push_back({r.why, r.count, transport::to_text(r.last_from), r.last_who.text, r.last, r.age});
+    g.local.status.refused.push_back({r.why, r.count, transport::to_text(r.last_from), r.last_who.text, r.last, r.age});
 }
 
 void take_troubles(gathering& g, fencing::device_troubles& found) {
-  g.so_far.unproved = std::move(found.unproved);
+  g.local.status.unproved = std::move(found.unproved);
   for (auto& wait : found.waits)
-    add(g.so_far.findings, {.kind = finding_kind::fencing_delayed, .cause = std::move(wait)});
+    add(g.local.status.findings, {.kind = finding_kind::fencing_delayed, .cause = std::move(wait)});
   for (auto& [device, plugs] : found.plugs)
     for (auto& [target, why] : plugs)
-      g.observed.push_back({.kind = finding_kind::fence_target_failing,
-                            .node = target,
-                            .device = device,
-                            .nodes = {g.so_far.node},
-                            .cause = shortened(why, max_noted)});
+      g.local.observed.push_back({.kind = finding_kind::fence_target_failing,
+                                  .node = target,
+                                  .device = device,
+                                  .nodes = {g.local.status.node},
+                                  .cause = shortened(why, max_noted)});
   for (auto& [device, why] : found.why) {
-    if (g.so_far.fence_troubles.size() == max_rows) return;
-    g.observed.push_back(describe({.kind = finding_kind::fence_device_failing,
-                                   .node = g.so_far.node,
-                                   .device = device,
-                                   .cause = shortened(why, max_noted)}));
-    g.so_far.fence_troubles.push_back(g.observed.back().what);
+    if (g.local.status.fence_troubles.size() == max_rows) return;
+    g.local.observed.push_back(describe({.kind = finding_kind::fence_device_failing,
+                                         .node = g.local.status.node,
+                                         .device = device,
+                                         .cause = shortened(why, max_noted)}));
+    g.local.status.fence_troubles.push_back(g.local.observed.back().what);
   }
 }
 
@@ -165,35 +150,42 @@ void take_unreachable(knowing& k, links::links_status& s) {
 }
 
 void gather(caf::event_based_actor* self, const gathering_ptr& g, const node::node_parts& parts) {
-  g->so_far.node = g->where.self;
-  g->so_far.session = parts.session;
-  g->so_far.kept_out = cut(parts.kept_out, max_shown);
-  g->so_far.agents = parts.agents;
+  g->local.status.node = g->where.self;
+  g->local.status.session = parts.session;
+  g->local.status.kept_out = cut(parts.kept_out, max_shown);
+  g->local.status.agents = parts.agents;
   ++g->missing; // until all are asked
   ask_one<links::links_status>(self, g, parts.links, links::ask_links{}, take_links);
   if (parts.replica)
     ask_one<consensus::replica_status>(self, g, parts.replica, consensus::ask_status{},
-                                       [](gathering& to, consensus::replica_status& s) { to.replica = s; });
+                                       [](gathering& to, consensus::replica_status& s) { to.local.replica = s; });
   if (parts.replica)
     ask_one<consensus::contact_list>(self, g, parts.replica, consensus::ask_contacts{},
                                      [](gathering& to, consensus::contact_list& c) {
                                        to.leader_heard = c.leader_heard;
-                                       for (auto& stalled : c.stalled) add(to.so_far.findings, stall_finding(stalled));
+                                       for (auto& stalled : c.stalled)
+                                         add(to.local.status.findings, stall_finding(stalled));
                                      });
   if (parts.fencing) ask_one<fencing::device_troubles>(self, g, parts.fencing, fencing::ask_troubles{}, take_troubles);
   if (parts.executor)
     ask_one<resource::boot_units>(self, g, parts.executor, resource::ask_boot_units{},
                                   [](gathering& to, resource::boot_units& u) {
-                                    for (auto& f : u.findings) add(to.so_far.findings, std::move(f));
+                                    for (auto& f : u.findings) to.local.observed.push_back(std::move(f));
                                   });
   ask_one<history::history_trouble>(self, g, parts.history, history::ask_history_trouble{},
                                     [](gathering& to, history::history_trouble& t) {
-                                      to.so_far.history_trouble = shortened(std::move(t.why), max_noted);
+                                      to.local.status.history_trouble = shortened(std::move(t.why), max_noted);
                                     });
+  if (g->where.survives)
+    ask_one<history::kept_events>(
+        self, g, parts.history, history::ask_failover_events{},
+        [](gathering& to, history::kept_events& kept) { to.local.failover_events = std::move(kept.events); });
   if (parts.ledger) {
     ++g->missing;
-    gather_knowledge(self, g->where.self, parts, [self, g, ledger = parts.ledger](const own_knowledge& known) {
-      ask_state_part(self, g, ledger, known);
+    g->ledger = parts.ledger;
+    gather_knowledge(self, g->where.self, parts, [self, g](own_knowledge known) {
+      g->known = std::move(known);
+      gathered(self, g);
     });
   }
   gathered(self, g);

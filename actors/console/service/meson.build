@@ -1,5 +1,5 @@
 # The console: the control socket's callers and what they ask.
-console_service_core_lib = static_library('console_service_core', 'rights.cpp', 'round_trips.cpp', 'summary.cpp', 'veil.cpp',
+console_service_core_lib = static_library('console_service_core', 'rights.cpp', 'round_trips.cpp', 'veil.cpp',
   include_directories: root_inc, dependencies: [conf_secrets_dep, console_codec_dep, consensus_core_dep, history_core_dep])
 console_service_core_dep = declare_dependency(link_with: console_service_core_lib, include_directories: root_inc,
   dependencies: [conf_secrets_dep, console_codec_dep, consensus_core_dep, history_core_dep])
@@ -20,6 +20,5 @@ actor_tests += files(
     'peers.test.cpp',
     'rights.test.cpp',
     'round_trips.test.cpp',
-    'summary.test.cpp',
     'troubles.test.cpp',
     'veil.test.cpp')

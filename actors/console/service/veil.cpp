@@ -72,6 +72,11 @@ struct veil {
   void operator()(node_status& a) const {
     for (auto& f : a.findings) hide(f);
     for (auto& text : a.fence_troubles) hide(text);
+    if (a.health)
+      for (auto& p : a.health->problems) {
+        hide(p.cause);
+        for (auto& f : p.consequences) hide(f);
+      }
     if (!a.cluster) return;
     for (auto& f : a.cluster->failures) hide(f.note);
     for (auto& d : a.cluster->directives) hide(d.note);

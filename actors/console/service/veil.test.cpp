@@ -35,6 +35,15 @@ TEST_CASE("who may only look sees no password, neither in the configuration nor 
   CHECK(std::get<event_list>(a).events[0].parts[0] == event_data{.value = "(secret)", .cause = "(secret)"});
 }
 
+TEST_CASE("passwords are masked in the problems of a status") {
+  const finding f{.cause = "password=hunter2", .what = "login failed: password=hunter2"};
+  answer a = node_status{.health = health_report{{{f, {f}}}}};
+  hide_secrets(a, {});
+  const auto& p = std::get<node_status>(a).health->problems.at(0);
+  CHECK(p.cause.what.find("hunter2") == std::string::npos);
+  CHECK(p.consequences.at(0).cause.find("hunter2") == std::string::npos);
+}
+
 TEST_CASE("read-only users do not get the output of failed agents") {
   answer a = explanation{.outputs = {{.text = "a line of the journal"}}};
   hide_secrets(a, {});

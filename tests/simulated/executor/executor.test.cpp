@@ -445,11 +445,12 @@ TEST_CASE("once after a join it is asked what systemd starts at boot; again only
   answers("enabled");
   REQUIRE(t.log_lines.lines.size() == 1);
   CHECK(t.log_lines.lines[0].find("`systemctl disable --now postgresql.service` on n1") != std::string::npos);
+  CHECK(t.told_of_units() == std::vector<std::string>{"unit-conflicts: systemctl disable --now postgresql.service"});
   t.log([&] { t.s.start("db", "n1"); });
   t.end("db/" + std::to_string(t.s.open_act("db", "n1").value) + " start");
   t.advance(5min);
   CHECK(t.processes.looks.empty());
-  CHECK(t.told_of_units() == std::vector<std::string>{"systemctl disable postgresql.service"});
+  CHECK(t.told_of_units() == std::vector<std::string>{"unit-enabled: systemctl disable postgresql.service"});
   REQUIRE(t.processes.looks.size() == 1);
   answers("disabled");
   CHECK(t.told_of_units().empty());

@@ -1,5 +1,7 @@
 #include "tests/simulated/executor/stage.hpp"
 
+#include "messages/findings/kinds.hpp"
+
 namespace troupe::executor_test {
 
 stage::stage(config::cluster c, std::uint64_t seed)
@@ -142,7 +144,8 @@ std::vector<std::string> stage::told_of_units() {
       [&out](caf::event_based_actor* self, caf::actor whom) {
         self->request(whom, std::chrono::seconds{1}, resource::ask_boot_units{})
             .then([&out](const resource::boot_units& told) {
-              for (const auto& f : told.findings) out.push_back(f.next_command);
+              for (const auto& f : told.findings)
+                out.push_back(std::string(entry_of(f.kind).name) + ": " + f.next_command);
             });
       },
       executor);

@@ -154,6 +154,7 @@ std::vector<row> overview_rows(const place& p, const known& k, extent room) {
   }
   rest.push_back({{{{"   " + v.summary, look::plain}}}, {}});
   add_text(rest, v.survives, room.columns, v.led ? look::plain : look::bad, 3);
+  if (!v.last_failover.empty()) add_text(rest, v.last_failover, room.columns, look::faint, 2);
   for (const auto& each : v.problems)
     if (each.label == console::urgency::notice) rest.push_back(problem_row(each, room.columns, 1));
   if (!v.services.empty()) {

@@ -1,8 +1,8 @@
 #include "tools/client/settle/assess.hpp"
 
+#include "actors/console/health/finders.hpp"
 #include "messages/console/procedure_text.hpp"
 #include "tools/client/settle/requests.hpp"
-#include "tools/client/views/status/finders.hpp"
 #include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/status/sites.hpp"
 #include "tools/client/views/status/status_findings.hpp"
@@ -80,6 +80,8 @@ public:
         note({result_kind::pending, step.what});
     if (plan_.cut || plan_.steps.size() >= console::max_rows)
       note({result_kind::pending, "thousands of actions remain"});
+    if (c_.left_out > 0 && std::ranges::none_of(c_.services, console::is_at_rest)) // those at rest are omitted first
+      note({result_kind::pending, "thousands of resources are not in their target state"});
     const auto idle = consider_requests();
     if (!failed_.reached()) return failed_;
     if (pending_count_ > 1) pending_.reason += fmt::format(" (and {} more)", pending_count_ - 1);
@@ -300,7 +302,7 @@ private:
   const std::vector<console::failure_line>& known_;
   std::vector<problem> problems_;
   std::vector<std::string> names_; // including the subjects of requests
-  finding_list facts_;
+  console::finding_list facts_;
   std::map<resource_name, const service_line*> services_;
   std::map<resource_name, const console::step_line*> steps_; // the next one of each resource
   std::map<resource_name, service_state> earlier_;

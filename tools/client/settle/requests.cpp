@@ -1,8 +1,8 @@
 #include "tools/client/settle/requests.hpp"
 
+#include "actors/console/health/status_rows.hpp"
 #include "messages/console/procedure_text.hpp"
 #include "tools/client/views/progress_text.hpp"
-#include "tools/client/views/status/finders.hpp"
 #include "tools/client/views/status/services_text.hpp"
 
 #include <fmt/format.h>

@@ -1,122 +1,20 @@
 #include "tools/client/views/failovers.hpp"
 
 #include "conf/timers.hpp"
+#include "tools/client/views/show.hpp"
 
 #include <fmt/format.h>
-
-#include <algorithm>
-#include <map>
-#include <set>
 
 namespace troupe::cli {
 
 namespace failovers_detail {
 
-using console::event;
-using console::event_data;
-using kind = console::event_kind;
-using how = failover_step::how;
-
-class follower { // of one loss through the events after it
-public:
-  explicit follower(const event& lost) {
-    out_.node = lost.data.node.text;
-    out_.lost = lost.index;
-    caused_.insert(lost.index);
-    out_.from = lost.at - std::clamp<stamp::duration>(lost.data.time, {}, std::chrono::hours{1});
-    out_.steps = {{out_.node + " not responding", out_.from, lost.at, how::done},
-                  {out_.node + " is not fenced", lost.at, lost.at, how::under_way}};
-  }
-
-  void hear(const event& e) {
-    if (e.refused != refusal::none) return;
-    newest_ = std::max(newest_, e.at);
-    end_actions(e);
-    if (!closed_ && e.data.node.text == out_.node) follow_fencing(e);
-    if (closed_ || std::ranges::none_of(e.causes, [&](log_index cause) { return caused_.contains(cause); })) return;
-    caused_.insert(e.index);
-    bool brings_up = e.data.action == console::event_action::start || e.data.action == console::event_action::promote;
-    if (e.data.kind != kind::action_requested || !brings_up) return;
-    open_[e.index] = {out_.steps.size(), e.data};
-    out_.steps.push_back({console::text_of(e.data) + ": in progress", e.at, e.at, how::under_way});
-  }
-
-  failover told() && {
-    out_.over = true;
-    for (auto& s : out_.steps) {
-      if (s.end == how::under_way) s.to = std::max(s.from, newest_), out_.over = false;
-      out_.to = std::max(out_.to, s.to);
-    }
-    for (const auto& [resource, is_up] : outcomes_) ++(is_up ? out_.recovered : out_.not_recovered);
-    if (out_.steps.size() > max_steps) out_.steps.resize(max_steps);
-    return std::move(out_);
-  }
-
-private:
-  [[nodiscard]] std::string failed_attempts() const {
-    auto count = out_.failed_attempts;
-    return count == 0 ? "" : fmt::format(", {} attempt{} failed", count, count == 1 ? "" : "s");
-  }
-
-  void follow_fencing(const event& e) {
-    closed_ = e.data.kind == kind::node_joined || e.data.kind == kind::node_lost;
-    if (out_.steps[fencing_step].end != how::under_way) return;
-    if (closed_) {
-      end(fencing_step, e.at, out_.failed_attempts == 0 ? how::done : how::failed,
-          out_.node + " rejoined without being fenced" + failed_attempts());
-    } else if (e.data.kind == kind::fence_started || e.data.kind == kind::fence_failed) {
-      if (e.data.kind == kind::fence_failed) ++out_.failed_attempts;
-      out_.steps[fencing_step].what = "Fencing " + out_.node + ": in progress" + failed_attempts();
-    } else if (e.data.kind == kind::fenced) {
-      out_.by_device = e.data.result == console::event_result::power || e.data.result == console::event_result::storage;
-      end(fencing_step, e.at, how::done, label_of(e.data));
-    }
-  }
-
-  void end_actions(const event& e) {
-    std::erase_if(open_, [&](const auto& entry) {
-      const auto& [step, request] = entry.second;
-      auto part = std::ranges::find(e.parts, entry.first, &event_data::request);
-      bool reported = part != e.parts.end();
-      bool left_out = e.data.kind == kind::report && std::ranges::count(e.causes, entry.first) > 0;
-      bool node_gone =
-          (e.data.kind == kind::node_lost || e.data.kind == kind::node_joined) && e.data.node == request.node;
-      if (!reported && !left_out && !node_gone) return false;
-      bool is_up = reported && part->result == console::event_result::ok;
-      outcomes_[request.resource] = is_up;
-      end(step, e.at, is_up ? how::done : how::failed,
-          reported ? label_of(*part) : console::text_of(request) + ": result unknown");
-      return true;
-    });
-  }
-
-  static std::string label_of(event_data d) {
-    d.cause.clear(); // too long for a chart
-    return console::text_of(d);
-  }
-
-  void end(std::size_t step, stamp at, how ending, std::string what) {
-    auto from = out_.steps[step].from;
-    out_.steps[step] = {std::move(what), from, std::max(from, at), ending};
-  }
-
-  failover out_;
-  bool closed_ = false;        // the node has rejoined: only the open actions are followed
-  std::set<log_index> caused_; // by the loss, directly or not
-  std::map<log_index, std::pair<std::size_t, event_data>> open_; // request -> its step and its data
-  std::map<resource_name, bool> outcomes_;                       // whether the last action succeeded
-  stamp newest_{};
-};
-
 std::string resources(std::size_t count) {
   return fmt::format("{} resource{}", count, count == 1 ? "" : "s");
 }
 
-} // namespace failovers_detail
-
-std::string text_of(const failover& f) {
-  using failovers_detail::resources;
-  auto head = "Failover from " + f.node;
+std::string origin_and_result(const console::failover_summary& f) {
+  auto head = "from " + f.node.text;
   if (!f.over) return head + " is not complete";
   if (f.not_recovered > 0) return head + ": " + resources(f.not_recovered) + " did not start at once";
   if (f.recovered == 0) return head + ": no resource was started";
@@ -124,15 +22,14 @@ std::string text_of(const failover& f) {
   return head + ": " + resources(f.recovered) + " recovered in " + conf::to_text(took);
 }
 
-std::vector<failover> failovers_of(const std::deque<console::event>& events) {
-  std::vector<failover> out;
-  for (auto lost = events.rbegin(); lost != events.rend() && out.size() < max_failovers; ++lost) {
-    if (lost->data.kind != console::event_kind::node_lost || lost->refused != refusal::none) continue;
-    failovers_detail::follower story(*lost);
-    for (auto later = lost.base(); later != events.end(); ++later) story.hear(*later);
-    out.push_back(std::move(story).told());
-  }
-  return out;
+} // namespace failovers_detail
+
+std::string failover_text(const failover& f) {
+  return "Failover " + failovers_detail::origin_and_result(summary_of(f));
+}
+
+std::string last_failover_text(const console::failover_summary& f) {
+  return "Last failover: " + text_of(f.from) + ", " + failovers_detail::origin_and_result(f);
 }
 
 } // namespace troupe::cli

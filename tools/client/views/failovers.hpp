@@ -1,41 +1,13 @@
-// The steps of each failover, from the history: how long the node did not respond, how long fencing took, and when
-// each resource started again. An action belongs to a failover if its causes lead back to the loss. Pure.
+// A failover in one line. Pure.
 #pragma once
 
-#include "messages/console/console.hpp"
-
-#include <deque>
-#include <string>
-#include <vector>
+#include "messages/console/failovers.hpp"
 
 namespace troupe::cli {
 
-inline constexpr std::size_t max_failovers = 8; // that are told; the newest
-inline constexpr std::size_t max_steps = 40;    // of one
-inline constexpr std::size_t fencing_step = 1;  // its index; the first step is the time without a response
+using console::failover, console::failover_step, console::failovers_of, console::fencing_step;
 
-struct failover_step {
-  enum class how : std::uint8_t { done, failed, under_way };
-  std::string what;   // "mail started on n1"; only a finished step has a text in the past tense
-  stamp from{}, to{}; // of one that is under way: the newest that is known
-  how end = how::under_way;
-  bool operator==(const failover_step&) const = default;
-};
-
-struct failover {
-  std::string node; // that was lost
-  log_index lost{}; // the command that says so
-  stamp from{}, to{};
-  bool over = false;                            // nothing of it is under way
-  std::vector<failover_step> steps;             // by their beginning
-  bool by_device = false;                       // a fence device fenced it
-  std::size_t failed_attempts = 0;              // of fencing
-  std::size_t recovered = 0, not_recovered = 0; // resources
-  bool operator==(const failover&) const = default;
-};
-
-std::string text_of(const failover& f); // "Failover from n3: 2 resources recovered in 5.2s"
-
-std::vector<failover> failovers_of(const std::deque<console::event>& events); // oldest first; the newest failover first
+std::string failover_text(const failover& f);                       // "Failover from n3: 2 resources recovered in 5.2s"
+std::string last_failover_text(const console::failover_summary& f); // "Last failover: DATE, from n3: ..."
 
 } // namespace troupe::cli

@@ -46,7 +46,7 @@ TEST_CASE("a failover has its stages: silence, the proof, and what starts becaus
   auto told = cli::failovers_of(s.events);
   REQUIRE(told.size() == 1);
   CHECK_FALSE(told[0].over);
-  CHECK(text_of(told[0]) == "Failover from n3 is not complete");
+  CHECK(cli::failover_text(told[0]) == "Failover from n3 is not complete");
   REQUIRE(told[0].steps.size() == 3);
   CHECK(told[0].steps[2].end == how::under_way);
   CHECK(told[0].steps[2].what == "starting db on n1: in progress");
@@ -61,7 +61,15 @@ TEST_CASE("a failover has its stages: silence, the proof, and what starts becaus
   CHECK(told[0].steps == std::vector<cli::failover_step>{{"n3 not responding", at(7'950), at(10'000), how::done},
                                                          {"n3 fenced", at(10'000), at(12'000), how::done},
                                                          {"db started on n1", at(12'010), at(13'500), how::done}});
-  CHECK(text_of(told[0]) == "Failover from n3: 1 resource recovered in 5.55s");
+  CHECK(cli::failover_text(told[0]) == "Failover from n3: 1 resource recovered in 5.55s");
+
+  s.add(20'000, node_lost{n2, {}, "silent"}); // it ran nothing
+  const auto needed = console::events_of_failovers(s.events);
+  CHECK(needed.front().index == lost);
+  const auto last = console::last_failover({needed.begin(), needed.end()});
+  REQUIRE(last == console::failover_summary{n3, at(7'950), at(13'500), true, 1, 0});
+  CHECK(cli::last_failover_text(*last).ends_with(", from n3: 1 resource recovered in 5.55s"));
+  CHECK(console::events_of_failovers({s.events.front()}).empty());
 }
 
 TEST_CASE("a start that fails is told; what comes after the node's return is another story") {
@@ -76,8 +84,8 @@ TEST_CASE("a start that fails is told; what comes after the node's return is ano
   auto told = cli::failovers_of(s.events);
   REQUIRE(told.size() == 2);
   CHECK(told[0].steps.back().what == "n1 assumed to be off without fencing");
-  CHECK(text_of(told[0]) == "Failover from n1: no resource was started");
-  CHECK(text_of(told[1]) == "Failover from n3: 1 resource did not start at once");
+  CHECK(cli::failover_text(told[0]) == "Failover from n1: no resource was started");
+  CHECK(cli::failover_text(told[1]) == "Failover from n3: 1 resource did not start at once");
   CHECK(told[0].node == "n1"); // the newest first
   CHECK(told[1].from == stamp{milliseconds{500}});
   REQUIRE(told[1].steps.size() == 3);
@@ -115,7 +123,7 @@ TEST_CASE("a start beyond the steps that are shown keeps the failover open") {
   auto lost = s.add(1'000, node_lost{n3, {}, ""});
   s.add(1'001, fence_proof{n3, log_index{3}, config::proof_kind::power, {}, ""});
   auto start = [&] { return s.add(2'000, act{{db, 0, n1}, config::action::start, {}, {}}, {lost}); };
-  for (std::size_t i = 0; i < cli::max_steps; ++i) s.add(2'000, started(db, start()));
+  for (std::size_t i = 0; i < console::max_steps; ++i) s.add(2'000, started(db, start()));
   auto last = start();
   s.add(3'000, node_joined{.node = n3});
   CHECK_FALSE(cli::failovers_of(s.events).at(0).over);

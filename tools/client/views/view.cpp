@@ -1,9 +1,10 @@
 #include "tools/client/views/view.hpp"
 
+#include "actors/console/health/quorum.hpp"
+#include "actors/console/health/status_rows.hpp"
+#include "tools/client/views/failovers.hpp"
 #include "tools/client/views/show.hpp"
-#include "tools/client/views/status/finders.hpp"
 #include "tools/client/views/status/problem_text.hpp"
-#include "tools/client/views/status/quorum.hpp"
 #include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/status/status_findings.hpp"
 #include "tools/client/views/status/status_text.hpp"
@@ -174,7 +175,7 @@ std::vector<node_row> node_rows(const console::node_status& s) {
   std::map<node_name, std::set<resource_name>> running;
   for (const auto& h : c.holders)
     if (h.now == console::phase::running) running[h.node].insert(h.resource);
-  const bool quorate = quorum_of(s).state == quorum_state::yes;
+  const bool quorate = quorum_of(s).state == console::quorum_state::yes;
   for (const auto& m : c.members) {
     const bool unreachable = !quorate && m.here == presence::joined && !is_reachable(s, m.node);
     rows.push_back({m.node.text,
@@ -201,12 +202,14 @@ cluster_view view_of(const console::node_status& s) {
   v.seen_by = s.node.text;
   v.leader = s.replica.leader.text;
   v.led = !v.leader.empty();
-  v.problems = problems(s);
+  auto judged = health_report_of(s);
+  v.problems = std::move(judged.problems);
   if (!s.cluster) return v;
   const auto current = without_stale_reports(s);
   v.name = s.cluster->name;
-  v.no_quorum = quorum_of(s).state == quorum_state::no;
-  v.summary = summary_text(s, v.problems);
+  v.no_quorum = quorum_of(s).state == console::quorum_state::no;
+  v.summary = summary_text(s, judged.fencing);
+  if (s.last_failover) v.last_failover = last_failover_text(*s.last_failover);
   v.survives = v.no_quorum ? "NO QUORUM: the data shown may be out of date" : failover_line(s);
   v.services = service_rows(*current.cluster);
   v.nodes = node_rows(current);

@@ -3,14 +3,15 @@
 // that they never disagree. Pure.
 #pragma once
 
-#include "messages/console/console.hpp"
-#include "tools/client/views/status/problems.hpp"
+#include "actors/console/health/status_rows.hpp"
 
 #include <algorithm>
 #include <string>
 #include <vector>
 
 namespace troupe::cli {
+
+using console::problem;
 
 enum class health : std::uint8_t { // the worst first
   danger,                          // its data may be at stake
@@ -37,12 +38,6 @@ struct service_row {
     return group + (name.starts_with(group + ":") ? " (clone)" : " (group)");
   }
 };
-
-// Something may still run on this node, or waits for a proof of its death.
-inline bool is_waited_for(const console::cluster_status& c, const node_name& node) {
-  return std::ranges::count(c.holders, node, &console::holder_line::node) > 0 ||
-         std::ranges::count(c.proofs, node, &console::proof_line::node) > 0;
-}
 
 struct held_row { // an instance that is on a node, or may be
   std::string service;
@@ -74,6 +69,7 @@ struct cluster_view {
   bool led = false;
   bool no_quorum = false;            // not set during a brief election
   std::string summary;               // of quorum and fencing
+  std::string last_failover;         // one line; empty: none is known
   std::vector<problem> problems;     // the worst first
   std::vector<service_row> services; // members of a group together
   std::vector<node_row> nodes;

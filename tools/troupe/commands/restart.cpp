@@ -1,5 +1,5 @@
 // troupe restart: the cluster carries the restart out (actors/cluster/restarts.hpp), and this command follows it.
-#include "tools/client/views/status/finders.hpp"
+#include "actors/console/health/status_rows.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/directive_options.hpp"
 
@@ -13,7 +13,7 @@ struct options : talk_options {
 
 // The healthy instances of a clone may be all that still serves clients.
 std::string failing_instance(const console::cluster_status& c, const std::string& subject) {
-  finding_list found;
+  console::finding_list found;
   add_resource_findings(c, found);
   for (const auto& s : c.services)
     for (const auto& f : found)

@@ -1,6 +1,6 @@
 // troupe rolling: chooses the nodes, checks all of them, and updates one after the other.
+#include "actors/console/health/status_rows.hpp"
 #include "messages/console/procedure_text.hpp"
-#include "tools/client/views/status/finders.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/directive_options.hpp"
 #include "tools/troupe/rolling/node_update.hpp"

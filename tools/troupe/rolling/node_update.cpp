@@ -1,7 +1,7 @@
 #include "tools/troupe/rolling/node_update.hpp"
 
+#include "actors/console/health/status_rows.hpp"
 #include "tools/client/settle/requests.hpp"
-#include "tools/client/views/status/finders.hpp"
 #include "tools/troupe/rolling/spare.hpp"
 #include "tools/troupe/settling.hpp"
 

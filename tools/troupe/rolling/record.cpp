@@ -1,7 +1,7 @@
 #include "tools/troupe/rolling/record.hpp"
 
+#include "actors/console/health/status_rows.hpp"
 #include "tools/client/views/refusal_text.hpp"
-#include "tools/client/views/status/finders.hpp"
 #include "tools/troupe/settling.hpp"
 
 #include <cerrno>

@@ -1,8 +1,8 @@
 #include "tools/troupe/rolling/spare.hpp"
 
+#include "actors/console/health/quorum.hpp"
+#include "actors/console/health/status_rows.hpp"
 #include "tools/client/views/progress_text.hpp"
-#include "tools/client/views/status/finders.hpp"
-#include "tools/client/views/status/quorum.hpp"
 #include "tools/client/views/status/survival.hpp"
 
 #include <fmt/format.h>

@@ -1,11 +1,10 @@
 #include "tools/client/views/status/problem_text.hpp"
 
-#include "tools/client/views/status/quorum.hpp"
+#include "actors/console/health/quorum.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
 
 namespace troupe::cli {
 
@@ -26,6 +25,8 @@ bool is_impact(const finding& f) {
 
 // Each node reports a broken device, usually with the same error.
 bool is_repetition(const problem& p, const finding& f) {
+  if (p.cause.kind == finding_kind::fence_call_failed && f.device == p.cause.device && f.cause == p.cause.cause)
+    return true;
   const auto covers = [&](const finding& other) {
     return other.kind == finding_kind::fence_device_unusable && other.device == f.device && other.cause == f.cause;
   };
@@ -38,40 +39,34 @@ bool needs_own_fix(const problem& p, const finding& f) {
   using enum finding_kind;
   bool of_site = p.cause.kind == site_unclean || p.cause.kind == quorum_needs_site;
   return urgency_of(f) <= urgency::critical &&
-         !(of_site && (f.kind == fencing_failed || f.kind == quorum_needs_fencing));
+         !(of_site && (f.kind == fencing_failed || f.kind == fence_call_failed || f.kind == quorum_needs_fencing));
 }
 
-std::string quorum_text(const quorum_view& q) {
+std::string quorum_text(const console::quorum_view& q) {
   switch (q.state) {
-  case quorum_state::yes: return fmt::format("yes ({} of {} votes)", q.votes, q.total);
-  case quorum_state::starting:
-  case quorum_state::electing: return "electing a leader";
-  case quorum_state::no: break;
+  case console::quorum_state::yes: return fmt::format("yes ({} of {} votes)", q.votes, q.total);
+  case console::quorum_state::starting:
+  case console::quorum_state::electing: return "electing a leader";
+  case console::quorum_state::no: break;
   }
   return q.votes < q.needed ? fmt::format("NO ({} of {} votes, {} needed)", q.votes, q.total, q.needed)
                             : "NO (no leader)";
 }
 
-std::string_view fencing_text(config::fencing_policy policy, const quorum_view& q, const std::vector<problem>& all) {
-  using enum finding_kind;
-  if (policy == config::fencing_policy::none) return "not configured";
-  if (policy == config::fencing_policy::off) return "OFF";
-  std::set<finding_kind> kinds;
-  for (const auto& p : all) {
-    kinds.insert(p.cause.kind);
-    for (const auto& f : p.consequences) kinds.insert(f.kind);
+std::string_view fencing_text(console::fencing_state state) {
+  using enum console::fencing_state;
+  switch (state) {
+  case ok: return "OK";
+  case not_configured: return "not configured";
+  case off: return "OFF";
+  case failing: return "FAILING";
+  case degraded: return "DEGRADED";
+  case pending: return "pending";
+  case needs_quorum: return "needs quorum";
+  case in_progress: return "in progress";
+  case unknown: break;
   }
-  const auto any = [&](auto... kind) { return (kinds.contains(kind) || ...); };
-  if (any(fencing_failed, fence_device_unusable) ||
-      (any(quorum_needs_fencing) && any(fence_device_failing, fence_target_failing)))
-    return "FAILING";
-  if (any(fence_device_failing, fence_target_failing, fence_disk_failed, fencing_failed_earlier, no_fence_device,
-          node_not_fenceable, unfencing_failed, watchdog_missing))
-    return "DEGRADED";
-  if (any(quorum_needs_fencing)) return "pending";
-  if (q.state == quorum_state::no) return "needs quorum";
-  if (any(fencing_in_progress)) return "in progress";
-  return any(node_unclean, node_suspected, stop_failed, fencing_requested) ? "pending" : "OK";
+  return "unknown";
 }
 
 } // namespace problem_detail
@@ -122,10 +117,9 @@ std::string_view health_text(const std::vector<problem>& all) {
                                                : urgency_label(worst);
 }
 
-std::string summary_text(const console::node_status& s, const std::vector<problem>& all) {
-  const auto quorum = quorum_of(s);
-  return fmt::format("Quorum: {}    Fencing: {}", problem_detail::quorum_text(quorum),
-                     problem_detail::fencing_text(s.cluster->fencing, quorum, all));
+std::string summary_text(const console::node_status& s, console::fencing_state fencing) {
+  return fmt::format("Quorum: {}    Fencing: {}", problem_detail::quorum_text(quorum_of(s)),
+                     problem_detail::fencing_text(fencing));
 }
 
 } // namespace troupe::cli

@@ -74,12 +74,6 @@ std::string plain_state(const cluster_status& c, const service_line& s, std::siz
 
 } // namespace services_detail
 
-bool is_blocked_by_on_fail(const console::cluster_status& c, const console::holder_line& h) {
-  return std::ranges::any_of(c.waits, [&](auto& w) {
-    return w.resource == h.resource && w.node == h.node && w.why == console::wait_reason::not_touched;
-  });
-}
-
 std::string_view progress_word(config::action action) {
   switch (action) {
   case config::action::start: return "starting";

@@ -12,7 +12,7 @@ TEST_CASE("sites: a lost site is one problem with one command") {
   auto& members = s.cluster->members;
   members.push_back(member("n4", presence::joined));
   members[1].site = members[3].site = "east";
-  CHECK(cli::site_views(s).at(0).state == cli::site_state::degraded);
+  CHECK(console::site_views(s).at(0).state == console::site_state::degraded);
   CHECK_FALSE(find_kind(s, finding_kind::site_unclean));
   members[3].here = presence::lost;
   REQUIRE(cli::problems(s).size() == 1);

@@ -1,17 +1,17 @@
-// Everything that a status has to report. Its text, its JSON and its exit status all follow from problems(). Pure.
-//
-// A fact that is in the lists of the answer becomes a finding in one of the finders (finders.hpp). What only the daemon
-// can tell, it adds to the answer with console::add().
+// The health of a status, as its daemon has judged it. Its text, its JSON and its exit status all follow from it. Pure.
 #pragma once
 
-#include "tools/client/views/status/problems.hpp"
+#include "actors/console/health/status_rows.hpp"
 
 #include <string>
 #include <vector>
 
 namespace troupe::cli {
 
-inline constexpr std::size_t max_problems_of_a_kind = 50;
+using console::problem;
+
+// A daemon up to level 9 sends none, so its lists are judged here by the same rules.
+console::health_report health_report_of(const console::node_status& s);
 
 std::vector<problem> problems(const console::node_status& s);
 // The same as one list: each cause is followed by its consequences.

@@ -1,10 +1,10 @@
 // `troupe status --json`, as documented in docs/JSON.md.
+#include "actors/console/health/quorum.hpp"
 #include "messages/console/procedure_text.hpp"
 #include "messages/types/bytes.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/problem_text.hpp"
-#include "tools/client/views/status/quorum.hpp"
 #include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/status/sites.hpp"
 #include "tools/client/views/status/status_text.hpp"
@@ -208,8 +208,18 @@ void add_problems(const std::vector<problem>& all, ordered_json& out) {
   }
 }
 
-ordered_json quorum_json(const quorum_view& q) {
-  return {{"quorate", q.state == quorum_state::yes}, {"votes", q.votes}, {"needed", q.needed}, {"total", q.total}};
+ordered_json failover_json(const console::failover_summary& f) {
+  return {{"node", f.node.text},
+          {"at", text_of(f.from)},
+          {"duration_ms", std::chrono::floor<std::chrono::milliseconds>(span(f.from, f.to)).count()},
+          {"complete", f.over},
+          {"recovered", f.recovered},
+          {"not_recovered", f.not_recovered}};
+}
+
+ordered_json quorum_json(const console::quorum_view& q) {
+  return {
+      {"quorate", q.state == console::quorum_state::yes}, {"votes", q.votes}, {"needed", q.needed}, {"total", q.total}};
 }
 
 } // namespace status_json_detail
@@ -243,7 +253,10 @@ nlohmann::ordered_json status_json(const console::node_status& s, const selectio
                         {"last_at", text_of(r.last)}};
   });
   out["quorum"] = s.cluster ? quorum_json(quorum_of(s)) : ordered_json();
-  add_problems(problems(s), out);
+  out["last_failover"] = s.last_failover ? failover_json(*s.last_failover) : ordered_json();
+  const auto judged = health_report_of(s);
+  out["fencing_state"] = or_null(s.cluster.has_value(), name_of(judged.fencing));
+  add_problems(judged.problems, out);
   return out;
 }
 

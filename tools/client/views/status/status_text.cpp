@@ -1,11 +1,11 @@
 #include "tools/client/views/status/status_text.hpp"
 
+#include "actors/console/health/status_rows.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/console/procedure_text.hpp"
 #include "messages/types/bytes.hpp"
 #include "tools/client/views/colours.hpp"
 #include "tools/client/views/show.hpp"
-#include "tools/client/views/status/finders.hpp"
 #include "tools/client/views/status/problem_text.hpp"
 #include "tools/client/views/status/services_text.hpp"
 
@@ -167,6 +167,7 @@ std::string status_text(const console::node_status& s, const text_options& o) {
     out += unled_text(c.now);
   else if (!view.survives.empty())
     out += view.survives + "\n";
+  if (!view.last_failover.empty()) out += view.last_failover + "\n";
   out += problems_text(view.problems, o) + nodes_text(view.nodes, o);
   end = directives_text(c) + failures_text(c) + (c.left_out > 0 ? fmt::format("{} entries omitted\n", c.left_out) : "") +
         end + (o.verbose ? details_text(s) : "");

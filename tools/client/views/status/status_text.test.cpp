@@ -165,6 +165,7 @@ TEST_CASE("status: the remaining time of a request, and clock skew") {
   c.calendars = {{n2, 2h}, {n3, -24h * 365 * 56}};
   CHECK(cli::is_healthy(s));
   CHECK(shows(s, "Clock skew: n2 is 2h ahead"));
+  CHECK(find_kind(s, finding_kind::clock_skew));
   CHECK(shows(s, "Clock skew: n3 is 20440 days behind"));
 }
 

@@ -14,15 +14,6 @@ namespace {
 using console::cluster_status;
 using console::presence;
 
-// Of an even number of voters half may go on, once a fence device has proved the others dead.
-bool halves_go_on(const cluster_status& c) {
-  return has(c.level, feature::even_split) && c.fencing == config::fencing_policy::devices && c.voters.size() % 2 == 0;
-}
-
-bool is_present_voter(const cluster_status& c, const console::member_line& m) {
-  return m.here == presence::joined && std::ranges::count(c.voters, m.node, &console::voter_line::node) > 0;
-}
-
 // The status knows a better remedy for some obstacles.
 obstacle_words words_in(const cluster_status& c, const console::failover_obstacle& o) {
   using console::obstacle_kind;
@@ -60,12 +51,6 @@ std::string site_survival_text(const cluster_status& c) {
 }
 
 } // namespace
-
-std::size_t voters_needed(const console::cluster_status& c) {
-  bool half = halves_go_on(c) &&
-              std::ranges::none_of(c.members, [&](const auto& m) { return m.unprovable && is_present_voter(c, m); });
-  return c.voters.size() / 2 + (half ? 0 : 1);
-}
 
 std::string cost_across_cut(const console::cluster_status& c, const node_name& going) {
   std::vector<node_name> left;

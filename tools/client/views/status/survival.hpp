@@ -1,16 +1,13 @@
-// The daemon's survival forecast as one line, and the votes that quorum needs. Pure.
+// The daemon's survival forecast as one line. Pure.
 #pragma once
 
-#include "messages/console/console.hpp"
+#include "actors/console/health/quorum.hpp"
 
 #include <nlohmann/json.hpp>
 
 #include <string>
 
 namespace troupe::cli {
-
-// So many voters must be left: a majority, or half of them where the death of the others could be proved.
-std::size_t voters_needed(const console::cluster_status& c);
 
 // Nobody leads, or there is no cluster: empty, for `status` begins with that.
 std::string survival_text(const console::node_status& s);

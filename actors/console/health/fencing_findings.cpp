@@ -1,25 +1,42 @@
 // Findings about fence attempts, and about nodes that still have to be fenced.
-#include "tools/client/views/status/finders.hpp"
+#include "actors/console/health/finders.hpp"
 
-namespace troupe::cli {
+namespace troupe::console {
 
 namespace fencing_finder {
 
 using command::directive_kind;
-using console::cluster_status, console::finding, console::finding_kind;
 
 constexpr duration failure_is_recent = std::chrono::hours{1};
 
+// The log has no result until the retries of an attempt are used up, which can take a minute.
+void add_failed_call(const node_status& s, const attempt_line& a, finding_list& out) {
+  const auto& c = *s.cluster;
+  const auto needed = std::ranges::find(c.proofs, a.target, &proof_line::node);
+  if (needed == c.proofs.end()) return;
+  const auto concerns = [&](const finding& f) {
+    if (f.kind == finding_kind::fence_target_failing)
+      return f.node == a.target && std::ranges::count(f.nodes, a.executor) > 0;
+    return f.kind == finding_kind::fence_device_failing && f.node == a.executor &&
+           std::ranges::count(needed->devices, f.device) > 0;
+  };
+  for (const auto* list : {&s.findings, &c.findings})
+    if (const auto f = std::ranges::find_if(*list, concerns); f != list->end())
+      return out.push_back(
+          {.kind = finding_kind::fence_call_failed, .node = a.target, .device = f->device, .cause = f->cause});
+}
+
 // An earlier failure is reported during each retry, too. Otherwise a slow device that always fails looks healthy.
-void add_attempt(const cluster_status& c, const console::attempt_line& a, finding_list& out) {
+void add_attempt(const node_status& s, const attempt_line& a, finding_list& out) {
+  const auto& c = *s.cluster;
   if (!a.failed)
     out.push_back({.kind = finding_kind::fencing_in_progress, .node = a.target, .nodes = {a.executor}, .time = a.age});
-  if (!a.failed && a.failures == 0) return;
+  if (!a.failed && a.failures == 0) return add_failed_call(s, a, out);
   finding f{.kind = finding_kind::fencing_failed,
             .node = a.target,
             .count = a.failures,
             .cause = a.failed ? a.note : a.last_error};
-  const auto needed = std::ranges::find(c.proofs, a.target, &console::proof_line::node);
+  const auto needed = std::ranges::find(c.proofs, a.target, &proof_line::node);
   if (needed != c.proofs.end()) {
     if (needed->devices.size() == 1) f.device = needed->devices.front();
   } else if (find_directive(c, directive_kind::fence, a.target.text) == nullptr) {
@@ -30,7 +47,7 @@ void add_attempt(const cluster_status& c, const console::attempt_line& a, findin
   out.push_back(std::move(f));
 }
 
-void add_unfenced(const cluster_status& c, const console::proof_line& p, finding_list& out) {
+void add_unfenced(const cluster_status& c, const proof_line& p, finding_list& out) {
   const auto report = [&](finding_kind kind, const std::string& what = {}) {
     out.push_back({.kind = kind, .node = p.node, .resources = p.held, .more_resources = p.more, .what = what});
   };
@@ -43,7 +60,7 @@ void add_unfenced(const cluster_status& c, const console::proof_line& p, finding
   const bool assumed = c.fencing == config::fencing_policy::off && !p.here;
   if (p.devices.empty() && !assumed) return report(finding_kind::no_fence_device);
   if (p.last_failure.empty()) return report(finding_kind::fencing_pending);
-  if (std::ranges::count(c.attempts, p.node, &console::attempt_line::target) == 0) // its executor was lost
+  if (std::ranges::count(c.attempts, p.node, &attempt_line::target) == 0) // its executor was lost
     out.push_back({.kind = finding_kind::fencing_failed, .node = p.node, .cause = p.last_failure});
 }
 
@@ -51,23 +68,24 @@ void add_unfenced(const cluster_status& c, const console::proof_line& p, finding
 
 finding_list policy_findings(config::fencing_policy policy) {
   switch (policy) {
-  case config::fencing_policy::none: return {{.kind = console::finding_kind::fencing_not_configured}};
-  case config::fencing_policy::off: return {{.kind = console::finding_kind::fencing_disabled}};
+  case config::fencing_policy::none: return {{.kind = finding_kind::fencing_not_configured}};
+  case config::fencing_policy::off: return {{.kind = finding_kind::fencing_disabled}};
   case config::fencing_policy::devices: break;
   }
   return {};
 }
 
-void add_fencing_findings(const console::cluster_status& c, finding_list& out) {
+void add_fencing_findings(const node_status& s, finding_list& out) {
+  const auto& c = *s.cluster;
   for (auto& f : policy_findings(c.fencing)) out.push_back(std::move(f));
-  for (const auto& a : c.attempts) fencing_finder::add_attempt(c, a, out);
+  for (const auto& a : c.attempts) fencing_finder::add_attempt(s, a, out);
   for (const auto& p : c.proofs) fencing_finder::add_unfenced(c, p, out);
   for (const auto& w : c.waits)
-    if (w.why == console::wait_reason::fence_ordered)
-      out.push_back({.kind = console::finding_kind::fencing_requested,
+    if (w.why == wait_reason::fence_ordered)
+      out.push_back({.kind = finding_kind::fencing_requested,
                      .node = w.node,
                      .what = w.what,
-                     .next_command = console::lifting(command::directive_kind::fence, w.node.text)});
+                     .next_command = lifting(command::directive_kind::fence, w.node.text)});
 }
 
-} // namespace troupe::cli
+} // namespace troupe::console

@@ -3,7 +3,7 @@
 
 #include "messages/console/console.hpp"
 
-namespace troupe::cli {
+namespace troupe::console {
 
 enum class quorum_state : std::uint8_t {
   yes,
@@ -18,14 +18,18 @@ struct quorum_view {
   std::vector<node_name> missing{}; // voters that are not counted
 };
 
+[[nodiscard]] bool is_present_voter(const cluster_status& c, const member_line& m);
+// A majority, or half of the voters if the others could be fenced.
+[[nodiscard]] std::size_t voters_needed(const cluster_status& c);
+
 // These need a status with a cluster.
-[[nodiscard]] quorum_view quorum_of(const console::node_status& s);
-[[nodiscard]] bool is_reachable(const console::node_status& s, const node_name& node);
+[[nodiscard]] quorum_view quorum_of(const node_status& s);
+[[nodiscard]] bool is_reachable(const node_status& s, const node_name& node);
 // It has never joined, but is about to.
-[[nodiscard]] bool is_joining(const console::node_status& s, const console::member_line& m);
+[[nodiscard]] bool is_joining(const node_status& s, const member_line& m);
 
 // The log keeps the last report of a node until the node is fenced. This marks such instances as unknown: those on
 // lost or suspected nodes and, without quorum, those on unreachable nodes. Every view starts from the result.
-[[nodiscard]] console::node_status without_stale_reports(console::node_status s);
+[[nodiscard]] node_status without_stale_reports(node_status s);
 
-} // namespace troupe::cli
+} // namespace troupe::console

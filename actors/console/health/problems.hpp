@@ -8,15 +8,9 @@
 #include "messages/console/console.hpp"
 #include "messages/findings/kinds.hpp"
 
-namespace troupe::cli {
-
-struct problem {
-  console::finding cause;
-  std::vector<console::finding> consequences{};
-  console::urgency label{}; // the worst of its findings
-};
+namespace troupe::console {
 
 // The worst first. A notice is a problem without consequences. `found` must be described.
-[[nodiscard]] std::vector<problem> group_by_cause(const console::node_status& s, std::vector<console::finding> found);
+[[nodiscard]] std::vector<problem> group_by_cause(const node_status& s, std::vector<finding> found);
 
-} // namespace troupe::cli
+} // namespace troupe::console

@@ -1,19 +1,15 @@
-#include "tools/client/views/status/problems.hpp"
+#include "actors/console/health/problems.hpp"
 
-#include "tools/client/views/status/finders.hpp"
-#include "tools/client/views/status/quorum.hpp"
-#include "tools/client/views/status/services_text.hpp"
-#include "tools/client/views/status/sites.hpp"
+#include "actors/console/health/finders.hpp"
+#include "actors/console/health/quorum.hpp"
+#include "actors/console/health/sites.hpp"
 
 #include <map>
 #include <set>
 
-namespace troupe::cli {
+namespace troupe::console {
 
 namespace grouping {
-
-using console::finding, console::finding_kind, console::finding_scope, console::phase, console::presence;
-using console::service_state, console::urgency, console::wait_reason;
 
 constexpr int max_chain = 200; // dependencies that are followed from one resource
 
@@ -46,7 +42,7 @@ bool is_about_site(const finding& f) {
 
 class grouper {
 public:
-  explicit grouper(const console::node_status& s)
+  explicit grouper(const node_status& s)
     : status_(s)
     , no_quorum_(s.cluster && quorum_of(s).state == quorum_state::no) {
     for (const auto& site : site_views(s))
@@ -58,7 +54,11 @@ public:
     std::ranges::stable_sort(found, {}, &finding::kind); // causes are placed before their consequences
     std::vector<problem> out;
     for (auto& f : found) {
-      if (is_stall(f.kind)) stalled_.insert(f.node);
+      if (is_stall(f.kind) || f.kind == finding_kind::launch_failing) stalled_.insert(f.node);
+      if (f.how != severity::remark) {
+        named_.insert(f.resource);
+        named_.insert(f.resources.begin(), f.resources.end());
+      }
       if (const auto home = home_of(f))
         groups_[*home].push_back(std::move(f));
       else
@@ -117,7 +117,7 @@ private:
   }
 
   [[nodiscard]] std::optional<topic> home_of(const finding& f) const {
-    if (f.how != console::severity::pending) return std::nullopt;
+    if (f.how != severity::pending) return std::nullopt;
     switch (entry_of(f.kind).scope) {
     case finding_scope::quorum: return topic{finding_scope::quorum, {}};
     case finding_scope::node: return node_topic(is_about_site(f) ? f.nodes.front() : f.node);
@@ -138,6 +138,25 @@ private:
     for (const auto& s : c.services)
       if (s.now != service_state::good && s.now != service_state::stopped) trace(s.resource, 0);
     for (const auto& each : waits_) trace(each.first, 0);
+    if (quorum_of(status_).state == quorum_state::yes) add_unexplained();
+  }
+
+  [[nodiscard]] bool runs_as_wanted(const service_line& s) const {
+    if (s.wanted == config::role::stopped || s.now == service_state::stopped) return true;
+    if (s.now != service_state::good) return false;
+    std::set<node_name> running;
+    for_each_holder(*status_.cluster, s.resource, [&](const holder_line& h) {
+      if (h.now == phase::running) running.insert(h.node);
+    });
+    return status_.cluster->left_out > 0 || // a daemon up to level 9 may have omitted the instances
+           std::ranges::all_of(s.places, [&](const auto& p) { return running.contains(p.node); });
+  }
+
+  // The cluster is healthy only if every wanted instance runs, whether or not a finder knows the cause.
+  void add_unexplained() {
+    for (const auto& s : status_.cluster->services)
+      if (!runs_as_wanted(s) && !named_.contains(s.resource) && !trace(s.resource, 0))
+        collect(topic_of_kind(finding_kind::resource_not_running), finding_kind::resource_not_running, s.resource);
   }
 
   // The group that explains why the resource is not as configured.
@@ -151,9 +170,9 @@ private:
     return known->second = outside ? outside : own_cause(r);
   }
 
-  [[nodiscard]] std::vector<const console::wait_line*> waits_of(const resource_name& r) const {
+  [[nodiscard]] std::vector<const wait_line*> waits_of(const resource_name& r) const {
     const auto found = waits_.find(r);
-    return found == waits_.end() ? std::vector<const console::wait_line*>{} : found->second;
+    return found == waits_.end() ? std::vector<const wait_line*>{} : found->second;
   }
 
   [[nodiscard]] bool is_in_state(const resource_name& r, service_state state) const {
@@ -162,7 +181,7 @@ private:
 
   [[nodiscard]] std::optional<topic> blocking_node(const resource_name& r) const {
     std::vector<topic> candidates;
-    for_each_holder(*status_.cluster, r, [&](const console::holder_line& h) {
+    for_each_holder(*status_.cluster, r, [&](const holder_line& h) {
       if (h.now == phase::unknown || h.now == phase::stop_failed || (h.open && stalled_.contains(h.node)))
         candidates.push_back(node_topic(h.node));
     });
@@ -223,7 +242,7 @@ private:
 
   [[nodiscard]] bool has_instance(const resource_name& r, phase in) const {
     bool found = false;
-    for_each_holder(*status_.cluster, r, [&](const console::holder_line& h) { found = found || h.now == in; });
+    for_each_holder(*status_.cluster, r, [&](const holder_line& h) { found = found || h.now == in; });
     return found;
   }
 
@@ -240,7 +259,7 @@ private:
         (routine || has_instance(r, phase::running) ? delayed : blocked).resources.push_back(r);
     }
     if (about.first == finding_scope::resource) blocked.resource = delayed.resource = resource_name{about.second};
-    const auto awaits_fencing = [&](const console::proof_line& p) {
+    const auto awaits_fencing = [&](const proof_line& p) {
       return p.node.text == about.second && !p.here && !p.left_over;
     };
     if (about.first == finding_scope::node && status_.cluster && !is_about_site(group.front()) &&
@@ -250,21 +269,22 @@ private:
       if (!f->resources.empty()) group.insert(group.begin() + 1, describe(*f));
   }
 
-  const console::node_status& status_;
+  const node_status& status_;
   bool no_quorum_;
-  std::set<node_name> stalled_;
+  std::set<node_name> stalled_;                       // no action can end on these
+  std::set<resource_name> named_;                     // by a finding that is not a notice
   std::map<node_name, node_name> first_of_lost_site_; // the nodes of a lost site share one topic
   std::map<topic, finding_list> groups_;              // none is empty
   std::map<topic, std::vector<resource_name>> affected_;
-  std::map<resource_name, const console::service_line*> services_;
-  std::map<resource_name, std::vector<const console::wait_line*>> waits_;
+  std::map<resource_name, const service_line*> services_;
+  std::map<resource_name, std::vector<const wait_line*>> waits_;
   std::map<resource_name, std::optional<topic>> traced_;
 };
 
 } // namespace grouping
 
-std::vector<problem> group_by_cause(const console::node_status& s, std::vector<console::finding> found) {
+std::vector<problem> group_by_cause(const node_status& s, std::vector<finding> found) {
   return grouping::grouper(s).run(std::move(found));
 }
 
-} // namespace troupe::cli
+} // namespace troupe::console

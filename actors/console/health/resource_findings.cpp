@@ -1,45 +1,75 @@
 // Findings about the failures and actions of each resource. Resources that wait are handled in problems.cpp.
+#include "actors/console/health/finders.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/command/directive_owners.hpp"
-#include "tools/client/views/status/finders.hpp"
-#include "tools/client/views/status/services_text.hpp"
 
-namespace troupe::cli {
+#include <map>
+#include <set>
+#include <span>
+
+namespace troupe::console {
 
 namespace resource_finder {
 
 using command::directive_kind;
-using console::cluster_status, console::finding, console::finding_kind, console::holder_line, console::phase;
-using console::service_line, console::service_state, console::wait_reason;
 
-finding failed_on(const cluster_status& c, finding_kind kind, const resource_name& r, const node_name& n,
+// The lists of a status by resource. Each can have tens of thousands of rows.
+struct row_index {
+  explicit row_index(const cluster_status& c) {
+    for (const auto& f : c.failures) failures[f.resource].push_back(&f);
+    for (const auto& s : c.services) {
+      services[s.resource.text].push_back(&s);
+      if (!s.group.empty()) services[s.group].push_back(&s);
+    }
+    for (const auto& d : c.directives)
+      if (d.kind == directive_kind::maintenance) in_maintenance.insert(d.subject);
+    for (const auto& w : c.waits)
+      if (w.why == wait_reason::unmanaged) unmanaged.insert(w.resource);
+    for (const auto& f : c.findings)
+      if (f.kind == finding_kind::start_lost_node) lost_starts.emplace(f.resource, f.node);
+  }
+
+  std::map<resource_name, std::vector<const failure_line*>> failures;
+  std::map<std::string, std::vector<const service_line*>> services; // also by group
+  std::set<std::string> in_maintenance;
+  std::set<resource_name> unmanaged;
+  std::set<std::pair<resource_name, node_name>> lost_starts;
+};
+
+template <class Key, class Row>
+std::span<const Row* const> rows_of(const std::map<Key, std::vector<const Row*>>& all, const Key& key) {
+  const auto found = all.find(key);
+  if (found == all.end()) return {};
+  return found->second;
+}
+
+finding failed_on(const row_index& rows, finding_kind kind, const resource_name& r, const node_name& n,
                   std::int32_t exit_code) {
   finding f{
       .kind = kind, .node = n, .resource = r, .exit_code = exit_code, .result = agents::ocf::exit_text(exit_code)};
-  const auto past =
-      std::ranges::find_if(c.failures, [&](const auto& each) { return each.resource == r && each.node == n; });
-  if (past == c.failures.end()) return f;
-  f.count = past->count;
-  f.cause = past->note;
+  for (const auto* past : rows_of(rows.failures, r)) {
+    if (past->node != n) continue;
+    f.count = past->count;
+    f.cause = past->note;
+  }
   return f;
 }
 
-void add_holder(const cluster_status& c, const holder_line& h, finding_list& out) {
+void add_holder(const cluster_status& c, const row_index& rows, const holder_line& h, finding_list& out) {
   if (h.now == phase::stop_failed)
-    out.push_back(failed_on(c, is_blocked_by_on_fail(c, h) ? finding_kind::on_fail_blocked : finding_kind::stop_failed,
+    out.push_back(failed_on(rows,
+                            is_blocked_by_on_fail(c, h) ? finding_kind::on_fail_blocked : finding_kind::stop_failed,
                             h.resource, h.node, h.exit_code));
   if (!h.open) return;
-  const bool online = has_presence(c, h.node, console::presence::joined);
+  const bool online = has_presence(c, h.node, presence::joined);
   out.push_back({.kind = online ? finding_kind::action_running : finding_kind::action_unknown,
                  .node = h.node,
                  .resource = h.resource,
                  .action = h.open});
 }
 
-void add_multiple_active(const cluster_status& c, const service_line& s, finding_list& out) {
-  const bool unmanaged = !s.managed || std::ranges::any_of(c.waits, [&](const auto& w) {
-    return w.resource == s.resource && w.why == wait_reason::unmanaged;
-  });
+void add_multiple_active(const cluster_status& c, const row_index& rows, const service_line& s, finding_list& out) {
+  const bool unmanaged = !s.managed || rows.unmanaged.contains(s.resource);
   finding f{.kind = unmanaged ? finding_kind::multiple_active_unmanaged : finding_kind::multiple_active,
             .resource = s.resource};
   for_each_holder(c, s.resource, [&](const holder_line& h) {
@@ -49,7 +79,7 @@ void add_multiple_active(const cluster_status& c, const service_line& s, finding
 }
 
 // A failure is reported throughout the cycle of stop, pause and retry, until the resource is healthy or has moved.
-void add_current_failure(const cluster_status& c, const service_line& s, finding_list& out) {
+void add_current_failure(const cluster_status& c, const row_index& rows, const service_line& s, finding_list& out) {
   if (s.now == service_state::good || s.now == service_state::stopped || s.now == service_state::left_alone) return;
   bool unclean = false;
   std::vector<node_name> failed_now;
@@ -59,9 +89,10 @@ void add_current_failure(const cluster_status& c, const service_line& s, finding
   });
   if (unclean) return; // reported with its node
   const bool no_node_left = s.now == service_state::nowhere && s.needs_resource.empty();
-  const console::failure_line* newest = nullptr;
-  for (const auto& f : c.failures) {
-    if (f.resource != s.resource || (newest != nullptr && f.last < newest->last)) continue;
+  const failure_line* newest = nullptr;
+  for (const auto* each : rows_of(rows.failures, s.resource)) {
+    const auto& f = *each;
+    if (newest != nullptr && f.last < newest->last) continue;
     const auto place = std::ranges::find(s.places, f.node, &command::placement::node);
     const bool placed = place != s.places.end();
     const bool start = f.failed_starts > 0 && (placed || no_node_left);
@@ -69,28 +100,24 @@ void add_current_failure(const cluster_status& c, const service_line& s, finding
                          (s.now == service_state::not_promoted || (placed && place->role == config::role::promoted));
     if (start || promote || s.again || std::ranges::count(failed_now, f.node) > 0) newest = &f;
   }
-  auto is_lost_start = [&](const finding& f) {
-    return f.kind == finding_kind::start_lost_node && f.resource == s.resource && f.node == newest->node;
-  };
-  if (newest == nullptr || std::ranges::any_of(c.findings, is_lost_start)) return;
+  if (newest == nullptr || rows.lost_starts.contains({s.resource, newest->node})) return;
   const auto kind = newest->failed_starts > 0     ? finding_kind::start_failed
                     : newest->failed_promotes > 0 ? finding_kind::promote_failed
                                                   : finding_kind::resource_failed;
-  out.push_back(failed_on(c, kind, s.resource, newest->node, newest->exit_code));
+  out.push_back(failed_on(rows, kind, s.resource, newest->node, newest->exit_code));
 }
 
-void add_unmanaged(const cluster_status& c, const console::wait_line& w, finding_list& out) {
+void add_unmanaged(const cluster_status& c, const row_index& rows, const wait_line& w, finding_list& out) {
   const holder_line* instance = nullptr;
   for_each_holder(c, w.resource, [&](const holder_line& h) {
     if (h.node == w.node && h.ordinal == w.ordinal) instance = &h;
   });
   if (instance != nullptr ? instance->now != phase::failed : c.left_out > 0) return;
   finding f{.kind = finding_kind::down_unmanaged, .node = w.node, .resource = w.resource};
-  if (instance != nullptr) f = failed_on(c, f.kind, w.resource, w.node, instance->exit_code);
-  const auto line = std::ranges::find(c.services, w.resource, &service_line::resource);
-  for (const auto& subject :
-       {std::string{}, w.resource.text, w.node.text, line == c.services.end() ? std::string{} : line->group}) {
-    if (find_directive(c, directive_kind::maintenance, subject) == nullptr) continue;
+  if (instance != nullptr) f = failed_on(rows, f.kind, w.resource, w.node, instance->exit_code);
+  const auto lines = rows_of(rows.services, w.resource.text);
+  for (const auto& subject : {std::string{}, w.resource.text, w.node.text, lines.empty() ? "" : lines[0]->group}) {
+    if (!rows.in_maintenance.contains(subject)) continue;
     f.kind = finding_kind::down_in_maintenance;
     f.name = subject;
     f.resources = {w.resource};
@@ -100,37 +127,38 @@ void add_unmanaged(const cluster_status& c, const console::wait_line& w, finding
 }
 
 // For a promotable resource, a move applies to the promoted instance.
-void add_move(const cluster_status& c, const console::directive_line& d, finding_list& out) {
-  const auto elsewhere = std::ranges::find_if(c.services, [&](const service_line& s) {
-    const auto counts = [&](const auto& p) { return !s.promotable || p.role == config::role::promoted; };
-    return (s.resource.text == d.subject || s.group == d.subject) && std::ranges::any_of(s.places, counts) &&
-           std::ranges::none_of(s.places, [&](const auto& p) { return p.node == d.to && counts(p); });
+void add_move(const cluster_status& c, const row_index& rows, const directive_line& d, finding_list& out) {
+  const auto lines = rows_of(rows.services, d.subject);
+  const auto elsewhere = std::ranges::find_if(lines, [&](const service_line* s) {
+    const auto counts = [&](const auto& p) { return !s->promotable || p.role == config::role::promoted; };
+    return std::ranges::any_of(s->places, counts) &&
+           std::ranges::none_of(s->places, [&](const auto& p) { return p.node == d.to && counts(p); });
   });
-  if (elsewhere == c.services.end()) return;
-  const auto kind = !has_presence(c, d.to, console::presence::joined) ? finding_kind::move_target_offline
+  if (elsewhere == lines.end()) return;
+  const auto kind = !has_presence(c, d.to, presence::joined) ? finding_kind::move_target_offline
                     : find_directive(c, directive_kind::standby, d.to.text) != nullptr
                         ? finding_kind::move_target_standby
                         : finding_kind::move_blocked;
-  out.push_back({.kind = kind, .node = d.to, .resource = elsewhere->resource, .name = d.subject});
+  out.push_back({.kind = kind, .node = d.to, .resource = (*elsewhere)->resource, .name = d.subject});
 }
 
 // No operator asked for this directive, so its effect is a problem. A directive can outlive its subject.
-void add_failure_policy(const cluster_status& c, const console::directive_line& d, finding_list& out) {
-  if (d.kind == directive_kind::target_role &&
-      std::ranges::count(c.services, resource_name{d.subject}, &service_line::resource) > 0)
+void add_failure_policy(const cluster_status& c, const row_index& rows, const directive_line& d, finding_list& out) {
+  if (d.kind == directive_kind::target_role && rows.services.contains(d.subject))
     out.push_back({.kind = finding_kind::stopped_after_failure,
                    .resource = resource_name{d.subject},
                    .name = d.owner,
                    .cause = d.note});
-  if (d.kind == directive_kind::standby && has_presence(c, node_name{d.subject}, console::presence::joined))
+  if (d.kind == directive_kind::standby && has_presence(c, node_name{d.subject}, presence::joined))
     out.push_back({.kind = finding_kind::standby_after_failure, .node = node_name{d.subject}, .cause = d.note});
 }
 
 } // namespace resource_finder
 
-void add_resource_findings(const console::cluster_status& c, finding_list& out) {
+void add_resource_findings(const cluster_status& c, finding_list& out) {
   using namespace resource_finder;
-  for (const auto& h : c.holders) add_holder(c, h, out);
+  const row_index rows(c);
+  for (const auto& h : c.holders) add_holder(c, rows, h, out);
   for (const auto& o : c.overdue)
     if (o.reachable)
       out.push_back({.kind = finding_kind::action_overdue,
@@ -139,8 +167,8 @@ void add_resource_findings(const console::cluster_status& c, finding_list& out) 
                      .action = o.action,
                      .time = o.age});
   for (const auto& s : c.services) {
-    if (s.too_many) add_multiple_active(c, s, out);
-    add_current_failure(c, s, out);
+    if (s.too_many) add_multiple_active(c, rows, s, out);
+    add_current_failure(c, rows, s, out);
     if (s.now == service_state::not_promoted)
       out.push_back({.kind = finding_kind::not_promoted, .resource = s.resource});
     if (s.now == service_state::due) out.push_back({.kind = finding_kind::action_scheduled, .resource = s.resource});
@@ -148,15 +176,15 @@ void add_resource_findings(const console::cluster_status& c, finding_list& out) 
   // A daemon up to level 8 reports these stops only as waits.
   const bool stops_reported = std::ranges::count(c.findings, finding_kind::stopped_without_quorum, &finding::kind) > 0;
   for (const auto& w : c.waits) {
-    if (w.why == wait_reason::unmanaged) add_unmanaged(c, w, out);
+    if (w.why == wait_reason::unmanaged) add_unmanaged(c, rows, w, out);
     if (w.why == wait_reason::alone && !stops_reported)
       out.push_back(
           {.kind = finding_kind::stopped_without_quorum, .node = w.node, .resources = {w.resource}, .what = w.what});
   }
   for (const auto& d : c.directives) {
-    if (d.kind == directive_kind::move) add_move(c, d, out);
-    if (command::is_failure_policy(d.owner)) add_failure_policy(c, d, out);
+    if (d.kind == directive_kind::move) add_move(c, rows, d, out);
+    if (command::is_failure_policy(d.owner)) add_failure_policy(c, rows, d, out);
   }
 }
 
-} // namespace troupe::cli
+} // namespace troupe::console

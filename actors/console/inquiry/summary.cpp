@@ -1,4 +1,4 @@
-#include "actors/console/service/summary.hpp"
+#include "actors/console/inquiry/summary.hpp"
 
 #include <algorithm>
 

@@ -1,14 +1,12 @@
 // Findings about the answering node: its quorum, its membership and its links.
+#include "actors/console/health/finders.hpp"
+#include "actors/console/health/quorum.hpp"
 #include "conf/timers.hpp"
 #include "messages/level.hpp"
-#include "tools/client/views/status/finders.hpp"
-#include "tools/client/views/status/quorum.hpp"
 
-namespace troupe::cli {
+namespace troupe::console {
 
 namespace local_finder {
-
-using console::finding, console::finding_kind, console::node_status, console::presence;
 
 constexpr duration rejection_is_current = std::chrono::minutes{1}; // a rejected node retries within seconds
 constexpr std::string_view wrong_lineage = "wrong lineage";        // a value of refused_line::why
@@ -20,7 +18,7 @@ finding lost_quorum(const node_status& s, const quorum_view& q) {
   for (const auto& v : c.voters) {
     if (std::ranges::any_of(s.links, [&](const auto& l) { return l.peer == v.node && !l.datagrams; }))
       silent.push_back(v.node);
-    if (v.as == console::standing::learner) without_journal.push_back(v.node);
+    if (v.as == standing::learner) without_journal.push_back(v.node);
   }
   const auto as = [&](finding_kind kind, const std::vector<node_name>& nodes) {
     f.kind = kind;
@@ -51,7 +49,7 @@ finding lost_quorum(const node_status& s, const quorum_view& q) {
   return as(q.votes < q.needed ? finding_kind::no_quorum : finding_kind::no_leader, q.missing);
 }
 
-void add_policy(const console::cluster_status& c, finding_list& out) {
+void add_policy(const cluster_status& c, finding_list& out) {
   if (!c.no_quorum) return;
   if (*c.no_quorum == config::no_quorum_policy::freeze) return out.push_back({.kind = finding_kind::no_quorum_freeze});
   config::cluster limits;
@@ -59,7 +57,7 @@ void add_policy(const console::cluster_status& c, finding_list& out) {
   out.push_back({.kind = finding_kind::no_quorum_stop, .time = conf::timers_of(limits).no_contact_stop});
 }
 
-void add_quorum_risk(const console::cluster_status& c, quorum_view q, finding_list& out) {
+void add_quorum_risk(const cluster_status& c, quorum_view q, finding_list& out) {
   // The survivor of two nodes holds the only vote.
   if (has(c.level, feature::even_split) && c.fencing == config::fencing_policy::devices && q.total == 1 &&
       c.members.size() == 2)
@@ -79,7 +77,7 @@ void add_quorum(const node_status& s, const quorum_view& q, finding_list& out) {
   case quorum_state::yes: return add_quorum_risk(*s.cluster, q, out);
   case quorum_state::starting:
     return out.push_back(
-        {.kind = s.replica.as == console::part::none ? finding_kind::journal_loading : finding_kind::cluster_starting});
+        {.kind = s.replica.as == part::none ? finding_kind::journal_loading : finding_kind::cluster_starting});
   case quorum_state::electing: return out.push_back({.kind = finding_kind::leader_election});
   case quorum_state::no: out.push_back(lost_quorum(s, q)); return add_policy(*s.cluster, out);
   }
@@ -104,7 +102,7 @@ void add_rejections(const node_status& s, finding_list& out) {
   for (const auto& r : s.refused) {
     if (r.age > rejection_is_current || is_routine(r)) continue;
     const node_name who{r.last_who};
-    const auto m = std::ranges::find(c.members, who, &console::member_line::node);
+    const auto m = std::ranges::find(c.members, who, &member_line::node);
     const bool member = m != c.members.end();
     const bool given_up = (member && m->given_up) || std::ranges::any_of(c.findings, [&](const finding& f) {
                             return f.kind == finding_kind::cluster_recovered &&
@@ -138,15 +136,15 @@ void add_unpublished(const node_status& s, finding_list& out) {
 
 } // namespace local_finder
 
-bool is_routine(const console::refused_line& r) {
+bool is_routine(const refused_line& r) {
   constexpr std::uint64_t many = 100;
   return (r.why == "unexpected" || r.why == "truncated") && r.count < many;
 }
 
-void add_local_findings(const console::node_status& s, finding_list& out) {
+void add_local_findings(const node_status& s, finding_list& out) {
   using namespace local_finder;
   if (!s.cluster) {
-    if (s.replica.as != console::part::none) return out.push_back({.kind = finding_kind::status_unavailable});
+    if (s.replica.as != part::none) return out.push_back({.kind = finding_kind::status_unavailable});
     out.push_back({.kind = finding_kind::no_cluster});
     return add_silent_peers(s, out);
   }
@@ -164,4 +162,4 @@ void add_local_findings(const console::node_status& s, finding_list& out) {
   add_unpublished(s, out);
 }
 
-} // namespace troupe::cli
+} // namespace troupe::console

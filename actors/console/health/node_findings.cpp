@@ -1,26 +1,23 @@
 // Findings about the members of the cluster.
+#include "actors/console/health/finders.hpp"
+#include "actors/console/health/quorum.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/level.hpp"
-#include "tools/client/views/status/finders.hpp"
-#include "tools/client/views/status/quorum.hpp"
-#include "tools/client/views/view.hpp"
 
-namespace troupe::cli {
+namespace troupe::console {
 
 namespace node_finder {
 
-using console::finding_kind, console::presence;
-
-finding_kind kind_of_loss(const console::node_status& s, const console::member_line& m) {
+finding_kind kind_of_loss(const node_status& s, const member_line& m) {
   if (!m.witness) return is_waited_for(*s.cluster, m.node) ? finding_kind::node_unclean : finding_kind::node_lost;
-  const bool votes = std::ranges::count(s.cluster->voters, m.node, &console::voter_line::node) > 0;
+  const bool votes = std::ranges::count(s.cluster->voters, m.node, &voter_line::node) > 0;
   return s.replica.leader.empty() && is_reachable(s, m.node) && !votes ? finding_kind::witness_without_vote
                                                                        : finding_kind::witness_lost;
 }
 
-console::finding fenced_node(const console::cluster_status& c, const console::member_line& m) {
+finding fenced_node(const cluster_status& c, const member_line& m) {
   constexpr auto related_within = std::chrono::minutes{10};
-  console::finding out{.kind = finding_kind::node_fenced, .node = m.node};
+  finding out{.kind = finding_kind::node_fenced, .node = m.node};
   for (const auto& f : c.failures) {
     if (f.node != m.node || f.operation != "stop" || !m.since || span(f.last, *m.since) > related_within) continue;
     out.resources.push_back(f.resource);
@@ -31,7 +28,7 @@ console::finding fenced_node(const console::cluster_status& c, const console::me
   return out;
 }
 
-void add_member(const console::node_status& s, const console::member_line& m, finding_list& out) {
+void add_member(const node_status& s, const member_line& m, finding_list& out) {
   const auto& c = *s.cluster;
   const auto report = [&](finding_kind kind, const std::string& cause = {}) {
     out.push_back({.kind = kind, .node = m.node, .cause = cause});
@@ -64,13 +61,12 @@ void add_member(const console::node_status& s, const console::member_line& m, fi
 
 } // namespace node_finder
 
-void add_node_findings(const console::node_status& s, finding_list& out) {
-  using console::finding_kind;
+void add_node_findings(const node_status& s, finding_list& out) {
   for (const auto& m : s.cluster->members) node_finder::add_member(s, m, out);
   for (const auto& v : s.cluster->voters)
-    if (v.as == console::standing::learner) out.push_back({.kind = finding_kind::journal_lost, .node = v.node});
+    if (v.as == standing::learner) out.push_back({.kind = finding_kind::journal_lost, .node = v.node});
   for (const auto& skew : s.cluster->calendars)
     out.push_back({.kind = finding_kind::clock_skew, .node = skew.node, .time = skew.ahead});
 }
 
-} // namespace troupe::cli
+} // namespace troupe::console

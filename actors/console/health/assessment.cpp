@@ -1,0 +1,96 @@
+#include "actors/console/health/assessment.hpp"
+
+#include "actors/console/health/finders.hpp"
+#include "actors/console/health/problems.hpp"
+#include "actors/console/health/quorum.hpp"
+
+#include <set>
+
+namespace troupe::console {
+
+namespace assessment {
+
+bool is_failure(const finding& f) {
+  return f.kind == finding_kind::start_failed || f.kind == finding_kind::promote_failed ||
+         f.kind == finding_kind::resource_failed;
+}
+
+void add_findings_of_state(const node_status& s, finding_list& found) {
+  std::set<resource_name> failed; // a failure that has not been recovered may also follow from the rows
+  for (const auto& f : found)
+    if (is_failure(f)) failed.insert(f.resource);
+  for (const auto& f : s.cluster->findings) {
+    // A daemon up to level 8 sends its device errors in both lists.
+    if (f.kind == finding_kind::other && std::ranges::count(s.fence_troubles, f.what) > 0) continue;
+    if (!is_failure(f) || failed.insert(f.resource).second) found.push_back(f);
+  }
+}
+
+finding_list collect_findings(const node_status& s) {
+  auto found = s.findings;
+  add_local_findings(s, found);
+  if (s.cluster) {
+    add_node_findings(s, found);
+    add_site_findings(s, found);
+    add_fencing_findings(s, found);
+    add_resource_findings(*s.cluster, found);
+    add_findings_of_state(s, found);
+    if (s.cluster->left_out > 0 && s.cluster->services.size() >= max_rows) // the omitted resources may be down
+      found.push_back({.kind = finding_kind::truncated});
+  }
+  for (auto& f : found) f = describe(std::move(f));
+  return found;
+}
+
+bool weakens_fencing(finding_kind kind) {
+  using enum finding_kind;
+  const auto& entry = entry_of(kind);
+  const bool lasting = entry.scope == finding_scope::device || entry.scope == finding_scope::none;
+  return (entry.area == finding_area::fencing && lasting && entry.label <= urgency::warning) ||
+         kind == fencing_failed_earlier || kind == no_fence_device || kind == node_without_fence_device ||
+         kind == unfencing_failed;
+}
+
+fencing_state fencing_state_of(const node_status& s, const std::vector<problem>& all) {
+  using enum finding_kind;
+  if (s.cluster->fencing == config::fencing_policy::none) return fencing_state::not_configured;
+  if (s.cluster->fencing == config::fencing_policy::off) return fencing_state::off;
+  std::set<finding_kind> kinds;
+  for (const auto& p : all) {
+    kinds.insert(p.cause.kind);
+    for (const auto& f : p.consequences) kinds.insert(f.kind);
+  }
+  const auto any = [&](auto... kind) { return (kinds.contains(kind) || ...); };
+  if (any(fencing_failed, fence_call_failed, fence_device_unusable) ||
+      (any(quorum_needs_fencing) && any(fence_device_failing, fence_target_failing)))
+    return fencing_state::failing;
+  if (std::ranges::any_of(kinds, weakens_fencing)) return fencing_state::degraded;
+  if (any(quorum_needs_fencing)) return fencing_state::pending;
+  if (quorum_of(s).state == quorum_state::no) return fencing_state::needs_quorum;
+  if (any(fencing_in_progress)) return fencing_state::in_progress;
+  return any(node_unclean, node_suspected, stop_failed, fencing_requested) ? fencing_state::pending : fencing_state::ok;
+}
+
+} // namespace assessment
+
+health_report assess_health(const node_status& s) {
+  const auto current = without_stale_reports(s);
+  health_report out{group_by_cause(current, assessment::collect_findings(current))};
+  if (s.cluster) out.fencing = assessment::fencing_state_of(s, out.problems);
+  return out;
+}
+
+bool has_only_notices(const std::vector<problem>& all) {
+  return std::ranges::all_of(all, [](const problem& p) { return p.label == urgency::notice; });
+}
+
+std::vector<finding> flattened(std::vector<problem> all) {
+  finding_list out;
+  for (auto& p : all) {
+    out.push_back(std::move(p.cause));
+    std::ranges::move(p.consequences, std::back_inserter(out));
+  }
+  return out;
+}
+
+} // namespace troupe::console

@@ -1,0 +1,93 @@
+#include "actors/console/health/status_answer.hpp"
+
+#include "actors/console/health/assessment.hpp"
+#include "messages/console/console_codec.hpp"
+#include "messages/findings/testing.hpp"
+
+#include <doctest/doctest.h>
+#include <fmt/format.h>
+
+namespace troupe::status_answer_test {
+
+using namespace troupe::console;
+
+const node_name n1{"n1"};
+
+// All run on n1.
+node_status with_resources(std::size_t count) {
+  cluster_status c{.fencing = config::fencing_policy::devices};
+  c.members = {{.node = n1, .here = presence::joined}};
+  c.voters = {{n1, standing::votes}};
+  for (std::size_t i = 0; i < count; ++i) {
+    const resource_name name{fmt::format("r{:05}", i)};
+    c.services.push_back({.resource = name, .wanted = config::role::started, .places = {{n1}}});
+    c.holders.push_back({name, 0, n1, phase::running, config::role::started});
+  }
+  return {.node = n1, .session = session_id{1}, .cluster = c, .replica = {part::leader, n1}};
+}
+
+TEST_CASE("health: a large healthy cluster is healthy, although its lists are cut") {
+  const auto told = status_answer(with_resources(config::max_resources));
+  CHECK(told.health->problems.empty());
+  CHECK(told.cluster->findings.empty());
+  CHECK(told.cluster->services.size() == max_rows);
+  CHECK(told.cluster->left_out == 2 * (config::max_resources - max_rows));
+}
+
+TEST_CASE("health: an outage beyond the row limit is a problem, and its rows are kept") {
+  auto whole = with_resources(max_rows + 100);
+  auto& last = whole.cluster->services.back();
+  last.now = service_state::nowhere;
+  last.places.clear();
+  whole.cluster->holders.pop_back();
+  const auto told = status_answer(whole);
+  REQUIRE(told.health->problems.size() == 1);
+  CHECK(signature_of(told.health->problems[0].cause) == "no-eligible-node r04195 [r04195]");
+  CHECK(told.cluster->services.back() == last);
+  CHECK(told.cluster->findings.at(0).kind == finding_kind::truncated); // for released clients
+}
+
+TEST_CASE("health: the worst problem keeps its rows among thousands of lesser ones") {
+  auto whole = with_resources(config::max_resources);
+  auto& c = *whole.cluster;
+  for (auto& line : c.services) {
+    line.now = service_state::due;
+    c.failures.push_back({.resource = line.resource, .node = n1, .count = 1});
+  }
+  c.failures.back().failed_starts = 1;
+  const auto told = status_answer(whole);
+  CHECK(signature_of(told.health->problems.at(0).cause) == "start-failed n1 r19999");
+  CHECK(told.health->problems.size() == 1 + max_problems_of_a_kind + 1);
+  CHECK(told.cluster->failures.back() == c.failures.back());
+  CHECK(told.cluster->services.back() == c.services.back());
+  CHECK(decode_answer(encode(told)));
+}
+
+TEST_CASE("health: a finding beyond the limit of its list is judged") {
+  auto whole = with_resources(1);
+  for (std::size_t i = 0; i < 2 * max_findings; ++i)
+    add(whole.cluster->findings, {.kind = finding_kind::unit_enabled, .node = n1});
+  add(whole.cluster->findings, {.kind = finding_kind::evacuation_pending, .node = n1});
+  const auto told = status_answer(whole);
+  CHECK(told.health->problems.at(0).label == urgency::critical);
+  CHECK(told.cluster->findings.size() == max_findings);
+}
+
+TEST_CASE("health: a wanted instance that does not run is a problem, even without a known cause") {
+  auto whole = with_resources(3);
+  whole.cluster->services[0].now = service_state::left_alone;
+  whole.cluster->holders.pop_back();
+  const auto told = status_answer(whole);
+  REQUIRE(told.health->problems.size() == 1);
+  CHECK(signature_of(told.health->problems[0].cause) == "resource-not-running r00000 [r00000 r00002]");
+  CHECK(told.cluster->findings == std::vector{told.health->problems[0].cause}); // for released clients
+}
+
+TEST_CASE("health: the cut list of a released daemon is no evidence of health") {
+  auto cut = with_resources(max_rows);
+  CHECK(assess_health(cut).problems.empty());
+  cut.cluster->left_out = 1;
+  CHECK_FALSE(has_only_notices(assess_health(cut).problems));
+}
+
+} // namespace troupe::status_answer_test

@@ -1,0 +1,32 @@
+#include "actors/console/inquiry/cluster_health.hpp"
+
+#include "actors/cluster/ledger/status_view.hpp"
+#include "actors/console/health/assessment.hpp"
+#include "actors/console/inquiry/fence_order.hpp"
+#include "actors/console/inquiry/service_advice.hpp"
+#include "actors/console/inquiry/services.hpp"
+#include "actors/console/inquiry/unreadable_secrets.hpp"
+#include "actors/console/inquiry/weakness.hpp"
+
+namespace troupe::console {
+
+cluster_status whole_status(const cluster::state& s, stamp now) {
+  auto out = cluster::status_of(s, all_rows);
+  add_services(out, s, now);
+  add_weaknesses(out, s, now);
+  add_service_advice(out, s, now);
+  add_unreadable_secrets(out, s);
+  add_ordered_fencings(out, s, all_rows);
+  return out;
+}
+
+std::vector<finding> cluster_findings(const cluster::state& s, stamp now) {
+  now = std::max(now, s.now());
+  // The view of a follower that has joined, hears a leader, and has nothing of its own to report.
+  node_status view{.session = session_id{}, .cluster = whole_status(s, now)};
+  view.replica = {.as = part::follower, .leader = s.constitution().voters.front().node};
+  cluster::show_dates(*view.cluster, s, now);
+  return flattened(assess_health(view).problems);
+}
+
+} // namespace troupe::console

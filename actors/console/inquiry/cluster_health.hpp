@@ -1,0 +1,21 @@
+// The findings that follow from the replicated state alone, as every node would report them. Pure.
+#pragma once
+
+#include "actors/cluster/state.hpp"
+#include "messages/console/console.hpp"
+
+#include <vector>
+
+namespace troupe::console {
+
+// Every row and finding, without a forecast. Its times are cluster time.
+[[nodiscard]] cluster_status whole_status(const cluster::state& s, stamp now);
+
+// Described, the worst problem first, each cause before its consequences, and without a limit on their number. The
+// caller is taken to have quorum. `now` is cluster time.
+//
+// There is no forecast, so `no-failover-node` is missing. A placement runs only while a wanted resource has no node,
+// or an unmanaged clone has fewer instances than it may.
+[[nodiscard]] std::vector<finding> cluster_findings(const cluster::state& s, stamp now);
+
+} // namespace troupe::console

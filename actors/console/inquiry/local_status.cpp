@@ -1,0 +1,34 @@
+#include "actors/console/inquiry/local_status.hpp"
+
+#include "actors/console/health/status_answer.hpp"
+#include "actors/console/inquiry/summary.hpp"
+#include "messages/console/failovers.hpp"
+#include "messages/findings/kinds.hpp"
+
+#include <algorithm>
+
+namespace troupe::console {
+
+// A node without quorum cannot publish, so its own observation replaces the published one.
+static void add_observed(node_status& out, const finding& f) {
+  auto same = [&](const finding& old) { return old.kind == f.kind && old.node == f.node && old.device == f.device; };
+  // The published finding about a target also names the other nodes that cannot fence it.
+  if (out.cluster && f.kind == finding_kind::fence_target_failing && std::ranges::any_of(out.cluster->findings, same))
+    return;
+  if (out.cluster) std::erase_if(out.cluster->findings, same);
+  add(out.findings, f);
+}
+
+node_status complete_status(local_status local, std::optional<cluster_status> whole, std::size_t rows) {
+  auto& out = local.status;
+  out.cluster = std::move(whole);
+  for (const auto& f : local.observed) add_observed(out, f);
+  if (local.replica) {
+    out.replica = line_of(*local.replica);
+    if (out.cluster) set_standings(out.cluster->voters, out.node, *local.replica);
+  }
+  if (const auto& events = local.failover_events) out.last_failover = last_failover({events->begin(), events->end()});
+  return status_answer(std::move(out), rows);
+}
+
+} // namespace troupe::console

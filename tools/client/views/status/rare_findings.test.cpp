@@ -1,0 +1,110 @@
+#include "tools/client/views/status/testing.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::status_test {
+
+TEST_CASE("status: the client displays the daemon's verdict, and does not judge the lists") {
+  auto s = healthy();
+  const auto down = describe({.kind = finding_kind::not_promoted, .resource = resource_name{"omitted"}});
+  s.health = {{{down, {}, urgency::critical}}, fencing_state::degraded};
+  CHECK_FALSE(cli::is_healthy(s));
+  CHECK(shows(s, "Cluster shop: CRITICAL    Quorum: yes (3 of 3 votes)    Fencing: DEGRADED"));
+  CHECK(status_json(s)["findings"][0]["resource"] == "omitted");
+  CHECK(status_json(s)["fencing_state"] == "degraded");
+}
+
+TEST_CASE("status: one line has the last failover") {
+  auto s = healthy();
+  CHECK_FALSE(shows(s, "Last failover"));
+  s.last_failover = {n3, stamp{10s}, stamp{15s}, true, 2, 0};
+  CHECK(shows(s, "\nLast failover: 1970-01-01 00:00:10.000Z, from n3: 2 resources recovered in 5s\n"));
+  CHECK(status_json(s)["last_failover"]["duration_ms"] == 5000);
+}
+
+TEST_CASE("status: a failed call is shown while the first fence attempt is still running") {
+  auto s = failing_fencing();
+  auto& c = *s.cluster;
+  c.attempts = {{.target = n2, .executor = n1}};
+  finding error{.kind = finding_kind::fence_target_failing, .node = n2, .device = device_name{"kvm"}, .nodes = {n3}};
+  add(c.findings, error);
+  CHECK(outline(s).starts_with("fencing-in-progress n2"));
+  error.nodes = {n1};
+  error.cause = "no route";
+  c.findings = {describe(error)};
+  CHECK(outline(s).starts_with("fence-call-failed n2 kvm"));
+  CHECK(shows(s, "Fencing: FAILING"));
+  CHECK(shows(s, "kvm is failing: no route"));
+}
+
+TEST_CASE("status: the answering node is not ready") {
+  auto s = healthy();
+  s.replica.newest_known = s.replica.chosen.next();
+  CHECK(outline(s) == "catching-up n1");
+  s = healthy();
+  s.cluster->halted = "unknown level";
+  CHECK(outline(s) == "node-halted n1");
+  s = healthy();
+  s.replica = {};
+  CHECK(outline(s).starts_with("journal-loading"));
+  s = healthy();
+  s.cluster.reset();
+  CHECK(outline(s) == "status-unavailable");
+}
+
+TEST_CASE("status: the policies for quorum and fencing") {
+  auto s = healthy();
+  auto& c = *s.cluster;
+  c.fencing = config::fencing_policy::none;
+  CHECK(signature_of(cli::findings(s).at(0)) == "fencing-not-configured");
+  c.fencing = config::fencing_policy::off;
+  CHECK(signature_of(cli::findings(s).at(0)) == "fencing-disabled");
+  s.replica.leader = {};
+  c.limits.tolerate = 2s;
+  c.no_quorum = config::no_quorum_policy::stop;
+  CHECK(find_kind(s, finding_kind::no_quorum_stop).value().time > 2s);
+  c.no_quorum = config::no_quorum_policy::freeze;
+  CHECK(find_kind(s, finding_kind::no_quorum_freeze));
+}
+
+TEST_CASE("status: requests that are not carried out yet") {
+  auto s = healthy();
+  auto& c = *s.cluster;
+  c.waits = {{{}, 0, n3, wait_reason::fence_ordered, "fencing of n3 was requested"}};
+  CHECK(outline(s) == "fencing-requested n3");
+  c.waits.clear();
+  c.directives = {{.kind = directive_kind::move, .subject = "db", .to = n4}};
+  CHECK(outline(s) == "move-target-offline n4 db db");
+}
+
+TEST_CASE("status: resources that wait for probes") {
+  auto s = healthy();
+  auto& c = *s.cluster;
+  c.holders.erase(c.holders.begin());
+  c.services[0].now = service_state::not_placed;
+  CHECK(outline(s) == "placement-pending db [db]");
+  c.members[2].not_probed = 1;
+  c.services[0].now = service_state::waits;
+  c.waits = {{db, 0, n2, wait_reason::not_probed, "db waits", n3}};
+  CHECK(outline(s) == "probes-pending n3 < resources-delayed [db]");
+}
+
+TEST_CASE("status: a promotion that has failed") {
+  auto s = healthy();
+  auto& c = *s.cluster;
+  c.services[3].now = service_state::not_promoted;
+  c.failures = {{.resource = resource_name{"redis"}, .node = n2, .count = 1, .failed_promotes = 1}};
+  CHECK(outline(s) == "promote-failed n2 redis < not-promoted redis");
+}
+
+TEST_CASE("status: a released daemon's notice about maintenance does not make an outage healthy") {
+  auto s = healthy();
+  auto& c = *s.cluster;
+  c.holders.erase(c.holders.begin());
+  c.services[0].now = service_state::left_alone;
+  add(c.findings, {.kind = finding_kind::stopped_in_maintenance, .resource = db, .resources = {db}});
+  CHECK(outline(s) == "resource-not-running db [db]");
+  CHECK(find_kind(s, finding_kind::stopped_in_maintenance));
+}
+
+} // namespace troupe::status_test
