@@ -15,8 +15,8 @@ namespace troupe::console {
   return kind == finding_kind::disk_stalled || kind == finding_kind::network_stalled;
 }
 
-[[nodiscard]] inline const directive_line*
-find_directive(const cluster_status& c, command::directive_kind kind, const std::string& subject) {
+[[nodiscard]] inline const directive_line* find_directive(const cluster_status& c, command::directive_kind kind,
+                                                          const std::string& subject) {
   const auto found =
       std::ranges::find_if(c.directives, [&](const auto& d) { return d.kind == kind && d.subject == subject; });
   return found == c.directives.end() ? nullptr : &*found;

@@ -111,8 +111,8 @@ TEST_CASE("health: a node without a fence device is named, and fencing is degrad
   configuration.devices[0].targets = {n1, n3};
   shop c(configuration);
   CHECK(c.found() == "node-without-fence-device [n2]");
-  const node_status view{.node = n1, .session = session_id{1}, .cluster = whole_status(c.s, c.clock),
-                         .replica = {part::leader, n1}};
+  const node_status view{
+      .node = n1, .session = session_id{1}, .cluster = whole_status(c.s, c.clock), .replica = {part::leader, n1}};
   CHECK(assess_health(view).fencing == fencing_state::degraded);
 }
 

@@ -27,9 +27,8 @@ public:
     , s_(s) {
     for (const auto& [key, d] : s.all<cluster::directive_key>())
       if (key.kind == directive_kind::maintenance) in_maintenance_.insert(key.subject);
-    node_in_maintenance_ = std::ranges::any_of(s.config().value.nodes, [&](const config::node& n) {
-      return in_maintenance_.contains(n.name.text);
-    });
+    node_in_maintenance_ = std::ranges::any_of(
+        s.config().value.nodes, [&](const config::node& n) { return in_maintenance_.contains(n.name.text); });
   }
 
   void run() {
