@@ -76,7 +76,7 @@ console_codec_lib = static_library('console_codec', 'console/console.cpp', 'cons
     'findings/catalog.cpp',
     'findings/published.cpp',
     'findings/text.cpp',
-  'console/forecast.cpp', 'console/wait_reason.cpp',
+  'console/failovers.cpp', 'console/forecast.cpp', 'console/health.cpp', 'console/wait_reason.cpp',
     'events/event.cpp',
     'events/event_fields.cpp',
     'events/filter.cpp',
