@@ -46,6 +46,7 @@ enum class finding_kind : std::uint8_t {
 
   // Fencing and failed stops
   fencing_failed,
+  fence_call_failed,
   stop_failed,
   on_fail_blocked,
   fencing_in_progress,
@@ -128,6 +129,7 @@ enum class finding_kind : std::uint8_t {
   action_scheduled,
   placement_pending,
   resource_waiting,
+  resource_not_running,
   resources_blocked,
   resources_unknown,
   resources_delayed,
@@ -158,6 +160,7 @@ enum class finding_kind : std::uint8_t {
   fencing_not_configured,
   fencing_disabled,
   manual_failover_only,
+  node_without_fence_device,
   watchdog_missing,
   watchdog_too_short,
 

@@ -10,8 +10,6 @@ from project import SIM
 KNOWN = {
     "wrong-plug": 50,
     "on-not-retried": 60,
-    "ok-while-unmanaged": 2,
-    "ok-beyond-row-limit": 58,
     "admission-ignores-voter": 155,
     "removal-stops-last-copy": 105,
 }
@@ -19,7 +17,7 @@ KNOWN = {
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
           "ignore-max-operations": "I10"}
 # Add a seed here after you have fixed the bug that it found.
-CLEAN = [1, 2, 3, 4, 6, 8]
+CLEAN = [1, 2, 3, 4, 6, 8, 58]
 # These run only in the full tier.
 CLEAN += [pytest.param(seed, marks=pytest.mark.slow)
           for seed in (12, 20, 24, 41, 50, 53, 85, 100, 103, 131, 297, 464, 657, 1026)]

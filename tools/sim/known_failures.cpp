@@ -29,19 +29,6 @@ bool on_not_retried(const failure_context& c) {
                                              std::ranges::any_of(c.world.config().nodes, has_no_way));
 }
 
-bool ok_while_unmanaged(const failure_context& c) {
-  return c.seen.what == false_ok && is_left_alone(c.world, c.seen.resource) &&
-         std::ranges::none_of(c.world.log().all<cluster::holder_key>(), [&](const auto& h) {
-           return h.first.resource.text == c.seen.resource && c.world.find(c.seen.resource, h.first.node) == nullptr;
-         });
-}
-
-bool ok_beyond_row_limit(const failure_context& c) {
-  return (c.seen.what == false_ok || c.seen.what == old_parameters) && c.invariant == "I16" &&
-         std::max(c.world.config().resources.size(), c.world.log().all<cluster::holder_key>().size()) >
-             c.limits.status_rows;
-}
-
 bool removal_stops_last_copy(const failure_context& c) {
   return c.seen.what == request_costs_service && !c.seen.node.empty() &&
          std::ranges::any_of(services_of(c.world.config()), [&](const service& s) {
@@ -69,8 +56,6 @@ bool admission_counts_impaired_voter(const failure_context& c) {
 const auto all = std::to_array<known_failure>({
     {"wrong-plug", "a plug that reads off for a live node is accepted as a proof", wrong_plug, true},
     {"on-not-retried", "a power-on that has failed is not retried", on_not_retried},
-    {"ok-while-unmanaged", "status says ok while a resource is down in maintenance or unmanaged", ok_while_unmanaged},
-    {"ok-beyond-row-limit", "status says ok because the rows with problems were cut off", ok_beyond_row_limit},
     {"admission-ignores-voter", "leave and node remove count on a voter whose disk or network does not work",
      admission_counts_impaired_voter},
     {"removal-stops-last-copy", "node remove stops a resource that can run nowhere else", removal_stops_last_copy},
