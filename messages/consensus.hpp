@@ -79,7 +79,7 @@ struct contact {
 
 // --- stalls ---
 enum class stall_cause : std::uint8_t { none, disk, network };
-enum class exclusion : std::uint8_t { none, disk, network, requested }; // see actors/consensus/peer_progress.hpp
+enum class exclusion : std::uint8_t { none, disk, network, requested, deaf }; // actors/consensus/peer_progress.hpp
 
 inline constexpr std::size_t max_stalled = 7; // nodes listed in one tick
 struct stalled_node {
@@ -94,6 +94,7 @@ struct progress_report { // about the sender
   stall_cause cause = stall_cause::none;
   bool withdrawn = false;               // it has stalled for too long, and is to be treated as silent
   exclusion excludes = exclusion::none; // why it drops the recipient's messages
+  std::chrono::milliseconds unheard{};  // for how long it has not heard the recipient; 0: not for long, or not stated
   bool operator==(const progress_report&) const = default;
 };
 
@@ -114,6 +115,7 @@ struct pre_vote_answer {
   node_name leader;              // whom the answerer follows; empty: nobody
   std::vector<contact> contacts; // when the answerer last heard of each member; only with a grant
   std::uint64_t round = 0; // noted: from now on it counts who speaks; 0: no part is taken in it
+  slot_number shared_from{}; // one of two voters has decided no slot alone from this one on; 0: not stated
   bool operator==(const pre_vote_answer&) const = default;
 };
 

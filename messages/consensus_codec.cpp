@@ -59,6 +59,7 @@ static void fill(schema::ProgressReport::Builder out, const progress_report& rep
   out.setCause(static_cast<std::uint8_t>(report.cause));
   out.setWithdrawn(report.withdrawn);
   out.setExcludes(static_cast<std::uint8_t>(report.excludes));
+  out.setUnheardMs(static_cast<std::uint32_t>(std::clamp<std::int64_t>(report.unheard.count(), 0, UINT32_MAX)));
 }
 
 using body_builder = schema::Message::Body::Builder;
@@ -80,6 +81,7 @@ static void put(body_builder out, const pre_vote_answer& m) {
   b.setLeader(text_of(m.leader));
   fill(b.initContacts(list_size(m.contacts)), m.contacts);
   b.setRound(m.round);
+  b.setSharedFrom(m.shared_from.value);
 }
 
 static void put(body_builder out, const prepare& m) {
@@ -258,7 +260,8 @@ static pre_vote_answer from(schema::PreVoteAnswer::Reader in) {
           up_to_from(in.getChosen()),
           node_name{text_from(in.getLeader(), config::max_name, "leader")},
           contacts_from(in.getContacts()),
-          in.getRound()};
+          in.getRound(),
+          up_to_from(in.getSharedFrom())};
 }
 
 static prepare from(schema::Prepare::Reader in) {
@@ -294,9 +297,9 @@ static std::vector<stalled_node> stalled_from(capnp::List<schema::StalledNode>::
 static std::optional<progress_report> progress_from(schema::Message::Reader whole) {
   if (!whole.hasProgress()) return std::nullopt;
   auto in = whole.getProgress();
-  if (in.getExcludes() > static_cast<std::uint8_t>(exclusion::requested)) throw malformed{"an unknown exclusion"};
+  if (in.getExcludes() > static_cast<std::uint8_t>(exclusion::deaf)) throw malformed{"an unknown exclusion"};
   return progress_report{in.getBlocked(), in.getDiskSlow(), stall_cause_from(in.getCause()), in.getWithdrawn(),
-                         static_cast<exclusion>(in.getExcludes())};
+                         static_cast<exclusion>(in.getExcludes()), std::chrono::milliseconds{in.getUnheardMs()}};
 }
 
 static promise from(schema::Promise::Reader in) {

@@ -36,7 +36,7 @@ std::vector<message_body> one_of_each() {
           refusal{later, slot_number{8}},
           accept{later, slot_number{5}, slot_number{4}, election(voters)},
           snapshot_chunk{slot_number{6}, 8, 4, bytes("data"), 2, voters},
-          pre_vote_answer{5, true, b1, slot_number{9}, node_name{"n1"}, {n2}},
+          pre_vote_answer{5, true, b1, slot_number{9}, node_name{"n1"}, {n2}, 3, slot_number{4}},
           pre_vote_answer{5, false, ballot{}, slot_number{}, node_name{}, {}},
           prepare{b1, slot_number{1}},
           promise{b1, slot_number{3}, slot_number{4}, true, {{slot_number{5}, b1, value({"a", ""})}}},
@@ -73,7 +73,8 @@ TEST_CASE("every message comes back as it was") {
 
 TEST_CASE("progress reports and stalled nodes are encoded and checked") {
   tick t{b1, slot_number{4}, {}, {}, {{node_name{"n2"}, stall_cause::disk}}};
-  message m{journal_id{42}, t, progress_report{true, true, stall_cause::network, true, exclusion::requested}};
+  message m{journal_id{42}, t,
+            progress_report{true, true, stall_cause::network, true, exclusion::deaf, std::chrono::seconds{3}}};
   CHECK(decode(encode(m)).value() == m);
   CHECK(std::get<message>(decode_from_peer(encode_for_peer({m, {}})).value().body) == m);
   t.stalled.front().cause = static_cast<stall_cause>(3);

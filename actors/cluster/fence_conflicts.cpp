@@ -39,10 +39,15 @@ std::optional<fence_obstacle> late_off(const state& s, const node_name& node, st
   return fence_obstacle{cause::late_off, node, until};
 }
 
+bool may_power_off(const state& s, const node_name& executor, const node_name& target) {
+  const auto* last = s.find(attempt_key{target});
+  return last != nullptr && last->value.executor == executor &&
+         (is_being_fenced(s, target) || off_may_arrive(s, target));
+}
+
 // A lost voter may be alive, and still be fencing the executor.
 bool was_fencing_executor(const state& s, const command::fence_attempt& wanted) {
-  return has_vote(s, wanted.target) && is_being_fenced(s, wanted.executor) &&
-         s.find(attempt_key{wanted.executor})->value.executor == wanted.target;
+  return has_vote(s, wanted.target) && may_power_off(s, wanted.target, wanted.executor);
 }
 
 std::optional<fence_obstacle> powering_on(const state& s, const node_name& executor, stamp time) {
@@ -102,7 +107,7 @@ std::optional<fence_obstacle> needed_for_quorum(const state& s, const node_name&
   // An attempt is closed when its executor is lost, but the executor's `off` may still arrive.
   for (const auto& node : other_online_voters(s, offline)) {
     auto late = late_off(s, node, time);
-    if (!late || !is_being_fenced(s, node) || s.find(attempt_key{node})->value.executor != offline) continue;
+    if (!late || !may_power_off(s, offline, node)) continue;
     std::erase(staying, node);
     found = late;
   }
@@ -144,6 +149,17 @@ bool is_being_fenced(const state& s, const node_name& node) {
   const auto* m = member_of(s, node);
   if (last == nullptr || m == nullptr || last->value.boot != m->boot) return false;
   return last->value.ended == attempt::end::open || s.now() < m->acts_from;
+}
+
+bool off_may_arrive(const state& s, const node_name& node) {
+  const auto* last = s.find(attempt_key{node});
+  const auto* m = member_of(s, node);
+  if (last == nullptr || m == nullptr) return false;
+  if (last->value.ended == attempt::end::open) return true;
+  // Only the device's own proof shows that its call has ended. A reboot or a confirmation also closes the attempt.
+  bool closed_by_reboot = last->version == m->boot;
+  bool call_has_ended = last->value.ended == attempt::end::proved && !closed_by_reboot && !last->value.by_operator;
+  return !call_has_ended && s.now() < m->acts_from;
 }
 
 bool can_execute_fencing(const state& s, const node_name& node) {

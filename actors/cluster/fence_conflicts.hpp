@@ -36,6 +36,9 @@ std::optional<fence_obstacle> fence_conflict_or_delay(const state& s, const comm
 // An attempt on the node's present boot is open, or has failed so recently that its `off` may still arrive.
 bool is_being_fenced(const state& s, const node_name& node);
 
+// An `off` may still reach the node's machine, also if the node has rebooted since it was sent.
+bool off_may_arrive(const state& s, const node_name& node);
+
 // The node is online, and can run fence agents.
 bool can_execute_fencing(const state& s, const node_name& node);
 

@@ -60,6 +60,9 @@ struct even_split {
   bool daemons_answer = false; // the others are excluded, not silent (peer_progress.hpp)
   bool unopposed = false;      // the others will not fence this half
   bool requested = false;      // an operator has asked to fence the others
+  bool backdated = false;      // `heard` is long past, and the others may be in any of their turns
+  slot_number chosen{};        // identifies the outage: the log stands still while it lasts
+  std::vector<node_name> refuted{}; // have answered after their proof in the previous round
   bool operator==(const even_split&) const = default;
 };
 // This half leads, and can do nothing but elect itself (replica::propose).

@@ -24,11 +24,14 @@ void peer_progress::received(const node_name& from, const message& m, const loca
   if (!is_periodic(m.body)) { // it came over TCP
     const auto found = peers_.find(from);
     if (found == peers_.end()) return;
+    found->second.heard_at = now;
     found->second.network_stall = {};
     if (found->second.excluded == exclusion::network) readmit(found->second);
     return;
   }
   auto& p = peers_[from];
+  p.heard_at = now;
+  if (!m.progress || p.asked_at <= now - m.progress->unheard) p.asked_at.reset();
   if (std::holds_alternative<pre_vote_answer>(m.body)) p.answered_at = now;
   auto verdict = exclusion::none;
   if (m.progress && m.progress->blocked && voters_.find(from, m.sender) != nullptr) {
@@ -63,10 +66,42 @@ exclusion peer_progress::decide(const peer& p, const progress_report& report, co
   if (p.excluded == exclusion::requested)
     return p.silent_at_request || now >= p.request_ends ? exclusion::none : exclusion::requested;
   if (local.disk_slow) return exclusion::none;
+  const bool has_other_cause = p.excluded != exclusion::none && p.excluded != exclusion::deaf;
+  if (!has_other_cause && local.blocked && !local.trusts_deaf && is_deaf(p, report, now)) return exclusion::deaf;
   if (report.disk_slow) return p.disk_stall >= limits_.stall_limit ? exclusion::disk : exclusion::none;
   // Neither end can tell whose fault a blocked connection is. Both take turns to fence, so they must start together.
   const auto limit = report.excludes == exclusion::network ? limits_.stall_notice : limits_.stall_limit;
   return p.excluded == exclusion::network || p.network_stall >= limit ? exclusion::network : exclusion::none;
+}
+
+// A node that excludes this one counts its turns from the exclusion, whatever it hears.
+bool peer_progress::is_deaf(const peer& p, const progress_report& report, instant now) const {
+  return report.excludes == exclusion::none && p.asked_at && now >= *p.asked_at + limits_.leader_silence / 2;
+}
+
+void peer_progress::asked(const node_name& node, instant now) {
+  if (const auto found = peers_.find(node); found != peers_.end() && !found->second.asked_at)
+    found->second.asked_at = now;
+}
+
+void peer_progress::reported_off(const node_name& node, instant now) {
+  if (const auto found = peers_.find(node); found != peers_.end()) found->second.off_at = now;
+}
+
+std::chrono::milliseconds peer_progress::long_silence_of(const node_name& node, instant now) const {
+  const auto* p = find(node);
+  if (p == nullptr || now < p->heard_at + limits_.leader_silence) return {};
+  return std::chrono::floor<std::chrono::milliseconds>(now - p->heard_at);
+}
+
+bool peer_progress::has_fallen_silent(const node_name& node, instant now) const {
+  const auto* p = find(node);
+  return p == nullptr || now >= p->heard_at + report_gap();
+}
+
+bool peer_progress::outlives_power_off(const node_name& node, instant now) const {
+  const auto* p = find(node);
+  return p != nullptr && p->off_at && now >= *p->off_at + report_gap();
 }
 
 void peer_progress::log_advanced() {

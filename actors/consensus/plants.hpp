@@ -29,13 +29,15 @@ enum class plant : std::uint8_t {
   ignore_stalls,            // a node that answers counts as healthy
   stop_during_stall,        // a blocked quorum counts as no quorum
   trust_one_way_link,       // a node that hears the leader never asks for a relay
+  trust_deaf_peer,          // a voter that sends but does not hear is never excluded
+  wait_for_stalled_peer,    // a rebooted voter never fences its stalled peer
 };
 
 struct plant_name {
   plant what;
   std::string_view name;
 };
-inline constexpr std::array<plant_name, 19> all_plants{{
+inline constexpr std::array<plant_name, 21> all_plants{{
     {plant::answer_before_sync, "answer-before-sync"},
     {plant::forget_promise, "forget-promise"},
     {plant::count_minority, "count-minority"},
@@ -55,6 +57,8 @@ inline constexpr std::array<plant_name, 19> all_plants{{
     {plant::ignore_stalls, "ignore-stalls"},
     {plant::stop_during_stall, "stop-during-stall"},
     {plant::trust_one_way_link, "trust-one-way-link"},
+    {plant::trust_deaf_peer, "trust-deaf-peer"},
+    {plant::wait_for_stalled_peer, "wait-for-stalled-peer"},
 }};
 
 class plants {

@@ -27,6 +27,7 @@ replica::replica(node_name self, journal_id journal, configuration voters, const
   , watch_(self_, voters_, limits_, random_.fork(), now)
   , catch_up_(self_, limits_)
   , tie_(voters_, planted)
+  , standing_(log_)
   , own_(limits_, now)
   , peers_(voters_, limits_)
   , path_(limits_)
@@ -121,13 +122,15 @@ void replica::lose_journal(journal_id stand_in, instant now, effects& out) {
 }
 
 void replica::stands(bool does, instant now, effects& out) {
-  if (does == tie_.stands()) return;
-  tie_.stands(does);
+  if (does == standing_.has_joined()) return;
+  standing_.set_joined(does);
+  update_standing();
   finish(now, out);
 }
 
 void replica::proved_dead(std::uint64_t round, const node_name& who, instant now, effects& out) {
   tie_.proved_dead(round, who);
+  peers_.reported_off(who, now);
   finish(now, out);
 }
 
@@ -175,7 +178,7 @@ instant replica::next_deadline() const {
 }
 
 void replica::finish(instant now, effects& out) {
-  if (tie_.won()) campaign_alone(now, out);
+  if (tie_.won() && !awaits_silence(now)) campaign_alone(now, out);
   for (;;) {
     if (era_ != voters_.era()) enter_era(now, out);
     if (auto* l = std::get_if<leading_state>(&state_)) send_open(*l, now, out);
@@ -250,6 +253,8 @@ void replica::tell_split(instant now, effects& out) {
   if (now_is.round == split_.round && now_is.others == split_.others) return;
   split_ = std::move(now_is);
   split_.behind = split_.round != 0 && may_be_behind();
+  split_.chosen = log_.chosen();
+  split_.refuted = std::exchange(refuted_, {});
   describe_stalls(split_, now);
   out.emplace_back(split_);
 }

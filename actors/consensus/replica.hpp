@@ -32,6 +32,7 @@
 #include "actors/consensus/peer_progress.hpp"
 #include "actors/consensus/proposals.hpp"
 #include "actors/consensus/records.hpp"
+#include "actors/consensus/standing.hpp"
 #include "actors/consensus/tie.hpp"
 #include "actors/watching/trace.hpp"
 
@@ -251,6 +252,9 @@ private:
   // replica_stalls.cpp
   bool admit(const node_name& from, const message& m, instant now, effects& out);
   void restart_split(instant now, effects& out);
+  void update_standing();
+  [[nodiscard]] slot_number shared_from() const;
+  [[nodiscard]] bool awaits_silence(instant now) const;
   void watch_progress(instant now, effects& out);
   void probe_while_blocked(instant now, effects& out);
   void attach_reports(instant now, effects& out) const;
@@ -280,6 +284,7 @@ private:
   contacts contacts_;
   catch_up catch_up_;
   tie tie_;
+  standing standing_;
   own_progress own_;
   peer_progress peers_;
   leader_path path_;
@@ -299,6 +304,7 @@ private:
   bool unfit_ = false;             // our log lacks an election: a program of a level that knows none has written it
   leader_known last_known_;        // as emitted
   even_split split_;               // as emitted
+  std::vector<node_name> refuted_; // for the next even_split
   std::vector<node_name> vouched_; // as emitted
   std::optional<std::vector<contact>> silent_; // of the tick that vouched_ was made from
   struct learner {

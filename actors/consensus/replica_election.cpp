@@ -28,8 +28,11 @@ void replica::ask_for_votes(instant now, effects& out) {
   bool gives_way = peers_.must_give_way(now) || own_.disk_blocked_for(now) >= limits_.stall_notice;
   if (gives_way) tie_.begin_anew();
   auto round = mine == nullptr || gives_way ? 0 : tie_.ask(attempt_, mine->journal);
-  for (const auto& v : voters_.voters())
-    if (v.node != self_) say(v.node, pre_vote{attempt_, log_.chosen(), round, !unfit_ && !gate_.closed()}, out);
+  for (const auto& v : voters_.voters()) {
+    if (v.node == self_) continue;
+    say(v.node, pre_vote{attempt_, log_.chosen(), round, !unfit_ && !gate_.closed()}, out);
+    peers_.asked(v.node, now);
+  }
   if (mine == nullptr || (sole_voter_held_ && voters_.voters().size() == 1)) return;
   trace_(now, [] { return "no contact with a leader: requesting pre-votes"; });
   if (std::holds_alternative<asking>(state_)) return; // what was granted still counts
@@ -51,6 +54,7 @@ void replica::on(const node_name& from, journal_id sender, const pre_vote& m, in
   pre_vote_answer answer{m.attempt, false, acceptor_.promised(), log_.chosen(), {}, {}, 0};
   answer.granted = lost && me() != nullptr && voters_.find(from, sender) != nullptr;
   if (answer.granted) answer.contacts = contacts_.ages(now);
+  if (answer.granted) answer.shared_from = shared_from();
   if (answer.granted && m.round != 0 && tie_.stands() && !disk_prevents_election(now)) {
     tie_.noted(from, m.round);
     answer.round = m.round;
@@ -77,6 +81,7 @@ void replica::on(const node_name& from, journal_id sender, const pre_vote_answer
   contacts_.merge(m.contacts, now);
   a->grants.add(v->journal);
   tie_.answered(m.round, v->journal);
+  if (voters_.voters().size() == 2 && !planted_.has(plant::wait_for_stalled_peer)) standing_.answered(m, log_, era_);
   if (voters_.quorum(a->grants) && !journal_is_stuck(now)) begin_campaign(now, out);
 }
 
@@ -91,6 +96,7 @@ void replica::enter_era(instant now, effects& out) {
   }
   era_ = voters_.era();
   tie_.reset();
+  update_standing();
   recorded_chosen_ = log_.chosen();
   gate_.record(chosen_record(recorded_chosen_));
   gate_.part(out); // a restart must not find a promise of an era that it does not know
@@ -173,6 +179,7 @@ void replica::stand_down(instant now, duration wait, effects& out) {
   auto* l = std::get_if<leading_state>(&state_);
   auto* c = std::get_if<campaigning>(&state_);
   if ((l != nullptr && !l->half.empty()) || (c != nullptr && c->round != 0)) tie_.begin_anew(); // its proofs are used up
+  if (l != nullptr && !l->half.empty()) standing_.led_alone(log_);
   bool led = l != nullptr && l->announced;
   if (l != nullptr || c != nullptr) trace_(now, [&] { return led ? "stepped down as leader" : "election abandoned"; });
   watch_.was_led_until(leader_heard(now));

@@ -15,6 +15,7 @@
 #include "actors/consensus/configuration.hpp"
 #include "actors/consensus/effects.hpp"
 
+#include <algorithm>
 #include <map>
 
 namespace troupe::consensus {
@@ -39,6 +40,9 @@ public:
   void put(slot_number slot, ballot number, shared_batch value); // above chosen() only
 
   [[nodiscard]] slot_number chosen() const { return chosen_; }
+  [[nodiscard]] slot_number last() const { // chosen or accepted
+    return entries_.empty() ? chosen_ : std::max(chosen_, entries_.rbegin()->first);
+  }
   const entry& choose_next(); // the slot after chosen() is here and decided
 
   [[nodiscard]] slot_number snapshot_slot() const { return snapshot_slot_; }

@@ -12,7 +12,27 @@ bool replica::is_blocked(instant now) const {
 }
 
 bool replica::may_exclude() const {
-  return me() != nullptr && tie_.stands() && voters_.voters().size() % 2 == 0 && !planted_.has(plant::ignore_stalls);
+  const bool may_stand = tie_.stands() || standing_.is_confirmed(voters_.era());
+  return me() != nullptr && may_stand && voters_.voters().size() % 2 == 0 && !planted_.has(plant::ignore_stalls);
+}
+
+void replica::update_standing() {
+  tie_.stands(standing_.holds(voters_.era()));
+}
+
+// See pre_vote_answer::shared_from. A voter that is campaigning alone may still decide any slot.
+slot_number replica::shared_from() const {
+  const auto* c = std::get_if<campaigning>(&state_);
+  const bool campaigns_alone = c != nullptr && c->round != 0;
+  if (!standing_.has_joined() || voters_.voters().size() != 2 || campaigns_alone) return {};
+  return standing_.shared_from();
+}
+
+// The messages of an excluded voter do not end the round, so its proof counts only when they have stopped.
+bool replica::awaits_silence(instant now) const {
+  return std::ranges::any_of(voters_.voters(), [&](const voter& v) {
+    return peers_.exclusion_of(v.node) != exclusion::none && !peers_.has_fallen_silent(v.node, now);
+  });
 }
 
 // Pending writes and held messages must not pile up behind a disk that never answers.
@@ -28,11 +48,20 @@ bool replica::disk_prevents_election(instant now) const {
 // Returns false if the message is to be dropped.
 bool replica::admit(const node_name& from, const message& m, instant now, effects& out) {
   const auto before = peers_.exclusion_of(from);
-  peers_.received(from, m, {is_blocked(now), own_.disk_slow(now), may_exclude()}, now);
+  peers_.received(from, m, {is_blocked(now), own_.disk_slow(now), may_exclude(), planted_.has(plant::trust_deaf_peer)},
+                  now);
   const auto after = peers_.exclusion_of(from);
   if (after == exclusion::none || after != before) tie_.heard(from, m, now);
+  if (voters_.find(from, m.sender) != nullptr) {
+    standing_.set_peer_stalled(after != exclusion::none && after != exclusion::deaf);
+    update_standing();
+  }
   if (after != exclusion::none) {
-    if (after != before) restart_split(now, out);
+    // A deaf voter has been counting turns since it last heard this node.
+    if (after == exclusion::deaf && after != before) tie_.count_turns_from(from, now - m.progress->unheard);
+    const bool refutes = tie_.has_proof(from) && peers_.outlives_power_off(from, now);
+    if (refutes) refuted_.push_back(from);
+    if (after != before || refutes) restart_split(now, out);
     return false;
   }
   if (is_periodic(m.body)) return true;
@@ -84,6 +113,7 @@ void replica::attach_reports(instant now, effects& out) const {
     if (s == nullptr || s->what.progress || !is_periodic(s->what.body)) continue;
     s->what.progress = progress_report{is_blocked(now), own_.disk_slow(now), own_.cause(now), withdrawn_at_.has_value(),
                                        peers_.exclusion_of(s->to)};
+    if (s->what.progress->blocked) s->what.progress->unheard = peers_.long_silence_of(s->to, now);
   }
 }
 
@@ -95,6 +125,8 @@ void replica::describe_stalls(even_split& split, instant now) const {
       [&](const node_name& n) { return peers_.exclusion_of(n) != exclusion::none && peers_.is_reachable(n, now); });
   split.unopposed = all_others([&](const node_name& n) { return peers_.gives_way(n, now); });
   split.requested = all_others([&](const node_name& n) { return peers_.exclusion_of(n) == exclusion::requested; });
+  split.backdated =
+      std::ranges::any_of(split.others, [&](const node_name& n) { return peers_.exclusion_of(n) == exclusion::deaf; });
 }
 
 bool replica::request_fencing(const node_name& target, instant now, effects& out) {
@@ -104,7 +136,11 @@ bool replica::request_fencing(const node_name& target, instant now, effects& out
     return false;
   if (disk_prevents_election(now) || peers_.must_give_way(now)) return false;
   if (peers_.exclusion_of(target) == exclusion::requested) return true;
+  const auto stalled_peers = peers_.stalled(now);
+  if (!tie_.stands() && std::ranges::count(stalled_peers, target, &stalled_node::node) == 0) return false;
   peers_.request_fencing(target, now);
+  standing_.set_peer_stalled(true);
+  update_standing();
   restart_split(now, out);
   finish(now, out);
   return true;

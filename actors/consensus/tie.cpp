@@ -1,12 +1,12 @@
 #include "actors/consensus/tie.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace troupe::consensus {
 
 void tie::stands(bool does) {
-  stands_ = does;
-  if (!does) reset();
+  if (std::exchange(stands_, does) && !does) reset();
 }
 
 void tie::reset() {
@@ -98,6 +98,10 @@ void tie::mind_fellows(journal_id ours, instant silent_since) {
 
 void tie::proved_dead(std::uint64_t round, const node_name& who) {
   if (number_ != 0 && round == number_) dead_.push_back(who);
+}
+
+bool tie::has_proof(const node_name& who) const {
+  return number_ != 0 && std::ranges::count(dead_, who) > 0;
 }
 
 bool tie::won() const {

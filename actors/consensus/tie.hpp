@@ -5,7 +5,8 @@
 // that first one half decides alone, and later the other. Hence, beside the proofs:
 //
 //   - Only who *stands* takes part: its log, as far as it is chosen, has the join of this boot of its machine. So it
-//     has voted with the others since it booted, and knows all that they had decided before.
+//     has voted with the others since it booted, and knows all that they had decided before. One of two voters can
+//     also get standing from its stalled peer (standing.hpp).
 //   - A round begins when exactly half of the voters have answered that they hear no leader. A proof counts only if it
 //     was sought after that, and only while none of the half hears anything of the others.
 //   - The half elects itself, and decides nothing else, before it may go on.
@@ -33,7 +34,8 @@ public:
   [[nodiscard]] bool stands() const { return stands_ || planted_.has(plant::stand_after_boot); }
   // Something came from a node. It ends a round in which that one was to be proved dead.
   void heard(const node_name& from, const message& m, instant now);
-  void reset(); // others vote now
+  void reset();                                                                      // others vote now
+  void count_turns_from(const node_name& node, instant at) { spoke_[node].at = at; } // replaces sides::heard
 
   // --- as one of the half ---
   // He is told that we hear no leader either: from now on it counts who speaks.
@@ -54,6 +56,7 @@ public:
   };
   [[nodiscard]] std::optional<sides> found() const;            // exactly half have answered
   void proved_dead(std::uint64_t round, const node_name& who); // by a reading that began in this round
+  [[nodiscard]] bool has_proof(const node_name& who) const;    // in the present round
   [[nodiscard]] bool won() const;
   void begin_anew() { number_ = 0; } // the next question is for another round
   // So it is if one who has answered is silent since then: who is less than half by now can win nothing by a shot.

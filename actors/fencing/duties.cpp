@@ -109,7 +109,8 @@ void duties::tell_losses(outputs& out) {
     command::command c;
     c.from.why = read ? reason::result : reason::operator_request;
     c.from.by = {self_, read ? std::nullopt : std::optional(words_.at(target).user)};
-    c.what = command::node_lost{target, m->second.session, read ? "its power is off" : "an operator confirmed it is off"};
+    c.what = command::node_lost{target, m->second.session,
+                                read ? off_evidence_.at(target) : "an operator confirmed it is off"};
     out.push_back(say{std::move(c)});
     return true;
   });

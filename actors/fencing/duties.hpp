@@ -55,10 +55,12 @@ public:
   outputs over(const device_name& device, const job_over& how);
   // This boot of a node was read as off while there was no leader (split_duties.hpp): that is proof enough.
   // When that has taken its vote, it is said to be lost: nobody need count its silence, and no brake is for it.
-  void was_off(const node_name& target, log_index boot) {
+  void was_off(const node_name& target, log_index boot, std::string evidence = "its power is off") {
     off_[target] = boot;
+    off_evidence_[target] = std::move(evidence);
     outvoted_.insert(target);
   }
+  void was_not_off(const node_name& target) { off_.erase(target), words_.erase(target); } // it has answered since
 
   // An operator has vouched for a boot while there was no leader. His word goes into the log when the node is found lost:
   // before, the cluster takes it for a member that talks.
@@ -134,6 +136,7 @@ private:
   std::vector<voter> voters_;
   std::map<node_name, log_index> off_; // the last boot of each that was read as off
   std::set<node_name> outvoted_;       // proved dead without a leader, and not yet said to be lost
+  std::map<node_name, std::string> off_evidence_; // for node_lost
   std::map<node_name, word> words_; // of operators, not yet in the log
 };
 

@@ -404,6 +404,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
         note_time_of_off(self, d); // no proof waits for that
       },
       [=](const consensus::split_is& s) { on_split(self, s.what); },
+      [=](const last_contact_read& r) { on_last_contact(self, r); },
       [=](const consensus::read_power& r) { on_read_power(self, r); },
       [=](vouched_for& v) { return confirm_awaited_peer(self, v) || on_operators_word(self, std::move(v)); },
       [=](const follow_detector& f) { self->send(f.who, detector::watch_opinions{caf::actor_cast<caf::actor>(self)}); },

@@ -1,6 +1,7 @@
 #include "actors/fencing/fencing_split.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/fencing/last_contact.hpp"
 #include "actors/fencing/precedence.hpp"
 #include "actors/fencing/slowest_off.hpp"
 #include "messages/config/storage_fencing.hpp"
@@ -24,10 +25,19 @@ void forget_old_words(fencing_actor* self) {
   if (env::now_of(self) >= state.words_end && state.words_of != state.sought.round) state.core->forget_words();
 }
 
+// The cause of the loss, for the history and `troupe why`.
+std::string evidence_of(const fencing_state& state, const split_duties::proved& p) {
+  if (!p.powered_off_here) return "its power is off";
+  const char* fault = "did not answer";
+  if (state.sought.daemons_answer && !state.sought.backdated) fault = "was stalled";
+  if (state.sought.requested) fault = "an operator requested fencing";
+  return fmt::format("it had power but {}, so {} powered it off", fault, state.set.self.text);
+}
+
 void do_for_half(fencing_actor* self, const split_duties::proved& p) {
   auto& state = self->state;
   if (p.round == state.words_of) renew_words(self);
-  if (auto boot = state.split.boot_of(p.target)) state.core->was_off(p.target, *boot);
+  if (auto boot = state.split.boot_of(p.target)) state.core->was_off(p.target, *boot, evidence_of(state, p));
   self->send(state.set.replica, consensus::off_for_sure{p.round, p.target});
 }
 
@@ -81,7 +91,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   const auto& s = *told.whole;
   const auto& sought = state.sought;
   state.rested_in = 0;
-  split_duties::round r{.number = sought.round};
+  split_duties::round r{.number = sought.round, .chosen = sought.chosen};
   std::vector<node_name> ours;
   for (const auto& v : s.constitution().voters)
     if (std::ranges::find(sought.others, v.node) == sought.others.end()) ours.push_back(v.node);
@@ -102,7 +112,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   // A daemon that has never heard them cannot tell since when they count: as one who is behind, it comes after them.
   r.turn = turn_to_shoot(s, ours, sought.others, sought.behind || sought.heard == instant{});
   if (sought.unopposed || state.set.takes_first_turn) r.turn = 0;
-  r.starts_late = sought.requested && !sought.unopposed;
+  r.starts_late = (sought.requested || sought.backdated) && !sought.unopposed;
   // The halves do not begin to count in the same moment.
   r.turn_lasts = offs_in_a_row(s) * slowest_off(s) + state.timers.tolerate / 2;
   if (sought.heard != instant{}) r.turns_from = sought.heard + state.timers.lost_if_suspected;
@@ -116,6 +126,34 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   spare_hosts(self);
 }
 
+void begin_round(fencing_actor* self) {
+  const auto number = self->state.sought.round;
+  self->request(self->state.set.ledger, state_patience, cluster::ask_state{})
+      .then(
+          [self, number](const cluster::state_is& told) {
+            if (self->state.sought.round == number) seek_proofs(self, told);
+          },
+          [self, number](const caf::error&) {
+            if (self->state.sought.round == number) begin_round(self);
+          });
+}
+
+// A failure needs no handling: the next daemon then waits longer (split_duties::wait_out_other_half).
+void write_last_contact(fencing_actor* self) {
+  const auto& state = self->state;
+  auto bytes = encode_last_contact({state.env->host.boot, state.sought.chosen, state.sought.heard});
+  state.env->disk.submit({env::write_at{last_contact_file, 0, std::move(bytes)}}, [](const env::disk_result&) {});
+}
+
+void read_last_contact(fencing_actor* self) {
+  auto reply = [here = caf::actor_cast<caf::actor_addr>(self), number = self->state.sought.round](env::disk_result r) {
+    auto* answer = std::get_if<env::disk_answer>(&r);
+    if (auto alive = caf::actor_cast<caf::actor>(here))
+      caf::anon_send(alive, last_contact_read{number, answer != nullptr ? answer->results.at(0) : byte_buffer{}});
+  };
+  self->state.env->disk.submit({env::read_all{last_contact_file}}, reply);
+}
+
 } // namespace
 
 void carry_out(fencing_actor* self, split_duties::outputs all) {
@@ -127,15 +165,29 @@ void on_split(fencing_actor* self, const consensus::even_split& s) {
   auto& state = self->state;
   state.sought = s;
   forget_old_words(self);
+  for (const auto& node : std::exchange(state.sought.refuted, {})) {
+    remark_on(self, true,
+              fmt::format("{0} is not fenced: it still answers, although it was reported off. Check the plug of {0} "
+                          "in its fence device",
+                          node.text));
+    state.split.refute(node);
+    state.core->was_not_off(node);
+  }
   if (s.round == 0 || state.first) return carry_out(self, state.split.begin(env::now_of(self), {}));
-  self->request(state.set.ledger, state_patience, cluster::ask_state{})
-      .then(
-          [self, number = s.round](const cluster::state_is& told) {
-            if (self->state.sought.round == number) seek_proofs(self, told);
-          },
-          [self, s](const caf::error&) {
-            if (self->state.sought.round == s.round) on_split(self, s);
-          });
+  if (s.heard == instant{}) return read_last_contact(self);
+  write_last_contact(self);
+  begin_round(self);
+}
+
+void on_last_contact(fencing_actor* self, const last_contact_read& read) {
+  auto& sought = self->state.sought;
+  if (read.round != sought.round) return;
+  if (auto at = last_contact_in(read.file, self->state.env->host.boot, sought.chosen, env::now_of(self))) {
+    sought.heard = *at;
+    sought.backdated = true;
+    sought.behind = true; // the previous daemon may have used its first turn
+  }
+  begin_round(self);
 }
 
 bool on_operators_word(fencing_actor* self, vouched_for word) {

@@ -6,7 +6,13 @@
 
 namespace troupe::fencing {
 
+struct last_contact_read { // from the disk
+  std::uint64_t round = 0;
+  byte_buffer file; // empty: there is none
+};
+
 void on_split(fencing_actor* self, const consensus::even_split& s);
+void on_last_contact(fencing_actor* self, const last_contact_read& read);
 bool on_operators_word(fencing_actor* self, vouched_for word); // false: no proof is sought for that node
 void tell_of_split(fencing_actor* self, device_troubles& to);
 void on_host_answer(fencing_actor* self, const node_name& node, instant at); // its machine has, its daemon has not
@@ -18,3 +24,5 @@ void carry_out(fencing_actor* self, duties::outputs all);
 void remark_on(fencing_actor* self, bool trouble, const std::string& text, env::log_kind kind = {});
 
 } // namespace troupe::fencing
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::last_contact_read)

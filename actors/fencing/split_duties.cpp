@@ -27,15 +27,38 @@ split_duties::outputs split_duties::begin(instant now, round r) {
   round_ = std::move(r);
   given_up_ = false;
   failures_.clear();
+  if (round_.number != 0 && round_.chosen != refuted_at_) refuted_.clear();
   for (auto& t : round_.targets) {
     auto& w = works_.emplace_back();
     w.what = t;
+    drop_distrusted_levels(w.what);
     w.pause = first_split_pause;
     take_level(now, w, 0, out);
   }
   tell_of_shots(now, out);
   restore(out);
   return out;
+}
+
+// The devices of a level are redundant power supplies, so the others prove nothing without the distrusted one.
+void split_duties::drop_distrusted_levels(wanted& w) {
+  if (auto found = refuted_.find(w.target); found != refuted_.end())
+    w.distrusted.insert(found->second.begin(), found->second.end());
+  std::set<std::uint32_t> levels;
+  for (const auto& d : w.devices) {
+    if (!w.distrusted.contains(d.name)) continue;
+    levels.insert(d.level);
+    failures_[d.name] = fmt::format("it reported {0} as off while {0} was running: check the plug", w.target.text);
+  }
+  std::erase_if(w.devices, [&](const config::fence_device& d) { return levels.contains(d.level); });
+}
+
+void split_duties::refute(const node_name& target) {
+  for (const auto& w : works_) {
+    if (w.what.target != target || w.at != phase::proved) continue;
+    for (const auto& [name, p] : w.parts) refuted_[target].insert(name);
+    refuted_at_ = round_.chosen;
+  }
 }
 
 void split_duties::tell_of_shots(instant now, outputs& out) {
@@ -84,7 +107,8 @@ void split_duties::take_level(instant now, work& w, std::uint32_t after, outputs
   w.parts.clear();
   w.level = 0;
   w.reading = {};
-  w.readable = false;
+  w.held_until.reset();
+  const bool was_readable = std::exchange(w.readable, false);
   for (const auto& d : w.what.devices)
     if (d.level > after && (w.level == 0 || d.level < w.level)) w.level = d.level;
   for (const auto& d : w.what.devices)
@@ -94,6 +118,7 @@ void split_duties::take_level(instant now, work& w, std::uint32_t after, outputs
     return order_all(now, w, aim::confirm_off, phase::reading, out);
   }
   w.at = phase::pausing;
+  w.was_unreadable = !was_readable;
   w.again_at = now + w.pause;
   w.pause = std::min(2 * w.pause, longest_split_pause);
   if (std::exchange(given_up_, true)) return;
@@ -162,9 +187,9 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
     return order_all(now, w, aim::confirm_off, phase::confirming, out);
   if (reached) {
     w.at = phase::proved;
-    shots_.erase(w.what.target);
+    const bool powered_off_here = shots_.erase(w.what.target) > 0;
     out.emplace_back(duties::remark{false, fmt::format("{} fenced: power is off", w.what.target.text)});
-    out.emplace_back(proved{round_.number, w.what.target});
+    out.emplace_back(proved{round_.number, w.what.target, powered_off_here});
     return;
   }
   if (round_.only_reads) return take_level(now, w, w.level, out);
@@ -195,7 +220,7 @@ std::optional<duration> split_duties::retry_budget(instant now, const work& w) c
   if (!takes_turns(w)) return std::nullopt;
   if (w.at == phase::off) {
     auto turns = schedule();
-    return !is_retry() ? turns.start_window() : turns.next_turn(now) + turns.start_window() - now;
+    return !is_retry() || w.held_until ? turns.start_window() : turns.next_turn(now) + turns.start_window() - now;
   }
   bool has_fallback = std::ranges::any_of(w.what.devices, [&](const auto& d) { return d.level > w.level; });
   return w.at == phase::reading && has_fallback && !given_up_ ? std::optional(duration{}) : std::nullopt;
@@ -203,6 +228,7 @@ std::optional<duration> split_duties::retry_budget(instant now, const work& w) c
 
 instant split_duties::may_shoot(const work& w) const {
   auto from = std::max(round_.shoot_from, w.spared_until);
+  if (w.held_until && takes_turns(w)) return std::max(from, *w.held_until);
   if (is_retry() && takes_turns(w)) return std::max(from, schedule().next_turn(std::max(from, w.ready_at)));
   return from + round_.turn * std::max({off_at_least, round_.turn_lasts, off_by_readings * w.reading});
 }
@@ -237,11 +263,21 @@ std::vector<std::string> split_duties::waits(instant now) const {
   return out;
 }
 
+// This half does not know the other half's turns, and the devices of both have probably returned together. The other
+// half notices that within its longest pause, and may then wait for three turns and need the fourth. If neither half
+// knows the turns, the second by name waits twice as long.
+void split_duties::wait_out_other_half(instant now, work& w) const {
+  if (!std::exchange(w.was_unreadable, false) || round_.turns_from) return;
+  const auto turns = schedule();
+  w.held_until = now + (round_.first_by_name ? 1 : 2) * (longest_split_pause + turns.period() + 2 * turns.length);
+}
+
 // It may lose its power meanwhile. No reading begins that would make us miss our turn.
 void split_duties::wait_for_turn(instant now, work& w, outputs& out) {
   w.at = phase::waiting;
   w.again_at = instant::max();
   w.ready_at = now;
+  wait_out_other_half(now, w);
   if ((round_.turn > 0 || is_retry()) && now + read_again + 2 * w.reading < may_shoot(w)) {
     w.again_at = now + read_again;
     out.emplace_back(duties::remark{false, wait_text(now, w)});

@@ -27,6 +27,7 @@
 
 #include "actors/fencing/duties.hpp"
 #include "actors/fencing/turn_schedule.hpp"
+#include "messages/consensus.hpp"
 
 #include <set>
 
@@ -45,6 +46,7 @@ public:
     node_name target{};
     log_index boot{};                            // by the state
     std::vector<config::fence_device> devices{}; // that have it among their targets
+    std::set<device_name> distrusted{};          // their plug for it is known to be wrong
   };
   struct round {
     std::uint64_t number = 0; // 0: nothing is sought
@@ -58,12 +60,14 @@ public:
     bool first_by_name = true;
     bool retries_out_of_turn = false; // a plant
     bool starts_late = false;         // the other half may be retrying already
+    slot_number chosen{};             // see consensus::even_split
   };
 
   // --- outputs ---
   struct proved { // to the replica
     std::uint64_t round = 0;
     node_name target;
+    bool powered_off_here = false; // it had power, and this node sent an `off`
     bool operator==(const proved&) const = default;
   };
   struct gave_up { // every level has failed for the first time; to the replica
@@ -84,6 +88,8 @@ public:
   // A host has answered: the daemon is away, the machine is not. Nothing is switched off before.
   void spare_until(const node_name& target, instant until);
   void vouched_for(const node_name& target); // by an operator, in this round
+  // The target has answered after its proof. That fencing level is not used again in this outage.
+  void refute(const node_name& target);
 
   [[nodiscard]] static bool is_ours(const job& j) { return j.attempt >= first_job; }
   [[nodiscard]] std::optional<log_index> boot_of(const node_name& target) const; // of the present round
@@ -120,6 +126,8 @@ private:
     bool shoots = false;   // its last order was `off`
     bool readable = false; // its power, at the last try on this level
     bool vouched = false;
+    bool was_unreadable = false;         // when every level had failed
+    std::optional<instant> held_until{}; // see wait_out_other_half()
   };
   struct shot { // that has proved nothing
     duration margin{};
@@ -132,6 +140,8 @@ private:
   void all_over(instant now, work& w, outputs& out);
   void wait_for_turn(instant now, work& w, outputs& out);
   void shoot(instant now, work& w, outputs& out);
+  void wait_out_other_half(instant now, work& w) const;
+  void drop_distrusted_levels(wanted& w);
   void restore(outputs& out);
   void tell_of_shots(instant now, outputs& out);
   [[nodiscard]] turn_schedule schedule() const;
@@ -151,6 +161,8 @@ private:
   std::map<node_name, shot> shots_;
   std::map<device_name, std::string> failures_;
   bool given_up_ = false;
+  std::map<node_name, std::set<device_name>> refuted_;
+  slot_number refuted_at_; // round::chosen
 };
 
 } // namespace troupe::fencing

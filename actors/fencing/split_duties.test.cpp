@@ -39,6 +39,7 @@ struct scene {
       } else if (const auto* w = std::get_if<duties::withdraw>(&each)) {
         said += "withdraw:" + w->device.text + " ";
       } else if (const auto* p = std::get_if<split_duties::proved>(&each)) {
+        powered_off_here = p->powered_off_here;
         said += "PROVED(" + std::to_string(p->round) + ") ";
       } else if (std::holds_alternative<split_duties::gave_up>(each)) {
         said += "GAVE_UP ";
@@ -63,6 +64,7 @@ struct scene {
   split_duties mine;
   job last;
   std::string said;
+  bool powered_off_here = false;
   int may_land = 0; // so often the log was told
 };
 
@@ -250,6 +252,38 @@ TEST_CASE("the next level has its turn; after the last one the proof is given up
   CHECK(c.take() == "off:pdu GAVE_UP ");
   c.pass(first_split_pause);
   CHECK(c.take() == "confirm off:ipmi ");
+}
+
+TEST_CASE("a proof says whether the target had power") {
+  for (bool had_power : {false, true}) {
+    scene c({device("ipmi")});
+    c.pass(seconds{2});
+    if (had_power) c.over("ipmi", false);
+    c.over("ipmi", true);
+    CHECK(c.take().ends_with("PROVED(7) "));
+    CHECK(c.powered_off_here == had_power);
+  }
+}
+
+TEST_CASE("a level whose proof was refuted is skipped until the log advances") {
+  scene c({device("ipmi", 1), device("pdu", 2)});
+  c.over("ipmi", true);
+  c.take();
+  c.mine.refute(node_name{"n2"});
+  c.round(0);
+  c.round(8);
+  CHECK(c.take() == "confirm off:pdu ");
+  CHECK(c.mine.failures().contains(device_name{"ipmi"}));
+  c.see(c.mine.begin(c.now, {.number = 9, .targets = {{node_name{"n2"}, {}, c.all}}, .chosen = slot_number{5}}));
+  CHECK(c.take() == "withdraw:pdu confirm off:ipmi ");
+}
+
+TEST_CASE("a level with a distrusted plug proves nothing") {
+  scene c({device("pdu-a"), device("pdu-b")});
+  c.round(0);
+  c.take();
+  c.see(c.mine.begin(c.now, {8, {{node_name{"n2"}, {}, c.all, {device_name{"pdu-a"}}}}}));
+  CHECK(c.take() == "GAVE_UP ");
 }
 
 TEST_CASE("an agent that switches no power proves nothing") {

@@ -22,6 +22,8 @@ struct turn_schedule {
 
   [[nodiscard]] duration start_window() const { return std::min(length / 4, longest_start_window); }
 
+  [[nodiscard]] duration period() const { return 2 * (length + start_window()); } // between two turns of a half
+
   // The start of this half's first turn whose start window is not over at `time`.
   [[nodiscard]] instant next_turn(instant time) const {
     TROUPE_ASSERT(length > duration{}, "a turn has a length");
@@ -31,8 +33,7 @@ struct turn_schedule {
     auto step = length + start_window(); // from turn 4 on, the start window does not use up the margin
     auto turn = origin + 3 * length + (first_by_name ? 1 : 2) * step;
     if (turn >= not_before) return turn;
-    auto period = 2 * step;
-    return turn + (not_before - turn + period - duration{1}) / period * period;
+    return turn + (not_before - turn + period() - duration{1}) / period() * period();
   }
 };
 

@@ -1,5 +1,6 @@
 // Both halves of a cut link retry fencing, and their `off` calls never overlap.
 #include "actors/cluster/testing/script.hpp"
+#include "actors/fencing/last_contact.hpp"
 #include "actors/fencing/precedence.hpp"
 #include "actors/fencing/split_duties.hpp"
 
@@ -18,17 +19,26 @@ struct outage {
   bool status_works = false;
 };
 
+struct restart {
+  duration after{}; // the cut; 0: never
+  bool remembers = false;
+};
+
 // When one half starts the first `off` that its device accepts. Each call takes `call_takes`.
-static instant accepted_off(int turn, bool first_by_name, duration call_takes, outage broken, bool planted) {
+static instant accepted_off(int turn, bool first_by_name, duration call_takes, outage broken, bool planted,
+                            restart daemon = {}) {
   config::fence_device bmc;
   bmc.name = device_name{"bmc"};
   split_duties::round r{1, {{node_name{"peer"}, {}, {bmc}}}, cut_at + 2s, turn, 11s};
   r.first_by_name = first_by_name;
   r.retries_out_of_turn = planted;
+  auto now = cut_at + daemon.after;
+  if (daemon.after == duration{} || daemon.remembers) r.turns_from = r.shoot_from;
+  r.shoot_from = std::max(r.shoot_from, now + 1s);
+  r.starts_late = daemon.remembers;
   split_duties half;
-  auto now = cut_at;
   auto out = half.begin(now, r);
-  while (now < cut_at + broken.lasts + 1min) {
+  while (now < cut_at + broken.lasts + 3min) {
     auto order = std::ranges::find_if(out, [](auto& o) { return std::holds_alternative<duties::order>(o); });
     if (order == out.end()) {
       now = half.next_deadline().value();
@@ -42,7 +52,7 @@ static instant accepted_off(int turn, bool first_by_name, duration call_takes, o
     now += call_takes;
     out = half.over(now, bmc.name, {.what = called, .called = true, .note = "failed", .opposite_state = reads});
   }
-  FAIL("no off within a minute after the outage");
+  FAIL("no off within three minutes after the outage");
   return now;
 }
 
@@ -61,6 +71,33 @@ static int collisions(bool planted) {
 TEST_CASE("retries take turns, however long the fence devices are unavailable") {
   CHECK(collisions(false) == 0);
   CHECK(collisions(true) > 0);
+}
+
+TEST_CASE("retries take turns after a daemon has restarted") {
+  for (bool remembers : {true, false})
+    for (bool both : {false, true})
+      for (bool first : {true, false})
+        for (duration after = 3s; after < 30s; after += 1700ms)
+          for (duration lasts = 40s; lasts < 70s; lasts += 1300ms) {
+            const outage broken{lasts, remembers}; // without the file, only a failed reading reveals the outage
+            auto one = accepted_off(first ? 2 : 3, first, 300ms, broken, false, {after, remembers});
+            auto other = both ? accepted_off(first ? 3 : 2, !first, 1100ms, broken, false, {33s - after, remembers})
+                              : accepted_off(1, !first, 1100ms, broken, false);
+            REQUIRE(std::chrono::abs(one - other) >= off_takes);
+          }
+}
+
+TEST_CASE("the last contact is valid for one boot and one outage") {
+  boot_id boot{}, next_boot{};
+  next_boot.bytes[0] = std::byte{1};
+  const slot_number chosen{7};
+  auto file = encode_last_contact({boot, chosen, cut_at});
+  CHECK(last_contact_in(file, boot, chosen, cut_at + 1min) == cut_at);
+  CHECK_FALSE(last_contact_in(file, next_boot, chosen, cut_at + 1min));
+  CHECK_FALSE(last_contact_in(file, boot, chosen.next(), cut_at + 1min));
+  CHECK_FALSE(last_contact_in(file, boot, chosen, cut_at - 1min));
+  file.pop_back();
+  CHECK_FALSE(last_contact_in(file, boot, chosen, cut_at + 1min));
 }
 
 TEST_CASE("a node that is being fenced loses the first turn") {

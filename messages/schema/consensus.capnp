@@ -46,6 +46,7 @@ struct PreVoteAnswer @0xb06e91d8572c4fa3 {
   leader @4 :Text;
   contacts @5 :List(Contact);
   round @6 :UInt64;
+  sharedFrom @7 :UInt64; # 0: not stated
 }
 
 struct Prepare @0xe37f5a1b8d06c294 {
@@ -92,6 +93,7 @@ struct ProgressReport @0xa83d5f0c72e941b6 {
   cause @2 :UInt8;
   withdrawn @3 :Bool;
   excludes @4 :UInt8;
+  unheardMs @5 :UInt32; # 0: not stated
 }
 
 struct Tick @0x87d3b0a65e2c1f49 {

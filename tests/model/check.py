@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks even_split.pml with spin: the rules hold, and each planted mistake is found.
+"""Checks even_split.pml and fence_turns.pml with spin: the rules hold, and each planted mistake is found.
 
   check.py          in small sizes; what the tests run
   check.py --full   two voters exhaustively, in larger sizes
@@ -18,7 +18,7 @@ import subprocess
 import sys
 import tempfile
 
-MODEL = pathlib.Path(__file__).resolve().parent / "even_split.pml"
+MODELS = pathlib.Path(__file__).resolve().parent
 MEMORY_MIB = 5000
 
 
@@ -31,6 +31,7 @@ class Search:
     depth: int = 100000
     minutes: float = 60
     bits: int = 24    # of its hash table
+    model: str = "even_split.pml"
 
     def finds(self) -> bool:
         return self.plant != "nothing"
@@ -39,10 +40,14 @@ class Search:
 TWO = {"N": 2, "SLOTS": 3, "ERAS": 3}
 FOUR = {"N": 4, "SLOTS": 2, "ERAS": 2}
 OF_TWO = ("no_standing", "old_proof", "proof_before_answer", "forget_accepted", "start_before_disk", "silence_is_proof",
-          "wiped_votes", "notes_outlive", "half_goes_on", "shoots_at_once")
+          "wiped_votes", "notes_outlive", "half_goes_on", "shoots_at_once", "confirms_while_alone",
+          "confirms_old_log")
+OF_TURNS = ("nothing", "restart_forgets", "deaf_counts_late", "no_wait_out", "same_wait_out")
 OF_FOUR = ("less_than_half", "proof_for_some", "one_accepts", "old_proof")
 SMALL = [Search("two voters", TWO),
          *(Search("two voters", TWO, plant) for plant in OF_TWO),
+         Search("two voters, three boots each", {**TWO, "BOOTS": 3}, "confirmation_outlives"),
+         *(Search("turns to fence", {}, plant, model="fence_turns.pml") for plant in OF_TURNS),
          *(Search("four voters", FOUR, plant, seed=3, depth=24, bits=30) for plant in OF_FOUR)]
 # With one more slot, neither of the last two fits into MEMORY_MIB.
 FULL = [Search("two voters, long log", {"N": 2, "SLOTS": 5, "ERAS": 3}),
@@ -57,8 +62,8 @@ def run(command: list[str], folder: str) -> str:
 
 def build(search: Search, folder: str) -> None:
     defines = [f"-D{name}={size}" for name, size in {**search.sizes, "PLANT": search.plant}.items()]
-    shutil.copy(MODEL, folder)
-    said = run(["spin", "-a", *defines, MODEL.name], folder)
+    shutil.copy(MODELS / search.model, folder)
+    said = run(["spin", "-a", *defines, search.model], folder)
     how = ["-DBITSTATE", "-DT_RAND", "-DP_RAND"] if search.seed else []
     effort = "-O0" if search.finds() else "-O2"  # most of the time of a short search is gcc's
     said += run(["gcc", effort, "-w", "-DSAFETY", "-DNOREDUCE", "-DVECTORSZ=4096", f"-DMEMLIM={MEMORY_MIB}", *how,
@@ -69,7 +74,7 @@ def build(search: Search, folder: str) -> None:
 
 def schedule(search: Search, folder: str) -> str:
     defines = [f"-D{name}={size}" for name, size in {**search.sizes, "PLANT": search.plant}.items()]
-    lines = run(["spin", "-t", *defines, MODEL.name], folder).splitlines()
+    lines = run(["spin", "-t", *defines, search.model], folder).splitlines()
     return "".join(f"    {line.strip()}\n" for line in lines if re.match(r"\s*n\d|.*text of failed", line))
 
 

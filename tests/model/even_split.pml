@@ -8,6 +8,7 @@
  * What happens in one step here may take longer in life, where that can only break something off:
  * - the voters of an ordinary ballot promise it together;
  * - a half makes its notes together, when it reads the first proof. Earlier notes are broken sooner.
+ * A voter that excludes its stalled or deaf peer only loses messages, so that needs no step either.
  * A leader has one slot open at a time, so there are no holes.
  *
  * check.py sets the sizes, and plants a mistake with -DPLANT=name.
@@ -43,6 +44,9 @@
 #define half_goes_on 12       /* the half decides other things before it has elected itself */
 #define leads_on 13           /* who promises a higher ballot goes on leading by its own */
 #define shoots_at_once 14     /* who has just booted shoots */
+#define confirms_while_alone 15 /* a voter that is campaigning alone confirms its rebooted peer */
+#define confirms_old_log 16     /* a rebooted voter is confirmed without the slots that its peer has decided alone */
+#define confirmation_outlives 17 /* a confirmation survives the next boot */
 #define nothing 0
 #ifndef PLANT
 #define PLANT nothing
@@ -80,8 +84,10 @@ byte chosen[N];               /* the length of the prefix that the node knows to
 byte promised[N];             /* a ballot */
 byte value[BALLOTS * (SLOTS + 1)]; /* what the ballot's owner has proposed there */
 byte votes[BALLOTS * (SLOTS + 1)]; /* who has accepted it */
+byte alone_up_to[N];          /* the last slot that it has accepted as a half. A new daemon assumes its whole log */
 
 /* In memory. */
+byte confirmed[N];            /* + 1: the era in which the other of two voters has given it standing */
 byte ballot[N];               /* + 1: by which the node leads, or wants to */
 byte told[N];                 /* who has promised that */
 bool leads[N];                /* and it has proposed something new */
@@ -102,6 +108,7 @@ hidden byte b, c, k, m, v, w;
                             (PLANT == less_than_half -> COUNT(set) == (COUNT(VOTERS(node)) - 1) / 2 \
                                                       : 2 * COUNT(set) == COUNT(VOTERS(node))))
 #define JOINED(node) (joined[chosen[node] * N + node] == boot[node])
+#define STANDS(node) (JOINED(node) || confirmed[node] == ERA(node) + 1)
 #define SIDE(node) (half[node] -> half[node] : VOTERS(node))
 #define HAS_BALLOT(node) (promised[node] < BALLOT(ERA(node), ROUNDS - 1, node))
 #define NEXT(node) (promised[node] < BALLOT(ERA(node), 0, node) -> BALLOT(ERA(node), 0, node) : \
@@ -277,13 +284,18 @@ inline propose(x, what) {
      recover(i) } \
   /* i and j hear no leader, are half of the voters, and have read that others are off. */ \
   :: d_step { UP(i) && UP(j) && half[i] == 0 && ballot[i] == 0 && ballot[j] == 0 && IS_HALF(i, SET(i) | SET(j)) && \
-       ERA(i) == ERA(j) && (JOINED(i) && JOINED(j) || PLANT == no_standing) && HAS_BALLOT(i) && \
+       ERA(i) == ERA(j) && (STANDS(i) && STANDS(j) || PLANT == no_standing) && HAS_BALLOT(i) && \
        (VOTERS(i) & ~(SET(i) | SET(j) | (PLANT == silence_is_proof || PLANT == proof_for_some -> 0 : on))) -> \
      printf("n%d and n%d have read that others are off\n", i, j); \
      half[i] = SET(i) | SET(j); dead[i] = (PLANT == silence_is_proof -> OTHERS(i) : OTHERS(i) & ~on) } \
   /* i shoots j. What that does is in the power that j loses, then or later. */ \
   :: d_step { UP(i) && i != j && IN(j, VOTERS(i)) && (JOINED(i) || PLANT == shoots_at_once) -> \
      assert(joined[known * N + i] == boot[i]) } /* who has just booted shoots nobody */ \
+  /* i has not joined since it booted. j answers its pre-vote, and states which slots it may have decided alone. */ \
+  :: d_step { N == 2 && i != j && UP(i) && UP(j) && !STANDS(i) && JOINED(j) && COUNT(VOTERS(i)) == 2 && \
+       COUNT(VOTERS(j)) == 2 && (!(half[j] && ballot[j]) || PLANT == confirms_while_alone) && \
+       (chosen[i] >= alone_up_to[j] || PLANT == confirms_old_log) -> \
+     printf("n%d is confirmed by n%d\n", i, j); hear(j, i); hear(i, j); confirmed[i] = ERA(i) + 1 } \
   /* i learns from j. */ \
   :: d_step { i != j && UP(i) && chosen[i] < chosen[j] -> \
      printf("n%d learns from n%d\n", i, j); hear(i, j); learn(i, j) } \
@@ -312,6 +324,7 @@ inline propose(x, what) {
   :: d_step { UP(i) && VOTES(i) && chosen[i] < SLOTS && its >= promised[i] && \
        value[AT(its, chosen[i] + 1)] && !IN(i, votes[AT(its, chosen[i] + 1)]) -> \
      votes[AT(its, chosen[i] + 1)] = votes[AT(its, chosen[i] + 1)] | SET(i); \
+     if :: N == 2 && half[i] && ballot[i] == its + 1 -> alone_up_to[i] = chosen[i] + 1 :: else fi; \
      promised[i] = its; printf("n%d accepts %d in slot %d, ballot %d\n", i, value[AT(its, chosen[i] + 1)], chosen[i] + 1, its); \
      if :: ballot[i] && ballot[i] != its + 1 && PLANT != leads_on -> follow(i) :: else fi; \
      forget_older(i, its, chosen[i] + 1); hear(i, (its) % N) }
@@ -322,6 +335,7 @@ end:
   /* The power of its machine goes. */
   :: d_step { UP(i) ->
        printf("n%d loses power\n", i);
+       if :: PLANT != confirmation_outlives -> confirmed[i] = 0 :: else fi;
        forget(i); on = on & ~SET(i); runs = runs & ~SET(i); k = 0;
        do :: k < N -> if :: !ballot[k] && IN(i, OTHERS(k)) && half[k] -> dead[k] = dead[k] | SET(i) :: else fi; k++
           :: else -> break
@@ -338,7 +352,7 @@ end:
        :: else
        fi }
   /* Its daemon dies, and another one begins. */
-  :: d_step { UP(i) -> printf("n%d: the daemon is restarted\n", i); forget(i) }
+  :: d_step { UP(i) -> printf("n%d: the daemon is restarted\n", i); forget(i); confirmed[i] = 0 }
 #ifdef LATE_MARKS
   /* The mark of what is chosen is written later than the slots, but before a promise to another era. */
   :: d_step { UP(i) && chosen[i] && ERA_OF(promised[i]) <= era[chosen[i] - 1] ->

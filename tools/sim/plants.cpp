@@ -64,6 +64,8 @@ static constexpr std::array all{
     plant{"ignore-stalls", "I8", "a node that answers counts as healthy", 3, {}, "stalled-node"},
     plant{"stop-during-stall", "I9", "a blocked quorum counts as no quorum", 3, {}, "disk-freezes"},
     plant{"trust-one-way-link", "I9", "a node that hears the leader never asks for a relay", 3, {}, "one-way-links"},
+    plant{"trust-deaf-peer", "I8", "a voter that sends but does not hear is never fenced", 2, {}, "deaf-peer"},
+    plant{"wait-for-stalled-peer", "I8", "a rebooted voter never fences a stalled peer", 2, {}, "reboot-beside-stall"},
 
     // Networks
     plant{"full-size-segments", "I9", "streams use the full Ethernet segment size", 3, {}, "mtu-black-hole"},

@@ -110,7 +110,7 @@ TEST_CASE("stalls: of two voters, only the one with the healthy disk fences") {
     CHECK(c.leader().empty());
     c.crash(c.at(hung));
     c.prove_dead(healthy, hung);
-    c.pass(1s);
+    c.pass(3s); // the proof counts when its reports have stopped
     CHECK(c.leader() == healthy);
   }
 }
@@ -182,6 +182,102 @@ TEST_CASE("stalls: an operator can have the other voter fenced while there is no
   c.core("n1").fencing_failed(c.at("n1").split.round);
   c.tcp_blocked.clear();
   CHECK(c.pass_until_leader());
+}
+
+TEST_CASE("stalls: a voter that sends but does not hear is excluded, and both count turns from the same time") {
+  for (const bool leader_is_deaf : {false, true}) {
+    CAPTURE(leader_is_deaf);
+    running c(2);
+    const auto deaf = leader_is_deaf ? c.first : c.others[0];
+    const auto healthy = leader_is_deaf ? c.others[0] : c.first;
+    c.cut(healthy, deaf, true);
+    c.pass(4s);
+    const auto split = c.at(healthy).split;
+    REQUIRE(split.backdated);
+    CHECK_FALSE(split.unopposed);
+    CHECK(std::chrono::abs(split.heard - c.at(deaf).split.heard) < 100ms);
+    c.pass(2 * limit);
+    CHECK(c.at(healthy).split == split);
+    if (leader_is_deaf) {
+      c.heal();
+    } else {
+      c.crash(c.at(deaf));
+      c.prove_dead(healthy, deaf);
+    }
+    CHECK(c.pass_until_leader());
+    CHECK(c.seen.violation().empty());
+  }
+}
+
+TEST_CASE("stalls: a proof does not count for an excluded voter that still answers") {
+  running c(2);
+  c.at("n2").disk_hangs = true;
+  c.pass(limit + 5s);
+  const auto round = c.at("n1").split.round;
+  REQUIRE(round != 0);
+  c.prove_dead("n1", "n2");
+  c.pass(4s);
+  CHECK(c.leader().empty());
+  CHECK(c.at("n1").split.round != round);
+  CHECK(c.at("n1").split.refuted == std::vector{node_name{"n2"}});
+}
+
+TEST_CASE("stalls: a rebooted voter fences its stalled peer, unless the peer may have continued alone") {
+  for (const std::string situation : {"disk", "tcp", "request", "continued"}) {
+    CAPTURE(situation);
+    running c(2);
+    if (situation == "continued") {
+      c.crash(c.at("n1"));
+      c.pass(3s);
+      c.prove_dead("n2", "n1");
+      c.pass(3s);
+      REQUIRE(c.leader() == "n2");
+      c.block_tcp("n2");
+    } else {
+      if (situation == "tcp") c.block_tcp("n2");
+      c.at("n2").disk_hangs = situation != "tcp";
+      c.pass(7s);
+      c.crash(c.at("n1"));
+    }
+    c.restart(c.at("n1"));
+    c.pass(8s);
+    CHECK(c.at("n1").split.round == 0);
+    if (situation == "request")
+      REQUIRE(c.request_fencing("n1", "n2"));
+    else
+      c.pass(2 * limit);
+    REQUIRE((c.at("n1").split.round == 0) == (situation == "continued"));
+    if (situation == "continued") continue;
+    c.crash(c.at("n2"));
+    c.prove_dead("n1", "n2");
+    c.pass(3s);
+    CHECK(c.leader() == "n1");
+    CHECK(c.seen.violation().empty());
+  }
+}
+
+TEST_CASE("stalls: a rebooted voter is confirmed only if it has all that its peer may have decided alone") {
+  replica_log log;
+  const auto confirms = [&](std::uint64_t shared_from, std::uint64_t chosen) {
+    standing s(log);
+    s.answered({.attempt = 1,
+                .granted = true,
+                .promised = {},
+                .chosen = slot_number{chosen},
+                .leader = {},
+                .contacts = {},
+                .shared_from = slot_number{shared_from}},
+               log, 0);
+    CHECK_FALSE(s.holds(0));
+    s.set_peer_stalled(true);
+    CHECK_FALSE(s.holds(1));
+    return s.holds(0);
+  };
+  log.put(slot_number{1}, {}, std::make_shared<const batch>());
+  CHECK(confirms(1, 1));
+  CHECK_FALSE(confirms(0, 0)); // an older version
+  CHECK_FALSE(confirms(2, 1)); // slot 1 is only accepted here
+  CHECK_FALSE(confirms(1, 2)); // this log was restored from a snapshot
 }
 
 TEST_CASE("stalls: a voter relays for a node whose path to the leader works only in part") {

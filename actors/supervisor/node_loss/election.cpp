@@ -80,6 +80,8 @@ std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter>
   bool stretched = config::has_several_sites(c);
   if (stretched) wanted = with_substitutes(s, std::move(wanted), candidates);
   std::vector<voter> next, newcomers;
+  // With a voter offline, quorum could depend on a newcomer that is about to lose its power.
+  bool is_degraded = !std::ranges::all_of(present, [&](const voter& v) { return takes_part(s, v.node); });
   for (auto& node : wanted) {
     auto* votes = find(present, node);
     auto* could = takes_part(s, node) ? find(candidates, node) : nullptr;
@@ -87,7 +89,7 @@ std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter>
       next.push_back(*could); // with another journal
     else if (votes)
       next.push_back(*votes);
-    else if (could)
+    else if (could && !(is_degraded && cluster::off_may_arrive(s, node)))
       newcomers.push_back(*could);
   }
   // The last of an even number raises the majority, and no loss more is borne.

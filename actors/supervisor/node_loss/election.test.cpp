@@ -49,6 +49,17 @@ TEST_CASE("a voter that is back with another journal votes with that one") {
   CHECK(wanted_voters(c.s, voters{v("n3", 33)}) == formed); // not while it is lost
 }
 
+TEST_CASE("a node that may still be powered off gets no vote while a voter is offline") {
+  auto c = cluster_of({"n1", "n2", "n3", "n4", "n5"});
+  const voters candidates{v("n4", 4), v("n5", 5)};
+  c.lose("n4");
+  REQUIRE(c.attempt("n4", "n1") == refusal::none);
+  REQUIRE(c.join("n4", 2) == refusal::none);
+  CHECK(wanted_voters(c.s, candidates).size() == 5);
+  c.lose("n3");
+  CHECK(wanted_voters(c.s, candidates) == formed);
+}
+
 TEST_CASE("the cluster grows by two voters at a time") {
   auto c = cluster_of({"n1", "n2", "n3", "n4", "n5"});
   CHECK(wanted_voters(c.s, {}) == formed);

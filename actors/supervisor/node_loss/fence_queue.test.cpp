@@ -89,6 +89,24 @@ TEST_CASE("serial fencing: a voter is lost while an online voter is being fenced
   CHECK(c.look() == "n2 by n3 level 1; ");
 }
 
+TEST_CASE("serial fencing: the executor is lost, and its target has rebooted") {
+  for (const std::string order : {"reboot first", "loss first", "proof first"}) {
+    CAPTURE(order);
+    three_busy c;
+    c.s.lose("n2");
+    REQUIRE(c.s.attempt("n2", "n1") == refusal::none);
+    if (order == "proof first") c.s.prove("n2", "n1");
+    if (order == "loss first") c.s.lose("n1");
+    c.boot("n2", 2);
+    if (order != "loss first") c.s.lose("n1");
+    if (order != "proof first") {
+      CHECK(c.look().find("n1 by") == std::string::npos); // the `off` of n1 may still reach n2
+      c.tick_after(5min);
+    }
+    CHECK(c.look().starts_with("n1 by"));
+  }
+}
+
 TEST_CASE("serial fencing: a voter that does not return") {
   for (bool reboot : {true, false}) {
     three_busy c(reboot);

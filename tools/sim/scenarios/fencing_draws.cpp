@@ -35,7 +35,8 @@ void draw_power_only(scenario& s, random_source& random) {
 }
 
 void adapt_to_fencing_draws(config::cluster& c, const draws& drawn) {
-  bool slow = drawn.has("failing-stops") || drawn.has("fence-outage") || drawn.has("even-split");
+  bool slow = drawn.has("failing-stops") || drawn.has("fence-outage") || drawn.has("even-split") ||
+              (drawn.has("restart-during-cut") && c.nodes.size() == 2);
   for (auto& d : c.devices) {
     if (slow || drawn.has("queued-off")) d.params["queues"] = "1";
     if (drawn.has("power-only")) d.reboot = true;

@@ -36,4 +36,34 @@ void draw_one_way_links(scenario& s, random_source& random) {
   }
 }
 
+void draw_deaf_peer(scenario& s, random_source& random) {
+  if (s.machines.size() != 2) return;
+  const auto index = random.below(2);
+  const auto &deaf = s.machines[index], &healthy = s.machines[1 - index];
+  const auto at = stall_time(random, 10, 15);
+  s.plan.push_back({at, {}, faults::partition{{healthy}, {deaf}, true}});
+  if (random.below(3) != 0) s.plan.push_back({at, {}, faults::fence_fails{{healthy}}});
+}
+
+void draw_reboot_beside_stall(scenario& s, random_source& random) {
+  if (s.machines.size() != 2) return;
+  const auto index = random.below(2);
+  const auto at = stall_time(random, 10, 15);
+  s.plan.push_back({at, {}, faults::disk_hangs{s.machines[index]}});
+  const auto reboot_at = at + stall_time(random, 7, 12);
+  s.plan.push_back({reboot_at, stall_time(random, 1, 3), faults::power_loss{s.machines[1 - index]}});
+}
+
+void draw_restart_during_cut(scenario& s, random_source& random) {
+  if (s.machines.size() != 2) return;
+  const auto at = stall_time(random, 10, 15);
+  const auto outage = stall_time(random, 15, 40);
+  s.plan.push_back({at, outage, faults::fence_fails{}});
+  s.plan.push_back({at, {}, faults::partition{{s.machines[0]}, {s.machines[1]}}});
+  const auto first = random.below(2);
+  for (std::uint64_t i = 0, count = 1 + random.below(2); i < count; ++i)
+    s.plan.push_back({at + stall_time(random, 4, 14), std::chrono::milliseconds{300},
+                      faults::daemon_restart{s.machines[(first + i) % 2]}});
+}
+
 } // namespace troupe::sim

@@ -13,4 +13,12 @@ void draw_disk_freezes(scenario& s, random_source& random);
 // Links fail in one direction, one link at a time.
 void draw_one_way_links(scenario& s, random_source& random);
 
+// These three affect only clusters of two machines.
+// One node receives nothing. It may also be unable to reach the fence devices.
+void draw_deaf_peer(scenario& s, random_source& random);
+// One node's disk hangs, and then the other node reboots.
+void draw_reboot_beside_stall(scenario& s, random_source& random);
+// The link and the fence devices fail together, and daemons restart before the devices return.
+void draw_restart_during_cut(scenario& s, random_source& random);
+
 } // namespace troupe::sim

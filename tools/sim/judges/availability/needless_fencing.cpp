@@ -2,12 +2,14 @@
 // restart-grace; a fencing is needless if it rests on such a loss, or if nothing calls for it.
 //
 // Where half of the voters is left there is no log to open an attempt in: who is one of them may shoot one of the
-// others, if his machine has joined since it booted. It is judged like the loss of that one.
+// others, if his machine has joined since it booted. It is judged like the loss of that one. A rebooted
+// node may also fence the other of two voters, if that voter has joined since it booted and is stalled.
 //
 // What the leader could know is judged only where the rest of the world is well: no fault of links or disks, no other
 // machine away. A command takes a moment to be committed, so the last half of `tolerate` is not counted.
 #include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/judges.hpp"
+#include "tools/sim/judges/user/health.hpp"
 #include "tools/sim/judges/weather.hpp"
 #include "tools/sim/trace.hpp"
 
@@ -23,13 +25,20 @@ constexpr duration planned_absence = std::chrono::minutes{30};
 
 class needless_observer final : public log_observer {
 public:
-  void begins(const scenario& s) override { weather_.begins(s); }
+  void begins(const scenario& s) override {
+    weather_.begins(s);
+    health_.begins(s);
+  }
   void see(const truth_event& event) override {
     weather_.see(event);
+    if (event.kind == truth_kind::daemon_up) started_[event.machine] = event.at;
     if (event.kind == truth_kind::daemon_down) away_since_.try_emplace(event.machine, event.at);
     if (event.kind == truth_kind::power_off) joined_since_boot_.erase(event.machine);
   }
-  void struck(instant at, const fault& f) override { weather_.struck(at, f); }
+  void struck(instant at, const fault& f) override {
+    weather_.struck(at, f);
+    health_.struck(at, f);
+  }
 
   void operation(const operation_event& op) override {
     if (!op.began() || (op.action != "off" && op.action != "reboot") || op.target.empty()) return;
@@ -38,7 +47,7 @@ public:
       if (a.executor == op.machine && a.target.text == op.target && (!a.closed || *a.closed > reached)) return;
     auto target = machine_of(node_name{op.target});
     if (halves_.contains({op.machine, target})) {
-      if (!joined_since_boot_.contains(op.machine))
+      if (!joined_since_boot_.contains(op.machine) && !has_met_stalled(op.machine, target))
         report(op.at, "I9",
                fmt::format("n{} switches {} off and has not joined since it booted", op.machine.value + 1, op.target));
       else if (was_responsive(op.at, target))
@@ -58,6 +67,15 @@ private:
     std::optional<log_index> closed{};
   };
 
+  bool has_met_stalled(machine_index rebooted, machine_index peer) {
+    const auto since = started_[rebooted];
+    const auto is_peer = [&](const auto& f) { return f.node == name_of(peer); };
+    const auto is_either = [&](const auto& f) { return is_peer(f) || f.node == name_of(rebooted); };
+    return two_voters_ && joined_since_boot_.contains(peer) &&
+           (health_.had<faults::disk_hangs>(since, is_peer) || health_.had<faults::disk_slow>(since, is_peer) ||
+            health_.had<faults::tcp_blocked>(since, is_either));
+  }
+
   void reached(machine_index who, log_index index) override { reached_[who] = index; }
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
@@ -70,6 +88,7 @@ private:
     if (auto& voters = after.constitution().voters; voters.size() % 2 == 0)
       for (auto& one : voters)
         for (auto& other : voters) halves_.insert({machine_of(one.node), machine_of(other.node)});
+    two_voters_ = after.constitution().voters.size() == 2;
     if (auto* d = std::get_if<command::detach>(&what.what)) detached_[d->node] = at;
     if (auto* j = std::get_if<command::node_joined>(&what.what)) detached_.erase(j->node);
     if (auto* lost = std::get_if<command::node_lost>(&what.what)) judge_loss(at, what, *lost, after);
@@ -157,6 +176,9 @@ private:
   }
 
   weather weather_;
+  world_health health_;
+  std::map<machine_index, instant> started_; // its daemon
+  bool two_voters_ = false;
   std::map<log_index, seen_attempt> attempts_;
   std::set<log_index> needed_; // attempts, though no order stands
   std::map<node_name, duration> unwanted_for_;

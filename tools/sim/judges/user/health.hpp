@@ -27,6 +27,7 @@ public:
   [[nodiscard]] bool agent_ok(const std::string& resource, const node_name& node, instant since) const;
   [[nodiscard]] bool daemon_started(const node_name& node, instant since) const;
   [[nodiscard]] bool has_power(const node_name& node) const;
+  [[nodiscard]] bool has_daemon(const node_name& n) const { return machines_.contains(n) && machines_.at(n).daemon; }
   [[nodiscard]] bool is_paused(const node_name& node) const;
   [[nodiscard]] bool is_cut(const node_name& a, const node_name& b, instant now) const; // in both directions
 

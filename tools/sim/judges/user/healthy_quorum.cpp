@@ -52,16 +52,35 @@ duration detection_time(const config::cluster& c) {
   return 3 * c.tolerate + c.restart_grace;
 }
 
+// The disk of the only other voter has hung since well before the reboot, so that voter cannot have continued alone.
+bool healthy_quorum::rebooted_beside_stall(const node_name& node, instant now, const log_view& log,
+                                           const world_health& health) const {
+  using namespace quorum_detail;
+  const auto& voters = log.voters();
+  if (voters.size() != 2 || !joined_until_.contains(node)) return false;
+  const auto& peer = voters[voters[0].node == node ? 1 : 0].node;
+  if (!joined_since_boot_.contains(peer) || health.is_paused(peer)) return false;
+  return std::ranges::any_of(health.periods(), [&](const auto& p) {
+    const auto* hung = std::get_if<faults::disk_hangs>(&p.what);
+    const auto before = p.from - rejoin_time(log.config());
+    return hung != nullptr && hung->node == peer && p.until > now &&
+           p.from + 3s + log.config().tolerate < joined_until_.at(node) && health.has_daemon(peer) &&
+           !health.daemon_started(peer, before) && health.link_ok(node, peer, before);
+  });
+}
+
 void healthy_quorum::update(instant now, const log_view& log, const world_health& health,
                             const std::vector<voter>& with_journals) {
   using namespace quorum_detail;
   const auto& c = log.config();
   const survey world{c, health, now - rejoin_time(c)};
   const auto total = log.voters().size();
+  for (const auto& node : joined_since_boot_) joined_until_[node] = now;
   const auto sides = world.sides(with_journals);
   const auto chosen = std::ranges::find_if(sides, [&](const side& s) {
     auto allows = [&](const voter& v) {
-      return s.contains(v.node) ? joined_since_boot_.contains(v.node) : world.can_fence(s, v.node);
+      if (!s.contains(v.node)) return world.can_fence(s, v.node);
+      return joined_since_boot_.contains(v.node) || rebooted_beside_stall(v.node, now, log, health);
     };
     return 2 * s.size() > total || (2 * s.size() == total && std::ranges::all_of(log.voters(), allows));
   });

@@ -27,6 +27,10 @@ public:
   [[nodiscard]] bool has_grey_node() const { return grey_; }
 
 private:
+  [[nodiscard]] bool rebooted_beside_stall(const node_name& node, instant now, const log_view& log,
+                                           const world_health& health) const;
+
+  std::map<node_name, instant> joined_until_; // when it was last in joined_since_boot_
   std::set<node_name> members_, voters_, fenceable_, joined_since_boot_;
   std::optional<instant> half_since_;
   instant seen_at_{}, boot_grace_ends_{}; // a quorum was last seen; after a cold start

@@ -1,0 +1,83 @@
+/* Two voters without a leader take turns to fence. They never power each other off.
+ *
+ * Both count from the time of their last contact, which is time 0. A node may begin late: its daemon has restarted, or
+ * its peer is deaf and it has only just noticed. An `off` lands even if its sender has lost power meanwhile.
+ *
+ * A restarted daemon without the file `last-contact` is safe only if the fence devices of both nodes return together.
+ */
+#define TURN 3
+#define OFF_TAKES 2
+#define PAUSE 2 /* the longest between two readings of the power */
+#define WAIT_OUT (PAUSE + 4 * TURN)
+#define LAST_FAULT 14
+#define END 60
+
+#define nothing 0
+#define restart_forgets 1 /* a restarted daemon counts turns from its own start */
+#define deaf_counts_late 2 /* the peer of a deaf node counts turns from the exclusion */
+#define no_wait_out 3      /* a daemon without the file does not wait for the other node */
+#define same_wait_out 4    /* two such daemons wait equally long */
+#ifndef PLANT
+#define PLANT nothing
+#endif
+
+byte now;
+bool together;    /* the devices return at the same time */
+bool up[2];
+bool has_device[2];
+bool knows[2];    /* the time of the last contact */
+bool begun[2];    /* its round */
+byte origin[2];
+byte first[2];    /* its first turn; from turn 2 on, node 0 has the even turns */
+byte read_at[2];  /* + 1: when it finds that its device works */
+byte lands[2];    /* + 1: when its `off` reaches the other node */
+
+#define AGE(i) (now - origin[i])
+#define HAS_TURN(i) (AGE(i) % TURN == 0 && (AGE(i) / TURN == first[i] || AGE(i) / TURN >= 2 && AGE(i) / TURN % 2 == i))
+#define WAITS(i) (PLANT == no_wait_out -> 0 : (PLANT == same_wait_out -> WAIT_OUT : (1 + i) * WAIT_OUT))
+#define MAY_FENCE(i) (up[i] && begun[i] && !lands[i] && read_at[i] && now + 1 >= read_at[i] && \
+                      (knows[i] -> HAS_TURN(i) : now + 1 >= read_at[i] + WAITS(i)))
+
+inline device_returns(i) {
+  has_device[i] = true;
+  if :: read_at[i] = now + 1 :: read_at[i] = now + 2 :: read_at[i] = now + 1 + PAUSE fi
+}
+
+inline fault(i) {
+  if
+  :: !begun[i] ->
+    printf("n%d excludes its deaf peer at %d\n", i, now);
+    begun[i] = true; origin[i] = (PLANT == deaf_counts_late -> now : 0)
+  :: begun[i] && knows[i] && !lands[i] ->
+    printf("n%d: the daemon is restarted at %d\n", i, now);
+    first[i] = 2 + i; origin[i] = (PLANT == restart_forgets -> now : 0)
+  :: begun[i] && together && !has_device[i] && begun[1 - i] ->
+    printf("n%d: the daemon is restarted without the file at %d\n", i, now);
+    knows[i] = false
+  :: !has_device[i] && !together -> device_returns(i)
+  :: !has_device[i] && together -> device_returns(0); device_returns(1)
+  :: skip
+  fi
+}
+
+inline act(i) {
+  if :: lands[i] == now + 1 -> up[1 - i] = false :: else fi;
+  if :: MAY_FENCE(i) -> printf("n%d sends `off` at %d\n", i, now); lands[i] = now + 1 + OFF_TAKES :: else fi
+}
+
+init {
+  atomic {
+    up[0] = true; up[1] = true; knows[0] = true; knows[1] = true;
+    if :: together = true :: skip fi;
+    if :: first[0] = 1 :: first[1] = 1 fi;
+    if :: begun[0] = true; begun[1] = true :: begun[0] = true :: begun[1] = true fi
+  }
+  do
+  :: atomic { now < END ->
+       if :: now <= LAST_FAULT -> fault(0); fault(1) :: else fi;
+       act(0); act(1);
+       assert(up[0] || up[1]);
+       now++ }
+  :: else -> break
+  od
+}
