@@ -90,7 +90,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   auto now = env::now_of(self);
   const auto& s = *told.whole;
   const auto& sought = state.sought;
-  state.rested_in = 0;
+  const bool has_rested = std::exchange(state.rested_in, 0) == sought.round; // the first turns begin only now
   split_duties::round r{.number = sought.round, .chosen = sought.chosen};
   std::vector<node_name> ours;
   for (const auto& v : s.constitution().voters)
@@ -112,7 +112,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   // A daemon that has never heard them cannot tell since when they count: as one who is behind, it comes after them.
   r.turn = turn_to_shoot(s, ours, sought.others, sought.behind || sought.heard == instant{});
   if (sought.unopposed || state.set.takes_first_turn) r.turn = 0;
-  r.starts_late = (sought.requested || sought.backdated) && !sought.unopposed;
+  r.starts_late = (sought.requested || (sought.backdated && !has_rested)) && !sought.unopposed;
   // The halves do not begin to count in the same moment.
   r.turn_lasts = offs_in_a_row(s) * slowest_off(s) + state.timers.tolerate / 2;
   if (sought.heard != instant{}) r.turns_from = sought.heard + state.timers.lost_if_suspected;

@@ -76,6 +76,26 @@ def test_stops_fail_on_all_nodes(form, names):
     wait_until_healthy(lab, [f"data-{name}" for name in names])
 
 
+@pytest.mark.slow
+def test_daemon_restart_during_a_cut(form):
+    lab = form(TWO, [("db", "n1")])
+    offs = slow_power_off(lab, 6)
+    lab.power.broken.update(TWO)
+    lab["n2"].cable.cut()
+
+    def failures():
+        return lab["n1"].machine.log.read_text().count("cannot fence n2")
+
+    lab.wait("n1 retries", lambda: failures() >= 2, 120)
+    lab["n1"].machine.restart_daemon()
+    before = failures()
+    lab.wait("the new daemon tries", lambda: failures() > before, 120)
+    lab.power.broken.clear()
+    lab.wait("one node is fenced", lambda: offs, 120)
+    wait_until_healthy(lab, ["db"])
+    assert len(offs) == 1, offs
+
+
 @pytest.mark.parametrize("names", [pytest.param(TWO, marks=pytest.mark.slow), THREE], ids=len)
 def test_power_only_resource_returns_after_a_power_cut(form, names):
     lab = form(names, [("db", "n1", 'accepts = ["power"]'), ("web", "n1")])

@@ -138,6 +138,46 @@ def test_fence_without_leader(make_lab):
     assert fenced(c) == ["n1"]
 
 
+def test_deaf_node_is_fenced(make_lab):
+    c = make_lab(names=TWO)
+    before = form(c)
+    c.power.broken.add("n1")
+    filter_input(c["n2"], "drop")
+    c.wait("n2 is fenced", lambda: fenced(c), 90)
+    c["n1"].order("attribute", "set", "n1", "a", "1")
+    assert fenced(c) == ["n2"]
+    assert_db_untouched(c, before)
+
+
+@pytest.mark.parametrize("requested", [True, pytest.param(False, marks=pytest.mark.slow)], ids=["request", "automatic"])
+def test_rebooted_node_fences_its_stalled_peer(make_lab, requested):
+    c = make_lab(names=TWO)
+    disk = DataDisk(c["n2"])
+    form(c)
+    disk.freeze()
+    wait_for_status(c["n2"], "disk-stalled", "n2")
+    c["n1"].machine.crash()
+    c["n1"].machine.boot()
+    c.wait("n1 answers", c["n1"].status)
+    wait_for_status(c["n1"], "disk-stalled", "n2")
+    if requested:
+        c["n1"].order("fence", "n2", "--wait", 5)
+    c.wait("db starts again", lambda: c.run_log.starts("db") == ["n1", "n1"], 60)
+    assert fenced(c) == ["n2"]
+
+
+def test_wrong_plug_proves_nothing_while_the_peer_answers(make_lab):
+    c = make_lab(names=TWO)
+    form(c)
+    act = c.power.act
+    c.power.act = lambda action, plug: (2, "Status: OFF") if (action, plug) == ("status", "n1") else act(action, plug)
+    filter_input(c["n1"], "ip protocol tcp drop")
+    wait_for_status(c["n2"], "network-stalled", "n1")
+    c["n2"].order("fence", "n1")
+    c.wait("n2 discards the proof", lambda: "n1 is not fenced: it still answers" in c["n2"].machine.log.read_text())
+    assert c.run_log.starts("db") == ["n1"]
+
+
 def test_one_way_link_is_relayed(make_lab):
     c = make_lab()
     before = form(c)

@@ -208,6 +208,7 @@ def test_the_link_is_cut(c):
         voters(n) == {"n1", "n2"} and n.says()["leader"] for n in c))
     assert shots(c) == [rest], shots(c)
     assert c.run_log.starts("db") == ["n1"], c.run_log.starts("db")
+    assert f"{rest} is lost: it had power but did not answer, so n1 powered it off" in c["n1"].troupe("history").out
     c.wait("how long that took is noted", lambda: "slowest-off" in c[rest].troupe("attributes").out)
 
 
