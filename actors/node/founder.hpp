@@ -6,6 +6,9 @@
 // crash in the middle leaves one cluster, never two. Rejected: a cluster of one that others join, which makes the first
 // node's disk decide alone while the others are still being added.
 //
+// The other nodes are asked too, because one of them may still serve in an earlier cluster. They may be off, so the
+// founder waits for them only briefly.
+//
 // Whoever sets machines up by a script says `init` on all of them at once. So a voter answers one founder at a time
 // (`engagement`), and each founder asks the first voter first: who has that one gets the others, and the rest is told
 // that there is a cluster already.
@@ -27,6 +30,7 @@ struct founding_options {
   duration retry = std::chrono::milliseconds{200};
   duration patience = std::chrono::seconds{10}; // for all answers of one kind
   std::uint32_t level = known_level;
+  duration non_voter_patience = std::chrono::seconds{3};
 };
 
 // Whom a voter has answered last. A founder asks again and again until its genesis is fixed, and then says that at once.
@@ -72,7 +76,7 @@ public:
 
 private:
   void ask_missing(instant now);
-  void fix_genesis(instant now);
+  void fix_genesis_if_ready(instant now);
   void fail(std::string why);
 
   std::uint64_t round_;
@@ -80,6 +84,8 @@ private:
   genesis genesis_;
   std::vector<node_name> voters_;
   std::map<node_name, journal_id> reserved_;
+  std::set<node_name> silent_non_voters_;
+  std::optional<instant> non_voters_until_; // set when they are first asked
   std::set<node_name> formed_;
   bool fixed_ = false; // the genesis is complete, and may exist somewhere
   instant give_up_;

@@ -121,7 +121,8 @@ TEST_CASE("a node of another cluster stops it before anything was formed") {
   f.take_orders();
   f.receive(node_name{"n2"}, formation::taken{5, lineage}, start);
   CHECK(std::get<founder::failed>(*f.ended()).why ==
-        "n2 already belongs to a cluster. To discard that cluster, stop trouped there and empty its data directory.");
+        "n2 already belongs to a cluster. To add this node to that cluster, run `troupe token create` there. To "
+        "discard that cluster, stop trouped there and empty its data directory.");
   CHECK(f.take_orders().empty());
 }
 
@@ -139,6 +140,33 @@ TEST_CASE("after the genesis is fixed a silent node leaves the cluster possibly 
   SUBCASE("refusal") {
     f.receive(node_name{"n2"}, formation::refused{lineage, "its disk is full"}, start);
     CHECK(std::get<founder::failed>(*f.ended()).why == "n2 refused to join: its disk is full");
+  }
+}
+
+TEST_CASE("a node without a vote is asked too, and may be off") {
+  const node_name n1{"n1"}, n2{"n2"};
+  founder f(nodes({"n1", "n2"}), lineage, 5, stamp{1s}, start);
+  f.take_orders();
+  f.receive(n1, formation::reserved{5, journal_id{11}}, start);
+  CHECK(asked(f, reserve) == std::vector<std::string>{"n1", "n2"});
+  SUBCASE("it belongs to a cluster") {
+    f.receive(n2, formation::taken{5, lineage}, start);
+    CHECK(std::get<founder::failed>(f.ended().value()).why.starts_with("n2 already belongs to a cluster"));
+    CHECK(f.take_orders().empty());
+  }
+  SUBCASE("it is free") {
+    f.receive(n2, formation::reserved{5, journal_id{12}}, start);
+    auto orders = f.take_orders();
+    REQUIRE(orders.size() == 1);
+    CHECK(std::get<formation::form>(orders[0].what).of.voters == std::vector<voter>{{n1, journal_id{11}}});
+  }
+  SUBCASE("it does not answer") {
+    f.on_time(start + 2999ms);
+    CHECK(asked(f, form).empty());
+    f.on_time(start + 3200ms);
+    CHECK(asked(f, form) == std::vector<std::string>{"n1"});
+    f.receive(n2, formation::formed{lineage}, start + 4s);
+    CHECK_FALSE(f.ended());
   }
 }
 

@@ -31,8 +31,8 @@ void add_init(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "init", "Create a new cluster from a cluster.toml",
                       "  troupe init cluster.toml\n\n"
                       "Run this once, on one node. Every voting node must be running trouped and must\n"
-                      "list this node as a seed in its node.toml. If one of them already belongs to a\n"
-                      "cluster, the command fails and no cluster is created.");
+                      "list this node as a seed in its node.toml. If any configured node answers that it\n"
+                      "belongs to a cluster, the command fails and no cluster is created.");
   auto o = std::make_shared<file_options>();
   sub.add_option("FILE", o->file, "The cluster.toml")->required();
   add_no_agents(sub, *o);
