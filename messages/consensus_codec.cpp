@@ -413,6 +413,11 @@ byte_buffer encode_for_peer(const peer_message& m) {
     out.setCanLead(notice.can_lead);
     out.setOffer(notice.offer);
     out.setAccepted(notice.accepted);
+    out.setKeepsLog(notice.keeps_log);
+    if (!notice.last_change) return;
+    out.setHasLastChange(true);
+    out.setLastChangeIndex(notice.last_change->index.value);
+    out.setLastChangeFingerprint(notice.last_change->fingerprint);
   });
 }
 
@@ -424,8 +429,11 @@ result<peer_message> decode_from_peer(byte_view bytes) {
       return peer_message{message{sender, body_from(in.getBody()), progress_from(in)}, summary};
     if (!summary) throw malformed{"a fork notice without a log summary"};
     auto n = in.getBody().getForkNotice();
-    return peer_message{
-        fork_notice{sender, journal_from(n.getReceiver()), n.getCanLead(), n.getOffer(), n.getAccepted()}, summary};
+    fork_notice notice{sender, journal_from(n.getReceiver()), n.getCanLead(), n.getOffer(), n.getAccepted()};
+    if (n.getHasLastChange())
+      notice.last_change = milestone{log_index{n.getLastChangeIndex()}, n.getLastChangeFingerprint()};
+    notice.keeps_log = n.getKeepsLog();
+    return peer_message{notice, summary};
   });
 }
 

@@ -29,10 +29,12 @@ struct log_summary {
 // Replaces all consensus messages between two replicas whose logs have forked.
 struct fork_notice {
   journal_id sender{};
-  journal_id receiver{};      // a receiver with another journal ignores the notice
-  bool can_lead = false;      // the sender's log can continue without the receiver
-  std::uint64_t offer = 0;    // not 0: the sender offers to give up its log
-  std::uint64_t accepted = 0; // the receiver's offer that the sender accepts
+  journal_id receiver{};                  // a receiver with another journal ignores the notice
+  bool can_lead = false;                  // the sender's log can continue without the receiver
+  std::uint64_t offer = 0;                // not 0: the sender offers to give up its log
+  std::uint64_t accepted = 0;             // the receiver's offer that the sender accepts
+  std::optional<milestone> last_change{}; // the sender's latest operator change; older daemons send none
+  bool keeps_log = false;                 // only the sender's log has operator changes, so the sender will not yield
   bool operator==(const fork_notice&) const = default;
 };
 

@@ -74,7 +74,13 @@ void on_start_blocked(root_actor* self, const consensus::start_is_blocked& block
   auto& state = self->state;
   if (!state.ledger || state.session || state.yielding) return;
   state.kept_out.clear();
-  if (!blocked.forked.empty())
+  if (blocked.keeps_log)
+    state.kept_out = fmt::format(
+        "its log has forked from the log of {0}, and has operator changes that {0} lacks. To keep the changes, stop "
+        "trouped on all nodes, wipe the data directory of {0}, and run `troupe recover` here. To discard the changes, "
+        "stop trouped here, wipe the data directory, and start trouped",
+        comma_separated(blocked.forked));
+  else if (!blocked.forked.empty())
     state.kept_out = fmt::format("its log has forked from the log of {}. If neither side regains quorum, run `troupe "
                                  "recover` on the node whose data you want to keep",
                                  comma_separated(blocked.forked));

@@ -151,6 +151,10 @@ struct ForkNotice @0xe8524f06a1c7d93b {
   canLead @1 :Bool;
   offer @2 :UInt64;
   accepted @3 :UInt64;
+  hasLastChange @4 :Bool;
+  lastChangeIndex @5 :UInt64;
+  lastChangeFingerprint @6 :UInt64;
+  keepsLog @7 :Bool;
 }
 
 struct Message @0xf27b6a90d38e14c5 {

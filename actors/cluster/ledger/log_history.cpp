@@ -16,6 +16,17 @@ consensus::member_history history_of_member(const member& m) {
           .dead_is_complete = m.dead_marks.size() < max_dead_boots};
 }
 
+// Below feature::operator_changes only changes of the configuration are known. Their time is the fingerprint,
+// because the hash of a record changes with the level.
+consensus::milestone last_change_of(const state& s) {
+  const auto& recorded = s.constitution().last_change;
+  auto configured_at = s.version_of(configuration_key{});
+  if (recorded.at >= configured_at) return {recorded.at, recorded.fingerprint};
+  const auto* kept = s.find(kept_version_key{configured_at});
+  auto at = kept != nullptr ? kept->value.at.value_or(stamp{}) : stamp{};
+  return {configured_at, static_cast<std::uint64_t>(at.time_since_epoch().count())};
+}
+
 std::shared_ptr<consensus::history_update> complete_history(const state& s) {
   const auto& record = *s.find(configuration_key{});
   const auto& c = record.value.value;
@@ -28,6 +39,7 @@ std::shared_ptr<consensus::history_update> complete_history(const state& s) {
   if (const auto* recovery = recovery_of(s)) configured.recovered_at = recovery->version;
   auto out = std::make_shared<consensus::history_update>();
   out->configuration = std::move(configured);
+  out->last_change = last_change_of(s);
   for (const auto& [key, m] : s.all<member_key>())
     if (m.value.session != session_id{}) out->members[key.node] = history_of_member(m.value);
   return out;
@@ -50,7 +62,9 @@ std::shared_ptr<const consensus::history_update> history_since(const state& s, l
     const auto* m = of_member != nullptr ? member_of(s, of_member->node) : nullptr;
     if (m != nullptr && m->session.value > before.value) out.members[of_member->node] = history_of_member(*m);
   }
-  return out.members.empty() ? nullptr : std::make_shared<const consensus::history_update>(std::move(out));
+  if (s.constitution().last_change.at > before) out.last_change = last_change_of(s);
+  if (out.members.empty() && !out.last_change) return nullptr;
+  return std::make_shared<const consensus::history_update>(std::move(out));
 }
 
 } // namespace troupe::cluster

@@ -5,6 +5,7 @@
 #include "actors/cluster/kept_news.hpp"
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/rules/lease_coverage.hpp"
+#include "actors/cluster/rules/operator_changes.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "messages/config/config_codec.hpp"
@@ -69,6 +70,7 @@ static applied apply_one(state& s, log_index at, const command::command& c, std:
     lease_coverage leases(s, c);
     keep_news(t, c);
     std::visit([&](auto& body) { rules::effect(t, from, body); }, c.what);
+    rules::note_operator_change(t, c);
     rules::advance_operations(t);
     note_rest(t, c);
     forget_told_news(t, c);

@@ -12,7 +12,10 @@ fork_check::fork_check(node_name self, boot_id boot)
 
 void fork_check::update(const history_update& change) {
   TROUPE_ASSERT(change.configuration || !change.skips_slots, "a snapshot is described completely");
-  if (change.skips_slots) milestones_.clear();
+  if (change.skips_slots) milestones_.clear(), changes_.clear();
+  if (change.last_change && (changes_.empty() || changes_.back() != *change.last_change))
+    changes_.push_back(*change.last_change);
+  if (changes_.size() > max_milestones) changes_.pop_front();
   auto latest = milestones_.empty() ? milestone{} : milestones_.back();
   if (change.configuration) {
     configuration_ = *change.configuration;
@@ -62,6 +65,16 @@ bool fork_check::contradicts_records(const node_name& peer, const log_summary& t
   if (record.boot == theirs.boot || std::ranges::count(record.dead, theirs.boot) > 0) return false;
   // A node that replays the log from its start names boots that the record has forgotten. It has no vote then.
   return theirs.boot_is_running || (theirs.sole_voter && record.dead_is_complete);
+}
+
+// A change before the fork is in both logs. So the log whose last change is later has one that the other log lacks.
+bool fork_check::has_only_changes(const milestone& their_last_change) const {
+  if (last_change().index <= their_last_change.index) return false;
+  return their_last_change.index < changes_.front().index || std::ranges::binary_search(changes_, their_last_change);
+}
+
+bool fork_check::is_full_node() const {
+  return std::ranges::count(configuration_.full_nodes, self_) > 0;
 }
 
 bool fork_check::joined_in_this_boot() const {

@@ -33,6 +33,7 @@ struct history_update {
   std::optional<configured> configuration{}; // if set, `members` is complete
   std::map<node_name, member_history> members{};
   bool skips_slots = false;
+  std::optional<milestone> last_change{}; // by an operator; always set with a configuration
 };
 
 // The replica's own situation.
@@ -53,6 +54,11 @@ public:
   [[nodiscard]] log_summary summary(const log_position& ours) const;
   [[nodiscard]] bool has_forked(const node_name& peer, const log_summary& theirs, const log_position& ours) const;
 
+  [[nodiscard]] milestone last_change() const { return changes_.empty() ? milestone{} : changes_.back(); }
+  // This log has operator changes since the fork, and nothing shows that the forked log has any.
+  [[nodiscard]] bool has_only_changes(const milestone& their_last_change) const;
+
+  [[nodiscard]] bool is_full_node() const;
   [[nodiscard]] bool joined_in_this_boot() const;
   // The nodes that may have a newer log than a sole voter.
   [[nodiscard]] std::vector<node_name> peers_to_ask() const;
@@ -67,6 +73,7 @@ private:
   history_update::configured configuration_;
   std::map<node_name, member_history> members_;
   std::deque<milestone> milestones_; // the latest one after each slot, without gaps, oldest first
+  std::deque<milestone> changes_;    // likewise, the latest operator change
 };
 
 } // namespace troupe::consensus

@@ -50,7 +50,8 @@ fork_resolution::side fork_guard::side_against(const node_name& peer) const {
   return {.journal = core_.journal(),
           .log = check_.summary(ours),
           .can_lead = ours.leads || ours.sole_voter || other_half,
-          .has_leader = !core_.leader_lost(env::now_of(owner_)) && !forks_.has(core_.leader())};
+          .has_leader = !core_.leader_lost(env::now_of(owner_)) && !forks_.has(core_.leader()),
+          .last_change = check_.last_change()};
 }
 
 void fork_guard::applied(const applied_up_to& progress) {
@@ -120,6 +121,8 @@ void fork_guard::on_notice(const node_name& from, const fork_notice& notice, con
   if (notice.receiver != core_.journal()) return;
   add_fork(from, notice.sender, theirs.session);
   auto ours = side_against(from);
+  bool stores_log = check_.is_full_node() || core_.log().voters().find(set_.self, core_.journal()).has_value();
+  ours.keeps_log = stores_log && notice.last_change && check_.has_only_changes(*notice.last_change);
   auto patience = elections_before_yielding * core_.limits().leader_silence;
   switch (forks_.receive(from, notice, theirs, ours, env::now_of(owner_), patience)) {
   case fork_resolution::verdict::open: return;
@@ -163,7 +166,7 @@ std::vector<node_name> fork_guard::awaited_peers(instant now) {
 instant fork_guard::step() {
   auto now = env::now_of(owner_);
   forks_.expire_offer(now);
-  start_is_blocked blocked{awaited_peers(now), forks_.peers()};
+  start_is_blocked blocked{awaited_peers(now), forks_.peers(), forks_.keeps_log()};
   if (blocked.awaited != reported_.awaited || (!blocked.awaited.empty() && now >= read_power_at_)) {
     if (fencing_) owner_->send(fencing_, read_power{blocked.awaited});
     read_power_at_ = now + power_read_interval;

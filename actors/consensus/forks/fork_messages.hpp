@@ -21,6 +21,7 @@ struct peer_is_off {
 struct start_is_blocked {           // both lists are empty when nothing blocks it any more
   std::vector<node_name> awaited{}; // see boot_wait
   std::vector<node_name> forked{};
+  bool keeps_log = false; // only this node's side of the fork has operator changes
   bool operator==(const start_is_blocked&) const = default;
 };
 struct fork_decided {

@@ -32,7 +32,8 @@ fork_resolution::verdict fork_resolution::receive(const node_name& peer, const f
       ours.can_lead
           ? std::tie(ours.log.era, ours.log.latest, ours.journal) < std::tie(theirs.era, theirs.latest, notice.sender)
           : ours.log.era < theirs.era || (other.leaderless_since && now >= *other.leaderless_since + patience);
-  bool loses = notice.can_lead && outranked;
+  other.we_keep_log = ours.keeps_log;
+  bool loses = notice.can_lead && !ours.keeps_log && (notice.keeps_log || outranked);
 
   if (offer_ && offer_->to == peer && !loses) offer_.reset();
   if (offer_) {
@@ -51,9 +52,15 @@ fork_resolution::verdict fork_resolution::receive(const node_name& peer, const f
 fork_notice fork_resolution::notice_for(const node_name& peer, const side& ours) const {
   const auto& other = peers_.at(peer);
   fork_notice out{.sender = ours.journal, .receiver = other.journal, .can_lead = ours.can_lead && !offer_};
+  out.last_change = ours.last_change;
+  out.keeps_log = other.we_keep_log;
   if (offer_ && offer_->to == peer) out.offer = offer_->number;
   if (out.can_lead) out.accepted = other.accepted;
   return out;
+}
+
+bool fork_resolution::keeps_log() const {
+  return std::ranges::any_of(peers_, [](const auto& peer) { return peer.second.we_keep_log; });
 }
 
 std::vector<node_name> fork_resolution::peers() const {

@@ -1,9 +1,10 @@
 // Decides which side of a forked log gives up its log. Pure.
 //
-// A node yields only to a peer whose log can continue. If both logs can, the one with more changes of voters wins: a
-// restored sole voter has missed the elections that let its peer continue. The two nodes judge at different moments,
-// so each could find that it loses. Therefore the loser first makes an offer, and yields when the winner accepts it.
-// A node accepts no offer while its own is open.
+// A node yields only to a peer whose log can continue, and never gives up the only log with operator changes.
+// Otherwise, if both logs can continue, the one with more changes of voters wins: a restored sole voter has missed the
+// elections that let its peer continue. The two nodes judge at different moments, so each could find that it loses.
+// Therefore the loser first makes an offer, and yields when the winner accepts it. A node accepts no offer while its
+// own is open.
 #pragma once
 
 #include "messages/log_summary.hpp"
@@ -19,6 +20,8 @@ public:
     log_summary log{};
     bool can_lead = false;
     bool has_leader = false; // follows a leader that shares its log
+    milestone last_change{};
+    bool keeps_log = false; // only this log has operator changes since the fork
   };
   enum class verdict : std::uint8_t { open, offered, peer_yields, we_yield };
 
@@ -39,6 +42,7 @@ public:
 
   [[nodiscard]] bool has(const node_name& peer) const { return peers_.contains(peer); }
   [[nodiscard]] std::vector<node_name> peers() const;
+  [[nodiscard]] bool keeps_log() const; // against some peer, as of its last notice
   [[nodiscard]] bool has_yielded() const { return yielded_; }
 
 private:
@@ -46,6 +50,7 @@ private:
     journal_id journal{};
     std::uint64_t accepted = 0;
     std::optional<instant> leaderless_since{}; // this node, while the peer could lead
+    bool we_keep_log = false;
   };
   struct open_offer {
     node_name to;

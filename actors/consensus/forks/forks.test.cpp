@@ -116,4 +116,36 @@ TEST_CASE("fork prevention: what ends the wait of a sole voter") {
   }
 }
 
+TEST_CASE("fork check: which log has operator changes since the fork") {
+  const milestone shared{log_index{3}, 3}, ours{log_index{20}, 1};
+  joins node(first, 1);
+  node.check.update({.last_change = shared});
+  CHECK_FALSE(node.check.has_only_changes(shared));
+  node.check.update({.last_change = ours});
+  CHECK(node.check.has_only_changes(shared));
+  for (std::uint64_t index : {3u, 10u, 20u, 30u}) CHECK_FALSE(node.check.has_only_changes({log_index{index}, 99}));
+  node.all.last_change = ours;
+  node.compact();
+  CHECK(node.check.has_only_changes(shared));
+}
+
+TEST_CASE("fork resolution: the only log with operator changes is never given up") {
+  for (bool can_lead : {false, true}) {
+    const std::array names{first, second};
+    std::array nodes{fork_resolution{100}, fork_resolution{200}};
+    const std::array<fork_resolution::side, 2> sides{
+        {{.journal = journal_id{1}, .log = {.era = 1}, .can_lead = can_lead, .keeps_log = true},
+         {.journal = journal_id{2}, .log = {.era = 5}, .can_lead = true}}};
+    for (std::size_t i : {0u, 1u}) nodes[i].add(names[1 - i], sides[1 - i].journal);
+    for (int step = 0; step < 100; ++step) {
+      auto i = static_cast<std::size_t>(step % 2);
+      nodes[1 - i].receive(names[i], nodes[i].notice_for(names[1 - i], sides[i]), sides[i].log, sides[1 - i],
+                           instant{step * 1s}, 20s);
+    }
+    CHECK(nodes[0].keeps_log());
+    CHECK_FALSE(nodes[0].has_yielded());
+    CHECK(nodes[1].has_yielded() == can_lead);
+  }
+}
+
 } // namespace troupe::consensus::forks_test
