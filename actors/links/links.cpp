@@ -10,6 +10,9 @@ namespace troupe::links {
 
 namespace {
 
+constexpr duration show_certificates_every = std::chrono::seconds{1};
+constexpr duration verify_certificate_every = std::chrono::milliseconds{20}; // bounds the work for strangers
+
 transport::moment moment_of(links_actor* self) {
   return {env::now_of(self), self->state.random};
 }
@@ -85,6 +88,38 @@ void on_join_request(links_actor* self, const transport::datagram_received& data
   carry_out(self);
 }
 
+// A link that is down wakes this actor for its retries, so this needs no timer.
+void show_certificates(links_actor* self) {
+  auto& state = self->state;
+  auto now = env::now_of(self);
+  if (now < state.show_certificates_at) return;
+  for (const auto& [issuer, certificate] : state.certificates) {
+    const auto* link = state.board->link(issuer);
+    if (link == nullptr || link->state().datagrams) continue;
+    for (const auto& address : link->peer().addresses)
+      state.effects.emplace_back(transport::send_datagram{address, encode(certificate)});
+    state.show_certificates_at = now + show_certificates_every;
+  }
+}
+
+void on_certificate_datagram(links_actor* self, const transport::datagram_received& datagram) {
+  auto& state = self->state;
+  auto now = env::now_of(self);
+  auto certificate = parse_certificate(datagram.data);
+  auto reject = [&](transport::refusal why) {
+    state.board->reject(moment_of(self), why, datagram.from, state.effects);
+    carry_out(self);
+  };
+  if (!certificate) return reject(transport::refusal::malformed);
+  if (certificate->issuer != state.board->me().key()) return reject(transport::refusal::not_for_us);
+  const auto* link = state.board->link(certificate->member);
+  if ((link != nullptr && link->peer().key == certificate->key) || now < state.verify_certificate_at) return;
+  state.verify_certificate_at = now + verify_certificate_every;
+  if (!is_authentic(*certificate)) return reject(transport::refusal::bad_signature);
+  if (auto reader = state.readers.find(transport::message_kind::joining); reader != state.readers.end())
+    self->send(reader->second, certificate_shown{std::move(*certificate)});
+}
+
 links_status status_of(links_actor* self) {
   auto& board = *self->state.board;
   links_status out;
@@ -154,6 +189,7 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
       [=](network_said& n) {
         auto* datagram = std::get_if<transport::datagram_received>(&n.event);
         if (datagram && transport::enrollment::is_request(datagram->data)) return on_join_request(self, *datagram);
+        if (datagram && is_certificate(datagram->data)) return on_certificate_datagram(self, *datagram);
         if (self->state.paths->consume(n.event)) return;
         self->state.board->on_event(moment_of(self), std::move(n.event), self->state.effects);
         carry_out(self);
@@ -161,6 +197,7 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
       [=](env::wake w) {
         if (!self->state.alarm.rang(w)) return;
         self->state.board->tick(moment_of(self), self->state.effects);
+        show_certificates(self);
         carry_out(self);
       },
       [=](subscribe& s2) {
@@ -169,6 +206,7 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
         else
           self->state.watchers.push_back(s2.to);
       },
+      [=](certificates_are& c) { self->state.certificates = std::move(c.by_issuer); },
       [=](const join_tokens_are& t) { self->state.join_gate->set_tokens(t.keys); },
       [=](subscribe_to_joins& j) { self->state.sponsor = std::move(j.to); },
       [=](const join_answer& a) { self->state.env->network.send(a.to, encode(a.what, a.id, self->state.board->me())); },

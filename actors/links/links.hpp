@@ -31,6 +31,9 @@ struct links_state {
   std::vector<caf::actor> stream_watchers;
   std::optional<transport::enrollment::gate> join_gate;
   caf::actor sponsor;
+  std::map<node_name, member_certificate> certificates; // by issuer
+  instant show_certificates_at{};
+  instant verify_certificate_at{};
   transport::effects effects;
   env::alarm alarm;
   instant looked_at{}; // when the alarm was last put where it belongs

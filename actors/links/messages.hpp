@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/env/caf.hpp"
+#include "actors/links/member_certificate.hpp"
 #include "conf/timers.hpp"
 #include "transport/enrollment/gate.hpp"
 #include "transport/path_monitor.hpp"
@@ -42,6 +43,10 @@ struct terms_changed {
   session_id session;
 };
 
+struct certificates_are { // each is sent to its issuer while the link to that node is down
+  std::map<node_name, member_certificate> by_issuer;
+};
+
 struct join_tokens_are {
   std::vector<public_key> keys;
 };
@@ -66,6 +71,9 @@ struct delivered { // authenticated, not decoded
 };
 struct join_asked {
   transport::enrollment::authentic_request request;
+};
+struct certificate_shown { // it has this node's signature. To who reads `joining`.
+  member_certificate certificate;
 };
 struct link_is {
   node_name peer;
@@ -126,6 +134,8 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::watch_streams)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::stream_lost)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::other_lineage)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::network_said)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::certificates_are)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::certificate_shown)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::join_tokens_are)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::subscribe_to_joins)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::join_answer)

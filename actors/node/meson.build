@@ -10,7 +10,7 @@ succession_dep = declare_dependency(link_with: succession_lib, include_directori
   dependencies: [node_core_dep, cluster_core_dep, consensus_core_dep])
 drain_lib = static_library('drain', 'drain.cpp', include_directories: root_inc, dependencies: cluster_core_dep)
 drain_dep = declare_dependency(link_with: drain_lib, include_directories: root_inc, dependencies: cluster_core_dep)
-actor_sources += files('fork_files.cpp', 'root_fork.cpp')
+actor_sources += files('fork_files.cpp', 'root_certificates.cpp', 'root_fork.cpp')
 actor_sources += files('root.cpp', 'root_formation.cpp', 'root_leaving.cpp', 'root_membership.cpp', 'root_services.cpp', 'root_succession.cpp')
 
 unit_tests += [['actors',

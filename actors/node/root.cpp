@@ -1,6 +1,7 @@
 #include "actors/node/root.hpp"
 
 #include "actors/history/history.hpp"
+#include "actors/node/root_certificates.hpp"
 #include "actors/node/root_fork.hpp"
 
 #include <fmt/format.h>
@@ -123,6 +124,7 @@ void rearm(root_actor* self) {
   if (state.founding) state.alarm.set(self, state.founding->next_deadline());
   if (state.charter_read && !state.formed) state.alarm.set(self, state.seek_at);
   state.alarm.set(self, state.fork_check_at);
+  state.alarm.set(self, state.certificates.ask_at);
   if (state.old) state.alarm.set(self, state.asks_until);
   if (may_join(self)) state.alarm.set(self, state.join_at); // else one that is due would only ring again at once
   if (state.leaving) state.alarm.set(self, state.leaving_look);
@@ -158,6 +160,7 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
         on_membership_time(self);
         on_leaving_time(self);
         on_fork_time(self);
+        on_certificate_time(self);
         rearm(self);
       },
       [=](init_cluster& order) -> caf::result<formed_cluster> {
@@ -190,6 +193,8 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
         if (self->state.ledger) on_standing(self, told), rearm(self);
       },
       [=](const links::other_lineage& o) { on_other_lineage(self, o); },
+      [=](const links::certificate_shown& c) { on_certificate_shown(self, c.certificate); },
+      [=](const certificate_disk_result& d) { on_certificate_disk(self, d), rearm(self); },
       [=](const consensus::start_is_blocked& b) { on_start_blocked(self, b); },
       [=](const consensus::fork_decided& f) { on_fork_decided(self, f); },
       [=](const consensus::session_is_foreign& f) {

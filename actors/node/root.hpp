@@ -62,6 +62,17 @@ struct stale_log { // this node is giving up a forked log
   bool then_exit = false; // the daemon was asked to end meanwhile
 };
 
+struct certificate_state { // root_certificates.hpp
+  std::uint32_t level = 0;  // of the cluster
+  bool read_begun = false;
+  bool read_done = false;
+  std::vector<links::member_certificate> held; // issued to this node
+  std::optional<instant> ask_at;
+  duration ask_pause{};
+  std::map<node_name, public_key> admitted; // by their certificates, until this node joins again
+  std::set<log_index> outdated;             // versions that were shown, and that the log has had
+};
+
 struct root_state {
   env::environment* env = nullptr;
   node_options options;
@@ -115,6 +126,8 @@ struct root_state {
   std::optional<instant> fork_check_at; // whether the data directory has the copy of a forked log
   std::optional<std::pair<session_id, std::optional<journal_id>>> fork_reported;
 
+  certificate_state certificates;
+
   std::optional<leaving_step> leaving;
   std::string leaving_why;             // in the log
   bool leaves_broken = false;          // not by anybody's wish: no service is to wait for it (shutdown-lock)
@@ -146,6 +159,7 @@ enum class disk_step : std::uint8_t { charter, reservation, genesis };
 void ask_disk(root_actor* self, disk_step step, env::disk_request request);
 
 // root_formation.cpp: from no cluster to one
+void send_formation(root_actor* self, const node_name& to, const formation::message& m);
 void begin_founding(root_actor* self, init_cluster& order, caf::response_promise promise);
 void on_formation(root_actor* self, const node_name& from, const formation::message& m);
 void on_formation_time(root_actor* self);
@@ -159,6 +173,7 @@ bool takes_place_of(const genesis& next, const genesis& old);
 
 // root_membership.cpp: from a cluster to a session in it
 void start_cluster(root_actor* self);
+void live_by(root_actor* self, const config::cluster& c);
 void on_standing(root_actor* self, cluster::standing_of_node& told);
 void on_membership_time(root_actor* self);
 bool may_join(const root_actor* self); // at join_at

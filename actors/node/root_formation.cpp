@@ -1,6 +1,7 @@
 // The root without a cluster: taking part in a forming, leading one, looking for one.
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/node/root.hpp"
+#include "actors/node/root_certificates.hpp"
 #include "messages/command/command_pieces.hpp"
 #include "transport/endpoint.hpp"
 
@@ -9,8 +10,6 @@
 #include <algorithm>
 
 namespace troupe::node {
-
-namespace {
 
 constexpr std::size_t longest_part = std::size_t{960} << 10; // of a genesis, which may be larger than a message
 
@@ -22,6 +21,8 @@ void send_formation(root_actor* self, const node_name& to, const formation::mess
     self->send(state.links,
                links::post{to, transport::route::stream, transport::message_kind::joining, std::move(part)});
 }
+
+namespace {
 
 // Who forms a cluster knows its nodes from the configuration, the others know him as a seed.
 void know(root_actor* self, const config::cluster& c) {
@@ -109,6 +110,14 @@ void take(root_actor* self, const node_name& from, const formation::seek&) {
   auto* now = state.configuration.get();
   bool member = now && std::any_of(now->nodes.begin(), now->nodes.end(), [&](auto& n) { return n.name == from; });
   send_formation(self, from, formation::form{*state.formed, member});
+}
+
+void take(root_actor* self, const node_name& from, const formation::ask_certificate&) {
+  on_certificate_asked(self, from);
+}
+
+void take(root_actor* self, const node_name& from, const formation::certificate& c) {
+  on_certificate_issued(self, from, c.encoded);
 }
 
 template <class Answer>

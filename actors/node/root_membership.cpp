@@ -1,6 +1,7 @@
 // The root with a cluster: the ledger and the replica, and the session that this life of the daemon has in it.
 #include "actors/node/root.hpp"
 
+#include "actors/node/root_certificates.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "transport/endpoint.hpp"
 
@@ -18,6 +19,8 @@ consensus::plants planted(const std::set<std::string>& names) {
     if (names.contains(std::string(p.name))) all = all.with(p.what);
   return all;
 }
+
+} // namespace
 
 // Only members of the configuration are known from now on, under the keys that it pins; and its `tolerate` counts.
 // Until this node has joined the configuration may be an old one, and all whom it names may be gone: the seeds are
@@ -52,6 +55,8 @@ void live_by(root_actor* self, const config::cluster& c) {
     known.keys.nodes[n.name] = std::move(peer);
   }
   if (!state.session && founding) add_seeds();
+  for (const auto& [name, key] : state.certificates.admitted)
+    if (auto& peer = known.keys.nodes[name]; peer.key != key) peer = {name, key, {}};
   members.restricted = {known.restricted, config::electors(c)};
   auto timers = conf::timers_of(c);
   self->send(self->state.links, links::timers_are{timers});
@@ -59,6 +64,8 @@ void live_by(root_actor* self, const config::cluster& c) {
   self->send(self->state.replica, consensus::timers_are{timers});
   self->send(self->state.replica, std::move(members));
 }
+
+namespace {
 
 void keep_out(root_actor* self, std::string why) {
   auto& state = self->state;
@@ -96,6 +103,8 @@ void join(root_actor* self) {
               s.join_pause = join_again;
               s.kept_out.clear();
               s.fork_check_at = env::now_of(self);
+              s.certificates.admitted.clear();
+              review_certificates(self);
               rearm(self);
               say(self, env::log_level::info, fmt::format("joined the cluster (session {})", s.session->value),
                   env::log_kind::joined);
@@ -182,6 +191,8 @@ void on_standing(root_actor* self, cluster::standing_of_node& told) {
     live_by(self, *told.configuration);
     start_alerts(self);
   }
+  if (std::exchange(state.certificates.level, told.level) != told.level || told.configuration_changed)
+    review_certificates(self);
   state.self = std::move(told.self);
   if (std::exchange(state.tokens, told.tokens) != told.tokens)
     self->send(state.links, links::join_tokens_are{told.tokens});

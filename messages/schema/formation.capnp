@@ -37,6 +37,8 @@ struct Message {
     refused @7 :Text;
     seek @8 :Void;
     form @10 :Genesis;
+    askCertificate @11 :Void;
+    certificate @12 :Data;
   }
   member @9 :Bool;          # form
 }

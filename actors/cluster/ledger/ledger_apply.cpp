@@ -151,6 +151,7 @@ static bool apply_one(ledger_actor* self, const byte_buffer& bytes, slot_effects
     of.configuration_changed |= std::holds_alternative<configuration_key>(key);
   }
   of.touched.insert(of.touched.end(), done.touched.begin(), done.touched.end());
+  of.own_changed |= std::holds_alternative<command::level_set>(read->what);
   if (std::holds_alternative<command::tick>(read->what)) state.tick_proposed = false;
   if (std::holds_alternative<command::calendars>(read->what)) state.dates.leads_at = {}; // it may have waited for that
   if (auto* removal = std::get_if<command::node_removal>(&read->what))
