@@ -335,6 +335,7 @@ void follow(director_actor* self, const cluster::delta_ptr& what) {
   keep_for_planner(self, what);
   state.ready.note(seen(self), d);
   state.places.note(seen(self), d);
+  state.losses->note(seen(self), d);
   if (concerns_voters(d) || one_of_two_leaves(seen(self))) reconsider_voters(self);
   for (auto& told : d.told) on_told(self, told);
 }

@@ -78,6 +78,7 @@ static constexpr std::array all{
     // Resources in an unknown state
     plant{"ignore-replacements", "I3", "a resource starts while the one it replaces is active", 3, {}, "renames"},
     plant{"lost-is-probed", "I4", "a lost node that is not fenced counts as probed", 3, {}, "moved-by-hand"},
+    plant{"new-is-probed", "I4", "a node that has never joined counts as probed", 3, {}, "new-node"},
     plant{"unprobed-is-stopped", "I9", "a resource whose probe has not answered counts as stopped", 3, {}, "adoption"},
     plant{"trust-late-nodes", "I6", "what a node ran before a power cut counts as running", 3, {}, "late-node"},
     plant{"wait-for-any-dependent", "I8", "a clone instance waits for a dependent elsewhere", 3, {}, "slow-dependent"},

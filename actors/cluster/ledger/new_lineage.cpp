@@ -26,7 +26,7 @@ refusal say(state& s, const heir& h, const std::string& user, command::body what
 
 refusal give_up(state& s, const heir& h, const std::string& user, const gone_node& g) {
   auto m = *member_of(s, g.node);
-  if (std::holds_alternative<never_seen>(m.here)) return refusal::none; // no boot of it is known
+  if (std::holds_alternative<never_seen>(m.here) && !holds_anything(s, g.node)) return refusal::none;
   if (!is_written_off(m))
     if (auto bad = say(s, h, user, command::node_lost{g.node, m.session, "permanently lost: " + g.why});
         bad != refusal::none)

@@ -103,6 +103,9 @@ void plants::after(state& s, const command::command& c, applied& done) const {
   if (has(plant::lost_is_probed))
     for (auto& key : keys_of<inventory_key>(s))
       if (s.version_of(key) == s.index() && is_lost_or_dead(*member_of(s, key.node))) t.erase(key);
+  if (has(plant::new_is_probed))
+    for (auto& key : keys_of<inventory_key>(s))
+      if (s.version_of(key) == s.index() && member_of(s, key.node)->session == session_id{}) t.erase(key);
   if (has(plant::forget_lost_starts))
     for (auto& key : keys_of<failure_key>(s))
       if (s.find(key)->value.lost_starts > 0) t.erase(key);

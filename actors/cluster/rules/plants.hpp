@@ -15,6 +15,7 @@ namespace troupe::cluster {
 enum class plant : std::uint8_t {
   skip_fence_wait,  // what runs on a lost node is taken for stopped
   lost_is_probed,   // a lost node counts as probed after a configuration change or maintenance
+  new_is_probed,    // a node that has never joined counts as probed for a new resource
   session_for_boot, // a new session of the daemon is taken for a new boot: nothing is held, nothing looked for
   free_by_deadline, // an act that has been open for too long is taken for done, and frees its holder
   proof_by_name,    // a proof frees whatever boot its node is in by then
@@ -42,6 +43,7 @@ struct plant_name {
 inline constexpr auto all_plants = std::to_array<plant_name>({
     {plant::skip_fence_wait, "skip-fence-wait"},
     {plant::lost_is_probed, "lost-is-probed"},
+    {plant::new_is_probed, "new-is-probed"},
     {plant::session_for_boot, "session-for-boot"},
     {plant::free_by_deadline, "free-by-deadline"},
     {plant::proof_by_name, "proof-by-name"},

@@ -15,11 +15,17 @@ static void request_probes(transaction& t, const node_name& node, std::vector<re
   put_inventory(t, node, member_of(t.now(), node)->boot, std::move(resources));
 }
 
+bool has_never_joined(const state& s, const node_name& node) {
+  const auto* m = member_of(s, node);
+  return s.has(feature::new_node_probes) && m != nullptr && m->session == session_id{};
+}
+
 bool is_unfenced_offline(const state& s, const node_name& node) {
   if (!s.has(feature::unprobed_nodes)) return false;
   const auto& here = member_of(s, node)->here;
-  // A founding node has probes pending until it joins. A node that was added later has none.
-  bool awaited = std::holds_alternative<never_seen>(here) && s.find(inventory_key{node}) != nullptr;
+  // Below feature::new_node_probes only founding nodes are awaited. They have probes pending until they join.
+  bool awaited = std::holds_alternative<never_seen>(here) &&
+                 (s.has(feature::new_node_probes) || s.find(inventory_key{node}) != nullptr);
   return awaited || std::holds_alternative<lost>(here);
 }
 
@@ -60,6 +66,7 @@ void after_redefinitions(transaction& t, const std::vector<redefinition>& change
   for (const auto& node : s.config().value.nodes) {
     const auto* m = member_of(s, node.name);
     if (m == nullptr || node.witness || !(is_present(*m) || is_unfenced_offline(s, node.name))) continue;
+    if (has_never_joined(s, node.name)) continue;
     std::vector<resource_name> resources;
     for (const auto& change : changes)
       if (change.becomes_managed && may_be_active_on(s, change.resource, node.name).active == 0)

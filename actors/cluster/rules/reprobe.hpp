@@ -6,6 +6,10 @@
 
 namespace troupe::cluster::rules {
 
+// The node is configured, but has never joined. It must probe the resources that are added meanwhile, because it may
+// bring them along. It never becomes unprobed for an older resource, whose failover it would delay.
+bool has_never_joined(const state& s, const node_name& node);
+
 // The node is offline but not fenced, so any resource may be active there.
 bool is_unfenced_offline(const state& s, const node_name& node);
 

@@ -41,19 +41,32 @@ bool holds_promotable(const state& s, const std::string& subject) {
   });
 }
 
+// The node has never joined, and no fence attempt is open for it.
+bool is_only_configured(const state& s, const node_name& node) {
+  const auto* last = s.find(attempt_key{node});
+  return has_never_joined(s, node) && (last == nullptr || last->value.ended != attempt::end::open);
+}
+
+// The change also removes every resource that may be active on the node. So an addition can always be rolled back.
+bool removes_all_on(const state& s, const config::cluster& next, const node_name& node) {
+  return std::ranges::none_of(next.resources, [&](const auto& r) { return not_inventoried(s, r.name, node); }) &&
+         std::ranges::none_of(s.all<holder_key>(), [&](const auto& h) { return h.first.node == node; });
+}
+
 // A node may leave the configuration when it can no longer run anything. Before level 5 voters stayed for good, and
 // that was said first, so that nobody emptied one for nothing.
-refusal check_removal(const state& s, const node_name& node) {
+refusal check_removal(const state& s, const config::cluster& next, const node_name& node) {
   auto& voters = s.constitution().voters;
   bool votes = std::any_of(voters.begin(), voters.end(), [&](auto& v) { return v.node == node; });
   if (votes && !s.has(feature::voter_changes)) return refusal::is_voter;
+  if (is_only_configured(s, node) && removes_all_on(s, next, node)) return refusal::none;
   return !is_away(*member_of(s, node)) || holds_anything(s, node) ? refusal::still_holds : refusal::none;
 }
 
 // Whoever is here proves the key that we know. With another one it would be turned away, and so might be a majority.
 refusal check_key(const state& s, const config::node& next) {
   auto* m = member_of(s, next.name);
-  if (!m || is_away(*m)) return refusal::none;
+  if (!m || is_away(*m) || has_never_joined(s, next.name)) return refusal::none;
   auto& nodes = s.config().value.nodes;
   bool another = std::any_of(nodes.begin(), nodes.end(), [&](auto& n) { return n.name == next.name && n.key != next.key; });
   return another ? refusal::key_in_use : refusal::none;
@@ -180,8 +193,9 @@ void install_resources(transaction& t, const config::cluster& next, const std::s
     if (config::is_witness(next, key.node)) continue;
     auto* open = t.now().find(inventory_key{key.node});
     auto pending = open && !offline ? open->value.pending : std::vector<resource_name>{};
+    bool only_new = has_never_joined(t.now(), key.node);
     for (auto& [name, standing] : record.resources)
-      if (!old.contains(name) || witnesses.contains(key.node) || unsought[key.node].contains(name))
+      if (!old.contains(name) || (!only_new && (witnesses.contains(key.node) || unsought[key.node].contains(name))))
         pending.push_back(name);
     if (offline)
       await_offline_probes(t, key.node, std::move(pending));
@@ -191,13 +205,17 @@ void install_resources(transaction& t, const config::cluster& next, const std::s
   after_redefinitions(t, redefined);
 }
 
-void install_members(transaction& t, const config::cluster& next) {
+void add_members(transaction& t, const config::cluster& next) {
   for (auto& n : next.nodes) {
     if (!t.now().find(member_key{n.name})) t.put(member_key{n.name}, member{});
   }
+}
+
+void remove_members(transaction& t, const config::cluster& next) {
   for (auto& [key, m] : std::map(t.now().all<member_key>())) {
     bool kept = std::any_of(next.nodes.begin(), next.nodes.end(), [&key = key](auto& n) { return n.name == key.node; });
     if (kept) continue;
+    if (has_never_joined(t.now(), key.node)) t.erase(inventory_key{key.node});
     t.erase(attempt_key{key.node});
     t.erase(lease_key{key.node});
     t.erase(directive_key{command::directive_kind::standby, key.node.text});
@@ -239,8 +257,9 @@ void set_definition(transaction& t, const holder_key& key, log_index defined_at)
 }
 
 void install_configuration(transaction& t, const config::cluster& next, const std::set<resource_name>& reloadable) {
+  add_members(t, next); // first, so that a new node must probe the new resources
   install_resources(t, next, reloadable);
-  install_members(t, next);
+  remove_members(t, next);
   forget_orphaned_failures(t);
 }
 
@@ -262,7 +281,7 @@ refusal check(const state& s, const provenance& from, const command::config_set&
   for (auto& [key, m] : s.all<member_key>()) {
     auto& nodes = c.configuration.nodes;
     if (std::any_of(nodes.begin(), nodes.end(), [&key = key](auto& n) { return n.name == key.node; })) continue;
-    if (auto bad = check_removal(s, key.node); bad != refusal::none) return bad;
+    if (auto bad = check_removal(s, c.configuration, key.node); bad != refusal::none) return bad;
   }
   if (auto bad = check_voters(s, c.configuration); bad != refusal::none) return bad;
   if (!keeps_a_leader(s, c.configuration)) return refusal::few_voters;

@@ -29,6 +29,7 @@ static void look_again(transaction& t, const std::string& subject) {
   };
   for (auto& [key, m] : std::map(t.now().all<member_key>())) {
     if (!(is_present(m.value) || is_unfenced_offline(t.now(), key.node)) || config::is_witness(c, key.node)) continue;
+    if (has_never_joined(t.now(), key.node)) continue;
     std::set<resource_name> held;
     for_each_holder_on(t.now(), key.node, [&](const holder_key& at, const holder&) { held.insert(at.resource); });
     bool all = subject.empty() || key.node.text == subject;

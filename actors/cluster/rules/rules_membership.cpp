@@ -1,6 +1,7 @@
 // Who is a member, in which session and boot. [K8] the loss brake, [K9] Join is compare-and-set.
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/rules/rules.hpp"
@@ -199,9 +200,12 @@ refusal check(const state& s, const provenance& from, const command::node_lost& 
 static std::size_t lost_beside(const state& s, const std::vector<loss>& losses, const node_name& node) {
   if (!s.has(feature::brake_counts_nodes)) return losses.size();
   std::set<config::failure_domain> others;
-  for (auto& l : losses)
+  for (auto& l : losses) {
+    // A node that has never joined says nothing about the network, and must not block the failover of another node.
+    if (has_never_joined(s, l.node) && !has_never_joined(s, node)) continue;
     if (l.node != node && l.at + brake_window(s) >= s.now() && is_guest(s, l.node) == is_guest(s, node))
       others.insert(config::domain_of(s.config().value, l.node));
+  }
   others.erase(config::domain_of(s.config().value, node));
   return others.size();
 }

@@ -136,6 +136,7 @@ private:
       if (auto bad = say(c, self_, by); bad != refusal::none)
         return "the configuration would be rejected: " + std::string(plain_text(bad));
       if (asked.settled) welcome_all_but(before);
+      name_awaited_nodes();
     }
     if (asked.after_maintenance)
       say(command::directive{.kind = command::directive_kind::maintenance, .lifted = true}, self_, by);
@@ -215,6 +216,17 @@ private:
       out_.others.push_back(
           fmt::format("{0} gets new addresses. Update `listen` in its node.toml first, or it will be fenced",
                       n.name.text));
+  }
+
+  void name_awaited_nodes() {
+    for (auto& [key, open] : s_.all<cluster::inventory_key>()) {
+      bool never_joined = std::holds_alternative<cluster::never_seen>(cluster::member_of(s_, key.node)->here);
+      if (!never_joined || open.version != s_.version_of(cluster::configuration_key{})) continue;
+      if (cluster::machine_is_off(s_, key.node)) continue;
+      out_.others.push_back(fmt::format("new resources wait until {0} has joined and probed them. Start trouped on "
+                                        "{0}, or it will be fenced after boot-grace",
+                                        key.node.text));
+    }
   }
 
   // Of many losses at once the loss brake only suspects the last ones; here they are supposed.

@@ -24,10 +24,22 @@ std::optional<node_name> situation::may_be_found(const edge& e, const command::c
   return std::nullopt;
 }
 
+static bool waits_for_new_node(const cluster::state& s, const resource_name& r) {
+  return s.has(feature::new_node_probes) && std::ranges::any_of(s.all<cluster::inventory_key>(), [&](const auto& open) {
+           const auto& node = open.first.node;
+           return std::holds_alternative<cluster::never_seen>(cluster::member_of(s, node)->here) &&
+                  cluster::not_inventoried(s, r, node);
+         });
+}
+
+// A node that has yet to join keeps a dependent running, but delays no stop: that could be part of a failover.
 bool situation::support_is_unknown(const edge& e, const command::cell& at) const {
-  if (e.choice == 0) return may_be_found(e, at).has_value();
+  auto is_unknown = [&](const edge& one) {
+    return may_be_found(one, at) || (undecided(one.other) && waits_for_new_node(s_, one.other));
+  };
+  if (e.choice == 0) return is_unknown(e);
   return std::ranges::any_of(known_.predecessors(at.resource),
-                             [&](const edge& one) { return one.choice == e.choice && may_be_found(one, at); });
+                             [&](const edge& one) { return one.choice == e.choice && is_unknown(one); });
 }
 
 } // namespace troupe::supervisor

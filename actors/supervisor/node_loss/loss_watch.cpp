@@ -54,6 +54,14 @@ void loss_watch::vouched(std::vector<node_name> members) {
   next_.reset();
 }
 
+void loss_watch::note(const cluster::state& s, const cluster::delta& changed) {
+  for (const auto& one : changed.changes) {
+    const auto* row = std::get_if<cluster::row_change<cluster::inventory_key>>(&one);
+    const auto* m = row != nullptr ? cluster::member_of(s, row->key.node) : nullptr;
+    if (m != nullptr && is<cluster::never_seen>(m->here)) next_.reset();
+  }
+}
+
 std::vector<verdict> loss_watch::judge(const cluster::state& s, const look& l) {
   if (auto version = s.version_of(cluster::configuration_key{}); configured_at_ != version) {
     configured_at_ = version;
@@ -145,7 +153,10 @@ const detector::opinion* loss_watch::accusation(const node_name& node, const rec
 std::optional<verdict> loss_watch::judge_one(const cluster::state& s, const node_name& node, const cluster::member& m,
                                              record& r, const look& l, const measure& by) {
   bool never = is<cluster::never_seen>(m.here);
-  if (never && !cluster::holds_anything(s, node)) return std::nullopt; // just configured: nothing may run there
+  if (never && !cluster::holds_anything(s, node)) {
+    r.watched = {}; // boot-grace begins when a resource waits for the node
+    return std::nullopt;
+  }
   bool suspended = is<cluster::under_suspicion>(m.here);
 
   loss_evidence why{r.silence, r.heard.has_value(), host_answers(node, r), accusation(node, r)};

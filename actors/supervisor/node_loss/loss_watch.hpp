@@ -28,6 +28,7 @@
 // mass-loss = "fence", and are let off as soon as they answer, or lead.
 #pragma once
 
+#include "actors/cluster/changes.hpp"
 #include "actors/cluster/state.hpp"
 #include "actors/consensus/contacts.hpp"
 #include "actors/detector/swim.hpp"
@@ -57,6 +58,8 @@ public:
   void trace_to(watching::trace t) { trace_ = std::move(t); }
   void opinion(const detector::opinion& o);
   void host_answered(const node_name& node, instant at); // see detector::host_answer
+  // A node that has never joined is watched from the moment that a resource waits for it.
+  void note(const cluster::state& s, const cluster::delta& changed);
   void vouched(std::vector<node_name> members);          // see consensus::vouched_for; sorted
 
   // `s` is the state as applied here. Each verdict is given once for a member's session and presence, and again if the

@@ -271,6 +271,25 @@ TEST_CASE("never seen: boot-grace under this leader; who holds nothing is waited
     b.run_for(500s);
     CHECK(b.all.empty());
   }
+  SUBCASE("configured later: boot-grace begins with the first resource that waits for it") {
+    auto next = of_four();
+    auto configure = [&] {
+      command::config_set change{b.world.s.version_of(cluster::configuration_key{}), next};
+      REQUIRE(b.world.operator_says(change) == refusal::none);
+      b.core.note(b.world.s, {b.world.s.index(), b.world.s.now(), changes_of(b.world.s, b.world.last.touched), {}});
+    };
+    configure();
+    b.core.vouched({n2, n3});
+    b.heard[n4].reset(), b.silent.insert(n4);
+    b.run_for(500s);
+    next.resources.push_back(next.resources.front());
+    next.resources.back().name = resource_name{"web"};
+    configure();
+    b.run_for(119s);
+    CHECK(b.all.empty());
+    b.run_for(3s);
+    CHECK_FALSE(b.all.empty());
+  }
 }
 
 TEST_CASE("joined, but heard by nobody of this quorum since it booted: boot-grace") {

@@ -20,8 +20,11 @@ namespace troupe::supervisor {
 namespace {
 
 bool looked_for_everywhere(const cluster::state& s, const resource_name& r) {
-  for (auto& [key, m] : s.all<cluster::member_key>())
-    if (std::holds_alternative<cluster::joined>(m.value.here) && cluster::not_inventoried(s, r, key.node)) return false;
+  for (auto& [key, m] : s.all<cluster::member_key>()) {
+    bool expected = std::holds_alternative<cluster::joined>(m.value.here) ||
+                    (std::holds_alternative<cluster::never_seen>(m.value.here) && s.has(feature::new_node_probes));
+    if (expected && cluster::not_inventoried(s, r, key.node)) return false;
+  }
   return true;
 }
 
@@ -29,6 +32,8 @@ bool waits_for_formation(const cluster::state& s) {
   if (!s.all<cluster::assignment_key>().empty()) return false;
   auto& members = s.all<cluster::member_key>();
   return std::any_of(members.begin(), members.end(), [&](auto& row) { // a guest comes when its machine has a place
+    // A node without pending probes is never declared lost, so nothing would end the wait for it.
+    if (s.has(feature::new_node_probes) && !cluster::holds_anything(s, row.first.node)) return false;
     return row.second.value.configured && std::holds_alternative<cluster::never_seen>(row.second.value.here) &&
            !cluster::is_guest(s, row.first.node);
   });

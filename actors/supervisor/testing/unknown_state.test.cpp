@@ -233,4 +233,25 @@ TEST_CASE("unknown state: a clone instance does not wait for a dependent that us
   CHECK(c.go() == lines{"start db n3"});
 }
 
+TEST_CASE("unknown state: a resource that waits for a new node neither stops nor blocks an older one") {
+  changing c(of({plain("db")}));
+  c.runs("db", "n1");
+  bool is_predecessor = true;
+  SUBCASE("the older resource depends on it") {}
+  SUBCASE("it depends on the older resource") {
+    is_predecessor = false;
+  }
+  auto next = of({plain("db"), plain("web")});
+  next.orders.push_back(is_predecessor ? ordered("web", "db") : ordered("db", "web"));
+  next.nodes.push_back(next.nodes.front());
+  next.nodes.back().name = node_name{"n4"};
+  c.change(next);
+  c.probes("web");
+  CHECK(too_early_to_place(c.s, resource_name{"web"}));
+  CHECK(c.settle().empty());
+  if (is_predecessor) return;
+  c.assign("db", {"n2"});
+  CHECK(c.settle() == std::vector<std::string>{"stop db n1", "start db n2"});
+}
+
 } // namespace troupe::supervisor::unknown_state_test

@@ -36,9 +36,10 @@ result<removal_step> next_removal_step(const console::node_status& status, const
   if (status.unled) return failure("no quorum. Run `troupe status` for the next step.");
 
   bool holds = std::ranges::count(c.holders, node, &console::holder_line::node) > 0;
+  bool awaited = member->here == presence::never_seen && member->not_probed > 0;
   bool is_off =
       member->here == presence::never_seen || member->here == presence::left || member->here == presence::down;
-  if (member->here != presence::joined && (!is_off || holds))
+  if (member->here != presence::joined && (!is_off || holds || awaited))
     return failure(fmt::format("{0} is offline, but not known to be stopped. Start trouped there, or power the machine "
                                "off and run `troupe fence {0} --confirmed-off --reason TEXT`.",
                                node.text));

@@ -126,6 +126,7 @@ const std::vector<row>& rows() {
       aimed("site-promises", 0, aim_at_promises, 5),
       aimed("renames", 10, rename_volumes),
       aimed("adoption", 0, adopt_services),
+      aimed("new-node", 12, add_node_with_service, 3),
       aimed("moved-by-hand", 0, move_by_hand, 3),
       aimed("slow-dependent", 0, extend_clone),
       aimed("watchdog-close", 0, kill_guarding_daemon),

@@ -63,9 +63,13 @@ private:
     if (config::is_witness(c, lost->node) || cluster::machine_is_off(after, lost->node)) return; // nothing was there
     std::erase_if(losses_, [&](auto& l) { return l.second + 10 * c.tolerate < after.now(); });
     std::set<std::string> others;
-    for (auto& [node, when] : losses_)
+    for (auto& [node, when] : losses_) {
+      const auto* other = cluster::member_of(after, node);
+      bool is_new = after.has(feature::new_node_probes) && other != nullptr && other->session == session_id{};
+      if (is_new && lost->session != session_id{}) continue; // it must not delay the failover of a member
       if (node != lost->node && cluster::is_guest(after, node) == cluster::is_guest(after, lost->node))
         others.insert(loss_of(c, node));
+    }
     others.erase(loss_of(c, lost->node));
     losses_.emplace_back(lost->node, after.now());
     auto most = std::max<std::size_t>(2, c.nodes.size() / 4);

@@ -17,10 +17,11 @@ void crash_at_start(stage& s);      // the start of a new resource crashes its m
 void aim_at_promises(stage& s);     // the node or site is lost whose loss `status` promises to survive
 
 // reconfigurations.cpp
-void rename_volumes(stage& s); // or exchange their disks
-void adopt_services(stage& s); // their probes answer in any order
-void move_by_hand(stage& s);   // an unmanaged resource, to a node that is cut off
-void extend_clone(stage& s);   // while a dependent starts slowly
+void rename_volumes(stage& s);        // or exchange their disks
+void adopt_services(stage& s);        // their probes answer in any order
+void move_by_hand(stage& s);          // an unmanaged resource, to a node that is cut off
+void add_node_with_service(stage& s); // its daemon starts later
+void extend_clone(stage& s);          // while a dependent starts slowly
 
 // guarded_resource.cpp: each adds one resource that accepts the watchdog proof
 void kill_guarding_daemon(stage& s); // on an isolated node, before the reset

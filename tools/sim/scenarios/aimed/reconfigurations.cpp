@@ -1,4 +1,5 @@
 // Changes of the configuration after which the cluster must find out what runs, or must wait for the right resource.
+#include "conf/membership/without_node.hpp"
 #include "tools/sim/scenarios/aimed/aimed_draws.hpp"
 #include "tools/sim/scenarios/aimed/stage.hpp"
 
@@ -37,6 +38,29 @@ void adopt_stack(stage& s, config::cluster& c) {
   for (const auto& name : {stack, stack + "-app"}) c.locations.push_back({name, node, score{500}});
 }
 
+// Repeats the request until the node is configured again.
+void add_node(stage& s, const node_name& node, const config::cluster& complete) {
+  if (config::find_node(s.log().config(), node) != nullptr) return;
+  s.reconfigure([&](config::cluster& c) {
+    c = complete;
+    ensure_resource(c, "brought");
+  });
+  s.after(2s, [&s, node, complete] { add_node(s, node, complete); });
+}
+
+// Every machine is a founding node, so one is removed first.
+void remove_and_add_node(stage& s, const node_name& node, int tries) {
+  if (tries == 0 || config::find_node(s.log().config(), node) == nullptr) return;
+  const auto complete = s.log().config();
+  if (s.log().is<cluster::left>(node))
+    s.reconfigure([&](config::cluster& c) { c = conf::without_node(c, node).configuration; });
+  s.after(2s, [&s, node, tries, complete] {
+    if (config::find_node(s.log().config(), node) != nullptr) return remove_and_add_node(s, node, tries - 1);
+    s.on(node).start_by_itself("brought");
+    add_node(s, node, complete);
+  });
+}
+
 } // namespace aimed_changes
 
 void rename_volumes(stage& s) {
@@ -62,6 +86,15 @@ void move_by_hand(stage& s) {
     s.on(from).kill_service("manual", std::string(by_hand));
     s.on(to).start_by_itself("manual");
     s.after(s.between(12s, 25s), [manage] { manage(true); });
+  });
+}
+
+void add_node_with_service(stage& s) {
+  s.after(s.between(2s, 10s), [&s] {
+    const auto node = s.any_host(s.leader());
+    if (node == s.leader() || s.time_left() < 40s) return;
+    s.inject(s.between(15s, 40s), faults::daemon_leaves{node});
+    aimed_changes::remove_and_add_node(s, node, 8);
   });
 }
 
