@@ -116,6 +116,9 @@ enum class feature : std::uint32_t {
   alert_user = 9, // alert key `user`
   clone_ids = 9, // resource and group key `clone-id`
 
+  new_node_probes = 10, // a node that has never joined must probe the resources that are added with it or later
+  operator_changes = 10, // the state names the latest operator change, so that forked logs can be compared
+  member_certificates = 10, // a node can prove its membership to a peer that was restored to an earlier state
   readiness = 10, // waiting for a health check is a state of the instance, not an open action
   host_status = 10, // a node reports that it cannot launch agents, and its late monitors
   operation_limit = 10, // cluster key `max-operations`

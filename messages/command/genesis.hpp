@@ -75,7 +75,15 @@ struct refused {
 struct seek {
   bool operator==(const seek&) const = default;
 };
-using message = std::variant<reserve, reserved, taken, form, formed, refused, seek>;
+// Between members, from level 10 on (actors/links/member_certificate.hpp).
+struct ask_certificate {
+  bool operator==(const ask_certificate&) const = default;
+};
+struct certificate {
+  byte_buffer encoded{};
+  bool operator==(const certificate&) const = default;
+};
+using message = std::variant<reserve, reserved, taken, form, formed, refused, seek, ask_certificate, certificate>;
 
 byte_buffer encode(const message& m);
 result<message> decode(byte_view bytes);

@@ -83,6 +83,10 @@ void fill_body(wire_message::Builder b, const refused& m) {
   b.setRefused(m.why);
 }
 void fill_body(wire_message::Builder b, const seek&) { b.setSeek(); }
+void fill_body(wire_message::Builder b, const ask_certificate&) { b.setAskCertificate(); }
+void fill_body(wire_message::Builder b, const certificate& m) {
+  b.setCertificate(kj::arrayPtr(reinterpret_cast<const kj::byte*>(m.encoded.data()), m.encoded.size()));
+}
 
 message message_from(wire_message::Reader r) {
   auto lineage = [&] { return lineage_id{bytes_from<16>(r.getLineage(), "lineage")}; };
@@ -95,6 +99,12 @@ message message_from(wire_message::Reader r) {
   case wire_message::FORMED: return formed{lineage()};
   case wire_message::REFUSED: return refused{lineage(), text_from(r.getRefused(), 1024, "reason")};
   case wire_message::SEEK: return seek{};
+  case wire_message::ASK_CERTIFICATE: return ask_certificate{};
+  case wire_message::CERTIFICATE: {
+    auto data = r.getCertificate();
+    const auto* bytes = reinterpret_cast<const std::byte*>(data.begin());
+    return certificate{byte_buffer(bytes, bytes + data.size())};
+  }
   }
   throw malformed{"unknown message of a formation"};
 }

@@ -122,6 +122,7 @@ charter charter_from(wire::state::Charter::Reader r) {
   c.level = r.getLevel();
   bounded(r.getVoters().size(), config::max_voters, "voters");
   for (auto v : r.getVoters()) c.voters.push_back({node_from(v.getNode()), journal_id{v.getJournal()}});
+  c.last_change = {log_index{r.getLastChangeAt()}, r.getLastChangeFingerprint()};
   bounded(r.getRecentLosses().size(), config::max_nodes * 16, "losses");
   for (auto l : r.getRecentLosses()) c.recent_losses.push_back({node_from(l.getNode()), stamp_from(l.getAt())});
   return c;

@@ -188,6 +188,8 @@ void fill(wire_entry::Builder e, const charter_key&, const charter& c) {
     voters[i].setNode(c.voters[i].node.text);
     voters[i].setJournal(c.voters[i].journal.value);
   }
+  w.setLastChangeAt(c.last_change.at.value);
+  w.setLastChangeFingerprint(c.last_change.fingerprint);
   auto losses = w.initRecentLosses(list_size(c.recent_losses));
   for (unsigned i = 0; i < losses.size(); ++i) {
     losses[i].setNode(c.recent_losses[i].node.text);

@@ -391,6 +391,11 @@ struct loss {
   stamp at{};
   bool operator==(const loss&) const = default;
 };
+struct operator_change {
+  log_index at{};
+  std::uint64_t fingerprint = 0; // tells it from another command with this index in a forked log
+  bool operator==(const operator_change&) const = default;
+};
 struct charter_key {
   auto operator<=>(const charter_key&) const = default;
 };
@@ -399,6 +404,7 @@ struct charter { // what makes it this cluster
   std::uint32_t level = 1;
   std::vector<voter> voters{};          // sorted
   std::vector<loss> recent_losses{};    // within the brake's window [K8]
+  operator_change last_change{};        // the latest one with a lasting effect (level 10)
   bool operator==(const charter&) const = default;
 };
 

@@ -203,6 +203,8 @@ struct Charter {
   level @1 :UInt32;
   voters @2 :List(Voter);
   recentLosses @3 :List(Loss);
+  lastChangeAt @4 :UInt64;
+  lastChangeFingerprint @5 :UInt64;
 }
 
 struct KeptVersion {
