@@ -57,7 +57,8 @@ parameter read_parameter(const pugi::xml_node& node) {
   for (const auto& option : content.children("option")) p.choices.push_back(text_of(option.attribute("value")));
   p.required = flag(node.attribute("required"));
   p.reloadable = flag(node.attribute("reloadable"));
-  p.unique = flag(node.attribute("unique")) || !node.attribute("unique-group").empty();
+  p.unique_group = text_of(node.attribute("unique-group"));
+  p.unique = flag(node.attribute("unique")) || !p.unique_group.empty();
   p.deprecated = flag(node.attribute("deprecated")) || !node.child("deprecated").empty();
   p.replaces = older_names(node.attribute("obsoletes").value());
   return p;

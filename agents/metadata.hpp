@@ -30,6 +30,7 @@ struct parameter {
   bool deprecated = false;
   std::vector<std::string> replaces; // older names of the same
   bool reloadable = false;           // `reload-agent` applies a change
+  std::string unique_group{};        // only the combination of the group's values must be unique
 };
 
 struct described_action {

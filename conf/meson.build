@@ -54,7 +54,14 @@ conf_lib = static_library('conf',
     'password_patterns.cpp',
     'validate/validate_storage.cpp',
   include_directories: root_inc, dependencies: [config_values_dep, conf_words_dep], link_with: toml_lib)
-conf_dep = declare_dependency(link_with: [conf_lib, toml_lib], include_directories: root_inc,
+conf_conflicts_lib = static_library('conf_conflicts',
+    'conflicts/conflicts.cpp',
+    'conflicts/fence_claims.cpp',
+    'conflicts/overlap.cpp',
+    'conflicts/resource_claims.cpp',
+    'conflicts/spelling.cpp',
+  include_directories: root_inc, dependencies: config_values_dep, link_with: conf_lib)
+conf_dep = declare_dependency(link_with: [conf_conflicts_lib, conf_lib, toml_lib], include_directories: root_inc,
   dependencies: [config_values_dep, conf_words_dep])
 
 # Every timer, derived from tolerate.
@@ -94,6 +101,7 @@ unit_tests += [['conf',
     'cluster/cluster_writer.test.cpp',
     'toml/diagnostics.test.cpp',
     'cluster/difference.test.cpp',
+    'conflicts/conflicts.test.cpp',
     'cluster/required_level.test.cpp',
     'cluster/set_key.test.cpp',
     'table/random_config.cpp',

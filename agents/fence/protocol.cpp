@@ -152,11 +152,6 @@ std::vector<std::string> target_names::given_in(const config::parameters& params
   return all;
 }
 
-bool is_of_one_machine(const config::fence_device& d, const agents::metadata& described) {
-  return described.find("port_as_ip") != nullptr && !d.params.contains("port_as_ip") &&
-         (d.params.contains("ip") || d.params.contains("ipaddr"));
-}
-
 std::vector<std::string> plugs_of(const config::fence_device& d, const node_name& target,
                                   const agents::metadata* described) {
   if (auto named = d.plugs.find(target); named != d.plugs.end()) return config::plugs_in(named->second, d);

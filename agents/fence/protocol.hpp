@@ -59,8 +59,6 @@ struct target_names {
   bool nodename_is_other = false; // the agent knows another thing by that name, as fence_pve its host
 };
 target_names target_names_of(const agents::metadata* described);
-// The agent speaks to one machine, at its address, and knows no plugs: a management board, as of IPMI or Redfish.
-bool is_of_one_machine(const config::fence_device& d, const agents::metadata& described);
 // What the device calls a node, for every action: its entry in `plugs`; else what `params` say, if the device has no
 // other target; else the node's name. Several are separated by commas (or by the parameter plug_separator), one for
 // each power supply: the node is off when all of them are.

@@ -534,12 +534,10 @@ TEST_CASE("fencing: devices, none, off") {
        "it is off; add it to the targets of a [fence.NAME]\n"
        "f:15:7: warning: node.n3: no fence device: if this node fails, there is no failover until you confirm that "
        "it is off; add it to the targets of a [fence.NAME]\n"},
-      {"what no agent can be told, and one name for two",
+      {"what no agent can be told",
        "[fence.f]\nagent = \"fence_x\"\ntargets = [\"n1\", \"n2\", \"n3\"]\nplugs = { n1 = \"7\", n2 = \"7\", n3 = "
        "\"a\\nb\" }\nparams = { password = \"a\\nb\" }\n" +
            head + nodes,
-       "f:4:21: warning: fence.f.plugs.n2: same plug as node 'n1', so fencing either node powers off both; give "
-       "each node its own plug\n"
        "f:4:31: error: fence.f.plugs.n3: fence agents do not accept line breaks; write one line; several plugs are "
        "separated by commas\n"
        "f:5:12: error: fence.f.params.password: fence agents do not accept line breaks; write one line, or pass a "

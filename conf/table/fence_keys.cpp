@@ -57,6 +57,9 @@ section_spec fence_section() {
           .required(R"("fence_ipmilan")"),
       targets_key(),
       plugs_key(),
+      key("shared-plugs", &fence_device::shared_plugs, boolean(),
+          "Allow a plug or BMC of this device to switch several nodes, such as two virtual machines on one host.")
+          .since(feature::intended_sharing),
       key("params", &fence_device::params, parameters(), "Agent parameters, such as the address and the user name.")
           .sensitive()
           .since(feature::secrets, has_secret),

@@ -268,6 +268,11 @@ section_spec resource_section() {
           "If false, the resources that this one is colocated with, or follows in its group, do not move to keep it "
           "running.")
           .since(feature::colocation_options),
+      key("shared", &resource::shared, list_of(name({"ip", "device", "agent"}), 0, config::max_parameters),
+          "Parameters whose value this resource deliberately shares with another resource or a node. `agent` stands "
+          "for "
+          "a systemd unit or an init script.")
+          .since(feature::intended_sharing),
   };
   return with_numbered_clones(section_by_name("resource", &config::cluster::resources, config::max_resources,
                                               name_of_resource(),

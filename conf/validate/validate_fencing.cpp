@@ -1,24 +1,12 @@
 #include "conf/own_agent.hpp"
 #include "conf/toml/units.hpp"
 #include "conf/validate/validation.hpp"
-#include "messages/config/plugs.hpp"
-#include "messages/config/storage_fencing.hpp"
 
 #include <algorithm>
-#include <map>
 #include <set>
 #include <string_view>
 
 namespace troupe::conf::validation {
-
-// Notes the plugs of this node; answers another node that has one of them.
-static std::optional<node_name> shares_a_plug(std::map<std::string, node_name>& called, const node_name& node,
-                                              const std::vector<std::string>& plugs) {
-  std::optional<node_name> other;
-  for (const auto& one : plugs)
-    if (auto& first = called.emplace(one, node).first->second; first != node && !one.empty()) other = first;
-  return other;
-}
 
 static void check_device(subject& s, const config::fence_device& d, std::set<node_name>& covered) {
   key_path at{"fence", d.name.text};
@@ -44,18 +32,10 @@ static void check_device(subject& s, const config::fence_device& d, std::set<nod
     if (value.find('\n') != std::string::npos)
       s.error(at / "params" / name, "fence agents do not accept line breaks",
               "write one line, or pass a key or password in a file if the agent supports that");
-  std::map<std::string, node_name> called;
-  for (const auto& [node, plug] : d.plugs) {
+  for (const auto& [node, plug] : d.plugs)
     if (plug.find('\n') != std::string::npos)
       s.error(at / "plugs" / node.text, "fence agents do not accept line breaks",
               "write one line; several plugs are separated by commas");
-    if (config::shuts_out(d) && config::goes_by_keys(d)) continue; // of keys that is an error
-    if (auto other = shares_a_plug(called, node, config::plugs_in(plug, d)))
-      s.warning(at / "plugs" / node.text,
-                (d.plugs.at(*other) == plug ? "same plug as node '" : "shares a plug with node '") + other->text +
-                    "', so fencing either node powers off both",
-                "give each node its own plug");
-  }
   if (d.budget < d.timeout)
     s.error(at / "budget",
             text_of(d.budget) + " is shorter than the timeout of " + text_of(d.timeout) + " for one call",

@@ -194,6 +194,7 @@ struct resource {
   std::optional<instance_number> numbered{};
   std::optional<health_check> check{};
   std::string clone_id{}; // see clone_id.hpp
+  std::vector<std::string> shared{}; // parameters that are exempt from conf/conflicts (level 10)
   bool operator==(const resource&) const = default;
 };
 
@@ -275,6 +276,7 @@ struct fence_device {
   duration budget{};  // of one attempt: all calls, retries and the read-back
   proof_kind proves = proof_kind::power; // or storage: see storage_fencing.hpp
   std::string site{};                    // empty: the site of its targets
+  bool shared_plugs = false;             // its plugs are exempt from conf/conflicts (level 10)
   bool operator==(const fence_device&) const = default;
 };
 

@@ -170,6 +170,7 @@ struct Resource {
   numbered @26 :InstanceNumber;
   check @27 :HealthCheck;
   cloneId @28 :Text $max(.maxName);
+  shared @29 :List(Text) $min(1) $max(.maxName) $maxItems(.maxParameters);
 }
 
 struct Group {
@@ -237,6 +238,7 @@ struct FenceDevice {
   budget @9 :Int64 $min(1);
   proves @10 :ProofKind;
   site @11 :Text $max(.maxName);
+  sharedPlugs @12 :Bool;
 }
 
 struct Alert {

@@ -354,8 +354,8 @@ def test_cleanup_of_a_group_is_that_of_its_members(c):
     path = c.config()
     with open(path, "a") as f:
         for name in "ab":
-            f.write(f'[resource.{name}]\nagent = "ocf:troupe:nameplate"\nparams = {{ file = "/x" }}\ntarget = "stopped"\n'
-                    'monitor = { interval = "10s" }\n')
+            f.write(f'[resource.{name}]\nagent = "ocf:troupe:nameplate"\nparams = {{ file = "/{name}" }}\n'
+                    'target = "stopped"\nmonitor = { interval = "10s" }\n')
         f.write('[group.g]\nmembers = ["b", "a"]\n')
     assert c["n1"].troupe("apply", path).status == 0
     version = c["n1"].version()

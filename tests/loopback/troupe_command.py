@@ -314,8 +314,9 @@ def test_a_plug_that_two_nodes_share(folder):
     fence_agent(folder, "fence_strip", '<parameter name="plug"/>', SWITCHES)
     device = 'agent = "fence_strip"\ntargets = ["n1", "n2", "n3"]\nplugs = { n1 = "1,2", n2 = "3, 4", n3 = "4 ,5" }\n'
     assert device_faults(folder, device) == [
-        ("warning", "fence.f.plugs.n3",
-         "shares a plug with node 'n2', so fencing either node powers off both")]
+        ("error", "fence.f.plugs.n3",
+         "nodes 'n2' and 'n3' both use plug 4 of fence_strip, so fencing one of them can hit the other")]
+    assert device_faults(folder, device + "shared-plugs = true\n") == []
     fence_agent(folder, "fence_strip", '<parameter name="plug"/><parameter name="plug_separator"/>', SWITCHES)
     assert device_faults(folder, device + 'params = { plug_separator = ";" }\n') == []
 

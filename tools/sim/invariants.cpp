@@ -135,6 +135,8 @@ invariant_registry standard_invariants() {
   all.add("I3", "a disk changes hands only after its user has stopped", disks_have_one_user);
   all.add("I4", "a service that was started by hand is adopted", running_services_are_adopted);
   all.add("I5", "a refused command changes no node and no instance", refusals_change_nothing);
+  all.add("I14", "a configuration with a conflict is refused", typing_mistakes_are_refused);
+  all.add("I14", "failures expire when the parameters change", failures_expire_with_parameters);
   all.add("I6", "orders hold after a power cut", cold_start_keeps_order);
   all.add("I8", "a clone instance does not wait for dependents elsewhere", clones_grow_at_once);
   all.add("I6", "dependents wait for health checks", dependents_wait_for_checks);

@@ -6,9 +6,11 @@
 #include "agents/ocf/cluster_commands.hpp"
 #include "agents/ocf/operation.hpp"
 #include "agents/parameter_check.hpp"
+#include "agents/traits.hpp"
 #include "conf/toml/nearest.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/storage_fencing.hpp"
+#include "tools/troupe/copied_resources.hpp"
 #include "tools/troupe/run_briefly.hpp"
 #include "tools/troupe/unit_check.hpp"
 
@@ -125,6 +127,7 @@ public:
     auto [at, fresh] = asked_.try_emplace(name, failure(""));
     if (fresh) {
       at->second = of(agent, folders_);
+      if (at->second) agents::add_traits(out.traits, agent, *at->second);
       if (at->second)
         out.checked.push_back(name);
       else
@@ -175,11 +178,6 @@ private:
   void judge_target(const config::fence_device& d, const agents::metadata& m, const conf::key_path& at,
                     conf::severity level) {
     if (d.targets.size() < 2) return;
-    if (agents::fence::is_of_one_machine(d, m))
-      out.found.push_back({level, at / "targets",
-                           d.agent + " controls only the machine at its address, but this device has " +
-                               std::to_string(d.targets.size()) + " targets",
-                           "define one [fence.NAME] for each node, with the address of that node's BMC"});
     if (d.plugs.size() == d.targets.size()) return; // then no parameter names a machine
     for (const auto& name : agents::fence::target_names_of(&m).given_in(d.params)) {
       std::string all;
@@ -247,6 +245,8 @@ agent_check check_agents(const config::cluster& c, const console::agent_folders&
     all.judge_promotion(r, *m, name);
   }
   check_boot(c, all.out);
+  for (auto& f : find_copied_resources(c, all.out.traits, agent_detail::resource_agents(folders)))
+    all.out.found.push_back(std::move(f));
   for (auto& d : c.devices) {
     if (d.agent.empty()) continue; // an error already
     auto had = [&](const config::fence_device& old) { return old.name == d.name && old.agent == d.agent; };

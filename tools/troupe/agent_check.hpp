@@ -9,7 +9,7 @@
 #pragma once
 
 #include "agents/fence/proof.hpp"
-#include "conf/toml/diagnostics.hpp"
+#include "conf/conflicts/conflicts.hpp"
 #include "messages/config/config.hpp"
 #include "messages/console/console.hpp"
 
@@ -24,6 +24,7 @@ struct agent_check {
   std::vector<conf::finding> found;
   std::vector<std::string> checked;     // agents, by name
   std::vector<std::string> not_checked; // with the reason: "ocf:heartbeat:galera: ..."
+  conf::agent_traits traits;
 };
 // `folders`: as node.toml's resource-agents and fence-agents say; empty: the usual places. `in_force`: what `c` is to
 // replace; nullptr: nothing, or it is not known.

@@ -54,6 +54,15 @@ console::agent_folders daemon_agent_folders(const talk_options& o) {
   return status ? status->agents : console::agent_folders{};
 }
 
+std::vector<conf::finding> with_conflicts(std::vector<conf::finding> found, const talk_options& o,
+                                          const config::cluster& c, const conf::agent_traits& traits) {
+  if (conf::find_conflicts(c, traits).empty()) return found;
+  auto active = in_force(o);
+  for (auto& f : conf::findings_of(conf::find_conflicts(c, traits, active ? &*active : nullptr)))
+    found.push_back(std::move(f));
+  return found;
+}
+
 nlohmann::ordered_json json_of(const conf::diagnostics& found) {
   auto out = nlohmann::ordered_json::array();
   for (const auto& d : found.sorted())
@@ -92,9 +101,11 @@ template <class Read>
 cluster_file compared_with_agents(const file_options& o, Read read_it) {
   agent_check asked;
   auto what = read_it([&](const config::cluster& c) {
-    auto present = c.devices.empty() ? std::nullopt : in_force(o);
-    asked = check_agents(c, daemon_agent_folders(o), present ? &*present : nullptr);
-    return asked.found;
+    if (!o.no_agents) {
+      auto present = c.devices.empty() ? std::nullopt : in_force(o);
+      asked = check_agents(c, daemon_agent_folders(o), present ? &*present : nullptr);
+    }
+    return with_conflicts(asked.found, o, c, asked.traits);
   });
   for (auto& why : asked.not_checked)
     std::fprintf(stderr, "troupe: parameters not checked: %s\n", why.c_str());
@@ -107,12 +118,10 @@ cluster_file compared_with_agents(const file_options& o, Read read_it) {
 } // namespace cluster_text_detail
 
 cluster_file read_to_run(const file_options& o) {
-  if (o.no_agents) return read_cluster(o.file);
   return compared_with_agents(o, [&](const conf::more_checks& more) { return read(o.file, more); });
 }
 
 cluster_file read_text_to_run(const file_options& o, const std::string& name, const std::string& text) {
-  if (o.no_agents) return read_text(name, text, {});
   return compared_with_agents(o, [&](const conf::more_checks& more) { return read_text(name, text, more); });
 }
 

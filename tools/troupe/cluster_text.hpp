@@ -1,7 +1,7 @@
 // A cluster.toml on its way to the daemon: read and checked as `troupe check` does, with every fault said.
 #pragma once
 
-#include "conf/toml/diagnostics.hpp"
+#include "conf/conflicts/conflicts.hpp"
 #include "messages/config/config.hpp"
 #include "tools/troupe/daemon_link.hpp"
 
@@ -27,6 +27,10 @@ int refuse(const talk_options& o, const cluster_file& file);
 
 // Where the daemon looks for agents. Empty if it does not answer.
 console::agent_folders daemon_agent_folders(const talk_options& o);
+
+// Appends the conflicts of `c` to `found`. Those that the daemon's configuration already has are only warnings.
+std::vector<conf::finding> with_conflicts(std::vector<conf::finding> found, const talk_options& o,
+                                          const config::cluster& c, const conf::agent_traits& traits);
 
 // A subcommand that gives the daemon a file.
 struct file_options : talk_options {

@@ -24,6 +24,7 @@ programs += {'troupe': [
     'command.cpp',
     'commands/console.cpp',
     'confirm_site.cpp',
+    'copied_resources.cpp',
     'daemon_link.cpp',
     'commands/diff.cpp',
     'commands/directives.cpp',

@@ -159,7 +159,7 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
   auto talk = system.spawn(console::console, &environment, directory,
                            console::console_settings{&real.control, what.control, what.node.name, root, masters(),
                                                      {name_of_user, number_of_group}, data_space, pacemaker,
-                                                     what.node.resource_agents});
+                                                     what.node.resource_agents, what.node.fence_agents});
   on_end_of(talk, end);
 
   // The first signal asks the node to leave, which takes as long as its services need; the second one ends it at once.

@@ -1,6 +1,7 @@
 #include "actors/cluster/rules/reprobe.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/outdated_failures.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "messages/level.hpp"
 
@@ -54,8 +55,11 @@ static void invalidate_planned_starts(transaction& t, const resource_name& resou
 void after_redefinitions(transaction& t, const std::vector<redefinition>& changes) {
   const auto& s = t.now();
   if (changes.empty() || !s.has(feature::unprobed_nodes)) return;
-  for (const auto& change : changes)
-    if (change.parameters_changed) invalidate_planned_starts(t, change.resource);
+  for (const auto& change : changes) {
+    if (!change.parameters_changed) continue;
+    invalidate_planned_starts(t, change.resource);
+    expire_failures(t, change.resource);
+  }
   // An unmanaged resource may have been moved by hand, like one in maintenance.
   for (const auto& node : s.config().value.nodes) {
     const auto* m = member_of(s, node.name);

@@ -4,6 +4,7 @@
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/outdated_failures.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/trust/restrictions.hpp"
@@ -227,6 +228,7 @@ void free_holder(transaction& t, const holder_key& key) {
   if (!found) return;
   auto defined_at = found->value.definition;
   t.erase(key);
+  expire_failures_of_instance(t, key, defined_at);
   forget_definition(t, key.resource, defined_at);
   forget_outdated_scores(t, key.resource);
   if (!standing_of(t.now(), key.resource)) forget_orphaned_failures(t);

@@ -3,6 +3,6 @@ checks_needs = [supervisor_core_dep, resource_core_dep, fencing_core_dep, conf_s
 checks_core_lib = static_library('checks_core', 'debug_start.cpp', 'device_check.cpp', 'eligibility.cpp', 'resource_check.cpp',
   include_directories: root_inc, dependencies: checks_needs)
 checks_core_dep = declare_dependency(link_with: checks_core_lib, include_directories: root_inc, dependencies: checks_needs)
-actor_sources += files('checker.cpp')
+actor_sources += files('change_check.cpp', 'checker.cpp')
 
 unit_tests += [['checks', files('checks.test.cpp'), [checks_core_dep]]]

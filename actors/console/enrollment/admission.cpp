@@ -1,5 +1,6 @@
 #include "actors/console/enrollment/admission.hpp"
 
+#include "actors/cluster/holdings.hpp"
 #include "conf/membership/join_conflict.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/node_kinds.hpp"
@@ -49,12 +50,35 @@ std::optional<join_reply> check_token(const cluster::token_record& token, stamp 
 std::string fault_of(const cluster::state& s, const applicant& who) {
   if (auto fault = conf::name_fault(who.node.name.text); !fault.empty()) return "invalid node name: " + fault;
   if (auto fault = conf::name_fault(who.site); !who.site.empty() && !fault.empty()) return "invalid site: " + fault;
-  if (s.config().value.nodes.size() >= config::max_nodes)
+  const auto& c = s.config().value;
+  if (c.nodes.size() >= config::max_nodes && config::find_node(c, who.node.name) == nullptr)
     return fmt::format("the cluster has reached the limit of {} nodes", config::max_nodes);
   if (who.level < s.constitution().level)
     return fmt::format("the cluster is at level {}, but this machine supports only level {}. Install a newer version.",
                        s.constitution().level, who.level);
   return {};
+}
+
+// Only a token for exactly this name replaces a node, and only once. So a machine that has the wrong host name, or the
+// replaced machine itself, cannot take a node's place by accident.
+std::optional<join_reply> check_replacement(const cluster::state& s, const cluster::token_record& token,
+                                            const config::node& existing, const config::node& added) {
+  const auto& name = existing.name.text;
+  if (token.grant.node != existing.name || token.uses > 0)
+    return join_reply{verdict::name_taken,
+                      fmt::format("the cluster already has a node named {0}, with another key. Choose a name with "
+                                  "--name. To replace {0}, use a new token from `troupe token create --node {0}`.",
+                                  name)};
+  if (!cluster::is_away(*cluster::member_of(s, existing.name)) || cluster::holds_anything(s, existing.name))
+    return join_reply{verdict::name_taken,
+                      fmt::format("{0} cannot be replaced, because it may still run resources. Run `troupe leave` on "
+                                  "the old machine, or `troupe fence {0}` on another node.",
+                                  name)};
+  auto same_place = added;
+  same_place.addresses.clear();
+  if (auto difference = conf::join_conflict(existing, same_place); !difference.empty())
+    return join_reply{verdict::unsuitable, difference};
+  return std::nullopt;
 }
 
 } // namespace admission_detail
@@ -102,18 +126,23 @@ std::variant<join_reply, command::config_set> decide_admission(const cluster::st
   }
   if (auto refused = admission_detail::check_token(token->value, now, request.who)) return *refused;
   if (existing != nullptr)
-    return join_reply{verdict::name_taken,
-                      fmt::format("the cluster already has a node named {0}, with another key. Choose a name with "
-                                  "--name, or run `troupe node remove {0}` first.",
-                                  added.name.text)};
+    if (auto refused = admission_detail::check_replacement(s, token->value, *existing, added)) return *refused;
   if (auto fault = admission_detail::fault_of(s, request.who); !fault.empty())
     return join_reply{verdict::unsuitable, fault};
 
   command::config_set change{s.version_of(cluster::configuration_key{}), present,
-                             fmt::format("add node {} (join from {})", added.name.text, to_text(request.from))};
+                             fmt::format("{} node {} (join from {})", existing != nullptr ? "replace" : "add",
+                                         added.name.text, to_text(request.from))};
   change.token = id;
   auto& nodes = change.configuration.nodes;
-  nodes.insert(std::ranges::upper_bound(nodes, added.name, {}, &config::node::name), added);
+  auto place = std::ranges::lower_bound(nodes, added.name, {}, &config::node::name);
+  if (existing == nullptr) {
+    nodes.insert(place, added);
+  } else {
+    place->key = added.key;
+    place->addresses = added.addresses;
+    place->restricted = place->restricted || added.restricted;
+  }
   return change;
 }
 

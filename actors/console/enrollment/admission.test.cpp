@@ -41,6 +41,28 @@ struct scene : cluster::test::script {
   }
 };
 
+TEST_CASE_FIXTURE(scene, "a token for one name replaces that node once, after it has been fenced") {
+  assemble();
+  run("db", "n3");
+  create({.node = node_name{"n3"}});
+  CHECK(answer("n3") == verdict::name_taken);
+  lose("n3");
+  CHECK(answer("n3") == verdict::name_taken);
+  attempt("n3");
+  prove("n3");
+  CHECK(answer("n3", node_role::witness) == verdict::unsuitable);
+  auto expected = s.config().value;
+  expected.nodes[2].key = key_of("n3");
+  expected.nodes[2].addresses = {{"10.0.0.9", 5410}};
+  CHECK(commit(change("n3")) == refusal::none);
+  CHECK(s.config().value == expected);
+  CHECK(answer("n3") == verdict::admitted);
+
+  expected.nodes[2].key = key_of("another");
+  CHECK(commit(command::config_set{s.version_of(cluster::configuration_key{}), expected}) == refusal::none);
+  CHECK(answer("n3") == verdict::name_taken);
+}
+
 TEST_CASE_FIXTURE(scene, "a join can be repeated after its token has expired, but not with another role") {
   create();
   CHECK(commit(change("a", node_role::light)) == refusal::none);

@@ -1,6 +1,7 @@
 #include "actors/console/inquiry/inquiry.hpp"
 
 #include "actors/cluster/ledger/status_view.hpp"
+#include "actors/console/inquiry/conflict_findings.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/new_faults.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
@@ -26,6 +27,7 @@ cluster_status status(const inquire_status& asked) {
   add_weaknesses(out, *s, now);
   add_service_advice(out, *s, now);
   add_unreadable_secrets(out, *s);
+  add_conflicts(out.findings, s->config().value);
   add_ordered_fencings(out, *s, asked.rows);
   if (asked.survives && !asked.known.unled) out.survives = asked.survives->of(*s, asked.known, now);
   return out;

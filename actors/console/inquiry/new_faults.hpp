@@ -3,7 +3,7 @@
 // by an older program, and must be changed piece by piece. Pure.
 #pragma once
 
-#include "messages/config/config.hpp"
+#include "conf/conflicts/conflicts.hpp"
 
 #include <string>
 
@@ -12,6 +12,7 @@ namespace troupe::console {
 inline constexpr std::size_t max_faults_told = 5;
 
 // A line each; empty: nothing does. `present`: none at formation.
-std::string new_faults(const config::cluster* present, const config::cluster& next);
+std::string new_faults(const config::cluster* present, const config::cluster& next,
+                       const conf::agent_traits& traits = {});
 
 } // namespace troupe::console

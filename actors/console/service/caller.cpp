@@ -5,11 +5,13 @@
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/console/inquiry/backup_view.hpp"
+#include "actors/console/checks/change_check.hpp"
 #include "actors/console/checks/debug_start.hpp"
 #include "actors/console/inquiry/cleanup_orders.hpp"
 #include "actors/console/inquiry/departures.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
+#include "actors/console/inquiry/secret_removal.hpp"
 #include "actors/console/inquiry/stall_findings.hpp"
 #include "actors/console/inquiry/token_list.hpp"
 #include "actors/console/inquiry/versions.hpp"
@@ -135,7 +137,10 @@ void carry_out(caller_actor* self, const ask_history& asked) {
 // Calls use() if nothing new is wrong with this configuration.
 template <class Use>
 void if_sound(caller_actor* self, const cluster::state_ptr& present, const config::cluster& next, Use use) {
-  self->request(start_inquiry(self), inquiry_patience, inquire_faults{present, next})
+  const auto& state = self->state;
+  auto check = self->spawn(checks::change_check, state.env, state.directory, path_of(self) + "/inquiry",
+                           checks::installed_agents{state.set.resource_agents, state.set.fence_agents});
+  self->request(check, inquiry_patience, inquire_faults{present, next})
       .then(
           [self, use](const found_faults& found) {
             if (found.why.empty()) return use();
@@ -267,6 +272,11 @@ void carry_out(caller_actor* self, order& asked) {
     return with_state(self, [self, asked = *clean](const cluster::state_ptr& s, const node::node_parts&) {
       auto all = std::make_shared<const std::vector<command::cleanup>>(cleanup_orders(*s, asked));
       clean_up_from(self, all, 0);
+    });
+  if (auto* change = std::get_if<command::attributes>(&asked.what); change && removes_a_secret(*change))
+    return with_state(self, [self, asked = *change](const cluster::state_ptr& s, const node::node_parts&) {
+      auto why = secret_removal_refusal(*s, asked);
+      why.empty() ? submit(self, asked) : reply(self, failed{cut("refused: " + why, max_shown)});
     });
   submit(self, std::move(asked.what));
 }

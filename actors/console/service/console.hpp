@@ -13,6 +13,7 @@
 #include "actors/console/service/doorkeeper.hpp"
 #include "actors/console/service/refusals.hpp"
 #include "actors/watching/observed.hpp"
+#include "agents/fence/protocol.hpp"
 #include "agents/ocf/operation.hpp"
 #include "transport/control_socket.hpp"
 
@@ -30,6 +31,7 @@ struct console_settings {
   env::disk_space_reader data_space;
   env::pacemaker_reader pacemaker;
   agents::ocf::installation resource_agents{};
+  agents::fence::installation fence_agents{};
   std::size_t status_rows = max_rows; // limits the services, holders, failures and waits of a status; at most max_rows
   // By the console itself:
   caf::actor console{};

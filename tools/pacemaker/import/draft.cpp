@@ -1,6 +1,7 @@
 // The whole, the cluster's options, its nodes, and the mending of what validate() refuses.
 #include "tools/pacemaker/import/draft.hpp"
 
+#include "conf/conflicts/conflicts.hpp"
 #include "conf/toml/units.hpp"
 #include "tools/pacemaker/cib/digests.hpp"
 #include "tools/pacemaker/cib/values.hpp"
@@ -225,6 +226,12 @@ void drafter::mend() {
     std::stable_sort(found.begin(), found.end(), [](auto& a, auto& b) { return b.key < a.key; });
     for (auto& f : found)
       if (f.level == conf::severity::error) again = mend_one(f) || again;
+  }
+  // Pacemaker accepts these, so the converted file must too.
+  for (const auto& found : conf::find_conflicts(sorted(out_.cluster))) {
+    conf::allow(out_.cluster, found);
+    remark("conflict", fmt::format("{}: {}; allowed with `{}`, so check that it is intended", found.key.text(), found.what,
+                                   found.second.is == conf::party::kind::plug ? "shared-plugs" : "shared"));
   }
 }
 

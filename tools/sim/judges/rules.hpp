@@ -8,6 +8,8 @@ namespace troupe::sim {
 class world;
 
 std::unique_ptr<observer> refusals_change_nothing();
+std::unique_ptr<observer> typing_mistakes_are_refused();
+std::unique_ptr<observer> failures_expire_with_parameters();
 std::unique_ptr<observer> majority_has_written(const situation& w);
 std::unique_ptr<observer> failed_syncs_are_noticed(const situation& w);
 std::unique_ptr<observer> disks_have_one_user(const situation& w);

@@ -1,6 +1,7 @@
 #include "tools/sim/requests/console_users.hpp"
 
 #include "tools/sim/requests/catalog.hpp"
+#include "tools/sim/requests/typing_mistakes.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/drawn_keys.hpp"
 
@@ -43,6 +44,8 @@ console_users::console_users(workplace at, instant works_from)
   auto& k = at_.k;
   k.after(5s, k.world(), [this] { monitor(); });
   k.at(works_from + 10s, k.world(), [this] { work(); });
+  if (auto random = k.random_for("typing mistakes"); one_in(random, 4))
+    k.at(works_from + time_between(random, 10s, 40s), k.world(), [this] { make_typing_mistake(); });
   if (at_.plan.unattended_for > user_detail::settles_within)
     k.at(at_.plan.unattended_from() + user_detail::settles_within, k.world(), [this] { test_an_assurance(); });
   k.at(instant{at_.plan.faults_for}, k.world(), [this] { undo_changes(); });
@@ -82,6 +85,13 @@ void console_users::send(const console::request& kind) {
     return nodes_.remove(where, removal->node);
   if (request == console::request{console::leave{true}}) return nodes_.leave(where);
   at_.ask({where, std::move(request), one_in(random_, 8) ? ordinary_user : root_user}, {});
+}
+
+void console_users::make_typing_mistake() {
+  if (log_.empty() || at_.k.now() >= at_.plan.unattended_from()) return;
+  auto random = at_.k.random_for("mistyped sections");
+  command::config_set change{log_.config_version(), with_typing_mistake(log_.config(), random)};
+  at_.ask({at_.k.find(pick(random, at_.plan.machines)), console::order{std::move(change)}}, {});
 }
 
 void console_users::test_an_assurance() {

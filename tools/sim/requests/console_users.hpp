@@ -18,6 +18,7 @@ private:
   void monitor();
   void work();
   void send(const console::request& kind);
+  void make_typing_mistake();
   void test_an_assurance();
   void cause_promised_loss(const console::node_status& status);
   void undo_changes();

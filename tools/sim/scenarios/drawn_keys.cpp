@@ -41,6 +41,9 @@ const std::set<std::string_view> structural{"cluster.tolerate",
                                             "fence.level",
                                             "alert.user"};
 
+// These only exempt a section from a check of the configuration. A running cluster does not read them.
+const std::set<std::string_view> without_effect{"shared", "shared-plugs"};
+
 struct leaf {
   const conf::section_spec* section;
   const conf::key_spec* table; // null for a key directly in the section
@@ -64,6 +67,7 @@ const std::vector<leaf>& leaves() {
     std::vector<leaf> found;
     for (const auto& section : conf::key_table())
       for (const auto& key : section.keys) {
+        if (without_effect.contains(key.name)) continue;
         if (!key.is_table()) found.push_back({&section, nullptr, &key});
         for (const auto& inner : key.keys) found.push_back({&section, &key, &inner});
       }

@@ -4,7 +4,7 @@ backup_core_lib = static_library('backup_core', 'backup_file.cpp', 'changes_text
   include_directories: root_inc, dependencies: backup_needs)
 backup_core_dep = declare_dependency(link_with: backup_core_lib, dependencies: backup_needs)
 backup_lib = static_library('backup', 'backup_command.cpp', 'restore_command.cpp', 'secret_keys.cpp',
-  include_directories: root_inc, dependencies: [backup_core_dep, cli11_dep])
+  include_directories: root_inc, dependencies: [backup_core_dep, agents_dep, cli11_dep])
 backup_dep = declare_dependency(link_with: backup_lib, dependencies: backup_core_dep)
 
 unit_tests += [['tools', files('backup.test.cpp'), [backup_core_dep]]]

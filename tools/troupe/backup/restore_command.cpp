@@ -7,8 +7,10 @@
 #include "messages/types/printable.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/show.hpp"
+#include "tools/troupe/agent_check.hpp"
 #include "tools/troupe/backup/changes_text.hpp"
 #include "tools/troupe/backup/live_state.hpp"
+#include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/reloadable.hpp"
 #include "tools/troupe/settling.hpp"
@@ -21,7 +23,7 @@ namespace troupe::backup::restoring {
 struct options : cli::talk_options {
   std::string file, passphrase_file, identity;
   merge_options merging;
-  bool yes = false, dry_run = false, no_secrets = false;
+  bool yes = false, dry_run = false, no_secrets = false, allow_conflicts = false;
 };
 
 int refuse(const options& o, const std::string& why) {
@@ -91,9 +93,26 @@ int submit(const options& o, const command::config_set& order, const nlohmann::o
   });
 }
 
+// A backup cannot be edited, so the keys that allow its conflicts are added here.
+result<void> resolve_conflicts(const options& o, config::cluster& next, const config::cluster& active) {
+  const auto traits = conf::agents_to_ask(next, &active).empty()
+                          ? conf::agent_traits{}
+                          : cli::check_agents(next, cli::daemon_agent_folders(o)).traits;
+  for (const auto& found : conf::find_conflicts(next, traits, &active)) {
+    if (!found.is_new) continue;
+    if (!o.allow_conflicts)
+      return failure(found.key.text() + ": " + found.what + ". To restore the backup anyway, add --allow-conflicts");
+    cli::fail("warning: " + found.key.text() + ": " + found.what);
+    conf::allow(next, found);
+  }
+  return {};
+}
+
 int restore_into(const options& o, const contents& saved, const console::backup_data& live, const node_name& here) {
-  const auto merged = merge(saved, live, o.merging, env::posix_calendar{}.now());
+  auto merged = merge(saved, live, o.merging, env::posix_calendar{}.now());
   if (!merged) return refuse(o, merged.error().text);
+  if (auto resolved = resolve_conflicts(o, merged->configuration, live.configuration); !resolved)
+    return refuse(o, resolved.error().text);
   const auto own_key = key_of(live.configuration, here);
   auto secrets = open_secrets(o, saved, own_key);
   if (!secrets) return refuse(o, secrets.error().text);
@@ -174,6 +193,7 @@ void troupe::cli::add_restore(CLI::App& troupe, work& chosen) {
   sub.add_flag("--exact", o->merging.exact, "Also remove newer directives and attributes");
   sub.add_flag("--add-nodes", o->merging.add_nodes, "Add missing nodes with their saved keys");
   sub.add_flag("--other-cluster", o->merging.other_cluster, "Accept a backup with another cluster name");
+  sub.add_flag("--allow-conflicts", o->allow_conflicts, "Mark shared plugs, addresses and disks as intended");
   sub.add_flag("--dry-run", o->dry_run, "Only show the plan");
   sub.add_flag("--yes", o->yes, "Do not ask for confirmation");
   add_settle_options(sub, *o);

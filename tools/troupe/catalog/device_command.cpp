@@ -3,6 +3,7 @@
 #include "conf/toml/nearest.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/types/utf8.hpp"
+#include "tools/troupe/agent_check.hpp"
 #include "tools/troupe/catalog/drill.hpp"
 #include "tools/troupe/catalog/section_change.hpp"
 #include "tools/troupe/commands.hpp"
@@ -82,13 +83,48 @@ int remove(const options& o) {
   });
 }
 
+// A plug that belongs to another node answers like the right one, so only the configuration can show this.
+void add_shared_plugs(std::vector<check_report>& reports, const options& o, const cluster_view& view) {
+  auto devices = view.configuration;
+  devices.resources.clear();
+  const auto names = o.names();
+  auto is_tested = [&](const conf::party& p) { return names.empty() || std::ranges::count(names, p.device.text) > 0; };
+  for (const auto& found : conf::find_conflicts(devices, check_agents(devices, daemon_agent_folders(o)).traits)) {
+    if (!is_tested(found.first) && !is_tested(found.second)) continue;
+    reports.push_back({view.self,
+                       console::check_task::device,
+                       found.second.device.text,
+                       {console::check_kind::plug, console::check_result::failed, found.second.parameter,
+                        found.key.text() + ": " + found.what + "; " + found.fix, node_name{found.second.name}}});
+  }
+}
+
+void add_nodes_without_device(std::vector<check_report>& reports, const config::cluster& c) {
+  for (const auto& n : c.nodes) {
+    auto fences_it = [&](const config::fence_device& d) { return std::ranges::count(d.targets, n.name) > 0; };
+    if (n.witness || !n.runs_in.empty() || std::ranges::any_of(c.devices, fences_it)) continue;
+    reports.push_back({n.name,
+                       console::check_task::device,
+                       {},
+                       {console::check_kind::node,
+                        console::check_result::warning,
+                        {},
+                        "no fence device has this node as a target. Add one with `troupe device add`",
+                        n.name}});
+  }
+}
+
 int test(const options& o) {
   return with_cluster_view(o, [&](const cluster_view& view) {
     if (auto known = all_configured(view.configuration, o.names()); !known) return fail(o, known.error().text);
     auto jobs = device_jobs(view.configuration, o.names());
     if (jobs.empty())
       return fail(o, "no node can use the device, because a node never fences itself. Add another node first.");
-    return run_checks(o, view, jobs, [&](const auto& reports) { return show_checks(o, reports, true); });
+    return run_checks(o, view, jobs, [&](std::vector<check_report> reports) {
+      add_shared_plugs(reports, o, view);
+      if (o.names().empty()) add_nodes_without_device(reports, view.configuration);
+      return show_checks(o, std::move(reports), true);
+    });
   });
 }
 
@@ -110,7 +146,8 @@ void add_device(CLI::App& troupe, work& chosen) {
                       "`add` and `remove` show the plan and, on a terminal, ask for confirmation.\n\n"
                       "`test` logs in to the device from every node that may use it, and reads the state\n"
                       "of every target's plug. It powers nothing off. Without a name it tests all\n"
-                      "devices. The exit status is 1 if a check fails or a node cannot be checked.");
+                      "devices, and names the nodes that have none. A plug or BMC that two nodes share\n"
+                      "fails. The exit status is 1 if a check fails or a node cannot be checked.");
   auto o = std::make_shared<catalog::device_command::options>();
   sub.add_option("ACTION", o->action, "The action")->required()->check(CLI::IsMember({"add", "remove", "test"}));
   sub.add_option("DEVICE", o->name, "The name of the fence device");

@@ -86,14 +86,14 @@ int run(const options& o) {
   auto file = conf::read_file(o.file, conf::max_file);
   conf::checked answer;
   agent_check asked;
-  conf::more_checks more;
-  if (!o.no_agents)
-    more = [&](const config::cluster& c) {
-      auto folders = o.folders;
-      if (agents::ocf::commands_beside_us().empty()) folders.no_commands = "the agent commands are missing";
-      asked = check_agents(c, folders);
-      return asked.found;
-    };
+  conf::more_checks more = [&](const config::cluster& c) {
+    auto folders = o.folders;
+    if (agents::ocf::commands_beside_us().empty()) folders.no_commands = "the agent commands are missing";
+    if (!o.no_agents) asked = check_agents(c, folders);
+    auto found = conf::findings_of(conf::find_conflicts(c, asked.traits));
+    found.insert(found.end(), asked.found.begin(), asked.found.end());
+    return found;
+  };
   if (file) {
     std::optional<conf::file_kind> told;
     if (!o.as.empty()) told = o.as == "node" ? conf::file_kind::node : conf::file_kind::cluster;

@@ -86,7 +86,8 @@ void add_secret(CLI::App& troupe, work& chosen) {
                       "appear in the configuration, logs or reports.\n\n"
                       "The value is encrypted with the key of each node, except witnesses. A restricted\n"
                       "node gets only the secrets of resources that it may run. Nodes that are added\n"
-                      "later get their secrets automatically.");
+                      "later get their secrets automatically.\n\n"
+                      "A secret cannot be removed while a resource or a fence device uses it.");
   auto o = std::make_shared<secret_detail::options>();
   sub.add_option("SET_REMOVE", o->what, "set or remove")->required()->check(CLI::IsMember({"set", "remove"}));
   sub.add_option("NAME", o->name, "The name of the secret in the configuration")->type_name("SECRET")->required();

@@ -125,7 +125,8 @@ void add_token(CLI::App& troupe, work& chosen) {
   sub.add_option("ID", o->id, "The token to revoke, or its ID");
   setup::add_time_option(sub, "--ttl", o->lifetime, "How long the token is valid, at most 168h");
   setup::add_role_flags(sub, o->grant.role, "Allow only");
-  setup::add_name_option(sub, "--node", o->grant.node.text, "Allow only this node name");
+  setup::add_name_option(sub, "--node", o->grant.node.text,
+                         "Allow only this node name; an offline node of that name is replaced");
   sub.add_option("--uses", o->grant.max_uses, "Allow only this many joins")
       ->check(CLI::Range(std::size_t{1}, config::max_nodes));
   add_talk_options(sub, *o);

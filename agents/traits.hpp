@@ -1,0 +1,12 @@
+// What an agent's metadata contributes to the search for conflicts (conf/conflicts/conflicts.hpp).
+#pragma once
+
+#include "agents/metadata.hpp"
+#include "conf/conflicts/conflicts.hpp"
+
+namespace troupe::agents {
+
+void add_traits(conf::agent_traits& to, const config::agent_ref& agent, const metadata& described);
+void add_traits(conf::agent_traits& to, const std::string& fence_agent, const metadata& described);
+
+} // namespace troupe::agents

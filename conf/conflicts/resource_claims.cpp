@@ -1,0 +1,236 @@
+// What a resource manages. Agents mark such parameters as `unique`, but the flag is missing where it matters most
+// (Filesystem, LVM-activate, IPv6addr), and often wrong elsewhere. So the table below replaces it for common agents.
+#include "conf/conflicts/claims.hpp"
+#include "conf/conflicts/spelling.hpp"
+#include "messages/config/numbered.hpp"
+#include "messages/config/secret_reference.hpp"
+
+#include <algorithm>
+#include <array>
+#include <sstream>
+
+namespace troupe::conf::claims {
+
+namespace of_resources {
+
+enum class form : std::uint8_t { text, address, disk, filesystem, disk_list, volume_group };
+
+struct known_parameter {
+  std::string_view agent, parameter;
+  std::string_view noun; // rows with the same noun name the same kind of thing
+  reach within = reach::cluster;
+  form is = form::text;
+  std::array<std::string_view, 3> qualifiers{}; // another value in one of these makes it another thing
+};
+
+constexpr auto local = reach::node;
+constexpr known_parameter known_parameters[] = {
+    {"IPaddr", "ip", "address", reach::cluster, form::address},
+    {"IPaddr2", "ip", "address", reach::cluster, form::address},
+    {"IPv6addr", "ipv6addr", "address", reach::cluster, form::address},
+    {"VIPArip", "ip", "address", reach::cluster, form::address},
+    {"Filesystem", "device", "disk", reach::group, form::filesystem},
+    {"Filesystem", "directory", "mount point", local},
+    {"crypt", "encrypted_dev", "disk", reach::group, form::disk},
+    {"crypt", "crypt_dev", "encrypted volume", local},
+    {"iSCSILogicalUnit", "path", "disk", reach::group, form::disk},
+    {"iSCSILogicalUnit", "lun", "LUN", reach::cluster, form::text, {"target_iqn"}},
+    {"iSCSITarget", "iqn", "iSCSI target"},
+    {"nvmet-namespace", "backing_path", "disk", reach::group, form::disk},
+    {"nvmet-namespace", "namespace_id", "NVMe namespace", reach::cluster, form::text, {"nqn"}},
+    {"LVM", "volgrpname", "volume group", reach::group},
+    {"LVM-activate", "vgname", "volume group", reach::group, form::volume_group},
+    {"Raid1", "raiddev", "RAID array", reach::cluster, form::disk_list},
+    {"mdraid", "md_dev", "RAID array", reach::cluster, form::disk},
+    {"ZFS", "pool", "ZFS pool"},
+    {"drbd", "drbd_resource", "DRBD resource", local},
+    {"VirtualDomain", "config", "virtual machine"},
+    {"Xen", "xmfile", "virtual machine"},
+    {"lxc", "container", "LXC container"},
+    {"docker", "name", "Docker container", local},
+    {"podman", "name", "Podman container", local},
+    {"pgsql", "pgdata", "data directory", local},
+    {"pgsqlms", "pgdata", "data directory", local},
+    {"mysql", "datadir", "data directory", local},
+    {"mariadb", "datadir", "data directory", local},
+    {"galera", "datadir", "data directory", local},
+    {"apache", "configfile", "configuration file", local},
+    {"nginx", "configfile", "configuration file", local},
+    {"redis", "config", "configuration file", local},
+    // These agents also mark parameters as unique that two resources may well share.
+    {"Route", "destination", "route", local, form::text, {"table", "device", "family"}},
+    {"dhcpd", "config", "configuration file", local},
+    {"named", "named_config", "configuration file", local},
+    {"slapd", "config", "configuration file", local},
+    {"Pure-FTPd", "conffile", "configuration file", local},
+    {"pound", "config", "configuration file", local},
+    {"varnish", "config", "configuration file", local},
+    {"tomcat", "catalina_base", "Tomcat instance", local},
+    {"jboss", "resource_name", "JBoss instance", local},
+    {"oralsnr", "sid", "Oracle listener", local, form::text, {"listener"}},
+    {"SAPDatabase", "SID", "SAP database", reach::cluster, form::text, {"DBINSTANCE"}},
+    {"SAPInstance", "InstanceName", "SAP instance"},
+    {"smb-share", "share", "SMB share", local},
+    {"ipsec", "tunnel", "IPsec tunnel"},
+    {"ovsmonitor", "bridge", "bridge monitor", local, form::text, {"bond"}},
+    {"iscsi", "target", "iSCSI session", local, form::text, {"portal"}},
+    {"dnsupdate", "hostname", "DNS name", reach::cluster, form::text, {"type", "server"}},
+};
+
+// Several nodes may mount these at once, or their `device` is not a disk.
+constexpr std::string_view shareable_filesystems[] = {
+    "nfs",  "nfs4", "efs",   "aznfs", "cifs",  "smbfs",   "smb3",      "glusterfs", "ceph",     "lustre", "gfs2",
+    "cvfs", "gpfs", "ocfs2", "none",  "tmpfs", "overlay", "overlayfs", "rozofs",    "virtiofs", "9p"};
+
+bool is_in_table(const config::agent_ref& agent) {
+  return std::ranges::count(known_parameters, agent.type, &known_parameter::agent) > 0;
+}
+
+std::string value_of(const config::resource& r, std::string_view parameter) {
+  auto found = r.params.find(std::string(parameter));
+  return found == r.params.end() ? std::string() : spelling::trimmed(found->second);
+}
+
+bool is_shared(const config::resource& r, std::string_view parameter) {
+  return std::ranges::count(r.shared, parameter) > 0;
+}
+
+// The instances of a numbered clone have the same parameters, so the first one stands for all.
+bool is_repetition(const config::resource& r) {
+  return r.numbered && r.numbered->number > 0;
+}
+
+claim claim_of(const config::resource& r, const std::string& parameter, std::string id, std::string thing,
+               reach within) {
+  auto name = config::written_name(r);
+  return {std::move(id), std::move(thing), party{party::kind::resource, name, {}, parameter},
+          key_path{"resource", name, "params", parameter}, within};
+}
+
+bool mounts_exclusively(const config::resource& r) {
+  auto options = "," + value_of(r, "options") + ",";
+  auto device = value_of(r, "device");
+  bool binds = options.find(",bind,") != std::string::npos || options.find(",rbind,") != std::string::npos;
+  bool is_remote = device.find(":/") != std::string::npos;
+  return !binds && !is_remote && std::ranges::count(shareable_filesystems, value_of(r, "fstype")) == 0;
+}
+
+std::string address_in(const config::resource& r, const std::string& value) {
+  auto address = spelling::host_and_port(value).host;
+  if (auto nic = value_of(r, "nic"); address.starts_with("fe80:") && !nic.empty()) address += "%" + nic;
+  if (auto space = value_of(r, "network_namespace"); !space.empty()) address += " in namespace " + space;
+  return address;
+}
+
+std::vector<std::string> things_in(const config::resource& r, const known_parameter& p, const std::string& value) {
+  switch (p.is) {
+  case form::text: return {value.starts_with('/') ? spelling::any_value(value) : value};
+  case form::address: return {address_in(r, value)};
+  case form::disk: return {spelling::block_device(value)};
+  case form::filesystem: return mounts_exclusively(r) ? std::vector{spelling::block_device(value)} : std::vector<std::string>{};
+  case form::volume_group: // lvmlockd locks each volume; in the other modes, a node owns the whole group
+    if (value_of(r, "vg_access_mode") != "lvmlockd" && value_of(r, "vg_access_mode") != "clvmd") return {value};
+    if (value_of(r, "activation_mode") == "shared") return {};
+    return {value_of(r, "lvname").empty() ? value : value + "/" + value_of(r, "lvname")};
+  case form::disk_list: break;
+  }
+  std::vector<std::string> out;
+  std::istringstream words(value);
+  for (std::string word; words >> word;) out.push_back(spelling::block_device(word));
+  return out;
+}
+
+void add_known(std::vector<claim>& out, const config::resource& r, const known_parameter& p) {
+  auto value = value_of(r, p.parameter);
+  if (value.empty() || is_shared(r, p.parameter) || !config::secret_in(value).empty()) return;
+  for (const auto& each : things_in(r, p, value)) {
+    auto thing = std::string(p.noun) + " " + each;
+    auto id = thing;
+    for (auto qualifier : p.qualifiers)
+      if (!qualifier.empty()) id += "\n" + value_of(r, qualifier);
+    out.push_back(claim_of(r, std::string(p.parameter), std::move(id), std::move(thing), p.within));
+  }
+}
+
+// A file belongs to one node. Any other value may name something that all nodes reach.
+void add_marked(std::vector<claim>& out, const config::resource& r, const agent_traits::parameter_set& names) {
+  std::string id = r.agent.provider + ":" + r.agent.type, thing, first;
+  bool only_files = true;
+  for (const auto& name : names) {
+    if (is_shared(r, name)) return;
+    auto value = spelling::any_value(value_of(r, name));
+    if (value.starts_with("/dev/")) value = spelling::block_device(value);
+    id += "\n" + name + "=" + value;
+    if (value.empty()) continue;
+    only_files = only_files && value.starts_with('/') && !value.starts_with("/dev/");
+    thing += (first.empty() ? "value of `" : " and `") + name + "`";
+    if (first.empty()) first = name;
+  }
+  if (!first.empty()) out.push_back(claim_of(r, first, id, thing, only_files ? reach::node : reach::cluster));
+}
+
+// systemd runs an init script as the service of the same name.
+void add_unit(std::vector<claim>& out, const config::resource& r) {
+  constexpr std::string_view suffix = ".service";
+  auto unit = r.agent.type;
+  if (unit.empty() || is_shared(r, "agent")) return;
+  if (unit.ends_with(suffix)) unit.resize(unit.size() - suffix.size());
+  out.push_back(claim_of(r, "agent", "unit " + unit, "unit " + unit, reach::node));
+  out.back().key = {"resource", config::written_name(r), "agent"};
+}
+
+bool is_unchanged(const config::resource& r, const config::cluster* active) {
+  if (active == nullptr) return false;
+  auto before = std::ranges::lower_bound(active->resources, r.name, {}, &config::resource::name);
+  return before != active->resources.end() && before->name == r.name && config::is_same_service(*before, r) &&
+         before->shared == r.shared;
+}
+
+} // namespace of_resources
+
+claim address_claim(const std::string& address, party by, key_path key) {
+  auto thing = "address " + spelling::host_and_port(address).host;
+  return {thing, thing, std::move(by), std::move(key)};
+}
+
+void add_resource_claims(std::vector<claim>& out, const config::cluster& c, const agent_traits& traits) {
+  for (const auto& r : c.resources) {
+    if (of_resources::is_repetition(r)) continue;
+    if (r.agent.standard != "ocf") {
+      of_resources::add_unit(out, r);
+    } else if (of_resources::is_in_table(r.agent)) {
+      for (const auto& p : of_resources::known_parameters)
+        if (p.agent == r.agent.type) of_resources::add_known(out, r, p);
+    } else if (auto marked = traits.unique.find(r.agent); marked != traits.unique.end()) {
+      for (const auto& names : marked->second) of_resources::add_marked(out, r, names);
+    }
+  }
+}
+
+std::set<config::agent_ref> resource_agents_to_ask(const config::cluster& c, const config::cluster* active) {
+  std::set<config::agent_ref> changed, out;
+  for (const auto& r : c.resources)
+    if (r.agent.standard == "ocf" && !of_resources::is_unchanged(r, active)) changed.insert(r.agent);
+  std::erase_if(changed, of_resources::is_in_table);
+  std::map<std::string, bool> seen; // whether a changed resource has that value
+  for (const auto& r : c.resources) {
+    if (of_resources::is_repetition(r) || !changed.contains(r.agent) || out.contains(r.agent)) continue;
+    std::vector<claim> values;
+    for (const auto& [name, value] : r.params) of_resources::add_marked(values, r, {name});
+    bool is_changed = !of_resources::is_unchanged(r, active);
+    for (auto& each : values)
+      if (auto [at, fresh] = seen.emplace(std::move(each.id), is_changed); !fresh && (is_changed || at->second))
+        out.insert(r.agent);
+  }
+  return out;
+}
+
+} // namespace troupe::conf::claims
+
+namespace troupe::conf {
+
+bool has_identifying_parameters(const config::agent_ref& agent, const agent_traits& traits) {
+  return claims::of_resources::is_in_table(agent) || traits.unique.contains(agent);
+}
+
+} // namespace troupe::conf
