@@ -2,6 +2,7 @@
 
 #include "actors/cluster/ledger/status_view.hpp"
 #include "actors/console/health/assessment.hpp"
+#include "actors/console/inquiry/conflict_findings.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/service_advice.hpp"
 #include "actors/console/inquiry/services.hpp"
@@ -16,6 +17,7 @@ cluster_status whole_status(const cluster::state& s, stamp now) {
   add_weaknesses(out, s, now);
   add_service_advice(out, s, now);
   add_unreadable_secrets(out, s);
+  add_conflicts(out.findings, s.config().value);
   add_ordered_fencings(out, s, all_rows);
   return out;
 }
