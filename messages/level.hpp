@@ -122,6 +122,8 @@ enum class feature : std::uint32_t {
   readiness = 10, // waiting for a health check is a state of the instance, not an open action
   host_status = 10, // a node reports that it cannot launch agents, and its late monitors
   operation_limit = 10, // cluster key `max-operations`
+  intended_sharing = 10, // resource key `shared` and fence key `shared-plugs`
+  failures_expire_with_definition = 10, // new parameters or a new agent clear the failures of a resource
   probes_keep_failures = 10, // a probe changes only whether an instance is present
   recovery_tracking = 10, // a failure record shows whether the resource has been healthy since
   stop_retries = 10, // a failed stop is retried while fencing is withheld or delayed

@@ -152,6 +152,9 @@ enum class finding_kind : std::uint8_t {
   // Fence devices, watchdogs and secrets
   secret_not_set,
   secret_unreadable,
+  fence_plug_shared,
+  resource_conflict,
+  address_conflict,
   fence_device_unusable,
   fence_device_failing,
   fence_target_failing,
