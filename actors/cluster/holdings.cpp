@@ -258,6 +258,13 @@ std::string group_of(const state& s, const resource_name& r) {
   return at == groups.end() ? std::string{} : at->name.text;
 }
 
+// That it is nowhere may also mean that no node is left for it.
+bool is_to_run(const state& s, const resource_name& r) {
+  auto& all = s.config().value.resources;
+  auto found = std::ranges::find(all, r, &config::resource::name);
+  return found != all.end() && wanted_role(s, *found, group_of(s, r)) != config::role::stopped;
+}
+
 namespace {
 
 constexpr auto not_installed = static_cast<std::int32_t>(agents::ocf::code::installed);
@@ -305,13 +312,6 @@ std::optional<broken_resource> failed_to_stop_elsewhere(const state& s, const re
   return std::nullopt;
 }
 
-// That it is nowhere may also mean that no node is left for it.
-bool is_to_run(const state& s, const resource_name& r) {
-  auto& all = s.config().value.resources;
-  auto found = std::ranges::find(all, r, &config::resource::name);
-  return found != all.end() && wanted_role(s, *found, group_of(s, r)) != config::role::stopped;
-}
-
 // The cluster did not start it there, and wants it neither there nor anywhere where there is no room for it.
 std::optional<broken_resource> unneeded(const state& s, const resource_name& r, const node_name& node) {
   auto* m = member_of(s, node);
@@ -347,6 +347,9 @@ std::optional<broken_resource> never_seen_running(const state& s, const resource
 
 std::optional<broken_resource> broken(const state& s, const resource_name& r, const node_name& node,
                                       const failures& here) {
+  auto* m = member_of(s, node);
+  if (auto* held = m ? s.find(holder_key{r, 0, node, m->boot}) : nullptr; held && held->value.debug)
+    return broken_resource{r, breakage::debug_start, {}, r};
   if (auto spared = unneeded(s, r, node)) return spared;
   if (auto spared = never_seen_running(s, r, node)) return spared;
   if (here.died_with_it && here.last - *here.died_with_it <= boot_mends_within)

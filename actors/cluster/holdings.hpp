@@ -136,13 +136,14 @@ std::optional<log_index> unstopped_since(const state& s, const resource_name& re
 // the resource. To fence one after the other for it, or one again and again, would take down all else. Just before
 // - the node was proved dead when it could not be stopped here, and it has not started here since: what a look finds of
 //   it after the boot, if its agent fails at that too, is not what another boot would end; or
+// - an operator started it there with `troupe debug-start`; or
 // - the cluster did not start it there, and nothing waits for its end: what the node does besides is worth more; or
 // - nobody has seen it run there: its agent could not look for it. And it came with a configuration while the node was
 //   well, or its agent has not been able to look on any other node either; or
 // - on another node it could not be started, nor could it be started here; or
 // - on another node it could not be stopped, and that node has died with it, or waits to be fenced since before; or so
 //   it was with another resource of the same agent, and both times the agent was not there.
-enum class breakage : std::uint8_t { stop_again, not_ours, never_seen, start_elsewhere, stop_elsewhere };
+enum class breakage : std::uint8_t { stop_again, not_ours, never_seen, start_elsewhere, stop_elsewhere, debug_start };
 struct broken_resource {
   resource_name resource;
   breakage how{};
@@ -162,6 +163,9 @@ bool failed_stops_are_tried_again(const state& s, const node_name& node);
 // The newest boot of the node that is proved dead while something is still held on it: what did not accept that proof.
 // Nobody can ask a dead boot, so only a kind of proof that it does accept frees it: the next start, or an operator's word.
 std::optional<log_index> dead_but_held(const state& s, const node_name& node);
+
+// Its target role is not "stopped".
+bool is_to_run(const state& s, const resource_name& resource);
 
 // Whose member it is; "": of none.
 std::string group_of(const state& s, const resource_name& resource);

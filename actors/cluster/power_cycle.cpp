@@ -4,6 +4,8 @@
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
+#include "actors/cluster/plug_trust.hpp"
+#include "messages/config/node_kinds.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/level.hpp"
 
@@ -46,7 +48,7 @@ std::optional<stamp> paused_until(const state& s, const node_name& node) {
 
 bool could_be_fenced_now(const state& s, const node_name& node) {
   for (const auto& d : s.config().value.devices) {
-    if (!config::switches_power_of(d, node)) continue;
+    if (!config::switches_power_of(d, node) || distrusted_since(s, node, d.level)) continue;
     for (const auto& [key, executor] : s.all<member_key>()) {
       if (key.node == node || !can_execute_fencing(s, key.node) || cannot_fence(s, key.node, d, node)) continue;
       command::fence_attempt wanted{node, member_of(s, node)->boot, key.node, executor.value.session, d.level};
@@ -56,22 +58,33 @@ bool could_be_fenced_now(const state& s, const node_name& node) {
   return false;
 }
 
-} // namespace cycle_detail
-
-bool needs_power_cycle(const state& s, const node_name& node) {
+bool is_unblocked_by_cycle(const state& s, const node_name& node) {
   if (!s.has(feature::serial_fencing) || s.config().value.fencing != config::fencing_policy::devices) return false;
-  if (!acting_session(s, node) || !dead_but_held(s, node) || cycle_detail::last_power_level(s, node) == 0) return false;
+  if (!acting_session(s, node) || !dead_but_held(s, node) || last_power_level(s, node) == 0) return false;
   const auto& m = *member_of(s, node);
   if (stays_off_when_fenced(s, node) || quorum_depends_on(s, node) || leaves_alone(s, node) || is_told_to_go(s, m))
     return false;
   bool unblocks = false, harms = false;
   for_each_holder_on(s, node, [&](const holder_key& key, const holder& h) {
     if (key.boot == m.boot)
-      harms = harms || cycle_detail::cannot_be_drained(s, key, h);
+      harms = harms || cannot_be_drained(s, key, h);
     else
-      unblocks = unblocks || cycle_detail::waits_for_power_proof(s, key, h);
+      unblocks = unblocks || waits_for_power_proof(s, key, h);
   });
   return unblocks && !harms;
+}
+
+} // namespace cycle_detail
+
+bool needs_power_cycle(const state& s, const node_name& node) {
+  if (!cycle_detail::is_unblocked_by_cycle(s, node)) return false;
+  const auto* configured = config::find_node(s.config().value, node);
+  return configured == nullptr || !configured->is_always_fenced();
+}
+
+bool allows_power_cycle(const state& s, const node_name& node) {
+  return s.has(feature::requested_power_cycles) ? needs_power_cycle(s, node)
+                                                : cycle_detail::is_unblocked_by_cycle(s, node);
 }
 
 bool is_drained(const state& s, const node_name& node) {

@@ -12,7 +12,11 @@ namespace troupe::cluster {
 inline constexpr std::chrono::minutes power_cycle_retry{5};
 
 // The node is online, fencing it would unblock a resource, and it can be fenced without harm once it is drained.
+// A node with `always-fence` cannot be drained: it runs a workload that the cluster does not manage.
 bool needs_power_cycle(const state& s, const node_name& node);
+
+// The kernel's rule. Before feature::requested_power_cycles it ignores `always-fence`.
+bool allows_power_cycle(const state& s, const node_name& node);
 
 // Nothing runs on the node's present boot, and all probes have answered.
 bool is_drained(const state& s, const node_name& node);

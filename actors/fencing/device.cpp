@@ -42,6 +42,14 @@ void carry_out_one(device_actor* self, job_over& over) {
   self->send(self->state.owner, device_said{self->state.of, std::move(over)});
 }
 
+void carry_out_one(device_actor* self, job_error& error) {
+  self->send(self->state.owner, device_error{self->state.of, std::move(error)});
+}
+
+void carry_out_one(device_actor* self, plug_checked& reading) {
+  self->send(self->state.owner, device_read{self->state.of, std::move(reading)});
+}
+
 void carry_out_one(device_actor* self, const device_work::health& h) {
   auto level = h.good ? env::log_level::info : env::log_level::warning;
   for (const auto& [target, cause] : h.plugs)
@@ -104,6 +112,7 @@ caf::behavior device(device_actor* self, env::environment* env, const watching::
       [=](const target_presence& p) {
         auto now = env::now_of(self);
         carry_out(self, self->state.work->set_online(now, p.target, p.online, now + p.check_after));
+        if (p.read_again) carry_out(self, self->state.work->read_again(p.target, now + p.check_after));
       },
       [=](test_device) {
         carry_out(self, self->state.work->test(env::now_of(self)));

@@ -64,7 +64,12 @@ void device_work::conclude(instant now, std::optional<call>& which, const agents
   if (over.what == fence::action::metadata) return described(now, how, out);
   if (std::holds_alternative<checking>(now_)) return check_answered(now, over, how, out);
   auto& at = std::get<working>(now_);
-  carry(now, at.core->answered(now, over.of_core, how), out);
+  auto next = at.core->answered(now, over.of_core, how);
+  bool goes_on = next.empty() || !std::holds_alternative<fence::attempt::over>(next.back());
+  if (const auto& error = at.core->first_error();
+      goes_on && at.what.what == aim::off && !error.empty() && !std::exchange(at.error_reported, true))
+    out.push_back(job_error{at.what, fence::with_address(device_.params, error)});
+  carry(now, next, out);
 }
 
 void device_work::described(instant now, const agents::outcome& how, outputs& out) {
@@ -106,7 +111,9 @@ void device_work::carry(instant now, const std::vector<fence::attempt::output>& 
     }
     const auto& over = std::get<fence::attempt::over>(each);
     patience_ = at.core->patience();
-    return end_job(now, {at.what, over.reached, true, over.note, true, {}, over.opposite_state}, out); // the last output
+    auto note = over.reached ? over.note : fence::with_address(device_.params, over.note);
+    // This is the last output.
+    return end_job(now, {at.what, over.reached, true, note, true, {}, over.opposite_state, at.core->was_off()}, out);
   }
 }
 
@@ -119,6 +126,10 @@ void device_work::end_job(instant now, job_over how, outputs& out) {
   if (how.reached && at.off_since) how.off_took = now - *at.off_since;
   out.push_back(how);
   if (how.reached || !at.withdrawn) learn_health(now, how, out);
+  if (how.reached)
+    off_failed_at_.reset();
+  else if (how.what.what == aim::off && how.called && !at.withdrawn)
+    off_failed_at_ = now;
   last_ = std::move(how);
   now_ = idle{};
   go_on(now, out);

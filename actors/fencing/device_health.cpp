@@ -1,4 +1,5 @@
 // The health of a fence device, from periodic checks, tests and real attempts. See device_work.hpp.
+#include "actors/cluster/plug_trust.hpp"
 #include "actors/fencing/device_work.hpp"
 #include "agents/fence/shutting_out.hpp"
 #include "agents/fence/status_line.hpp"
@@ -27,9 +28,28 @@ device_work::outputs device_work::set_online(instant now, const node_name& targe
   outputs out;
   auto before = plugs_.faults();
   plugs_.set_online(target, online);
+  if (auto* running = std::get_if<checking>(&now_); running != nullptr && running->target == target)
+    running->stayed_online = false;
   if (plugs_.faults() != before) update_health(now, {}, out);
   if (online && good_.has_value() && !plugs_.is_settled()) check_at_ = std::min(check_at_, check_by);
   return out;
+}
+
+device_work::outputs device_work::read_again(const node_name& target, instant by) {
+  plugs_.doubt(target);
+  if (!plugs_.is_settled()) check_at_ = std::min(check_at_, by);
+  return {};
+}
+
+void device_work::report_reading(const checking& running, outputs& out) const {
+  if (!running.stayed_online || !has_power_plugs(device_)) return;
+  const auto& plugs = running.readings.at(running.target);
+  auto count = [&](fence::power is) {
+    return std::ranges::count_if(plugs, [&](const auto& p) { return p.power.is == is; });
+  };
+  if (count(fence::power::unknown) > 0) return;
+  out.push_back(plug_checked{running.target, cluster::plug_identity(device_, running.target),
+                             count(fence::power::on) == 0, running.test != 0 || plugs_.reads_off(running.target)});
 }
 
 device_work::outputs device_work::test(instant now) {
@@ -60,7 +80,8 @@ void device_work::check_answered(instant now, const call& over, const agents::ou
   };
   if (running.gives_way) return checked(now, {}, out);
   if (over.what == fence::action::monitor) {
-    if (auto trouble = fence::failure_of(how); !trouble.empty()) return checked(now, std::move(trouble), out);
+    if (auto trouble = fence::failure_of(how); !trouble.empty())
+      return checked(now, fence::with_address(device_.params, trouble), out);
     if (device_.agent == fence::own_agent) running.weakness = std::get<agents::exited>(how).output;
     running.unread = targets_to_read(now);
   } else {
@@ -72,9 +93,11 @@ void device_work::check_answered(instant now, const call& over, const agents::ou
                                              fence::has_status_line(ended->output, "off"))});
     if (readings.size() < plugs.size()) return read_plug(readings.size());
     plugs_.record(now, readings, running.test != 0);
+    report_reading(running, out);
   }
   if (running.unread.empty()) return checked(now, {}, out);
   running.target = running.unread.front();
+  running.stayed_online = plugs_.is_online(running.target);
   running.unread.erase(running.unread.begin());
   read_plug(0);
 }

@@ -32,8 +32,14 @@ device_work::outputs device_work::take(instant now, const job& j) {
   if (retired_) return {job_over{j, false, false, "the device is no longer configured"}};
   if (queue_.size() >= max_jobs) return {job_over{j, false, false, "too many requests are queued for the device"}};
   outputs out;
-  queue_.push_back({j, now});
+  auto yields = [](const waiting& w) { return w.what.yields; };
+  queue_.insert(j.yields ? queue_.end() : std::ranges::find_if(queue_, yields), {j, now});
   give_way(out);
+  if (auto* at = std::get_if<working>(&now_); at != nullptr && at->what.yields && !j.yields && !at->withdrawn) {
+    at->withdrawn = true;
+    if (at->core && call_) out.push_back(end_call{call_->scope});
+    if (at->core) carry(now, at->core->cancel(), out);
+  }
   go_on(now, out);
   return out;
 }
@@ -110,6 +116,7 @@ void device_work::go_on(instant now, outputs& out) {
       found_at_ = 0;
     }
     patience_ = {};
+    off_failed_at_.reset();
     std::tie(device_, check_at_) = *std::exchange(next_, std::nullopt);
     check_pause_ = check_again;
     follow_targets();
@@ -137,6 +144,10 @@ void device_work::begin_job(instant now, outputs& out) {
     return end_job(now, false, false, std::move(why), out, false);
   auto asked = fence::times_of(device_.params, description());
   bool lets_in = at.what.storage && at.what.what == aim::on; // probes wait for its first word; it is tried again
+  // The status of SBD would wait for a pending message.
+  auto rejoin_wait = has_power_plugs(device_) ? at.what.rejoin_wait : duration{};
+  bool just_failed = off_failed_at_ && now < *off_failed_at_ + off_failure_counts_for;
+  bool read_first = has_power_plugs(device_) && (at.what.read_first || (just_failed && rejoin_wait > duration{}));
   at.core.emplace(fence::attempt::rules{.what = at.what.what,
                                         .retries = lets_in ? 0 : device_.retries,
                                         .timeout = std::max(device_.timeout, asked.call),
@@ -144,7 +155,9 @@ void device_work::begin_job(instant now, outputs& out) {
                                         .delay = asked.delay,
                                         .plugs = fence::plugs_of(device_, at.what.target, description()).size(),
                                         .patience = patience_,
-                                        .gate = device_.timeout});
+                                        .gate = device_.timeout,
+                                        .read_first = read_first,
+                                        .rejoin_wait = rejoin_wait});
   carry(now, at.core->begin(now), out);
 }
 

@@ -39,6 +39,8 @@ inline constexpr duration check_every = std::chrono::hours{1};
 inline constexpr duration check_again = std::chrono::seconds{10};
 inline constexpr duration longest_check_again = std::chrono::minutes{1};
 inline constexpr duration check_sbd_every = std::chrono::minutes{1};
+// For this long after a failed `off`, the device may still be unreachable.
+inline constexpr duration off_failure_counts_for = std::chrono::minutes{1};
 // Between TERM and KILL. Short: an `off` that lives on may still shoot, and the gate counts from its `timeout` [K7].
 inline constexpr duration call_grace = std::chrono::milliseconds{200};
 inline constexpr std::size_t max_jobs = 2 * config::max_nodes;  // waiting: one off and one on a target
@@ -51,6 +53,9 @@ struct job {
   node_name target{};
   bool storage = false; // it is meant for a device that shuts nodes out; no other does it, and that one does no other
   std::optional<duration> budget{}; // for retries, if it must be shorter than the device's
+  bool read_first = false;          // these two: see agents::fence::attempt::rules
+  duration rejoin_wait{};
+  bool yields = false; // any other job goes first, and ends its call
   bool operator==(const job&) const = default;
 };
 struct job_over {
@@ -61,7 +66,19 @@ struct job_over {
   bool proves = true;  // false: the agent switches no power, and was not called
   duration off_took{}; // from the call that did it until the power was read as off
   bool opposite_state = false; // the device works, and reports the opposite of the state to confirm
+  bool was_off = false;        // with `read_first`: the plug was off before
   bool operator==(const job_over&) const = default;
+};
+
+struct job_error { // the first failed call of an `off` that goes on
+  job what{};
+  std::string note{};
+};
+struct plug_checked { // a check has read the plugs of a target that was online meanwhile
+  node_name target{};
+  std::uint64_t identity = 0; // see cluster::plug_identity
+  bool off = false;           // all of them; else at least one is on
+  bool confirmed = false;     // `off` counts as a fault of the plug
 };
 
 struct device_test { // the result of `troupe device test` on this node
@@ -105,7 +122,7 @@ public:
     plug_faults plugs{};    // of a good one
     bool operator==(const health&) const = default;
   };
-  using output = std::variant<start_call, end_call, job_over, health>;
+  using output = std::variant<start_call, end_call, job_over, health, job_error, plug_checked>;
   using outputs = std::vector<output>;
 
   // The first check is made at `first_check` or soon after: not all nodes at once.
@@ -117,6 +134,7 @@ public:
   outputs configure(instant now, config::fence_device device, instant check);
   outputs test(instant now);   // a check of every plug, as soon as no job waits
   outputs set_online(instant now, const node_name& target, bool online, instant check_by);
+  outputs read_again(const node_name& target, instant by); // its plug is in doubt
   outputs retire(instant now); // it was removed: over when done()
   outputs answered(instant now, std::uint64_t number, const agents::outcome& how);
   outputs tick(instant now); // at next_deadline(), or at any time
@@ -136,12 +154,14 @@ private:
     std::vector<node_name> unread{};
     std::map<node_name, std::vector<plug_reading>> readings{};
     std::string weakness{};
+    bool stayed_online = false; // `target`, since its reading began
   };
   struct working {
     job what;
     std::optional<agents::fence::attempt> core; // unset: the agent is being asked how it calls a target
     bool withdrawn = false;
     std::optional<instant> off_since{}; // the last try
+    bool error_reported = false;
   };
   struct call {
     std::uint64_t number = 0;
@@ -173,6 +193,7 @@ private:
   void end_job(instant now, bool reached, bool called, std::string note, outputs& out, bool proves = true);
   void end_job(instant now, job_over how, outputs& out);
   void check_answered(instant now, const call& over, const agents::outcome& how, outputs& out);
+  void report_reading(const checking& running, outputs& out) const;
   void learn_health(instant now, const job_over& how, outputs& out);
   void update_health(instant now, std::string weakness, outputs& out);
   void follow_targets();
@@ -205,6 +226,7 @@ private:
   health reported_;
   instant checked_{};
   std::optional<job_over> last_;
+  std::optional<instant> off_failed_at_; // unset: a later job has succeeded
 };
 
 } // namespace troupe::fencing

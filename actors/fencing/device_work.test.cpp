@@ -57,6 +57,10 @@ struct bench {
       } else if (const auto* h = std::get_if<device_work::health>(&each)) {
         faults = h->plugs;
         said += h->good ? "good " : "bad:" + h->trouble + " ";
+      } else if (const auto* error = std::get_if<job_error>(&each)) {
+        errors.push_back(error->note);
+      } else if (const auto* read = std::get_if<plug_checked>(&each)) {
+        readings.push_back(*read);
       } else {
         const auto& o = std::get<job_over>(each);
         said += std::to_string(o.what.attempt.value) + (o.reached ? ":reached" : ":failed " + o.note) +
@@ -82,6 +86,8 @@ struct bench {
   agents::command last;
   std::string said;
   plug_faults faults;
+  std::vector<std::string> errors;
+  std::vector<plug_checked> readings;
 };
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/plug_trust.hpp"
 #include "actors/cluster/storage_access.hpp"
 
 #include <fmt/format.h>
@@ -22,6 +23,9 @@ duties::outputs duties::session_is(session_id session) {
 duties::outputs duties::whole(const cluster::state& s, bool more) {
   more_ = more;
   devices_ = s.config().value.devices;
+  tolerate_ = s.config().value.tolerate;
+  plugs_.clear();
+  for (const auto& [key, found] : s.all<cluster::plug_key>()) plugs_[key] = found.value;
   voters_ = s.constitution().voters;
   members_.clear();
   attempts_.clear();
@@ -35,7 +39,7 @@ duties::outputs duties::whole(const cluster::state& s, bool more) {
 
 duties::outputs duties::changed(const cluster::delta& d, bool more) {
   bool concerns_us = std::exchange(more_, more) && !more;
-  auto keep = [&concerns_us](auto& rows, const node_name& key, const auto& value) {
+  auto keep = [&concerns_us](auto& rows, const auto& key, const auto& value) {
     concerns_us = true;
     if (value)
       rows[key] = *value;
@@ -44,7 +48,12 @@ duties::outputs duties::changed(const cluster::delta& d, bool more) {
   };
   for (const auto& one : d.changes) {
     if (const auto* c = std::get_if<cluster::row_change<cluster::configuration_key>>(&one)) {
-      if (c->now) devices_ = c->now->value.value.devices;
+      if (!c->now) continue;
+      devices_ = c->now->value.value.devices;
+      tolerate_ = c->now->value.value.tolerate;
+    } else if (const auto* p = std::get_if<cluster::row_change<cluster::plug_key>>(&one)) {
+      keep(plugs_, p->key, p->now ? std::optional(p->now->value) : std::nullopt);
+      if (p->now && p->now->value.distrust) off_.erase(p->key.target);
     } else if (const auto* h = std::get_if<cluster::row_change<cluster::charter_key>>(&one)) {
       if (!h->now || h->now->value.voters == voters_) continue;
       voters_ = h->now->value.voters;
@@ -81,6 +90,8 @@ duties::outputs duties::over(const device_name& device, const job_over& said) {
   if (how.what.what == aim::off) {
     p.tried = how.called;
     p.off = how.reached;
+    p.was_off = how.was_off;
+    p.off_took = how.off_took;
   }
   if (!how.reached && d.at == phase::restoring)
     out.push_back(remark{true, fmt::format("failed to power {} on again: {}: {}", d.target.text, device.text, how.note)});
@@ -89,6 +100,35 @@ duties::outputs duties::over(const device_name& device, const job_over& said) {
   if (failed && !d.closed && !d.given_up) give_up(id, d, out);
   if (!busy(d)) all_over(id, d, out);
   return out;
+}
+
+const cluster::plug_distrust* duties::distrust_of(const device_name& device, const node_name& target) const {
+  auto record = plugs_.find({target, device});
+  auto configured = std::ranges::find(devices_, device, &config::fence_device::name);
+  if (record == plugs_.end() || configured == devices_.end()) return nullptr;
+  return cluster::distrust_in(record->second, *configured, target);
+}
+
+std::optional<log_index> duties::online_boot(const node_name& target) const {
+  return is_here(target) ? std::optional(members_.at(target).boot) : std::nullopt;
+}
+
+bool duties::may_have_switched(const device_name& device, const node_name& target) const {
+  auto attempt = attempts_.find(target);
+  auto record = plugs_.find({target, device});
+  return (attempt != attempts_.end() && attempt->second.value.ended == cluster::attempt::end::open) ||
+         (record != plugs_.end() && record->second.power_on);
+}
+
+std::string duties::distrust_text(const node_name& target) {
+  return fmt::format("the plug of {} is known to be wrong", target.text);
+}
+
+std::string duties::distrusted_plugs(const duty& d) const {
+  for (const auto& [name, p] : d.parts)
+    if (const auto* distrust = distrust_of(name, d.target); distrust && !(d.of.tests_plugs && distrust->since < d.of.id))
+      return name.text + ": " + distrust_text(d.target);
+  return {};
 }
 
 duties::outputs duties::vouched(const node_name& target, word w) {
@@ -173,7 +213,10 @@ void duties::begin(const node_name& target, const cluster::entry<cluster::attemp
   d.asked_for = row.origin.why != reason::fence_unclean;
   for (const auto& device : devices_) {
     if (!std::binary_search(device.targets.begin(), device.targets.end(), target)) continue;
-    if (!config::shuts_out(device) && device.level == a.level) d.parts[device.name].reboot = device.reboot;
+    if (!config::shuts_out(device) && device.level == a.level) {
+      d.parts[device.name].reboot = device.reboot;
+      d.parts[device.name].identity = cluster::plug_identity(device, target);
+    }
     if (config::shuts_out(device) && to_shut_out_[target] == a.id) d.shutters.push_back(device);
   }
   auto& kept = duties_[a.id] = std::move(d);
@@ -182,9 +225,10 @@ void duties::begin(const node_name& target, const cluster::entry<cluster::attemp
   if (kept.parts.empty())
     return fail(a.id, kept, fmt::format("no fence device of level {} targets {}", a.level, target.text), out);
   if (needless(kept)) return fail(a.id, kept, "the node has rejoined", out);
+  if (auto why = distrusted_plugs(kept); !why.empty()) return fail(a.id, kept, why, out);
   if (auto known = off_.find(target); known != off_.end() && known->second == a.boot) {
     for (auto& [name, p] : kept.parts) p.tried = true; // and may have to come on again
-    return prove(a.id, kept, out);
+    return is_here(target) ? listen(a.id, kept, out) : prove(a.id, kept, out);
   }
   out.push_back(remark{
       false, fmt::format("powering off {} (attempt {}, level {}) using {}", target.text, a.id.value, a.level, names_of(kept))});

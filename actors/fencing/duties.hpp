@@ -4,7 +4,11 @@
 // names a level; the devices of that level which have the target among theirs do it together, but for those whose agent
 // switches no power (job_over::proves): these neither prove a death nor stand in the way of one:
 //
-//   off and read back, all devices  ->  still off, all, if there are several  ->  proof  ->  on again, where wanted
+//   off and read back, all devices  ->  still off, all, if there are several  ->  the target is silent  ->  proof
+//   ->  on again, where wanted
+//
+// A target that still answers is not off, whatever the devices say: the attempt fails, and its plugs are reported as
+// wrong. A level with such a plug is not called again, unless the attempt is a test of it (cluster/plug_trust.hpp).
 //
 // Several devices stand for several power supplies, so all must be off at the same moment; each is read once more
 // after the last has gone off, because a late `on` of somebody's earlier attempt may have come in between. One that
@@ -24,6 +28,7 @@
 
 #include "actors/cluster/changes.hpp"
 #include "actors/fencing/shut_outs.hpp"
+#include "actors/fencing/silence_check.hpp"
 
 #include <map>
 #include <set>
@@ -53,6 +58,7 @@ public:
   outputs whole(const cluster::state& s, bool more);
   outputs changed(const cluster::delta& d, bool more);
   outputs over(const device_name& device, const job_over& how);
+  outputs listened(log_index attempt, silence result);
   // This boot of a node was read as off while there was no leader (split_duties.hpp): that is proof enough.
   // When that has taken its vote, it is said to be lost: nobody need count its silence, and no brake is for it.
   void was_off(const node_name& target, log_index boot) {
@@ -72,10 +78,18 @@ public:
 
   [[nodiscard]] std::size_t open() const { return duties_.size(); }
 
+  // As of the last state.
+  [[nodiscard]] const cluster::plug_distrust* distrust_of(const device_name& device, const node_name& target) const;
+  [[nodiscard]] std::optional<log_index> online_boot(const node_name& target) const;
+  // Fencing may have switched the plug off, and has not switched it on yet.
+  [[nodiscard]] bool may_have_switched(const device_name& device, const node_name& target) const;
+  [[nodiscard]] static std::string distrust_text(const node_name& target);
+
 private:
   enum class phase : std::uint8_t {
     off,
     confirming,
+    listening, // all plugs are off: is the target silent?
     looking,   // nobody waits any more, and the target is here: has the `off` landed since?
     settled,   // proof or failure was said
     restoring, // on again
@@ -87,6 +101,9 @@ private:
     bool off = false;   // it read back as off
     bool reached = false;
     bool proves = true;
+    bool was_off = false; // before it was switched
+    std::uint64_t identity = 0;
+    duration off_took{};
     std::string note;
   };
   struct duty {
@@ -110,13 +127,17 @@ private:
   void give_up(log_index id, duty& d, outputs& out);
   void order_all(log_index id, duty& d, aim what, outputs& out);
   void all_over(log_index id, duty& d, outputs& out);
+  void listen(log_index id, duty& d, outputs& out);
+  void report_wrong_plugs(log_index id, duty& d, outputs& out);
   void prove(log_index id, duty& d, outputs& out);
   void fail(log_index id, duty& d, const std::string& why, outputs& out);
   void restore(log_index id, duty& d, outputs& out);
   [[nodiscard]] command::command spoken(log_index id, command::body what) const;
-  [[nodiscard]] static bool busy(const duty& d);            // an order is with a device
+  [[nodiscard]] static bool busy(const duty& d);            // with a device, or with a listen
   [[nodiscard]] static std::string names_of(const duty& d); // of its devices that prove something
   [[nodiscard]] static std::size_t proving(const duty& d);  // how many these are
+  [[nodiscard]] std::string distrusted_plugs(const duty& d) const; // why the attempt cannot prove anything, or empty
+  [[nodiscard]] job off_job(log_index id, const duty& d) const;
   [[nodiscard]] bool needless(const duty& d) const;
   [[nodiscard]] bool is_here(const node_name& target) const;
   [[nodiscard]] bool still_open(log_index id, const duty& d) const;
@@ -128,6 +149,8 @@ private:
   session_id session_; // 0: not yet known
   bool more_ = false;
   std::vector<config::fence_device> devices_;
+  duration tolerate_{};
+  std::map<cluster::plug_key, cluster::plug_record> plugs_;
   std::map<node_name, cluster::member> members_;
   std::map<node_name, cluster::entry<cluster::attempt>> attempts_;
   std::map<log_index, duty> duties_; // by attempt

@@ -46,7 +46,14 @@ struct scene {
         said += std::string(name_of(o->what.what)) + ":" + o->device.text + " ";
       } else if (const auto* w = std::get_if<duties::withdraw>(&each)) {
         said += "withdraw:" + w->device.text + " ";
+      } else if (const auto* l = std::get_if<orders::listen>(&each)) {
+        if (target_is) see(mine.listened(l->attempt, *target_is));
       } else if (const auto* c = std::get_if<duties::say>(&each)) {
+        if (const auto* plug = std::get_if<command::plug_report>(&c->what.what)) {
+          said += plug->event == command::plug_event::reads_off ? "READS_OFF " : "SURVIVED ";
+          reports.push_back(*plug);
+          continue;
+        }
         spoken = c->what;
         const auto* failed = std::get_if<command::fence_failed>(&c->what.what);
         bool lost = std::holds_alternative<command::node_lost>(c->what.what);
@@ -93,6 +100,8 @@ struct scene {
   bool more = false; // of the log is known to follow
   log_index attempt;
   command::command spoken;
+  std::optional<silence> target_is = silence::already_silent; // unset: the test answers later
+  std::vector<command::plug_report> reports;
   std::string said;
 };
 
@@ -392,6 +401,64 @@ TEST_CASE("who has lost his vote by a proof is lost at once, and once") {
   c.see(c.mine.whole(c.s.s, false));
   CHECK(c.said == "LOST ");
   CHECK(c.s.say(c.spoken.what, "n2", c.spoken.from.by.user) == refusal::none);
+}
+
+// An operator fences the online n1.
+static void request_fencing(scene& c) {
+  c.s.operator_says(command::directive{.kind = command::directive_kind::fence, .subject = "n1", .boot = c.s.node("n1").boot});
+  c.follow();
+  c.attempt_on_n1(1, reason::operator_request);
+}
+
+static void commit_all(scene& c) {
+  for (const auto& report : std::exchange(c.reports, {})) {
+    REQUIRE(c.s.say(report, "n2") == refusal::none);
+    c.follow();
+  }
+  REQUIRE(c.commit() == refusal::none);
+}
+
+TEST_CASE("a node that answers after its power-off is not fenced, and its plug is not switched again") {
+  scene c({device("ipmi", 1, false)});
+  c.target_is = silence::still_answers;
+  request_fencing(c);
+  c.over("ipmi", aim::off, true);
+  CHECK(c.told() == "off:ipmi SURVIVED FAILED(ipmi: n1 still answers after the power-off. Check its plug) on:ipmi ");
+  commit_all(c);
+  c.over("ipmi", aim::on, true);
+  c.attempt_on_n1(1, reason::operator_request);
+  CHECK(c.told() == "FAILED(ipmi: the plug of n1 is known to be wrong) ");
+  commit_all(c);
+
+  SUBCASE("a new request tests the plug") { c.target_is = silence::fell_silent; }
+  SUBCASE("that test needs a node that answered until the power-off") { c.target_is = silence::already_silent; }
+  request_fencing(c);
+  CHECK(c.told() == "off:ipmi ");
+  c.over("ipmi", aim::off, true);
+  commit_all(c);
+  bool passed = c.target_is == silence::fell_silent;
+  CHECK(std::holds_alternative<cluster::down>(c.s.node("n1").here) == passed);
+  CHECK((c.mine.distrust_of(device_name{"ipmi"}, node_name{"n1"}) == nullptr) == passed);
+}
+
+TEST_CASE("a wrong plug that was off before is left off") {
+  scene c({device("ipmi")});
+  c.target_is = silence::still_answers;
+  request_fencing(c);
+  c.see(c.mine.over(device_name{"ipmi"},
+                    {.what = {c.attempt, aim::off, node_name{"n1"}}, .reached = true, .called = true, .was_off = true}));
+  CHECK(c.told() == "off:ipmi READS_OFF FAILED(ipmi: n1 still answers after the power-off. Check its plug) ");
+}
+
+TEST_CASE("answers of a new boot do not make the plug wrong") {
+  scene c({device("ipmi")});
+  c.target_is.reset();
+  request_fencing(c);
+  c.over("ipmi", aim::off, true);
+  c.s.join("n1", 2);
+  c.follow();
+  c.see(c.mine.listened(c.attempt, silence::still_answers));
+  CHECK(c.told() == "off:ipmi on:ipmi ");
 }
 
 } // namespace troupe::duties_test

@@ -1,13 +1,20 @@
 // What is done about one attempt, step by step.
 #include "actors/fencing/duties.hpp"
+#include "messages/config/storage_fencing.hpp"
 #include "messages/console/console.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <set>
 
 namespace troupe::fencing {
 
+constexpr duration longest_rejoin_wait = std::chrono::seconds{10};
+
 bool duties::busy(const duty& d) {
-  return std::any_of(d.parts.begin(), d.parts.end(), [](const auto& each) { return each.second.outstanding; });
+  return d.at == phase::listening ||
+         std::any_of(d.parts.begin(), d.parts.end(), [](const auto& each) { return each.second.outstanding; });
 }
 
 std::string duties::names_of(const duty& d) {
@@ -22,12 +29,28 @@ std::size_t duties::proving(const duty& d) {
       std::count_if(d.parts.begin(), d.parts.end(), [](const auto& each) { return each.second.proves; }));
 }
 
+// An online target is read first, to tell an unused outlet from that of another machine. A lost one is read first only
+// when every level has failed: the first failover must not wait for another call.
+job duties::off_job(log_index id, const duty& d) const {
+  job off{id, aim::off, d.target};
+  if (d.asked_for) {
+    off.read_first = is_here(d.target);
+    return off;
+  }
+  std::set<std::uint32_t> levels;
+  for (const auto& device : devices_)
+    if (config::switches_power_of(device, d.target)) levels.insert(device.level);
+  off.read_first = d.of.failures >= levels.size();
+  off.rejoin_wait = std::min(2 * tolerate_, longest_rejoin_wait);
+  return off;
+}
+
 void duties::order_all(log_index id, duty& d, aim what, outputs& out) {
   for (auto& [name, p] : d.parts) {
     if (!p.proves || (what == aim::on && !(p.reboot && p.tried))) continue;
     p.outstanding = true;
     p.reached = false;
-    out.push_back(order{name, {id, what, d.target}});
+    out.push_back(order{name, what == aim::off ? off_job(id, d) : job{id, what, d.target}});
   }
 }
 
@@ -53,7 +76,7 @@ void duties::all_over(log_index id, duty& d, outputs& out) {
       d.at = phase::confirming;
       return order_all(id, d, aim::confirm_off, out);
     } else if (reached) {
-      prove(id, d, out);
+      listen(id, d, out);
     } else {
       std::string why;
       for (const auto& [name, p] : d.parts)
@@ -63,6 +86,52 @@ void duties::all_over(log_index id, duty& d, outputs& out) {
     }
   }
   if (d.closed && !busy(d)) duties_.erase(id);
+}
+
+void duties::listen(log_index id, duty& d, outputs& out) {
+  d.at = phase::listening;
+  duration longest{};
+  for (const auto& [name, p] : d.parts) longest = std::max(longest, p.off_took);
+  out.push_back(orders::listen{id, d.target, longest});
+}
+
+duties::outputs duties::listened(log_index attempt, silence result) {
+  outputs out;
+  auto found = duties_.find(attempt);
+  if (found == duties_.end() || found->second.at != phase::listening) return out;
+  auto& d = found->second;
+  auto target = members_.find(d.target);
+  bool rebooted = target != members_.end() && target->second.boot != d.of.boot;
+  bool saw_power_go = result == silence::fell_silent &&
+                      std::ranges::none_of(d.parts, [](const auto& each) { return each.second.was_off; });
+  auto why = distrusted_plugs(d);
+  if (result == silence::still_answers) {
+    if (!rebooted) report_wrong_plugs(attempt, d, out);
+    why = rebooted ? "the node has rejoined"
+                   : fmt::format("{}: {} still answers after the power-off. Check its plug", names_of(d), d.target.text);
+  } else if (d.of.tests_plugs && !saw_power_go) {
+    why = fmt::format("{}: cannot test the plug of {}: the node or the plug was already off", names_of(d), d.target.text);
+  }
+  if (why.empty())
+    prove(attempt, d, out); // also if it is closed: the kernel may still need the proof for an earlier boot
+  else if (d.closed)
+    restore(attempt, d, out);
+  else
+    fail(attempt, d, why, out);
+  if (d.closed && !busy(d)) duties_.erase(found);
+  return out;
+}
+
+// A plug that was on belongs to another machine, which gets its power back whatever `action` says. A plug that was off
+// stays off: if it were on, it would look right.
+void duties::report_wrong_plugs(log_index id, duty& d, outputs& out) {
+  off_.erase(d.target);
+  for (auto& [name, p] : d.parts) {
+    if (!p.proves) continue;
+    auto event = p.was_off ? command::plug_event::reads_off : command::plug_event::survived_off;
+    out.push_back(say{spoken(id, command::plug_report{name, d.target, event, d.of.boot, p.identity})});
+    p.reboot = !p.was_off;
+  }
 }
 
 void duties::prove(log_index id, duty& d, outputs& out) {

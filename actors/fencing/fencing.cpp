@@ -4,6 +4,7 @@
 #include "actors/cluster/storage_access.hpp"
 #include "actors/detector/messages.hpp"
 #include "actors/fencing/fencing_boot.hpp"
+#include "actors/fencing/fencing_plugs.hpp"
 #include "actors/fencing/fencing_split.hpp"
 #include "actors/fencing/slowest_off.hpp"
 #include "actors/history/describe.hpp"
@@ -56,11 +57,11 @@ config::fence_device as_seen_here(fencing_actor* self, config::fence_device d) {
 }
 
 // Each node waits for a different time, so that not all log in to the device when a target joins.
-void tell_presence(fencing_actor* self, const caf::actor& device, const node_name& target) {
+void tell_presence(fencing_actor* self, const caf::actor& device, const node_name& target, bool read_again = false) {
   auto& online = self->state.online;
   bool joined = online[target].value != 0;
   auto rank = std::distance(online.begin(), online.lower_bound(self->state.set.self));
-  self->send(device, target_presence{target, joined, check_spread * (rank + 1)});
+  self->send(device, target_presence{target, joined, check_spread * (rank + 1), read_again});
 }
 
 void follow_member(fencing_actor* self, const node_name& node, const cluster::member* m) {
@@ -86,6 +87,7 @@ std::string disks_of(fencing_actor* self, const device_name& device) {
 // Only devices that this node may have to use: they have another node among their targets, or let this one in.
 void follow_devices(fencing_actor* self, const config::cluster& c) {
   auto& state = self->state;
+  state.tolerate = c.tolerate;
   if (state.first) {
     state.first->configuration = c;
     return;
@@ -131,7 +133,11 @@ void hand_over(fencing_actor* self, const duties::order& o) {
 void carry_out_one(fencing_actor* self, duties::order& o) {
   auto& state = self->state;
   auto there = state.devices.find(o.device);
-  if (o.what.what == aim::on || there == state.devices.end() || !needs_obedience(there->second.first))
+  if (o.what.what == aim::on && !o.what.storage) state.power_ons->started({o.what.target, o.device});
+  bool has_no_attempt = split_duties::is_ours(o.what) || power_readings::is_ours(o.what);
+  if (has_no_attempt && o.what.what != aim::on && state.core->distrust_of(o.device, o.what.target) != nullptr)
+    return not_begun(self, o, duties::distrust_text(o.what.target));
+  if (o.what.what == aim::on || power_on_retries::is_ours(o.what) || there == state.devices.end() || !needs_obedience(there->second.first))
     return hand_over(self, o);
   state.doubted.emplace(o.device, o.what.attempt);
   self->request(state.set.ledger, caf::infinite, cluster::ask_state{})
@@ -156,16 +162,32 @@ void carry_out_one(fencing_actor* self, const duties::remark& r) {
   remark_on(self, r.trouble, r.text, r.kind);
 }
 
+void carry_out_one(fencing_actor* self, const orders::listen& l) {
+  listen_after_off(self, l);
+}
+
 // --- into the log ---
 
 const node_name& target_of(const command::command& c) {
   if (const auto* failed = std::get_if<command::fence_failed>(&c.what)) return failed->target;
   if (const auto* late = std::get_if<command::late_power_off>(&c.what)) return late->target;
   if (const auto* lost = std::get_if<command::node_lost>(&c.what)) return lost->node;
+  if (const auto* plug = std::get_if<command::plug_report>(&c.what)) return plug->target;
   return std::get<command::fence_proof>(c.what).target;
 }
 
+void say_it(fencing_actor* self, command::command c);
+
 void heard(fencing_actor* self, const command::command& said, const outcome& answer) {
+  if (const auto* plug = std::get_if<command::plug_report>(&said.what)) {
+    if (plug->event == command::plug_event::power_on_failed && answer.refused == refusal::none)
+      self->state.power_ons->failure_is_recorded({plug->target, plug->device});
+    return;
+  }
+  // Another node's report of a wrong plug has overtaken the proof.
+  if (const auto* proof = std::get_if<command::fence_proof>(&said.what);
+      proof != nullptr && proof->kind == config::proof_kind::power && answer.refused == refusal::proof_not_accepted)
+    say_it(self, {said.from, command::fence_failed{proof->target, proof->attempt, duties::distrust_text(proof->target)}});
   if (std::holds_alternative<command::node_lost>(said.what)) return; // if it is refused, the leader was faster
   if (std::holds_alternative<command::late_power_off>(said.what)) return;
   if (answer.refused == refusal::none) return; // the history logs it on every node
@@ -188,6 +210,7 @@ void say_it(fencing_actor* self, command::command c) {
 }
 
 void carry_out_one(fencing_actor* self, duties::say& s) {
+  if (std::holds_alternative<command::plug_report>(s.what.what) && !self->state.records_plugs) return;
   say_it(self, std::move(s.what));
 }
 
@@ -335,7 +358,24 @@ void follow_secret(fencing_actor* self, const cluster::attribute_key& key) {
   }
 }
 
+// Every node reads a distrusted plug again, so that trust does not depend on the node that reported it.
+void follow_plugs(fencing_actor* self, const cluster::delta& d) {
+  auto& state = self->state;
+  state.applied = d.at;
+  for (const auto& one : d.changes) {
+    if (const auto* c = std::get_if<cluster::row_change<cluster::charter_key>>(&one); c != nullptr && c->now)
+      state.records_plugs = has(c->now->value.level, feature::plug_records);
+    const auto* plug = std::get_if<cluster::row_change<cluster::plug_key>>(&one);
+    if (plug == nullptr) continue;
+    follow_plug(self, plug->key, plug->now ? &plug->now->value : nullptr);
+    if (auto there = state.devices.find(plug->key.device);
+        there != state.devices.end() && plug->now && plug->now->value.distrust)
+      tell_presence(self, there->second.second, plug->key.target, true);
+  }
+}
+
 void follow(fencing_actor* self, const cluster::delta& d, bool more) {
+  follow_plugs(self, d);
   for (const auto& one : d.changes)
     if (const auto* m = std::get_if<cluster::row_change<cluster::member_key>>(&one))
       follow_member(self, m->key.node, m->now ? &m->now->value : nullptr);
@@ -367,12 +407,16 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
   state.directory = directory;
   state.core = std::make_unique<duties>(set.self, set.trusts_failures);
   state.entry = std::make_unique<admission>(set.self, set.asks_nobody);
+  state.power_ons = std::make_unique<power_on_retries>(set.self);
   state.set = std::move(set);
   self->send(state.set.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self), cluster::interest::nodes});
   look_for_agents(self);
 
   return {
       [=](const cluster::state_is& s) {
+        self->state.applied = s.whole->index();
+        self->state.records_plugs = s.whole->has(feature::plug_records);
+        for (const auto& [key, plug] : s.whole->all<cluster::plug_key>()) follow_plug(self, key, &plug.value);
         for (const auto& [key, m] : s.whole->all<cluster::member_key>()) follow_member(self, key.node, &m.value);
         follow_devices(self, s.whole->config().value);
         carry_out(self, self->state.core->whole(*s.whole, s.more));
@@ -393,6 +437,9 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       [=](const agents_at_work& a) { end_agents(self, a.found); },
       [=](const slice_ended& s) { on_slice_end(self, s); },
       [=](const device_said& d) {
+        bool is_retry = power_on_retries::is_ours(d.how.what);
+        if (is_retry || (d.how.what.what == aim::on && !d.how.what.storage)) on_power_on_result(self, d);
+        if (is_retry) return;
         if (admission::is_ours(d.how.what))
           enter(self, self->state.entry->over(env::now_of(self), d.device, d.how));
         else if (power_readings::is_ours(d.how.what))
@@ -403,6 +450,8 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
           carry_out(self, self->state.core->over(d.device, d.how));
         note_time_of_off(self, d); // no proof waits for that
       },
+      [=](const device_error& e) { on_call_error(self, e); },
+      [=](const device_read& r) { on_plug_reading(self, r); },
       [=](const consensus::split_is& s) { on_split(self, s.what); },
       [=](const consensus::read_power& r) { on_read_power(self, r); },
       [=](vouched_for& v) { return confirm_awaited_peer(self, v) || on_operators_word(self, std::move(v)); },
@@ -436,6 +485,8 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       },
       [=](env::wake w) {
         if (self->state.split_alarm.rang(w)) return on_split_alarm(self);
+        if (self->state.silence_alarm.rang(w)) return on_silence_alarm(self);
+        if (self->state.power_on_alarm.rang(w)) return on_power_on_alarm(self);
         if (self->state.entry_alarm.rang(w)) return look_at_entry(self);
         if (self->state.rest_alarm.rang(w)) return on_split(self, self->state.sought);
         if (!self->state.alarm.rang(w)) return;

@@ -25,6 +25,7 @@
 #include "actors/fencing/device.hpp"
 #include "actors/fencing/duties.hpp"
 #include "actors/fencing/obedience.hpp"
+#include "actors/fencing/power_on_retries.hpp"
 #include "actors/fencing/power_readings.hpp"
 #include "actors/fencing/split_duties.hpp"
 
@@ -57,6 +58,11 @@ struct clearing { // of agents that are nobody's
   session_id session{};
 };
 
+struct open_silence_check {
+  silence_check check;
+  std::variant<log_index, command::plug_report> purpose; // an attempt, or what to report if the node answers
+};
+
 struct fencing_state {
   env::environment* env = nullptr;
   watching::directory_ptr directory;
@@ -65,6 +71,14 @@ struct fencing_state {
   split_duties split;
   power_readings readings;
   std::unique_ptr<admission> entry;
+  std::unique_ptr<power_on_retries> power_ons;
+  env::alarm power_on_alarm;
+  std::vector<open_silence_check> silence_checks; // each ends within a few seconds
+  bool contacts_asked = false;
+  env::alarm silence_alarm;
+  log_index applied{}; // these three as of the last state
+  duration tolerate = config::default_tolerate;
+  bool records_plugs = false;
   bool has_storage = false; // a device shuts this node out
   session_id session{};
   consensus::even_split sought; // as the replica has told

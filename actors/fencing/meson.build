@@ -5,6 +5,8 @@ fencing_core_lib = static_library('fencing_core',
     'duties.cpp',
     'duties_steps.cpp',
     'plug_health.cpp',
+    'power_on_retries.cpp',
+    'silence_check.cpp',
     'precedence.cpp',
     'obedience.cpp',
     'split_duties.cpp',
@@ -16,13 +18,15 @@ fencing_core_lib = static_library('fencing_core',
 fencing_core_dep = declare_dependency(link_with: fencing_core_lib, include_directories: root_inc,
   dependencies: [cluster_core_dep, agents_dep, conf_dep, fmt_dep])
 
-actor_sources += files('device.cpp', 'fencing.cpp', 'fencing_boot.cpp', 'fencing_split.cpp')
+actor_sources += files('device.cpp', 'fencing.cpp', 'fencing_boot.cpp', 'fencing_plugs.cpp', 'fencing_split.cpp')
 
 unit_tests += [['fencing',
   files(
     'device_work.test.cpp',
     'duties.test.cpp',
     'obedience.test.cpp',
+    'power_on_retries.test.cpp',
+    'silence_check.test.cpp',
     'split_duties.test.cpp',
     'storage.test.cpp',
     'turn_schedule.test.cpp',

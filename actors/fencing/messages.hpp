@@ -57,6 +57,7 @@ struct target_presence {
   node_name target;
   bool online = false;
   duration check_after{};
+  bool read_again = false; // its plug is distrusted
 };
 struct retire_device {}; // it was removed: ends when nothing is under way
 struct device_health { // at each check; empty: in order
@@ -64,6 +65,14 @@ struct device_health { // at each check; empty: in order
   std::string trouble;
   std::string weakness{}; // of one that works all the same
   plug_faults plugs{};
+};
+struct device_error {
+  device_name device;
+  job_error what;
+};
+struct device_read {
+  device_name device;
+  plug_checked what;
 };
 struct device_said {
   device_name device;
@@ -89,3 +98,5 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::withdraw_jobs)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::configure_device)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::retire_device)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_said)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_error)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_read)

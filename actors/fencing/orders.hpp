@@ -25,7 +25,21 @@ struct remark { // for people
   std::string text;
   env::log_kind kind{};
 };
-using output = std::variant<order, withdraw, say, remark>;
+struct listen { // whether the target still answers; then duties::listened()
+  log_index attempt;
+  node_name target;
+  duration off_took{};
+};
+using output = std::variant<order, withdraw, say, remark, listen>;
+
+inline say report_of(const node_name& self, command::plug_report what) {
+  say out;
+  out.what.from.why = reason::result;
+  out.what.from.by.node = self;
+  out.what.what = std::move(what);
+  return out;
+}
+
 using outputs = std::vector<output>;
 
 } // namespace troupe::fencing::orders

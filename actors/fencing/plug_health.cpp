@@ -51,6 +51,15 @@ void plug_health::fencing_succeeded(const node_name& target) {
   if (found != targets_.end() && !found->second.fault.empty()) found->second = {};
 }
 
+void plug_health::doubt(const node_name& target) {
+  if (auto found = targets_.find(target); found != targets_.end()) found->second.verified = false;
+}
+
+bool plug_health::reads_off(const node_name& target) const {
+  auto found = targets_.find(target);
+  return found != targets_.end() && found->second.reads_off;
+}
+
 void plug_health::record(instant now, const std::vector<plug_reading>& plugs, bool at_once) {
   TROUPE_ASSERT(!plugs.empty(), "every target has a plug");
   auto found = targets_.find(plugs.front().target);

@@ -30,11 +30,13 @@ public:
   void set_online(const node_name& target, bool online);
   void fencing_failed(const node_name& target, std::string cause, instant keep_until);
   void fencing_succeeded(const node_name& target);
+  void doubt(const node_name& target); // its last good reading no longer counts
   // All plugs of one target. With `at_once`, one bad reading is a fault.
   void record(instant now, const std::vector<plug_reading>& plugs, bool at_once);
 
   [[nodiscard]] std::vector<node_name> due(instant now) const; // the longest unread first
   [[nodiscard]] plug_faults faults() const;
+  [[nodiscard]] bool reads_off(const node_name& target) const; // that is its fault
   [[nodiscard]] bool all_fail() const;
   [[nodiscard]] bool is_settled() const; // no fault, and every online target has a good reading
   [[nodiscard]] bool is_online(const node_name& target) const { return online_.contains(target); }

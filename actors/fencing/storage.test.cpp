@@ -66,7 +66,10 @@ struct shooter : bench {
   std::string look() { return take(core.whole(s, false), "n2"); }
   std::string answer(const std::string& trouble = {}) {
     auto o = next();
-    return take(core.over(o.device, {o.what, trouble.empty(), true, trouble}), "n2");
+    auto next_steps = core.over(o.device, {o.what, trouble.empty(), true, trouble});
+    if (!next_steps.empty() && std::holds_alternative<orders::listen>(next_steps.back()))
+      next_steps = core.listened(o.what.attempt, silence::already_silent);
+    return take(next_steps, "n2");
   }
   duties core{node_name{"n2"}};
 };

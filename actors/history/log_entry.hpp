@@ -11,9 +11,11 @@ namespace troupe::history {
 inline std::optional<env::log_level> log_level_of(const console::event& e) {
   if (e.refused != refusal::none) return std::nullopt;
   switch (e.data.kind) {
+  case console::event_kind::plug_distrusted:
   case console::event_kind::fence_failed: return env::log_level::error;
   case console::event_kind::node_suspected:
   case console::event_kind::node_lost:
+  case console::event_kind::fence_call_failed:
   case console::event_kind::fence_started:
   case console::event_kind::fenced: return env::log_level::warning;
   default: return std::nullopt;

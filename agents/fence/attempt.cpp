@@ -50,7 +50,12 @@ std::vector<attempt::output> attempt::begin(instant now) {
   TROUPE_ASSERT(calls_ == 0, "an attempt begins once");
   ends_ = now + rules_.budget;
   if (rules_.what == aim::off) ends_ += rules_.delay;
-  return next_call(now, first_call(rules_.what));
+  must_read_ = rules_.what == aim::off && rules_.read_first;
+  return next_try(now);
+}
+
+std::vector<attempt::output> attempt::next_try(instant now) {
+  return next_call(now, must_read_ ? action::status : first_call(rules_.what));
 }
 
 std::vector<attempt::output> attempt::answered(instant now, std::uint64_t number, const outcome& how) {
@@ -59,7 +64,7 @@ std::vector<attempt::output> attempt::answered(instant now, std::uint64_t number
   if (open->looking == number) return looked(now, *open, how);
   if (open->number != number || open->has_ended) return {};
   auto plug = open->plug;
-  if (open->what == action::status) return read_back(now, plug, how);
+  if (open->what == action::status) return must_read_ ? read_before_off(now, plug, how) : read_back(now, plug, how);
   if (open->what == action::off) return off_ended(now, *open, how);
   if (auto why = failure_of(how); !why.empty()) return again(now, std::move(why));
   return plug + 1 < rules_.plugs ? next_call(now, action::on, plug + 1) : end(true, {});
@@ -69,7 +74,7 @@ std::vector<attempt::output> attempt::tick(instant now) {
   if (auto* open = std::get_if<calling>(&now_); open != nullptr && open->what == action::off) return tend(now, *open);
   const auto* pause = std::get_if<pausing>(&now_);
   if (pause == nullptr || now < pause->until) return {};
-  return next_call(now, first_call(rules_.what));
+  return next_try(now);
 }
 
 std::vector<attempt::output> attempt::cancel() {
@@ -87,6 +92,19 @@ std::optional<instant> attempt::due() const {
   const auto* open = std::get_if<calling>(&now_);
   if (open == nullptr || open->what != action::off || open->has_ended || open->ended_by_us) return {};
   return open->look && open->looking == 0 ? std::min(*open->look, open->until) : open->until;
+}
+
+std::vector<attempt::output> attempt::read_before_off(instant now, std::size_t plug, const outcome& how) {
+  if (cancelled_) return end(false, std::string(unwanted));
+  auto read = read_status(how);
+  bool may_rejoin = rules_.rejoin_wait > duration{};
+  if (read.is == power::unknown && may_rejoin) return again(now, "cannot read the power state: " + read.why);
+  if (read.is == power::off && plug + 1 < rules_.plugs) return next_call(now, action::status, plug + 1);
+  must_read_ = false;
+  was_off_ = read.is == power::off && failures_ == 0;
+  if (read.is != power::on || !may_rejoin) return next_call(now, action::off);
+  now_ = pausing{now + rules_.rejoin_wait};
+  return {};
 }
 
 // --- an `off` that is under way ---
@@ -123,6 +141,7 @@ std::vector<attempt::output> attempt::off_ended(instant now, const calling& off,
   auto seen = as_seen(how, off.ended_by_us);
   if (const auto* e = std::get_if<exited>(&seen)) too_short_ = too_short_ || e->timed_out;
   if (off_said_.empty()) off_said_ = failure_of(seen);
+  if (first_error_.empty() && !off_said_.empty()) first_error_ = "off failed: " + off_said_;
   if (off.looking == 0) return after_off(now, off.plug);
   std::get<calling>(now_).has_ended = true;
   return {};
@@ -153,15 +172,19 @@ std::vector<attempt::output> attempt::read_back(instant now, std::size_t plug, c
     patience_ = std::max(patience_, std::min(2 * patience_, longest_off));
     return end(false, fmt::format("{} (tries: {})", why, ++failures_));
   }
-  return again(now, std::move(why));
+  if (rules_.what != aim::off || rules_.rejoin_wait == duration{}) return again(now, std::move(why));
+  must_read_ = read.is == power::unknown;
+  bool is_back = !must_read_ && !off_said_.empty();
+  return again(now, std::move(why), is_back ? std::max(retry_pause, rules_.rejoin_wait) : retry_pause);
 }
 
-std::vector<attempt::output> attempt::again(instant now, std::string why) {
+std::vector<attempt::output> attempt::again(instant now, std::string why, duration pause) {
   if (cancelled_) return end(false, std::string(unwanted));
+  if (first_error_.empty()) first_error_ = why;
   if (failures_++ >= rules_.retries) return end(false, fmt::format("{} (tries: {})", why, failures_));
-  if (now + retry_pause >= ends_)
+  if (now + pause >= ends_)
     return end(false, fmt::format("{} (tries: {}; the device's budget has run out)", why, failures_));
-  now_ = pausing{now + retry_pause};
+  now_ = pausing{now + pause};
   return {};
 }
 

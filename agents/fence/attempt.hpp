@@ -17,6 +17,10 @@
 // the next device has its turn. Where it was ended and the power is still on, the attempt is over, because another
 // device may be quicker; the next one gives its `off` twice the time (patience()).
 //
+// A device that has failed may be behind the same broken link as its target. When that link returns, an `off` would hit
+// a node that is about to rejoin. So with `rejoin_wait`, a silent device is asked only for the status, and the next `off`
+// follows that long after its answer.
+//
 // No try is begun after `budget`. One that has begun by then has its time, and is read back: so an attempt ends by
 // itself, and longest_attempt() says when at the latest.
 //
@@ -58,6 +62,8 @@ public:
     std::size_t plugs = 1;     // at least one
     duration patience{};       // of the first `off`, if that is more than `timeout`
     duration gate{}; // what the cluster knows a call to take, if the agent has more: an `off` that nobody waits for [K7]
+    bool read_first = false; // before the first `off`
+    duration rejoin_wait{};  // set if the attempt is withdrawn when the target rejoins
   };
   // --- outputs ---
   struct make_call { // with this time-out; then answered()
@@ -89,6 +95,8 @@ public:
   [[nodiscard]] std::vector<output> cancel();
   [[nodiscard]] std::optional<instant> due() const;
   [[nodiscard]] duration patience() const { return patience_; } // of the next `off`
+  [[nodiscard]] bool was_off() const { return was_off_; }     // every plug, before the first `off`
+  [[nodiscard]] const std::string& first_error() const { return first_error_; } // empty: no call has failed
 
 private:
   struct calling {
@@ -115,7 +123,9 @@ private:
   [[nodiscard]] std::vector<output> off_ended(instant now, const calling& off, const outcome& how);
   [[nodiscard]] std::vector<output> after_off(instant now, std::size_t plug);
   [[nodiscard]] std::vector<output> read_back(instant now, std::size_t plug, const outcome& how);
-  [[nodiscard]] std::vector<output> again(instant now, std::string why);
+  [[nodiscard]] std::vector<output> read_before_off(instant now, std::size_t plug, const outcome& how);
+  [[nodiscard]] std::vector<output> next_try(instant now);
+  [[nodiscard]] std::vector<output> again(instant now, std::string why, duration pause = retry_pause);
   [[nodiscard]] std::vector<output> end(bool reached, std::string note, bool opposite_state = false);
 
   rules rules_;
@@ -127,6 +137,9 @@ private:
   std::string off_said_;   // why an off of this try failed, for a reason that helps
   bool too_short_ = false; // one of this try was ended by its time
   bool cancelled_ = false;
+  bool must_read_ = false; // before the next `off`
+  bool was_off_ = false;
+  std::string first_error_;
 };
 
 } // namespace troupe::agents::fence

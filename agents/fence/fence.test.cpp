@@ -107,6 +107,37 @@ TEST_CASE("retries, after a pause, each with its own read-back") {
                   "the device still reports the node as on (tries: 3)");
 }
 
+TEST_CASE("a device that answers again gets no off until its target has had time to rejoin") {
+  carrier c({.timeout = 20s, .budget = 60s, .rejoin_wait = 4s});
+  c.answer(failed);
+  CHECK(c.core.first_error() == "off failed: exit code 1: Unable to connect");
+  c.answer(failed);
+  c.pause_over();
+  c.answer(is_on);
+  CHECK(c.said == "off status status ");
+  CHECK(c.core.due() == c.now + 4s);
+  c.pause_over();
+  CHECK(c.said == "off status status off ");
+}
+
+TEST_CASE("a first reading tells whether the plug was off before") {
+  for (const auto* before : {&is_on, &is_off, &failed}) {
+    carrier c({.timeout = 20s, .budget = 60s, .read_first = true});
+    c.answer(*before);
+    CHECK(c.said == "status off ");
+    CHECK(c.core.was_off() == (before == &is_off));
+  }
+}
+
+TEST_CASE("an error has the address of the device, and no warnings of Python") {
+  const outcome noisy = exited{1, false, "",
+                               "/usr/sbin/fence_ipmilan:5: DeprecationWarning: 'pipes' is deprecated\n"
+                               "  from pipes import quote\n"
+                               "2026-01-02 03:04:05,678 ERROR: Failed: Unable to obtain correct plug status\n"};
+  CHECK(with_address({{"ip", "192.0.2.5"}}, failure_of(noisy)) ==
+        "192.0.2.5: exit code 1: Failed: Unable to obtain correct plug status");
+}
+
 TEST_CASE("on again, with retries") {
   carrier c{rules(aim::on, 1)};
   c.answer(failed);

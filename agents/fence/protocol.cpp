@@ -4,6 +4,7 @@
 #include "agents/fence/status_line.hpp"
 #include "agents/text.hpp"
 #include "messages/config/plugs.hpp"
+#include "messages/config/secret_reference.hpp"
 
 #include <fmt/format.h>
 
@@ -63,8 +64,29 @@ std::string without_log_prefixes(std::string_view text) {
   return out;
 }
 
+// Python prints "FILE:LINE: DeprecationWarning: TEXT", and then the source line with an indent.
+std::string without_python_warnings(std::string_view text) {
+  auto is_warning = [](std::string_view line) {
+    auto location = line.substr(0, line.find(": "));
+    auto category = line.substr(std::min(line.size(), location.size() + 2));
+    category = category.substr(0, category.find(": "));
+    auto last = location.find_last_not_of("0123456789");
+    return last != std::string_view::npos && last + 1 < location.size() && location[last] == ':' &&
+           category.ends_with("Warning") && category.find(' ') == std::string_view::npos;
+  };
+  std::string out;
+  for (bool after_warning = false; !text.empty();) {
+    auto line = text.substr(0, std::min(text.find('\n'), text.size() - 1) + 1);
+    text.remove_prefix(line.size());
+    bool is_source = after_warning && line.starts_with("  ");
+    after_warning = is_warning(line);
+    if (!after_warning && !is_source) out += line;
+  }
+  return out;
+}
+
 std::string said_by(const exited& e) {
-  auto text = sentence(without_log_prefixes(e.error_output));
+  auto text = sentence(without_log_prefixes(without_python_warnings(e.error_output)));
   if (text.empty()) text = sentence(e.output);
   return text.empty() ? "" : ": " + text;
 }
@@ -163,6 +185,13 @@ std::vector<std::string> plugs_of(const config::fence_device& d, const node_name
   if (auto own = target_names_of(described).given_in(d.params); d.targets.size() == 1 && !own.empty())
     return config::plugs_in(d.params.at(own.front()), d);
   return {target.text};
+}
+
+std::string with_address(const config::parameters& params, const std::string& error) {
+  for (const char* name : {"ip", "ipaddr"})
+    if (auto given = params.find(name); given != params.end() && config::secret_in(given->second).empty())
+      return given->second + ": " + error;
+  return error;
 }
 
 std::set<std::string> supplied_parameters() {

@@ -66,6 +66,8 @@ bool is_of_one_machine(const config::fence_device& d, const agents::metadata& de
 // each power supply: the node is off when all of them are.
 std::vector<std::string> plugs_of(const config::fence_device& d, const node_name& target,
                                   const agents::metadata* described);
+// The error, preceded by the address of the device if it has one.
+std::string with_address(const config::parameters& params, const std::string& error);
 // What a configuration need not give, because we do.
 std::set<std::string> supplied_parameters();
 

@@ -231,6 +231,9 @@ void fill(wire_command::Builder, const token_created&) {
 void fill(wire_command::Builder, const token_revoked&) {
   TROUPE_ASSERT(false, "the command needs feature::enrollment");
 }
+void fill(wire_command::Builder, const plug_report&) {
+  TROUPE_ASSERT(false, "the command needs feature::plug_records");
+}
 void fill(wire_command::Builder, const node_removal&) {
   TROUPE_ASSERT(false, "the command needs feature::enrollment");
 }

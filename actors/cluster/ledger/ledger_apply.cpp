@@ -95,7 +95,7 @@ static void tell_watchers(ledger_actor* self, slot_effects& of, bool commands) {
   auto changed = std::make_shared<const delta>(
       delta{state.content.index(), state.content.now(), changes_of(state.content, of.touched), std::move(of.told)});
   bool of_nodes = std::ranges::any_of(of.touched, [](const record_key& key) {
-    if (std::holds_alternative<storage_key>(key)) return true;
+    if (std::holds_alternative<storage_key>(key) || std::holds_alternative<plug_key>(key)) return true;
     if (auto* noted = std::get_if<attribute_key>(&key)) return noted->name.starts_with(config::secret_attribute);
     return std::holds_alternative<member_key>(key) || std::holds_alternative<attempt_key>(key) ||
            std::holds_alternative<configuration_key>(key) || std::holds_alternative<charter_key>(key);

@@ -106,6 +106,11 @@ void plants::after(state& s, const command::command& c, applied& done) const {
   if (has(plant::forget_lost_starts))
     for (auto& key : keys_of<failure_key>(s))
       if (s.find(key)->value.lost_starts > 0) t.erase(key);
+  if (auto* report = std::get_if<command::plug_report>(&c.what)) {
+    plug_key key{report->target, report->device};
+    auto* plug = s.find(key);
+    if (plug && (plug->value.distrust ? has(plant::trust_wrong_plug) : has(plant::forget_power_on))) t.erase(key);
+  }
   if (has(plant::no_late_margin)) open_all_gates(t);
   if (std::holds_alternative<command::tick>(c.what) && has(plant::forget_failures))
     for (auto& key : keys_of<failure_key>(t.now())) t.erase(key);

@@ -34,6 +34,8 @@ enum class plant : std::uint8_t {
   fence_each_other,   // fence attempts that conflict are accepted
   witness_looks,      // a witness that joins has to look for services
   forget_lost_starts, // the loss of a node during a start is not counted
+  trust_wrong_plug,   // a plug that is known to be wrong stays trusted
+  forget_power_on,    // a power-on that has failed is not recorded
 };
 struct plant_name {
   plant what;
@@ -61,6 +63,8 @@ inline constexpr auto all_plants = std::to_array<plant_name>({
     {plant::fence_each_other, "fence-each-other"},
     {plant::witness_looks, "witness-looks"},
     {plant::forget_lost_starts, "forget-lost-starts"},
+    {plant::trust_wrong_plug, "trust-wrong-plug"},
+    {plant::forget_power_on, "forget-power-on"},
 });
 
 class plants {

@@ -146,6 +146,13 @@ void effect(transaction& t, const provenance& from, const command::lease& c);
 refusal check_watchdog(const state& s, const command::fence_proof& c); // is that proof good?
 void free_leased(transaction& t, const node_name& node);               // what it frees
 
+// rules_plugs.cpp
+refusal check(const state& s, const provenance& from, const command::plug_report& c);
+void effect(transaction& t, const provenance& from, const command::plug_report& c);
+bool would_test_plugs(const state& s, const command::fence_attempt& c);
+bool plugs_can_prove(const state& s, const node_name& target, const attempt& a);
+void note_power_off(transaction& t, const node_name& target, const attempt& a); // with its proof
+
 // rules_fencing.cpp
 refusal check(const state& s, const provenance& from, const command::late_power_off& c);
 void effect(transaction& t, const provenance& from, const command::late_power_off& c);

@@ -166,7 +166,8 @@ void effect(transaction& t, const provenance&, const command::act& c) {
     // A migrated instance still runs with the parameters of its start. A reload or a restart follows if they have changed.
     bool keeps_definition = lands && t.now().has(feature::reload_after_migration);
     auto defined_at = keeps_definition ? before->value.definition : standing_of(t.now(), c.at.resource)->defined_at;
-    t.put(key, {starting{lands}, config::role::started, open, defined_at});
+    bool debug = c.debug != command::debug_mode::none && t.now().has(feature::spared_debug_starts);
+    t.put(key, {starting{lands}, config::role::started, open, defined_at, false, false, debug});
     return;
   }
   if (auto& to = c.migrate_to)

@@ -29,7 +29,9 @@ refusal check_power(const state& s, const provenance& from, const command::fence
   auto* open = open_attempt(s, c.target);
   if (!open || open->id != c.attempt) return refusal::attempt_closed;
   if (open->boot != c.boot) return refusal::boot_gone;
-  return from.by.node == open->executor ? refusal::none : refusal::not_its_own;
+  if (from.by.node != open->executor) return refusal::not_its_own;
+  bool trusted = c.kind != config::proof_kind::power || plugs_can_prove(s, c.target, *open);
+  return trusted ? refusal::none : refusal::proof_not_accepted;
 }
 
 // The target has rebooted and rejoined before the device's proof reached the log. Without that proof the target would
@@ -38,7 +40,8 @@ bool is_overtaken_power_proof(const state& s, const provenance& from, const comm
   auto* last = s.find(attempt_key{c.target});
   if (!s.has(feature::serial_fencing) || c.kind != config::proof_kind::power || !last) return false;
   return last->value.id == c.attempt && last->value.boot == c.boot && last->value.executor == from.by.node &&
-         c.boot < member_of(s, c.target)->boot && would_free_left_over(s, c.target, c.kind);
+         c.boot < member_of(s, c.target)->boot && would_free_left_over(s, c.target, c.kind) &&
+         plugs_can_prove(s, c.target, last->value);
 }
 
 } // namespace
@@ -166,7 +169,7 @@ refusal check(const state& s, const provenance& from, const command::fence_attem
   bool outdated = from.why == reason::operator_request && s.has(feature::cancelled_fencing);
   bool revives = may_be_revived(s, c.target) && !outdated;
   bool wanted = needs_proof(s, c.target) || revives || fencing_ordered(s, c.target) || from.by.user;
-  if (!wanted && !(needs_power_cycle(s, c.target) && is_drained(s, c.target))) return refusal::no_need;
+  if (!wanted && !(allows_power_cycle(s, c.target) && is_drained(s, c.target))) return refusal::no_need;
   bool conflicts = s.has(feature::serial_fencing) && fence_conflict(s, c);
   return conflicts ? refusal::attempt_open : refusal::none;
 }
@@ -180,6 +183,7 @@ void effect(transaction& t, const provenance&, const command::fence_attempt& c) 
     opened.failures = last->value.failures;
     opened.last_error = last->value.last_error;
   }
+  opened.tests_plugs = would_test_plugs(t.now(), c);
   t.put(attempt_key{c.target}, std::move(opened));
   doubt_access(t, c);
 }
@@ -250,6 +254,8 @@ refusal check(const state& s, const provenance& from, const command::fence_proof
 void effect(transaction& t, const provenance&, const command::fence_proof& c) {
   if (c.kind == config::proof_kind::watchdog) return free_leased(t, c.target);
   if (c.kind == config::proof_kind::storage) return shut_out(t, c.target);
+  if (auto* a = t.now().find(attempt_key{c.target}); a && c.kind == config::proof_kind::power && a->value.id == c.attempt)
+    note_power_off(t, c.target, a->value);
   prove_dead(t, c.target, c.boot, c.kind);
 }
 

@@ -112,6 +112,7 @@ void item(reading& in, const command::act_done& done) {
       (arrival && done.end == act_end::failed) || (arriving && done.end == act_end::not_run && done.exit_code != 0);
   t.update(key, [&](holder& h) {
     h.open.reset();
+    if (h.debug && done.end == act_end::ok && is_to_run(t.now(), done.resource)) h.debug = false;
     if (lost_on_the_way)
       h.now = failed{done.exit_code};
     else if (done.end == act_end::stuck || (done.end == act_end::failed && action == action::stop))
@@ -204,7 +205,7 @@ void item(reading& in, const command::probed& p) {
                     (before ? before->value.doubtful : t.now().has(feature::failed_probe_tracking));
     auto kept = before ? phase_kept_by_probe(t.now(), before->value, p) : std::nullopt;
     auto after = before && !before->value.found ? command::check_after::start : command::check_after::discovery;
-    t.put(key, {kept.value_or(now), role, std::nullopt, defined_at, found, doubtful});
+    t.put(key, {kept.value_or(now), role, std::nullopt, defined_at, found, doubtful, before && before->value.debug});
     if (kept && !std::holds_alternative<running>(*kept)) return; // the failure record stays too
     if (!kept) begin_check_wait(t, key, after);
     if (p.found == command::finding::failed) count_failed_probe(t, r.node, p);

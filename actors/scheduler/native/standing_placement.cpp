@@ -62,6 +62,7 @@ void standing_placement::note(const cluster::delta& changed) {
     // What they mean for placing shows in what a node is good for.
     void operator()(const cluster::row_change<cluster::member_key>&) {}
     void operator()(const cluster::row_change<cluster::attempt_key>&) {}
+    void operator()(const cluster::row_change<cluster::plug_key>&) {}
     // Not in place()'s input.
     void operator()(const cluster::row_change<cluster::inventory_key>&) {}
     void operator()(const cluster::row_change<cluster::definition_key>&) {}

@@ -128,6 +128,7 @@ std::string breakage_text(const broken_resource& why, const node_name& node) {
   case breakage::not_ours:
     return "where the cluster did not start it" +
            (why.elsewhere.empty() ? std::string{} : fmt::format("; it runs on {} as planned", why.elsewhere.text));
+  case breakage::debug_start: return "where it was started with `troupe debug-start`";
   case breakage::never_seen: return "where its probe also failed and it was never seen running";
   case breakage::start_elsewhere: return "and it also failed to start there and on " + why.elsewhere.text;
   case breakage::stop_elsewhere:
@@ -152,7 +153,9 @@ static std::string spared_text(const std::vector<broken_resource>& why, const no
   if (why.size() > spared_named) out += fmt::format("; so did {} more", why.size() - spared_named);
   bool one = why.size() == 1;
   bool not_ours = std::ranges::all_of(
-      why, [](auto& each) { return each.how == breakage::not_ours || each.how == breakage::never_seen; });
+      why, [](auto& each) {
+        return each.how == breakage::not_ours || each.how == breakage::never_seen || each.how == breakage::debug_start;
+      });
   return fmt::format("{0}. {1} is not fenced for {2}. Fix {3}, then run `troupe cleanup {4}` to retry the stop{5}. "
                      "Or run `troupe fence {1}`",
                      out, node.text, one ? "it" : "them", one ? first : "them", one ? first : "--node " + node.text,

@@ -122,6 +122,7 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       dirty(changed.at);
     } else if (std::holds_alternative<cluster::row_change<cluster::directive_key>>(one) ||
                std::holds_alternative<cluster::row_change<cluster::attempt_key>>(one) ||
+               std::holds_alternative<cluster::row_change<cluster::plug_key>>(one) ||
                std::holds_alternative<cluster::row_change<cluster::inventory_key>>(one)) {
       dirty(changed.at);
     }

@@ -16,7 +16,7 @@ template <class T>
 concept daemon_command =
     any_type_of<T, command::node_joined, command::node_left, command::detach, command::suspected, command::node_lost,
                 command::assigned, command::act, command::withdraw, command::report, command::fence_attempt,
-                command::fence_failed, command::fence_proof, command::tick, command::notice_begun,
+                command::fence_failed, command::fence_proof, command::plug_report, command::tick, command::notice_begun,
                 command::notice_turned, command::voters_elected, command::calendars, command::lease, command::denied,
                 command::late_power_off, command::secret_copies, command::storage_report, command::alert_progress>;
 

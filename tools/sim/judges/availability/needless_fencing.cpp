@@ -145,7 +145,7 @@ private:
       report(at, "I9", fmt::format("an attempt on {} names a boot that is known to be dead", shot.target.text));
     bool stop_failed = false;
     for (auto& [key, h] : after.all<cluster::holder_key>())
-      stop_failed |= key.node == shot.target && std::holds_alternative<cluster::stop_failed>(h.value.now);
+      stop_failed |= key.node == shot.target && std::holds_alternative<cluster::stop_failed>(h.value.now) && !h.value.debug;
     bool left_over = false, drained = true; // a power cycle needs both
     for (auto& [key, h] : after.all<cluster::holder_key>()) {
       left_over |= key.node == shot.target && key.boot < m.boot;

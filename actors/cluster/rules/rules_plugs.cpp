@@ -1,0 +1,112 @@
+// The records of plugs: which are wrong, and which still have to be powered on (messages/command/plugs.hpp).
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/plug_trust.hpp"
+#include "actors/cluster/rules/rules.hpp"
+#include "messages/config/storage_fencing.hpp"
+
+namespace troupe::cluster::rules {
+
+namespace plug_detail {
+
+using command::plug_event;
+
+template <class Change>
+void change_plug(transaction& t, const plug_key& key, Change change) {
+  const auto* before = t.now().find(key);
+  auto record = before != nullptr ? before->value : plug_record{};
+  change(record);
+  if (record.distrust || record.power_on)
+    t.put(key, std::move(record));
+  else
+    t.erase(key);
+}
+
+// This bounds the number of records by the configuration.
+void forget_removed_plugs(transaction& t) {
+  std::vector<plug_key> removed;
+  for (const auto& [key, row] : t.now().all<plug_key>())
+    if (power_device_of(t.now().config().value, key) == nullptr) removed.push_back(key);
+  for (const auto& key : removed) t.erase(key);
+}
+
+// A plug that was switched by mistake is on again afterwards, so a reading says nothing about it.
+refusal check_good_reading(const state& s, const command::plug_report& c) {
+  if (!is_plug_distrusted(s, c.device, c.target)) return refusal::nothing_changes;
+  const auto& distrust = *s.find(plug_key{c.target, c.device})->value.distrust;
+  if (distrust.since != c.about) return refusal::stale_if;
+  return distrust.survived_off ? refusal::proof_not_accepted : refusal::none;
+}
+
+} // namespace plug_detail
+
+refusal check(const state& s, const provenance& from, const command::plug_report& c) {
+  using command::plug_event;
+  if (!s.has(feature::plug_records)) return refusal::bad_level;
+  if (c.note.size() > command::max_note) return refusal::too_large;
+  const auto* target = member_of(s, c.target);
+  const auto* device = power_device_of(s.config().value, {c.target, c.device});
+  bool is_same_plug = device != nullptr && plug_identity(*device, c.target) == c.identity;
+  switch (c.event) {
+  case plug_event::reads_off:
+  case plug_event::survived_off:
+    if (target == nullptr || !is_same_plug) return refusal::stale_config;
+    return target->boot == c.about ? refusal::none : refusal::boot_gone; // else the answers may be the new boot's
+  case plug_event::reads_on: return is_same_plug ? plug_detail::check_good_reading(s, c) : refusal::stale_config;
+  case plug_event::call_failed: {
+    const auto* a = s.find(attempt_key{c.target});
+    if (a == nullptr || a->value.id != c.about || a->value.ended != attempt::end::open) return refusal::attempt_closed;
+    return from.by.node == a->value.executor ? refusal::none : refusal::not_its_own;
+  }
+  case plug_event::power_on_failed: return device != nullptr ? refusal::none : refusal::stale_config;
+  case plug_event::powered_on:
+  case plug_event::power_on_dropped: break;
+  }
+  return refusal::none;
+}
+
+void effect(transaction& t, const provenance& from, const command::plug_report& c) {
+  using command::plug_event;
+  if (c.event == plug_event::call_failed)
+    return t.update(attempt_key{c.target}, [&](attempt& a) { a.last_error = c.note; });
+  plug_detail::change_plug(t, {c.target, c.device}, [&](plug_record& plug) {
+    if (c.event == plug_event::reads_off || c.event == plug_event::survived_off) {
+      bool survived_before = plug.distrust && plug.distrust->identity == c.identity && plug.distrust->survived_off;
+      plug.distrust = plug_distrust{t.at(), c.identity, survived_before || c.event == plug_event::survived_off};
+    } else if (c.event == plug_event::reads_on) {
+      plug.distrust.reset();
+    } else if (c.event == plug_event::power_on_failed) {
+      if (!plug.power_on) plug.power_on = pending_power_on{t.at()};
+      plug.power_on->executor = from.by.node;
+      plug.power_on->last_error = c.note;
+      ++plug.power_on->failures;
+    } else {
+      plug.power_on.reset();
+    }
+  });
+  plug_detail::forget_removed_plugs(t);
+}
+
+bool would_test_plugs(const state& s, const command::fence_attempt& c) {
+  const auto* order = fencing_ordered(s, c.target);
+  auto since = distrusted_since(s, c.target, c.level);
+  return since && order != nullptr && order->version > *since && acting_session(s, c.target);
+}
+
+bool plugs_can_prove(const state& s, const node_name& target, const attempt& a) {
+  auto since = distrusted_since(s, target, a.level);
+  return !since || (a.tests_plugs && *since < a.id);
+}
+
+void note_power_off(transaction& t, const node_name& target, const attempt& a) {
+  if (!t.now().has(feature::plug_records)) return;
+  for (const auto& d : t.now().config().value.devices) {
+    if (d.level != a.level || !config::switches_power_of(d, target)) continue;
+    plug_detail::change_plug(t, {target, d.name}, [&](plug_record& plug) {
+      if (a.tests_plugs) plug.distrust.reset();
+      plug.power_on = d.reboot ? std::optional(pending_power_on{t.at(), a.executor}) : std::nullopt;
+    });
+  }
+  plug_detail::forget_removed_plugs(t);
+}
+
+} // namespace troupe::cluster::rules

@@ -1,0 +1,95 @@
+#include "actors/fencing/power_on_retries.hpp"
+
+#include "actors/cluster/testing/plug_script.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::power_on_retries_test {
+
+using namespace fencing;
+using namespace cluster::test;
+
+// n2 has fenced n1, and has begun to power it on.
+struct scene : plug_script {
+  explicit scene(std::uint32_t level = known_level)
+    : plug_script(on_one_pdu(), level) {
+    lose("n1");
+    attempt("n1");
+    prove("n1");
+    cores.at("n2").started(plug);
+    publish();
+  }
+  void publish() {
+    const auto* record = s.find(plug);
+    for (auto& [name, core] : cores) core.record_changed(now, plug, record != nullptr ? &record->value : nullptr);
+  }
+  // Returns the calls.
+  std::string carry_out(const std::string& name, const orders::outputs& all) {
+    std::string calls;
+    for (const auto& each : all) {
+      if (const auto* o = std::get_if<orders::order>(&each)) {
+        calls += name + ":" + std::string(name_of(o->what.what));
+      } else if (say(std::get<orders::say>(each).what.what, name.c_str()) == refusal::none) {
+        cores.at(name).failure_is_recorded(plug);
+        publish();
+      }
+    }
+    return calls;
+  }
+  std::string answer(const std::string& name, bool reached, aim what = aim::on, bool is_off = false) {
+    const job_over how{.what = {{}, what, plug.target}, .reached = reached, .called = true, .opposite_state = is_off};
+    return carry_out(name, cores.at(name).over(now, s.index(), plug.device, how));
+  }
+  std::string wait() {
+    now += longest_power_on_pause;
+    std::string calls;
+    for (auto& [name, core] : cores) calls += carry_out(name, core.look(now, s, session(name.c_str())));
+    return calls;
+  }
+
+  instant now{100s};
+  std::map<std::string, power_on_retries> cores{{"n2", power_on_retries(node_name{"n2"})},
+                                                {"n3", power_on_retries(node_name{"n3"})}};
+};
+
+TEST_CASE("the nodes take turns until the power-on succeeds") {
+  scene c;
+  CHECK(c.wait() == "");
+  c.answer("n2", false);
+  CHECK(c.wait() == "n3:on");
+  c.answer("n3", false);
+  CHECK(c.wait() == "n2:on");
+  c.answer("n2", true);
+  CHECK(c.s.find(c.plug) == nullptr);
+  for (const auto& [name, core] : c.cores) CHECK_FALSE(core.next_look());
+}
+
+TEST_CASE("another node takes over from a lost executor") {
+  scene c;
+  c.lose("n2");
+  CHECK(c.wait() == "n3:on");
+}
+
+TEST_CASE("below level 10 the executor retries by itself") {
+  scene c(9);
+  c.answer("n2", false);
+  CHECK(c.wait() == "n2:on");
+}
+
+TEST_CASE("the plug of a node that has rejoined is read first") {
+  scene c;
+  c.answer("n2", false);
+  c.join("n1", 2);
+  CHECK(c.wait() == "n3:confirm on");
+  CHECK(c.answer("n3", false, aim::confirm_on, true) == "n3:on");
+}
+
+TEST_CASE("maintenance of the node ends the retries") {
+  scene c;
+  c.answer("n2", false);
+  c.operator_says(command::directive{.kind = command::directive_kind::maintenance, .subject = "n1"});
+  CHECK(c.wait() == "");
+  CHECK(c.s.find(c.plug) == nullptr);
+}
+
+} // namespace troupe::power_on_retries_test
