@@ -65,7 +65,6 @@ void device_work::conclude(instant now, std::optional<call>& which, const agents
   if (std::holds_alternative<checking>(now_)) return check_answered(now, over, how, out);
   auto& at = std::get<working>(now_);
   carry(now, at.core->answered(now, over.of_core, how), out);
-  report_failed_call(now, out);
 }
 
 void device_work::described(instant now, const agents::outcome& how, outputs& out) {

@@ -163,7 +163,6 @@ private:
   void check(instant now, outputs& out);
   [[nodiscard]] const agents::metadata* description() const { return described_ ? &*described_ : nullptr; }
   void give_way(outputs& out);
-  void report_failed_call(instant now, outputs& out);
   void expire(instant now, outputs& out);
   void start(instant now, call c, outputs& out);
   void launch(instant now, std::optional<call>& which, outputs& out);

@@ -11,7 +11,6 @@ fencing_core_lib = static_library('fencing_core',
     'admission.cpp',
     'shut_outs.cpp',
     'slowest_off.cpp',
-    'failed_calls.cpp',
     'power_readings.cpp',
   include_directories: root_inc, dependencies: [cluster_core_dep, agents_dep, conf_dep, fmt_dep])
 fencing_core_dep = declare_dependency(link_with: fencing_core_lib, include_directories: root_inc,

@@ -88,7 +88,6 @@ public:
   // because a power switch that is interrupted leaves nobody knows what; what it reads still counts.
   [[nodiscard]] std::vector<output> cancel();
   [[nodiscard]] std::optional<instant> due() const;
-  [[nodiscard]] const std::string& off_error() const { return off_said_; } // in this try; empty: none
   [[nodiscard]] duration patience() const { return patience_; } // of the next `off`
 
 private:
