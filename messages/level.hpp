@@ -133,6 +133,9 @@ enum class feature : std::uint32_t {
   attribute_dampening = 10, // a change of an attribute can be delayed
   restart_needs_instance = 10, // a restart is refused if only an earlier boot has an instance
   node_findings = 10, // a node's findings are records instead of attributes
+  plug_records = 10, // a plug that is known to be wrong proves nothing, and a pending power-on is recorded
+  requested_power_cycles = 10, // a node with `always-fence` is power-cycled only on request
+  spared_debug_starts = 10, // a failed stop after `troupe debug-start` does not fence the node
 };
 
 constexpr std::uint32_t level_for(feature f) {

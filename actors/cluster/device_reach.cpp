@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/node_findings.hpp"
+#include "actors/cluster/plug_trust.hpp"
 #include "actors/cluster/trouble_attributes.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/findings/kinds.hpp"
@@ -23,7 +24,7 @@ bool has_trouble_with(const state& s, const node_name& node, const config::fence
 
 bool cannot_fence(const state& s, const node_name& executor, const config::fence_device& device,
                   const node_name& target) {
-  return has_trouble_with(s, executor, device) ||
+  return has_trouble_with(s, executor, device) || is_plug_distrusted(s, device.name, target) ||
          reports_device_fault(s, executor, console::finding_kind::fence_target_failing, device.name, target);
 }
 
@@ -34,6 +35,7 @@ bool has_failed_disk(const state& s, const node_name& node, const config::fence_
 bool concerns_device_reach(const change& c) {
   if (const auto* row = std::get_if<row_change<attribute_key>>(&c))
     return row->key.name.starts_with(fence_trouble_attribute);
+  if (std::holds_alternative<row_change<plug_key>>(c)) return true;
   const auto* row = std::get_if<row_change<findings_key>>(&c);
   return row != nullptr && row->key.source == command::finding_source::devices;
 }

@@ -8,7 +8,7 @@ namespace troupe::cluster {
 // The node has reported that it cannot use the device.
 bool has_trouble_with(const state& s, const node_name& node, const config::fence_device& device);
 
-// The executor has reported a fault of the device, or of this target's plug.
+// The executor has reported a fault of the device, or of this target's plug; or that plug is distrusted.
 bool cannot_fence(const state& s, const node_name& executor, const config::fence_device& device,
                   const node_name& target);
 

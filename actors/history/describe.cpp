@@ -212,6 +212,12 @@ struct of_command {
     return {.kind = kind::fence_started, .node = c.target, .nodes = {c.executor}, .level = c.level};
   }
   event_data operator()(const command::late_power_off& c) { return {.kind = kind::fence_may_complete, .node = c.target}; }
+  event_data operator()(const command::plug_report& c) {
+    static constexpr std::array events{kind::plug_distrusted,   kind::plug_distrusted, kind::plug_trusted,
+                                       kind::fence_call_failed, kind::powered_on,      kind::power_on_failed,
+                                       kind::power_on_cancelled};
+    return {.kind = events.at(static_cast<std::size_t>(c.event)), .node = c.target, .name = c.device.text, .cause = c.note};
+  }
   event_data operator()(const command::fence_failed& c) {
     return {.kind = kind::fence_failed,
             .result = event_result::failed,

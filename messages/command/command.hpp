@@ -11,6 +11,7 @@
 #include "messages/command/node_findings.hpp"
 #include "messages/command/node_reports.hpp"
 #include "messages/command/outcome.hpp"
+#include "messages/command/plugs.hpp"
 #include "messages/command/procedures.hpp"
 #include "messages/command/updates.hpp"
 #include "messages/config/config.hpp"
@@ -414,7 +415,7 @@ using any_body =
                  withdraw, report, fence_attempt, fence_failed, fence_proof, level_set, tick, attributes, notice_begun,
                  notice_turned, voters_elected, calendars, lease, denied, late_power_off, storage_report, ticket_set,
                  fork_report, alert_progress, evacuation, secret_copies, token_created, token_revoked, node_removal,
-                 findings_changed, attribute_delayed>;
+                 findings_changed, attribute_delayed, plug_report>;
 // A class of its own, so that what copies, moves and compares all kinds is compiled once, in command.cpp, and not in every
 // source that touches a command.
 struct body : any_body {

@@ -270,6 +270,7 @@ void fill(wire_command::Builder b, const node_removal& c) {
 }
 void fill(wire_command::Builder b, const findings_changed& c) { findings_wire::write(b.initFindingsChanged(), c); }
 void fill(wire_command::Builder b, const attribute_delayed& c) { findings_wire::write(b.initAttributeDelayed(), c); }
+void fill(wire_command::Builder b, const plug_report& c) { updates_wire::write(b.initPlugReport(), c); }
 void fill(wire_command::Builder b, const evacuation& c) { updates_wire::write(b.initEvacuation(), c); }
 void fill(wire_command::Builder b, const ticket_set& c) { updates_wire::write(b.initTicketSet(), c); }
 void fill(wire_command::Builder b, const fork_report& c) { updates_wire::write(b.initForkReport(), c); }
@@ -529,6 +530,7 @@ body body_from(wire_command::Reader r) {
   case wire_command::NODE_REMOVAL:
     return node_removal{name_from<node_name>(r.getNodeRemoval().getNode(), "node"),
                         session_id{r.getNodeRemoval().getSession()}};
+  case wire_command::PLUG_REPORT: return updates_wire::read(r.getPlugReport());
   case wire_command::EVACUATION: return updates_wire::read(r.getEvacuation());
   case wire_command::TICKET_SET: return updates_wire::read(r.getTicketSet());
   case wire_command::FINDINGS_CHANGED: return findings_wire::read(r.getFindingsChanged());
@@ -582,6 +584,7 @@ bool can_encode(const body& what, std::uint32_t level) {
   if (is_enrollment(what)) return has(level, feature::enrollment);
   if (std::holds_alternative<findings_changed>(what)) return has(level, feature::node_findings);
   if (std::holds_alternative<attribute_delayed>(what)) return has(level, feature::attribute_dampening);
+  if (std::holds_alternative<plug_report>(what)) return has(level, feature::plug_records);
   if (std::holds_alternative<evacuation>(what)) return has(level, feature::evacuation);
   if (auto* d = std::get_if<directive>(&what); d && d->kind > last_legacy_directive) return has(level, feature_of(d->kind));
   if (const auto* r = std::get_if<report>(&what)) {

@@ -99,6 +99,7 @@ holder holder_from(wire::state::Holder::Reader r) {
   h.definition = log_index{r.getDefinition()};
   h.found = r.getFound();
   h.doubtful = r.getDoubtful();
+  h.debug = r.getDebug();
   return h;
 }
 
@@ -113,7 +114,8 @@ attempt attempt_from(wire::state::Attempt::Reader r) {
           text_from(r.getNote(), command::max_note, "note"),
           r.getByOperator(),
           r.getFailures(),
-          text_from(r.getLastError(), command::max_note, "error")};
+          text_from(r.getLastError(), command::max_note, "error"),
+          r.getTestsPlugs()};
 }
 
 charter charter_from(wire::state::Charter::Reader r) {
@@ -247,6 +249,9 @@ void read_entry(wire_entry::Reader e, Put put) {
     auto record = updates_wire::read(e.getToken());
     return put(token_key{command::id_of_token(record.key)}, record);
   }
+  case wire_entry::PLUG:
+    return put(plug_key{node_from(e.getPlug().getTarget()), name_from<device_name>(e.getPlug().getDevice(), "device")},
+               updates_wire::read(e.getPlug()));
   case wire_entry::EVACUATION: {
     auto record = updates_wire::read(e.getEvacuation());
     return put(evacuation_key{record.node}, record);

@@ -111,6 +111,7 @@ void fill(wire_entry::Builder e, const holder_key& key, const holder& h) {
   w.setDefinition(h.definition.value);
   w.setFound(h.found);
   w.setDoubtful(h.doubtful);
+  w.setDebug(h.debug);
 }
 
 void fill(wire_entry::Builder e, const assignment_key& key, const assignment& value) {
@@ -133,6 +134,7 @@ void fill(wire_entry::Builder e, const attempt_key& key, const attempt& a) {
   w.setByOperator(a.by_operator);
   w.setFailures(a.failures);
   w.setLastError(a.last_error);
+  w.setTestsPlugs(a.tests_plugs);
 }
 
 void fill(wire_entry::Builder e, const failure_key& key, const failures& f) {
@@ -281,6 +283,9 @@ void fill(wire_entry::Builder e, const delayed_key& key, const command::delayed_
 }
 void fill(wire_entry::Builder e, const token_key&, const token_record& record) {
   updates_wire::write(e.initToken(), record);
+}
+void fill(wire_entry::Builder e, const plug_key& key, const plug_record& record) {
+  updates_wire::write(e.initPlug(), key, record);
 }
 void fill(wire_entry::Builder e, const evacuation_key&, const command::evacuation& record) {
   updates_wire::write(e.initEvacuation(), record);

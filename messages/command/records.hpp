@@ -182,6 +182,7 @@ struct holder {
   // tell. From level 6 on.
   bool found = false;
   bool doubtful = false; // and that look had failed: nobody has seen it run there. From level 8 on.
+  bool debug = false;    // started by `troupe debug-start`, and not in regular use (feature::spared_debug_starts)
   bool operator==(const holder&) const = default;
 };
 
@@ -211,6 +212,7 @@ struct attempt {
   bool by_operator = false; // proved: an operator confirmed that it is off; failed: an operator cancelled it
   std::uint32_t failures = 0; // consecutive failed attempts, including this one (feature::fence_failure_counts)
   std::string last_error{};   // of the latest of them
+  bool tests_plugs = false;   // an operator fences an online node again to test its distrusted plugs
   bool operator==(const attempt&) const = default;
 };
 
@@ -419,7 +421,8 @@ struct charter { // what makes it this cluster
   each(succession_key, succession) each(storage_key, storage_record) each(ticket_key, ticket_record)                   \
   each(fork_key, fork_record) each(alert_progress_key, command::alert_position) each(cleanup_key, last_cleanup)        \
   each(recovery_key, recovery_record) each(clock_history_key, clock_history) each(evacuation_key, command::evacuation) \
-  each(token_key, token_record) each(findings_key, findings_record) each(delayed_key, command::delayed_value)
+  each(token_key, token_record) each(findings_key, findings_record) each(delayed_key, command::delayed_value) \
+  each(plug_key, plug_record)
 
 template <class Key>
 struct record_of;

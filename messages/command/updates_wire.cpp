@@ -30,6 +30,49 @@ command::evacuation read(wire::command::Evacuation::Reader r) {
           text_from(r.getProblem(), command::max_note, "problem")};
 }
 
+void write(wire::command::PlugReport::Builder w, const command::plug_report& c) {
+  w.setDevice(c.device.text);
+  w.setTarget(c.target.text);
+  w.setEvent(to_wire(c.event));
+  w.setAbout(c.about.value);
+  w.setIdentity(c.identity);
+  w.setNote(c.note);
+}
+command::plug_report read(wire::command::PlugReport::Reader r) {
+  return {name_from<device_name>(r.getDevice(), "device"),
+          name_from<node_name>(r.getTarget(), "node"),
+          enum_from(r.getEvent(), command::plug_event::power_on_dropped, "plug event"),
+          log_index{r.getAbout()},
+          r.getIdentity(),
+          text_from(r.getNote(), command::max_note, "note")};
+}
+
+void write(wire::state::Plug::Builder w, const cluster::plug_key& key, const cluster::plug_record& record) {
+  w.setTarget(key.target.text);
+  w.setDevice(key.device.text);
+  if (record.distrust) {
+    w.setDistrustedSince(record.distrust->since.value);
+    w.setIdentity(record.distrust->identity);
+    w.setSurvivedOff(record.distrust->survived_off);
+  }
+  if (record.power_on) {
+    w.setPowerOnSince(record.power_on->since.value);
+    w.setExecutor(record.power_on->executor.text);
+    w.setFailures(record.power_on->failures);
+    w.setLastError(record.power_on->last_error);
+  }
+}
+cluster::plug_record read(wire::state::Plug::Reader r) {
+  cluster::plug_record record;
+  if (r.getDistrustedSince() != 0)
+    record.distrust = cluster::plug_distrust{log_index{r.getDistrustedSince()}, r.getIdentity(), r.getSurvivedOff()};
+  if (r.getPowerOnSince() != 0)
+    record.power_on =
+        cluster::pending_power_on{log_index{r.getPowerOnSince()}, name_from<node_name>(r.getExecutor(), "node"),
+                                  r.getFailures(), text_from(r.getLastError(), command::max_note, "error")};
+  return record;
+}
+
 static void write(wire::command::TokenGrant::Builder w, const command::token_grant& grant) {
   w.setRole(to_wire(grant.role));
   w.setNode(grant.node.text);

@@ -12,6 +12,10 @@ void write(wire::command::StorageReport::Builder w, const command::storage_repor
 command::storage_report read(wire::command::StorageReport::Reader r);
 void write(wire::command::Evacuation::Builder w, const command::evacuation& c);
 command::evacuation read(wire::command::Evacuation::Reader r);
+void write(wire::command::PlugReport::Builder w, const command::plug_report& c);
+command::plug_report read(wire::command::PlugReport::Reader r);
+void write(wire::state::Plug::Builder w, const cluster::plug_key& key, const cluster::plug_record& record);
+cluster::plug_record read(wire::state::Plug::Reader r);
 void write(wire::command::TokenCreated::Builder w, const command::token_created& c);
 command::token_created read(wire::command::TokenCreated::Reader r);
 void write(wire::state::Token::Builder w, const cluster::token_record& record);

@@ -164,6 +164,12 @@ std::string without_cause(const event_data& d) {
   case kind::notify_result: return instance_of(d) + " notified on " + node;
   case kind::fence_started: return fencing_started(d);
   case kind::fence_failed: return "fencing of " + node + " failed";
+  case kind::fence_call_failed: return "a call to fence " + node + " failed";
+  case kind::plug_distrusted: return "the plug of " + node + " on " + d.name + " is wrong, and is no longer used";
+  case kind::plug_trusted: return "the plug of " + node + " on " + d.name + " is used again";
+  case kind::powered_on: return node + " powered on by " + d.name;
+  case kind::power_on_failed: return "power-on of " + node + " by " + d.name + " failed";
+  case kind::power_on_cancelled: return "power-on of " + node + " by " + d.name + " is no longer retried";
   case kind::fence_may_complete:
     return "a power-off request for " + node + ", sent without quorum, may still take effect";
   case kind::fenced: return fmt::format("{} {}", node, fenced_how(d.result));

@@ -82,6 +82,7 @@ struct Command {
     nodeRemoval @39 :NodeLeft;
     findingsChanged @40 :FindingsChanged;
     attributeDelayed @41 :AttributeDelayed;
+    plugReport @42 :PlugReport;
   }
 }
 
@@ -267,6 +268,15 @@ struct FenceFailed {
   target @0 :Text;
   attempt @1 :UInt64;
   note @2 :Text;
+}
+
+struct PlugReport {
+  device @0 :Text;
+  target @1 :Text;
+  event @2 :UInt8;
+  about @3 :UInt64;
+  identity @4 :UInt64;
+  note @5 :Text;
 }
 
 struct FenceProof {

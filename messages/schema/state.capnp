@@ -43,6 +43,7 @@ struct Entry {
     token @30 :Token;
     findings @31 :Command.FindingsChanged;
     delayed @32 :Command.AttributeDelayed;
+    plug @33 :Plug;
   }
 }
 
@@ -125,6 +126,7 @@ struct Holder {
   openDebug @20 :UInt8;
   unready @21 :CheckWait;   # running
   stopRetries @22 :UInt32;  # stop failed
+  debug @23 :Bool;
 }
 
 struct CheckWait {
@@ -146,6 +148,19 @@ struct Attempt {
   byOperator @9 :Bool;
   failures @10 :UInt32;
   lastError @11 :Text;
+  testsPlugs @12 :Bool;
+}
+
+struct Plug {
+  target @0 :Text;
+  device @1 :Text;
+  distrustedSince @2 :UInt64; # 0: trusted
+  identity @3 :UInt64;
+  survivedOff @4 :Bool;
+  powerOnSince @5 :UInt64;    # 0: no power-on is pending
+  executor @6 :Text;
+  failures @7 :UInt32;
+  lastError @8 :Text;
 }
 
 struct Failures {

@@ -8,8 +8,6 @@ from project import SIM
 
 # A seed for each entry of tools/sim/known_failures.cpp. A sweep prints the seeds that show each one.
 KNOWN = {
-    "wrong-plug": 50,
-    "on-not-retried": 60,
     "admission-ignores-voter": 155,
     "removal-stops-last-copy": 105,
 }
@@ -20,7 +18,7 @@ PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "bot
 CLEAN = [1, 2, 3, 4, 6, 8, 58]
 # These run only in the full tier.
 CLEAN += [pytest.param(seed, marks=pytest.mark.slow)
-          for seed in (12, 20, 24, 41, 50, 53, 85, 100, 103, 131, 297, 464, 657, 1026)]
+          for seed in (12, 20, 24, 41, 50, 53, 60, 85, 90, 100, 103, 131, 297, 464, 657, 1026)]
 
 
 def run(*arguments):

@@ -10,23 +10,6 @@ namespace known_detail {
 using namespace std::chrono_literals;
 using enum symptom;
 
-bool wrong_plug(const failure_context& c) {
-  auto is_affected = [&](const config::node& n) {
-    return (c.seen.resource.empty()
-                ? n.name == c.seen.node
-                : c.world.find(c.seen.resource, n.name) != nullptr && c.world.log().is<cluster::down>(n.name)) &&
-           c.world.health().had<faults::wrong_plug>({},
-                                                    [&](const auto& plug) { return includes(plug.target, n.name); });
-  };
-  return c.seen.what == runs_twice && std::ranges::any_of(c.world.config().nodes, is_affected);
-}
-
-bool on_not_retried(const failure_context& c) {
-  auto has_no_way = [&](const config::node& from) {
-    return !c.world.health().can_fence(from.name, c.seen.node, c.seen.since - 30s);
-  };
-  return c.seen.what == left_powered_off && (c.world.health().had<faults::fence_on_fails>(c.seen.since - 1s) ||
-                                             std::ranges::any_of(c.world.config().nodes, has_no_way));
 }
 
 bool removal_stops_last_copy(const failure_context& c) {
@@ -54,8 +37,6 @@ bool admission_counts_impaired_voter(const failure_context& c) {
 }
 
 const auto all = std::to_array<known_failure>({
-    {"wrong-plug", "a plug that reads off for a live node is accepted as a proof", wrong_plug, true},
-    {"on-not-retried", "a power-on that has failed is not retried", on_not_retried},
     {"admission-ignores-voter", "leave and node remove count on a voter whose disk or network does not work",
      admission_counts_impaired_voter},
     {"removal-stops-last-copy", "node remove stops a resource that can run nowhere else", removal_stops_last_copy},
