@@ -10,8 +10,6 @@ namespace known_detail {
 using namespace std::chrono_literals;
 using enum symptom;
 
-}
-
 bool removal_stops_last_copy(const failure_context& c) {
   return c.seen.what == request_costs_service && !c.seen.node.empty() &&
          std::ranges::any_of(services_of(c.world.config()), [&](const service& s) {
