@@ -1,4 +1,5 @@
 // troupe restart: the cluster carries the restart out (actors/cluster/restarts.hpp), and this command follows it.
+#include "actors/console/health/finders.hpp"
 #include "actors/console/health/status_rows.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/directive_options.hpp"

@@ -1,5 +1,6 @@
 // Changes of the configuration after which the cluster must find out what runs, or must wait for the right resource.
 #include "conf/membership/without_node.hpp"
+#include "messages/config/node_kinds.hpp"
 #include "tools/sim/scenarios/aimed/aimed_draws.hpp"
 #include "tools/sim/scenarios/aimed/stage.hpp"
 
