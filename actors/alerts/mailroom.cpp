@@ -1,6 +1,7 @@
 #include "actors/alerts/mailroom.hpp"
 
 #include "conf/secrets.hpp"
+#include "messages/findings/kinds.hpp"
 
 #include <fmt/format.h>
 
@@ -90,10 +91,18 @@ void mailroom::lead(bool ours) {
   }
 }
 
+// Its recipients would get that event only after the failure has ended.
+static bool is_about_failure_of(const event& e, const std::string& alert) {
+  auto has = [&](const char* fact, std::string_view value) {
+    return e.facts.contains(fact) && e.facts.at(fact) == value;
+  };
+  return has("finding", entry_of(console::finding_kind::alert_failing).name) && has("name", alert);
+}
+
 void mailroom::take(const event& e) {
   auto shared = std::make_shared<const event>(e);
   for (auto& [name, d] : desks_) {
-    if (!d.how.events.contains(e.kind)) continue;
+    if (!d.how.events.contains(e.kind) || is_about_failure_of(e, name)) continue;
     if (traits_of(e.type).local) {
       for (auto& l : d.lanes)
         if (is_severe_enough(d.how, e)) l.queue.push(shared);

@@ -118,6 +118,14 @@ TEST_CASE("who hangs delays nobody, and who fails is tried again more and more s
   CHECK(n.step(1s) == lines{"mail/boss 13.0", "mail: ", "mail up to 12 (13)"});
 }
 
+TEST_CASE("only the other alerts report that an alert fails") {
+  node n({alert("chat"), alert("mail")});
+  auto failing = lost(11);
+  failing.facts = {{"finding", "alert-failing"}, {"name", "mail"}};
+  n.room.take(failing);
+  CHECK(n.step() == lines{"chat 11.0"});
+}
+
 TEST_CASE("a new leader does not repeat to all what one has missed") {
   node n({alert("mail", {"boss", "me"})}, false);
   n.room.progress("mail", mark{.all = log_index{11}, .waits = true, .ahead = {{key_of("me"), log_index{13}}}});

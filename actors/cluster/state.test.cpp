@@ -59,8 +59,8 @@ TEST_CASE("what one command writes twice, or erases again, counts as it is in th
 TEST_CASE("the digest depends on what is there, not on the way to it") {
   script a, b;
   using kind = command::directive_kind;
-  a.operator_says(command::directive{.kind = kind::standby, .subject = "n1"});
-  a.operator_says(command::directive{.kind = kind::standby, .subject = "n1", .lifted = true});
+  a.say(command::directive{.kind = kind::standby, .subject = "n1"});
+  a.say(command::directive{.kind = kind::standby, .subject = "n1", .lifted = true});
   b.say(command::tick{});
   b.say(command::tick{});
   CHECK(a.s.content() == b.s.content());

@@ -71,7 +71,8 @@ private:
     if (auto* f = std::get_if<command::findings_changed>(&what.what);
         f && f->source != command::finding_source::devices)
       for (auto& ended : f->cleared)
-        if (ended.level != command::finding_level::notice) text = ended.kind + " has ended";
+        if (ended.level != command::finding_level::notice && f->source != command::finding_source::alerts)
+          text = ended.kind + " has ended";
     if (text.empty()) return;
     const bool critical = std::holds_alternative<command::node_lost>(what.what);
     for (auto& a : configuration()->alerts)
