@@ -10,8 +10,8 @@ namespace troupe::cluster {
 std::uint64_t plug_identity(const config::fence_device& device, const node_name& target) {
   auto named = device.plugs.find(target);
   auto text = device.agent + '\n' + (named == device.plugs.end() ? "" : named->second);
-  for (const char* name : {"devices", "hostname", "ip", "ipaddr", "ipport", "nodename", "plug", "port", "region", "switch",
-                           "systems_uri", "target", "uuid", "zone"})
+  for (const char* name : {"devices", "hostname", "ip", "ipaddr", "ipport", "nodename", "plug", "port", "region",
+                           "switch", "systems_uri", "target", "uuid", "zone"})
     if (auto given = device.params.find(name); given != device.params.end())
       text += '\n' + given->first + '=' + given->second;
   return get_le<std::uint64_t>(digest_of({std::as_bytes(std::span(text))}), 0);
@@ -22,7 +22,8 @@ const config::fence_device* power_device_of(const config::cluster& c, const plug
   return found != c.devices.end() && config::switches_power_of(*found, plug.target) ? &*found : nullptr;
 }
 
-const plug_distrust* distrust_in(const plug_record& record, const config::fence_device& device, const node_name& target) {
+const plug_distrust* distrust_in(const plug_record& record, const config::fence_device& device,
+                                 const node_name& target) {
   return record.distrust && record.distrust->identity == plug_identity(device, target) ? &*record.distrust : nullptr;
 }
 

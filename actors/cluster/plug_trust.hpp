@@ -13,7 +13,8 @@ std::uint64_t plug_identity(const config::fence_device& device, const node_name&
 const config::fence_device* power_device_of(const config::cluster& c, const plug_key& plug);
 
 // nullptr: the plug that the device has for the target now is trusted.
-const plug_distrust* distrust_in(const plug_record& record, const config::fence_device& device, const node_name& target);
+const plug_distrust* distrust_in(const plug_record& record, const config::fence_device& device,
+                                 const node_name& target);
 
 bool is_plug_distrusted(const state& s, const device_name& device, const node_name& target);
 

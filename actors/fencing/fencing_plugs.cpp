@@ -13,7 +13,8 @@ void report(fencing_actor* self, command::plug_report what) {
 
 void conclude(fencing_actor* self, const open_silence_check& check, silence result) {
   auto& core = *self->state.core;
-  if (const auto* attempt = std::get_if<log_index>(&check.purpose)) return carry_out(self, core.listened(*attempt, result));
+  if (const auto* attempt = std::get_if<log_index>(&check.purpose))
+    return carry_out(self, core.listened(*attempt, result));
   const auto& wrong = std::get<command::plug_report>(check.purpose);
   if (result == silence::still_answers && core.distrust_of(wrong.device, wrong.target) == nullptr &&
       !core.may_have_switched(wrong.device, wrong.target))

@@ -83,7 +83,8 @@ void power_on_retries::failure_is_recorded(const cluster::plug_key& plug) {
 void power_on_retries::record_changed(instant now, const cluster::plug_key& plug, const cluster::plug_record* record) {
   if (record != nullptr && record->power_on) {
     paces_[plug].due = now + power_on_detail::pause_after(record->power_on->failures);
-  } else if (auto found = paces_.find(plug); found != paces_.end() && !found->second.calling && !found->second.unrecorded) {
+  } else if (auto found = paces_.find(plug);
+             found != paces_.end() && !found->second.calling && !found->second.unrecorded) {
     paces_.erase(found);
   }
 }
@@ -100,7 +101,8 @@ orders::outputs power_on_retries::look(instant now, const cluster::state& s, ses
       ended.push_back(plug);
       continue;
     }
-    bool our_turn = cluster::acting_session(s, self_) == session && power_on_detail::whose_turn(s, plug, *pending) == self_;
+    bool our_turn =
+        cluster::acting_session(s, self_) == session && power_on_detail::whose_turn(s, plug, *pending) == self_;
     const auto* attempt = s.find(cluster::attempt_key{plug.target});
     if ((!p.unrecorded && !our_turn) || (attempt != nullptr && attempt->value.ended == cluster::attempt::end::open))
       continue;

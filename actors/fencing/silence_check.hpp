@@ -27,7 +27,8 @@ public:
     , one_answer_suffices_(one_answer_suffices) {}
 
   // Call it at once, and then every interval() until it has a result.
-  std::optional<silence> look(std::span<const consensus::member_contact> contacts, instant leader_heard, duration tolerate);
+  std::optional<silence> look(std::span<const consensus::member_contact> contacts, instant leader_heard,
+                              duration tolerate);
   [[nodiscard]] static duration interval(duration tolerate) { return tolerate / looks_per_tolerate; }
 
 private:

@@ -11,7 +11,8 @@ constexpr instant read_at{100s};
 
 struct scene {
   std::optional<silence> look(duration heard, duration leader_heard) {
-    const std::vector<consensus::member_contact> contacts{{.node = node_name{"n3"}, .heard = read_at + heard, .applied = {}}};
+    const std::vector<consensus::member_contact> contacts{
+        {.node = node_name{"n3"}, .heard = read_at + heard, .applied = {}}};
     return check.look(contacts, read_at + leader_heard, 2s);
   }
   silence_check check{node_name{"n3"}, read_at, 300ms};

@@ -63,7 +63,8 @@ TEST_CASE("a proof records the pending power-on, and a snapshot keeps it") {
   c.plug_is(plug_event::powered_on, {});
   CHECK_FALSE(c.s.find(c.plug)->value.power_on);
 
-  const command::command report{{}, command::plug_report{c.plug.device, c.plug.target, plug_event::reads_on, since, 7, "x"}};
+  const command::command report{
+      {}, command::plug_report{c.plug.device, c.plug.target, plug_event::reads_on, since, 7, "x"}};
   CHECK(*command::decode(command::encode(report)) == report);
 }
 
