@@ -83,6 +83,7 @@ void power_on_retries::failure_is_recorded(const cluster::plug_key& plug) {
 void power_on_retries::record_changed(instant now, const cluster::plug_key& plug, const cluster::plug_record* record) {
   if (record != nullptr && record->power_on) {
     paces_[plug].due = now + power_on_detail::pause_after(record->power_on->failures);
+    paces_[plug].waits_since.reset();
   } else if (auto found = paces_.find(plug);
              found != paces_.end() && !found->second.calling && !found->second.unrecorded) {
     paces_.erase(found);

@@ -14,6 +14,8 @@ namespace troupe::fencing {
 
 inline constexpr duration first_power_on_pause = std::chrono::seconds{5}; // doubles
 inline constexpr duration longest_power_on_pause = std::chrono::seconds{20};
+// Then any node tries. Without quorum, the log does not show that the node whose turn it is has gone.
+inline constexpr duration power_on_turn = std::chrono::seconds{15};
 inline constexpr std::uint32_t max_quick_power_ons = 30;
 inline constexpr duration rare_power_on_pause = std::chrono::minutes{10}; // after those
 inline constexpr std::uint32_t max_power_ons_of_online_node = 10;         // it may lack a redundant supply
@@ -41,6 +43,7 @@ private:
   struct pace {
     instant due{};
     bool calling = false;
+    std::optional<instant> waits_since{}; // for the node whose turn it is
     std::optional<cluster::pending_power_on> unrecorded{};
   };
 
