@@ -33,15 +33,18 @@ bool is_needed(const state& s, const plug_key& plug, const pending_power_on& pen
                                                                   : device->reboot;
 }
 
-// The executor of the fencing has the first try. After a failure, the next node by name follows.
-node_name whose_turn(const state& s, const plug_key& plug, const pending_power_on& pending) {
+std::vector<node_name> able_nodes(const state& s, const plug_key& plug) {
   const auto* device = cluster::power_device_of(s.config().value, plug);
   std::vector<node_name> able;
   for (const auto& [key, member] : s.all<cluster::member_key>())
     if (key.node != plug.target && cluster::can_execute_fencing(s, key.node) &&
         (device == nullptr || config::uses_device(s.config().value, key.node, *device)))
       able.push_back(key.node);
-  if (able.empty()) return {};
+  return able;
+}
+
+// The executor of the fencing has the first try. After a failure, the next node by name follows.
+const node_name& whose_turn(const std::vector<node_name>& able, const pending_power_on& pending) {
   auto next = pending.failures == 0 ? std::lower_bound(able.begin(), able.end(), pending.executor)
                                     : std::upper_bound(able.begin(), able.end(), pending.executor);
   return next == able.end() ? able.front() : *next;
@@ -102,8 +105,10 @@ orders::outputs power_on_retries::look(instant now, const cluster::state& s, ses
       ended.push_back(plug);
       continue;
     }
-    bool our_turn =
-        cluster::acting_session(s, self_) == session && power_on_detail::whose_turn(s, plug, *pending) == self_;
+    if (!p.waits_since) p.waits_since = now;
+    auto able = power_on_detail::able_nodes(s, plug);
+    bool our_turn = cluster::acting_session(s, self_) == session && std::ranges::count(able, self_) > 0 &&
+                    (power_on_detail::whose_turn(able, *pending) == self_ || now >= *p.waits_since + power_on_turn);
     const auto* attempt = s.find(cluster::attempt_key{plug.target});
     if ((!p.unrecorded && !our_turn) || (attempt != nullptr && attempt->value.ended == cluster::attempt::end::open))
       continue;

@@ -70,6 +70,12 @@ TEST_CASE("another node takes over from a lost executor") {
   CHECK(c.wait() == "n3:on");
 }
 
+TEST_CASE("a node takes over although the log does not show the loss of the executor") {
+  scene c;
+  CHECK(c.wait() == "");
+  CHECK(c.wait() == "n3:on");
+}
+
 TEST_CASE("below level 10 the executor retries by itself") {
   scene c(9);
   c.answer("n2", false);

@@ -100,14 +100,13 @@ def test_a_plug_that_reads_off_proves_nothing_until_it_reads_on(form, names):
 
 
 def test_a_power_on_outlives_its_executor(form):
-    lab, busy = form(("n1", "n2", "n3", "n4", "n5")), [True]
-    intercept(lab, lambda action, plug: (1, "busy") if busy and (action, plug) == ("on", "n5") else None)
-    executor = lab.leader()
-    lab["n5"].machine.crash()
-    assert "busy" in str(wait_for_finding(lab, "power-on-failing", "n5"))
-    executor.machine.crash()
+    lab, busy = form(), [True]
+    intercept(lab, lambda action, plug: (1, "busy") if busy and (action, plug) == ("on", "n3") else None)
+    lab["n3"].machine.crash()
+    assert "busy" in str(wait_for_finding(lab, "power-on-failing", "n3"))
+    lab[lab.leader()].machine.crash()
     busy.clear()
-    lab.wait("n5 is on", lab["n5"].machine.on, 60)
+    lab.wait("n3 is on", lab["n3"].machine.on, 60)
 
 
 def test_the_first_failed_call_is_shown_at_once(form):
