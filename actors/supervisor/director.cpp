@@ -212,8 +212,9 @@ void reconsider_voters(director_actor* self) {
 
 bool concerns_voters(const cluster::delta& d) {
   return std::ranges::any_of(d.changes, [](const cluster::change& c) {
+    if (cluster::concerns_device_reach(c)) return true;
     if (auto* noted = std::get_if<cluster::row_change<cluster::attribute_key>>(&c))
-      return noted->key.name.starts_with(cluster::fence_trouble_attribute) || noted->key.name == cluster::leaving_attribute;
+      return noted->key.name == cluster::leaving_attribute;
     return std::holds_alternative<cluster::row_change<cluster::member_key>>(c) ||
            std::holds_alternative<cluster::row_change<cluster::attempt_key>>(c) ||
            std::holds_alternative<cluster::row_change<cluster::configuration_key>>(c) ||
@@ -335,6 +336,7 @@ void follow(director_actor* self, const cluster::delta_ptr& what) {
   keep_for_planner(self, what);
   state.ready.note(seen(self), d);
   state.places.note(seen(self), d);
+  state.losses->note(seen(self), d);
   if (concerns_voters(d) || one_of_two_leaves(seen(self))) reconsider_voters(self);
   for (auto& told : d.told) on_told(self, told);
 }

@@ -66,6 +66,8 @@ static constexpr std::array all{
     plant{"ignore-stalls", "I8", "a node that answers counts as healthy", 3, {}, "stalled-node"},
     plant{"stop-during-stall", "I9", "a blocked quorum counts as no quorum", 3, {}, "disk-freezes"},
     plant{"trust-one-way-link", "I9", "a node that hears the leader never asks for a relay", 3, {}, "one-way-links"},
+    plant{"trust-deaf-peer", "I8", "a voter that sends but does not hear is never fenced", 2, {}, "deaf-peer"},
+    plant{"wait-for-stalled-peer", "I8", "a rebooted voter never fences a stalled peer", 2, {}, "reboot-beside-stall"},
 
     // Networks
     plant{"full-size-segments", "I9", "streams use the full Ethernet segment size", 3, {}, "mtu-black-hole"},
@@ -80,6 +82,7 @@ static constexpr std::array all{
     // Resources in an unknown state
     plant{"ignore-replacements", "I3", "a resource starts while the one it replaces is active", 3, {}, "renames"},
     plant{"lost-is-probed", "I4", "a lost node that is not fenced counts as probed", 3, {}, "moved-by-hand"},
+    plant{"new-is-probed", "I4", "a node that has never joined counts as probed", 3, {}, "new-node"},
     plant{"unprobed-is-stopped", "I9", "a resource whose probe has not answered counts as stopped", 3, {}, "adoption"},
     plant{"trust-late-nodes", "I6", "what a node ran before a power cut counts as running", 3, {}, "late-node"},
     plant{"wait-for-any-dependent", "I8", "a clone instance waits for a dependent elsewhere", 3, {}, "slow-dependent"},

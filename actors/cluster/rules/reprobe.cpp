@@ -1,6 +1,7 @@
 #include "actors/cluster/rules/reprobe.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/outdated_failures.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "messages/level.hpp"
 
@@ -15,11 +16,17 @@ static void request_probes(transaction& t, const node_name& node, std::vector<re
   put_inventory(t, node, member_of(t.now(), node)->boot, std::move(resources));
 }
 
+bool has_never_joined(const state& s, const node_name& node) {
+  const auto* m = member_of(s, node);
+  return s.has(feature::new_node_probes) && m != nullptr && m->session == session_id{};
+}
+
 bool is_unfenced_offline(const state& s, const node_name& node) {
   if (!s.has(feature::unprobed_nodes)) return false;
   const auto& here = member_of(s, node)->here;
-  // A founding node has probes pending until it joins. A node that was added later has none.
-  bool awaited = std::holds_alternative<never_seen>(here) && s.find(inventory_key{node}) != nullptr;
+  // Below feature::new_node_probes only founding nodes are awaited. They have probes pending until they join.
+  bool awaited = std::holds_alternative<never_seen>(here) &&
+                 (s.has(feature::new_node_probes) || s.find(inventory_key{node}) != nullptr);
   return awaited || std::holds_alternative<lost>(here);
 }
 
@@ -54,12 +61,16 @@ static void invalidate_planned_starts(transaction& t, const resource_name& resou
 void after_redefinitions(transaction& t, const std::vector<redefinition>& changes) {
   const auto& s = t.now();
   if (changes.empty() || !s.has(feature::unprobed_nodes)) return;
-  for (const auto& change : changes)
-    if (change.parameters_changed) invalidate_planned_starts(t, change.resource);
+  for (const auto& change : changes) {
+    if (!change.parameters_changed) continue;
+    invalidate_planned_starts(t, change.resource);
+    expire_failures(t, change.resource);
+  }
   // An unmanaged resource may have been moved by hand, like one in maintenance.
   for (const auto& node : s.config().value.nodes) {
     const auto* m = member_of(s, node.name);
     if (m == nullptr || node.witness || !(is_present(*m) || is_unfenced_offline(s, node.name))) continue;
+    if (has_never_joined(s, node.name)) continue;
     std::vector<resource_name> resources;
     for (const auto& change : changes)
       if (change.becomes_managed && may_be_active_on(s, change.resource, node.name).active == 0)
