@@ -111,7 +111,7 @@ void device_work::carry(instant now, const std::vector<fence::attempt::output>& 
     }
     const auto& over = std::get<fence::attempt::over>(each);
     patience_ = at.core->patience();
-    auto note = over.reached ? over.note : fence::with_address(device_.params, over.note);
+    auto note = over.reached || at.withdrawn ? over.note : fence::with_address(device_.params, over.note);
     // This is the last output.
     return end_job(now, {at.what, over.reached, true, note, true, {}, over.opposite_state, at.core->was_off()}, out);
   }

@@ -59,9 +59,7 @@ struct bench {
         said += h->good ? "good " : "bad:" + h->trouble + " ";
       } else if (const auto* error = std::get_if<job_error>(&each)) {
         errors.push_back(error->note);
-      } else if (const auto* read = std::get_if<plug_checked>(&each)) {
-        readings.push_back(*read);
-      } else {
+      } else if (!std::holds_alternative<plug_checked>(each)) {
         const auto& o = std::get<job_over>(each);
         said += std::to_string(o.what.attempt.value) + (o.reached ? ":reached" : ":failed " + o.note) +
                 (o.called ? "" : " uncalled") + " ";
@@ -87,7 +85,6 @@ struct bench {
   std::string said;
   plug_faults faults;
   std::vector<std::string> errors;
-  std::vector<plug_checked> readings;
 };
 
 } // namespace
@@ -143,7 +140,7 @@ TEST_CASE("a program is where it can be started; then it is known") {
   b.answer(bad);
   b.answer(absent);
   b.answer(absent);
-  const std::string why = "off failed: exit code 1: Unable to connect; cannot read the power state: "
+  const std::string why = "10.0.9.1: off failed: exit code 1: Unable to connect; cannot read the power state: "
                           "fence_x is not installed: no such file; no such file (tries: 2) ";
   CHECK(b.told() == "5-status.7 5-status.8 5:failed " + why + "bad:fencing of n1 failed: " + why);
 }
@@ -334,7 +331,7 @@ TEST_CASE("checks: at first, every hour while good, sooner while bad; only news 
   CHECK(b.told() == "monitor.3 ");
   b.at_deadline();
   b.answer(bad);
-  CHECK(b.told() == "monitor.4 bad:exit code 1: Unable to connect ");
+  CHECK(b.told() == "monitor.4 bad:10.0.9.1: exit code 1: Unable to connect ");
   CHECK(b.work.status().good == false);
   CHECK(b.work.next_deadline() == b.now + check_again);
   b.at_deadline();
@@ -392,6 +389,26 @@ TEST_CASE("a new definition counts from the next job on, and is checked") {
   CHECK(b.last.input == "action=monitor\nip=10.0.9.2\n");
 }
 
+TEST_CASE("the first failed call is reported once, while the retries go on") {
+  bench b;
+  b.take(job_of(5));
+  b.answer(good); // no metadata
+  b.answer(bad);
+  CHECK(b.errors == std::vector<std::string>{"10.0.9.1: off failed: exit code 1: Unable to connect"});
+  b.answer(bad);
+  CHECK(b.errors.size() == 1);
+}
+
+TEST_CASE("a retry of a power-on gives way to fencing") {
+  bench b;
+  b.take({.attempt = log_index{4}, .what = aim::on, .target = node_name{"n2"}, .yields = true});
+  b.answer(good);
+  b.told();
+  b.take(job_of(5));
+  b.answer(bad);
+  CHECK(b.told() == "end:4-on.2 4:failed canceled: no longer needed metadata.3 ");
+}
+
 TEST_CASE("retired: nothing new, over when nothing is under way") {
   bench b;
   b.take(job_of(5));
@@ -417,7 +434,8 @@ TEST_CASE("a parameter that no agent can be told fails the job, without a call")
   b.see(b.work.configure(b.now, d, instant{1h}));
   b.take(job_of(5));
   const std::string why =
-      "off failed: the value of 'password' has more than one line, which fence agents do not accept (tries: 1) ";
+      "10.0.9.1: off failed: the value of 'password' has more than one line, which fence agents do not accept "
+      "(tries: 1) ";
   CHECK(b.told() == "5:failed " + why + "bad:fencing of n1 failed: " + why);
 }
 
@@ -432,7 +450,7 @@ TEST_CASE("a failed check is retried soon, and the same error is reported once")
   }
   b.answer(good);
   CHECK(b.told() ==
-        "metadata.1 monitor.2 bad:exit code 1: No login monitor.3 monitor.4 monitor.5 monitor.6 monitor.7 good ");
+        "metadata.1 monitor.2 bad:10.0.9.1: exit code 1: No login monitor.3 monitor.4 monitor.5 monitor.6 monitor.7 good ");
 }
 
 TEST_CASE("a failed power-off makes the device unusable") {

@@ -119,7 +119,7 @@ def test_the_first_failed_call_is_shown_at_once(form):
         return None
     intercept(lab, fails_and_then_hangs)
     lab["n3"].machine.crash()
-    assert "no route" in str(wait_for_finding(lab, "fencing-failed", "n3"))
+    assert "no route" in str(wait_for_finding(lab, "fence-call-failed", "n3"))
     assert calls == ["off", "status"]
     shown.set()
     lab.wait("db fails over", lambda: hosts_of_db(lab))

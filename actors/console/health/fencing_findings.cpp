@@ -12,6 +12,8 @@ constexpr duration failure_is_recent = std::chrono::hours{1};
 // The log has no result until the retries of an attempt are used up, which can take a minute.
 void add_failed_call(const node_status& s, const attempt_line& a, finding_list& out) {
   const auto& c = *s.cluster;
+  if (!a.last_error.empty()) // it names the device
+    return out.push_back({.kind = finding_kind::fence_call_failed, .node = a.target, .cause = a.last_error});
   const auto needed = std::ranges::find(c.proofs, a.target, &proof_line::node);
   if (needed == c.proofs.end()) return;
   const auto concerns = [&](const finding& f) {
