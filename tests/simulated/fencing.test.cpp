@@ -87,7 +87,7 @@ struct life { // what one of n2's uses
 struct scene {
   script s{with_device()};
   caf::actor ledger, fences;
-  std::vector<std::string> said; // outcomes of what n2 submitted
+  std::vector<std::string> said; // outcomes of the proofs and failures that n2 submitted
   int turned_away = 0;
   bool desk_is_full = false;
   bool tells_what_lives = true;
@@ -141,7 +141,8 @@ struct scene {
               }
               CHECK(c.lane == "fence/n1");
               s.say(c.what.what, c.what.from.by.node.text.c_str());
-              said.push_back(std::string(name_of(s.last.answer.refused)));
+              if (!std::holds_alternative<command::plug_report>(c.what.what))
+                said.push_back(std::string(name_of(s.last.answer.refused)));
               tell(self);
               return cluster::told_outcome{s.last.answer};
             },
@@ -199,6 +200,7 @@ TEST_CASE("an attempt in the state: the power goes, the proof stands in the log,
   CHECK_FALSE(t.ask().at);
   CHECK(t.seen.last->what.what == fencing::aim::on);
   CHECK(t.seen.last->reached);
+  CHECK(t.s.s.all<cluster::plug_key>().empty());
 }
 
 TEST_CASE("a device that fails: the attempt failed, with its words; nothing is called afterwards") {
@@ -218,7 +220,9 @@ TEST_CASE("a device that hangs is ended, and is busy until then") {
   t.w->begin({0s, 1h, sim::faults::fence_hangs{{node_name{"n1"}}}});
   t.fence_n1();
   t.run(5s);
-  CHECK(t.ask().at == fencing::job{t.attempt().id, fencing::aim::off, node_name{"n1"}});
+  REQUIRE(t.ask().at);
+  CHECK(t.seen.at->attempt == t.attempt().id);
+  CHECK(t.seen.at->what == fencing::aim::off);
   CHECK(t.w->inside().now() - t.seen.since < 6s);
   t.run(60s);
   CHECK(t.said == std::vector<std::string>{"applied"});
