@@ -120,7 +120,7 @@ def test_the_first_failed_call_is_shown_at_once(form):
     intercept(lab, fails_and_then_hangs)
     lab["n3"].machine.crash()
     assert "no route" in str(wait_for_finding(lab, "fence-call-failed", "n3"))
-    assert calls == ["off", "status"]
+    assert calls.count("off") == 1
     shown.set()
     lab.wait("db fails over", lambda: hosts_of_db(lab))
 

@@ -1,5 +1,6 @@
 #include "actors/supervisor/actions/plan.hpp"
 
+#include "actors/cluster/plug_trust.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -362,6 +363,11 @@ private:
   }
 
   bool fails(const node_name& target, const cluster::attempt& a) {
+    if (!faults_ && !a.tests_plugs && cluster::distrusted_since(s_, target, a.level)) { // the kernel would refuse a proof
+      fence_failures_[target] = max_planned_fence_failures;
+      say(command::fence_failed{target, a.id, "a plug is known to be wrong"}, a.executor);
+      return true;
+    }
     auto device = faults_ ? failing_device(s_, *faults_, a.executor, target, a.level) : std::nullopt;
     if (!device) return false;
     out_.failed_fencing[target] = *device;
