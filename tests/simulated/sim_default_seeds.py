@@ -14,6 +14,8 @@ KNOWN = {
 # The plants without hints. Any 40 consecutive seeds should find each.
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
           "ignore-max-operations": "I10"}
+# These need rarer faults: (invariant, seed).
+RARE_PLANTS = {"forget-power-on": ("I7", 60)}
 # Add a seed here after you have fixed the bug that it found.
 CLEAN = [1, 2, 3, 4, 6, 8, 58]
 # These run only in the full tier.
@@ -47,7 +49,7 @@ def test_a_gap_fails_a_sweep_on_request():
 
 def test_the_lists_are_complete():
     assert {line.split()[0] for line in run("--list-known")[1].splitlines()} == set(KNOWN)
-    assert set(re.findall(r"^(\S+) +I\d+ +- nodes", run("--list-plants")[1], re.MULTILINE)) == set(PLANTS)
+    assert set(re.findall(r"^(\S+) +I\d+ +- nodes", run("--list-plants")[1], re.MULTILINE)) == {*PLANTS, *RARE_PLANTS}
 
 
 @pytest.mark.slow
@@ -64,6 +66,12 @@ def test_plant(name):
     code, out = run("sweep", "--seeds", "1..40", "--plant", name)
     assert code == 1 and f"VIOLATED {PLANTS[name]}:" in out, out
     assert run("run", "--seed", re.search(r"^seed (\d+) FAILED", out, re.MULTILINE)[1])[0] == 0
+
+
+@pytest.mark.parametrize("name", RARE_PLANTS)
+def test_rare_plant(name):
+    invariant, seed = RARE_PLANTS[name]
+    assert f"VIOLATED {invariant}:" in run("run", "--seed", seed, "--plant", name)[1], "Find a new seed with a sweep."
 
 
 def test_a_group_fails_over_during_a_long_cut(folder):
