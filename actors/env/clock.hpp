@@ -10,6 +10,7 @@
 #include "actors/env/movable_clock.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <optional>
 
 namespace troupe::env {
@@ -31,7 +32,7 @@ public:
     auto when = std::clamp(*due, now, now + furthest);
     if (armed_ && *armed_ <= when) return;
     armed_ = when;
-    self->scheduled_send(self, caf::actor_clock::time_point{when.time_since_epoch()}, wake{++number_});
+    self->scheduled_send(self, caf::actor_clock::time_point{when.time_since_epoch()}, wake{number_ = ++last_number_});
   }
 
   // The same, and none comes before `due`: for who always tells the earliest of all that it waits for. (Where the clock
@@ -57,6 +58,7 @@ public:
   }
 
 private:
+  static inline std::atomic<std::uint64_t> last_number_ = 0; // shared, so that no alarm takes another's wake-up
   std::optional<instant> armed_;
   std::uint64_t number_ = 0;
 };

@@ -484,13 +484,9 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
         for (auto& [name, of] : self->state.devices) out.devices[name] = of.second;
         return out;
       },
-      [=](silence_wake w) {
-        if (self->state.silence_alarm.rang(w)) on_silence_alarm(self);
-      },
-      [=](power_on_wake w) {
-        if (self->state.power_on_alarm.rang(w)) on_power_on_alarm(self);
-      },
       [=](env::wake w) {
+        if (self->state.silence_alarm.rang(w)) return on_silence_alarm(self);
+        if (self->state.power_on_alarm.rang(w)) return on_power_on_alarm(self);
         if (self->state.split_alarm.rang(w)) return on_split_alarm(self);
         if (self->state.entry_alarm.rang(w)) return look_at_entry(self);
         if (self->state.rest_alarm.rang(w)) return on_split(self, self->state.sought);

@@ -28,7 +28,6 @@
 #include "actors/fencing/power_on_retries.hpp"
 #include "actors/fencing/power_readings.hpp"
 #include "actors/fencing/split_duties.hpp"
-#include "actors/fencing/typed_alarm.hpp"
 
 namespace troupe::fencing {
 
@@ -73,10 +72,10 @@ struct fencing_state {
   power_readings readings;
   std::unique_ptr<admission> entry;
   std::unique_ptr<power_on_retries> power_ons;
-  typed_alarm<power_on_wake> power_on_alarm;
+  env::alarm power_on_alarm;
   std::vector<open_silence_check> silence_checks; // each ends within a few seconds
   bool contacts_asked = false;
-  typed_alarm<silence_wake> silence_alarm;
+  env::alarm silence_alarm;
   log_index applied{}; // these three as of the last state
   duration tolerate = config::default_tolerate;
   bool records_plugs = false;

@@ -111,6 +111,22 @@ TEST_CASE("an alarm that is put off rings once, at the time that it was given la
   CHECK(wakes == 1);
 }
 
+TEST_CASE("an alarm does not take the wake-up of another alarm of its actor") {
+  on_a_loop t;
+  std::promise<bool> later_one_rang;
+  auto sleeper = [&later_one_rang](caf::event_based_actor* self, int) -> caf::behavior {
+    env::alarm sooner, later;
+    sooner.set(self, env::now_of(self));
+    later.set(self, env::now_of(self) + 30s);
+    return {[=, &later_one_rang](env::wake w) mutable {
+      later_one_rang.set_value(later.rang(w));
+      self->quit();
+    }};
+  };
+  t.system->spawn(sleeper, 0);
+  CHECK_FALSE(got(later_one_rang.get_future()));
+}
+
 TEST_CASE("an actor with much to do does not keep the loop from its sockets") {
   constexpr int all = 64;
   on_a_loop t;
