@@ -114,7 +114,8 @@ TEST_CASE("only an accepted operator request with a lasting effect is recorded a
   CHECK_FALSE(is_recorded());
   c.say(command::directive{command::directive_kind::standby, "n1"});
   CHECK_FALSE(is_recorded());
-  c.operator_says(command::directive{.kind = command::directive_kind::fence, .subject = "n3", .boot = c.node("n3").boot});
+  c.operator_says(
+      command::directive{.kind = command::directive_kind::fence, .subject = "n3", .boot = c.node("n3").boot});
   CHECK_FALSE(is_recorded());
 }
 
