@@ -1,4 +1,5 @@
 #include "messages/command/command_wire.hpp"
+#include "messages/command/findings_wire.hpp"
 #include "messages/command/procedures_wire.hpp"
 #include "messages/command/record_codec.hpp"
 #include "messages/command/updates_wire.hpp"
@@ -110,6 +111,7 @@ void fill(wire_entry::Builder e, const holder_key& key, const holder& h) {
   w.setDefinition(h.definition.value);
   w.setFound(h.found);
   w.setDoubtful(h.doubtful);
+  w.setDebug(h.debug);
 }
 
 void fill(wire_entry::Builder e, const assignment_key& key, const assignment& value) {
@@ -132,6 +134,7 @@ void fill(wire_entry::Builder e, const attempt_key& key, const attempt& a) {
   w.setByOperator(a.by_operator);
   w.setFailures(a.failures);
   w.setLastError(a.last_error);
+  w.setTestsPlugs(a.tests_plugs);
 }
 
 void fill(wire_entry::Builder e, const failure_key& key, const failures& f) {
@@ -187,6 +190,8 @@ void fill(wire_entry::Builder e, const charter_key&, const charter& c) {
     voters[i].setNode(c.voters[i].node.text);
     voters[i].setJournal(c.voters[i].journal.value);
   }
+  w.setLastChangeAt(c.last_change.at.value);
+  w.setLastChangeFingerprint(c.last_change.fingerprint);
   auto losses = w.initRecentLosses(list_size(c.recent_losses));
   for (unsigned i = 0; i < losses.size(); ++i) {
     losses[i].setNode(c.recent_losses[i].node.text);
@@ -270,8 +275,17 @@ void fill(wire_entry::Builder e, const storage_key& key, const storage_record& r
   updates_wire::write(e.initStorage(), key.node, record);
 }
 
+void fill(wire_entry::Builder e, const findings_key& key, const findings_record& record) {
+  findings_wire::write(e.initFindings(), {key.node, {}, key.source, record.items});
+}
+void fill(wire_entry::Builder e, const delayed_key& key, const command::delayed_value& record) {
+  findings_wire::write(e.initDelayed(), {key.node, key.name, record});
+}
 void fill(wire_entry::Builder e, const token_key&, const token_record& record) {
   updates_wire::write(e.initToken(), record);
+}
+void fill(wire_entry::Builder e, const plug_key& key, const plug_record& record) {
+  updates_wire::write(e.initPlug(), key, record);
 }
 void fill(wire_entry::Builder e, const evacuation_key&, const command::evacuation& record) {
   updates_wire::write(e.initEvacuation(), record);

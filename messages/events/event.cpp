@@ -35,6 +35,12 @@ std::span<const std::string_view> value_names(event_kind) {
                                                "fence_started",
                                                "fence_failed",
                                                "fence_may_complete",
+                                               "fence_call_failed",
+                                               "plug_distrusted",
+                                               "plug_trusted",
+                                               "powered_on",
+                                               "power_on_failed",
+                                               "power_on_cancelled",
                                                "fenced",
                                                "storage_access_requested",
                                                "storage_access_granted",
@@ -76,8 +82,11 @@ std::span<const std::string_view> value_names(event_kind) {
                                                "check_result",
                                                "launch_fault",
                                                "monitors_late",
-                                               "host_healthy"};
-  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::host_healthy) + 1);
+                                               "host_healthy",
+                                               "findings_changed",
+                                               "finding_raised",
+                                               "finding_cleared"};
+  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::finding_cleared) + 1);
   return names;
 }
 

@@ -164,6 +164,12 @@ std::string without_cause(const event_data& d) {
   case kind::notify_result: return instance_of(d) + " notified on " + node;
   case kind::fence_started: return fencing_started(d);
   case kind::fence_failed: return "fencing of " + node + " failed";
+  case kind::fence_call_failed: return "a call to fence " + node + " failed";
+  case kind::plug_distrusted: return "the plug of " + node + " on " + d.name + " is wrong, and is no longer used";
+  case kind::plug_trusted: return "the plug of " + node + " on " + d.name + " is used again";
+  case kind::powered_on: return node + " powered on by " + d.name;
+  case kind::power_on_failed: return "power-on of " + node + " by " + d.name + " failed";
+  case kind::power_on_cancelled: return "power-on of " + node + " by " + d.name + " is no longer retried";
   case kind::fence_may_complete:
     return "a power-off request for " + node + ", sent without quorum, may still take effect";
   case kind::fenced: return fmt::format("{} {}", node, fenced_how(d.result));
@@ -176,6 +182,9 @@ std::string without_cause(const event_data& d) {
   case kind::clock_skew: return "clock of " + node + " is " + offset_of(d) + " the other nodes";
   case kind::level_raised: return fmt::format("cluster level raised to {}", d.level);
   case kind::timer_expired: return "timer expired";
+  case kind::findings_changed: return "findings of " + node + " changed";
+  case kind::finding_raised: return d.cause;
+  case kind::finding_cleared: return "cleared: " + d.cause;
   case kind::attributes: return "attributes changed";
   case kind::attribute_set: return attribute_of(d) + " set to " + (d.value.empty() ? "an empty value" : d.value);
   case kind::attribute_removed: return attribute_of(d) + " removed";

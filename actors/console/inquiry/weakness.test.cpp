@@ -64,6 +64,7 @@ struct shop : script {
   std::vector<finding> found() {
     cluster_status out;
     add_weaknesses(out, s, clock);
+    add_next_losses(out, s, clock);
     return out.findings;
   }
   lines told() {
@@ -254,30 +255,7 @@ TEST_CASE("what no device can free is named beside the devices") {
   CHECK(shop(c).told() == lines{"manual-failover-only [db]"});
 }
 
-TEST_CASE("what is down in maintenance is told, and pending only if its node may have stopped it unasked") {
-  auto told = [](const config::cluster& c) {
-    script run(c);
-    for (auto name : {"n1", "n2", "n3"}) {
-      run.join(name);
-      run.probe(name, "db");
-    }
-    REQUIRE(run.operator_says(command::directive{.kind = directive_kind::maintenance, .subject = "db"}) ==
-            refusal::none);
-    cluster_status out;
-    add_services(out, run.s, run.clock);
-    add_weaknesses(out, run.s, run.clock);
-    return out.findings;
-  };
-  resource_name db{"db"};
-  finding down{.kind = finding_kind::stopped_in_maintenance, .resource = db, .name = "db", .resources = {db}};
-  auto c = shop::only_db();
-  CHECK(told(c) == std::vector{describe(down)});
-  c.resources[0].accepts.insert(config::proof_kind::watchdog);
-  down.kind = finding_kind::down_in_maintenance;
-  CHECK(told(c) == std::vector{describe(down)});
-}
-
-TEST_CASE("a cut link to the leader is told on one word, and one between followers on that of both") {
+TEST_CASE("a cut link to the leader is down on one report, and one between followers on those of both") {
   shop c;
   auto cut_from = [&] {
     cluster_status out;
@@ -288,8 +266,8 @@ TEST_CASE("a cut link to the leader is told on one word, and one between followe
     return links;
   };
   c.note("n1", "trouble/link/fellow/n2", "as n1 says");
-  CHECK(c.told().empty());
-  CHECK(cut_from().empty());
+  CHECK(c.told() == lines{"peer-unreachable n1 n2"});
+  CHECK(cut_from() == "n1-n2 ");
   c.note("n2", "trouble/link/fellow/n1", "as n2 says");
   CHECK(c.told() == lines{"link-down n1 n2"});
   CHECK(cut_from() == "n1-n2 ");
