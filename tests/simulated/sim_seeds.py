@@ -212,7 +212,7 @@ PLANTED = {
     "forget-shut-out": "8",
     "let-in-unasked": "8",
     "skip-boot-wait": "1",
-    "merge-forks": "2",
+    "merge-forks": "3",
     "ignore-recovery": "1",
     "fence-each-other": "1",
     "retry-out-of-turn": "1",

@@ -101,9 +101,11 @@ class Cable:
         self.address = f"{self.host}/24"
         self.end = f"m{number + 1}"
         self.there = False
+        # A machine keeps it across boots. Otherwise one that sends nothing is unreachable until ARP caches expire.
+        self.mac = "02:" + os.urandom(5).hex(":")
 
     def connect(self, pid):
-        self.switch.ip(f"link add {self.end} type veth peer name eth0 netns {pid}",
+        self.switch.ip(f"link add {self.end} type veth peer name eth0 address {self.mac} netns {pid}",
                        f"link set {self.end} master br0", f"link set {self.end} up")
         self.there = True
 

@@ -406,7 +406,10 @@ TEST_CASE("a loss after a configuration has settled: its new nodes run and vote,
   CHECK(starts_mail(losing({n5}, true)));
   CHECK_FALSE(losing({n1, n3}, true).leaderless);
 
-  CHECK(starts_mail(losing({n3}, false)));
+  CHECK_FALSE(starts_mail(losing({n3}, false)));
+  CHECK(std::ranges::count(losing({n3}, false).others,
+                           "new resources wait until n5 has joined and probed them. Start trouped on n5, or it will be "
+                           "fenced after boot-grace") == 1);
   CHECK(losing({n1, n3}, false).leaderless);
 }
 
