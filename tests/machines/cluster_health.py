@@ -52,7 +52,6 @@ def test_a_monitor_that_times_out_is_late(make_lab):
 def test_the_first_failed_fence_call_and_the_last_failover_are_shown(make_lab):
     c = make_lab()
     form(c, resource(c, "db"))
-    c.wait("the device is checked", lambda: c["n2"].troupe("device", "test").status == 0)
     assert c["n2"].says()["last_failover"] is None
     repaired, act = threading.Event(), c.power.act
 

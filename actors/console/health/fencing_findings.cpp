@@ -9,29 +9,16 @@ using command::directive_kind;
 
 constexpr duration failure_is_recent = std::chrono::hours{1};
 
-// The log has no result until the retries of an attempt are used up, which can take a minute.
-void add_failed_call(const node_status& s, const attempt_line& a, finding_list& out) {
-  const auto& c = *s.cluster;
-  const auto needed = std::ranges::find(c.proofs, a.target, &proof_line::node);
-  if (needed == c.proofs.end()) return;
-  const auto concerns = [&](const finding& f) {
-    if (f.kind == finding_kind::fence_target_failing)
-      return f.node == a.target && std::ranges::count(f.nodes, a.executor) > 0;
-    return f.kind == finding_kind::fence_device_failing && f.node == a.executor &&
-           std::ranges::count(needed->devices, f.device) > 0;
-  };
-  for (const auto* list : {&s.findings, &c.findings})
-    if (const auto f = std::ranges::find_if(*list, concerns); f != list->end())
-      return out.push_back(
-          {.kind = finding_kind::fence_call_failed, .node = a.target, .device = f->device, .cause = f->cause});
-}
-
 // An earlier failure is reported during each retry, too. Otherwise a slow device that always fails looks healthy.
-void add_attempt(const node_status& s, const attempt_line& a, finding_list& out) {
-  const auto& c = *s.cluster;
+void add_attempt(const cluster_status& c, const attempt_line& a, finding_list& out) {
   if (!a.failed)
     out.push_back({.kind = finding_kind::fencing_in_progress, .node = a.target, .nodes = {a.executor}, .time = a.age});
-  if (!a.failed && a.failures == 0) return add_failed_call(s, a, out);
+  if (!a.failed && a.failures == 0) {
+    // The retries of the first attempt can take a minute.
+    if (!a.last_error.empty())
+      out.push_back({.kind = finding_kind::fence_call_failed, .node = a.target, .cause = a.last_error});
+    return;
+  }
   finding f{.kind = finding_kind::fencing_failed,
             .node = a.target,
             .count = a.failures,
@@ -78,7 +65,7 @@ finding_list policy_findings(config::fencing_policy policy) {
 void add_fencing_findings(const node_status& s, finding_list& out) {
   const auto& c = *s.cluster;
   for (auto& f : policy_findings(c.fencing)) out.push_back(std::move(f));
-  for (const auto& a : c.attempts) fencing_finder::add_attempt(s, a, out);
+  for (const auto& a : c.attempts) fencing_finder::add_attempt(c, a, out);
   for (const auto& p : c.proofs) fencing_finder::add_unfenced(c, p, out);
   for (const auto& w : c.waits)
     if (w.why == wait_reason::fence_ordered)

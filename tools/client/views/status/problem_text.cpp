@@ -25,8 +25,6 @@ bool is_impact(const finding& f) {
 
 // Each node reports a broken device, usually with the same error.
 bool is_repetition(const problem& p, const finding& f) {
-  if (p.cause.kind == finding_kind::fence_call_failed && f.device == p.cause.device && f.cause == p.cause.cause)
-    return true;
   const auto covers = [&](const finding& other) {
     return other.kind == finding_kind::fence_device_unusable && other.device == f.device && other.cause == f.cause;
   };

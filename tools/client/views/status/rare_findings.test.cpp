@@ -26,15 +26,11 @@ TEST_CASE("status: a failed call is shown while the first fence attempt is still
   auto s = failing_fencing();
   auto& c = *s.cluster;
   c.attempts = {{.target = n2, .executor = n1}};
-  finding error{.kind = finding_kind::fence_target_failing, .node = n2, .device = device_name{"kvm"}, .nodes = {n3}};
-  add(c.findings, error);
   CHECK(outline(s).starts_with("fencing-in-progress n2"));
-  error.nodes = {n1};
-  error.cause = "no route";
-  c.findings = {describe(error)};
-  CHECK(outline(s).starts_with("fence-call-failed n2 kvm"));
+  c.attempts[0].last_error = "kvm: no route";
+  CHECK(outline(s).starts_with("fence-call-failed n2"));
   CHECK(shows(s, "Fencing: FAILING"));
-  CHECK(shows(s, "kvm is failing: no route"));
+  CHECK(shows(s, "a call has failed: kvm: no route"));
 }
 
 TEST_CASE("status: the answering node is not ready") {
