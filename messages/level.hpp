@@ -116,15 +116,26 @@ enum class feature : std::uint32_t {
   alert_user = 9, // alert key `user`
   clone_ids = 9, // resource and group key `clone-id`
 
+  new_node_probes = 10, // a node that has never joined must probe the resources that are added with it or later
+  operator_changes = 10, // the state names the latest operator change, so that forked logs can be compared
+  member_certificates = 10, // a node can prove its membership to a peer that was restored to an earlier state
   readiness = 10, // waiting for a health check is a state of the instance, not an open action
   host_status = 10, // a node reports that it cannot launch agents, and its late monitors
   operation_limit = 10, // cluster key `max-operations`
+  intended_sharing = 10, // resource key `shared` and fence key `shared-plugs`
+  failures_expire_with_definition = 10, // new parameters or a new agent clear the failures of a resource
   probes_keep_failures = 10, // a probe changes only whether an instance is present
   recovery_tracking = 10, // a failure record shows whether the resource has been healthy since
   stop_retries = 10, // a failed stop is retried while fencing is withheld or delayed
   lost_starts = 10, // the loss of a node during a start counts as a failure of that start
   reload_after_migration = 10, // a migrated instance keeps the definition that it was started with
   complete_shutdowns = 10, // a shutdown of the cluster also applies to nodes that join meanwhile
+  attribute_dampening = 10, // a change of an attribute can be delayed
+  restart_needs_instance = 10, // a restart is refused if only an earlier boot has an instance
+  node_findings = 10, // a node's findings are records instead of attributes
+  plug_records = 10, // a plug that is known to be wrong proves nothing, and a pending power-on is recorded
+  requested_power_cycles = 10, // a node with `always-fence` is power-cycled only on request
+  spared_debug_starts = 10, // a failed stop after `troupe debug-start` does not fence the node
 };
 
 constexpr std::uint32_t level_for(feature f) {

@@ -1,4 +1,5 @@
 #include "messages/command/command_wire.hpp"
+#include "messages/command/findings_wire.hpp"
 #include "messages/command/procedures_wire.hpp"
 #include "messages/command/record_codec.hpp"
 #include "messages/command/updates_wire.hpp"
@@ -98,6 +99,7 @@ holder holder_from(wire::state::Holder::Reader r) {
   h.definition = log_index{r.getDefinition()};
   h.found = r.getFound();
   h.doubtful = r.getDoubtful();
+  h.debug = r.getDebug();
   return h;
 }
 
@@ -112,7 +114,8 @@ attempt attempt_from(wire::state::Attempt::Reader r) {
           text_from(r.getNote(), command::max_note, "note"),
           r.getByOperator(),
           r.getFailures(),
-          text_from(r.getLastError(), command::max_note, "error")};
+          text_from(r.getLastError(), command::max_note, "error"),
+          r.getTestsPlugs()};
 }
 
 charter charter_from(wire::state::Charter::Reader r) {
@@ -121,6 +124,7 @@ charter charter_from(wire::state::Charter::Reader r) {
   c.level = r.getLevel();
   bounded(r.getVoters().size(), config::max_voters, "voters");
   for (auto v : r.getVoters()) c.voters.push_back({node_from(v.getNode()), journal_id{v.getJournal()}});
+  c.last_change = {log_index{r.getLastChangeAt()}, r.getLastChangeFingerprint()};
   bounded(r.getRecentLosses().size(), config::max_nodes * 16, "losses");
   for (auto l : r.getRecentLosses()) c.recent_losses.push_back({node_from(l.getNode()), stamp_from(l.getAt())});
   return c;
@@ -245,6 +249,9 @@ void read_entry(wire_entry::Reader e, Put put) {
     auto record = updates_wire::read(e.getToken());
     return put(token_key{command::id_of_token(record.key)}, record);
   }
+  case wire_entry::PLUG:
+    return put(plug_key{node_from(e.getPlug().getTarget()), name_from<device_name>(e.getPlug().getDevice(), "device")},
+               updates_wire::read(e.getPlug()));
   case wire_entry::EVACUATION: {
     auto record = updates_wire::read(e.getEvacuation());
     return put(evacuation_key{record.node}, record);
@@ -274,6 +281,14 @@ void read_entry(wire_entry::Reader e, Put put) {
         last_answer{a.getSequence(), {log_index{a.getIndex()}, enum_from(a.getRefused(), last_refusal, "refusal")}});
   }
   case wire_entry::CHARTER: return put(charter_key{}, charter_from(e.getCharter()));
+  case wire_entry::FINDINGS: {
+    auto c = findings_wire::read(e.getFindings());
+    return put(findings_key{c.node, c.source}, findings_record{std::move(c.raised)});
+  }
+  case wire_entry::DELAYED: {
+    auto c = findings_wire::read(e.getDelayed());
+    return put(delayed_key{c.node, c.name}, c.change.value_or(command::delayed_value{}));
+  }
   case wire_entry::ATTRIBUTE: {
     auto a = e.getAttribute();
     return put(attribute_key{node_from(a.getNode()), enum_from(a.getLasts(), command::lifetime::forever, "lifetime"),

@@ -48,6 +48,12 @@ enum class event_kind : std::uint8_t {
   fence_started,
   fence_failed,
   fence_may_complete,
+  fence_call_failed,
+  plug_distrusted,
+  plug_trusted,
+  powered_on,
+  power_on_failed,
+  power_on_cancelled,
   fenced,
   storage_access_requested,
   storage_access_granted,
@@ -90,6 +96,9 @@ enum class event_kind : std::uint8_t {
   launch_fault,
   monitors_late,
   host_healthy,
+  findings_changed,
+  finding_raised,
+  finding_cleared,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };

@@ -231,8 +231,17 @@ void fill(wire_command::Builder, const token_created&) {
 void fill(wire_command::Builder, const token_revoked&) {
   TROUPE_ASSERT(false, "the command needs feature::enrollment");
 }
+void fill(wire_command::Builder, const plug_report&) {
+  TROUPE_ASSERT(false, "the command needs feature::plug_records");
+}
 void fill(wire_command::Builder, const node_removal&) {
   TROUPE_ASSERT(false, "the command needs feature::enrollment");
+}
+void fill(wire_command::Builder, const findings_changed&) {
+  TROUPE_ASSERT(false, "the command needs feature::node_findings");
+}
+void fill(wire_command::Builder, const attribute_delayed&) {
+  TROUPE_ASSERT(false, "the command needs feature::attribute_dampening");
 }
 void fill(wire_command::Builder, const evacuation&) {
   TROUPE_ASSERT(false, "an evacuation needs feature::evacuation");

@@ -84,6 +84,13 @@ void forget_outdated_scores(transaction& t, const resource_name& resource); // o
 void forget_transient(transaction& t, const node_name& node); // what was noted of it until it starts anew
 void forget_attributes(transaction& t, const node_name& node); // all of it
 
+// --- rules_findings.cpp ---
+refusal check(const state& s, const provenance& from, const command::findings_changed& c);
+refusal check(const state& s, const provenance& from, const command::attribute_delayed& c);
+void effect(transaction& t, const provenance& from, const command::findings_changed& c);
+void effect(transaction& t, const provenance& from, const command::attribute_delayed& c);
+void forget_published(transaction& t, const node_name& node);
+
 // rules_updates.cpp
 refusal check(const state& s, const provenance& from, const command::ticket_set& c);
 refusal check(const state& s, const provenance& from, const command::fork_report& c);
@@ -145,6 +152,13 @@ refusal check(const state& s, const provenance& from, const command::lease& c);
 void effect(transaction& t, const provenance& from, const command::lease& c);
 refusal check_watchdog(const state& s, const command::fence_proof& c); // is that proof good?
 void free_leased(transaction& t, const node_name& node);               // what it frees
+
+// rules_plugs.cpp
+refusal check(const state& s, const provenance& from, const command::plug_report& c);
+void effect(transaction& t, const provenance& from, const command::plug_report& c);
+bool would_test_plugs(const state& s, const command::fence_attempt& c);
+bool plugs_can_prove(const state& s, const node_name& target, const attempt& a);
+void note_power_off(transaction& t, const node_name& target, const attempt& a); // with its proof
 
 // rules_fencing.cpp
 refusal check(const state& s, const provenance& from, const command::late_power_off& c);
