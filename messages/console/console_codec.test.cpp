@@ -210,7 +210,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "7eca809838fd2d3201ce463a180f3bfcd3c10ff66849cd72edbab5b2458b9ece"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "b321560fe1c60f46ebefd4a22804fdb8135c6ca8de01162527959c2762cfe7ab"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);

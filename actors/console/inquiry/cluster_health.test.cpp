@@ -103,7 +103,7 @@ TEST_CASE("health: a stop that cannot be launched is not overdue") {
   c.clock += 25s;
   CHECK(c.has("action-overdue n1 db"));
   c.suppose([](auto& t) { t.update(cluster::member_key{n1}, [](auto& m) { m.host.launch_error = "no memory"; }); });
-  CHECK(c.found() == "launch-failing n1; action-running n1 db");
+  CHECK(c.found() == "launch-failing n1; resources-delayed [db]; action-running n1 db");
 }
 
 TEST_CASE("health: a node without a fence device is named, and fencing is degraded") {
@@ -201,10 +201,14 @@ TEST_CASE("health: a lost guest waits for the stop of its machine") {
   guest.name = node_name{"vm"};
   guest.light = true;
   guest.runs_in = db;
-  shop c(configuration);
+  cluster::test::script c(configuration);
+  c.assemble();
+  REQUIRE(c.start("db", "n1") == refusal::none);
+  c.done("db", "n1");
   REQUIRE(c.join("vm") == refusal::none);
   REQUIRE(c.lose("vm") == refusal::none);
-  CHECK(c.has("guest-not-stopped vm db"));
+  const auto found = cluster_findings(c.s, c.clock);
+  CHECK(std::ranges::count(found, "guest-not-stopped vm db", signature_of) == 1);
 }
 
 TEST_CASE("health: the check of further losses admits its limit") {

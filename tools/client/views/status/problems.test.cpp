@@ -46,7 +46,8 @@ TEST_CASE("status: resources that can run nowhere are listed under what they nee
   auto s = healthy();
   auto& c = *s.cluster;
   c.holders.clear();
-  for (const auto i : {0U, 1U, 2U}) c.services[i].now = service_state::nowhere;
+  c.services.pop_back();
+  for (auto& line : c.services) line.now = service_state::nowhere;
   CHECK(outline(s) == "no-eligible-node db [db vip haproxy]");
   c.services[1].needs_resource = db;
   c.services[2].needs_resource = vip;

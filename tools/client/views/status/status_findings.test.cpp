@@ -154,7 +154,7 @@ TEST_CASE("status: silent peers") {
 TEST_CASE("status: actions") {
   auto s = healthy();
   auto& c = *s.cluster;
-  c.holders = {held("vip", "n1", phase::starting, action::start)};
+  c.holders.back() = held("vip", "n1", phase::starting, action::start);
   CHECK(outline(s) == "action-running n1 vip");
   c.overdue = {{.resource = vip, .node = n1}};
   CHECK(outline(s) == "action-overdue n1 vip < action-running n1 vip");

@@ -50,6 +50,7 @@ paths printed() {
   s.replica.leader = node_name{"n1"};
   c.survives.emplace().obstacle.emplace();
   c.members[0].site = c.survives->sites.emplace_back().site = "a";
+  s.last_failover.emplace();
   paths out;
   collect(cli::status_json(s), "status", out);
   return out;
