@@ -80,7 +80,8 @@ def test_the_first_failed_fence_call_and_the_last_failover_are_shown(make_lab):
 @pytest.mark.slow
 def test_an_outage_beyond_the_row_limit(make_lab):
     c = make_lab(names=("n1",))
-    stopped = "".join(f'[resource.m{i}]\nagent = "ocf:troupe:service"\ntarget = "stopped"\n' for i in range(4100))
+    stopped = "".join(f'[resource.m{i}]\nagent = "ocf:troupe:service"\nparams = {{ log = "/run/m{i}" }}\n'
+                      'target = "stopped"\n' for i in range(4100))
     path = c.config(stopped + resource(c, "web"), tolerate="30s", fencing="")
     path.write_text(path.read_text().replace("[node.n1]\n", "[node.n1]\nopt-in = true\n"))  # spares the probes
     c.form(path)

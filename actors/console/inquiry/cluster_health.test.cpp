@@ -202,9 +202,8 @@ TEST_CASE("health: a lost guest waits for the stop of its machine") {
   guest.light = true;
   guest.runs_in = db;
   cluster::test::script c(configuration);
-  c.assemble();
-  REQUIRE(c.start("db", "n1") == refusal::none);
-  c.done("db", "n1");
+  c.join("n1");
+  c.probe("n1", "db", command::finding::started);
   REQUIRE(c.join("vm") == refusal::none);
   REQUIRE(c.lose("vm") == refusal::none);
   const auto found = cluster_findings(c.s, c.clock);
