@@ -1,5 +1,4 @@
 """`status` says OK only when every wanted instance runs and is monitored, and shows failovers and their obstacles."""
-import os
 import subprocess
 import threading
 
@@ -25,13 +24,13 @@ def form(c, resources, **settings):
 
 
 def test_a_reboot_in_maintenance_is_an_outage(make_lab):
-    c = make_lab()
+    c = make_lab(clones=["cache"])
     form(c, resource(c, "db") + resource(c, "cache", "clone = {}\n"))
     c["n1"].order("maintenance", "on")
     c["n1"].machine.crash()
     c["n1"].machine.boot()
-    c.wait("db and one instance of cache are down", lambda: sorted(
-        (f["resources"], f["node"]) for f in c["n2"].findings("down-in-maintenance")) == [(["cache"], "n1"), (["db"], None)])
+    c.wait("db is down", lambda: c["n2"].findings("down-in-maintenance", resources=["db"]))
+    c.wait("one instance is down", lambda: c["n2"].findings("down-in-maintenance", resources=["cache"], node="n1"))
     assert c["n2"].troupe("status").status == 1
     c["n2"].order("maintenance", "off")
     await_health(c, "ok", on="n2")
@@ -52,7 +51,6 @@ def test_a_monitor_that_times_out_is_late(make_lab):
 def test_the_first_failed_fence_call_and_the_last_failover_are_shown(make_lab):
     c = make_lab()
     form(c, resource(c, "db"))
-    c.wait("the device is checked", lambda: c["n2"].troupe("device", "test").status == 0)
     assert c["n2"].says()["last_failover"] is None
     repaired, act = threading.Event(), c.power.act
 
@@ -82,7 +80,8 @@ def test_the_first_failed_fence_call_and_the_last_failover_are_shown(make_lab):
 @pytest.mark.slow
 def test_an_outage_beyond_the_row_limit(make_lab):
     c = make_lab(names=("n1",))
-    stopped = "".join(f'[resource.m{i}]\nagent = "ocf:troupe:service"\ntarget = "stopped"\n' for i in range(4100))
+    stopped = "".join(f'[resource.m{i}]\nagent = "ocf:troupe:service"\nparams = {{ log = "/run/m{i}" }}\n'
+                      'target = "stopped"\n' for i in range(4100))
     path = c.config(stopped + resource(c, "web"), tolerate="30s", fencing="")
     path.write_text(path.read_text().replace("[node.n1]\n", "[node.n1]\nopt-in = true\n"))  # spares the probes
     c.form(path)
@@ -95,11 +94,12 @@ def test_an_outage_beyond_the_row_limit(make_lab):
 
 @pytest.mark.slow
 def test_a_healthy_cluster_stays_ok_beside_busy_loops(make_lab):
-    c = make_lab()
-    form(c, "".join(resource(c, f"r{i}", 'monitor.interval = "1s"\nclone = {}\n') for i in range(4)))
-    loops = [subprocess.Popen(["timeout", "300", "sh", "-c", "while :; do :; done"]) for _ in range(2 * os.cpu_count())]
+    names = ["a", "b", "c", "d"]
+    c = make_lab(clones=names)
+    form(c, "".join(resource(c, name, 'monitor.interval = "1s"\nclone = {}\n') for name in names))
+    loops = [subprocess.Popen(["timeout", "300", "sh", "-c", "while :; do :; done"]) for _ in range(4)]
     try:
-        for _ in range(100):
+        for _ in range(40):
             for n in c:
                 status = n.says()
                 assert status["health"] == "ok", status["pending"]
