@@ -99,7 +99,7 @@ constexpr kind_entry entries[] = {
     {fencing_failed, "fencing-failed", critical, scope::node, fencing, "Fencing of {node} failed< {times}>: {cause}",
      "", "Fix the fence device, or power {node} off and run {command}", confirm_off},
     {fence_call_failed, "fence-call-failed", critical, scope::node, fencing,
-     "Fencing of {node} is being tried, but the fence device< {device}> is failing: {cause}", "",
+     "Fencing of {node} is in progress, but a call has failed: {cause}", "",
      "Fix the fence device, or power {node} off and run {command}", confirm_off},
     {stop_failed, "stop-failed", critical, scope::node, general, "{resource} failed to stop on {node}: {error}",
      "{resource} may still be active there, and cannot start elsewhere until it stops or {node} is fenced",
