@@ -1,6 +1,7 @@
 #include "actors/fencing/fencing_split.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/plug_trust.hpp"
 #include "actors/fencing/last_contact.hpp"
 #include "actors/fencing/precedence.hpp"
 #include "actors/fencing/slowest_off.hpp"
@@ -103,6 +104,8 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
           (!needs_obedience(d) ||
            disobedience(s, target, d.name, disks_to_agree_on(d, state.set.agents.sbd_disks)).empty()))
         w.devices.push_back(d);
+    for (const auto& d : w.devices)
+      if (cluster::is_plug_distrusted(s, d.name, target)) w.distrusted.insert(d.name);
   }
   if (ours.empty() || sought.others.empty()) return;
   // What was said meanwhile lies unread if we stood still: it is read long before half of `tolerate` is over.

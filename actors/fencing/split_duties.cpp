@@ -48,7 +48,7 @@ void split_duties::drop_distrusted_levels(wanted& w) {
   for (const auto& d : w.devices) {
     if (!w.distrusted.contains(d.name)) continue;
     levels.insert(d.level);
-    failures_[d.name] = fmt::format("it reported {0} as off while {0} was running: check the plug", w.target.text);
+    failures_[d.name] = duties::distrust_text(w.target);
   }
   std::erase_if(w.devices, [&](const config::fence_device& d) { return levels.contains(d.level); });
 }

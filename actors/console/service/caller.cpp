@@ -296,12 +296,24 @@ bool lets_half_go_on(const cluster::state& s, const fence& asked) {
   return asked.vouched && m != nullptr && m->boot == *asked.vouched && has(charter.level, feature::even_split);
 }
 
+// A request would wait for a leader in vain. Empty: it may succeed.
+std::string stalled_peer_refusal(const cluster::state& s, const own_knowledge& known, const boot_id& boot,
+                                 const node_name& target) {
+  const auto* own = cluster::member_of(s, known.self);
+  const bool has_rebooted = own != nullptr && own->boot_mark != boot;
+  if (!has_rebooted || s.constitution().voters.size() != 2 || std::ranges::count(known.stalled, target) == 0) return {};
+  return fmt::format("cannot fence {0}: {1} has rebooted, and {0} may have continued without it. Reset {0} by hand, or "
+                     "fix its disk or network.",
+                     target.text, known.self.text);
+}
+
 // One of two voters can fence the other without the log. In every other case the request waits for a leader.
 void fence_without_leader(caller_actor* self, const caf::actor& replica, const node_name& target, log_index at,
-                          const fence_order& request) {
+                          const fence_order& request, const std::string& hopeless) {
   self->request(replica, part_patience, consensus::fence_without_leader{target})
       .then(
-          [self, target, at, request](bool taken) {
+          [self, target, at, request, hopeless](bool taken) {
+            if (!taken && !hopeless.empty()) return reply(self, failed{hopeless});
             if (!taken) return submit(self, request.what, request.causes);
             self->state.env->log.write(env::log_level::warning, "console",
                                        fmt::format("no quorum: {} requested fencing of {}", self->state.user, target.text));
@@ -338,7 +350,9 @@ void carry_out(caller_actor* self, const fence& asked) {
                                                   order.error().text),
                                       max_shown)});
       if (!order) return reply(self, failed{cut(order.error().text, max_shown)});
-      if (unled && !asked.vouched) return fence_without_leader(self, replica, asked.target, s->index(), *order);
+      if (unled && !asked.vouched)
+        return fence_without_leader(self, replica, asked.target, s->index(), *order,
+                                    stalled_peer_refusal(*s, known, self->state.env->host.boot, asked.target));
       submit(self, std::move(order->what), std::move(order->causes));
     });
   });

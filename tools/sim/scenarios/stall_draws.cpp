@@ -41,8 +41,8 @@ void draw_deaf_peer(scenario& s, random_source& random) {
   const auto index = random.below(2);
   const auto &deaf = s.machines[index], &healthy = s.machines[1 - index];
   const auto at = stall_time(random, 10, 15);
-  s.plan.push_back({at, {}, faults::partition{{healthy}, {deaf}, true}});
-  if (random.below(3) != 0) s.plan.push_back({at, {}, faults::fence_fails{{healthy}}});
+  s.plan.push_back({at, s.faults_for - at, faults::partition{{healthy}, {deaf}, true}});
+  if (random.below(3) != 0) s.plan.push_back({at, s.faults_for - at, faults::fence_fails{{healthy}}});
 }
 
 void draw_reboot_beside_stall(scenario& s, random_source& random) {
@@ -59,7 +59,7 @@ void draw_restart_during_cut(scenario& s, random_source& random) {
   const auto at = stall_time(random, 10, 15);
   const auto outage = stall_time(random, 15, 40);
   s.plan.push_back({at, outage, faults::fence_fails{}});
-  s.plan.push_back({at, {}, faults::partition{{s.machines[0]}, {s.machines[1]}}});
+  s.plan.push_back({at, s.faults_for - at, faults::partition{{s.machines[0]}, {s.machines[1]}}});
   const auto first = random.below(2);
   for (std::uint64_t i = 0, count = 1 + random.below(2); i < count; ++i)
     s.plan.push_back({at + stall_time(random, 4, 14), std::chrono::milliseconds{300},
