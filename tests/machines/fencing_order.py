@@ -92,8 +92,9 @@ def test_daemon_restart_during_a_cut(form):
     lab.wait("the new daemon tries", lambda: failures() > before, 120)
     lab.power.broken.clear()
     lab.wait("one node is fenced", lambda: offs, 120)
-    wait_until_healthy(lab, ["db"])
-    assert len(offs) == 1, offs
+    survivor = next(n for n in lab if n.name != offs[0][0])
+    lab.wait("db runs on the other node", lambda: lab.holders(survivor) == {"db": [survivor.name]})
+    assert f"fencing of {survivor.name} started" not in lab[offs[0][0]].machine.log.read_text()
 
 
 @pytest.mark.parametrize("names", [pytest.param(TWO, marks=pytest.mark.slow), THREE], ids=len)

@@ -161,7 +161,7 @@ def test_rebooted_node_fences_its_stalled_peer(make_lab, requested):
     c.wait("n1 answers", c["n1"].status)
     wait_for_status(c["n1"], "disk-stalled", "n2")
     if requested:
-        c["n1"].order("fence", "n2", "--wait", 5)
+        c.wait("the request is accepted", lambda: c["n1"].troupe("fence", "n2", "--wait", 5).status == 0, 10)
     c.wait("db starts again", lambda: c.run_log.starts("db") == ["n1", "n1"], 60)
     assert fenced(c) == ["n2"]
 

@@ -302,8 +302,8 @@ std::string stalled_peer_refusal(const cluster::state& s, const own_knowledge& k
   const auto* own = cluster::member_of(s, known.self);
   const bool has_rebooted = own != nullptr && own->boot_mark != boot;
   if (!has_rebooted || s.constitution().voters.size() != 2 || std::ranges::count(known.stalled, target) == 0) return {};
-  return fmt::format("cannot fence {0}: {1} has rebooted, and {0} may have continued without it. Reset {0} by hand, or "
-                     "fix its disk or network.",
+  return fmt::format("cannot fence {0} now: {1} has rebooted, and {0} may have continued without it. Try again in a "
+                     "few seconds. If this persists, reset {0} by hand.",
                      target.text, known.self.text);
 }
 

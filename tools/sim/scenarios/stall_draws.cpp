@@ -1,8 +1,13 @@
 #include "tools/sim/scenarios/stall_draws.hpp"
 
+#include <algorithm>
+
 namespace troupe::sim {
 
 namespace {
+
+// The judges allow half of the voters three turns to fence, and more time for a node that answers in part.
+constexpr duration outlasts_judges = std::chrono::seconds{160};
 
 duration stall_time(random_source& random, int least_seconds, int most_seconds) {
   const auto spread = random.below(static_cast<std::uint64_t>(most_seconds - least_seconds) * 1000);
@@ -41,6 +46,7 @@ void draw_deaf_peer(scenario& s, random_source& random) {
   const auto index = random.below(2);
   const auto &deaf = s.machines[index], &healthy = s.machines[1 - index];
   const auto at = stall_time(random, 10, 15);
+  s.faults_for = std::max(s.faults_for, at + outlasts_judges);
   s.plan.push_back({at, s.faults_for - at, faults::partition{{healthy}, {deaf}, true}});
   if (random.below(3) != 0) s.plan.push_back({at, s.faults_for - at, faults::fence_fails{{healthy}}});
 }
@@ -49,6 +55,7 @@ void draw_reboot_beside_stall(scenario& s, random_source& random) {
   if (s.machines.size() != 2) return;
   const auto index = random.below(2);
   const auto at = stall_time(random, 10, 15);
+  s.faults_for = std::max(s.faults_for, at + outlasts_judges);
   s.plan.push_back({at, {}, faults::disk_hangs{s.machines[index]}});
   const auto reboot_at = at + stall_time(random, 7, 12);
   s.plan.push_back({reboot_at, stall_time(random, 1, 3), faults::power_loss{s.machines[1 - index]}});
