@@ -184,7 +184,7 @@ PLANTED = {
     "ignore-stalls": "1",
     "stop-during-stall": "6",
     "trust-one-way-link": "2",
-    "trust-deaf-peer": "1",
+    "trust-deaf-peer": "6",
     "wait-for-stalled-peer": "1",
     "tell-nobody": "2",
     "full-size-segments": "4",
