@@ -183,8 +183,8 @@ std::string without_cause(const event_data& d) {
   case kind::level_raised: return fmt::format("cluster level raised to {}", d.level);
   case kind::timer_expired: return "timer expired";
   case kind::findings_changed: return "findings of " + node + " changed";
-  case kind::finding_raised: return d.cause;
-  case kind::finding_cleared: return "cleared: " + d.cause;
+  case kind::finding_raised: return {};
+  case kind::finding_cleared: return "cleared";
   case kind::attributes: return "attributes changed";
   case kind::attribute_set: return attribute_of(d) + " set to " + (d.value.empty() ? "an empty value" : d.value);
   case kind::attribute_removed: return attribute_of(d) + " removed";

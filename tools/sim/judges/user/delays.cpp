@@ -196,7 +196,8 @@ bool is_in_progress(const situation& w, const std::string& resource) {
   if (w.quorum().may_wait() || w.now() < w.member_disturbed_at() + detection_time(w.config())) return true;
   const auto& related = w.relations(resource).waits_for;
   auto works = [&](const situation::call* c) {
-    if (c->kind == fencing) return w.quorum().is_half() && c->to - c->from > 1s; // a half fences without a log
+    if (c->kind == fencing) // a half fences without a log
+      return w.quorum().is_half() && std::min(c->to, w.now()) - c->from > 1s;
     return c->kind != check && related.contains(c->subject) && w.log().is<cluster::joined>(c->node);
   };
   return std::ranges::any_of(w.calls(w.now() - 1s), works) ||
