@@ -46,7 +46,8 @@ bool are_in_conflict(const claim& a, const claim& b, overlap& where) {
   return true;
 }
 
-// Calls use(earlier, later) once for each claim that conflicts with an earlier one. Claims that are `stored` come first.
+// Calls use(earlier, later) once for each claim that conflicts with an earlier one. Claims that are `stored` come
+// first.
 template <class Use>
 void for_each_pair(const config::cluster& c, const std::vector<claim>& all, const std::set<claim_identity>& stored,
                    Use use) {
@@ -57,7 +58,8 @@ void for_each_pair(const config::cluster& c, const std::vector<claim>& all, cons
     if (same.size() < 2) continue;
     if (std::ranges::all_of(same, [](const claim* one) { return one->by.is < party::kind::plug; })) continue;
     if (!where) where.emplace(c);
-    std::stable_partition(same.begin(), same.end(), [&](const claim* one) { return stored.contains(identity_of(*one)); });
+    std::stable_partition(same.begin(), same.end(),
+                          [&](const claim* one) { return stored.contains(identity_of(*one)); });
     for (std::size_t later = 1; later < same.size(); ++later)
       for (std::size_t earlier = 0; earlier < std::min(later, max_compared); ++earlier)
         if (are_in_conflict(*same[earlier], *same[later], *where)) {
@@ -122,7 +124,8 @@ std::vector<conflict> find_conflicts(const config::cluster& c, const agent_trait
   std::vector<conflict> out;
   claims::for_each_pair(c, claims::claims_in(c, traits), stored, [&](const claim& earlier, const claim& later) {
     conflict found{earlier.by, later.by, printable(later.thing, {}, claims::max_thing_shown), later.key, {}, {}};
-    found.is_new = !stored_in_conflict.contains(identity_of(earlier)) || !stored_in_conflict.contains(identity_of(later));
+    found.is_new =
+        !stored_in_conflict.contains(identity_of(earlier)) || !stored_in_conflict.contains(identity_of(later));
     if (later.by.is == party::kind::plug)
       claims::describe_plug(found, c, later);
     else

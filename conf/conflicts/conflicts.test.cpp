@@ -39,12 +39,13 @@ text vip(const text& name, const text& ip, const text& more = {}) {
 }
 
 text mount(const text& name, const text& device, const text& type = "ext4", const text& more = {}) {
-  return resource(name, "Filesystem", "device = '" + device + "', fstype = '" + type + "', directory = '/" + name + "'" + more);
+  return resource(name, "Filesystem",
+                  "device = '" + device + "', fstype = '" + type + "', directory = '/" + name + "'" + more);
 }
 
 text device(const text& node, const text& agent, const text& params, const text& more = {}) {
-  return "[fence.f-" + node + "]\nagent = 'fence_" + agent + "'\ntargets = ['" + node + "']\nparams = {" + params + "}\n" +
-         more + "\n";
+  return "[fence.f-" + node + "]\nagent = 'fence_" + agent + "'\ntargets = ['" + node + "']\nparams = {" + params +
+         "}\n" + more + "\n";
 }
 
 text ban(const text& name, const text& node) {
@@ -65,7 +66,8 @@ TEST_CASE("conflicts: one BMC for two nodes, however it is spelled") {
   CHECK(conflicts_in("[fence.f]\nagent = 'fence_ipmilan'\ntargets = ['n1', 'n2', 'n3']\nparams = { ip = 'h' }\n") ==
         "fence.f.targets");
 
-  for (const char* params : {"ip = '192.0.2.2'", "ip = '192.0.2.1', ipport = 6231", "ip = '192.0.2.1', target = '0x82'"})
+  for (const char* params :
+       {"ip = '192.0.2.2'", "ip = '192.0.2.1', ipport = 6231", "ip = '192.0.2.1', target = '0x82'"})
     CHECK_MESSAGE(conflicts_in(first + device("n2", "ipmilan", params)).empty(), text(params));
   CHECK(conflicts_in(first + device("n2", "ipmilan", "ip = '192.0.2.1'", "shared-plugs = true")).empty());
 
@@ -110,8 +112,10 @@ TEST_CASE("conflicts: one address in two resources, or in a resource and a machi
 }
 
 TEST_CASE("conflicts: one disk in two resources") {
-  for (auto [a, b] : {std::pair{"/dev/sdb1", "/dev//sdb1/"}, {"/dev/my-vg/lv", "/dev/mapper/my--vg-lv"},
-                      {"UUID=AB12", "/dev/disk/by-uuid/ab12"}, {"-L data", "LABEL=data"}})
+  for (auto [a, b] : {std::pair{"/dev/sdb1", "/dev//sdb1/"},
+                      {"/dev/my-vg/lv", "/dev/mapper/my--vg-lv"},
+                      {"UUID=AB12", "/dev/disk/by-uuid/ab12"},
+                      {"-L data", "LABEL=data"}})
     CHECK(conflicts_in(mount("a", a) + mount("b", b)) == "resource.b.params.device");
   CHECK(conflicts_in(mount("a", "/dev/sdb", "gfs2") + mount("b", "/dev/sdb", "gfs2")).empty());
   CHECK(conflicts_in(mount("a", "nas:/x", "nfs") + mount("b", "nas:/x", "nfs")).empty());

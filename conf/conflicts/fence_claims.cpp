@@ -14,10 +14,10 @@ namespace of_devices {
 
 // Their metadata has `port_as_ip`.
 constexpr std::string_view known_bmc_agents[] = {
-    "fence_alom",     "fence_amt",      "fence_amt_ws",  "fence_drac", "fence_idrac",   "fence_ilo",
-    "fence_ilo2",     "fence_ilo3",     "fence_ilo3_ssh", "fence_ilo4", "fence_ilo4_ssh", "fence_ilo5",
-    "fence_ilo5_ssh", "fence_ilo_mp",   "fence_ilo_ssh", "fence_imm",  "fence_ipmilan", "fence_ipmilanplus",
-    "fence_redfish",  "fence_rsa",      "fence_rsb"};
+    "fence_alom",     "fence_amt",    "fence_amt_ws",   "fence_drac", "fence_idrac",    "fence_ilo",
+    "fence_ilo2",     "fence_ilo3",   "fence_ilo3_ssh", "fence_ilo4", "fence_ilo4_ssh", "fence_ilo5",
+    "fence_ilo5_ssh", "fence_ilo_mp", "fence_ilo_ssh",  "fence_imm",  "fence_ipmilan",  "fence_ipmilanplus",
+    "fence_redfish",  "fence_rsa",    "fence_rsb"};
 
 // All of these lead to the same equipment, whichever protocol the agent speaks. Another port may be forwarded, or
 // belong to a virtual BMC.
@@ -25,13 +25,13 @@ constexpr std::string_view standard_ports[] = {"22",   "23",   "80",    "161",  
                                                "6794", "8006", "16992", "16993", "16994"};
 
 // They select one of several units behind an address.
-constexpr std::string_view selectors[] = {"filter", "managed", "namespace", "partition", "suborg", "switch", "systems_uri",
-                                          "target"};
+constexpr std::string_view selectors[] = {"filter", "managed", "namespace",   "partition",
+                                          "suborg", "switch",  "systems_uri", "target"};
 
 // A parameter with one of these in its name says how to talk to the equipment, or names the plug.
-constexpr std::string_view incidental[] = {"timeout", "retr",  "delay", "wait",    "sleep", "verbose", "debug", "quiet",
-                                           "passw",   "login", "user",  "_key",    "sudo",  "_path",   "ssl",   "method",
-                                           "plug",    "port",  "uuid",  "nodename"};
+constexpr std::string_view incidental[] = {"timeout", "retr",   "delay", "wait", "sleep", "verbose", "debug",
+                                           "quiet",   "passw",  "login", "user", "_key",  "sudo",    "_path",
+                                           "ssl",     "method", "plug",  "port", "uuid",  "nodename"};
 
 // The first of these names that is set. The later ones are older names of the same parameter.
 std::string parameter_in(const config::fence_device& d, std::initializer_list<const char*> names) {
@@ -45,6 +45,8 @@ std::string address_parameter(const config::fence_device& d) {
 }
 
 bool is_bmc(const config::fence_device& d, const agent_traits& traits) {
+  if (d.agent == "fence_drac5") // with a plug, it talks to a blade chassis
+    return d.targets.size() == 1 && d.plugs.empty() && parameter_in(d, {"plug", "port"}).empty();
   return std::ranges::count(known_bmc_agents, d.agent) > 0 || traits.bmc_agents.contains(d.agent);
 }
 
@@ -53,7 +55,8 @@ struct equipment {
 };
 
 equipment at_address(const config::fence_device& d, const std::string& address) {
-  if (auto secret = config::secret_in(address); !secret.empty()) return {address, "the address in secret " + std::string(secret)};
+  if (auto secret = config::secret_in(address); !secret.empty())
+    return {address, "the address in secret " + std::string(secret)};
   auto [host, port] = spelling::host_and_port(address);
   if (auto name = parameter_in(d, {"ipport", "udpport"}); !name.empty()) port = d.params.at(name);
   port = spelling::plug(port);
@@ -100,7 +103,8 @@ void add_target(std::vector<claim>& out, const config::fence_device& d, const no
   auto address = address_parameter(d);
   if (of_bmc && !address.empty() && !d.params.contains("port_as_ip")) {
     key_path at{"fence", d.name.text};
-    return add_bmc(out, d, target, d.params.at(address), d.targets.size() > 1 ? at / "targets" : at / "params" / address);
+    return add_bmc(out, d, target, d.params.at(address),
+                   d.targets.size() > 1 ? at / "targets" : at / "params" / address);
   }
   auto [plugs, key] = plugs_for(d, target);
   for (const auto& plug : plugs) {

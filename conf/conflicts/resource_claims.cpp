@@ -127,7 +127,8 @@ std::vector<std::string> things_in(const config::resource& r, const known_parame
   case form::text: return {value.starts_with('/') ? spelling::any_value(value) : value};
   case form::address: return {address_in(r, value)};
   case form::disk: return {spelling::block_device(value)};
-  case form::filesystem: return mounts_exclusively(r) ? std::vector{spelling::block_device(value)} : std::vector<std::string>{};
+  case form::filesystem:
+    return mounts_exclusively(r) ? std::vector{spelling::block_device(value)} : std::vector<std::string>{};
   case form::volume_group: // lvmlockd locks each volume; in the other modes, a node owns the whole group
     if (value_of(r, "vg_access_mode") != "lvmlockd" && value_of(r, "vg_access_mode") != "clvmd") return {value};
     if (value_of(r, "activation_mode") == "shared") return {};

@@ -249,6 +249,27 @@ def test_a_removed_node_stays_down_and_can_join_again(machines):
     n1.wait_for_voters("n1", "n2", "n3")
 
 
+def test_a_node_is_replaced_and_keeps_its_device_and_locations(machines):
+    n1, n2, n3, spare = machines("n1", "n2", "n3", "n3")
+    grow(n1, n2, n3)
+    n1.wait_for_voters("n1", "n2", "n3")
+    n1.extend('[fence.f]\nagent = "fence_absent"\ntargets = ["n3"]\n[resource.note]\nagent = "ocf:test:note"\n'
+              '[[location]]\nresource = "note"\nnode = "n3"\nscore = 100\n')
+    early = n1.json("token", "create", "--node", "n3")["token"]
+    assert spare.refusal(early) == "name-taken"
+    before = n1.json("config")["configuration"]
+    n3.stop(signal.SIGTERM)
+    wait_for("n3 has left", lambda: n1.cluster()["members"][2]["state"] == "left")
+    assert spare.refusal(early) == "name-taken"
+    token = n1.json("token", "create", "--node", "n3")["token"]
+    spare.join(token)
+    spare.wait_for_voters("n1", "n2", "n3")
+    wait_for("the location applies to the new machine", lambda: spare.running_on() == ["n3"])
+    after = spare.json("config")["configuration"]
+    assert after["node"].pop("n3")["key"] != before["node"].pop("n3")["key"]
+    assert after == before
+
+
 def test_an_offline_node_is_removed_and_replaced(machines):
     n1, n2, n3, spare = machines("n1", "n2", "n3", "n3")
     token = grow(n1, n2, n3)

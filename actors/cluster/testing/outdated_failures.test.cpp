@@ -21,7 +21,9 @@ struct failing_db : test::script {
     next.resources[0].priority = 1;
     REQUIRE(operator_says(command::config_set{s.version_of(configuration_key{}), next}) == refusal::none);
   }
-  [[nodiscard]] bool has_failure() const { return s.find(failure_key{resource_name{"db"}, node_name{"n3"}}) != nullptr; }
+  [[nodiscard]] bool has_failure() const {
+    return s.find(failure_key{resource_name{"db"}, node_name{"n3"}}) != nullptr;
+  }
 };
 
 TEST_CASE("failures expire when the parameters change, from level 10") {

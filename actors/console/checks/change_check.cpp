@@ -82,9 +82,10 @@ void launch_next(reader_actor* self) {
   }
   auto call = state.calls.front().call;
   call.arguments.at(0) = state.calls.front().programs.front();
-  state.env->processes.run(
-      {"check::metadata", std::to_string(state.env->entropy.number() >> 32)}, std::move(call),
-      [here = caf::actor_cast<caf::actor>(self)](agents::outcome how) { caf::anon_send(here, call_ended{std::move(how)}); });
+  state.env->processes.run({"check::metadata", std::to_string(state.env->entropy.number() >> 32)}, std::move(call),
+                           [here = caf::actor_cast<caf::actor>(self)](agents::outcome how) {
+                             caf::anon_send(here, call_ended{std::move(how)});
+                           });
 }
 
 void on_call_end(reader_actor* self, const agents::outcome& how) {

@@ -59,21 +59,18 @@ std::string fault_of(const cluster::state& s, const applicant& who) {
   return {};
 }
 
-// Only a token for exactly this name replaces a node, and only once. So a machine that has the wrong host name, or the
-// replaced machine itself, cannot take a node's place by accident.
-std::optional<join_reply> check_replacement(const cluster::state& s, const cluster::token_record& token,
+// Only an unused token that was created for this name, after the node had gone, replaces it. So neither a machine with
+// a wrong host name, nor the holder of an older token, nor the replaced machine can take a node's place.
+std::optional<join_reply> check_replacement(const cluster::state& s, const command::token_id& id,
                                             const config::node& existing, const config::node& added) {
-  const auto& name = existing.name.text;
-  if (token.grant.node != existing.name || token.uses > 0)
+  const auto& token = *s.find(cluster::token_key{id});
+  const auto& member = *s.find(cluster::member_key{existing.name});
+  bool is_gone = cluster::is_away(member.value) && !cluster::holds_anything(s, existing.name);
+  if (!is_gone || token.value.grant.node != existing.name || token.value.uses > 0 || token.version < member.version)
     return join_reply{verdict::name_taken,
                       fmt::format("the cluster already has a node named {0}, with another key. Choose a name with "
-                                  "--name. To replace {0}, use a new token from `troupe token create --node {0}`.",
-                                  name)};
-  if (!cluster::is_away(*cluster::member_of(s, existing.name)) || cluster::holds_anything(s, existing.name))
-    return join_reply{verdict::name_taken,
-                      fmt::format("{0} cannot be replaced, because it may still run resources. Run `troupe leave` on "
-                                  "the old machine, or `troupe fence {0}` on another node.",
-                                  name)};
+                                  "--name. To replace {0}, {1}use a new token from `troupe token create --node {0}`.",
+                                  existing.name.text, is_gone ? "" : "shut it down or fence it, then ")};
   auto same_place = added;
   same_place.addresses.clear();
   if (auto difference = conf::join_conflict(existing, same_place); !difference.empty())
@@ -126,7 +123,7 @@ std::variant<join_reply, command::config_set> decide_admission(const cluster::st
   }
   if (auto refused = admission_detail::check_token(token->value, now, request.who)) return *refused;
   if (existing != nullptr)
-    if (auto refused = admission_detail::check_replacement(s, token->value, *existing, added)) return *refused;
+    if (auto refused = admission_detail::check_replacement(s, id, *existing, added)) return *refused;
   if (auto fault = admission_detail::fault_of(s, request.who); !fault.empty())
     return join_reply{verdict::unsuitable, fault};
 

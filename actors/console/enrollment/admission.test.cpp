@@ -44,12 +44,10 @@ struct scene : cluster::test::script {
 TEST_CASE_FIXTURE(scene, "a token for one name replaces that node once, after it has been fenced") {
   assemble();
   run("db", "n3");
-  create({.node = node_name{"n3"}});
-  CHECK(answer("n3") == verdict::name_taken);
   lose("n3");
-  CHECK(answer("n3") == verdict::name_taken);
   attempt("n3");
   prove("n3");
+  create({.node = node_name{"n3"}});
   CHECK(answer("n3", node_role::witness) == verdict::unsuitable);
   auto expected = s.config().value;
   expected.nodes[2].key = key_of("n3");
@@ -60,6 +58,17 @@ TEST_CASE_FIXTURE(scene, "a token for one name replaces that node once, after it
 
   expected.nodes[2].key = key_of("another");
   CHECK(commit(command::config_set{s.version_of(cluster::configuration_key{}), expected}) == refusal::none);
+  CHECK(answer("n3") == verdict::name_taken);
+}
+
+TEST_CASE_FIXTURE(scene, "a token from before a node was fenced does not replace it") {
+  assemble();
+  run("db", "n3");
+  lose("n3");
+  create({.node = node_name{"n3"}});
+  CHECK(answer("n3") == verdict::name_taken);
+  attempt("n3");
+  prove("n3");
   CHECK(answer("n3") == verdict::name_taken);
 }
 

@@ -199,8 +199,8 @@ void add_join(CLI::App& troupe, work& chosen) {
                       "Get the token from `troupe setup` or `troupe token create`. The command creates\n"
                       "the key and node.toml, starts trouped, and waits until the node is online. It is\n"
                       "safe to run it again. Witnesses and light nodes join as restricted nodes.\n\n"
-                      "To replace a node and keep its fence devices and locations, use a token from\n"
-                      "`troupe token create --node NAME`. The old machine must have left or be fenced.\n\n"
+                      "To replace a node and keep its fence devices and locations, shut it down or\n"
+                      "fence it. Then use a new token from `troupe token create --node NAME`.\n\n"
                       "Other users of this machine can see a token on the command line. Use `-` or\n"
                       "--token-file to avoid that.");
   auto o = std::make_shared<setup::join_command::options>();
