@@ -58,12 +58,16 @@ static constexpr std::array all{
     plant{"fence-each-other", "I9", "a node fences while it is being fenced", 3, {}, "failing-stops"},
     plant{"retry-out-of-turn", "I9", "with the link cut, fencing is retried at any time", 2, {}, "fence-outage"},
     plant{"skip-power-cycle", "I8", "a rebooted node is never fenced to get a power proof", 3, {}, "power-only"},
+    plant{"trust-wrong-plug", "I4", "a plug that is known to be wrong stays trusted", 3, {}, "wrong-plug"},
+    plant{"forget-power-on", "I7", "a power-on that has failed is not retried", 3, {}, "failing-on"},
     plant{"forget-lost-starts", "I14", "the loss of a node during a start is not counted", 3, {}, "crashing-start"},
 
     // Stalled nodes
     plant{"ignore-stalls", "I8", "a node that answers counts as healthy", 3, {}, "stalled-node"},
     plant{"stop-during-stall", "I9", "a blocked quorum counts as no quorum", 3, {}, "disk-freezes"},
     plant{"trust-one-way-link", "I9", "a node that hears the leader never asks for a relay", 3, {}, "one-way-links"},
+    plant{"trust-deaf-peer", "I8", "a voter that sends but does not hear is never fenced", 2, {}, "deaf-peer"},
+    plant{"wait-for-stalled-peer", "I8", "a rebooted voter never fences a stalled peer", 2, {}, "reboot-beside-stall"},
 
     // Networks
     plant{"full-size-segments", "I9", "streams use the full Ethernet segment size", 3, {}, "mtu-black-hole"},
@@ -78,6 +82,7 @@ static constexpr std::array all{
     // Resources in an unknown state
     plant{"ignore-replacements", "I3", "a resource starts while the one it replaces is active", 3, {}, "renames"},
     plant{"lost-is-probed", "I4", "a lost node that is not fenced counts as probed", 3, {}, "moved-by-hand"},
+    plant{"new-is-probed", "I4", "a node that has never joined counts as probed", 3, {}, "new-node"},
     plant{"unprobed-is-stopped", "I9", "a resource whose probe has not answered counts as stopped", 3, {}, "adoption"},
     plant{"trust-late-nodes", "I6", "what a node ran before a power cut counts as running", 3, {}, "late-node"},
     plant{"wait-for-any-dependent", "I8", "a clone instance waits for a dependent elsewhere", 3, {}, "slow-dependent"},

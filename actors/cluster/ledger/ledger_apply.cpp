@@ -95,7 +95,7 @@ static void tell_watchers(ledger_actor* self, slot_effects& of, bool commands) {
   auto changed = std::make_shared<const delta>(
       delta{state.content.index(), state.content.now(), changes_of(state.content, of.touched), std::move(of.told)});
   bool of_nodes = std::ranges::any_of(of.touched, [](const record_key& key) {
-    if (std::holds_alternative<storage_key>(key)) return true;
+    if (std::holds_alternative<storage_key>(key) || std::holds_alternative<plug_key>(key)) return true;
     if (auto* noted = std::get_if<attribute_key>(&key)) return noted->name.starts_with(config::secret_attribute);
     return std::holds_alternative<member_key>(key) || std::holds_alternative<attempt_key>(key) ||
            std::holds_alternative<configuration_key>(key) || std::holds_alternative<charter_key>(key);
@@ -151,6 +151,7 @@ static bool apply_one(ledger_actor* self, const byte_buffer& bytes, slot_effects
     of.configuration_changed |= std::holds_alternative<configuration_key>(key);
   }
   of.touched.insert(of.touched.end(), done.touched.begin(), done.touched.end());
+  of.own_changed |= std::holds_alternative<command::level_set>(read->what);
   if (std::holds_alternative<command::tick>(read->what)) state.tick_proposed = false;
   if (std::holds_alternative<command::calendars>(read->what)) state.dates.leads_at = {}; // it may have waited for that
   if (auto* removal = std::get_if<command::node_removal>(&read->what))

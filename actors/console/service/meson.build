@@ -1,5 +1,5 @@
 # The console: the control socket's callers and what they ask.
-console_service_core_lib = static_library('console_service_core', 'rights.cpp', 'round_trips.cpp', 'summary.cpp', 'veil.cpp',
+console_service_core_lib = static_library('console_service_core', 'rights.cpp', 'round_trips.cpp', 'veil.cpp',
   include_directories: root_inc, dependencies: [conf_secrets_dep, console_codec_dep, consensus_core_dep, history_core_dep])
 console_service_core_dep = declare_dependency(link_with: console_service_core_lib, include_directories: root_inc,
   dependencies: [conf_secrets_dep, console_codec_dep, consensus_core_dep, history_core_dep])
@@ -9,6 +9,7 @@ actor_sources += files(
     'doorkeeper.cpp',
     'gathering.cpp',
     'host_warnings.cpp',
+    'lasting_warnings.cpp',
     'letters.cpp',
     'live.cpp',
     'peers.cpp',
@@ -17,9 +18,8 @@ actor_sources += files(
 actor_tests += files(
     'doorkeeper.test.cpp',
     'host_warnings.test.cpp',
+    'lasting_warnings.test.cpp',
     'peers.test.cpp',
     'rights.test.cpp',
     'round_trips.test.cpp',
-    'summary.test.cpp',
-    'troubles.test.cpp',
     'veil.test.cpp')

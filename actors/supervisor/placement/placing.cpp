@@ -20,8 +20,11 @@ namespace troupe::supervisor {
 namespace {
 
 bool looked_for_everywhere(const cluster::state& s, const resource_name& r) {
-  for (auto& [key, m] : s.all<cluster::member_key>())
-    if (std::holds_alternative<cluster::joined>(m.value.here) && cluster::not_inventoried(s, r, key.node)) return false;
+  for (auto& [key, m] : s.all<cluster::member_key>()) {
+    bool expected = std::holds_alternative<cluster::joined>(m.value.here) ||
+                    (std::holds_alternative<cluster::never_seen>(m.value.here) && s.has(feature::new_node_probes));
+    if (expected && cluster::not_inventoried(s, r, key.node)) return false;
+  }
   return true;
 }
 
@@ -29,6 +32,8 @@ bool waits_for_formation(const cluster::state& s) {
   if (!s.all<cluster::assignment_key>().empty()) return false;
   auto& members = s.all<cluster::member_key>();
   return std::any_of(members.begin(), members.end(), [&](auto& row) { // a guest comes when its machine has a place
+    // A node without pending probes is never declared lost, so nothing would end the wait for it.
+    if (s.has(feature::new_node_probes) && !cluster::holds_anything(s, row.first.node)) return false;
     return row.second.value.configured && std::holds_alternative<cluster::never_seen>(row.second.value.here) &&
            !cluster::is_guest(s, row.first.node);
   });
@@ -103,10 +108,11 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       (void)promotion_waited(s, to->key.resource); // one that takes the promotion away makes the next one a first
       // Somebody else's, which what is under way has not seen; or one that says whether a guest is to be emptied.
       if (running_ || machines_.contains(to->key.resource)) dirty(changed.at);
+    } else if (cluster::concerns_device_reach(one)) { // it postpones a drain
+      dirty(changed.at);
     } else if (auto* a = std::get_if<cluster::row_change<cluster::attribute_key>>(&one)) {
       // Of the attributes promotion scores matter to a place, and what locations speak of.
       if (cluster::promoted_by(s, a->key.name) || spoken_of_.contains(a->key.name) ||
-          a->key.name.starts_with(cluster::fence_trouble_attribute) || // it postpones a drain
           (s.config().value.health && a->key.name.starts_with(cluster::health_prefix)))
         dirty(a->now ? a->now->version : changed.at);
     } else if (auto* storage = std::get_if<cluster::row_change<cluster::storage_key>>(&one)) {
@@ -122,6 +128,7 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       dirty(changed.at);
     } else if (std::holds_alternative<cluster::row_change<cluster::directive_key>>(one) ||
                std::holds_alternative<cluster::row_change<cluster::attempt_key>>(one) ||
+               std::holds_alternative<cluster::row_change<cluster::plug_key>>(one) ||
                std::holds_alternative<cluster::row_change<cluster::inventory_key>>(one)) {
       dirty(changed.at);
     }
