@@ -477,6 +477,16 @@ TEST_CASE("a circle of all resources is found without deep recursion, and told i
         "them\n");
 }
 
+TEST_CASE("many warnings hide neither a cycle nor a suggestion") {
+  auto text = orders({{"\"a\"", "\"b\""}, {"\"b\"", "\"a\""}, {"\"a\"", "\"webb\""}}) + dummy("a") + dummy("b") +
+              dummy("web");
+  for (std::size_t i = 0; i < max_diagnostics + 50; ++i)
+    text += "[resource.r" + std::to_string(i) + "]\nagent = \"ocf:heartbeat:Dummy\"\n";
+  auto found = faults(with_rest(text));
+  CHECK(found.find("order constraints form a cycle: a -> b -> a") != std::string::npos);
+  CHECK(found.find("did you mean 'web'?") != std::string::npos);
+}
+
 std::string together(const char* what, const char* with, const char* score = "\"infinity\"") {
   return std::string("[[colocation]]\nresource = \"") + what + "\"\nwith = \"" + with + "\"\nscore = " + score + "\n";
 }

@@ -43,7 +43,7 @@ const std::string& subject::name_of(entity e) const {
 
 std::string subject::suggest(std::string_view written, const std::map<std::string, entity>& known,
                              std::string_view kind) const {
-  if (found.size() >= max_diagnostics) return {};
+  if (++suggestions_ > max_diagnostics) return {};
   std::vector<std::string> names;
   for (const auto& [name, index] : known) names.push_back(name);
   return suggestion(written, names, kind);

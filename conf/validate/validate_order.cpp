@@ -92,15 +92,16 @@ static std::string names_along(const subject& s, const std::vector<frame>& path,
 }
 
 // `path` from `start` on, closed by an edge: said at the last of its orders in the file.
-static void report(subject& s, const std::vector<frame>& path, std::size_t start, std::optional<std::size_t> closing) {
+static bool report(subject& s, const std::vector<frame>& path, std::size_t start, std::optional<std::size_t> closing) {
   auto last = closing;
   for (std::size_t i = start + 1; i < path.size(); ++i) last = std::max(last, path[i].because);
-  if (!last) return; // a member twice in a group: said there
+  if (!last) return false; // a member twice in a group: said there
   s.error(key_path{"order"}[*last], "order constraints form a cycle: " + names_along(s, path, start),
           "remove one of them");
+  return true;
 }
 
-static void search(subject& s, const graph& g, std::size_t root, std::vector<char>& colour) {
+static void search(subject& s, const graph& g, std::size_t root, std::vector<char>& colour, std::size_t& cycles) {
   enum : char { unseen, on_path, done };
   std::vector<frame> path{{root}};
   colour[root] = on_path;
@@ -115,9 +116,9 @@ static void search(subject& s, const graph& g, std::size_t root, std::vector<cha
     if (colour[e.to] == unseen) {
       colour[e.to] = on_path;
       path.push_back({e.to, 0, e.because});
-    } else if (colour[e.to] == on_path && s.found.size() < max_diagnostics) {
+    } else if (colour[e.to] == on_path && cycles < max_diagnostics) {
       auto at = std::find_if(path.begin(), path.end(), [&](const frame& f) { return f.vertex == e.to; });
-      report(s, path, static_cast<std::size_t>(at - path.begin()), e.because);
+      cycles += report(s, path, static_cast<std::size_t>(at - path.begin()), e.because) ? 1U : 0U;
     }
   }
 }
@@ -127,8 +128,9 @@ static void search(subject& s, const graph& g, std::size_t root, std::vector<cha
 void check_order_circles(subject& s) {
   order_graph::graph g(s);
   std::vector<char> colour(g.size());
+  std::size_t cycles = 0; // other findings do not count, or they could hide a cycle
   for (std::size_t v = 0; v < g.size(); ++v)
-    if (colour[v] == 0) order_graph::search(s, g, v, colour);
+    if (colour[v] == 0) order_graph::search(s, g, v, colour, cycles);
 }
 
 } // namespace troupe::conf::validation

@@ -52,6 +52,7 @@ private:
   std::map<std::string, entity> entities_;
   std::map<std::string, entity> nodes_;
   std::vector<bool> many_;
+  mutable std::size_t suggestions_ = 0;
 };
 
 void check_nodes(subject& s);

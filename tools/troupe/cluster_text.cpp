@@ -1,7 +1,10 @@
 #include "tools/troupe/cluster_text.hpp"
 
 #include "conf/check.hpp"
+#include "conf/cluster/cluster_file.hpp"
 #include "conf/file.hpp"
+#include "conf/host_names.hpp"
+#include "conf/system_hosts.hpp"
 #include "messages/command/command_codec.hpp"
 #include "messages/command/command_pieces.hpp"
 #include "tools/troupe/agent_check.hpp"
@@ -14,9 +17,11 @@ namespace troupe::cli {
 
 namespace cluster_text_detail {
 
-cluster_file read_text(const std::string& path, const std::string& text, const conf::more_checks& more) {
+// `daemon`: null if the text replaces no configuration.
+cluster_file read_text(const std::string& path, const std::string& text, const conf::more_checks& more,
+                       const talk_options* daemon) {
   cluster_file out{path, {}, {}};
-  auto checked = conf::check_text(text, conf::file_kind::cluster, {}, more);
+  auto checked = daemon != nullptr ? check_replacement(*daemon, text, more) : conf::check_text(text, conf::file_kind::cluster, {}, more);
   check_size(checked.cluster, checked.found);
   if (!checked.found.good()) checked.cluster.reset();
   out.cluster = std::move(checked.cluster);
@@ -25,9 +30,9 @@ cluster_file read_text(const std::string& path, const std::string& text, const c
   return out;
 }
 
-cluster_file read(const std::string& path, const conf::more_checks& more) {
+cluster_file read(const std::string& path, const conf::more_checks& more, const talk_options* daemon) {
   auto file = conf::read_file(path, conf::max_file);
-  if (file) return read_text(path, file->text, more);
+  if (file) return read_text(path, file->text, more, daemon);
   cluster_file out{path, {}, {}};
   out.found.error({}, {}, file.error().text, "check the path and its permissions");
   fail(file.error().text);
@@ -52,6 +57,25 @@ console::agent_folders daemon_agent_folders(const talk_options& o) {
   auto* answer = std::get_if<console::answer>(&heard);
   auto* status = answer ? std::get_if<console::node_status>(answer) : nullptr;
   return status ? status->agents : console::agent_folders{};
+}
+
+conf::checked check_replacement(const talk_options& o, const std::string& text, const conf::more_checks& more) {
+  auto checked = conf::check_text(text, conf::file_kind::cluster, {}, more);
+  if (checked.found.good() || checked.found.full(conf::severity::error) || !checked.kind) return checked;
+  auto active = in_force(o);
+  if (!active) return checked;
+  std::set<std::pair<conf::key_path, std::string>> stored;
+  for (auto& f : conf::validate(*active))
+    if (f.level == conf::severity::error) stored.emplace(std::move(f.key), std::move(f.what));
+  conf::diagnostics as_warnings, repeated;
+  for (auto d : checked.found.sorted()) {
+    if (d.found.level == conf::severity::error && !stored.contains({d.found.key, d.found.what})) return checked;
+    d.found.level = conf::severity::warning;
+    as_warnings.add(d.at, std::move(d.found));
+  }
+  auto root = conf::parse(text, repeated).value();
+  conf::resolve_host_names(root, conf::resolve_host, repeated);
+  return {checked.kind, conf::read_cluster_tree(root, {}, repeated), std::move(as_warnings)};
 }
 
 std::vector<conf::finding> with_conflicts(std::vector<conf::finding> found, const talk_options& o,
@@ -91,7 +115,7 @@ int refuse(const talk_options& o, const cluster_file& file) {
 }
 
 cluster_file read_cluster(const std::string& path) {
-  return read(path, {});
+  return read(path, {}, nullptr);
 }
 
 namespace cluster_text_detail {
@@ -118,11 +142,11 @@ cluster_file compared_with_agents(const file_options& o, Read read_it) {
 } // namespace cluster_text_detail
 
 cluster_file read_to_run(const file_options& o) {
-  return compared_with_agents(o, [&](const conf::more_checks& more) { return read(o.file, more); });
+  return compared_with_agents(o, [&](const conf::more_checks& more) { return read(o.file, more, &o); });
 }
 
 cluster_file read_text_to_run(const file_options& o, const std::string& name, const std::string& text) {
-  return compared_with_agents(o, [&](const conf::more_checks& more) { return read_text(name, text, more); });
+  return compared_with_agents(o, [&](const conf::more_checks& more) { return read_text(name, text, more, &o); });
 }
 
 void add_no_agents(CLI::App& sub, file_options& o) {

@@ -1,6 +1,7 @@
 // A cluster.toml on its way to the daemon: read and checked as `troupe check` does, with every fault said.
 #pragma once
 
+#include "conf/check.hpp"
 #include "conf/conflicts/conflicts.hpp"
 #include "messages/config/config.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -27,6 +28,10 @@ int refuse(const talk_options& o, const cluster_file& file);
 
 // Where the daemon looks for agents. Empty if it does not answer.
 console::agent_folders daemon_agent_folders(const talk_options& o);
+
+// Checks a text that is to replace the daemon's configuration. If that has all of the errors too, they are only warnings:
+// an older version has accepted them, and they must not block other changes.
+conf::checked check_replacement(const talk_options& o, const std::string& text, const conf::more_checks& more);
 
 // Appends the conflicts of `c` to `found`. Those that the daemon's configuration already has are only warnings.
 std::vector<conf::finding> with_conflicts(std::vector<conf::finding> found, const talk_options& o,

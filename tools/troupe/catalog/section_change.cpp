@@ -72,8 +72,9 @@ std::vector<conf::finding> check_section(const section_options& o, const config:
 }
 
 // Prints the diagnostics without line numbers, because the user has not seen this file.
-cluster_file validated(const std::vector<conf::section>& sections, const conf::more_checks& more) {
-  auto checked = conf::check_text(conf::toml_text(sections), conf::file_kind::cluster, {}, more);
+cluster_file validated(const talk_options& o, const std::vector<conf::section>& sections,
+                       const conf::more_checks& more) {
+  auto checked = check_replacement(o, conf::toml_text(sections), more);
   check_size(checked.cluster, checked.found);
   if (!checked.found.good()) checked.cluster.reset();
   for (const auto& d : checked.found.sorted())
@@ -145,7 +146,7 @@ int submit_addition(const section_options& o, log_index replaces, std::vector<co
     auto done = conf::set_key(sections, {kind + "." + conf::toml_key(o.name) + "." + given->first, given->second});
     if (!done) return fail(o, done.error().text);
   }
-  auto file = validated(sections, [&](const config::cluster& c) { return check_section(o, c, kind, folders); });
+  auto file = validated(o, sections, [&](const config::cluster& c) { return check_section(o, c, kind, folders); });
   if (!file.cluster) return refuse(o, file);
   for (const auto& s : conf::sections_of(conf::without_secrets(*file.cluster)))
     if (!o.json && s.kind == kind && s.name == o.name) fmt::print("{}\n", conf::toml_text(std::vector{s}));
@@ -154,7 +155,7 @@ int submit_addition(const section_options& o, log_index replaces, std::vector<co
 
 int submit_removal(const change_options& o, log_index replaces, const std::vector<conf::section>& sections,
                    const std::vector<conf::finding>& notes) {
-  auto file = validated(sections, {});
+  auto file = validated(o, sections, {});
   for (const auto& note : notes) {
     file.found.add({}, note);
     if (!o.json && file.cluster) fmt::print("{}.\n", note.what);
