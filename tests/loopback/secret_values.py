@@ -78,7 +78,8 @@ def got(path, line):
 def readable(c):
     """Name and bytes of all that a cluster leaves and tells, but for what its agents have written themselves."""
     for n in c:
-        yield from ((p, p.read_bytes()) for p in n.folder.rglob("*") if p.is_file() and "scopes" not in p.parts)
+        kept = [top for top in n.folder.iterdir() if top.name != "scopes"]  # those come and go
+        yield from ((p, p.read_bytes()) for top in kept for p in (top, *top.rglob("*")) if p.is_file())
         for question in (["status"], ["status", "--json"], ["config"], ["config", "--json"], ["why", "db"],
                          ["history", "--last", "1000"], ["history", "--versions"], ["attributes"], ["plan"]):
             yield (n.name, question), n.troupe(*question).out.encode()

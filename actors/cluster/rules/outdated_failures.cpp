@@ -30,6 +30,8 @@ void expire_failures_of_instance(transaction& t, const holder_key& freed, log_in
   const auto& s = t.now();
   const auto* configured = standing_of(s, freed.resource);
   if (!s.has(feature::failures_expire_with_definition) || configured == nullptr) return;
+  const auto* failure = s.find(failure_key{freed.resource, freed.node});
+  if (failure == nullptr || failure->value.operation == failed_operation::reload) return; // it had the new parameters
   const auto* had = definition_of(s, freed.resource, definition);
   const auto* current = definition_of(s, freed.resource, configured->defined_at);
   if (had != nullptr && current != nullptr && !config::is_same_service(*had, *current))
