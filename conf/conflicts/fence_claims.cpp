@@ -45,6 +45,8 @@ std::string address_parameter(const config::fence_device& d) {
 }
 
 bool is_bmc(const config::fence_device& d, const agent_traits& traits) {
+  if (d.agent == "fence_drac5") // with a plug, it talks to a blade chassis
+    return d.targets.size() == 1 && d.plugs.empty() && parameter_in(d, {"plug", "port"}).empty();
   return std::ranges::count(known_bmc_agents, d.agent) > 0 || traits.bmc_agents.contains(d.agent);
 }
 
