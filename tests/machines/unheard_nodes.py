@@ -159,7 +159,8 @@ def test_a_node_that_is_restored_to_before_the_joins_is_found(make_lab, peers_re
     c["n1"].order("apply", config(c, ["db"]))
     boot(c, "n2", "n3")
     c.wait("all vote", lambda: votes(c["n1"]) == 3)
-    c.wait("the certificates are stored", lambda: all((c[n].folder / "data/certificates").exists() for n in ("n2", "n3")))
+    c.wait("the certificates are stored",
+           lambda: all((c[n].folder / "data/certificates").exists() for n in ("n2", "n3")))
     shut_down(c["n1"])
     replace_data(c["n1"], snapshot)
     if peers_reboot:
