@@ -344,6 +344,18 @@ TEST_CASE("it came back in its old boot: given up, unless the attempt was asked 
     c.over("ipmi", aim::confirm_off, false);
     CHECK(c.told() == "on:ipmi ");
   }
+  SUBCASE("the off has landed, but the node still answers: the reading proves nothing later") {
+    c.over("ipmi", aim::off, false);
+    c.s.say(command::fence_failed{node_name{"n1"}, c.attempt, "rejoined"}, "n2");
+    c.follow();
+    c.target_is = silence::still_answers;
+    c.over("ipmi", aim::confirm_off, true);
+    c.over("ipmi", aim::on, true);
+    c.lose_n1();
+    c.told();
+    c.attempt_on_n1();
+    CHECK(c.told() == "off:ipmi ");
+  }
   SUBCASE("it was off already") {
     c.over("ipmi", aim::off, true);
     CHECK(c.told() == "PROOF on:ipmi ");

@@ -66,8 +66,7 @@ void duties::all_over(log_index id, duty& d, outputs& out) {
                    return each.second.reached || !each.second.proves;
                  });
   if (d.at == phase::looking) {
-    if (reached) off_[d.target] = d.looked_at;
-    restore(id, d, out);
+    reached ? listen(id, d, out) : restore(id, d, out);
   } else if (d.at == phase::off || d.at == phase::confirming) {
     if (d.closed) {
       d.at = phase::settled;
@@ -101,6 +100,8 @@ duties::outputs duties::listened(log_index attempt, silence result) {
   if (found == duties_.end() || found->second.at != phase::listening) return out;
   auto& d = found->second;
   auto target = members_.find(d.target);
+  bool landed_late = d.looked_at != log_index{}; // the attempt is over, and its `off` has hit this later session
+  if (landed_late) d.of.boot = d.looked_at;
   bool rebooted = target != members_.end() && target->second.boot != d.of.boot;
   bool saw_power_go = result == silence::fell_silent &&
                       std::ranges::none_of(d.parts, [](const auto& each) { return each.second.was_off; });
@@ -112,9 +113,10 @@ duties::outputs duties::listened(log_index attempt, silence result) {
   } else if (d.of.tests_plugs && !saw_power_go) {
     why = fmt::format("{}: cannot test the plug of {}: the node or the plug was already off", names_of(d), d.target.text);
   }
-  if (why.empty())
+  if (landed_late && why.empty()) off_[d.target] = d.looked_at;
+  if (why.empty() && !landed_late)
     prove(attempt, d, out); // also if it is closed: the kernel may still need the proof for an earlier boot
-  else if (d.closed)
+  else if (d.closed || landed_late)
     restore(attempt, d, out);
   else
     fail(attempt, d, why, out);
@@ -128,9 +130,10 @@ void duties::report_wrong_plugs(log_index id, duty& d, outputs& out) {
   off_.erase(d.target);
   for (auto& [name, p] : d.parts) {
     if (!p.proves) continue;
-    auto event = p.was_off ? command::plug_event::reads_off : command::plug_event::survived_off;
+    bool was_unused = p.was_off && d.of.failures == 0; // an earlier attempt may have switched it
+    auto event = was_unused ? command::plug_event::reads_off : command::plug_event::survived_off;
     out.push_back(say{spoken(id, command::plug_report{name, d.target, event, d.of.boot, p.identity})});
-    p.reboot = !p.was_off;
+    p.reboot = !was_unused;
   }
 }
 

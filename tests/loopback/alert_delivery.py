@@ -103,10 +103,10 @@ def test_device_health_follows_its_secret(loopback):
 def test_a_lasting_problem_is_sent_until_it_is_cleared(loopback):
     c = loopback
     form(c, recorder(c) + frail("broken"))
-    raised = c.wait("the problem is sent", lambda: events(c, event="problem-raised", rsc="broken"), 120)[0]
+    raised = await_event(c, event="problem-raised", rsc="broken")
     assert (raised["kind"], raised["severity"]) == ("node", "critical")
     c["n1"].order("resource", "remove", "broken")
-    c.wait("its end is sent", lambda: events(c, event="problem-cleared", finding=raised["finding"]), 120)
+    await_event(c, event="problem-cleared", finding=raised["finding"])
 
 
 def test_a_refused_event_does_not_block_later_ones(loopback):

@@ -270,6 +270,17 @@ inline propose(x, what) {
                            value[OPEN(node)] == 0)
 #define MAY_COMMAND(node) (MAY_PROPOSE(node) && (half[node] == 0 || PLANT == half_goes_on))
 
+#if N == 2
+#define CONFIRMATION(i, j) \
+  /* i has not joined since it booted. j answers its pre-vote, and states which slots it may have decided alone. */ \
+  :: d_step { i != j && UP(i) && UP(j) && !STANDS(i) && JOINED(j) && COUNT(VOTERS(i)) == 2 && \
+       COUNT(VOTERS(j)) == 2 && (!(half[j] && ballot[j]) || PLANT == confirms_while_alone) && \
+       (chosen[i] >= alone_up_to[j] || PLANT == confirms_old_log) -> \
+     printf("n%d is confirmed by n%d\n", i, j); hear(j, i); hear(i, j); confirmed[i] = ERA(i) + 1 }
+#else
+#define CONFIRMATION(i, j)
+#endif
+
 #define WOULD(node, j) (node >= N || node == i || node == j || !IN(node, VOTERS(i)) || PROMISES(node % N, i))
 /* What node i does with node j, or alone where j is i. */
 #define WITH(j) \
@@ -291,11 +302,7 @@ inline propose(x, what) {
   /* i shoots j. What that does is in the power that j loses, then or later. */ \
   :: d_step { UP(i) && i != j && IN(j, VOTERS(i)) && (JOINED(i) || PLANT == shoots_at_once) -> \
      assert(joined[known * N + i] == boot[i]) } /* who has just booted shoots nobody */ \
-  /* i has not joined since it booted. j answers its pre-vote, and states which slots it may have decided alone. */ \
-  :: d_step { N == 2 && i != j && UP(i) && UP(j) && !STANDS(i) && JOINED(j) && COUNT(VOTERS(i)) == 2 && \
-       COUNT(VOTERS(j)) == 2 && (!(half[j] && ballot[j]) || PLANT == confirms_while_alone) && \
-       (chosen[i] >= alone_up_to[j] || PLANT == confirms_old_log) -> \
-     printf("n%d is confirmed by n%d\n", i, j); hear(j, i); hear(i, j); confirmed[i] = ERA(i) + 1 } \
+  CONFIRMATION(i, j) \
   /* i learns from j. */ \
   :: d_step { i != j && UP(i) && chosen[i] < chosen[j] -> \
      printf("n%d learns from n%d\n", i, j); hear(i, j); learn(i, j) } \

@@ -156,6 +156,7 @@ void free_leased(transaction& t, const node_name& node);               // what i
 // rules_plugs.cpp
 refusal check(const state& s, const provenance& from, const command::plug_report& c);
 void effect(transaction& t, const provenance& from, const command::plug_report& c);
+void share_distrust(transaction& t); // with each device that has the same plug, such as a renamed one
 bool would_test_plugs(const state& s, const command::fence_attempt& c);
 bool plugs_can_prove(const state& s, const node_name& target, const attempt& a);
 void note_power_off(transaction& t, const node_name& target, const attempt& a); // with its proof

@@ -263,6 +263,7 @@ void install_configuration(transaction& t, const config::cluster& next, const st
   install_resources(t, next, reloadable);
   remove_members(t, next);
   forget_orphaned_failures(t);
+  share_distrust(t);
 }
 
 refusal check(const state& s, const provenance& from, const command::config_set& c) {

@@ -183,6 +183,12 @@ void effect(transaction& t, const provenance&, const command::fence_attempt& c) 
     opened.failures = last->value.failures;
     opened.last_error = last->value.last_error;
   }
+  // The lost attempt may have switched a plug, so a reading of "off" no longer shows an unused outlet.
+  bool was_interrupted = last && last->value.boot == c.boot && last->value.ended == attempt::end::executor_lost;
+  if (was_interrupted && t.now().has(feature::plug_records) && acting_session(t.now(), c.target)) {
+    ++opened.failures;
+    opened.last_error = last->value.executor.text + " was lost or restarted during the attempt";
+  }
   opened.tests_plugs = would_test_plugs(t.now(), c);
   t.put(attempt_key{c.target}, std::move(opened));
   doubt_access(t, c);

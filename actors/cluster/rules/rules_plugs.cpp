@@ -86,6 +86,16 @@ void effect(transaction& t, const provenance& from, const command::plug_report& 
   plug_detail::forget_removed_plugs(t);
 }
 
+void share_distrust(transaction& t) {
+  for (const auto& [key, row] : std::map(t.now().all<plug_key>())) {
+    const auto distrust = row.value.distrust;
+    for (const auto& d : t.now().config().value.devices)
+      if (distrust && config::switches_power_of(d, key.target) && plug_identity(d, key.target) == distrust->identity &&
+          !is_plug_distrusted(t.now(), d.name, key.target))
+        plug_detail::change_plug(t, {key.target, d.name}, [&](plug_record& plug) { plug.distrust = distrust; });
+  }
+}
+
 bool would_test_plugs(const state& s, const command::fence_attempt& c) {
   const auto* order = fencing_ordered(s, c.target);
   auto since = distrusted_since(s, c.target, c.level);

@@ -39,6 +39,26 @@ TEST_CASE("a plug that switched another machine is trusted again only with anoth
   CHECK(c.distrusted());
 }
 
+TEST_CASE("a wrong plug stays distrusted under another spelling or device name") {
+  plug_script c;
+  REQUIRE(c.plug_is(plug_event::survived_off, c.node("n1").boot) == refusal::none);
+  REQUIRE(c.change_device([&](auto& d) { d.plugs[c.plug.target] = "N1"; }) == refusal::none);
+  CHECK(c.distrusted());
+  REQUIRE(c.change_device([](auto& d) { d.name = device_name{"rack"}; }) == refusal::none);
+  CHECK(is_plug_distrusted(c.s, device_name{"rack"}, c.plug.target));
+  CHECK_FALSE(is_plug_distrusted(c.s, device_name{"rack"}, node_name{"n2"}));
+}
+
+TEST_CASE("an interrupted attempt on an online node counts as a failure") {
+  plug_script c;
+  REQUIRE(c.operator_says(command::directive{
+              .kind = command::directive_kind::fence, .subject = "n1", .boot = c.node("n1").boot}) == refusal::none);
+  REQUIRE(c.attempt("n1") == refusal::none);
+  c.join("n2", 2);
+  REQUIRE(c.attempt("n1", "n3") == refusal::none);
+  CHECK(c.s.find(attempt_key{c.plug.target})->value.failures == 1);
+}
+
 TEST_CASE("a report about an earlier boot, or below level 10, is refused") {
   plug_script c;
   auto boot = c.node("n1").boot;

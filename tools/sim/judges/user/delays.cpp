@@ -157,6 +157,8 @@ bool holder_blocks(const situation& w, const holder_row& h) {
   if (w.config().fencing == config::fencing_policy::off) return !r.accepts.contains(config::proof_kind::assumed);
   if (r.accepts.contains(config::proof_kind::reboot) && r.accepts.contains(config::proof_kind::operator_word))
     return false;
+  const auto* node = config::find_node(w.config(), key.node);
+  if (node != nullptr && node->is_always_fenced()) return true; // it is power-cycled only on request
   return !w.quorum().contains(key.node) || !can_be_power_cycled(w, key.node) ||
          !std::ranges::all_of(w.config().devices, &config::fence_device::reboot);
 }
