@@ -9,7 +9,7 @@ from project import SIM
 # A seed for each entry of tools/sim/known_failures.cpp. A sweep prints the seeds that show each one.
 KNOWN = {
     "admission-ignores-voter": 155,
-    "removal-stops-last-copy": 105,
+    "removal-stops-last-copy": 505,
 }
 # The plants without hints. Any 40 consecutive seeds should find each.
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
