@@ -105,7 +105,8 @@ def test_a_lasting_problem_is_sent_until_it_is_cleared(loopback):
     form(c, recorder(c) + frail("broken"))
     raised = await_event(c, event="problem-raised", rsc="broken")
     assert (raised["kind"], raised["severity"]) == ("node", "critical")
-    c["n1"].order("resource", "remove", "broken")
+    assert c["n1"].troupe("stop", "broken").status == 0
+    assert c["n1"].troupe("cleanup", "broken").status == 0
     await_event(c, event="problem-cleared", finding=raised["finding"])
 
 

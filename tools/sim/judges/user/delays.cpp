@@ -3,6 +3,7 @@
 #include "actors/cluster/restart_pauses.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "tools/sim/machines/process_table.hpp"
 #include "tools/sim/trace.hpp"
 
 #include <fmt/format.h>
@@ -121,11 +122,22 @@ bool pauses_after_losses(const situation& w, const std::string& resource) {
   return w.now() < last + std::min<duration>(pause, 30min);
 }
 
+// Another resource still runs with the parameters that this one has now, so they may be the same service.
+bool waits_for_replaced_instance(const situation& w, const config::resource& r) {
+  if (!w.instances(r.name.text).empty()) return false;
+  const auto wanted = parameter_text(r.params);
+  return std::ranges::any_of(w.config().resources, [&](const config::resource& other) {
+    return other.agent == r.agent && other.params != r.params &&
+           std::ranges::any_of(w.instances(other.name.text),
+                               [&](const auto& each) { return each.second.parameters == wanted; });
+  });
+}
+
 bool waits_by_timer(const situation& w, const std::string& resource) {
   const auto& r = *w.log().resource(resource);
   if (w.now() < w.failed_at(resource) + time_to_notice(r).value_or(0s) && has_unnoticed_failure(w, resource))
     return true;
-  return warms_up(w, r) || waits_for_stop_retry(w, resource) ||
+  return warms_up(w, r) || waits_for_stop_retry(w, resource) || waits_for_replaced_instance(w, r) ||
          std::ranges::any_of(possible_holders(w, resource),
                              [&](const auto& n) {
                                return is_gated(w, n) || fencing_goes_on(w, n) || is_at_operation_limit(w, n) ||
