@@ -120,6 +120,7 @@ TEST_CASE("who hangs delays nobody, and who fails is tried again more and more s
 
 TEST_CASE("only the other alerts report that an alert fails") {
   node n({alert("chat"), alert("mail")});
+  n.step();
   auto failing = lost(11);
   failing.facts = {{"finding", "alert-failing"}, {"name", "mail"}};
   n.room.take(failing);

@@ -3,6 +3,8 @@ import threading
 
 import pytest
 
+from lab.events import events
+
 # Its state is in /run, so a reboot ends both the resource and the fault.
 AGENT = """#!/bin/sh
 state=/run/$OCF_RESOURCE_INSTANCE.state
@@ -76,7 +78,9 @@ def test_a_node_that_answers_after_its_power_off_is_not_fenced(form):
     wait_for_finding(lab, "plug-not-connected", "n3")
     lab.wait("the next attempt fails", lambda: "known to be wrong" in str(lab["n1"].findings("fencing-failed")))
     lab.wait("the other machine has power", lambda: calls == ["off", "on"])
-    assert hosts_of_db(lab) == ["n3"]
+    assert not events(lab["n1"], "fenced")
+    # db may move while the request is retried.
+    lab.wait("db runs on one node", lambda: len(hosts_of_db(lab)) == 1)
 
     miswired.clear()
     lab.wait("a new request is accepted", lambda: lab["n1"].troupe("fence", "n3").status == 0)
