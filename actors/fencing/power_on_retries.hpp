@@ -25,7 +25,7 @@ public:
   explicit power_on_retries(node_name self)
     : self_(std::move(self)) {}
 
-  // Of every `on` of this node, whoever ordered it.
+  // Call these for every `on` that this node runs, also one that is not a retry.
   void started(const cluster::plug_key& plug) { paces_[plug].calling = true; }
   // `at`: the newest entry that this node has applied.
   orders::outputs over(instant now, log_index at, const device_name& device, const job_over& how);
