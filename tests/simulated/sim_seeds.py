@@ -149,7 +149,7 @@ ONCE_FAILED = [
 # The seed at which each planted bug was last found, with the nodes and the theme that the catalogue names for it. What
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.
 PLANTED = {
-    "stand-after-boot": "423",
+    "stand-after-boot": "1",
     "silence-is-proof": "2",
     "keep-old-proof": "1",
     "half-goes-on": "55",
@@ -228,7 +228,7 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "fence-each-other": "failing-stops", "retry-out-of-turn": "fence-outage", "skip-power-cycle": "power-only",
            "storage-for-death": "storage", "forget-shut-out": "storage", "let-in-unasked": "storage",
            "full-size-segments": "mtu-black-hole", "redial-blocked-address": "two-networks",
-           "proof-by-name": "late-confirmation",
+           "proof-by-name": "late-confirmation", "stand-after-boot": "fence-outage",
            "ignore-stalls": "stalled-node", "stop-during-stall": "disk-freezes", "trust-one-way-link": "one-way-links",
            "trust-deaf-peer": "deaf-peer", "wait-for-stalled-peer": "reboot-beside-stall",
            "ignore-seed-addresses": "renumbering",
@@ -314,5 +314,5 @@ def test_plant(name, catalogue):
 @pytest.mark.slow
 def test_a_booted_node_that_starts_alone_is_found():
     """The judge of who was the last shares its plant with others, which object first at most seeds."""
-    assert any("and was not the last" in run("run", "--seed", str(seed), "--plant", "stand-after-boot")[1]
-               for seed in range(4, 104))
+    options = ("--plant", "stand-after-boot", "--no-hints", "--basic", "--nodes", "2", "--theme", "machines")
+    assert any("and was not the last" in run("run", "--seed", str(seed), *options)[1] for seed in range(4, 104))
