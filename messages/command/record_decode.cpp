@@ -189,6 +189,7 @@ failures failures_from(wire::state::Failures::Reader r) {
   f.output = text_from(r.getOutput(), command::max_agent_output, "agent output");
   f.unrecovered = r.getUnrecovered();
   f.lost_starts = r.getLostStarts();
+  f.shared_loss = r.getSharedLoss();
   return f;
 }
 

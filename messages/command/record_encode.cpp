@@ -155,6 +155,7 @@ void fill(wire_entry::Builder e, const failure_key& key, const failures& f) {
   w.setOutput(f.output);
   w.setUnrecovered(f.unrecovered);
   w.setLostStarts(f.lost_starts);
+  w.setSharedLoss(f.shared_loss);
 }
 
 void fill(wire_entry::Builder e, const directive_key& key, const directive& d) {

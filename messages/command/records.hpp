@@ -251,6 +251,7 @@ struct failures {
   std::string output{};              // of its agent call (feature::call_details)
   bool unrecovered = false;          // the resource has not been healthy since (feature::recovery_tracking)
   std::uint32_t lost_starts = 0;     // of `count`: the node was lost during a start (feature::lost_starts)
+  bool shared_loss = false;          // the latest of those losses also counted for another resource
   [[nodiscard]] std::uint32_t in_a_row() const { return count - bygone; }
   bool operator==(const failures&) const = default;
 };

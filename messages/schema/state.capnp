@@ -161,6 +161,9 @@ struct Plug {
   executor @6 :Text;
   failures @7 :UInt32;
   lastError @8 :Text;
+  victimsUntil @9 :Int64;
+  wentDownWith @10 :Text;
+  lostBoot @11 :UInt64;
 }
 
 struct Failures {
@@ -179,6 +182,7 @@ struct Failures {
   output @12 :Text;
   unrecovered @13 :Bool;
   lostStarts @14 :UInt32;
+  sharedLoss @15 :Bool;
 }
 
 struct StoredDirective {

@@ -175,6 +175,17 @@ TEST_CASE("lost starts: a resource that started beside the guilty one is cleared
   CHECK((begun.size() == 1 && begun.front().starts_with("db")));
 }
 
+TEST_CASE("lost starts: all resources that shared a loss are cleared, in any order") {
+  crashing w(three() + dummy("db", threshold) + dummy("pool", threshold));
+  REQUIRE(w.start("db", "n1") == refusal::none);
+  REQUIRE(w.start("pool", "n1") == refusal::none);
+  w.crash("n1");
+  REQUIRE(w.losses("db", "n1") + w.losses("pool", "n1") == 2);
+  w.run("db", "n2");
+  w.run("pool", "n2");
+  CHECK(w.losses("db", "n1") + w.losses("pool", "n1") == 0);
+}
+
 TEST_CASE("lost starts: promotions count, and a successful start does not clear them") {
   crashing w(three() + dummy("db", "promotable = { score = 1 }\n"));
   REQUIRE(w.act_now().size() == 3);

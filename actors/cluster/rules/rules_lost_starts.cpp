@@ -82,6 +82,7 @@ void forget_losses(transaction& t, const failure_key& key, action during) {
     auto& in_a_row = during == action::start ? f.failed_starts : f.failed_promotes;
     in_a_row -= std::min(in_a_row, count);
     f.lost_starts -= count;
+    f.shared_loss = f.shared_loss && f.lost_starts > 0;
     f.count -= count;
     f.bygone = std::min(f.bygone, f.count);
   });
@@ -95,12 +96,12 @@ std::vector<failure_key> records_with_losses(const state& s, Filter wanted) {
   return keys;
 }
 
-// The same loss was also counted for another resource.
-bool has_other_suspect(const state& s, const failure_key& of, stamp when) {
-  return std::ranges::any_of(s.all<failure_key>(), [&](const auto& row) {
-    const auto& f = row.second.value;
-    return row.first.node == of.node && row.first.resource != of.resource && f.lost_starts > 0 && f.last == when;
+// The resources for which one loss counts. Each is marked now: later, the first to be cleared would no longer be found.
+void mark_shared_loss(transaction& t, const node_name& node) {
+  const auto suspects = records_with_losses(t.now(), [&](const failure_key& key, const entry<failures>& found) {
+    return key.node == node && found.value.last == t.now().now();
   });
+  for (const auto& key : suspects) t.update(key, [&](failures& f) { f.shared_loss = suspects.size() > 1; });
 }
 
 } // namespace lost_start_rules
@@ -126,6 +127,7 @@ void count_lost_start(transaction& t, const holder_key& key) {
   f.note = promotes ? "the node was lost during the promotion" : "the node was lost during the start";
   f.output.clear();
   t.put(where, std::move(f));
+  mark_shared_loss(t, key.node);
 }
 
 void review_lost_starts(transaction& t, const node_name& node, const member& before, bool same_boot) {
@@ -154,8 +156,7 @@ void clear_lost_starts(transaction& t, const failure_key& key, config::action ac
   const auto& all = s.all<failure_key>();
   for (auto row = all.lower_bound({key.resource, {}}); row != all.end() && row->first.resource == key.resource; ++row) {
     const auto& f = row->second.value;
-    if (f.lost_starts > 0 && (row->first == key || has_other_suspect(s, row->first, f.last)))
-      cleared.push_back(row->first);
+    if (f.lost_starts > 0 && (row->first == key || f.shared_loss)) cleared.push_back(row->first);
   }
   for (const auto& each : cleared) forget_losses(t, each, action);
 }
