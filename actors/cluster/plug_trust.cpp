@@ -1,5 +1,6 @@
 #include "actors/cluster/plug_trust.hpp"
 
+#include "actors/cluster/holdings.hpp"
 #include "conf/conflicts/spelling.hpp"
 #include "messages/config/plugs.hpp"
 #include "messages/config/storage_fencing.hpp"
@@ -60,6 +61,12 @@ std::optional<log_index> distrusted_since(const state& s, const node_name& targe
     if (d.level == level && is_plug_distrusted(s, d.name, target))
       newest = std::max(newest.value_or(log_index{}), s.find(plug_key{target, d.name})->value.distrust->since);
   return newest;
+}
+
+bool would_test_plugs(const state& s, const node_name& target, std::uint32_t level) {
+  const auto* order = fencing_ordered(s, target);
+  auto since = distrusted_since(s, target, level);
+  return since && order != nullptr && order->version > *since && acting_session(s, target);
 }
 
 } // namespace troupe::cluster

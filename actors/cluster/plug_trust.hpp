@@ -21,4 +21,7 @@ bool is_plug_distrusted(const state& s, const device_name& device, const node_na
 // When a plug of this fencing level was last found to be wrong. Unset: all are trusted.
 std::optional<log_index> distrusted_since(const state& s, const node_name& target, std::uint32_t level);
 
+// An operator has asked to fence the online node after its plug at this level was found to be wrong.
+bool would_test_plugs(const state& s, const node_name& target, std::uint32_t level);
+
 } // namespace troupe::cluster

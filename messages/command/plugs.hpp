@@ -44,6 +44,9 @@ struct plug_distrust {
   log_index since{};
   std::uint64_t identity = 0; // the record applies only while the configuration names this plug
   bool survived_off = false;  // the plug has power, but not the node's, so a reading cannot restore trust
+  stamp victims_until{};      // after `survived_off`: a node that goes down until then may have been on this plug
+  node_name went_down_with{}; // the evidence is indirect: the node went down when the plug of that node was off
+  log_index lost_boot{};      // of indirect evidence: if this boot rejoins, it did not lose power
   bool operator==(const plug_distrust&) const = default;
 };
 

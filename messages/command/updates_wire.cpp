@@ -54,6 +54,9 @@ void write(wire::state::Plug::Builder w, const cluster::plug_key& key, const clu
     w.setDistrustedSince(record.distrust->since.value);
     w.setIdentity(record.distrust->identity);
     w.setSurvivedOff(record.distrust->survived_off);
+    w.setVictimsUntil(record.distrust->victims_until.time_since_epoch().count());
+    w.setWentDownWith(record.distrust->went_down_with.text);
+    w.setLostBoot(record.distrust->lost_boot.value);
   }
   if (record.power_on) {
     w.setPowerOnSince(record.power_on->since.value);
@@ -65,7 +68,12 @@ void write(wire::state::Plug::Builder w, const cluster::plug_key& key, const clu
 cluster::plug_record read(wire::state::Plug::Reader r) {
   cluster::plug_record record;
   if (r.getDistrustedSince() != 0)
-    record.distrust = cluster::plug_distrust{log_index{r.getDistrustedSince()}, r.getIdentity(), r.getSurvivedOff()};
+    record.distrust = cluster::plug_distrust{log_index{r.getDistrustedSince()},
+                                             r.getIdentity(),
+                                             r.getSurvivedOff(),
+                                             stamp{stamp::duration{r.getVictimsUntil()}},
+                                             name_from<node_name>(r.getWentDownWith(), "node"),
+                                             log_index{r.getLostBoot()}};
   if (r.getPowerOnSince() != 0)
     record.power_on =
         cluster::pending_power_on{log_index{r.getPowerOnSince()}, name_from<node_name>(r.getExecutor(), "node"),

@@ -158,6 +158,7 @@ enum class finding_kind : std::uint8_t {
   address_conflict,
   plug_reads_off,
   plug_not_connected,
+  plug_swapped,
   fence_device_unusable,
   fence_device_failing,
   fence_target_failing,

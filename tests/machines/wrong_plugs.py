@@ -76,16 +76,30 @@ def test_a_node_that_answers_after_its_power_off_is_not_fenced(form):
     intercept(lab, other_machine)
     lab["n1"].order("fence", "n3")
     wait_for_finding(lab, "plug-not-connected", "n3")
-    lab.wait("the next attempt fails", lambda: "known to be wrong" in str(lab["n1"].findings("fencing-failed")))
+    lab.wait("no attempt follows", lambda: "known to be wrong" in lab["n1"].troupe("why", "n3").out)
     lab.wait("the other machine has power", lambda: calls == ["off", "on"])
     assert not events(lab["n1"], "fenced")
-    # db may move while the request is retried.
-    lab.wait("db runs on one node", lambda: len(hosts_of_db(lab)) == 1)
+    lab.wait("db runs on n3", lambda: hosts_of_db(lab) == ["n3"] and lab.holders() == {"db": ["n3"]})
+    assert len(events(lab["n1"], "fence_started")) == 1
 
     miswired.clear()
     lab.wait("a new request is accepted", lambda: lab["n1"].troupe("fence", "n3").status == 0)
     lab.wait("the plug is trusted", lambda: not lab["n1"].findings("plug-not-connected"))
     assert switched(lab, "off") == ["n3"]
+
+
+def test_both_of_two_swapped_plugs_are_distrusted(form):
+    lab = form()
+    tested = next(name for name in ("n1", "n2") if name != lab.leader())
+    other = "n3" if lab.leader() != "n3" else "n2"
+    act = lab.power.act
+    lab.power.act = lambda action, plug: act(action, {tested: other, other: tested}.get(plug, plug))
+    asked, boots = lab[lab.leader()], lab[other].machine.boots
+    asked.order("fence", tested)
+    lab.wait("the other node has rebooted", lambda: lab[other].machine.boots > boots and lab[other].machine.on())
+    lab.wait("its plug is distrusted", lambda: asked.findings("plug-swapped", node=other), 60)
+    assert asked.findings("plug-not-connected", node=tested)
+    assert not events(asked, "fenced")
 
 
 @pytest.mark.parametrize("names", [("n1", "n2", "n3"), pytest.param(("n1", "n2"), marks=pytest.mark.slow)], ids=len)

@@ -19,7 +19,8 @@ ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
                                  ("2", "promised-loss"), ("3", "promised-loss"), ("5", "promised-loss"),
                                  ("5", "promised-site-loss"), ("5", "sites"),
                                  ("2", "forked-snapshot"), ("3", "forked-snapshot"), ("3", "recover"),
-                                 ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"))]
+                                 ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"),
+                                 ("3", "swapped-plugs"))]
 # Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.
 ONCE_FAILED = [
     ("1009", "3", "the only voter was fenced while the voter that it had just fenced was still off"),
@@ -173,9 +174,9 @@ PLANTED = {
     "monitor-frees": "36",
     "needless-fence": "3",
     "ignore-orders": "2",
-    "failed-is-off": "19",
+    "failed-is-off": "22",
     "ring-while-waiting": "1",
-    "forget-promise": "49",
+    "forget-promise": "13",
     "tell-first-finding": "27",
     "proof-by-name": "1",
     "no-late-margin": "2",
@@ -218,6 +219,7 @@ PLANTED = {
     "retry-out-of-turn": "1",
     "skip-power-cycle": "2",
     "trust-wrong-plug": "5",
+    "trust-swapped-plug": "1",
     "forget-lost-starts": "1",
     "one-proof-for-all": "30",
     "watchdog-for-death": "1",
@@ -244,7 +246,7 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "lease-with-two-voters": "watchdog-survivor",
            "trust-missing-sbd": "sbd-missing",
            "forget-lost-starts": "crashing-start",
-           "trust-wrong-plug": "wrong-plug",
+           "trust-wrong-plug": "wrong-plug", "trust-swapped-plug": "swapped-plugs",
            "ignore-dampening": "dampening",
            "promise-without-fencing": "promised-loss",
            "misplaced-fence-device": "promised-site-loss",

@@ -8,6 +8,7 @@
 #include "tools/sim/load.hpp"
 #include "tools/sim/scenarios/restore_plans.hpp"
 #include "tools/sim/scenarios/restores.hpp"
+#include "tools/sim/scenarios/swapped_plugs.hpp"
 
 #include <algorithm>
 
@@ -90,8 +91,12 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
     options.given = cluster_for_restores(options.plan.machines);
     options.calm = true;
   }
-  auto judges = restores ? invariants_for_restores().make_all() : invariants.make_all();
-  auto script = prepare_promised_loss(options);
+  auto script = prepare_swapped_plugs(options);
+  const bool own_judges = restores || script != nullptr;
+  auto judges = restores ? invariants_for_restores().make_all()
+                : script ? invariants_for_swapped_plugs().make_all()
+                         : invariants.make_all();
+  if (!script) script = prepare_promised_loss(options);
   world w{std::move(options)};
   disk_restorer restorer(w);
   if (restores) w.watch(restorer);
@@ -119,7 +124,7 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
   if (whole && (restores || !majority.for_good()))
     for (auto& judge : judges) judge->at_end(end);
   keeper.at_end(end);
-  for (std::size_t i = 0; i < invariants.rows().size() && !restores; ++i)
+  for (std::size_t i = 0; i < invariants.rows().size() && !own_judges; ++i)
     if (judges[i + 1]->cases() > 0) covered.add(invariants.rows()[i]);
   covered.add(w.inside().effects());
   report.reached = covered.goals_met();

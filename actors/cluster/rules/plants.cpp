@@ -114,6 +114,9 @@ void plants::after(state& s, const command::command& c, applied& done) const {
     auto* plug = s.find(key);
     if (plug && (plug->value.distrust ? has(plant::trust_wrong_plug) : has(plant::forget_power_on))) t.erase(key);
   }
+  if (has(plant::trust_swapped_plug))
+    for (auto& key : keys_of<plug_key>(s))
+      if (auto& distrust = s.find(key)->value.distrust; distrust && !distrust->went_down_with.empty()) t.erase(key);
   if (has(plant::no_late_margin)) open_all_gates(t);
   if (std::holds_alternative<command::tick>(c.what) && has(plant::forget_failures))
     for (auto& key : keys_of<failure_key>(t.now())) t.erase(key);

@@ -36,6 +36,7 @@ enum class plant : std::uint8_t {
   witness_looks,      // a witness that joins has to look for services
   forget_lost_starts, // the loss of a node during a start is not counted
   trust_wrong_plug,   // a plug that is known to be wrong stays trusted
+  trust_swapped_plug, // so does the plug of a node that went down with it
   forget_power_on,    // a power-on that has failed is not recorded
 };
 struct plant_name {
@@ -66,6 +67,7 @@ inline constexpr auto all_plants = std::to_array<plant_name>({
     {plant::witness_looks, "witness-looks"},
     {plant::forget_lost_starts, "forget-lost-starts"},
     {plant::trust_wrong_plug, "trust-wrong-plug"},
+    {plant::trust_swapped_plug, "trust-swapped-plug"},
     {plant::forget_power_on, "forget-power-on"},
 });
 

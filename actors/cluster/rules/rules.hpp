@@ -156,8 +156,9 @@ void free_leased(transaction& t, const node_name& node);               // what i
 // rules_plugs.cpp
 refusal check(const state& s, const provenance& from, const command::plug_report& c);
 void effect(transaction& t, const provenance& from, const command::plug_report& c);
+void note_possible_victim(transaction& t, const node_name& node); // it has gone down, perhaps with a wrong plug
+void clear_victim(transaction& t, const node_name& node, log_index boot); // this boot has not lost power after all
 void share_distrust(transaction& t); // with each device that has the same plug, such as a renamed one
-bool would_test_plugs(const state& s, const command::fence_attempt& c);
 bool plugs_can_prove(const state& s, const node_name& target, const attempt& a);
 void note_power_off(transaction& t, const node_name& target, const attempt& a); // with its proof
 

@@ -6,6 +6,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
 #include "actors/cluster/lost_starts.hpp"
+#include "actors/cluster/plug_trust.hpp"
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
@@ -189,7 +190,7 @@ void effect(transaction& t, const provenance&, const command::fence_attempt& c) 
     ++opened.failures;
     opened.last_error = last->value.executor.text + " was lost or restarted during the attempt";
   }
-  opened.tests_plugs = would_test_plugs(t.now(), c);
+  opened.tests_plugs = would_test_plugs(t.now(), c.target, c.level);
   t.put(attempt_key{c.target}, std::move(opened));
   doubt_access(t, c);
 }

@@ -107,7 +107,9 @@ void effect(transaction& t, const provenance&, const command::node_joined& c) {
   bool same_boot = before.boot.value != 0 && before.boot_mark == c.boot;
   if (same_boot) {
     end_acts_of(t, c.node, before.boot);
+    clear_victim(t, c.node, before.boot);
   } else if (before.boot.value != 0) {
+    if (is_present(before)) note_possible_victim(t, c.node);
     // The same key on the same machine, another start of it: what ran before it is gone.
     prove_dead(t, c.node, before.boot, config::proof_kind::reboot);
   } else if (directive_key fence{command::directive_kind::fence, c.node.text}; t.now().find(fence)) {
@@ -176,6 +178,7 @@ refusal check(const state& s, const provenance&, const command::suspected& c) {
 }
 
 void effect(transaction& t, const provenance&, const command::suspected& c) {
+  if (c.lifted) clear_victim(t, c.node, member_of(t.now(), c.node)->boot);
   t.update(member_key{c.node}, [&](member& m) {
     if (c.lifted) m.here = joined{};
     else m.here = under_suspicion{t.now().now(), c.evidence};
@@ -218,6 +221,7 @@ void mark_lost(transaction& t, const node_name& node, const lost& how) {
 }
 
 void effect(transaction& t, const provenance& from, const command::node_lost& c) {
+  note_possible_victim(t, c.node);
   auto losses = losses_that_count(t.now());
   // Nothing is there that the brake protects.
   bool empty = config::is_witness(t.now().config().value, c.node) || machine_is_off(t.now(), c.node);

@@ -1,6 +1,7 @@
 // The records of plugs: which are wrong, and which still have to be powered on (messages/command/plugs.hpp).
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/plug_trust.hpp"
+#include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "messages/config/storage_fencing.hpp"
 
@@ -35,6 +36,45 @@ refusal check_good_reading(const state& s, const command::plug_report& c) {
   const auto& distrust = *s.find(plug_key{c.target, c.device})->value.distrust;
   if (distrust.since != c.about) return refusal::stale_if;
   return distrust.survived_off ? refusal::proof_not_accepted : refusal::none;
+}
+
+// The longest time from a loss of power until the log shows it, also if the node was the leader or boots at once.
+stamp::duration victim_window(const state& s) {
+  const auto& c = s.config().value;
+  return std::chrono::ceil<stamp::duration>(3 * c.tolerate + c.restart_grace);
+}
+
+// The victim gets its power through the plug `switched`, so its own plugs of that level switch another machine.
+void distrust_victim(transaction& t, const node_name& victim, log_index lost_boot, const plug_key& switched) {
+  const auto& c = t.now().config().value;
+  const auto* wrong = power_device_of(c, switched);
+  if (wrong == nullptr || victim == switched.target) return;
+  for (const auto& d : c.devices) {
+    if (d.level != wrong->level || !config::switches_power_of(d, victim)) continue;
+    if (is_plug_distrusted(t.now(), d.name, victim)) continue;
+    change_plug(t, {victim, d.name}, [&](plug_record& plug) {
+      plug.distrust = plug_distrust{.since = t.at(),
+                                    .identity = plug_identity(d, victim),
+                                    .survived_off = true,
+                                    .went_down_with = switched.target,
+                                    .lost_boot = lost_boot};
+    });
+  }
+}
+
+// The report can come after the loss. If the victim was the executor, it comes from a later attempt.
+void distrust_earlier_victims(transaction& t, const plug_key& switched) {
+  const auto& s = t.now();
+  const auto* last = s.find(attempt_key{switched.target});
+  if (last == nullptr) return;
+  const auto from = last->value.opened_at - (last->value.failures > 0 ? victim_window(s) : stamp::duration{});
+  for (const auto& lost_node : s.constitution().recent_losses) {
+    const auto* m = member_of(s, lost_node.node);
+    if (m == nullptr || lost_node.at < from) continue;
+    const bool has_rebooted = m->session.value == m->boot.value; // if it is back: its last join brought a new boot
+    if (!is_present(*m) || has_rebooted)
+      distrust_victim(t, lost_node.node, is_present(*m) ? log_index{} : m->boot, switched);
+  }
 }
 
 } // namespace plug_detail
@@ -72,6 +112,8 @@ void effect(transaction& t, const provenance& from, const command::plug_report& 
     if (c.event == plug_event::reads_off || c.event == plug_event::survived_off) {
       bool survived_before = plug.distrust && plug.distrust->identity == c.identity && plug.distrust->survived_off;
       plug.distrust = plug_distrust{t.at(), c.identity, survived_before || c.event == plug_event::survived_off};
+      if (c.event == plug_event::survived_off)
+        plug.distrust->victims_until = t.now().now() + plug_detail::victim_window(t.now());
     } else if (c.event == plug_event::reads_on) {
       plug.distrust.reset();
     } else if (c.event == plug_event::power_on_failed) {
@@ -83,7 +125,21 @@ void effect(transaction& t, const provenance& from, const command::plug_report& 
       plug.power_on.reset();
     }
   });
+  if (c.event == plug_event::survived_off) plug_detail::distrust_earlier_victims(t, {c.target, c.device});
   plug_detail::forget_removed_plugs(t);
+}
+
+void note_possible_victim(transaction& t, const node_name& node) {
+  if (has_never_joined(t.now(), node)) return;
+  for (const auto& [key, row] : std::map(t.now().all<plug_key>()))
+    if (row.value.distrust && t.now().now() <= row.value.distrust->victims_until)
+      plug_detail::distrust_victim(t, node, member_of(t.now(), node)->boot, key);
+}
+
+void clear_victim(transaction& t, const node_name& node, log_index boot) {
+  for (const auto& [key, row] : std::map(t.now().all<plug_key>()))
+    if (key.target == node && row.value.distrust && row.value.distrust->lost_boot == boot)
+      plug_detail::change_plug(t, key, [](plug_record& plug) { plug.distrust.reset(); });
 }
 
 void share_distrust(transaction& t) {
@@ -94,12 +150,6 @@ void share_distrust(transaction& t) {
           !is_plug_distrusted(t.now(), d.name, key.target))
         plug_detail::change_plug(t, {key.target, d.name}, [&](plug_record& plug) { plug.distrust = distrust; });
   }
-}
-
-bool would_test_plugs(const state& s, const command::fence_attempt& c) {
-  const auto* order = fencing_ordered(s, c.target);
-  auto since = distrusted_since(s, c.target, c.level);
-  return since && order != nullptr && order->version > *since && acting_session(s, c.target);
 }
 
 bool plugs_can_prove(const state& s, const node_name& target, const attempt& a) {

@@ -49,6 +49,47 @@ TEST_CASE("a wrong plug stays distrusted under another spelling or device name")
   CHECK_FALSE(is_plug_distrusted(c.s, device_name{"rack"}, node_name{"n2"}));
 }
 
+TEST_CASE("a node that goes down with the wrong plug of another node loses the trust in its own") {
+  plug_script c;
+  auto n3_is_distrusted = [&] { return is_plug_distrusted(c.s, c.plug.device, node_name{"n3"}); };
+  auto n1_survives = [&] { REQUIRE(c.plug_is(plug_event::survived_off, c.node("n1").boot) == refusal::none); };
+  REQUIRE(c.operator_says(command::directive{
+              .kind = command::directive_kind::fence, .subject = "n1", .boot = c.node("n1").boot}) == refusal::none);
+  REQUIRE(c.attempt("n1") == refusal::none);
+  SUBCASE("lost before the report") {
+    c.lose("n3");
+    n1_survives();
+    CHECK(n3_is_distrusted());
+  }
+  SUBCASE("lost after the report, and back with a new boot") {
+    n1_survives();
+    c.lose("n3");
+    c.join("n3", 2);
+    c.join("n3", 2);
+    CHECK(n3_is_distrusted());
+    const plug_key plug{node_name{"n3"}, c.plug.device};
+    CHECK(decode_snapshot(encode_snapshot(c.s))->find(plug)->value == c.s.find(plug)->value);
+  }
+  SUBCASE("rebooted before it was lost") {
+    n1_survives();
+    c.join("n3", 2);
+    CHECK(n3_is_distrusted());
+  }
+  SUBCASE("only cut off") {
+    n1_survives();
+    c.lose("n3");
+    c.join("n3");
+    CHECK_FALSE(n3_is_distrusted());
+  }
+  SUBCASE("lost much later") {
+    n1_survives();
+    c.clock += 10min;
+    c.lose("n3");
+    CHECK_FALSE(n3_is_distrusted());
+  }
+  CHECK_FALSE(is_plug_distrusted(c.s, c.plug.device, node_name{"n2"}));
+}
+
 TEST_CASE("an interrupted attempt on an online node counts as a failure") {
   plug_script c;
   REQUIRE(c.operator_says(command::directive{

@@ -11,8 +11,13 @@ std::vector<finding> plug_findings(const cluster::state& s) {
   for (const auto& [key, row] : s.all<cluster::plug_key>()) {
     finding f{.node = key.target, .device = key.device};
     if (cluster::is_plug_distrusted(s, key.device, key.target)) {
-      f.kind = row.value.distrust->survived_off ? finding_kind::plug_not_connected : finding_kind::plug_reads_off;
-      out.push_back(f);
+      const auto& distrust = *row.value.distrust;
+      auto& wrong = out.emplace_back(f);
+      wrong.kind = distrust.survived_off ? finding_kind::plug_not_connected : finding_kind::plug_reads_off;
+      if (!distrust.went_down_with.empty()) {
+        wrong.kind = finding_kind::plug_swapped;
+        wrong.nodes = {distrust.went_down_with};
+      }
     }
     const auto& pending = row.value.power_on;
     const auto* target = cluster::member_of(s, key.target);

@@ -1,6 +1,7 @@
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 
 #include "actors/cluster/guests.hpp"
+#include "actors/cluster/plug_trust.hpp"
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/storage_access.hpp"
@@ -71,6 +72,12 @@ std::set<std::uint32_t> levels_of(const state& s, const node_name& target) {
   for (const auto& d : s.config().value.devices)
     if (covers(d, target) && (!config::shuts_out(d) || worth_shutting_out(s, target))) out.insert(d.level);
   return out;
+}
+
+// An attempt takes the resources off an online node, even if it fails at once.
+bool is_futile(const state& s, const node_name& target, std::uint32_t level) {
+  if (!acting_session(s, target) || !distrusted_since(s, target, level) || worth_shutting_out(s, target)) return false;
+  return !would_test_plugs(s, target, level);
 }
 
 // Why there is no level.
@@ -393,6 +400,11 @@ void fence_plan::consider_attempt(const view& v, pace& p, instant now, std::vect
   auto levels = levels_of(v.s, v.target);
   if (levels.empty())
     return wait(v, fence_wait::not_covered, uncovered(v.s, v.target) + or_confirm(v.target));
+  std::erase_if(levels, [&](std::uint32_t each) { return is_futile(v.s, v.target, each); });
+  if (levels.empty())
+    return wait(v, fence_wait::not_covered,
+                fmt::format("not fenced: the plug of {0} is known to be wrong. Fix it, then run `troupe fence {0}` again",
+                            v.target.text));
   if (now < p.not_before) {
     wake_at(p.not_before);
     return wait(v, fence_wait::pausing,

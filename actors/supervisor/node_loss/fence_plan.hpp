@@ -70,7 +70,7 @@ enum class fence_wait : std::uint8_t {
   proposed,        // one is about to be
   pausing,         // all levels have failed, or the attempt is delayed; again soon
   no_executor,     // no other node has joined
-  not_covered,     // no device has it among its targets
+  not_covered,     // no device has it among its targets, or it is online and its plugs are wrong
   no_fencing,      // no device is configured at all
   stop_unfenced,   // fencing is off, and a stop failed: nothing is assumed of a node that is here
   broken_resource, // what could not be stopped is broken elsewhere, too

@@ -150,6 +150,8 @@ const std::vector<row>& rows() {
       {"promised-site-loss", script, 0, plan_no_faults},
       // SBD
       {"sbd-missing", script, 0, draw_sbd_missing},
+      // Fencing
+      {"swapped-plugs", script, 0, plan_no_faults, 3},
   };
   return all;
 }

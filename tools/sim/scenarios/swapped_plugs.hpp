@@ -1,0 +1,15 @@
+// The script "swapped-plugs": two nodes have each other's plug. An operator tests one with `troupe fence`, and later the
+// daemon of the other one dies while its resource keeps running.
+#pragma once
+
+#include "tools/sim/observer.hpp"
+#include "tools/sim/scenarios/promised_loss.hpp"
+
+namespace troupe::sim {
+
+std::unique_ptr<drill> prepare_swapped_plugs(world_options& options); // null unless the options ask for it
+
+// The standard judges of availability do not apply: a healthy node loses power, and a failover is blocked.
+invariant_registry invariants_for_swapped_plugs();
+
+} // namespace troupe::sim
