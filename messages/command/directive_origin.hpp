@@ -1,0 +1,28 @@
+// Who holds a claim on a directive (feature::directive_claims).
+#pragma once
+
+#include "messages/config/config.hpp"
+
+#include <cstdint>
+#include <string>
+
+namespace troupe::command {
+
+enum class origin_kind : std::uint8_t {
+  operator_request,
+  site,          // the standby of a whole site
+  node_shutdown, // the node itself, while it shuts down
+  failure_policy,
+  shutdown_lock,
+  ticket,
+  operation,
+};
+
+struct directive_origin {
+  origin_kind kind{};
+  std::string name{};    // of the site or the ticket
+  log_index operation{}; // its id
+  auto operator<=>(const directive_origin&) const = default;
+};
+
+} // namespace troupe::command
