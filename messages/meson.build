@@ -42,6 +42,7 @@ command_values_dep = declare_dependency(link_with: command_values_lib, dependenc
 subdir('legacy')
 
 config_codec_lib = static_library('config_codec', 'binding/layout.cpp', 'config/config_codec.cpp',
+  'operations/codec.cpp',
   include_directories: root_inc, dependencies: legacy_dep)
 config_codec_dep = declare_dependency(link_with: config_codec_lib, dependencies: legacy_dep)
 
@@ -84,6 +85,14 @@ console_codec_lib = static_library('console_codec', 'console/console.cpp', 'cons
     'events/outcome_text.cpp',
     'events/released.cpp',
     'events/text.cpp',
+    'operations/cause_text.cpp',
+    'operations/leave_text.cpp',
+    'operations/remove_node_text.cpp',
+    'operations/restart_text.cpp',
+    'operations/revoke_ticket_text.cpp',
+    'operations/rolling_update_text.cpp',
+    'operations/switchover_text.cpp',
+    'operations/text.cpp',
   include_directories: root_inc, dependencies: [command_dep, fmt_dep])
 console_codec_dep = declare_dependency(link_with: console_codec_lib, include_directories: root_inc,
   dependencies: [command_dep, fmt_dep])
@@ -100,6 +109,7 @@ unit_tests += [['messages',
     'findings/catalog.test.cpp',
     'events/event.test.cpp',
     'gossip_codec.test.cpp',
+    'operations/codec.test.cpp',
     'types/types.test.cpp'),
   [config_values_dep, types_dep, capnp_guard_dep, config_codec_dep, command_dep, gossip_codec_dep, consensus_codec_dep,
     console_codec_dep]]]

@@ -4,7 +4,8 @@
 //   duration                   Int64 (nanoseconds)    any other std::optional  union { unset :Void; value :T }
 //   score                      Int32                  std::vector, std::set    List of structs, texts or enums
 //   std::string, label         Text                   std::map                 List of structs (key, value)
-//   struct with `bytes`        Data
+//   struct with `bytes`        Data                   std::variant of structs  a struct that is one unnamed union
+//   ordinal                    UInt64                 stamp, milliseconds      Int64 (milliseconds)
 //
 // Empty texts, empty lists and default structs stay null, so an unused field never changes the canonical form.
 #pragma once
@@ -17,11 +18,24 @@
 #include <algorithm>
 #include <string>
 #include <utility>
+#include <variant>
 
 namespace troupe::binding {
 
 template <class T>
-concept number = std::is_integral_v<T> || std::is_enum_v<T> || std::is_same_v<T, duration> || std::is_same_v<T, score>;
+inline constexpr bool is_ordinal = false;
+template <class Tag>
+inline constexpr bool is_ordinal<ordinal<Tag>> = true;
+template <class T>
+inline constexpr bool is_variant = false;
+template <class... Each>
+inline constexpr bool is_variant<std::variant<Each...>> = true;
+
+template <class T>
+concept time_span = std::is_same_v<T, duration> || std::is_same_v<T, stamp::duration>;
+template <class T>
+concept number = std::is_integral_v<T> || std::is_enum_v<T> || time_span<T> || std::is_same_v<T, stamp> ||
+    std::is_same_v<T, score> || is_ordinal<T>;
 template <class T>
 concept text = std::is_same_v<T, std::string> || requires(T value) {
   value.text;
@@ -81,19 +95,34 @@ constexpr capnp::schema::Type::Which wire_type_of() {
   if (std::is_same_v<T, std::uint16_t>) return type::UINT16;
   if (std::is_same_v<T, std::uint32_t>) return type::UINT32;
   if (std::is_same_v<T, std::int32_t> || std::is_same_v<T, score>) return type::INT32;
-  if (std::is_same_v<T, std::int64_t> || std::is_same_v<T, duration>) return type::INT64;
+  if (std::is_same_v<T, std::int64_t> || time_span<T> || std::is_same_v<T, stamp>) return type::INT64;
+  if (std::is_same_v<T, std::uint64_t> || is_ordinal<T>) return type::UINT64;
   if (text<T>) return type::TEXT;
   return fixed_bytes<T> ? type::DATA : type::STRUCT;
 }
 
 template <number T>
 std::int64_t to_number(T value) {
-  if constexpr (std::is_same_v<T, duration>)
+  if constexpr (time_span<T>)
     return value.count();
+  else if constexpr (std::is_same_v<T, stamp>)
+    return value.time_since_epoch().count();
+  else if constexpr (is_ordinal<T>)
+    return static_cast<std::int64_t>(value.value);
   else if constexpr (std::is_same_v<T, score>)
     return value.value();
   else
     return static_cast<std::int64_t>(value);
+}
+
+template <number T>
+T from_number(std::int64_t value) {
+  if constexpr (std::is_same_v<T, stamp>)
+    return stamp{stamp::duration{value}};
+  else if constexpr (is_ordinal<T>)
+    return T{static_cast<std::uint64_t>(value)};
+  else
+    return static_cast<T>(value);
 }
 
 template <class Struct>
@@ -109,8 +138,15 @@ void check_type(const field_layout& field) {
   }
 }
 
+template <class... Each>
+void check_union(const struct_layout& layout, std::type_identity<std::variant<Each...>>) {
+  TROUPE_ASSERT(layout.fields.size() == sizeof...(Each), "the union has one field for each alternative");
+  auto next = layout.fields.begin();
+  (check_type<Each>(*next++), ...);
+}
+
 template <class Struct>
-void check_struct(const struct_layout& layout) {
+void check_members(const struct_layout& layout) {
   TROUPE_ASSERT(layout.fields.size() == count_members<Struct>(), "the schema has one field for each member");
   const Struct defaults{};
   auto next = layout.fields.begin();
@@ -125,6 +161,15 @@ void check_struct(const struct_layout& layout) {
     else
       TROUPE_ASSERT(member == T{}, "only numbers have defaults");
   });
+}
+
+template <class Struct>
+void check_struct(const struct_layout& layout) {
+  TROUPE_ASSERT(layout.choice_offset.has_value() == is_variant<Struct>, "a variant is a union");
+  if constexpr (is_variant<Struct>)
+    check_union(layout, std::type_identity<Struct>{});
+  else
+    check_members<Struct>(layout);
 }
 
 template <class Schema, class Struct>
@@ -186,10 +231,17 @@ void write_field(capnp::AnyStruct::Builder to, const field_layout& field, const 
 template <class Struct>
 void write_struct(capnp::AnyStruct::Builder to, const struct_layout& layout, const Struct& value) {
   auto field = layout.fields.begin();
-  for_each_member(value, [&]<class T>(const T& member) {
+  auto write_next = [&]<class T>(const T& member) {
     if (number<T> || member != T{}) write_field(to, *field, member);
     ++field;
-  });
+  };
+  if constexpr (is_variant<Struct>) {
+    write_choice(to, layout, value.index());
+    field += static_cast<std::ptrdiff_t>(value.index());
+    std::visit(write_next, value);
+  } else {
+    for_each_member(value, write_next);
+  }
 }
 
 // --- reading; throws `malformed` ---
@@ -215,7 +267,7 @@ void append(T& items, Item item, const field_layout& field) {
     if (sorted && !items.empty()) {
       if constexpr (requires { item.name; })
         in_order = items.rbegin()->name < item.name;
-      else if constexpr (std::totally_ordered<Item>)
+      else if constexpr (!is_variant<Item> && std::totally_ordered<Item>)
         in_order = *items.rbegin() < item;
     }
     items.insert(items.end(), std::move(item));
@@ -248,7 +300,7 @@ T read_field(capnp::AnyStruct::Reader from, const field_layout& field) {
     if (!is_present(from, field)) return std::nullopt;
     return read_field<typename T::value_type>(from, field);
   } else if constexpr (number<T>) {
-    return static_cast<T>(read_number(from, field));
+    return from_number<T>(read_number(from, field));
   } else {
     capnp::AnyPointer::Reader in = read_pointer(from, field);
     if constexpr (text<T>)
@@ -262,12 +314,23 @@ T read_field(capnp::AnyStruct::Reader from, const field_layout& field) {
   }
 }
 
+template <class... Each>
+void read_union(capnp::AnyStruct::Reader from, const struct_layout& layout, std::variant<Each...>& value) {
+  const auto chosen = read_choice(from, layout);
+  std::size_t i = 0;
+  ((i++ == chosen ? void(value = read_field<Each>(from, layout.fields[chosen])) : void()), ...);
+}
+
 template <class Struct>
 Struct read_struct(capnp::AnyStruct::Reader from, const struct_layout& layout) {
   refuse_unknown_fields(from, layout);
   Struct value{};
-  auto field = layout.fields.begin();
-  for_each_member(value, [&]<class T>(T& member) { member = read_field<T>(from, *field++); });
+  if constexpr (is_variant<Struct>) {
+    read_union(from, layout, value);
+  } else {
+    auto field = layout.fields.begin();
+    for_each_member(value, [&]<class T>(T& member) { member = read_field<T>(from, *field++); });
+  }
   return value;
 }
 

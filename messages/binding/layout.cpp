@@ -52,6 +52,7 @@ void describe_slot(field_layout& field, capnp::schema::Field::Slot::Reader slot)
   case wire_type::UINT32: return describe_number(field, value.getUint32());
   case wire_type::INT32: return describe_number(field, value.getInt32());
   case wire_type::INT64: return describe_number(field, value.getInt64());
+  case wire_type::UINT64: return describe_number(field, static_cast<std::int64_t>(value.getUint64())); // all bits count
   case wire_type::ENUM: return describe_number(field, value.getEnum());
   default: TROUPE_ASSERT(!slot.getHadExplicitDefault(), "only numbers have defaults");
   }
@@ -102,7 +103,22 @@ struct_layout layout_of(capnp::StructSchema schema) {
     set_bits(known, field.offset, field.bits, ~std::uint64_t{0});
     if (field.tag_offset) set_bits(known, *field.tag_offset, tag_bits, 1);
   }
+  if (proto.getDiscriminantCount() > 0) {
+    TROUPE_ASSERT(proto.getDiscriminantCount() == layout.fields.size(), "a struct with a union has no other field");
+    layout.choice_offset = proto.getDiscriminantOffset();
+    set_bits(known, *layout.choice_offset, tag_bits, ~std::uint64_t{0});
+  }
   return layout;
+}
+
+void write_choice(capnp::AnyStruct::Builder to, const struct_layout& layout, std::size_t field) {
+  set_bits(to.getDataSection(), layout.choice_offset.value(), tag_bits, field);
+}
+
+std::size_t read_choice(capnp::AnyStruct::Reader from, const struct_layout& layout) {
+  const auto chosen = get_bits(from.getDataSection(), layout.choice_offset.value(), tag_bits);
+  if (chosen >= layout.fields.size()) throw malformed{"a request needs a newer version of Troupe"};
+  return chosen;
 }
 
 void write_number(capnp::AnyStruct::Builder to, const field_layout& field, std::int64_t value) {

@@ -33,8 +33,9 @@ struct field_layout {
 struct struct_layout {
   std::uint16_t data_words = 0;
   std::uint16_t pointers = 0;
-  std::vector<field_layout> fields; // by ordinal
-  std::vector<kj::byte> known_bits; // of the data section
+  std::vector<field_layout> fields;        // by ordinal
+  std::vector<kj::byte> known_bits;        // of the data section
+  std::optional<unsigned> choice_offset{}; // of the tag, in multiples of 16 bits, if all fields are one union
 };
 
 struct_layout layout_of(capnp::StructSchema schema);
@@ -42,8 +43,10 @@ struct_layout layout_of(capnp::StructSchema schema);
 // Booleans, integers and enumerations. `to` is freshly initialized.
 void write_number(capnp::AnyStruct::Builder to, const field_layout& field, std::int64_t value);
 void mark_present(capnp::AnyStruct::Builder to, const field_layout& field);
+void write_choice(capnp::AnyStruct::Builder to, const struct_layout& layout, std::size_t field);
 
 // These throw `malformed`.
+std::size_t read_choice(capnp::AnyStruct::Reader from, const struct_layout& layout);
 std::int64_t read_number(capnp::AnyStruct::Reader from, const field_layout& field);
 std::int64_t in_range(std::int64_t value, const field_layout& field);
 capnp::AnyPointer::Reader read_pointer(capnp::AnyStruct::Reader from, const field_layout& field);

@@ -18,4 +18,9 @@ bool is_enrollment(const body& what) {
          std::holds_alternative<node_removal>(what);
 }
 
+bool concerns_operation(const body& what) {
+  return std::holds_alternative<operation_requested>(what) || std::holds_alternative<operation_cancelled>(what) ||
+         std::holds_alternative<operation_reported>(what) || std::holds_alternative<operation_advanced>(what);
+}
+
 } // namespace troupe::command

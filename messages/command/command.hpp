@@ -16,6 +16,7 @@
 #include "messages/command/updates.hpp"
 #include "messages/config/config.hpp"
 #include "messages/level.hpp"
+#include "messages/operations/operation.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -366,6 +367,15 @@ struct config_set {
   bool operator==(const config_set&) const = default;
 };
 
+// From the leader. The other commands of operations are in messages/operations/operation.hpp.
+struct operation_advanced {
+  log_index id{};
+  log_index version{}; // of the operation's record: compare-and-set
+  operations::change next{};
+  std::optional<config_set> configuration{};
+  bool operator==(const operation_advanced&) const = default;
+};
+
 // --- rounds of notices; of one resource one at a time ---
 struct planned { // what is to be done to its instances, as far as anybody knows when the round begins
   std::vector<placement> starting{}, stopping{}, promoting{}, demoting{}; // roles mean nothing here
@@ -415,7 +425,8 @@ using any_body =
                  withdraw, report, fence_attempt, fence_failed, fence_proof, level_set, tick, attributes, notice_begun,
                  notice_turned, voters_elected, calendars, lease, denied, late_power_off, storage_report, ticket_set,
                  fork_report, alert_progress, evacuation, secret_copies, token_created, token_revoked, node_removal,
-                 findings_changed, attribute_delayed, plug_report>;
+                 findings_changed, attribute_delayed, plug_report, operation_requested, operation_cancelled,
+                 operation_reported, operation_advanced>;
 // A class of its own, so that what copies, moves and compares all kinds is compiled once, in command.cpp, and not in every
 // source that touches a command.
 struct body : any_body {
@@ -430,6 +441,7 @@ struct body : any_body {
 };
 
 bool is_enrollment(const body& what); // one of the commands of enrollment.hpp
+bool concerns_operation(const body& what);
 
 struct command {
   provenance from{};

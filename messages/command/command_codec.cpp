@@ -6,6 +6,7 @@
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/legacy/legacy.hpp"
+#include "messages/operations/wire.hpp"
 #include "messages/wire_format.hpp"
 
 #include <algorithm>
@@ -55,8 +56,7 @@ void fill(wire_command::Builder b, const node_lost& c) {
   w.setSession(c.session.value);
   w.setEvidence(c.evidence);
 }
-void fill(wire_command::Builder b, const config_set& c) {
-  auto w = b.initConfigSet();
+void fill_config_set(wire::command::ConfigSet::Builder w, const config_set& c) {
   w.setReplaces(c.replaces.value);
   config::fill(w.initConfiguration(), c.configuration);
   if (c.restored != restored_state{}) fill_restored(w.initRestored(), c.restored);
@@ -65,6 +65,17 @@ void fill(wire_command::Builder b, const config_set& c) {
   if (c.reloadable.empty()) return;
   auto names = w.initReloadable(list_size(c.reloadable));
   for (unsigned i = 0; i < names.size(); ++i) names.set(i, c.reloadable[i].text);
+}
+void fill(wire_command::Builder b, const config_set& c) { fill_config_set(b.initConfigSet(), c); }
+void fill(wire_command::Builder b, const operation_requested& c) { b.setOperationRequested(operations::as_data(c)); }
+void fill(wire_command::Builder b, const operation_cancelled& c) { b.setOperationCancelled(operations::as_data(c)); }
+void fill(wire_command::Builder b, const operation_reported& c) { b.setOperationReported(operations::as_data(c)); }
+void fill(wire_command::Builder b, const operation_advanced& c) {
+  auto w = b.initOperationAdvanced();
+  w.setId(c.id.value);
+  w.setVersion(c.version.value);
+  w.setNext(operations::as_data(c.next));
+  if (c.configuration) fill_config_set(w.initConfiguration(), *c.configuration);
 }
 void fill_directive(wire::command::Directive::Builder w, const directive& c) {
   w.setKind(to_wire(c.kind));
@@ -408,6 +419,13 @@ config_set config_set_from(wire::command::ConfigSet::Reader r) {
   return c;
 }
 
+operation_advanced advance_from(wire::command::OperationAdvanced::Reader r) {
+  operation_advanced c{log_index{r.getId()}, log_index{r.getVersion()},
+                       operations::from_data<operations::change>(r.getNext())};
+  if (r.hasConfiguration()) c.configuration = config_set_from(r.getConfiguration());
+  return c;
+}
+
 report report_from(wire::command::Report::Reader r) {
   report out{name_from<node_name>(r.getNode(), "node"), session_id{r.getSession()}, r.getNumber(), {}};
   bounded(r.getItems().size(), max_report_items, "items of a report");
@@ -531,6 +549,10 @@ body body_from(wire_command::Reader r) {
     return node_removal{name_from<node_name>(r.getNodeRemoval().getNode(), "node"),
                         session_id{r.getNodeRemoval().getSession()}};
   case wire_command::PLUG_REPORT: return updates_wire::read(r.getPlugReport());
+  case wire_command::OPERATION_REQUESTED: return operations::from_data<operation_requested>(r.getOperationRequested());
+  case wire_command::OPERATION_CANCELLED: return operations::from_data<operation_cancelled>(r.getOperationCancelled());
+  case wire_command::OPERATION_REPORTED: return operations::from_data<operation_reported>(r.getOperationReported());
+  case wire_command::OPERATION_ADVANCED: return advance_from(r.getOperationAdvanced());
   case wire_command::EVACUATION: return updates_wire::read(r.getEvacuation());
   case wire_command::TICKET_SET: return updates_wire::read(r.getTicketSet());
   case wire_command::FINDINGS_CHANGED: return findings_wire::read(r.getFindingsChanged());
@@ -582,6 +604,7 @@ byte_buffer encode_compatible(const body& what) {
 
 bool can_encode(const body& what, std::uint32_t level) {
   if (is_enrollment(what)) return has(level, feature::enrollment);
+  if (concerns_operation(what)) return has(level, feature::operations);
   if (std::holds_alternative<findings_changed>(what)) return has(level, feature::node_findings);
   if (std::holds_alternative<attribute_delayed>(what)) return has(level, feature::attribute_dampening);
   if (std::holds_alternative<plug_report>(what)) return has(level, feature::plug_records);

@@ -4,6 +4,7 @@
 #include "messages/command/record_codec.hpp"
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
+#include "messages/operations/wire.hpp"
 #include "messages/wire_format.hpp"
 
 #include <state.capnp.h>
@@ -252,6 +253,11 @@ void read_entry(wire_entry::Reader e, Put put) {
   case wire_entry::PLUG:
     return put(plug_key{node_from(e.getPlug().getTarget()), name_from<device_name>(e.getPlug().getDevice(), "device")},
                updates_wire::read(e.getPlug()));
+  case wire_entry::OPERATION: {
+    auto record = operations::from_data<operations::record>(e.getOperation());
+    if (record.step.index() != record.what.index()) throw malformed{"an operation has the step of another kind"};
+    return put(operation_key{record.id}, record);
+  }
   case wire_entry::EVACUATION: {
     auto record = updates_wire::read(e.getEvacuation());
     return put(evacuation_key{record.node}, record);

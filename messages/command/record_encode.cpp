@@ -4,6 +4,7 @@
 #include "messages/command/record_codec.hpp"
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
+#include "messages/operations/wire.hpp"
 #include "messages/wire_format.hpp"
 
 #include <state.capnp.h>
@@ -286,6 +287,9 @@ void fill(wire_entry::Builder e, const token_key&, const token_record& record) {
 }
 void fill(wire_entry::Builder e, const plug_key& key, const plug_record& record) {
   updates_wire::write(e.initPlug(), key, record);
+}
+void fill(wire_entry::Builder e, const operation_key&, const operations::record& record) {
+  e.setOperation(operations::as_data(record));
 }
 void fill(wire_entry::Builder e, const evacuation_key&, const command::evacuation& record) {
   updates_wire::write(e.initEvacuation(), record);

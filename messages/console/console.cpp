@@ -57,6 +57,7 @@ bool may_order(const command::body& what) {
   return std::holds_alternative<command::config_set>(what) || std::holds_alternative<command::directive>(what) ||
          std::holds_alternative<command::cleanup>(what) || std::holds_alternative<command::level_set>(what) ||
          std::holds_alternative<command::evacuation>(what) || command::is_enrollment(what) ||
+         (command::concerns_operation(what) && !std::holds_alternative<command::operation_advanced>(what)) ||
          std::holds_alternative<command::attributes>(what) || std::holds_alternative<command::ticket_set>(what) ||
          // What `troupe attribute` sends for these names is decoded as the typed command.
          std::holds_alternative<command::fork_report>(what) || std::holds_alternative<command::alert_progress>(what) ||

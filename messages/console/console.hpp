@@ -13,6 +13,7 @@
 #include "messages/events/filter.hpp"
 #include "messages/events/text.hpp"
 #include "messages/findings/finding.hpp"
+#include "messages/operations/summary.hpp"
 
 #include <string>
 #include <variant>
@@ -135,6 +136,15 @@ struct debug_start { // answered with `ordered`: the start action
   bool trace = false;
   bool operator==(const debug_start&) const = default;
 };
+struct ask_operations { // answered with operation_list
+  log_index id{};       // 0: all
+  bool operator==(const ask_operations&) const = default;
+};
+struct ask_preview { // a dry run; answered with operation_preview
+  operations::request what{};
+  std::uint64_t run = 0; // see check_question
+  bool operator==(const ask_preview&) const = default;
+};
 // What only a node itself can tell. Whichever is asked takes the question there. Answered with node_facts.
 enum class about : std::uint8_t { actors, links, outputs, devices, decisions, check };
 inline constexpr std::size_t max_subject = 512; // bytes
@@ -157,7 +167,7 @@ struct watch {
 };
 using request = std::variant<ask_status, ask_actors, ask_history, init, order, fence, ask_why, ask_plan, ask_attribute,
                              note_attribute, ask_attributes, ask_config, leave, ask_versions, ask_node, watch,
-                             ask_evacuations, ask_tokens, ask_backup, reseal, debug_start>;
+                             ask_evacuations, ask_tokens, ask_backup, reseal, debug_start, ask_operations, ask_preview>;
 
 // So long the caller waits, as it says itself. An order whose time is over is void, and the caller is told so; before it
 // is, it may hear `waiting`. 0: it does not say, and waits until it hangs up.
@@ -453,6 +463,7 @@ struct cluster_status { // from the state
   std::vector<calendar_line> calendars{};
   std::optional<survival> survives{}; // unset: not requested, no quorum, or an older daemon
   std::optional<config::no_quorum_policy> no_quorum{}; // not sent by daemons up to level 8
+  std::vector<operations::summary> operations{};       // those that are open or need attention
   bool operator==(const cluster_status&) const = default;
 };
 struct replica_line {
@@ -633,6 +644,17 @@ struct version_list {
   bool operator==(const version_list&) const = default;
 };
 
+struct operation_list {
+  std::vector<operations::summary> lines{}; // oldest first
+  std::optional<operations::record> full{}; // of the one that was asked for
+  bool operator==(const operation_list&) const = default;
+};
+struct operation_preview {
+  operations::verdict judged{};
+  plan_answer plan{}; // after the first step
+  bool operator==(const operation_preview&) const = default;
+};
+
 // Before the answer: an order waits for a leader.
 struct waiting {
   duration unled{}; // none is heard for so long
@@ -642,7 +664,7 @@ struct waiting {
 
 using answer = std::variant<failed, formed, ordered, actor_list, event_list, node_status, explanation, plan_answer,
                             attribute_value, noted, attribute_list, config_answer, waiting, node_facts, version_list,
-                            evacuation_list, token_list, backup_data>;
+                            evacuation_list, token_list, backup_data, operation_list, operation_preview>;
 
 // What it costs the cluster when this voter goes, in a sentence; empty: no majority hangs on it, or there is none
 // anyway. `here`: who is heard now.

@@ -7,6 +7,7 @@
 #include "messages/config/config_codec.hpp"
 #include "messages/events/event_fields.hpp"
 #include "messages/findings/kinds.hpp"
+#include "messages/operations/codec.hpp"
 #include "messages/packed.hpp"
 
 #include <utility>
@@ -158,6 +159,31 @@ static void fields(wire_fields& w, ask_node& x) {
   w("checkRun", x.check.run);
   w("checkEntry", x.check.entry);
 }
+template <class Value>
+static void embedded(wire_fields& w, const char* name, Value& x) {
+  auto bytes = w.reads() ? byte_buffer{} : operations::to_bytes(x);
+  w(name, bytes);
+  if (w.reads()) x = operations::from_bytes<Value>(bytes);
+}
+// An item that only a newer version can read is left out, so that the rest of the answer stays usable.
+template <class Value>
+static void embedded_list(wire_fields& w, const char* name, std::vector<Value>& items) {
+  std::vector<byte_buffer> all;
+  for (const auto& item : items) all.push_back(operations::to_bytes(item));
+  if (w.reads() || !all.empty()) w(name, all);
+  if (!w.reads()) return;
+  for (const auto& bytes : all) {
+    try {
+      items.push_back(operations::from_bytes<Value>(bytes));
+    } catch (const malformed&) {
+      continue;
+    }
+  }
+}
+static void fields(wire_fields& w, ask_preview& x) {
+  embedded(w, "what", x.what);
+  w("run", x.run);
+}
 static void fields(wire_fields& w, debug_start& x) {
   w("resource", x.resource);
   w("node", x.node);
@@ -233,6 +259,12 @@ static bool is(wire_fields& w, ask_node& x) {
 }
 static bool is(wire_fields& w, debug_start& x) {
   return w.member("debugStart", x);
+}
+static bool is(wire_fields& w, ask_operations& x) {
+  return w.member("operations", x.id);
+}
+static bool is(wire_fields& w, ask_preview& x) {
+  return w.member("previewOperation", x);
 }
 static bool is(wire_fields& w, watch& x) {
   return w.member("watchNode", x.node) || w.member("watchCluster");
@@ -475,6 +507,7 @@ static void fields(wire_fields& w, cluster_status& x) {
   w("calendars", x.calendars);
   w.maybe("hasSurvival", "survival", x.survives);
   w.maybe("hasNoQuorum", "noQuorum", x.no_quorum);
+  embedded_list(w, "operations", x.operations);
 }
 static void fields(wire_fields& w, link_line& x) {
   w("peer", x.peer);
@@ -794,6 +827,23 @@ static bool is(wire_fields& w, waiting& x) {
 }
 static bool is(wire_fields& w, node_facts& x) {
   return w.member("nodeFacts", x);
+}
+static void fields(wire_fields& w, operation_list& x) {
+  embedded_list(w, "lines", x.lines);
+  std::vector<operations::record> full;
+  if (x.full) full.push_back(*x.full);
+  embedded_list(w, "full", full);
+  if (w.reads() && !full.empty()) x.full = std::move(full.front());
+}
+static void fields(wire_fields& w, operation_preview& x) {
+  embedded(w, "verdict", x.judged);
+  w("plan", x.plan);
+}
+static bool is(wire_fields& w, operation_list& x) {
+  return w.member("operations", x);
+}
+static bool is(wire_fields& w, operation_preview& x) {
+  return w.member("operationPreview", x);
 }
 static bool is(wire_fields& w, token_list& x) {
   return w.member("tokens", x.tokens);

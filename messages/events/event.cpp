@@ -85,8 +85,12 @@ std::span<const std::string_view> value_names(event_kind) {
                                                "host_healthy",
                                                "findings_changed",
                                                "finding_raised",
-                                               "finding_cleared"};
-  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::finding_cleared) + 1);
+                                               "finding_cleared",
+                                               "operation_requested",
+                                               "operation_step",
+                                               "operation_cancel_requested",
+                                               "operation_ended"};
+  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::operation_ended) + 1);
   return names;
 }
 

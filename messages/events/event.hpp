@@ -99,6 +99,10 @@ enum class event_kind : std::uint8_t {
   findings_changed,
   finding_raised,
   finding_cleared,
+  operation_requested,
+  operation_step,
+  operation_cancel_requested,
+  operation_ended,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };

@@ -196,6 +196,10 @@ std::string without_cause(const event_data& d) {
   case kind::token_created: return "join token " + d.name + " created for " + d.value + " nodes";
   case kind::token_revoked: return "join token " + d.name + " revoked";
   case kind::node_removal_requested: return "removal of " + node + " requested";
+  case kind::operation_requested: return fmt::format("operation {} requested", d.name);
+  case kind::operation_step: return fmt::format("operation {} ({})", d.request.value, d.name);
+  case kind::operation_cancel_requested: return fmt::format("cancellation of operation {} requested", d.request.value);
+  case kind::operation_ended: return fmt::format("operation {} ({}) ended, {}", d.request.value, d.name, d.value);
   case kind::evacuation_started: return "evacuation of " + node + " is in progress";
   case kind::evacuation_failed: return "evacuation of " + node + " is failing";
   case kind::evacuation_ended:

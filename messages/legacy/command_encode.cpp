@@ -234,6 +234,18 @@ void fill(wire_command::Builder, const token_revoked&) {
 void fill(wire_command::Builder, const plug_report&) {
   TROUPE_ASSERT(false, "the command needs feature::plug_records");
 }
+void fill(wire_command::Builder, const operation_requested&) {
+  TROUPE_ASSERT(false, "the command needs feature::operations");
+}
+void fill(wire_command::Builder, const operation_cancelled&) {
+  TROUPE_ASSERT(false, "the command needs feature::operations");
+}
+void fill(wire_command::Builder, const operation_reported&) {
+  TROUPE_ASSERT(false, "the command needs feature::operations");
+}
+void fill(wire_command::Builder, const operation_advanced&) {
+  TROUPE_ASSERT(false, "the command needs feature::operations");
+}
 void fill(wire_command::Builder, const node_removal&) {
   TROUPE_ASSERT(false, "the command needs feature::enrollment");
 }

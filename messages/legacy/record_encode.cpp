@@ -254,6 +254,9 @@ void fill(wire_entry::Builder, const clock_history_key&, const clock_history&) {
 void fill(wire_entry::Builder, const plug_key&, const plug_record&) {
   TROUPE_ASSERT(false, "the record needs feature::plug_records");
 }
+void fill(wire_entry::Builder, const operation_key&, const operations::record&) {
+  TROUPE_ASSERT(false, "the record needs feature::operations");
+}
 void fill(wire_entry::Builder, const token_key&, const token_record&) {
   TROUPE_ASSERT(false, "a token needs feature::enrollment");
 }

@@ -83,7 +83,18 @@ struct Command {
     findingsChanged @40 :FindingsChanged;
     attributeDelayed @41 :AttributeDelayed;
     plugReport @42 :PlugReport;
+    operationRequested @43 :Data; # see messages/operations/codec.hpp
+    operationCancelled @44 :Data;
+    operationReported @45 :Data;
+    operationAdvanced @46 :OperationAdvanced;
   }
+}
+
+struct OperationAdvanced {
+  id @0 :UInt64;
+  version @1 :UInt64;
+  next @2 :Data;
+  configuration @3 :ConfigSet;
 }
 
 struct CalendarOff {

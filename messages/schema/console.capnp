@@ -32,6 +32,8 @@ struct Request @0xc3a58e2f70d1964b {
     reseal @25 :Reseal;
     tokens @27 :Void;
     debugStart @28 :DebugStart;
+    operations @34 :UInt64; # an id, or 0
+    previewOperation @35 :PreviewQuestion;
   }
   wait @13 :UInt32;         # milliseconds; 0: it does not say
   unlessNeeded @20 :Bool;   # of leave
@@ -43,6 +45,22 @@ struct Request @0xc3a58e2f70d1964b {
   hasSince @31 :Bool;
   since @32 :Int64;
   dampen @33 :Int64;        # of noteAttribute; nanoseconds
+}
+
+# Data holds a value of messages/operations/codec.hpp.
+struct PreviewQuestion {
+  what @0 :Data;
+  run @1 :UInt64;
+}
+
+struct OperationList {
+  lines @0 :List(Data);
+  full @1 :List(Data);
+}
+
+struct OperationPreview {
+  verdict @0 :Data;
+  plan @1 :Plan;
 }
 
 struct NodeQuestion @0xb8a4e153e69ef4c0 {
@@ -316,6 +334,7 @@ struct Cluster @0xdc3e17b8096a2fd4 {
   hasNoQuorum @27 :Bool;
   noQuorum @28 :UInt8;
   newerDirectives @29 :List(Directive); # of kinds that clients up to level 8 would reject
+  operations @30 :List(Data);
 }
 
 struct Finding @0xb6f04d1e93a8c572 {
@@ -640,6 +659,8 @@ struct Answer @0xb1836c0d5ebf7429 {
     evacuations @20 :List(Command.Evacuation);
     backup @21 :BackupData;
     tokens @22 :List(TokenLine);
+    operations @25 :OperationList;
+    operationPreview @26 :OperationPreview;
   }
   hasSearchedFrom @23 :Bool; # of history
   searchedFrom @24 :Int64;

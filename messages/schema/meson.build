@@ -14,6 +14,14 @@ schemas = [
   'gossip',     # the detector's
   'guard_test', # of capnp_guard.test.cpp
   'limits',     # annotations for messages/binding
+  'operation',  # messages/operations, with one file for each kind
+  'operation_common',
+  'operation_leave',
+  'operation_remove_node',
+  'operation_restart',
+  'operation_revoke_ticket',
+  'operation_rolling_update',
+  'operation_switchover',
   'state',      # the cluster's records and snapshots
 ]
 

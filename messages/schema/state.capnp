@@ -44,6 +44,7 @@ struct Entry {
     findings @31 :Command.FindingsChanged;
     delayed @32 :Command.AttributeDelayed;
     plug @33 :Plug;
+    operation @34 :Data;    # see messages/operations/codec.hpp
   }
 }
 

@@ -49,6 +49,7 @@ void add_ban(CLI::App& troupe, work& chosen);
 void add_unban(CLI::App& troupe, work& chosen);
 void add_restart(CLI::App& troupe, work& chosen);
 void add_wait(CLI::App& troupe, work& chosen);
+void add_operation(CLI::App& troupe, work& chosen);
 void add_rolling(CLI::App& troupe, work& chosen);
 void add_fence(CLI::App& troupe, work& chosen);
 void add_leave(CLI::App& troupe, work& chosen);
@@ -74,7 +75,7 @@ struct command_group {
 
 inline std::vector<command_group> command_groups() {
   return {
-      {"Monitor the cluster", {add_status, add_why, add_history, add_wait, add_console, add_rehearse, add_drill, add_alert}},
+      {"Monitor the cluster", {add_status, add_why, add_history, add_wait, add_operation, add_console, add_rehearse, add_drill, add_alert}},
       {"Manage resources", {add_start, add_stop, add_restart, add_move, add_unmove, add_ban, add_unban, add_cleanup, add_maintenance, add_ticket}},
       {"Manage nodes", {add_standby, add_unstandby, add_rolling, add_fence, add_evacuation, add_leave, add_node, add_shutdown, add_attribute, add_attributes}},
       {"Change the configuration",

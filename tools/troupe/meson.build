@@ -1,5 +1,6 @@
 # The `troupe` command. A subcommand is a file in commands/ and an entry in commands.hpp.
 subdir('catalog')
+subdir('operations')
 subdir('rolling')
 subdir('setup')
 subdir('backup')
@@ -38,6 +39,7 @@ programs += {'troupe': [
     'commands/leave.cpp',
     'main.cpp',
     'commands/manual.cpp',
+    'commands/operation.cpp',
     'commands/plan.cpp',
     'commands/rehearse.cpp',
     'commands/report.cpp',
@@ -65,4 +67,4 @@ programs += {'troupe': [
     '../client/screens/console.cpp',
     '../client/screens/errand_runner.cpp',
     '../client/manual/completion.cpp') + manual_sources + simulate_options,
-  [catalog_dep, rolling_dep, settle_dep, backup_dep, cli_text_dep, child_process_dep, curses_dep, agents_dep, conf_dep, conf_difference_dep, conf_sealed_dep, conf_secrets_dep, conf_timers_dep, console_codec_dep, simulate_dep, setup_dep, succession_dep, takeover_dep, import_cib_dep, env_posix_dep, cli11_dep, json_dep, fmt_dep]]}
+  [catalog_dep, operation_client_dep, rolling_dep, settle_dep, backup_dep, cli_text_dep, child_process_dep, curses_dep, agents_dep, conf_dep, conf_difference_dep, conf_sealed_dep, conf_secrets_dep, conf_timers_dep, console_codec_dep, simulate_dep, setup_dep, succession_dep, takeover_dep, import_cib_dep, env_posix_dep, cli11_dep, json_dep, fmt_dep]]}

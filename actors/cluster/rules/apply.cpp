@@ -72,6 +72,7 @@ static applied apply_one(state& s, log_index at, const command::command& c, std:
     std::visit([&](auto& body) { rules::effect(t, from, body); }, c.what);
     rules::note_operator_change(t, c);
     rules::advance_operations(t);
+    rules::follow_operations(t, c);
     note_rest(t, c);
     forget_told_news(t, c);
     leases.carry_over(t);

@@ -51,6 +51,17 @@ void advance_operations(transaction& t); // after every command
 void note_standby_during_update(transaction& t, const provenance& from, const command::directive& c);
 void forget_bans(transaction& t, const node_name& node);
 
+// operations/rules.cpp
+refusal check(const state& s, const provenance& from, const command::operation_requested& c);
+refusal check(const state& s, const provenance& from, const command::operation_cancelled& c);
+refusal check(const state& s, const provenance& from, const command::operation_reported& c);
+refusal check(const state& s, const provenance& from, const command::operation_advanced& c);
+void effect(transaction& t, const provenance& from, const command::operation_requested& c);
+void effect(transaction& t, const provenance& from, const command::operation_cancelled& c);
+void effect(transaction& t, const provenance& from, const command::operation_reported& c);
+void effect(transaction& t, const provenance& from, const command::operation_advanced& c);
+void follow_operations(transaction& t, const command::command& c); // after every command
+
 // rules_locks.cpp
 void lock_by_standby(transaction& t, const provenance& from, const command::directive& standby);
 std::vector<resource_name> end_locks(transaction& t, const node_name& node); // answers who had waited for it

@@ -68,6 +68,7 @@ void standing_placement::note(const cluster::delta& changed) {
     void operator()(const cluster::row_change<cluster::definition_key>&) {}
     void operator()(const cluster::row_change<cluster::client_key>&) {}
     void operator()(const cluster::row_change<cluster::token_key>&) {}
+    void operator()(const cluster::row_change<cluster::operation_key>&) {}
     void operator()(const cluster::row_change<cluster::charter_key>&) {}
     void operator()(const cluster::row_change<cluster::notices_key>&) {}
     void operator()(const cluster::row_change<cluster::calendars_key>&) { // people's clocks show something else

@@ -1,0 +1,22 @@
+# The leader's decisions about operations: one core for each kind.
+operations_needs = [supervisor_core_dep, conf_membership_dep]
+operations_core_lib = static_library('operations_core',
+    'core.cpp',
+    'drain.cpp',
+    'evaluation.cpp',
+    'leave.cpp',
+    'remove_node.cpp',
+    'restart.cpp',
+    'revoke_ticket.cpp',
+    'rolling_update.cpp',
+    'switchover.cpp',
+  include_directories: root_inc, dependencies: operations_needs)
+operations_core_dep = declare_dependency(link_with: operations_core_lib, dependencies: operations_needs)
+actor_sources += files('coordinator.cpp', 'evaluator.cpp')
+
+unit_tests += [['operations',
+  files(
+    'admission.test.cpp',
+    'drain.test.cpp',
+    'record.test.cpp'),
+  [operations_core_dep]]]
