@@ -1,4 +1,5 @@
-// The attribute by which a node announces that it is about to leave.
+// Below level 10, the attribute by which a node announces that it is about to leave. From level 10 on, a departure is
+// an operation, or the node's own claim on its standby.
 #pragma once
 
 #include "messages/command/command.hpp"

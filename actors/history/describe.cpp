@@ -5,6 +5,7 @@
 #include "messages/console/procedure_text.hpp"
 #include "messages/events/released.hpp"
 #include "messages/findings/published.hpp"
+#include "messages/operations/text.hpp"
 #include "messages/promotion.hpp"
 
 #include <algorithm>
@@ -149,6 +150,7 @@ struct of_command {
   event& out;
   bool subject_is_node = false;
   bool subject_is_site = false;
+  const operations::record* operation = nullptr;
   std::size_t bytes = 0;
 
   void add(event_data part) {
@@ -257,6 +259,25 @@ struct of_command {
   }
   event_data operator()(const command::token_revoked& c) { return {.kind = kind::token_revoked, .name = c.id.text}; }
   event_data operator()(const command::node_removal& c) { return {.kind = kind::node_removal_requested, .node = c.node}; }
+  event_data operator()(const command::operation_requested& c) {
+    const operations::record unstored{.what = c.what, .step = operations::first_step(c.what), .note = c.note};
+    return operations::event_of(operation != nullptr ? *operation : unstored, operations::entry_kind::requested);
+  }
+  event_data operator()(const command::operation_cancelled& c) {
+    if (operation == nullptr || operation->cancelled_by.empty())
+      return {.kind = kind::operation_cancel_requested, .request = c.id, .name = c.kind};
+    return operations::event_of(*operation, operations::entry_kind::cancelled);
+  }
+  event_data operator()(const command::operation_reported& c) {
+    if (operation == nullptr) return {.kind = kind::operation_step, .request = c.id};
+    return operations::event_of(*operation, operations::entry_kind::reported);
+  }
+  event_data operator()(const command::operation_advanced& c) {
+    if (operation == nullptr) return {.kind = kind::operation_step, .request = c.id};
+    if (!c.configuration) return operations::event_of(*operation, operations::entry_kind::advanced);
+    out.user = cut(operation->owner, max_noted);
+    return {.kind = kind::config_changed, .request = c.id, .cause = c.configuration->note};
+  }
   event_data operator()(const command::evacuation& c) { return of_evacuation(c); }
   event_data operator()(const command::ticket_set& c) {
     return {.kind = kind::ticket_changed, .name = c.name, .value = std::string(name_of(c.state))};
@@ -325,6 +346,8 @@ event_data data_of(const command::report_item& item, const node_name& node) {
 bool is_for_people(const command::command& c) {
   if (c.from.by.user && std::holds_alternative<command::tick>(c.what)) return false; // only orders a read
   if (std::holds_alternative<command::attribute_delayed>(c.what)) return false; // the change is shown when it applies
+  if (const auto* step = std::get_if<command::operation_advanced>(&c.what)) // not what it only waits for
+    return step->next.step || step->next.result || !step->next.effects.empty() || step->configuration;
   return c.from.by.user || !std::holds_alternative<command::alert_progress>(c.what);
 }
 
@@ -335,7 +358,7 @@ event event_of(log_index at, const command::command& c, refusal refused, const c
           .user = cut(c.from.by.user.value_or(""), max_noted),
           .why = c.from.why,
           .refused = refused};
-  e.data = std::visit(typed::of_command{e, context.subject_is_node, context.subject_is_site}, c.what);
+  e.data = std::visit(typed::of_command{e, context.subject_is_node, context.subject_is_site, context.operation.get()}, c.what);
   e.data.devices = context.devices;
   e.data.cause = cut(std::move(e.data.cause), max_shown);
   e.causes = typed::all_causes(c, e.data.request);

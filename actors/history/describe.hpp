@@ -3,6 +3,8 @@
 
 #include "messages/console/console.hpp"
 
+#include <memory>
+
 namespace troupe::history {
 
 // Subjects that only the cluster state can tell.
@@ -10,6 +12,7 @@ struct command_context {
   std::vector<device_name> devices{}; // of a fencing attempt
   bool subject_is_node = false;       // of maintenance
   bool subject_is_site = false;       // of standby
+  std::shared_ptr<const operations::record> operation{}; // after a command that has changed it
 };
 
 console::event event_of(log_index at, const command::command& c, refusal refused, const command_context& context = {});

@@ -88,7 +88,9 @@ struct leave_for_good { // the same, as an operator says it to this node
 };
 
 // Who does what here; for the console, which asks each by itself. Answered with node_parts.
-struct ask_parts {};
+struct ask_parts {
+  caf::actor_addr peers{}; // set by the console's actor that reaches other nodes; operations run their checks through it
+};
 struct node_parts {
   caf::actor links;
   caf::actor history;

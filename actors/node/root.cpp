@@ -168,8 +168,9 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
         rearm(self);
         return caf::delegated<formed_cluster>{};
       },
-      [=](ask_parts) {
+      [=](const ask_parts& asked) {
         auto& s = self->state;
+        if (asked.peers) s.peers = asked.peers;
         auto part = [self](service which) { return find_service(self, which); };
         return node_parts{s.links,
                           s.history,

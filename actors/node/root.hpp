@@ -41,7 +41,7 @@ inline constexpr duration look_for_leader = std::chrono::seconds{1};
 inline constexpr duration leave_again = std::chrono::seconds{1};
 
 // Actors that follow the ledger and hold no facts of their own.
-enum class service : std::uint8_t { detector, attributes, executor, fencing, watchdog, alerts, director };
+enum class service : std::uint8_t { detector, attributes, executor, fencing, watchdog, alerts, director, coordinator };
 
 // On the way out, from the first to the last.
 enum class leaving_step : std::uint8_t {
@@ -88,6 +88,8 @@ struct root_state {
   std::vector<instant> restarts; // within restart_window
   bool executor_ready = false;   // what an earlier life left behind is cleared: we may join
   bool leads = false;
+  bool has_operations = false; // open ones
+  caf::actor_addr peers;       // see ask_parts
   std::vector<caf::actor_addr> stopped; // services that were asked to end, and have not yet
 
   bool charter_read = false;
@@ -132,6 +134,7 @@ struct root_state {
   std::string leaving_why;             // in the log
   bool leaves_broken = false;          // not by anybody's wish: no service is to wait for it (shutdown-lock)
   bool for_good = false;               // an operator's word: whoever started us is not to start us again
+  bool is_removed = false;             // from the cluster
   bool cost_told = false;              // what our going costs the others
   std::optional<cluster::mirror> seen; // while leaving: what is still here
   drain_deadline drain;
@@ -186,6 +189,7 @@ void stop_cluster(root_actor* self); // all of them, and those that have the log
 void stop_deciding(root_actor* self); // the director and fencing
 void on_leadership(root_actor* self, const cluster::leader_is& l);
 void start_alerts(root_actor* self); // or stop them, as the configuration has any
+void start_coordinator(root_actor* self); // or stop it: it runs on the leader while an operation is open
 bool on_service_end(root_actor* self, const caf::down_msg& down); // true: it was one of them, and is seen to
 caf::actor find_service(const root_actor* self, service which);   // empty: it does not run
 void tell_session(root_actor* self);
@@ -193,6 +197,7 @@ void tell_session(root_actor* self);
 // root_leaving.cpp: out of the cluster, in order
 void begin_leaving(root_actor* self, std::string why);
 void on_removal(root_actor* self, const cluster::removal_requested& removal);
+void on_shutdown_request(root_actor* self, const cluster::requested_shutdown& request);
 void leave_without_disk(root_actor* self, const consensus::disk_failed& how);
 void on_state(root_actor* self, const cluster::state_is& s);
 void on_state(root_actor* self, const cluster::state_changed& s);

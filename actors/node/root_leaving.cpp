@@ -15,12 +15,15 @@
 // Where the voters are an even number the node's vote goes first (supervisor/election): the others must not need it.
 //
 // Rejected: a command of its own for draining. It would be a second way to say that a node should hold nothing.
+#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/leaving_mark.hpp"
+#include "actors/cluster/operations/votes.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/node/root.hpp"
 #include "actors/watchdog/watchdog.hpp"
 #include "messages/config/trust.hpp"
+#include "messages/operations/text.hpp"
 
 #include <fmt/format.h>
 
@@ -95,19 +98,20 @@ cluster::directive_key own_standby(root_actor* self) {
   return {command::directive_kind::standby, self->state.options.name.text};
 }
 
+bool has_own_claim(root_actor* self, const cluster::state& s) {
+  return cluster::find_claim(s, own_standby(self), {command::origin_kind::node_shutdown}) != nullptr;
+}
+
 // Before anything is moved: who reads our standby in `status` shall read this, too.
 void tell_cost(root_actor* self, const links::links_status& s) {
   auto& state = self->state;
-  std::vector<node_name> voters, here;
-  auto& charter = state.seen->now().constitution();
-  for (auto& v : charter.voters) voters.push_back(v.node);
-  if (has(charter.level, feature::even_split) && voters.size() % 2 == 0) std::erase(voters, state.options.name); // it goes first
-  for (auto& l : s.links) {
-    auto* m = cluster::member_of(state.seen->now(), l.peer);
-    if (l.datagrams && m && cluster::is_present(*m)) here.push_back(l.peer);
-  }
-  auto cost = console::cost_of_going(voters, here, state.options.name);
-  if (cost.empty() || is_to_go(self)) return;
+  cluster::node_faults faults;
+  for (auto& l : s.links)
+    if (!l.datagrams) faults.silent.insert(l.peer);
+  auto obstacle = cluster::can_spare(state.seen->now(), state.options.name, faults).obstacle;
+  bool ends_quorum = obstacle && obstacle->count == obstacle->total / 2; // with fewer votes there is none to lose
+  if (!ends_quorum || is_to_go(self)) return;
+  auto cost = operations::quorum_loss_text(*obstacle);
   say(self, env::log_level::warning, cost);
   state.leaving_why = console::cut(state.leaving_why + "; " + cost, command::max_note);
 }
@@ -213,8 +217,8 @@ void look_whether_gone(root_actor* self) {
   if (state.leaving != leaving_step::draining || !state.seen || !state.session || !state.cost_told) return;
   auto& now = state.seen->now();
   auto& name = state.options.name;
-  auto* standby = now.find(own_standby(self));
-  if (!standby) return drain(self); // so that nothing new comes here
+  bool in_standby = now.has(feature::directive_claims) ? has_own_claim(self, now) : now.find(own_standby(self)) != nullptr;
+  if (!in_standby) return drain(self); // so that nothing new comes here
   if (env::now_of(self) < state.may_go) return;
   bool drained = !has_resources_to_stop(now, name);
   bool waits_for_peers = !state.leave_by;
@@ -225,7 +229,7 @@ void look_whether_gone(root_actor* self) {
     if (state.leads && !is_needed(self)) return wave(self);
   } else if (!drained || vote_is_needed(self) ||
              (waits_for_peers && !state.leaves_broken && leaving_peer_needs_vote(now, name))) {
-    // Under an operator's standby, the other nodes cannot tell otherwise that this node is shutting down.
+    // Below level 10 and under an operator's standby, the other nodes cannot tell otherwise that this node is shutting down.
     if (!cluster::leaves_alone(now, name))
       announce_leaving(self, command::attributes{{cluster::leaving_mark(name, state.session)}});
     return;
@@ -257,8 +261,15 @@ void on_removal(root_actor* self, const cluster::removal_requested& removal) {
   auto& state = self->state;
   if (state.session != removal.session) return; // an old entry that is being replayed
   state.for_good = true;
-  if (state.options.on_removal) state.options.on_removal();
+  if (!std::exchange(state.is_removed, true) && state.options.on_removal) state.options.on_removal();
   begin_leaving(self, "the node is being removed");
+}
+
+void on_shutdown_request(root_actor* self, const cluster::requested_shutdown& request) {
+  if (request.removes) return on_removal(self, {request.session});
+  if (self->state.session != request.session) return;
+  self->state.for_good = true;
+  begin_leaving(self, request.user + " ran `troupe leave`");
 }
 
 // Its journal takes no more, but it still hears, and can stop what it holds: nobody need be fenced for a full disk.
@@ -397,8 +408,7 @@ void lift_own_standby(root_actor* self) {
   self->request(self->state.ledger, std::chrono::seconds{10}, cluster::ask_state{})
       .then(
           [self](const cluster::state_is& s) {
-            auto* found = s.whole->find(own_standby(self));
-            if (!found || found->value.owner != self->state.options.name.text) return;
+            if (!has_own_claim(self, *s.whole)) return;
             command::directive d;
             d.kind = command::directive_kind::standby;
             d.subject = self->state.options.name.text;

@@ -206,6 +206,9 @@ void on_standing(root_actor* self, cluster::standing_of_node& told) {
     state.for_good = true;
     begin_leaving(self, "cluster shutdown");
   }
+  if (told.shutdown) on_shutdown_request(self, *told.shutdown);
+  state.has_operations = told.has_operations;
+  start_coordinator(self);
   if (state.superseded_by) on_other_life(self, *state.superseded_by);
 }
 

@@ -4,6 +4,7 @@
 #include "actors/detector/detector.hpp"
 #include "actors/fencing/fencing.hpp"
 #include "actors/node/root.hpp"
+#include "actors/operations/coordinator.hpp"
 #include "actors/resource/executor.hpp"
 #include "actors/supervisor/director.hpp"
 #include "actors/watchdog/watchdog.hpp"
@@ -23,6 +24,7 @@ const char* name_of(service which) {
   case service::alerts: return "alert sender";
   case service::watchdog: return "watchdog";
   case service::director: return "director";
+  case service::coordinator: return "operation coordinator";
   }
   return "";
 }
@@ -120,6 +122,13 @@ caf::actor spawn_director(root_actor* self) {
   return self->spawn<caf::monitored>(supervisor::director, state.env, state.directory, std::move(s));
 }
 
+caf::actor spawn_coordinator(root_actor* self) {
+  auto& state = self->state;
+  operations::evaluator_parts parts{state.options.name, state.ledger,    state.replica, caf::actor_cast<caf::actor>(state.peers),
+                                    state.directory,    "node/coordinator"};
+  return self->spawn<caf::monitored>(operations::coordinator, state.env, std::move(parts));
+}
+
 void tell_of_detector(root_actor* self) {
   auto fences = find_service(self, service::fencing);
   if (auto sees = find_service(self, service::detector); fences && sees) self->send(fences, fencing::follow_detector{sees});
@@ -135,6 +144,7 @@ void start(root_actor* self, service which) {
   case service::alerts: made = spawn_alerts(self); break;
   case service::watchdog: made = spawn_watchdog(self); break;
   case service::director: made = spawn_director(self); break;
+  case service::coordinator: made = spawn_coordinator(self); break;
   }
   if (which == service::detector || which == service::fencing) tell_of_detector(self);
 }
@@ -174,6 +184,7 @@ void start_services(root_actor* self) {
 void stop_deciding(root_actor* self) {
   self->state.leads = false;
   stop(self, service::director);
+  stop(self, service::coordinator);
   stop(self, service::fencing);
 }
 
@@ -181,6 +192,14 @@ void on_leadership(root_actor* self, const cluster::leader_is& l) {
   auto& state = self->state;
   if (std::exchange(state.leads, l.ours) == l.ours) return;
   l.ours ? start(self, service::director) : stop(self, service::director);
+  start_coordinator(self);
+}
+
+void start_coordinator(root_actor* self) {
+  auto& state = self->state;
+  bool wanted = state.leads && state.has_operations;
+  if (wanted == state.services.contains(service::coordinator)) return;
+  wanted ? start(self, service::coordinator) : stop(self, service::coordinator);
 }
 
 void start_alerts(root_actor* self) {
@@ -201,15 +220,15 @@ void tell_session(root_actor* self) {
 
 void stop_cluster(root_actor* self) {
   auto& state = self->state;
-  for (auto which : {service::alerts, service::director, service::watchdog, service::fencing, service::executor,
-                     service::attributes, service::detector})
+  for (auto which : {service::alerts, service::coordinator, service::director, service::watchdog, service::fencing,
+                     service::executor, service::attributes, service::detector})
     stop(self, which);
   for (auto* core : {&state.ledger, &state.replica}) {
     state.stopped.push_back(core->address());
     self->send_exit(*core, caf::exit_reason::user_shutdown);
     *core = nullptr;
   }
-  state.leads = state.stands = state.join_sent = state.executor_ready = false;
+  state.leads = state.has_operations = state.stands = state.join_sent = state.executor_ready = false;
   state.session.reset();
   state.self.reset();
   state.configuration.reset();

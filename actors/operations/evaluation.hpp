@@ -6,11 +6,9 @@
 
 namespace troupe::operations {
 
-// Each change of what an operation waits for is a log entry. Only a new kind of cause is committed sooner than this.
-inline constexpr duration min_wait_update = std::chrono::seconds{2};
-
 struct evaluation {
   std::optional<command::operation_advanced> advance{}; // unset: nothing changes
+  bool is_minor = false;                                // it still waits for the same kind of cause
   std::vector<check_request> missing_checks{};
 };
 // The operation is open. A core that throws, or a step that the kernel would refuse, ends it as failed.

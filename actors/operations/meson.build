@@ -1,6 +1,7 @@
 # The leader's decisions about operations: one core for each kind.
 operations_needs = [supervisor_core_dep, conf_membership_dep]
 operations_core_lib = static_library('operations_core',
+    'copies.cpp',
     'core.cpp',
     'drain.cpp',
     'evaluation.cpp',

@@ -41,18 +41,6 @@ std::string lifting(command::directive_kind kind, const std::string& subject) {
   return {};
 }
 
-std::string cost_of_going(const std::vector<node_name>& voters, const std::vector<node_name>& here,
-                          const node_name& going) {
-  auto is_here = [&](const node_name& v) { return std::find(here.begin(), here.end(), v) != here.end(); };
-  if (std::find(voters.begin(), voters.end(), going) == voters.end()) return {};
-  auto before = static_cast<std::size_t>(
-      std::count_if(voters.begin(), voters.end(), [&](auto& v) { return v == going || is_here(v); }));
-  auto needed = voters.size() / 2 + 1;
-  if (before != needed) return {};
-  return "without " + going.text + " only " + std::to_string(before - 1) + " of " + std::to_string(voters.size()) +
-         " votes remain, so the cluster loses quorum and cannot start, move or recover resources";
-}
-
 bool may_order(const command::body& what) {
   return std::holds_alternative<command::config_set>(what) || std::holds_alternative<command::directive>(what) ||
          std::holds_alternative<command::cleanup>(what) || std::holds_alternative<command::level_set>(what) ||

@@ -666,9 +666,4 @@ using answer = std::variant<failed, formed, ordered, actor_list, event_list, nod
                             attribute_value, noted, attribute_list, config_answer, waiting, node_facts, version_list,
                             evacuation_list, token_list, backup_data, operation_list, operation_preview>;
 
-// What it costs the cluster when this voter goes, in a sentence; empty: no majority hangs on it, or there is none
-// anyway. `here`: who is heard now.
-std::string cost_of_going(const std::vector<node_name>& voters, const std::vector<node_name>& here,
-                          const node_name& going);
-
 } // namespace troupe::console

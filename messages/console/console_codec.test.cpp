@@ -353,21 +353,6 @@ TEST_CASE("frames: cut anywhere, joined, too large") {
   }
 }
 
-TEST_CASE("what the loss of a voter costs is said when a majority hangs on it") {
-  auto names = [](std::vector<const char*> all) {
-    std::vector<node_name> out;
-    for (auto* n : all) out.emplace_back(n);
-    return out;
-  };
-  auto voters = names({"n1", "n2", "n3"});
-  CHECK(cost_of_going(voters, names({"n1", "n2", "n3", "n4"}), node_name{"n1"}).empty());
-  CHECK(cost_of_going(voters, names({"n2"}), node_name{"n1"})
-            .starts_with("without n1 only 1 of 3 votes remain, so the cluster loses quorum"));
-  CHECK(cost_of_going(voters, names({"n1", "n2"}), node_name{"n4"}).empty()); // it does not vote
-  CHECK(cost_of_going(voters, {}, node_name{"n1"}).empty());                  // there is no majority to lose
-  CHECK_FALSE(cost_of_going(names({"n1"}), {}, node_name{"n1"}).empty());
-}
-
 TEST_CASE("forecasts survive the wire, and the steps of a released daemon get their action") {
   plan_answer p;
   p.obstacle = {obstacle_kind::fence_device_failing, node_name{"n1"}, device_name{"kvm"}, "db", {node_name{"n2"}},

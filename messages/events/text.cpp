@@ -105,6 +105,14 @@ std::string attribute_of(const event_data& d) {
   return d.node.empty() ? "cluster attribute " + d.name : "attribute " + d.name + " of " + d.node.text;
 }
 
+// "operation 12 (leave n3)". The entry of the request has no other number than its own.
+std::string operation_named(const event_data& d) {
+  const auto& subject = d.resource.empty() ? d.node.text : d.resource.text;
+  const auto what = d.name + (subject.empty() ? "" : " " + subject);
+  if (d.request == log_index{}) return "operation " + what;
+  return fmt::format("operation {}{}", d.request.value, what.empty() ? "" : " (" + what + ")");
+}
+
 std::string without_cause(const event_data& d) {
   using kind = event_kind;
   const auto& node = d.node.text;
@@ -196,10 +204,10 @@ std::string without_cause(const event_data& d) {
   case kind::token_created: return "join token " + d.name + " created for " + d.value + " nodes";
   case kind::token_revoked: return "join token " + d.name + " revoked";
   case kind::node_removal_requested: return "removal of " + node + " requested";
-  case kind::operation_requested: return fmt::format("operation {} requested", d.name);
-  case kind::operation_step: return fmt::format("operation {} ({})", d.request.value, d.name);
-  case kind::operation_cancel_requested: return fmt::format("cancellation of operation {} requested", d.request.value);
-  case kind::operation_ended: return fmt::format("operation {} ({}) ended, {}", d.request.value, d.name, d.value);
+  case kind::operation_requested: return operation_named(d) + " requested";
+  case kind::operation_step: return operation_named(d);
+  case kind::operation_cancel_requested: return "cancellation of " + operation_named(d) + " requested";
+  case kind::operation_ended: return operation_named(d) + " ended, " + d.value;
   case kind::evacuation_started: return "evacuation of " + node + " is in progress";
   case kind::evacuation_failed: return "evacuation of " + node + " is failing";
   case kind::evacuation_ended:

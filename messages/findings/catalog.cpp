@@ -336,6 +336,11 @@ constexpr kind_entry entries[] = {
      "When convenient, restart each with {command}, and check that no old process remains", "troupe restart NAME"},
     {reload_pending, "reload-pending", progress, scope::none, general, "Reloading {resources} on {nodes}"},
 
+    // Operations
+    {operation_failed, "operation-failed", warning, scope::none, general, "Operation {name} did not complete, {cause}",
+     "", "Repeat the command, or dismiss this warning with `troupe operation cancel {name}`"},
+    {operation_running, "operation-running", progress, scope::none, general, "Operation {name} is running, {cause}"},
+
     // Replicated services
     {primary_undecided, "primary-undecided", warning, scope::none, general,
      "The agent of {resource} has not chosen a primary"},

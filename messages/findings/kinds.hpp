@@ -143,6 +143,10 @@ enum class finding_kind : std::uint8_t {
   resource_adopted,
   reload_pending,
 
+  // Operations
+  operation_failed,
+  operation_running,
+
   // Replicated services
   primary_undecided,
   peers_awaited,

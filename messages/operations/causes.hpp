@@ -29,10 +29,10 @@ inline constexpr const char* voter_catching_up = "voter-catching-up";
 inline constexpr const char* needed_as_relay = "needed-as-relay"; // nodes: the ends of the broken link
 
 // The drain of node
-inline constexpr const char* cannot_move = "cannot-move";       // resource stays there
-inline constexpr const char* last_copy = "last-copy";           // resource, resources: no other node can run them
-inline constexpr const char* last_primary = "last-primary";     // resource, resources: no other instance can be promoted
-inline constexpr const char* start_failed = "start-failed";     // resource, on nodes; detail
+inline constexpr const char* cannot_move = "cannot-move";   // resource stays there
+inline constexpr const char* last_copy = "last-copy";       // resource, resources: no other node can run them
+inline constexpr const char* last_primary = "last-primary"; // resource, resources: no other instance can be promoted
+inline constexpr const char* start_failed = "start-failed"; // resource, on nodes; detail
 inline constexpr const char* promote_failed = "promote-failed"; // resource, on nodes; detail
 inline constexpr const char* plan_incomplete = "plan-incomplete";
 inline constexpr const char* still_active = "still-active"; // resource, on node
@@ -49,6 +49,8 @@ inline constexpr const char* no_quorum = "no-quorum";
 inline constexpr const char* daemon_unreachable = "daemon-unreachable"; // detail
 inline constexpr const char* no_answer = "no-answer";                   // detail
 inline constexpr const char* still_running = "still-running";           // operation: the client has stopped waiting
+inline constexpr const char* already_ended = "already-ended";
+inline constexpr const char* too_late = "too-late"; // operation: it has succeeded in spite of a cancellation
 inline constexpr const char* not_confirmed = "not-confirmed";
 
 } // namespace troupe::operations::causes

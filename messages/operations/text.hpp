@@ -12,7 +12,8 @@ description describe(const request& what);
 std::string_view name_of(ending how);
 
 // State, cause and next step, without a final period.
-std::string cause_text(const cause& c); // of causes.hpp
+std::string cause_text(const cause& c);       // of causes.hpp
+std::string quorum_loss_text(const cause& c); // of the causes of admission, without the reason
 explained_cause explained(const request& what, const cause& c);
 
 // `now` is cluster time. `began` is the date of the request.
@@ -26,6 +27,7 @@ enum class entry_kind : std::uint8_t { requested, advanced, reported, cancelled 
 console::event_data event_of(const record& after, entry_kind by);
 
 // These kinds had their own history entries in released versions. Their renderers replace the general entry.
+void project_event(const remove_node& what, const record& after, entry_kind by, console::event_data& entry);
 void project_event(const restart& what, const record& after, entry_kind by, console::event_data& entry);
 void project_event(const rolling_update& what, const record& after, entry_kind by, console::event_data& entry);
 void project_event(const revoke_ticket& what, const record& after, entry_kind by, console::event_data& entry);

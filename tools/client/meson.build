@@ -5,8 +5,8 @@ manual_sources = files('manual/command_line.cpp', 'manual/man_page.cpp')
 
 # What the answers look like, as texts and as JSON, and the rules that clients apply to them.
 cli_text_lib = static_library('cli_text',
-    'rules/leave_check.cpp',
-    'rules/removal_steps.cpp',
+    '../troupe/compat/leave_check.cpp',
+    '../troupe/compat/removal_steps.cpp',
     'views/actors_text.cpp',
     'views/forecast/agent_times.cpp',
     'views/colours.cpp',
@@ -22,6 +22,7 @@ cli_text_lib = static_library('cli_text',
     'views/refusal_text.cpp',
     'views/forecast/rehearsal.cpp',
     'views/forecast/rehearsal_text.cpp',
+    'views/operation_text.cpp',
     'views/status/sites.cpp',
     'views/status/problem_text.cpp',
     'views/status/services_text.cpp',
@@ -40,8 +41,8 @@ cli_text_lib = static_library('cli_text',
   include_directories: root_inc, dependencies: [health_core_dep, exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 cli_text_dep = declare_dependency(link_with: cli_text_lib, include_directories: root_inc,
   dependencies: [health_core_dep, exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
-unit_tests += [['membership', files('rules/leave_check.test.cpp',
-    'rules/removal_steps.test.cpp'), [cli_text_dep]]]
+unit_tests += [['membership', files('../troupe/compat/leave_check.test.cpp',
+    '../troupe/compat/removal_steps.test.cpp'), [cli_text_dep]]]
 
 child_process_dep = declare_dependency(dependencies: conf_dep,
   link_with: static_library('child_process', 'child_process.cpp', include_directories: root_inc, dependencies: conf_dep))

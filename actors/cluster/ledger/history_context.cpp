@@ -31,9 +31,21 @@ std::vector<device_name> devices_of_attempt(const state& s, const node_name& tar
   return devices_of_level(s, target, found->value.level);
 }
 
+log_index operation_in(const state& after, const command::body& what) {
+  if (const auto* c = std::get_if<command::operation_advanced>(&what)) return c->id;
+  if (const auto* c = std::get_if<command::operation_cancelled>(&what)) return c->id;
+  if (const auto* c = std::get_if<command::operation_reported>(&what)) return c->id;
+  return after.index();
+}
+
 } // namespace
 
 history::command_context history_context(const state& after, const command::body& what) {
+  if (command::concerns_operation(what)) {
+    const auto* found = after.find(operation_key{operation_in(after, what)});
+    if (found == nullptr || found->version != after.index()) return {};
+    return {.operation = std::make_shared<const operations::record>(found->value)};
+  }
   if (const auto* begun = std::get_if<command::fence_attempt>(&what))
     return {devices_of_level(after, begun->target, begun->level)};
   if (const auto* failure = std::get_if<command::fence_failed>(&what))

@@ -4,6 +4,7 @@
 #include "actors/cluster/ledger/history_context.hpp"
 #include "actors/cluster/ledger/ledger_parts.hpp"
 #include "actors/cluster/ledger/log_history.hpp"
+#include "actors/cluster/operations/records.hpp"
 #include "actors/cluster/rules/unreadable.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/consensus/forks/fork_messages.hpp"
@@ -37,6 +38,12 @@ void tell_root(ledger_actor* self, bool configuration_changed) {
   told.index = state.content.index();
   told.level = state.content.constitution().level;
   for (const auto& [key, token] : state.content.all<token_key>()) told.tokens.push_back(token.value.key);
+  for (const auto* r : open_operations(state.content)) {
+    told.has_operations = true;
+    const bool removes = std::holds_alternative<operations::remove_node>(r->what);
+    if (r->shutdown && r->shutdown->node == state.set.self && (removes || !told.shutdown))
+      told.shutdown = {r->shutdown->session, removes, r->owner};
+  }
   self->send(state.set.root, std::move(told));
 }
 
@@ -147,7 +154,7 @@ static bool apply_one(ledger_actor* self, const byte_buffer& bytes, slot_effects
     state.secrets->touched(state.content, key);
     if (auto* m = std::get_if<member_key>(&key)) of.own_changed |= m->node == state.set.self;
     if (auto* d = std::get_if<directive_key>(&key)) of.own_changed |= d->kind == command::directive_kind::shutdown;
-    of.own_changed |= std::holds_alternative<token_key>(key);
+    of.own_changed |= std::holds_alternative<token_key>(key) || std::holds_alternative<operation_key>(key);
     of.configuration_changed |= std::holds_alternative<configuration_key>(key);
   }
   of.touched.insert(of.touched.end(), done.touched.begin(), done.touched.end());

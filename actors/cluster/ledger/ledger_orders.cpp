@@ -15,6 +15,7 @@ static std::pair<feature, std::string> feature_needed(const command::body& what)
   auto* d = std::get_if<command::directive>(&what);
   if (d) return {command::feature_of(d->kind), "this request"};
   if (command::is_enrollment(what)) return {feature::enrollment, "this request"};
+  if (command::concerns_operation(what)) return {feature::operations, "this request"};
   auto* c = std::get_if<command::config_set>(&what);
   if (!c) return {feature::base, {}};
   if (c->restored != command::restored_state{}) return {feature::restore, "`troupe restore`"};

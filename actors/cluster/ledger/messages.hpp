@@ -73,6 +73,11 @@ struct leader_is {
 };
 
 // --- tells, to the root: after each slot that changed one of these ---
+struct requested_shutdown { // by an operation
+  session_id session;
+  bool removes = false; // the node is being removed from the cluster
+  std::string user;
+};
 struct standing_of_node {
   std::optional<member> self; // our own record
   bool is_to_go = false; // the whole cluster is shut down, and this session with it
@@ -81,6 +86,8 @@ struct standing_of_node {
   log_index index;
   std::uint32_t level = 0;
   std::vector<public_key> tokens; // the public keys of all join tokens
+  bool has_operations = false;    // open ones
+  std::optional<requested_shutdown> shutdown{};
 };
 struct removal_requested { // see command::node_removal
   session_id session;

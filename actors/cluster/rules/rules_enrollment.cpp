@@ -1,6 +1,8 @@
 // Join tokens and the removal of a node. A join is a config_set that names its token, so it is ordered in the log with
 // the token's revocation, expiry and other uses.
+#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/operations/votes.hpp"
 #include "actors/cluster/rules/rules.hpp"
 
 namespace troupe::cluster::rules {
@@ -48,9 +50,15 @@ refusal check(const state& s, const provenance& from, const command::node_remova
   if (!from.by.user) return refusal::not_its_own;
   const auto* m = member_of(s, c.node);
   if (m == nullptr) return refusal::unknown_node;
-  return m->session == c.session && is_present(*m) ? refusal::none : refusal::stale_if;
+  if (m->session != c.session || !is_present(*m)) return refusal::stale_if;
+  return s.has(feature::operations) && can_spare(s, c.node).obstacle ? refusal::few_voters : refusal::none;
 }
 
-void effect(transaction&, const provenance&, const command::node_removal&) {} // the node's ledger notifies its root
+// The node's ledger notifies its root. The standby is set at once, so that no other departure counts on this vote.
+void effect(transaction& t, const provenance&, const command::node_removal& c) {
+  if (!t.now().has(feature::operations)) return;
+  put_claim(t, {command::directive_kind::standby, c.node.text}, {command::origin_kind::node_shutdown},
+            {.owner = c.node.text, .note = "the node is being removed"});
+}
 
 } // namespace troupe::cluster::rules

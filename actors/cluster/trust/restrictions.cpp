@@ -49,6 +49,9 @@ struct allow_list {
   bool operator()(const command::attributes& c) const {
     return std::ranges::all_of(c.items, [this](const auto& item) { return may_set(configuration, by.node, item); });
   }
+  bool operator()(const command::operation_requested& c) const {
+    return c.what == operations::request{operations::leave{by.node}};
+  }
   bool operator()(const command::tick&) const { return true; }
   bool operator()(const command::denied&) const { return true; }
   template <class Other>

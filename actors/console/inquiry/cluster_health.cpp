@@ -4,6 +4,7 @@
 #include "actors/console/health/assessment.hpp"
 #include "actors/console/inquiry/conflict_findings.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
+#include "actors/console/inquiry/operation_view.hpp"
 #include "actors/console/inquiry/service_advice.hpp"
 #include "actors/console/inquiry/services.hpp"
 #include "actors/console/inquiry/unreadable_secrets.hpp"
@@ -19,6 +20,7 @@ cluster_status whole_status(const cluster::state& s, stamp now) {
   add_unreadable_secrets(out, s);
   add_conflicts(out.findings, s.config().value);
   add_ordered_fencings(out, s, all_rows);
+  add_operations(out, s, now);
   return out;
 }
 

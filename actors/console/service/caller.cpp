@@ -8,15 +8,14 @@
 #include "actors/console/checks/change_check.hpp"
 #include "actors/console/checks/debug_start.hpp"
 #include "actors/console/inquiry/cleanup_orders.hpp"
-#include "actors/console/inquiry/departures.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/console/inquiry/secret_removal.hpp"
-#include "actors/console/inquiry/stall_findings.hpp"
 #include "actors/console/inquiry/token_list.hpp"
 #include "actors/console/inquiry/versions.hpp"
 #include "actors/console/service/gathering.hpp"
 #include "actors/console/service/live.hpp"
+#include "actors/console/service/operation_requests.hpp"
 #include "actors/console/service/peers.hpp"
 #include "actors/console/service/permission.hpp"
 #include "actors/console/service/veil.hpp"
@@ -243,6 +242,22 @@ void with_state(caller_actor* self, Use use) {
           fail(self));
 }
 
+void with_channel(caller_actor* self, const std::function<void(const request_channel&)>& use) {
+  with_state(self, [self, use](const cluster::state_ptr& s, const node::node_parts& parts) {
+    const auto& state = self->state;
+    use({.self = self,
+         .root = state.set.root,
+         .user = state.user,
+         .parts = parts,
+         .state = s,
+         .evaluator = {state.set.self, parts.ledger, parts.replica, state.set.peers, state.directory, path_of(self)},
+         .reply = [self](answer a) { reply(self, std::move(a)); },
+         .submit = [self](command::body what, std::function<void(const outcome&)> then) {
+           submit_then(self, std::move(what), {}, std::move(then));
+         }});
+  });
+}
+
 // Whoever applies what is applied already is told so, and nothing is done. But this node may be behind, or cut off: so
 // it counts only after something has gone through the log, which brings all that was decided before.
 void apply_unless_same(caller_actor* self, command::config_set asked, bool up_to_date = false) {
@@ -273,6 +288,8 @@ void carry_out(caller_actor* self, order& asked) {
       auto all = std::make_shared<const std::vector<command::cleanup>>(cleanup_orders(*s, asked));
       clean_up_from(self, all, 0);
     });
+  if (auto* removal = std::get_if<command::node_removal>(&asked.what))
+    return with_channel(self, [what = *removal](const request_channel& to) { remove_unless_needed(to, what); });
   if (auto* change = std::get_if<command::attributes>(&asked.what); change && removes_a_secret(*change))
     return with_state(self, [self, asked = *change](const cluster::state_ptr& s, const node::node_parts&) {
       auto why = secret_removal_refusal(*s, asked);
@@ -358,43 +375,18 @@ void carry_out(caller_actor* self, const fence& asked) {
   });
 }
 
-void go(caller_actor* self) {
+void carry_out(caller_actor* self, const leave& asked) {
+  if (asked.unless_needed) return with_channel(self, leave_unless_needed);
   self->send(self->state.set.root, node::leave_for_good{self->state.user});
   reply(self, noted{});
 }
 
-// Calls then() when the log says whether this node is about to leave, or after a second without a leader.
-template <class Then>
-void mark_leaving(caller_actor* self, const caf::actor& book, std::optional<session_id> in, Then then) {
-  self->request(book, caf::infinite, attributes::note_attribute{leaving_mark(self->state.set.self, in)})
-      .then([then](const attributes::attribute_noted&) { then(); }, fail(self));
+void carry_out(caller_actor* self, const ask_operations& asked) {
+  with_channel(self, [asked](const request_channel& to) { answer_operations(to, asked); });
 }
 
-void leave_in_turn(caller_actor* self) {
-  with_state(self, [self](const cluster::state_ptr&, const node::node_parts& before) {
-    if (!before.session || !before.attributes) return go(self);
-    mark_leaving(self, before.attributes, before.session, [self] {
-      with_state(self, [self](const cluster::state_ptr& s, const node::node_parts& parts) {
-        auto cost = cost_behind_others(*s, self->state.set.self);
-        if (cost.empty()) return go(self);
-        mark_leaving(self, parts.attributes, {}, [self, cost] { reply(self, failed{"refused: " + cost}); });
-      });
-    });
-  });
-}
-
-void carry_out(caller_actor* self, const leave& asked) {
-  if (!asked.unless_needed) return go(self);
-  with_state(self, [self](const cluster::state_ptr& s, const node::node_parts& parts) {
-    if (!parts.session) return go(self);
-    self->request(parts.replica, part_patience, consensus::ask_contacts{})
-        .then(
-            [self, s](const consensus::contact_list& c) {
-              auto why = leave_refusal(*s, self->state.set.self, c.stalled);
-              why.empty() ? leave_in_turn(self) : reply(self, failed{"refused: " + why});
-            },
-            fail(self));
-  });
+void carry_out(caller_actor* self, const ask_preview& asked) {
+  with_channel(self, [asked](const request_channel& to) { answer_preview(to, asked); });
 }
 
 template <class Question>

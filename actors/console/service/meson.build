@@ -12,6 +12,7 @@ actor_sources += files(
     'lasting_warnings.cpp',
     'letters.cpp',
     'live.cpp',
+    'operation_requests.cpp',
     'peers.cpp',
     'permission.cpp',
     'troubles.cpp')

@@ -211,7 +211,7 @@ void ask_others(peers_actor* self, const ask_node& asked, const links::links_sta
 
 template <class Then>
 void with_parts(peers_actor* self, Then then, const std::function<void(caf::error)>& no) {
-  self->request(self->state.root, part_patience, node::ask_parts{})
+  self->request(self->state.root, part_patience, node::ask_parts{caf::actor_cast<caf::actor_addr>(self)})
       .then(
           [self, then](const node::node_parts& parts) {
             auto& s = self->state;

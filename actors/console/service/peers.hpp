@@ -15,6 +15,7 @@
 #include "actors/env/clock.hpp"
 #include "actors/links/messages.hpp"
 #include "actors/node/node_main.hpp"
+#include "actors/operations/evaluator.hpp"
 #include "actors/watching/observed.hpp"
 #include "messages/console/console.hpp"
 
@@ -68,6 +69,3 @@ caf::behavior peers(peers_actor* self, const watching::directory_ptr& directory,
                     caf::actor checker);
 
 } // namespace troupe::console
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::ask_node)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::node_facts)

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/reserved_attributes.hpp"
 #include "actors/history/describe.hpp"
+#include "messages/operations/text.hpp"
 
 #include <fmt/format.h>
 
@@ -32,6 +33,22 @@ need need_of_directive(command::directive_kind kind) {
   return root_only{};
 }
 
+template <class Kind>
+need need_of_kind() {
+  return Kind::needed_right ? need{*Kind::needed_right} : root_only{};
+}
+
+template <class... Kinds>
+need need_of_operation(std::string_view kind, std::type_identity<std::variant<Kinds...>>) {
+  need found = root_only{};
+  ((found = kind == Kinds::kind ? need_of_kind<Kinds>() : found), ...);
+  return found;
+}
+
+need need_of_operation(std::string_view kind) {
+  return need_of_operation(kind, std::type_identity<operations::request>{});
+}
+
 // The table. Each kind of question has its line: one that is forgotten does not compile.
 struct table {
   need operator()(const ask_status&) const { return may_look{}; }
@@ -44,6 +61,8 @@ struct table {
   need operator()(const ask_config&) const { return may_look{}; }
   need operator()(const ask_evacuations&) const { return may_look{}; }
   need operator()(const ask_tokens&) const { return may_look{}; }
+  need operator()(const ask_operations&) const { return may_look{}; }
+  need operator()(const ask_preview& r) const { return need_of_operation(kind_of(r.what)); } // it may run agents
   need operator()(const ask_versions&) const { return may_look{}; }
   need operator()(const ask_node& r) const { return r.what == about::check ? need{root_only{}} : may_look{}; }
   need operator()(const watch& r) const { return r.node ? (*this)(*r.node) : may_look{}; }
@@ -56,6 +75,9 @@ struct table {
   need operator()(const note_attribute& r) const { return need_of_attribute(r.what); }
   need operator()(const order& r) const {
     if (const auto* d = std::get_if<command::directive>(&r.what)) return need_of_directive(d->kind);
+    if (const auto* o = std::get_if<command::operation_requested>(&r.what)) return need_of_operation(kind_of(o->what));
+    if (const auto* o = std::get_if<command::operation_cancelled>(&r.what)) return need_of_operation(o->kind);
+    if (std::holds_alternative<command::operation_reported>(r.what)) return need_of_kind<operations::rolling_update>();
     if (std::holds_alternative<command::cleanup>(r.what)) return config::right::cleanup;
     if (const auto* a = std::get_if<command::attributes>(&r.what); a && a->items.size() == 1)
       return need_of_attribute(a->items.front());
@@ -74,6 +96,7 @@ struct teller {
   std::string operator()(const ask_backup&) const { return "backup or restore"; }
   std::string operator()(const reseal& r) const { return "export of secret " + r.name; }
   std::string operator()(const debug_start& r) const { return "debug start of " + r.resource.text; }
+  std::string operator()(const ask_preview& r) const { return operations::describe(r.what).title; }
   std::string operator()(const init&) const { return "cluster creation"; }
   std::string operator()(const leave&) const { return "shutdown of this node"; }
   template <class Question>

@@ -40,7 +40,16 @@ std::vector<std::pair<request, need>> one_of_each() {
           {ask_tokens{}, may_look{}},
           {ask_backup{}, root_only{}},
           {reseal{}, root_only{}},
-          {debug_start{}, root_only{}}};
+          {debug_start{}, root_only{}},
+          {ask_operations{}, may_look{}},
+          {ask_preview{operations::switchover{}}, right::move}};
+}
+
+TEST_CASE("an operation is requested and cancelled with the right of its kind") {
+  CHECK(need_of(order{command::operation_requested{operations::restart{}}}) == need{right::start});
+  CHECK(need_of(order{command::operation_requested{operations::remove_node{}}}) == need{root_only{}});
+  CHECK(need_of(order{command::operation_cancelled{{}, "restart"}}) == need{right::start});
+  CHECK(need_of(order{command::operation_cancelled{{}, "no such kind"}}) == need{root_only{}});
 }
 
 TEST_CASE("only root can make nodes run checks") {

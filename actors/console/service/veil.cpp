@@ -41,6 +41,26 @@ struct veil {
     }
   }
 
+  void hide(operations::explained_cause& c) const {
+    hide(c.text);
+    hide(c.what.detail);
+  }
+  void hide(operations::summary& line) const {
+    hide(line.note);
+    if (line.why) hide(*line.why);
+  }
+
+  void operator()(operation_list& a) const {
+    for (auto& line : a.lines) hide(line);
+    if (!a.full) return;
+    hide(a.full->note);
+    if (a.full->waits_for) hide(a.full->waits_for->detail);
+    if (a.full->result) hide(a.full->result->why.detail);
+  }
+  void operator()(operation_preview& a) const {
+    if (a.judged.refusal) hide(*a.judged.refusal);
+    for (auto& warning : a.judged.warnings) hide(warning);
+  }
   void operator()(evacuation_list& a) const {
     for (auto& e : a.items) hide(e.problem);
   }
@@ -85,6 +105,7 @@ struct veil {
       hide(t.last_error);
     }
     for (auto& f : a.cluster->findings) hide(f);
+    for (auto& line : a.cluster->operations) hide(line);
     for (auto& p : a.cluster->proofs) {
       hide(p.last_failure);
       hide(p.spared);

@@ -102,6 +102,8 @@ std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter>
     for (auto& v : present) {
       if (next.size() >= std::min(present.size(), wanted.size())) break;
       if (find(next, v.node) || takes_part(s, v.node) != here) continue;
+      // A removed node never votes again. Without it, half of the others can continue after fencing the rest.
+      if (s.has(feature::even_split) && cluster::member_of(s, v.node) == nullptr) continue;
       auto* could = here ? find(candidates, v.node) : nullptr;
       next.push_back(could ? *could : v);
     }

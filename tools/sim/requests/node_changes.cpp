@@ -3,10 +3,10 @@
 #include "actors/console/enrollment/admission.hpp"
 #include "conf/membership/without_node.hpp"
 #include "messages/config/node_kinds.hpp"
-#include "tools/client/rules/leave_check.hpp"
-#include "tools/client/rules/removal_steps.hpp"
 #include "tools/sim/machines/sim_network.hpp"
 #include "tools/sim/requests/catalog.hpp"
+#include "tools/troupe/compat/leave_check.hpp"
+#include "tools/troupe/compat/removal_steps.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,9 @@
-// troupe leave: this node's daemon goes, in order.
-#include "tools/client/rules/leave_check.hpp"
+// troupe leave: drains this node and stops its daemon.
+#include "tools/client/views/operation_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/compat/leave_check.hpp"
+#include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/settling.hpp"
 
 namespace troupe::cli {
@@ -13,20 +14,80 @@ struct options : talk_options {
   bool force = false;
 };
 
-int run(const options& o) {
+using settle::result_kind, settle::verdict;
+
+constexpr duration election_time = std::chrono::seconds{1}; // after this, a cluster with quorum has a new leader
+
+int announce(const options& o, const node_name& node, std::optional<log_index> operation = {}) {
+  nlohmann::ordered_json out{{"leaves", node.text}};
+  if (operation) out["operation"] = operation->value;
+  if (o.json)
+    print(out);
+  else
+    std::printf("%s is leaving the cluster. Its resources will be moved or stopped, then trouped will exit.\n"
+                "Run `troupe status` on another node to follow the progress.\n",
+                node.text.c_str());
+  return good;
+}
+
+bool has_failed(const or_error<operation_view>& seen) {
+  return seen && seen->line.ended && !has_succeeded(seen->line);
+}
+
+// The daemon exits during the operation, possibly before the first answer.
+verdict await_step(const options& o, log_index id, operations::leave_step step, duration timeout,
+                   or_error<operation_view>& seen) {
+  const auto check = [&]() -> verdict {
+    seen = read_operation(o, id);
+    if (!seen && seen.error().why.what.kind == operations::causes::daemon_unreachable) return {};
+    if (!seen) return {result_kind::pending, seen.error().why.text};
+    if (has_failed(seen)) return {result_kind::blocked, seen->line.why.value().text};
+    if (seen->line.ended || std::get<operations::leave_progress>(seen->full.step).step >= step) return {};
+    return {result_kind::pending, progress_line(seen->line)};
+  };
+  return settle::poll_until(timeout, check, step == operations::leave_step::drain ? nullptr : progress_printer(o));
+}
+
+int request_operation(const options& o, const console::node_status& s, std::optional<log_index>& begun) {
+  const operations::leave what{s.node};
+  if (s.unled && *s.unled > election_time) {
+    auto why = operations::explained(what, {operations::causes::no_quorum});
+    return fail_request(o, {{why.what, "refused: " + why.text}});
+  }
+  const auto id = begin_operation(o, {what});
+  if (!id) return fail_request(o, id.error());
+  or_error<operation_view> seen;
+  const auto admitted = await_step(o, *id, operations::leave_step::drain, std::chrono::seconds{o.wait}, seen);
+  if (has_failed(seen)) return fail_operation(o, seen->line);
+  if (!admitted.reached())
+    return fail_request(o, error_of({.kind = operations::causes::still_running, .operation = *id}));
+  begun = *id;
+  return announce(o, s.node, *id);
+}
+
+int request(const options& o, std::optional<log_index>& begun) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     if (!s.cluster) return fail(o, why_no_cluster(s));
+    if (has_operations(s) && s.session && !o.force) return request_operation(o, s, begun);
     if (auto refusal = why_not_leave(s); !refusal.empty() && !o.force) return fail(o, refusal);
-    return ask_for<console::noted>(o, console::leave{!o.force}, [&](const console::noted&) {
-      if (o.json)
-        print({{"leaves", s.node.text}});
-      else
-        std::printf("%s is leaving the cluster. Its resources will be moved or stopped, then trouped will exit.\n"
-                    "Run `troupe status` on another node to follow the progress.\n",
-                    s.node.text.c_str());
-      return good;
-    });
+    return ask_for<console::noted>(o, console::leave{!o.force}, [&](const auto&) { return announce(o, s.node); });
   });
+}
+
+verdict await_exit(options o, std::optional<log_index> id) {
+  if (!id) return wait_for_daemon_exit(o);
+  const auto began = settle::clock_now();
+  or_error<operation_view> seen;
+  if (auto v = await_step(o, *id, operations::leave_step::shut_down, o.settle_timeout, seen); !v.reached()) return v;
+  o.settle_timeout -=
+      std::min<duration>(o.settle_timeout, std::chrono::floor<std::chrono::seconds>(settle::clock_now() - began));
+  return wait_for_daemon_exit(o);
+}
+
+int run(const options& o) {
+  std::optional<log_index> begun;
+  return with_wait(
+      o, [&] { return request(o, begun); }, [&] { return await_exit(o, begun); });
 }
 
 } // namespace leave_detail
@@ -34,19 +95,14 @@ int run(const options& o) {
 void add_leave(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "leave", "Take this node offline gracefully and stop its daemon",
                       "  troupe leave\n\n"
-                      "The node's resources are moved first, as when trouped receives SIGTERM. The\n"
-                      "command is refused if the remaining nodes would lose quorum. Start trouped again\n"
-                      "to rejoin the cluster.");
+                      "The node's resources are moved first. The command is refused if the remaining\n"
+                      "nodes would lose quorum, or cannot take over a resource now. If a resource fails\n"
+                      "to start elsewhere, the node stays. Start trouped again to rejoin the cluster.");
   auto o = std::make_shared<leave_detail::options>();
-  sub.add_flag("--force", o->force, "Leave even if the cluster loses quorum");
+  sub.add_flag("--force", o->force, "Leave even if resources stop or quorum is lost");
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback([o, &chosen] {
-    chosen = [o] {
-      return with_wait(
-          *o, [&] { return leave_detail::run(*o); }, [&] { return wait_for_daemon_exit(*o); });
-    };
-  });
+  sub.callback([o, &chosen] { chosen = [o] { return leave_detail::run(*o); }; });
 }
 
 } // namespace troupe::cli

@@ -1,6 +1,6 @@
 # troupe setup, join, token and node.
 setup_needs = [child_process_dep, cli11_dep, cli_text_dep, conf_membership_dep, enrollment_dep, env_posix_dep, loop_dep,
-  node_core_dep]
+  node_core_dep, operation_client_dep]
 setup_lib = static_library('setup',
     'daemon_control.cpp',
     'join.cpp',
@@ -8,6 +8,7 @@ setup_lib = static_library('setup',
     'network.cpp',
     'new_token.cpp',
     'node.cpp',
+    '../compat/node_removal.cpp',
     'node_files.cpp',
     'options.cpp',
     'setup.cpp',

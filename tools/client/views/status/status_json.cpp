@@ -3,6 +3,7 @@
 #include "messages/console/procedure_text.hpp"
 #include "messages/types/bytes.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
+#include "tools/client/views/operation_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/problem_text.hpp"
 #include "tools/client/views/status/services_text.hpp"
@@ -143,6 +144,7 @@ ordered_json cluster_json(const console::cluster_status& c) {
                         {"failures", a.failures},
                         {"last_error", or_null(!a.last_error.empty(), a.last_error)}};
   });
+  out["operations"] = list_of(c.operations, operation_json);
   out["directives"] = list_of(c.directives, [](auto& d) {
     return ordered_json{{"kind", name_of(d.kind)},
                         {"subject", d.subject},

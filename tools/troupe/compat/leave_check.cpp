@@ -1,4 +1,4 @@
-#include "tools/client/rules/leave_check.hpp"
+#include "tools/troupe/compat/leave_check.hpp"
 
 #include "tools/client/views/forecast/danger_text.hpp"
 #include "tools/client/views/status/status_findings.hpp"
@@ -7,6 +7,19 @@
 #include <algorithm>
 
 namespace troupe::cli {
+
+// Empty: quorum does not depend on this voter, or there is none anyway. `here`: the nodes that answer.
+static std::string cost_of_going(const std::vector<node_name>& voters, const std::vector<node_name>& here,
+                                 const node_name& going) {
+  auto is_here = [&](const node_name& v) { return std::find(here.begin(), here.end(), v) != here.end(); };
+  if (std::find(voters.begin(), voters.end(), going) == voters.end()) return {};
+  auto before = static_cast<std::size_t>(
+      std::count_if(voters.begin(), voters.end(), [&](auto& v) { return v == going || is_here(v); }));
+  auto needed = voters.size() / 2 + 1;
+  if (before != needed) return {};
+  return "without " + going.text + " only " + std::to_string(before - 1) + " of " + std::to_string(voters.size()) +
+         " votes remain, so the cluster loses quorum and cannot start, move or recover resources";
+}
 
 // A voter that is being fenced may still answer, but its vote is about to go. Empty: the others have quorum.
 static node_name needed_fence_target(const console::node_status& status, const std::vector<node_name>& voters) {
@@ -26,7 +39,7 @@ std::string why_not_leave(const console::node_status& status) {
   for (const auto& v : status.cluster->voters) voters.push_back(v.node);
   if (has(status.cluster->level, feature::even_split) && voters.size() % 2 == 0)
     std::erase(voters, status.node); // the node gives up its vote before it leaves
-  if (auto cost = console::cost_of_going(voters, heard_by(status), status.node); !cost.empty())
+  if (auto cost = cost_of_going(voters, heard_by(status), status.node); !cost.empty())
     return "refused: " + cost +
            ". Run `troupe shutdown --all` to stop the whole cluster, or add --force to stop this node anyway.";
   if (auto target = needed_fence_target(status, voters); !target.empty())

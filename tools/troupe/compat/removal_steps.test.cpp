@@ -1,4 +1,4 @@
-#include "tools/client/rules/removal_steps.hpp"
+#include "tools/troupe/compat/removal_steps.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "tools/client/rules/leave_check.hpp"
+#include "tools/troupe/compat/leave_check.hpp"
 
 #include <doctest/doctest.h>
 

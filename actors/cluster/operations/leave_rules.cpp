@@ -1,0 +1,24 @@
+// The kernel ends a leave with the node's session, so the result does not depend on a leader after it.
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/operations/kind_rules.hpp"
+#include "messages/operations/causes.hpp"
+
+namespace troupe::cluster::rules {
+
+objection prepare(const state& s, const operations::leave& what, operations::record& r) {
+  if (member_of(s, what.node) == nullptr) return operations::cause{operations::causes::unknown_node, what.node};
+  const auto session = acting_session(s, what.node);
+  if (!session) return operations::cause{operations::causes::node_offline, what.node};
+  r.step = operations::leave_progress{.session = *session};
+  return std::nullopt;
+}
+
+void follow(transaction& t, const command::command&, const operations::leave& what, operations::record& r) {
+  const auto* m = member_of(t.now(), what.node);
+  if (m == nullptr || m->session != std::get<operations::leave_progress>(r.step).session || is_lost_or_dead(*m))
+    r.result = {operations::ending::failed, {operations::causes::node_lost, what.node}};
+  else if (std::holds_alternative<left>(m->here) || std::holds_alternative<detached>(m->here))
+    r.result = operations::final_result{operations::ending::succeeded};
+}
+
+} // namespace troupe::cluster::rules

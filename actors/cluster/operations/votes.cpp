@@ -1,0 +1,101 @@
+#include "actors/cluster/operations/votes.hpp"
+
+#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "messages/operations/causes.hpp"
+
+#include <algorithm>
+
+namespace troupe::cluster {
+
+namespace vote_detail {
+
+using operations::cause;
+namespace causes = operations::causes;
+
+// A rolling update that was begun below level 10, or by an older client.
+bool is_updated_by_client(const state& s, const node_name& node) {
+  const auto* update = s.find(directive_key{command::directive_kind::rolling});
+  if (update == nullptr || !update->value.rolling) return false;
+  const auto& p = *update->value.rolling;
+  return !p.runner.empty() && p.remaining.at(0) == node && p.step != command::rolling_step::check;
+}
+
+bool is_told_to_shut_down(const state& s, const node_name& node) {
+  return std::ranges::any_of(open_operations(s), [&](const auto* r) {
+    return r->shutdown == operations::shut_down{node, member_of(s, node)->session};
+  });
+}
+
+// Why the vote of this node cannot be counted on.
+std::optional<cause> fault_of_voter(const state& s, const node_name& node, const node_faults& faults, log_index asking) {
+  if (!acting_session(s, node)) return cause{causes::voter_offline};
+  if (is_being_fenced(s, node) || fencing_ordered(s, node) != nullptr) return cause{causes::voter_being_fenced};
+  if (faults.stalled.contains(node)) return cause{causes::voter_stalled};
+  if (const auto* other = reserver_of(s, node, asking))
+    return cause{.kind = causes::voter_reserved, .operation = other->id};
+  if (leaves_alone(s, node) || is_told_to_shut_down(s, node) || is_updated_by_client(s, node) ||
+      faults.leaving.contains(node))
+    return cause{causes::voter_leaving};
+  if (faults.silent.contains(node)) return cause{causes::voter_silent};
+  if (faults.catching_up.contains(node)) return cause{causes::voter_catching_up};
+  return std::nullopt;
+}
+
+bool is_cut(const node_faults& faults, const node_name& a, const node_name& b) {
+  return faults.cut_links.contains({a, b}) || faults.cut_links.contains({b, a});
+}
+
+// Unset: one of the voters reaches `needed` of them directly, including itself.
+std::optional<cause> broken_link(const std::vector<node_name>& voters, const node_faults& faults, std::size_t needed) {
+  cause found{causes::needed_as_relay};
+  for (const auto& leader : voters) {
+    std::size_t reached = 0;
+    for (const auto& other : voters) {
+      if (!is_cut(faults, leader, other))
+        ++reached;
+      else if (found.nodes.empty())
+        found.nodes = {leader, other};
+    }
+    if (reached >= needed) return std::nullopt;
+  }
+  return found;
+}
+
+} // namespace vote_detail
+
+bool can_be_relied_on(const state& s, const node_name& node, log_index asking) {
+  return !vote_detail::fault_of_voter(s, node, {}, asking);
+}
+
+vote_check can_spare(const state& s, const node_name& going, const node_faults& faults, log_index asking) {
+  using namespace vote_detail;
+  const auto& voters = s.constitution().voters;
+  if (std::ranges::count(voters, going, &voter::node) == 0) return {};
+  // Of an even number of voters, one that shuts down gives up its vote first.
+  const auto total = voters.size() - (s.has(feature::even_split) && voters.size() % 2 == 0 ? 1 : 0);
+  const auto needed = total / 2 + 1;
+
+  std::vector<node_name> staying;
+  std::optional<cause> obstacle;
+  for (const auto& v : voters) {
+    if (v.node == going) continue;
+    const auto fault = fault_of_voter(s, v.node, faults, asking);
+    if (!fault) staying.push_back(v.node);
+    // An offline voter is in plain view, so any other fault is the more useful one to name.
+    if (fault && (!obstacle || (obstacle->kind == causes::voter_offline && fault->kind != obstacle->kind)))
+      obstacle = fault;
+    if (fault && fault->kind == obstacle->kind) obstacle->nodes.push_back(v.node);
+  }
+  if (staying.size() >= needed)
+    obstacle = broken_link(staying, faults, needed);
+  else if (!obstacle)
+    obstacle = cause{causes::only_voter};
+  if (!obstacle) return {std::nullopt, std::move(staying)};
+  obstacle->node = going;
+  obstacle->count = static_cast<std::uint32_t>(staying.size());
+  obstacle->total = static_cast<std::uint32_t>(total);
+  return {std::move(obstacle)};
+}
+
+} // namespace troupe::cluster

@@ -1,0 +1,136 @@
+#include "actors/console/service/operation_requests.hpp"
+
+#include "actors/attributes/attributes.hpp"
+#include "actors/cluster/leaving_mark.hpp"
+#include "actors/cluster/ledger/messages.hpp"
+#include "actors/console/inquiry/inquiry.hpp"
+#include "actors/console/inquiry/operation_view.hpp"
+#include "actors/console/service/gathering.hpp"
+#include "messages/operations/text.hpp"
+
+namespace troupe::console::operation_request_detail {
+struct await_admission {};
+struct admission_is {
+  std::optional<operations::cause> refusal;
+};
+} // namespace troupe::console::operation_request_detail
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::operation_request_detail::await_admission)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::operation_request_detail::admission_is)
+
+namespace troupe::console {
+
+namespace operation_request_detail {
+
+using operations::cause;
+
+constexpr duration admission_patience = std::chrono::hours{1};
+
+auto fail(const request_channel& to) {
+  return [to](const caf::error& e) { to.reply(failed{cut(text_of(to.self, e), max_shown)}); };
+}
+
+failed refusal_of(const operations::request& what, const cause& why) {
+  return {cut("refused: " + operations::explained(what, why).text, max_shown)};
+}
+
+// Follows the log instead of polling, because the daemon exits soon after its departure is admitted.
+caf::behavior admission_watch(caf::event_based_actor* self, const caf::actor& ledger, log_index id) {
+  const auto promise = std::make_shared<caf::response_promise>();
+  const auto judge = [=](const operations::record* r) {
+    if (r == nullptr || (!r->admitted && !r->result)) return;
+    const bool goes = !r->result || r->result->how == operations::ending::succeeded;
+    promise->deliver(admission_is{goes ? std::nullopt : std::optional(r->result->why)});
+    self->quit();
+  };
+  return {
+      [=](await_admission) {
+        *promise = self->make_response_promise();
+        self->send(ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
+        return caf::delegated<admission_is>{};
+      },
+      [=](const cluster::state_is& s) { judge(cluster::find_operation(*s.whole, id)); },
+      [=](const cluster::state_changed& c) {
+        for (const auto& each : c.what->changes)
+          if (const auto* row = std::get_if<cluster::row_change<cluster::operation_key>>(&each))
+            if (row->key.id == id && row->now) judge(&row->now->value);
+      },
+      [](const cluster::leader_is&) {},
+  };
+}
+
+void leave_by_operation(const request_channel& to) {
+  const operations::leave what{to.evaluator.self};
+  to.submit(command::operation_requested{what}, [to, what](const outcome& became) {
+    if (became.refused != refusal::none) return to.reply(failed{"refused: " + std::string(plain_text(became.refused))});
+    to.self->request(to.self->spawn(admission_watch, to.parts.ledger, became.index), admission_patience, await_admission{})
+        .then(
+            [to, what](const admission_is& a) { a.refusal ? to.reply(refusal_of(what, *a.refusal)) : to.reply(noted{}); },
+            fail(to));
+  });
+}
+
+void leave_now(const request_channel& to) {
+  to.self->send(to.root, node::leave_for_good{to.user});
+  to.reply(noted{});
+}
+
+// Calls then() when the log says whether this node is about to leave, or after a second without a leader.
+void mark_leaving(const request_channel& to, std::optional<session_id> session, const std::function<void()>& then) {
+  const attributes::note_attribute mark{cluster::leaving_mark(to.evaluator.self, session)};
+  to.self->request(to.parts.attributes, caf::infinite, mark)
+      .then([then](const attributes::attribute_noted&) { then(); }, fail(to));
+}
+
+void if_spare(const request_channel& to, const operations::request& what, const node_name& going,
+              const std::function<void()>& then, const std::function<void(answer)>& refuse) {
+  operations::check_departure(to.self, to.evaluator, going, [=](const result<std::optional<cause>>& obstacle) {
+    if (!obstacle) return refuse(failed{obstacle.error().text});
+    *obstacle ? refuse(refusal_of(what, **obstacle)) : then();
+  });
+}
+
+// Below level 10. Two nodes that leave at the same time each find that the cluster can spare them. So each marks itself
+// in the log, which puts them in an order, and then counts the earlier ones as gone.
+void leave_by_mark(const request_channel& to) {
+  const operations::leave what{to.evaluator.self};
+  const auto withdraw = [to](const answer& why) { mark_leaving(to, {}, [to, why] { to.reply(why); }); };
+  const auto check_again = [=] { if_spare(to, what, what.node, [to] { leave_now(to); }, withdraw); };
+  if_spare(to, what, what.node, [=] { mark_leaving(to, to.parts.session, check_again); }, to.reply);
+}
+
+void add_plan(const request_channel& to, const operations::verdict& judged, const cluster::state_ptr& supposed) {
+  const auto worker = to.self->spawn(inquiry, to.evaluator.directory, to.evaluator.path + "/inquiry");
+  to.self->request(worker, inquiry_patience, inquire_plan{supposed, {}, {to.evaluator.self}, supposed->now()})
+      .then([to, judged](const worked_out& plan) { to.reply(operation_preview{judged, std::get<plan_answer>(plan.what)}); },
+            fail(to));
+}
+
+} // namespace operation_request_detail
+
+void answer_operations(const request_channel& to, const ask_operations& asked) {
+  to.self->request(to.parts.ledger, part_patience, cluster::ask_state{})
+      .then([to, asked](const cluster::state_is& s) { to.reply(list_operations(*s.whole, asked.id, s.now)); },
+            operation_request_detail::fail(to));
+}
+
+void answer_preview(const request_channel& to, const ask_preview& asked) {
+  operations::preview_operation(to.self, to.evaluator, asked, to.user, [to](result<operations::dry_run> run) {
+    if (!run) return to.reply(failed{run.error().text});
+    if (!run->supposed) return to.reply(operation_preview{std::move(run->judged)});
+    operation_request_detail::add_plan(to, run->judged, std::make_shared<const cluster::state>(std::move(*run->supposed)));
+  });
+}
+
+void leave_unless_needed(const request_channel& to) {
+  using namespace operation_request_detail;
+  if (!to.parts.session || !to.parts.attributes) return leave_now(to);
+  to.state->has(feature::operations) ? leave_by_operation(to) : leave_by_mark(to);
+}
+
+void remove_unless_needed(const request_channel& to, const command::node_removal& asked) {
+  const auto submit = [to, asked] { to.submit(asked, [to](const outcome& became) { to.reply(ordered{became}); }); };
+  operation_request_detail::if_spare(to, operations::remove_node{asked.node}, asked.node, submit, to.reply);
+}
+
+} // namespace troupe::console

@@ -1,0 +1,31 @@
+// The requests of the control socket that need the cores of operations: dry runs, and the departures that a client
+// asks for without knowing operations.
+#pragma once
+
+#include "actors/cluster/changes.hpp"
+#include "actors/node/node_main.hpp"
+#include "actors/operations/evaluator.hpp"
+
+namespace troupe::console {
+
+// What these requests need of their caller.
+struct request_channel {
+  caf::event_based_actor* self = nullptr;
+  caf::actor root;
+  std::string user;
+  node::node_parts parts;
+  cluster::state_ptr state;
+  operations::evaluator_parts evaluator;
+  std::function<void(answer)> reply;
+  std::function<void(command::body, std::function<void(const outcome&)>)> submit; // replies itself if there is no outcome
+};
+
+void answer_operations(const request_channel& to, const ask_operations& asked);
+void answer_preview(const request_channel& to, const ask_preview& asked);
+
+// Stops this node's daemon, if the cluster can spare it.
+void leave_unless_needed(const request_channel& to);
+// The step of `troupe node remove` that stops the daemon, from a client that takes the steps itself.
+void remove_unless_needed(const request_channel& to, const command::node_removal& asked);
+
+} // namespace troupe::console

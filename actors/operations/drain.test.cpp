@@ -1,0 +1,101 @@
+#include "actors/operations/testing.hpp"
+
+namespace troupe::operations::drain_test {
+
+using namespace test;
+
+// db runs on n3, and may also run on the nodes that are not named.
+stage with_db_on_n3(std::vector<node_name> never_on = {}) {
+  auto configuration = cluster::test::three_nodes();
+  configuration.locations.push_back({.what = "db", .node = n3, .weight = score{100}});
+  for (const auto& node : never_on)
+    configuration.locations.push_back({.what = "db", .node = node, .weight = score::minus_infinity()});
+  stage c(configuration);
+  c.settle();
+  REQUIRE(c.held("db", "n3") != nullptr);
+  return c;
+}
+
+void fail_start(stage& c, const char* node) {
+  REQUIRE(c.start("db", node) == refusal::none);
+  c.done("db", node, command::act_end::failed, 1);
+  c.stop("db", node);
+  c.done("db", node);
+}
+
+TEST_CASE("a drain is complete only when the resources work elsewhere") {
+  auto c = with_db_on_n3();
+  const auto id = c.request(leave{n3});
+  CHECK(c.advance(id).waits_for.value().kind == causes::still_active);
+  for (const auto* resource : {"db", "redis"}) {
+    c.stop(resource, "n3");
+    c.done(resource, "n3");
+  }
+  CHECK(c.advance(id).waits_for.value().kind == causes::not_ready);
+  CHECK_FALSE(c.operation(id).shutdown);
+  c.settle();
+  CHECK(c.advance(id).shutdown);
+}
+
+TEST_CASE("a drain undoes itself when no other node can start a resource") {
+  auto c = with_db_on_n3();
+  const auto id = c.request(remove_node{n3});
+  c.advance(id);
+  c.stop("db", "n3");
+  c.done("db", "n3");
+  fail_start(c, "n1");
+  CHECK_FALSE(c.advance(id).result);
+  fail_start(c, "n2");
+  const auto ended = c.advance(id).result.value();
+  CHECK(ended.how == ending::failed);
+  CHECK(ended.why.kind == causes::start_failed);
+  CHECK(ended.needs_attention);
+  CHECK_FALSE(c.in_standby(n3));
+  c.settle();
+  CHECK(c.held("db", "n3") != nullptr);
+}
+
+TEST_CASE("a resource that an operator stops during a drain is not awaited") {
+  auto c = with_db_on_n3();
+  const auto id = c.request(remove_node{n3});
+  c.advance(id);
+  c.operator_says(
+      command::directive{.kind = command::directive_kind::target_role, .subject = "db", .role = config::role::stopped});
+  c.settle();
+  CHECK(c.advance(id).shutdown);
+}
+
+TEST_CASE("the only instance that can be promoted is not drained") {
+  auto c = with_db_on_n3();
+  c.score("n3");
+  c.settle();
+  REQUIRE(c.held("redis", "n3")->role == config::role::promoted);
+  CHECK(c.refusal_of(remove_node{n3}) == causes::last_primary);
+  CHECK(c.refusal_of(leave{n3}) == causes::last_primary);
+  c.score("n2");
+  CHECK(c.refusal_of(remove_node{n3}).empty());
+}
+
+TEST_CASE("a resource that only its node may run stops with a leave, but prevents a removal") {
+  auto c = with_db_on_n3({n1, n2});
+  CHECK(c.refusal_of(remove_node{n3}) == causes::last_copy);
+  CHECK(c.refusal_of(leave{n3}).empty());
+}
+
+TEST_CASE("a node does not leave while its only substitute is in standby") {
+  auto c = with_db_on_n3({n1});
+  c.operator_says(command::directive{.subject = "n2"});
+  CHECK(c.refusal_of(leave{n3}) == causes::last_copy);
+}
+
+TEST_CASE("a resource in maintenance stays with a leave, but prevents a removal") {
+  auto c = with_db_on_n3();
+  c.operator_says(command::directive{.kind = command::directive_kind::maintenance, .subject = "db"});
+  CHECK(c.refusal_of(remove_node{n3}) == causes::cannot_move);
+  const auto id = c.request(leave{n3});
+  c.advance(id);
+  c.settle();
+  CHECK(c.advance(id).shutdown);
+}
+
+} // namespace troupe::operations::drain_test

@@ -1,0 +1,217 @@
+#include "actors/operations/evaluator.hpp"
+
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/leaving_mark.hpp"
+#include "actors/cluster/ledger/messages.hpp"
+#include "actors/cluster/node_findings.hpp"
+#include "actors/consensus/messages.hpp"
+#include "actors/env/clock.hpp"
+#include "actors/threads/thinker.hpp"
+#include "actors/watching/observed.hpp"
+#include "conf/timers.hpp"
+#include "messages/findings/kinds.hpp"
+#include "messages/operations/text.hpp"
+
+namespace troupe::operations::evaluator_detail {
+struct think {
+  std::function<void()> work;
+};
+struct thought {};
+} // namespace troupe::operations::evaluator_detail
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::operations::evaluator_detail::think)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::operations::evaluator_detail::thought)
+
+namespace troupe::operations {
+
+namespace evaluator_detail {
+
+using actor = caf::event_based_actor;
+
+constexpr duration part_patience = std::chrono::seconds{5};
+constexpr duration thinking_patience = std::chrono::minutes{2};
+constexpr std::size_t checks_at_once = 16;
+constexpr int lasting_silence = 4; // times `silence_noted`; a shorter silence is often only load
+
+struct inquiry {
+  evaluator_parts parts;
+  std::uint64_t run = 0;
+  std::function<void(error)> fail;
+  cluster::state_ptr state{};
+  observations seen{};
+  bool has_leader = false;
+  std::set<node_name> briefly_silent{}; // not in seen.faults
+};
+using inquiry_ptr = std::shared_ptr<inquiry>;
+
+struct thinker_state {};
+using thinker_actor = caf::stateful_actor<thinker_state, watching::observed<threads::thinker>>;
+
+caf::behavior thinker(thinker_actor* self, const watching::directory_ptr& directory, const std::string& path) {
+  self->publish(directory, path, "inquiry");
+  return {[=](const think& task) {
+    self->quit();
+    task.work();
+    return thought{};
+  }};
+}
+
+template <class Answer, class Question, class Then>
+void ask_part(actor* self, const inquiry_ptr& q, const caf::actor& whom, Question question, Then then,
+              duration patience = part_patience) {
+  self->request(whom, patience, std::move(question))
+      .then([then](const Answer& a) { then(a); },
+            [q](const caf::error&) {
+              q->fail({"a component of the daemon is not responding. Run `troupe actors` to find it."});
+            });
+}
+
+void note_contacts(inquiry& q, const consensus::contact_list& contacts, instant now) {
+  const auto quiet = conf::timers_of(q.state->config().value).silence_noted;
+  auto& faults = q.seen.faults;
+  for (const auto& stalled : contacts.stalled) faults.stalled.insert(stalled.node);
+  for (const auto& m : contacts.members) {
+    if (!m.heard || now >= *m.heard + lasting_silence * quiet)
+      faults.silent.insert(m.node);
+    else if (now >= *m.heard + quiet && cluster::acting_session(*q.state, m.node))
+      q.briefly_silent.insert(m.node);
+  }
+}
+
+void note_replica(inquiry& q, const consensus::replica_status& replica) {
+  auto& faults = q.seen.faults;
+  q.has_leader = !replica.leader.empty();
+  faults.catching_up.insert(replica.learners.begin(), replica.learners.end());
+  if (!replica.relay.empty()) faults.cut_links.emplace(q.parts.self, replica.leader);
+  for (const auto& v : q.state->constitution().voters)
+    for (const auto& f : cluster::findings_of(*q.state, v.node)) {
+      using kind = console::finding_kind;
+      if (f.kind == kind::link_down || f.kind == kind::peer_unreachable)
+        faults.cut_links.emplace(v.node, node_name{f.name});
+      if (f.kind == kind::disk_slow) faults.stalled.insert(v.node); // an election that needs it may not complete
+    }
+}
+
+void observe(actor* self, const inquiry_ptr& q, const std::function<void()>& then) {
+  using consensus::contact_list, consensus::replica_status;
+  ask_part<cluster::state_is>(self, q, q->parts.ledger, cluster::ask_state{}, [=](const cluster::state_is& s) {
+    q->state = s.whole;
+    q->seen = {q->parts.self, std::max(s.now, s.whole->now())};
+    ask_part<replica_status>(self, q, q->parts.replica, consensus::ask_status{}, [=](const replica_status& replica) {
+      note_replica(*q, replica);
+      ask_part<contact_list>(self, q, q->parts.replica, consensus::ask_contacts{}, [=](const contact_list& contacts) {
+        note_contacts(*q, contacts, env::now_of(self));
+        then();
+      });
+    });
+  });
+}
+
+// Calls then(true) if all are complete. It stops after a batch with a pending check, so the nodes' queues stay short.
+void run_checks(actor* self, const inquiry_ptr& q, std::vector<check_request> wanted,
+                const std::function<void(bool)>& then) {
+  if (!q->parts.peers)
+    for (const auto& each : std::exchange(wanted, {})) q->seen.checks[each] = {.answered = false};
+  if (wanted.empty()) return then(true);
+  const auto count = std::min(wanted.size(), checks_at_once);
+  const std::vector rest(wanted.begin() + static_cast<std::ptrdiff_t>(count), wanted.end());
+  const auto expected = q->seen.checks.size() + count;
+  const auto open = std::make_shared<std::size_t>(count);
+  const auto answered = [=] {
+    if (--*open == 0) q->seen.checks.size() < expected ? then(false) : run_checks(self, q, rest, then);
+  };
+  for (const auto& each : std::span(wanted).first(count)) {
+    console::ask_node question{.node = each.node,
+                               .what = console::about::check,
+                               .subject = each.resource.text,
+                               .check = {console::check_task::resource, q->run, q->state->index()}};
+    self->request(q->parts.peers, part_patience, std::move(question))
+        .then(
+            [=](const console::node_facts& facts) {
+              if (!facts.check_pending) q->seen.checks[each] = {facts.silent.empty(), facts.checks};
+              answered();
+            },
+            [=](const caf::error&) {
+              q->seen.checks[each] = {.answered = false};
+              answered();
+            });
+  }
+}
+
+// Runs `core` on a worker thread, and again whenever the checks that it has asked for are complete.
+template <class Outcome>
+void deliberate(actor* self, const inquiry_ptr& q, const std::function<Outcome(const observations&)>& core,
+                const reply_to<Outcome>& then) {
+  const auto outcome = std::make_shared<Outcome>();
+  const think task{[outcome, core, seen = q->seen] { *outcome = core(seen); }};
+  const auto done = [=](const thought&) {
+    const std::set missing(outcome->missing_checks.begin(), outcome->missing_checks.end());
+    if (missing.empty()) return then(std::move(*outcome));
+    run_checks(self, q, {missing.begin(), missing.end()},
+               [=](bool complete) { complete ? deliberate(self, q, core, then) : then(std::move(*outcome)); });
+  };
+  const auto worker = self->spawn(thinker, q->parts.directory, q->parts.path + "/inquiry");
+  ask_part<thought>(self, q, worker, task, done, thinking_patience);
+}
+
+template <class Value>
+inquiry_ptr new_inquiry(const evaluator_parts& parts, std::uint64_t run, const reply_to<Value>& then) {
+  return std::make_shared<inquiry>(inquiry{parts, run, [then](error e) { then(tl::unexpected(std::move(e))); }});
+}
+
+// Below level 10, nodes that leave at the same time put themselves in an order with these marks.
+std::set<node_name> marked_before(const cluster::state& s, const node_name& going) {
+  std::map<log_index, node_name> marked;
+  for (const auto& [key, m] : s.all<cluster::member_key>()) {
+    const auto mark = cluster::leaving_mark(key.node, m.value.session);
+    const auto* found = s.find(cluster::attribute_key{mark.node, mark.lasts, mark.name});
+    if (found != nullptr && found->value.value == mark.value) marked.emplace(found->version, key.node);
+  }
+  std::set<node_name> earlier;
+  for (auto at = marked.begin(); at != marked.end() && at->second != going; ++at) earlier.insert(at->second);
+  return earlier;
+}
+
+} // namespace evaluator_detail
+
+// A node that is only briefly silent is not counted on, but no operation ends because of it.
+void evaluate_operation(caf::event_based_actor* self, const evaluator_parts& parts, log_index id, std::uint64_t run,
+                        reply_to<evaluation> then) {
+  using namespace evaluator_detail;
+  const auto q = new_inquiry(parts, run, then);
+  const reply_to<evaluation> decided = [q, then](result<evaluation> e) {
+    const auto* ends = e && e->advance && e->advance->next.result ? &*e->advance->next.result : nullptr;
+    if (ends != nullptr && ends->how != ending::succeeded && !q->briefly_silent.empty()) e->advance.reset();
+    then(std::move(e));
+  };
+  observe(self, q, [=] {
+    const auto* r = cluster::find_operation(*q->state, id);
+    if (r == nullptr || r->result) return then(evaluation{});
+    q->seen.faults.silent.insert(q->briefly_silent.begin(), q->briefly_silent.end());
+    deliberate<evaluation>(
+        self, q, [s = q->state, id](const observations& seen) { return evaluate(*s, id, seen); }, decided);
+  });
+}
+
+void preview_operation(caf::event_based_actor* self, const evaluator_parts& parts, const console::ask_preview& asked,
+                       const std::string& user, reply_to<dry_run> then) {
+  using namespace evaluator_detail;
+  const auto q = new_inquiry(parts, asked.run, then);
+  observe(self, q, [q, self, then, what = asked.what, by = command::principal{parts.self, user}] {
+    if (!q->has_leader) return then(dry_run{.judged = {.refusal = explained(what, {causes::no_quorum})}});
+    deliberate<dry_run>(
+        self, q, [s = q->state, what, by](const observations& seen) { return rehearse(*s, what, by, seen); }, then);
+  });
+}
+
+void check_departure(caf::event_based_actor* self, const evaluator_parts& parts, const node_name& going,
+                     reply_to<std::optional<cause>> then) {
+  using namespace evaluator_detail;
+  const auto q = new_inquiry(parts, 0, then);
+  observe(self, q, [=] {
+    q->seen.faults.leaving = marked_before(*q->state, going);
+    then(cluster::can_spare(*q->state, going, q->seen.faults).obstacle);
+  });
+}
+
+} // namespace troupe::operations

@@ -1,0 +1,39 @@
+// Gathers what a core needs from the actors of this node, and runs the core off the event loop. The leader's
+// coordinator and the console's dry runs both use it.
+#pragma once
+
+#include "actors/env/caf.hpp"
+#include "actors/operations/evaluation.hpp"
+#include "actors/watching/directory.hpp"
+#include "messages/console/console.hpp"
+#include "messages/types/result.hpp"
+
+#include <functional>
+
+namespace troupe::operations {
+
+struct evaluator_parts {
+  node_name self;
+  caf::actor ledger, replica;
+  caf::actor peers; // runs checks on other nodes; null: no node answers them
+  watching::directory_ptr directory;
+  std::string path; // of the calling actor
+};
+
+template <class Value>
+using reply_to = std::function<void(result<Value>)>;
+
+// Checks with the same `run` share their results.
+void evaluate_operation(caf::event_based_actor* self, const evaluator_parts& parts, log_index id, std::uint64_t run,
+                        reply_to<evaluation> then);
+void preview_operation(caf::event_based_actor* self, const evaluator_parts& parts, const console::ask_preview& asked,
+                       const std::string& user, reply_to<dry_run> then);
+
+// The admission rule alone, for requests of older clients and clusters. Unset: the cluster can spare the node.
+void check_departure(caf::event_based_actor* self, const evaluator_parts& parts, const node_name& going,
+                     reply_to<std::optional<cause>> then);
+
+} // namespace troupe::operations
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::ask_node)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::node_facts)

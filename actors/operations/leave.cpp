@@ -1,0 +1,75 @@
+// The core of `troupe leave`: admit, drain, admit again, shut down. The kernel ends the operation (leave_rules.cpp).
+#include "actors/cluster/holdings.hpp"
+#include "actors/operations/drain.hpp"
+
+namespace troupe::operations {
+
+namespace leave_detail {
+
+// A node-local resource stops with its node. Resources in maintenance keep running below a daemon that restarts.
+constexpr drain_options options{.pinned_may_stop = true, .may_stay = true};
+
+// How long a drained node waits for the other voters to recover.
+constexpr duration vote_patience = std::chrono::minutes{1};
+
+// Another operation may have reserved the node, such as a rolling update whose command runs `troupe leave`.
+cluster::vote_check check_votes(const context& c, const leave& what) {
+  return cluster::can_spare(c.state, what.node, c.seen.faults, c.operation.id);
+}
+
+std::optional<reservation> reserve(const context& c, const leave& what) {
+  if (cluster::reserver_of(c.state, what.node, c.operation.id) != nullptr) return std::nullopt;
+  return reservation{.nodes = {what.node}};
+}
+
+decision stop_daemon(const context& c, const leave& what, const leave_progress& p, std::vector<node_name> relies_on) {
+  return {.next = {.step = leave_progress{leave_step::shut_down, p.session},
+                   .effects = {shut_down{what.node, p.session}},
+                   .reserved = reserve(c, what),
+                   .relies_on = std::move(relies_on),
+                   .timeout = duration{}}};
+}
+
+decision begin(const context& c, const leave& what, const leave_progress& p) {
+  auto votes = check_votes(c, what);
+  if (votes.obstacle) return ending_with(refused(*votes.obstacle));
+  // With `shutdown-lock`, resources stop and wait for their node.
+  if (c.state.config().value.shutdown_lock) return stop_daemon(c, what, p, std::move(votes.relies_on));
+  auto drain = plan_drain(c, what.node, options);
+  if (drain.obstacle) return ending_with(refused(*drain.obstacle));
+  return {.next = {.step = leave_progress{leave_step::drain, p.session, std::move(drain.progress)},
+                   .effects = std::move(drain.effects),
+                   .reserved = reserve(c, what),
+                   .relies_on = std::move(votes.relies_on)}};
+}
+
+decision finish_drain(const context& c, const leave& what, const leave_progress& p) {
+  const auto drain = assess_drain(c, what.node, p.drain, options);
+  if (drain.is == drain_status::phase::failed) return ending_with({ending::failed, drain.why, true});
+  if (drain.is == drain_status::phase::moving) return waiting(drain.why);
+  auto votes = check_votes(c, what);
+  if (!votes.obstacle) return stop_daemon(c, what, p, std::move(votes.relies_on));
+  if (waited_for(c, votes.obstacle->kind) < vote_patience) return waiting(*votes.obstacle);
+  return ending_with({ending::failed, *votes.obstacle, true});
+}
+
+} // namespace leave_detail
+
+decision decide(const context& c, const leave& what, const leave::progress& p) {
+  using namespace leave_detail;
+  if (p.step == leave_step::shut_down) return {}; // a daemon cannot abort its shutdown
+  if (auto ended = interruption(c)) return ending_with(*ended);
+  if (!cluster::acting_session(c.state, what.node)) return waiting({causes::node_offline, what.node});
+  const bool goes_anyway =
+      cluster::leaves_alone(c.state, what.node) || cluster::is_told_to_go(c.state, *cluster::member_of(c.state, what.node));
+  if (goes_anyway && c.operation.admitted) return stop_daemon(c, what, p, {});
+  return p.step == leave_step::check ? begin(c, what, p) : finish_drain(c, what, p);
+}
+
+forecast preview(const context& c, const leave& what, const leave::progress& p) {
+  auto first = leave_detail::begin(c, what, p).next;
+  if (first.result) return {first.result->why};
+  return {.step = first.step, .effects = std::move(first.effects)};
+}
+
+} // namespace troupe::operations

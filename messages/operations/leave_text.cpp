@@ -1,0 +1,30 @@
+#include "messages/operations/causes.hpp"
+#include "messages/operations/text.hpp"
+
+namespace troupe::operations {
+
+description describe(const leave& what, const leave_progress& p) {
+  const auto& node = what.node.text;
+  const auto at = [&](std::string_view step, std::string text) {
+    return description{"shutdown of " + node, step, std::move(text), what.node};
+  };
+  switch (p.step) {
+  case leave_step::check: return at("check", "checking that the cluster can spare " + node);
+  case leave_step::drain: return at("drain", "moving resources off " + node);
+  case leave_step::shut_down: break;
+  }
+  return at("shut-down", "stopping trouped on " + node);
+}
+
+std::string explain(const leave&, const cause& c) {
+  const bool can_be_forced = c.total > 0 || c.kind == causes::last_copy || c.kind == causes::last_primary ||
+                             c.kind == causes::plan_incomplete || c.kind == causes::start_failed ||
+                             c.kind == causes::promote_failed;
+  if (can_be_forced) return cause_text(c) + ". To stop this node anyway, add --force";
+  if (c.kind == causes::no_quorum)
+    return "no quorum, so resources cannot be moved and the other nodes would treat this node as failed. Add --force "
+           "to stop it anyway";
+  return {};
+}
+
+} // namespace troupe::operations

@@ -1,0 +1,94 @@
+// troupe operation list | wait | cancel
+#include "tools/client/views/operation_text.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/operations/client.hpp"
+#include "tools/troupe/settling.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::cli {
+
+namespace operation_command {
+
+using json = nlohmann::ordered_json;
+using operations::ending;
+
+struct options : talk_options {
+  std::string action = "list";
+  std::uint64_t id = 0;
+};
+
+int list(const options& o, const std::vector<operations::summary>& lines) {
+  auto all = json::array();
+  for (const auto& line : lines) all.push_back(operation_json(line));
+  if (o.json)
+    print({{"operations", all}});
+  else
+    fmt::print("{}", operations_text(lines));
+  return good;
+}
+
+int succeed(const options& o, const operations::summary& line, std::string_view what) {
+  if (o.json)
+    print({{"operation", line.id.value}, {"result", state_name(line)}});
+  else
+    fmt::print("Operation {} ({}) {}\n", line.id.value, line.title, what);
+  return good;
+}
+
+int wait(const options& o) {
+  const auto ended = await_operation(o, log_index{o.id}, o.settle_timeout);
+  if (!ended) return fail_request(o, ended.error());
+  return has_succeeded(ended->line) ? succeed(o, ended->line, "has succeeded") : fail_operation(o, ended->line);
+}
+
+int cancel(const options& o, const operations::summary& line) {
+  if (const auto sent = cancel_operation(o, line.id, line.kind); !sent) return fail_request(o, sent.error());
+  if (line.ended) return succeed(o, line, "is no longer reported by `troupe status`");
+  const auto ended = await_operation(o, line.id, o.settle_timeout);
+  if (!ended) return fail_request(o, ended.error());
+  if (ended->line.ended == ending::cancelled) return succeed(o, ended->line, "was cancelled");
+  if (!has_succeeded(ended->line)) return fail_operation(o, ended->line);
+  return fail_request(o, error_of({.kind = operations::causes::too_late, .operation = line.id}),
+                      {{"operation", line.id.value}, {"result", state_name(ended->line)}});
+}
+
+int run(const options& o, const console::node_status& status) {
+  if (!has_operations(status))
+    return o.action == "list" ? list(o, {}) : fail_request(o, error_of({operations::causes::level_too_low}));
+  // The id may come from a command on another node.
+  const auto lines = list_operations(o, o.action != "list" && !status.unled);
+  if (!lines) return fail_request(o, lines.error());
+  if (o.action == "list") return list(o, *lines);
+  const auto line = std::ranges::find(*lines, log_index{o.id}, &operations::summary::id);
+  if (line == lines->end())
+    return fail_request(o, error_of({.kind = operations::causes::unknown_operation, .operation = log_index{o.id}}));
+  return o.action == "wait" ? wait(o) : cancel(o, *line);
+}
+
+} // namespace operation_command
+
+void add_operation(CLI::App& troupe, work& chosen) {
+  auto& sub = declare(troupe, "operation", "List, wait for or cancel operations that take several steps",
+                      "  troupe operation list\n"
+                      "  troupe operation wait 412\n"
+                      "  troupe operation cancel 412\n\n"
+                      "The cluster carries out commands such as `leave`, `node remove` and `restart` by\n"
+                      "itself, and stores their results. `wait` exits with 0 if the operation succeeds.\n"
+                      "`cancel` ends a running operation, or removes a failed one from `troupe status`.");
+  auto o = std::make_shared<operation_command::options>();
+  sub.add_option("ACTION", o->action, "list, wait or cancel")->check(CLI::IsMember({"list", "wait", "cancel"}));
+  auto* id = sub.add_option("ID", o->id, "The operation, as `list` shows it")->check(CLI::PositiveNumber);
+  add_duration_option(sub, "--timeout", o->settle_timeout, "How long to wait for the result (default: 10m)");
+  add_talk_options(sub, *o);
+  sub.callback([o, id, &chosen] {
+    chosen = [o, has_id = id->count() > 0] {
+      if (has_id == (o->action == "list"))
+        return fail(*o, has_id ? "`list` takes no ID" : "the ID is missing. Run `troupe operation list`.", usage);
+      return ask_for<console::node_status>(*o, console::ask_status{},
+                                           [&](const auto& status) { return operation_command::run(*o, status); });
+    };
+  });
+}
+
+} // namespace troupe::cli

@@ -1,0 +1,149 @@
+#include "tools/troupe/operations/client.hpp"
+
+#include "tools/client/views/operation_text.hpp"
+#include "tools/troupe/settling.hpp"
+
+#include <random>
+
+namespace troupe::cli {
+
+namespace operation_client {
+
+using operations::cause;
+using settle::result_kind, settle::verdict;
+namespace causes = operations::causes;
+
+constexpr duration longest_checks = std::chrono::minutes{30};
+
+tl::unexpected<request_error> failing(const cause& c, exit_status status = bad) {
+  auto e = error_of(c);
+  e.status = status;
+  return tl::unexpected(std::move(e));
+}
+
+template <class Wanted>
+or_error<Wanted> request(const talk_options& o, const console::request& r) {
+  auto heard = ask(o, r);
+  if (const auto* none = std::get_if<no_answer>(&heard))
+    return failing({.kind = none->status == unreachable ? causes::daemon_unreachable : causes::no_answer,
+                    .detail = none->why},
+                   none->status);
+  auto& answer = std::get<console::answer>(heard);
+  if (auto* wanted = std::get_if<Wanted>(&answer)) return std::move(*wanted);
+  const auto* refused = std::get_if<console::failed>(&answer);
+  return failing({.kind = causes::rejected, .detail = refused != nullptr ? refused->why : "unexpected response from the daemon"});
+}
+
+or_error<outcome> submit(const talk_options& o, command::body what) {
+  return request<console::ordered>(o, console::order{std::move(what)}).map([](const auto& done) { return done.what; });
+}
+
+or_error<log_index> index_if_applied(const outcome& became) {
+  if (became.refused == refusal::none) return became.index;
+  return failing({.kind = causes::rejected, .detail = std::string(console::plain_text(became.refused))});
+}
+
+void add_error(nlohmann::ordered_json& fields, const std::string& text, const cause& c) {
+  fields["error"] = text;
+  fields["kind"] = c.kind;
+  fields["subjects"] = subjects_json(c);
+}
+
+} // namespace operation_client
+
+request_error error_of(const operations::cause& c) {
+  return {{c, operations::cause_text(c)}};
+}
+
+or_error<console::operation_preview> preview_operation(const talk_options& o, const operations::request& what) {
+  using namespace operation_client;
+  std::random_device entropy;
+  const console::ask_preview question{what, std::uint64_t{entropy()} << 32 | entropy()};
+  or_error<console::operation_preview> answer;
+  const auto complete = [&]() -> verdict {
+    answer = request<console::operation_preview>(o, question);
+    if (answer && answer->judged.checks_pending) return {result_kind::pending, "checks on the target nodes"};
+    return {};
+  };
+  const auto v = settle::poll_until(longest_checks, complete, progress_printer(o));
+  return v.reached() ? answer : failing({.kind = causes::no_answer, .detail = v.reason});
+}
+
+or_error<log_index> begin_operation(const talk_options& o, const command::operation_requested& asked) {
+  using namespace operation_client;
+  if (asked.note.size() > operations::max_note)
+    return failing({.kind = causes::rejected, .detail = "the reason is too long"});
+  return submit(o, asked).and_then(index_if_applied);
+}
+
+or_error<log_index> cancel_operation(const talk_options& o, log_index id, std::string_view kind) {
+  using namespace operation_client;
+  return submit(o, command::operation_cancelled{id, std::string(kind)}).and_then([](const outcome& became) {
+    if (became.refused != refusal::no_directive) return index_if_applied(became);
+    return or_error<log_index>(failing({.kind = causes::already_ended}));
+  });
+}
+
+or_error<outcome> report_to_operation(const talk_options& o, const command::operation_reported& report) {
+  return operation_client::submit(o, report);
+}
+
+or_error<std::vector<operations::summary>> list_operations(const talk_options& o, bool up_to_date) {
+  using namespace operation_client;
+  if (up_to_date)
+    if (auto s = request<console::node_status>(o, console::ask_status{.up_to_date = true}); !s)
+      return tl::unexpected(s.error());
+  return request<console::operation_list>(o, console::ask_operations{}).map([](auto all) { return std::move(all.lines); });
+}
+
+or_error<operation_view> read_operation(const talk_options& o, log_index id) {
+  using namespace operation_client;
+  auto found = request<console::operation_list>(o, console::ask_operations{id});
+  if (!found) return tl::unexpected(found.error());
+  if (found->lines.empty()) return failing({.kind = causes::unknown_operation, .operation = id});
+  return operation_view{found->lines.front(), found->full.value_or(operations::record{})};
+}
+
+or_error<operation_view> await_operation(const talk_options& o, log_index id, duration timeout,
+                                         const operation_test& enough) {
+  using namespace operation_client;
+  or_error<operation_view> latest;
+  const auto check = [&]() -> verdict {
+    latest = read_operation(o, id);
+    // A daemon that has restarted does not know the operation until it has read its log again.
+    if (!latest && latest.error().why.what.kind == causes::unknown_operation)
+      return settle::quorate_status(o) ? verdict{result_kind::blocked, latest.error().why.text, result_margin}
+                                       : verdict{result_kind::pending, "no quorum"};
+    if (!latest) return {result_kind::pending, latest.error().why.text};
+    if (latest->line.ended || (enough && enough(*latest))) return {};
+    return {result_kind::pending, progress_line(latest->line)};
+  };
+  if (settle::poll_until(timeout, check, progress_printer(o)).reached() || !latest) return latest;
+  const bool has_quorum = settle::quorate_status(o).has_value();
+  return failing({.kind = causes::still_running,
+                  .operation = id,
+                  .detail = has_quorum ? progress_line(latest->line) : "no quorum"});
+}
+
+int fail_request(const talk_options& o, const request_error& e, nlohmann::ordered_json fields) {
+  operation_client::add_error(fields, e.why.text, e.why.what);
+  if (o.json) print(fields);
+  fail(e.why.text);
+  return e.status;
+}
+
+int fail_operation(const talk_options& o, const operations::summary& ended, nlohmann::ordered_json fields) {
+  using operations::ending;
+  TROUPE_ASSERT(ended.ended && !has_succeeded(ended), "the operation has ended without success");
+  auto why = ended.why.value_or(operations::explained_cause{});
+  const auto prefix = *ended.ended == ending::refused     ? std::string("refused")
+                      : *ended.ended == ending::timed_out ? ended.title + " timed out"
+                      : *ended.ended == ending::cancelled ? ended.title + " was cancelled"
+                                                          : ended.title + " failed";
+  why.text = prefix + ": " + why.text;
+  fields["operation"] = ended.id.value;
+  if (!fields.contains("result")) fields["result"] = state_name(ended);
+  return fail_request(o, {std::move(why)}, std::move(fields));
+}
+
+} // namespace troupe::cli
