@@ -15,7 +15,6 @@
 // Where the voters are an even number the node's vote goes first (supervisor/election): the others must not need it.
 //
 // Rejected: a command of its own for draining. It would be a second way to say that a node should hold nothing.
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/leaving_mark.hpp"
 #include "actors/cluster/operations/votes.hpp"
@@ -96,10 +95,6 @@ command::command spoken(root_actor* self, command::body what) {
 
 cluster::directive_key own_standby(root_actor* self) {
   return {command::directive_kind::standby, self->state.options.name.text};
-}
-
-bool has_own_claim(root_actor* self, const cluster::state& s) {
-  return cluster::find_claim(s, own_standby(self), {command::origin_kind::node_shutdown}) != nullptr;
 }
 
 // Before anything is moved: who reads our standby in `status` shall read this, too.
@@ -217,7 +212,7 @@ void look_whether_gone(root_actor* self) {
   if (state.leaving != leaving_step::draining || !state.seen || !state.session || !state.cost_told) return;
   auto& now = state.seen->now();
   auto& name = state.options.name;
-  bool in_standby = now.has(feature::directive_claims) ? has_own_claim(self, now) : now.find(own_standby(self)) != nullptr;
+  bool in_standby = now.has(feature::directive_claims) ? cluster::has_own_standby(now, name) : now.find(own_standby(self)) != nullptr;
   if (!in_standby) return drain(self); // so that nothing new comes here
   if (env::now_of(self) < state.may_go) return;
   bool drained = !has_resources_to_stop(now, name);
@@ -408,7 +403,7 @@ void lift_own_standby(root_actor* self) {
   self->request(self->state.ledger, std::chrono::seconds{10}, cluster::ask_state{})
       .then(
           [self](const cluster::state_is& s) {
-            if (!has_own_claim(self, *s.whole)) return;
+            if (!cluster::has_own_standby(*s.whole, self->state.options.name)) return;
             command::directive d;
             d.kind = command::directive_kind::standby;
             d.subject = self->state.options.name.text;

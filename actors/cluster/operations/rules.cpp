@@ -30,8 +30,9 @@ directive_key key_of_claim(operations::claim_kind kind, const std::string& subje
 refusal check_effect(const state& s, const provenance& owner, const operations::effect& e) {
   if (const auto* c = std::get_if<operations::claim>(&e)) {
     const auto key = key_of_claim(c->kind, c->subject, c->node);
-    return check(s, owner,
-                 command::directive{.kind = key.kind, .subject = key.subject, .role = c->role, .to = c->to, .node = key.node});
+    return check(
+        s, owner,
+        command::directive{.kind = key.kind, .subject = key.subject, .role = c->role, .to = c->to, .node = key.node});
   }
   const auto* stop = std::get_if<operations::shut_down>(&e);
   return stop == nullptr || acting_session(s, stop->node) == stop->session ? refusal::none : refusal::stale_if;
