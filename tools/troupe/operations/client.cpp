@@ -1,5 +1,6 @@
 #include "tools/troupe/operations/client.hpp"
 
+#include "messages/types/assert.hpp"
 #include "tools/client/views/operation_text.hpp"
 #include "tools/troupe/settling.hpp"
 
