@@ -1,21 +1,36 @@
 // Several origins can hold the same directive, and each ends only its own claim (feature::directive_claims).
 //
-// The record under a directive_key is the effective claim, so its readers need not know about the others.
+// The record under a directive_key is the effective claim, so its readers need not know about the others. Below level
+// 10 a directive has one claim, which any origin replaces or ends.
 #pragma once
 
 #include "actors/cluster/state.hpp"
 #include "messages/command/directive_origin.hpp"
 
+#include <functional>
+
 namespace troupe::cluster {
+
+// The effective claim comes first.
+std::vector<const directive*> claims_of(const directive& record);
 
 // nullptr: this origin has no claim on the directive.
 const directive* find_claim(const state& s, const directive_key& key, const command::directive_origin& origin);
 
+// The node has put itself in standby to shut down, and has not lifted that yet.
+bool has_own_standby(const state& s, const node_name& node);
+
+// The claim of an operator or a failure policy, as a request that sets it again. Its expiry is in cluster time.
+std::optional<command::directive> lasting_request(const directive_key& key, const directive& record);
+command::directive request_for(const directive_key& key, const directive& claim);
+
 namespace rules {
 
-// Replaces an earlier claim of the same origin. Of several moves, that of an operation is effective.
+// Replaces an earlier claim of the same origin. Of several moves, that of an operation is effective. Of several target
+// roles or bans, the most restrictive one is.
 void put_claim(transaction& t, const directive_key& key, const command::directive_origin& origin, directive claim);
 void drop_claim(transaction& t, const directive_key& key, const command::directive_origin& origin);
+void drop_claims_if(transaction& t, const directive_key& key, const std::function<bool(const directive&)>& ends);
 void drop_claims_of(transaction& t, const command::directive_origin& origin);
 
 } // namespace rules

@@ -1,5 +1,6 @@
 #include "actors/cluster/holdings.hpp"
 
+#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/leaving_mark.hpp"
 #include "actors/cluster/lost_starts.hpp"
@@ -227,14 +228,14 @@ bool leaves_alone(const state& s, const node_name& node) {
   const auto* standby = s.find(directive_key{command::directive_kind::standby, node.text});
   const auto* m = member_of(s, node);
   if (standby == nullptr || m == nullptr || is_told_to_go(s, *m)) return false;
-  if (standby->value.owner == node.text) return true;
+  if (has_own_standby(s, node)) return true;
   auto mark = leaving_mark(node, m->session); // an operator's standby stands in place of its own
   const auto* found = s.find(attribute_key{mark.node, mark.lasts, mark.name});
   return found != nullptr && found->value.value == mark.value;
 }
 
 bool is_shutdown_lock(const directive_key& key, const directive& d) {
-  return key.kind == command::directive_kind::target_role && d.owner == command::lock_owner && !d.to.empty();
+  return key.kind == command::directive_kind::target_role && d.origin.kind == command::origin_kind::shutdown_lock;
 }
 
 std::optional<log_index> unstopped_since(const state& s, const resource_name& r, const node_name& node) {

@@ -115,6 +115,7 @@ public:
 
   [[nodiscard]] const state& now() const { return state_; }
   [[nodiscard]] log_index at() const { return at_; }
+  [[nodiscard]] const std::vector<record_key>& touched() const { return touched_; } // so far
 
   // An equal value is no change: the record keeps its version.
   template <class Key>

@@ -140,11 +140,13 @@ console::cluster_status status_of(const state& s, std::size_t rows) {
               a.failures, console::shortened(a.last_error, max_noted)});
   }
   for (auto& [key, found] : s.all<directive_key>()) {
-    auto& d = found.value;
-    append(out.directives, out.left_out,
-           {key.kind, key.subject, d.role, d.to, cut(d.owner, max_noted), cut(d.note, max_noted), d.expires, {}, d.ticket,
-            key.node, d.restart, d.rolling},
-           rows);
+    auto line_of = [&key = key](const directive& d) -> console::directive_line {
+      return {key.kind, key.subject, d.role, d.to, cut(d.owner, max_noted), cut(d.note, max_noted), d.expires, {}, d.ticket,
+              key.node, d.restart, d.rolling, d.origin};
+    };
+    auto line = line_of(found.value);
+    for (auto& other : found.value.other_claims) append(line.other_claims, out.left_out, line_of(other), max_shown_claims);
+    append(out.directives, out.left_out, std::move(line), rows);
   }
   return out;
 }
@@ -153,8 +155,6 @@ void show_dates(console::cluster_status& out, const state& s, stamp now) {
   auto told = [](stamp::duration by) { return span_within({}, stamp{by}, -longest_told, longest_told); };
   if (auto* found = s.find(calendars_key{}))
     for (auto& off : found->value.off) out.calendars.push_back({off.node, told(off.by)});
-  for (auto& d : out.directives)
-    if (d.expires) d.left = std::max(duration{}, told(span(now, *d.expires)));
 
   auto turn = [&](stamp& at) { at = date_of(s, at); };
   auto turn_if = [&](std::optional<stamp>& at) {
@@ -164,7 +164,14 @@ void show_dates(console::cluster_status& out, const state& s, stamp now) {
   for (auto& m : out.members) turn_if(m.since);
   for (auto& f : out.failures) turn(f.last);
   for (auto& a : out.attempts) turn(a.opened_at);
-  for (auto& d : out.directives) turn_if(d.expires);
+  auto show_expiry = [&](console::directive_line& d) {
+    if (d.expires) d.left = std::max(duration{}, told(span(now, *d.expires)));
+    turn_if(d.expires);
+  };
+  for (auto& d : out.directives) {
+    show_expiry(d);
+    for (auto& other : d.other_claims) show_expiry(other);
+  }
   for (auto& line : out.services) turn_if(line.again);
   for (auto& o : out.overdue) turn(o.since);
 }

@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "actors/cluster/rules/rules_tickets.hpp"
 #include "messages/config/secret_reference.hpp"
 
 namespace troupe::cluster::rules {
@@ -42,8 +43,13 @@ refusal check(const state& s, const provenance&, const command::attributes& c) {
   return refusal::none;
 }
 
-void effect(transaction& t, const provenance&, const command::attributes& c) {
-  for (auto& item : c.items) set_attribute(t, {item.node, item.lasts, item.name}, item.value);
+void effect(transaction& t, const provenance& from, const command::attributes& c) {
+  for (auto& item : c.items) {
+    const attribute_key key{item.node, item.lasts, item.name};
+    set_attribute(t, key, item.value);
+    if (auto typed = compat::record_key_of(key); typed && std::holds_alternative<ticket_key>(*typed))
+      apply_ticket_policies(t, std::get<ticket_key>(*typed).name, from.by.user.value_or(from.by.node.text));
+  }
 }
 
 // A copy of an outdated value must not replace a newer one, or revive a removed secret.

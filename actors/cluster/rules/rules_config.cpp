@@ -1,12 +1,14 @@
-// What should run: configuration, directives of operators, assignments of the planner; the level; deadlines.
+// What should run: configuration, assignments of the planner; the level; deadlines.
 #include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/orphans.hpp"
 #include "actors/cluster/rules/outdated_failures.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "actors/cluster/rules/rules_directives.hpp"
 #include "actors/cluster/trust/restrictions.hpp"
 #include "messages/config/node_kinds.hpp"
 
@@ -20,26 +22,6 @@ namespace {
 bool configured_node(const state& s, const node_name& node) {
   auto* m = member_of(s, node);
   return m && m->configured;
-}
-
-bool configured_group(const state& s, const std::string& name) {
-  auto& groups = s.config().value.groups;
-  return std::any_of(groups.begin(), groups.end(), [&](auto& g) { return g.name.text == name; });
-}
-
-bool can_be_promoted(const state& s, const resource_name& r) {
-  auto* found = standing_of(s, r);
-  return found && found->may.promoted_max > 0;
-}
-
-// A resource, or a member of a group.
-bool holds_promotable(const state& s, const std::string& subject) {
-  if (can_be_promoted(s, resource_name{subject})) return true;
-  auto& groups = s.config().value.groups;
-  return std::any_of(groups.begin(), groups.end(), [&](auto& g) {
-    return g.name.text == subject &&
-           std::any_of(g.members.begin(), g.members.end(), [&](auto& m) { return can_be_promoted(s, m); });
-  });
 }
 
 // The node has never joined, and no fence attempt is open for it.
@@ -259,11 +241,13 @@ void set_definition(transaction& t, const holder_key& key, log_index defined_at)
 }
 
 void install_configuration(transaction& t, const config::cluster& next, const std::set<resource_name>& reloadable) {
+  const auto removed = prepare_removals(t, next);
   add_members(t, next); // first, so that a new node must probe the new resources
   install_resources(t, next, reloadable);
   remove_members(t, next);
   forget_orphaned_failures(t);
   share_distrust(t);
+  finish_removals(t, removed);
 }
 
 refusal check(const state& s, const provenance& from, const command::config_set& c) {
@@ -309,54 +293,8 @@ void effect(transaction& t, const provenance& from, const command::config_set& c
   if (!c.token.empty()) t.update(token_key{c.token}, [](token_record& token) { ++token.uses; });
   for (auto& node : replaced) t.update(member_key{node}, [](member& m) { m.machine = {}; });
   for (auto& node : replaced) forget_secrets(t, node);
+  for (auto& node : replaced) forget_scores_of_machine(t, node);
   install_restored(t, from, c.restored);
-}
-
-refusal check(const state& s, const provenance& from, const command::directive& c) {
-  using kind = command::directive_kind;
-  if (c.note.size() > command::max_note) return refusal::too_large;
-  if (overrides_standby(s, from, c)) return refusal::not_allowed;
-  if (c.kind == kind::fence || c.kind == kind::shutdown) return check_order(s, from, c);
-  if (c.kind > command::last_legacy_directive) return check_operation(s, c);
-  if (is_site_standby(s, c)) return standby_of_each_node(s, c).empty() ? refusal::no_directive : refusal::none;
-  if (c.lifted) return s.find(directive_key{c.kind, c.subject}) ? refusal::none : refusal::no_directive;
-  bool node = configured_node(s, node_name{c.subject});
-  bool service = standing_of(s, resource_name{c.subject}) || configured_group(s, c.subject);
-  switch (c.kind) {
-  case kind::standby: return node ? refusal::none : refusal::unknown_node;
-  case kind::maintenance: return node || service || c.subject.empty() ? refusal::none : refusal::unknown_resource;
-  case kind::target_role:
-    if (!service) return refusal::unknown_resource;
-    return c.role != config::role::promoted || holds_promotable(s, c.subject) ? refusal::none : refusal::not_promotable;
-  case kind::move:
-    if (!service) return refusal::unknown_resource;
-    return configured_node(s, c.to) ? refusal::none : refusal::unknown_node;
-  case kind::ban:
-  case kind::restart:
-  case kind::rolling:
-  case kind::fence:
-  case kind::shutdown: break; // above
-  }
-  return refusal::no_directive;
-}
-
-void effect(transaction& t, const provenance& from, const command::directive& c) {
-  if (is_site_standby(t.now(), c)) {
-    for (auto& of_node : standby_of_each_node(t.now(), c)) effect(t, from, of_node);
-    return;
-  }
-  if (c.kind > command::last_legacy_directive) return apply_operation(t, from, c);
-  note_standby_during_update(t, from, c);
-  directive_key key{c.kind, c.subject};
-  // Said again it is as young as a new one: what has failed since the first word is known now (level 2).
-  if (c.lifted)
-    end_directive(t, key);
-  else if (t.now().has(feature::renewed_directives))
-    t.erase(key);
-  if (!c.lifted) t.put(key, {c.role, c.to, from.by.user.value_or(from.by.node.text), c.note, c.expires, c.ticket});
-  if (c.kind == command::directive_kind::fence && c.lifted) take_back_fencing(t, node_name{c.subject});
-  if (c.kind == command::directive_kind::shutdown) shut_down(t, c);
-  if (c.kind == command::directive_kind::standby) lock_by_standby(t, from, c);
 }
 
 // Also of what is no longer configured: it may have failed to stop.
@@ -410,8 +348,12 @@ refusal check(const state& s, const provenance&, const command::level_set& c) {
 }
 
 void effect(transaction& t, const provenance&, const command::level_set& c) {
+  const auto before = t.now().constitution().level;
+  const auto introduces = [&](feature f) { return !has(before, f) && has(c.level, f); };
   t.update(charter_key{}, [&](charter& ch) { ch.level = c.level; });
   forget_orphaned_failures(t);
+  if (introduces(feature::directive_claims)) convert_released_directives(t);
+  if (introduces(feature::orphan_removal)) forget_earlier_orphans(t);
 }
 
 // The consensus has gone over to them already: whatever the level is by now, or who said it.
@@ -447,8 +389,7 @@ refusal check(const state&, const provenance&, const command::tick&) { return re
 
 void effect(transaction& t, const provenance&, const command::tick&) {
   auto now = t.now().now();
-  for (auto& [key, found] : std::map(t.now().all<directive_key>()))
-    if (found.value.expires && *found.value.expires <= now) end_directive(t, key);
+  end_expired_claims(t);
   for (auto& [key, found] : std::map(t.now().all<failure_key>()))
     if (auto ends = forgotten_at(t.now(), key, found.value); ends && *ends <= now) t.erase(key);
 }

@@ -1,5 +1,6 @@
 // What follows when an operation fails, beside that it is counted, where its definition says so (on-fail). Else
 // whatever has failed is stopped and started again.
+#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
@@ -18,9 +19,11 @@ consequence consequence_of(const state& s, const resource_name& resource, log_in
 // An order that the cluster gives itself, in the words of `what`. Operators lift it like their own.
 static void order(transaction& t, const directive_key& key, const std::string& what,
                   const char* by = command::on_fail_owner) {
+  const command::directive_origin origin{command::origin_kind::failure_policy};
   auto* before = t.now().find(key);
-  if (before && before->value.role == config::role::stopped) return;
-  t.put(key, {config::role::stopped, {}, by, what, {}});
+  bool stands = t.now().has(feature::directive_claims) ? find_claim(t.now(), key, origin) != nullptr
+                                                       : before && before->value.role == config::role::stopped;
+  if (!stands) put_claim(t, key, origin, {config::role::stopped, {}, by, what, {}});
 }
 
 void answer_failure(transaction& t, const holder_key& at, consequence then, std::int32_t exit_code) {
@@ -46,7 +49,7 @@ void answer_failure(transaction& t, const holder_key& at, consequence then, std:
 }
 
 void forget_orphaned_failures(transaction& t) {
-  if (!t.now().has(feature::failure_records)) return;
+  if (!t.now().has(feature::failure_records) || t.now().has(feature::orphan_removal)) return; // see orphans.hpp
   std::vector<failure_key> orphaned;
   for (const auto& [key, found] : t.now().all<failure_key>())
     if (is_orphaned(t.now(), key)) orphaned.push_back(key);

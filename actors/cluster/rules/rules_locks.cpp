@@ -3,6 +3,7 @@
 // A lock is an order to stop that the cluster gives itself, with the node in `to` and an end. So placing, `status` and
 // `why` know it like an operator's, and `troupe start` replaces it. It only ever keeps something from running.
 // Rejected: to keep the assignment to a node that is gone. Every reader of assignments would have to know of that.
+#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "messages/command/released_notes.hpp"
@@ -16,12 +17,14 @@ namespace locks {
 
 using command::directive_kind;
 
+const command::directive_origin origin{command::origin_kind::shutdown_lock};
+
 bool runs_once(const config::cluster& c, const config::resource& r, const std::string& group) {
   auto is_cloned = [&](const config::group& g) { return g.clone && g.name.text == group; };
   return !r.clone && !r.promotable && !r.numbered && std::ranges::none_of(c.groups, is_cloned);
 }
 
-// A lock takes the place of an operator's word for the resource itself, and leaves none behind.
+// Up to level 9, a lock replaces an operator's request for the resource itself, and leaves none behind.
 bool runs_without_own_order(const state& s, const config::resource& r, const std::string& group) {
   const auto* of_group = s.find(directive_key{directive_kind::target_role, group});
   return (of_group ? of_group->value.role : r.target) != config::role::stopped;
@@ -39,9 +42,10 @@ void put_all(transaction& t, const node_name& node) {
     if (may_be_active_on(s, r.name, node).active == 0) continue;
     auto group = group_of(s, r.name);
     if (!runs_once(c, r, group) || left_alone(s, r, node, group)) continue;
-    if (wanted_role(s, r, group) == config::role::stopped || !runs_without_own_order(s, r, group)) continue;
-    t.put(directive_key{directive_kind::target_role, r.name.text},
-          {config::role::stopped, node, std::string(command::lock_owner), note, ends});
+    if (wanted_role(s, r, group) == config::role::stopped) continue;
+    if (!s.has(feature::directive_claims) && !runs_without_own_order(s, r, group)) continue;
+    put_claim(t, {directive_kind::target_role, r.name.text}, origin,
+              {config::role::stopped, node, std::string(command::lock_owner), note, ends});
   }
 }
 
@@ -50,9 +54,9 @@ template <class Meant>
 std::vector<resource_name> erase_if(transaction& t, Meant meant) {
   std::vector<resource_name> freed;
   for (const auto& [key, d] : t.now().all<directive_key>())
-    if (is_shutdown_lock(key, d.value) && meant(resource_name{key.subject}, d.value.to))
+    if (const auto* lock = find_claim(t.now(), key, origin); lock && meant(resource_name{key.subject}, lock->to))
       freed.emplace_back(key.subject);
-  for (const auto& r : freed) t.erase(directive_key{directive_kind::target_role, r.text});
+  for (const auto& r : freed) drop_claim(t, {directive_kind::target_role, r.text}, origin);
   return freed;
 }
 
@@ -74,9 +78,13 @@ void end_unconfigured_locks(transaction& t) {
 void lock_by_standby(transaction& t, const provenance& from, const command::directive& standby) {
   if (!t.now().config().value.shutdown_lock) return;
   const node_name node{standby.subject};
-  if (!standby.lifted && !from.by.user && from.why == reason::drain) return locks::put_all(t, node);
+  const auto* remains = t.now().find(directive_key{command::directive_kind::standby, node.text});
+  if (!standby.lifted && !from.by.user && from.why == reason::drain) {
+    if (remains->value.other_claims.empty()) locks::put_all(t, node); // another claim wants the resources moved
+    return;
+  }
   for (const auto& r : end_locks(t, node))
-    if (standby.lifted && acting_session(t.now(), node)) // it is placed as if it had stayed
+    if (!remains && acting_session(t.now(), node)) // it is placed as if it had stayed
       t.put(assignment_key{r}, {{command::placement{.node = node, .role = config::role::started}}});
 }
 

@@ -1,5 +1,6 @@
 // What an operator has ordered for a node's machine, or for all: an ordered fencing stands until the boot that it was
 // meant for is dead; a shutdown puts every member that is here on a standby of its own.
+#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
 #include "actors/cluster/rules/rules.hpp"
@@ -47,7 +48,9 @@ void shut_down(transaction& t, const command::directive& c) {
     if (is_present(m.value)) here.push_back(key.node);
   for (auto& node : here) {
     directive_key standby{kind::standby, node.text};
-    if (!t.now().find(standby)) t.put(standby, {{}, {}, node.text, c.note, {}});
+    bool stands =
+        t.now().has(feature::directive_claims) ? has_own_standby(t.now(), node) : t.now().find(standby) != nullptr;
+    if (!stands) put_claim(t, standby, {command::origin_kind::node_shutdown}, {{}, {}, node.text, c.note, {}});
   }
 }
 

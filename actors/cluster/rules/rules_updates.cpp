@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "actors/cluster/rules/rules_tickets.hpp"
 
 namespace troupe::cluster::rules {
 
@@ -17,8 +18,9 @@ refusal check(const state& s, const provenance&, const command::ticket_set& c) {
   return check_room(s, ticket_key{c.name});
 }
 
-void effect(transaction& t, const provenance&, const command::ticket_set& c) {
+void effect(transaction& t, const provenance& from, const command::ticket_set& c) {
   set_record(t, ticket_key{c.name}, ticket_record{c.state});
+  apply_ticket_policies(t, c.name, from.by.user.value_or(from.by.node.text));
 }
 
 refusal check(const state& s, const provenance&, const command::fork_report& c) {

@@ -36,7 +36,7 @@ void add_member(const node_status& s, const member_line& m, finding_list& out) {
   if (m.given_up) return report(finding_kind::node_given_up);
   // A node that shuts down puts itself in standby and gives the reason.
   const auto* standby = find_directive(c, command::directive_kind::standby, m.node.text);
-  const bool own_standby = standby != nullptr && standby->owner == m.node.text;
+  const bool own_standby = standby != nullptr && standby->origin.kind == command::origin_kind::node_shutdown;
   switch (m.here) {
   case presence::never_seen:
     return report(is_joining(s, m) ? finding_kind::node_joining : finding_kind::node_never_seen);

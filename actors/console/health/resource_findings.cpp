@@ -1,7 +1,6 @@
 // Findings about the failures and actions of each resource. Resources that wait are handled in problems.cpp.
 #include "actors/console/health/finders.hpp"
 #include "agents/ocf/exit_codes.hpp"
-#include "messages/command/directive_owners.hpp"
 
 #include <map>
 #include <set>
@@ -183,7 +182,7 @@ void add_resource_findings(const cluster_status& c, finding_list& out) {
   }
   for (const auto& d : c.directives) {
     if (d.kind == directive_kind::move) add_move(c, rows, d, out);
-    if (command::is_failure_policy(d.owner)) add_failure_policy(c, rows, d, out);
+    if (d.origin.kind == command::origin_kind::failure_policy) add_failure_policy(c, rows, d, out);
   }
 }
 

@@ -32,7 +32,7 @@ using command::directive_kind;
 
 // Its own word: its daemon was to leave.
 bool own_standby(const cluster::directive_key& key, const cluster::directive& d) {
-  return key.kind == directive_kind::standby && d.owner == key.subject;
+  return key.kind == directive_kind::standby && d.origin.kind == command::origin_kind::node_shutdown;
 }
 
 class finder {

@@ -79,7 +79,10 @@ struct veil {
       }
     if (!a.cluster) return;
     for (auto& f : a.cluster->failures) hide(f.note);
-    for (auto& d : a.cluster->directives) hide(d.note);
+    for (auto& d : a.cluster->directives) {
+      hide(d.note);
+      for (auto& other : d.other_claims) hide(other.note);
+    }
     for (auto& t : a.cluster->attempts) {
       hide(t.note);
       hide(t.last_error);

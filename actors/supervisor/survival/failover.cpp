@@ -5,7 +5,6 @@
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "agents/ocf/exit_codes.hpp"
-#include "messages/command/directive_owners.hpp"
 
 #include <algorithm>
 
@@ -146,7 +145,7 @@ std::optional<console::failover_obstacle> present_outage(const cluster::state& s
     };
     if (lacks_ticket(false) || (role != config::role::stopped && lacks_ticket(true))) continue;
     const auto* target = s.find(cluster::directive_key{command::directive_kind::target_role, r.name.text});
-    const bool failed = target != nullptr && command::is_failure_policy(target->value.owner);
+    const bool failed = target != nullptr && target->value.origin.kind == command::origin_kind::failure_policy;
     if (failed || role < cluster::wanted_role(s, r, group)) failover_detail::name_resource(down, r.name);
   }
   return down.resources.empty() ? std::nullopt : std::optional(down);

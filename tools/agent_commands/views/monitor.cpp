@@ -1,6 +1,5 @@
 #include "tools/agent_commands/views/monitor.hpp"
 
-#include "messages/command/directive_owners.hpp"
 #include "tools/agent_commands/cluster_text.hpp"
 #include "tools/agent_commands/views/attributes.hpp"
 
@@ -126,7 +125,7 @@ node_summary summary_of(session& s, const console::member_line& n,
           .unclean = is_unclean(n),
           .pending = n.here == console::presence::detached,
           .standby = standby != nullptr,
-          .standby_on_fail = standby != nullptr && standby->owner == command::on_fail_owner,
+          .standby_on_fail = standby != nullptr && standby->origin.kind == command::origin_kind::failure_policy,
           .maintenance = s.directive(command::directive_kind::maintenance, n.node.text) != nullptr,
           .remote = n.light && n.always_fence, // Masakari must watch only hosts that are always fenced
           .running =

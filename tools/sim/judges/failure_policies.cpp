@@ -1,7 +1,7 @@
 // I14: `on-fail` and `on-twice` have the consequences that docs/CONFIGURATION.md lists, and `block` holds until a
 // cleanup. Where the consequence is a directive, heeded.cpp and maintenance.cpp judge that it is obeyed.
+#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "messages/command/directive_owners.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/plans.hpp"
 #include "tools/sim/judges/restraints.hpp"
@@ -26,9 +26,8 @@ bool is_told_to_stop(const cluster::state& s, const resource_name& r) {
 
 bool got_policy_directive(const cluster::state& s, const resource_name& r) {
   return std::ranges::any_of(s.all<cluster::directive_key>(), [&](const auto& d) {
-    const auto& owner = d.second.value.owner;
     return d.first.subject == r.text && d.second.version == s.index() &&
-           (owner == command::on_fail_owner || owner == command::on_twice_owner);
+           cluster::find_claim(s, d.first, {command::origin_kind::failure_policy}) != nullptr;
   });
 }
 

@@ -51,7 +51,7 @@ void operators::applied(const node::applied_command& what) {
   // Who leaves puts its standby again as often as somebody lifts it: nobody goes on doing that.
   bool calm = sees_.k.now() >= sees_.calm_from;
   for (auto& [key, found] : s.all<cluster::directive_key>())
-    if (!calm || found.value.owner != key.subject) directives_.push_back(key);
+    if (!calm || found.value.origin.kind != command::origin_kind::node_shutdown) directives_.push_back(key);
   for (auto& [key, found] : s.all<cluster::member_key>()) members_[key.node] = found.value;
   failures_ = !s.all<cluster::failure_key>().empty();
   if (sees_.plan_wrongly && newest_.value % wrong_plan_every == 0) wrong_plan_ = wrong_plan(s, wrong_ones_);

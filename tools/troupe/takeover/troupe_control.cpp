@@ -94,7 +94,7 @@ runtime_state troupe_runtime_state(const session& s) {
     command::directive d{.kind = line.kind, .subject = line.subject, .role = line.role, .to = line.to};
     d.node = line.node;
     if (line.left) d.expires = current_date() + std::chrono::ceil<std::chrono::seconds>(*line.left);
-    if (line.ticket.empty()) out.directives.push_back(std::move(d));
+    if (line.origin.kind != command::origin_kind::ticket) out.directives.push_back(std::move(d));
   }
   return out;
 }

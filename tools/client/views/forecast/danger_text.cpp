@@ -76,7 +76,8 @@ std::optional<std::uint64_t> version_in(const std::string& first_line) {
 // It has put itself on standby, and goes when its services have moved.
 static bool leaves(const console::cluster_status& c, const node_name& n) {
   return std::ranges::any_of(c.directives, [&](auto& d) {
-    return d.kind == command::directive_kind::standby && d.subject == n.text && d.owner == n.text;
+    return d.kind == command::directive_kind::standby && d.subject == n.text &&
+           d.origin.kind == command::origin_kind::node_shutdown;
   });
 }
 

@@ -75,6 +75,7 @@ TEST_CASE("what ends with a shutdown, and who cannot be told") {
   console::directive_line own;
   own.kind = command::directive_kind::standby;
   own.subject = own.owner = "n2";
+  own.origin.kind = command::origin_kind::node_shutdown;
   s.cluster->directives.push_back(own);
   CHECK(heard_by(s) == std::vector{n1}); // n2 goes as soon as its services have moved
 }

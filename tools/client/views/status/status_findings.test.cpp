@@ -69,6 +69,7 @@ TEST_CASE("status: each way in which a node is offline") {
   CHECK(when(presence::down) == "node-assumed-down n3 < " + risk);
   CHECK(when(presence::left) == "node-left n3 < " + risk);
   c.directives = {{.kind = directive_kind::standby, .subject = "n3", .owner = "n3", .note = "No space left"}};
+  c.directives[0].origin.kind = command::origin_kind::node_shutdown;
   CHECK(cli::findings(s).at(0).cause == "No space left");
   CHECK(when(presence::joined) == "node-leaving n3");
   c.directives[0].owner = "root (0)";

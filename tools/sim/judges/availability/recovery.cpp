@@ -116,7 +116,7 @@ private:
         report(end, "I7", fmt::format("an act of {} on {} is open", key.resource.text, key.node.text));
     for (auto& [key, found] : last_->all<cluster::directive_key>())
       report(end, "I7", fmt::format("a directive about '{}' could not be lifted", key.subject),
-             {found.value.owner == key.subject ? symptom::unclean_shutdown : symptom::other, {}, node_name{key.subject}, end});
+             {found.value.origin.kind == command::origin_kind::node_shutdown ? symptom::unclean_shutdown : symptom::other, {}, node_name{key.subject}, end});
   }
 
   // The resource does not accept a reboot as a proof, and the cluster may not power-cycle the node.

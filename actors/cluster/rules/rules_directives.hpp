@@ -1,0 +1,17 @@
+// Which claims a directive command sets or ends. Its check() and effect() are declared in rules.hpp.
+#pragma once
+
+#include "actors/cluster/state.hpp"
+
+namespace troupe::cluster::rules {
+
+// As effect(), but the start of a group does not apply to members that a failure policy has stopped.
+void apply_directive(transaction& t, const command::provenance& from, const command::directive& c);
+
+void end_expired_claims(transaction& t);
+std::optional<stamp> next_claim_expiry(const state& s);
+
+// Gives the directives of earlier levels the origins that those levels could not store.
+void convert_released_directives(transaction& t);
+
+} // namespace troupe::cluster::rules
