@@ -14,9 +14,9 @@ using command::directive_kind;
 using command::origin_kind;
 
 // Among claims with the same effect, `status` and `why` name the earliest of these.
-constexpr std::array display_order{
-    origin_kind::operator_request, origin_kind::failure_policy, origin_kind::site,          origin_kind::ticket,
-    origin_kind::former_group,     origin_kind::operation,      origin_kind::shutdown_lock, origin_kind::node_shutdown};
+constexpr std::array display_order{origin_kind::operator_request, origin_kind::failure_policy, origin_kind::site,
+                                   origin_kind::ticket,           origin_kind::former_group,   origin_kind::operation,
+                                   origin_kind::shutdown_lock,    origin_kind::node_shutdown};
 static_assert(display_order.size() == static_cast<std::size_t>(command::last_origin_kind) + 1);
 
 // The lowest value is effective.

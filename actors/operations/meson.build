@@ -16,6 +16,7 @@ actor_sources += files('coordinator.cpp', 'evaluator.cpp')
 
 unit_tests += [['operations',
   files(
+    'revoke_ticket.test.cpp',
     'admission.test.cpp',
     'drain.test.cpp',
     'record.test.cpp'),

@@ -1,13 +1,26 @@
-// `troupe ticket revoke`: revokes a ticket and applies its loss policies.
+// `troupe ticket revoke`: revokes a ticket and applies its loss policies, all in the entry of the request. The
+// operation then lasts until the nodes are fenced.
 #pragma once
 
 #include "messages/operations/common.hpp"
 
 namespace troupe::operations {
 
+namespace causes {
+inline constexpr const char* unknown_ticket = "unknown-ticket";                 // name
+inline constexpr const char* holder_not_fenced = "holder-not-fenced";           // node
+inline constexpr const char* holder_fencing_ended = "holder-fencing-cancelled"; // nodes
+inline constexpr const char* holder_not_confirmed = "holder-not-confirmed";     // nodes
+inline constexpr const char* holder_unfenceable = "holder-unfenceable";         // nodes
+} // namespace causes
+
+// The nodes are those that held a resource with `on-loss = "fence"` at the revocation.
 struct revocation_progress {
-  std::vector<node_name> fenced{};
+  std::vector<node_name> fenced{}; // their fencing was requested
   std::vector<std::string> frozen{};
+  std::vector<log_index> boots{};       // one for each of `fenced`
+  std::vector<node_name> unconfirmed{}; // not in `may_fence`
+  std::vector<node_name> unfenceable{};
   bool operator==(const revocation_progress&) const = default;
 };
 
@@ -18,9 +31,17 @@ struct revoke_ticket {
   static constexpr bool has_findings = true;
 
   std::string ticket{};
-  std::vector<node_name> may_fence{};
+  std::vector<node_name> may_fence{}; // what the operator has confirmed
+  bool may_fence_any = false;         // nobody was asked, as in a script
   bool operator==(const revoke_ticket&) const = default;
 };
+
+// Why the policy `fence` was not applied to all nodes.
+inline std::optional<cause> unfenced_holders(const revocation_progress& p) {
+  if (!p.unconfirmed.empty()) return cause{.kind = causes::holder_not_confirmed, .nodes = p.unconfirmed};
+  if (!p.unfenceable.empty()) return cause{.kind = causes::holder_unfenceable, .nodes = p.unfenceable};
+  return std::nullopt;
+}
 
 description describe(const revoke_ticket& what, const revocation_progress& p);
 std::string explain(const revoke_ticket& what, const cause& c);

@@ -1,6 +1,7 @@
 #include "messages/types/assert.hpp"
 #include "tools/sim/judges/delayed_attributes.hpp"
 #include "tools/sim/judges/judges.hpp"
+#include "tools/sim/judges/ownership.hpp"
 #include "tools/sim/judges/rules.hpp"
 #include "tools/sim/judges/safety/watchdog_proofs.hpp"
 #include "tools/sim/judges/user/situation.hpp"
@@ -129,6 +130,8 @@ invariant_registry standard_invariants() {
   all.add("I14", "what is well is not moved for nothing, nor given to who may not act yet", sound_moves);
   all.add("I14", "nobody touches what is in maintenance, and its end is noticed", maintenance_kept);
   all.add("I14", "on-fail and on-twice have their documented consequences", failure_policies);
+  all.add("I14", "one directive does not erase another", claims_end_by_their_origin);
+  all.add("I14", "no record outlives its resource", records_end_with_their_object);
   all.add("I15", "without a quorum a node stops what it runs, or goes on, as configured", lone_nodes);
   all.add("I1", "a majority has written each committed command", majority_has_written);
   all.add("I2", "a voter gives up its journal after a failed sync", failed_syncs_are_noticed);

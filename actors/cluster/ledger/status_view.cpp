@@ -16,6 +16,8 @@ using console::append;
 using console::cut;
 using console::max_noted;
 
+constexpr std::size_t max_other_claims = 16; // of one directive
+
 struct presence_of {
   console::member_line& out;
 
@@ -140,12 +142,13 @@ console::cluster_status status_of(const state& s, std::size_t rows) {
               a.failures, console::shortened(a.last_error, max_noted)});
   }
   for (auto& [key, found] : s.all<directive_key>()) {
-    auto line_of = [&key = key](const directive& d) -> console::directive_line {
+    auto claim_line = [&key = key](const directive& d) -> console::directive_line {
       return {key.kind, key.subject, d.role, d.to, cut(d.owner, max_noted), cut(d.note, max_noted), d.expires, {}, d.ticket,
               key.node, d.restart, d.rolling, d.origin};
     };
-    auto line = line_of(found.value);
-    for (auto& other : found.value.other_claims) append(line.other_claims, out.left_out, line_of(other), max_shown_claims);
+    auto line = claim_line(found.value);
+    for (auto& other : found.value.other_claims)
+      if (line.other_claims.size() < max_other_claims) line.other_claims.push_back(claim_line(other));
     append(out.directives, out.left_out, std::move(line), rows);
   }
   return out;

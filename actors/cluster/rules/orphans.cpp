@@ -94,7 +94,8 @@ public:
   bool is_orphan(const token_key&, const auto&) const { return false; }
   // The leader's alerts actor removes it with its alert.
   bool is_orphan(const alert_progress_key&, const auto&) const { return false; }
-  // History, which has its own limits.
+  // History, which has its own limits. An open operation ends by its own rules when its subject is removed.
+  bool is_orphan(const operation_key&, const auto&) const { return false; }
   bool is_orphan(const kept_version_key&, const auto&) const { return false; }
   bool is_orphan(const news_key&, const auto&) const { return false; }
   bool is_orphan(const cleanup_key&, const auto&) const { return false; }

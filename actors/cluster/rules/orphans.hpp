@@ -1,5 +1,5 @@
-// No record outlives the resource, group, node, site or ticket that it belongs to (feature::orphan_removal). Otherwise a
-// new object would inherit the records of a removed one with the same name.
+// No record outlives the resource, group, node, site or ticket that it belongs to (feature::orphan_removal). Otherwise
+// a new object would inherit the records of a removed one with the same name.
 //
 // A removed resource exists until its last instance is gone. Until then it keeps its maintenance, failures and
 // promotion scores, but not the requests that say where and whether it should run.

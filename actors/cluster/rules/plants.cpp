@@ -53,6 +53,14 @@ void open_all_gates(transaction& t) {
     if (t.now().find(key)->value.acts_from > t.now().now()) t.update(key, [](member& m) { m.acts_from = {}; });
 }
 
+void request_start_of_removed(transaction& t) {
+  const auto& versions = t.now().all<kept_version_key>();
+  if (versions.size() < 2) return;
+  for (const auto& r : std::next(versions.rbegin())->second.value.what->resources)
+    if (!standing_of(t.now(), r.name))
+      t.put(directive_key{command::directive_kind::target_role, r.name.text}, {config::role::started});
+}
+
 } // namespace
 
 plants::plants(const std::set<std::string>& names) {
@@ -114,6 +122,9 @@ void plants::after(state& s, const command::command& c, applied& done) const {
     auto* plug = s.find(key);
     if (plug && (plug->value.distrust ? has(plant::trust_wrong_plug) : has(plant::forget_power_on))) t.erase(key);
   }
+  if (has(plant::erase_other_claims))
+    for (auto& key : keys_of<directive_key>(s)) t.update(key, [](directive& d) { d.other_claims.clear(); });
+  if (has(plant::keep_removed_requests) && s.version_of(configuration_key{}) == s.index()) request_start_of_removed(t);
   if (has(plant::no_late_margin)) open_all_gates(t);
   if (std::holds_alternative<command::tick>(c.what) && has(plant::forget_failures))
     for (auto& key : keys_of<failure_key>(t.now())) t.erase(key);

@@ -26,6 +26,8 @@ enum class plant : std::uint8_t {
   no_late_margin,   // who was shot gets acts as soon as the attempt is closed
   forget_failures,  // each tick forgets them, old or not
   keep_attributes,  // what lasts until a reboot is there after it
+  erase_other_claims,    // a directive keeps only its effective claim
+  keep_removed_requests, // a start request outlives its resource
   tell_nobody,      // a round of notices begins with its act
   trust_lease,      // what a watchdog guards is free as soon as its node is lost
   stop_voids_lease, // a lease no longer covers a holder once a stop is ordered for it
@@ -56,6 +58,8 @@ inline constexpr auto all_plants = std::to_array<plant_name>({
     {plant::no_late_margin, "no-late-margin"},
     {plant::forget_failures, "forget-failures"},
     {plant::keep_attributes, "keep-attributes"},
+    {plant::erase_other_claims, "erase-other-claims"},
+    {plant::keep_removed_requests, "keep-removed-requests"},
     {plant::tell_nobody, "tell-nobody"},
     {plant::trust_lease, "trust-lease"},
     {plant::stop_voids_lease, "stop-voids-lease"},

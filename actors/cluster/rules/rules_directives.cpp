@@ -113,7 +113,7 @@ refusal check_lift(const state& s, const provenance& from, const command::direct
     if (!lifted_origins(s, key, origin).empty()) return refusal::none;
     held_by_operation = held_by_operation || (origin.kind == origin_kind::operator_request && s.find(key) != nullptr);
   }
-  return held_by_operation ? refusal::reserved : refusal::no_directive;
+  return held_by_operation ? refusal::act_open : refusal::no_directive;
 }
 
 bool is_start(const command::directive& c) {

@@ -1,39 +1,56 @@
 #include "actors/console/inquiry/backup_view.hpp"
 
 #include "actors/cluster/calendars.hpp"
-#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/reserved_attributes.hpp"
 #include "actors/cluster/rules/apply.hpp"
+#include "messages/config/sites.hpp"
 #include "messages/config/trust.hpp"
 
 namespace troupe::console {
 
 namespace backup_detail {
 
-// False for the directives that belong to an operation in progress, and that the cluster lifts by itself.
-bool is_lasting(const cluster::directive_key& key, const cluster::directive& d) {
-  using kind = command::directive_kind;
-  if (key.kind == kind::standby) return d.owner != key.subject;
-  if (key.kind == kind::target_role) return !cluster::is_shutdown_lock(key, d);
-  return key.kind == kind::maintenance || key.kind == kind::move || key.kind == kind::ban;
+using command::directive_kind;
+using command::origin_kind;
+
+// The nodes of the site. Empty if an operator has ended its standby for one of them.
+std::vector<node_name> whole_site_in_standby(const cluster::state& s, const std::string& site) {
+  auto nodes = config::nodes_in(s.config().value, site);
+  for (const auto& node : nodes)
+    if (cluster::find_claim(s, {directive_kind::standby, node.text}, {origin_kind::site, site}) == nullptr) return {};
+  return nodes;
+}
+
+// The claims of operations, shutdowns and locks are left out, because the cluster ends them by itself.
+std::vector<command::directive> requests_of(const cluster::state& s, const cluster::directive_key& key,
+                                            const cluster::directive& record) {
+  if (key.kind == directive_kind::fence || key.kind == directive_kind::shutdown ||
+      key.kind == directive_kind::restart || key.kind == directive_kind::rolling)
+    return {};
+  std::vector<command::directive> out;
+  if (auto own = cluster::lasting_request(key, record)) out.push_back(std::move(*own));
+  for (const auto* claim : cluster::claims_of(record)) {
+    if (claim->origin.kind == origin_kind::ticket) out.push_back(cluster::request_for(key, *claim));
+    if (claim->origin.kind != origin_kind::site) continue;
+    const auto nodes = whole_site_in_standby(s, claim->origin.name);
+    if (nodes.empty() && out.empty())
+      out.push_back(cluster::request_for(key, *claim));
+    else if (!nodes.empty() && nodes.front().text == key.subject)
+      out.push_back(cluster::request_for({key.kind, claim->origin.name}, *claim));
+  }
+  return out;
 }
 
 void add_directives(backup_data& out, const cluster::state& s) {
   const command::provenance restorer{.level = s.constitution().level, .by = {{}, "restore"}};
-  for (const auto& [key, found] : s.all<cluster::directive_key>()) {
-    const auto& d = found.value;
-    command::directive saved{.kind = key.kind,
-                             .subject = key.subject,
-                             .role = d.role,
-                             .to = d.to,
-                             .note = d.note,
-                             .ticket = d.ticket,
-                             .node = key.node};
-    if (d.expires) saved.expires = cluster::date_of(s, *d.expires);
-    // A directive can outlive the resource or node that it names.
-    if (is_lasting(key, d) && cluster::check(s, {restorer, saved}) == refusal::none)
-      out.of_operators.directives.push_back(std::move(saved));
-  }
+  for (const auto& [key, found] : s.all<cluster::directive_key>())
+    for (auto& saved : requests_of(s, key, found.value)) {
+      if (saved.expires) saved.expires = cluster::date_of(s, *saved.expires);
+      // A directive can outlive the resource or node that it names.
+      if (cluster::check(s, {restorer, saved}) == refusal::none)
+        out.of_operators.directives.push_back(std::move(saved));
+    }
 }
 
 void add_attributes(backup_data& out, const cluster::state& s) {

@@ -1,6 +1,7 @@
 #include "actors/console/inquiry/versions.hpp"
 
 #include "actors/cluster/calendars.hpp"
+#include "actors/cluster/removed_requests.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
 
 #include <fmt/format.h>
@@ -47,7 +48,7 @@ version_list list_versions(const cluster::state& s, std::optional<stamp> formed)
 result<config_answer> find_version(const cluster::state& s, log_index version) {
   if (const auto* found = s.find(kept_version_key{version}); found != nullptr && found->value.what) {
     const auto& v = found->value;
-    config_answer out{version, *v.what, {}, true};
+    config_answer out{version, *v.what, {}, true, {cluster::requests_for_rollback(s, version)}};
     if (v.at)
       out.applied = event{version,
                           cluster::date_of(s, *v.at),

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
+#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/cluster/record_text.hpp"
@@ -334,11 +335,12 @@ private:
     for (auto& [key, d] : s_.all<cluster::directive_key>())
       if (std::find(subjects.begin(), subjects.end(), key.subject) != subjects.end() ||
           (!key.node.empty() && key.node.text == out_.subject))
-        say(directive_text(s_, key, d.value) +
-                (speaks_of_something(key.subject)
-                     ? ""
-                     : fmt::format(" (no longer configured; run `{}` to clear it)", lifting(key.kind, key.subject))),
-            d.version);
+        for (const auto* claim : cluster::claims_of(d.value))
+          say(directive_text(s_, key, *claim) +
+                  (speaks_of_something(key.subject)
+                       ? ""
+                       : fmt::format(" (no longer configured; run `{}` to clear it)", lifting(key.kind, key.subject))),
+              d.version);
   }
 
   [[nodiscard]] bool speaks_of_something(const std::string& subject) const {

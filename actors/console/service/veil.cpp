@@ -54,6 +54,7 @@ struct veil {
   void operator()(config_answer& a) const {
     a.configuration = conf::without_secrets(std::move(a.configuration));
     if (a.applied) hide(*a.applied);
+    for (auto& d : a.restored.directives) hide(d.note);
   }
   void operator()(node_facts& a) const {
     for (auto& o : a.outputs) hide(o.text);

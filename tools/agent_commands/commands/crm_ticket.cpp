@@ -8,13 +8,24 @@ namespace troupe::agent_commands {
 
 using command::ticket_state;
 
+// --force is the confirmation of the fencing.
+static void revoke_ticket(session& s, const std::string& name) {
+  const operations::revoke_ticket request{.ticket = name, .may_fence_any = true};
+  const auto answer = s.ask<console::ordered>(console::order{command::operation_requested{request}}).what;
+  if (answer.refused != refusal::none) throw command_error(error, std::string(plain_text(answer.refused)));
+  for (const auto& line : s.ask<console::operation_list>(console::ask_operations{answer.index}).lines)
+    if (line.id == answer.index && line.ended && line.why) throw command_error(error, line.why->text);
+}
+
 static void change_ticket(session& s, const std::string& name, ticket_state current, std::string_view verb) {
   auto next = verb == "grant"    ? ticket_state::granted
               : verb == "revoke" ? ticket_state::revoked
                                  : ticket_state::standby;
-  // These policies need further requests, which `troupe ticket` makes and confirms.
+  const bool cluster_applies_policies = has(s.cluster().level, feature::operations);
+  if (cluster_applies_policies && next == ticket_state::revoked) return revoke_ticket(s, name);
+  // Below level 10, these policies need further requests, which `troupe ticket` makes and confirms.
   for (const auto& t : s.configuration().tickets)
-    if (t.name == name && t.on_loss != config::ticket_loss::stop &&
+    if (!cluster_applies_policies && t.name == name && t.on_loss != config::ticket_loss::stop &&
         (t.on_loss == config::ticket_loss::freeze || next == ticket_state::revoked))
       throw command_error(unimplemented, fmt::format("{0} has on-loss = \"{1}\". Run `troupe ticket {2} {0}`.", name,
                                                      name_of(t.on_loss), verb));

@@ -52,6 +52,7 @@ std::string restart_refusal(const command::directive& d, refusal why) {
 std::string text_of(const command::directive& d, refusal why) {
   using kind = command::directive_kind;
   if (why == refusal::no_directive) return nothing_to_lift(d);
+  if (why == refusal::act_open && d.lifted) return "only an operation has requested this. Run `troupe operation list`.";
   if (auto text = d.kind == kind::restart ? restart_refusal(d, why) : ""; !text.empty()) return text;
   if (why == refusal::unknown_node && !d.node.empty()) return no_node(d.node);
   if (why == refusal::not_promotable) return d.subject + " is not promotable: `promotable` is not set in its configuration";

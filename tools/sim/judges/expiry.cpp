@@ -1,5 +1,5 @@
 // I14 as well: what an operator has said until a date ends then, by cluster time, and not before.
-#include "messages/command/directive_owners.hpp"
+#include "actors/cluster/directive_claims.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 
@@ -15,15 +15,14 @@ namespace {
 constexpr duration ends_within = std::chrono::seconds{5};     // a tick has to be committed
 constexpr duration counted_at_most = std::chrono::seconds{1}; // between two commands
 
+using timed_claim = std::pair<cluster::directive_key, command::directive_origin>;
+
 class expiry_observer final : public log_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
-    auto& now = after.all<cluster::directive_key>();
     bool time_passed = std::holds_alternative<command::tick>(what.what);
     std::erase_if(until_, [&](auto& u) {
       auto& [key, end] = u;
-      if (auto found = now.find(key); found != now.end()) // a failure policy replaces it with one that does not expire
-        return found->second.value.owner == command::on_fail_owner ||
-               found->second.value.owner == command::on_twice_owner;
+      if (cluster::find_claim(after, key.first, key.second)) return false;
       late_.erase(key);
       if (time_passed) count_case();
       if (time_passed && after.now() < end)
@@ -31,7 +30,11 @@ class expiry_observer final : public log_observer {
       return true;
     });
     if (auto* d = std::get_if<command::directive>(&what.what)) {
-      cluster::directive_key key{d->kind, d->subject, d->kind == command::directive_kind::ban ? d->node : node_name{}};
+      using command::origin_kind;
+      bool own =
+          d->kind == command::directive_kind::standby && !what.from.by.user && what.from.by.node.text == d->subject;
+      timed_claim key{{d->kind, d->subject, d->kind == command::directive_kind::ban ? d->node : node_name{}},
+                      {own ? origin_kind::node_shutdown : origin_kind::operator_request}};
       until_.erase(key);
       late_.erase(key);
       if (!d->lifted && d->expires) until_[key] = *d->expires;
@@ -46,12 +49,10 @@ class expiry_observer final : public log_observer {
     last_fact_ = at;
   }
 
-  static std::string named(const cluster::directive_key& key) {
-    return fmt::format("a directive about '{}'", key.subject);
-  }
+  static std::string named(const timed_claim& key) { return fmt::format("a directive about '{}'", key.first.subject); }
 
-  std::map<cluster::directive_key, stamp> until_;
-  std::map<cluster::directive_key, duration> late_; // while commands came, so that a tick could have
+  std::map<timed_claim, stamp> until_;
+  std::map<timed_claim, duration> late_; // while commands came, so that a tick could have
   instant last_fact_{};
 };
 

@@ -2,12 +2,13 @@
 // maintenance, start, stop, move, unmove, ban, unban. Each has an owner and a reason, and shows in `troupe status`.
 #include "actors/env/posix_basics.hpp"
 #include "conf/toml/units.hpp"
+#include "tools/client/views/claim_text.hpp"
 #include "tools/troupe/commands.hpp"
+#include "tools/troupe/compat/group_start.hpp"
 #include "tools/troupe/directive_options.hpp"
 #include "tools/troupe/terminal.hpp"
 #include "tools/client/views/progress_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
-#include "messages/command/directive_owners.hpp"
 
 #include <algorithm>
 
@@ -57,35 +58,50 @@ bool is_promotable(const console::node_status& s, const std::string& subject) {
          });
 }
 
-// What the cluster has stopped of a group by itself is meant as well; what an operator has, is not.
-std::string lift_own_stops(const options& given, const console::node_status& s) {
-  if (!s.cluster) return {};
-  for (auto& d : s.cluster->directives) {
-    auto line = std::ranges::find(s.cluster->services, resource_name{d.subject}, &console::service_line::resource);
-    bool own = d.kind == directive_kind::target_role &&
-               (command::is_failure_policy(d.owner) || d.owner == command::lock_owner);
-    if (!own || line == s.cluster->services.end() || line->group != given.what.subject) continue;
-    command::directive lifted{.kind = d.kind, .subject = d.subject, .lifted = true};
-    if (auto why = ordered(given, console::order{lifted}); !why.empty()) return d.subject + " stays stopped: " + why;
-  }
-  return {};
+// The request stands even if the status does not arrive.
+std::optional<console::cluster_status> status_after(const options& given) {
+  constexpr unsigned status_wait = 3; // seconds
+  auto heard = ask({given.socket, std::min(given.wait, status_wait)}, console::ask_status{});
+  auto* now = std::get_if<console::node_status>(std::get_if<console::answer>(&heard));
+  return now != nullptr ? std::move(now->cluster) : std::nullopt;
+}
+
+// A lift does not end the claims of all origins, so the result names those that remain.
+int lift(const options& given, const std::string& recorded) {
+  const console::request order = console::order{given.what};
+  return ask_for<console::ordered>(given, order, [&](const console::ordered& answer) {
+    const auto now = status_after(given);
+    const auto remaining = now ? claims_after(*now, given.what) : std::vector<console::directive_line>{};
+    const auto say = [&] { return say_outcome(given, order, answer, remaining.empty() ? recorded : "One request cancelled"); };
+    if (!given.json) {
+      const auto status = say();
+      for (const auto& claim : remaining) std::puts(remaining_claim_text(claim).c_str());
+      return status;
+    }
+    nlohmann::ordered_json result;
+    const auto status = with_json_held(result, say);
+    auto& list = result["remaining_claims"] = nlohmann::ordered_json::array();
+    for (const auto& claim : remaining) list.push_back(claim_json(claim));
+    print(result);
+    return status;
+  });
 }
 
 int record(const options& given, const std::string& recorded) {
   settle::goal wanted{.requests = {given.what}};
   if (given.what.kind == directive_kind::maintenance && !given.what.lifted) wanted = {}; // a broken resource may stay so
   else wanted.repairs_all = given.what.subject.empty();
-  return with_settle(given, wanted, [&] { return give_order(given, given.what, recorded); });
+  return with_settle(given, wanted, [&] {
+    return given.what.lifted ? lift(given, recorded) : give_order(given, given.what, recorded);
+  });
 }
 
 // The cluster only records a request, so the result also says what remains to be done and what blocks it.
 int request(const options& given, const std::string& recorded) {
   auto status = record(given, recorded);
   if (status != good || given.json || given.settle) return status;
-  constexpr unsigned status_wait = 3; // seconds; the request stands even if the status does not arrive
-  auto heard = ask({given.socket, std::min(given.wait, status_wait)}, console::ask_status{});
-  auto* now = std::get_if<console::node_status>(std::get_if<console::answer>(&heard));
-  std::puts(now && now->cluster ? progress_text(*now->cluster, given.what).c_str() : follow_progress);
+  const auto now = status_after(given);
+  std::puts(now ? progress_text(*now, given.what).c_str() : follow_progress);
   return status;
 }
 
@@ -150,7 +166,9 @@ void add_unstandby(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "unstandby", "Allow a node in standby to run resources again",
       "  troupe unstandby n2\n\n"
       "Resources move back (failback) only if their preference for the node outweighs\n"
-      "their stickiness.");
+      "their stickiness.\n\n"
+      "If a node is in standby for several reasons, such as its own request and that of\n"
+      "its site, the command ends one and lists the others.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.lifted = true;
   sub.add_option("NODE", o->what.subject, "The node, or a site")->required();
@@ -195,7 +213,8 @@ void add_start(CLI::App& troupe, work& chosen) {
   directive_detail::finish(sub, o, chosen, [](auto given) {
     if (!given.role.empty() || given.what.lifted) return directive_detail::start_as(given, given.role == "promoted");
     return ask_for<console::node_status>(given, console::ask_status{}, [&](const console::node_status& s) {
-      if (auto why = directive_detail::lift_own_stops(given, s); !why.empty()) return fail(given, why);
+      if (auto why = group_compat::lift_own_stops(given, s, given.what.subject); !why.empty())
+        return fail(given, why);
       return directive_detail::start_as(given, directive_detail::is_promotable(s, given.what.subject));
     });
   });

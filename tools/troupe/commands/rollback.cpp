@@ -1,4 +1,5 @@
 // troupe rollback [VERSION]: a configuration that was in force is so again.
+#include "tools/client/views/rollback_text.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -13,10 +14,24 @@ struct options : change_options {
   std::optional<std::uint64_t> version;
 };
 
+// Earlier levels keep the requests of a removed resource, so a rollback has nothing to restore.
+int show_returning_resources(const options& o, const console::config_answer& old) {
+  if (o.json) return good;
+  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
+    if (!s.cluster || !has(s.cluster->level, feature::orphan_removal)) return good;
+    return with_configuration(o, {}, [&](const console::config_answer& present) {
+      if (auto text = returning_resources_text(present.configuration, old); !text.empty()) std::puts(text.c_str());
+      return good;
+    });
+  });
+}
+
 int to(options o, std::uint64_t version, std::uint64_t present) {
   if (o.note.empty()) o.note = fmt::format("rollback to version {}", version);
-  return with_configuration(
-      o, version, [&](const console::config_answer& old) { return change_to(o, present, old.configuration, {}); });
+  return with_configuration(o, version, [&](const console::config_answer& old) {
+    if (auto status = show_returning_resources(o, old); status != good) return status;
+    return change_to(o, present, old.configuration, {});
+  });
 }
 
 // The newest that is in force no more.
@@ -46,7 +61,9 @@ void add_rollback(CLI::App& troupe, work& chosen) {
                       "  troupe rollback 44 -m 'the new port is blocked'\n\n"
                       "Run `troupe history --versions` to list the stored versions. The command shows\n"
                       "the plan, and asks for confirmation on a terminal. A rollback creates a new\n"
-                      "version, so a second `troupe rollback` undoes the first.");
+                      "version, so a second `troupe rollback` undoes the first.\n\n"
+                      "A removed resource comes back with its stop request, bans and maintenance, but\n"
+                      "without its start and move requests, failures, promotion scores and tickets.");
   auto o = std::make_shared<rollback_command::options>();
   sub.add_option("VERSION", o->version, "The version to restore (default: the previous one)");
   add_change_options(sub, *o);

@@ -1,29 +1,25 @@
-// troupe ticket: whether this cluster may run what needs a ticket. What becomes of who runs when it is taken back are
-// orders that any operator could give, and that show in `troupe status`: maintenance, or a fencing.
+// troupe ticket: lists, grants and revokes tickets. The cluster applies their `on-loss` policies.
 #include "messages/config/ticket.hpp"
 
 #include "conf/toml/nearest.hpp"
-#include "messages/command/released_notes.hpp"
-#include "tools/client/views/refusal_text.hpp"
+#include "tools/client/views/claim_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/commands.hpp"
+#include "tools/troupe/compat/ticket_policies.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <map>
-#include <set>
 
 namespace troupe::cli {
 
 namespace ticket_detail {
 
-struct options : talk_options {
-  std::string what, name;
-};
+using ticket_compat::options;
 
 std::vector<config::ticket> tickets_of(const config::cluster& c, const std::string& name) {
   std::vector<config::ticket> out;
@@ -32,92 +28,70 @@ std::vector<config::ticket> tickets_of(const config::cluster& c, const std::stri
   return out;
 }
 
-// Where who needs it is now, in the role for which he does.
-std::set<node_name> holders_of(const config::ticket& t, const console::cluster_status& c) {
-  std::set<node_name> out;
-  for (const auto& h : c.holders) {
-    auto line = std::ranges::find(c.services, h.resource, &console::service_line::resource);
-    bool meant = h.resource.text == t.what || (line != c.services.end() && line->group == t.what);
-    if (meant && (!t.promoted || h.role == config::role::promoted)) out.insert(h.node);
-  }
+std::vector<std::string> texts_of(const std::vector<node_name>& nodes) {
+  std::vector<std::string> out(nodes.size());
+  std::ranges::transform(nodes, out.begin(), &node_name::text);
   return out;
 }
 
-struct consequences {
-  std::set<std::string> frozen; // in maintenance, until the ticket is granted or on standby
-  std::set<node_name> fenced;
-};
-
-bool in_maintenance(const std::string& what, const console::cluster_status& c) {
-  return std::ranges::any_of(
-      c.directives, [&](auto& d) { return d.kind == command::directive_kind::maintenance && d.subject == what; });
+nlohmann::ordered_json result_json(const options& o, command::ticket_state state,
+                                   const operations::revocation_progress& done) {
+  return {{"ticket", o.name}, {"is", name_of(state)}, {"fenced", texts_of(done.fenced)}, {"left_alone", done.frozen}};
 }
 
-consequences of_loss(const std::vector<config::ticket>& needed, const console::cluster_status& c) {
-  consequences out;
-  for (const auto& t : needed) {
-    auto on = holders_of(t, c);
-    if (t.on_loss == config::ticket_loss::freeze && !on.empty() && !in_maintenance(t.what, c))
-      out.frozen.insert(t.what);
-    if (t.on_loss == config::ticket_loss::fence) out.fenced.insert(on.begin(), on.end());
-  }
-  return out;
-}
-
-int note(const options& o, command::ticket_state state, const consequences& after) {
-  auto is = command::name_of(state);
-  // An order, so that the history has who gave it.
-  if (auto why = ordered(o, console::order{command::ticket_set{o.name, state}}); !why.empty()) return fail(o, why);
-  std::vector<std::string> fenced;
-  for (const auto& n : after.fenced) {
-    if (auto why = ordered(o, console::fence{n, {}, {}}); !why.empty())
-      return fail(o, fmt::format("the ticket is {}, but fencing of {} could not be requested: {}\n"
-                                 "Run `troupe fence {}`.",
-                                 is, n.text, why, n.text));
-    fenced.push_back(n.text);
-  }
-  if (o.json)
-    print({{"ticket", o.name}, {"is", is}, {"fenced", fenced}, {"left_alone", after.frozen}});
-  else
-    std::printf("ticket %s is %s\n", o.name.c_str(), std::string(is).c_str());
-  for (const auto& n : fenced)
-    if (!o.json) std::printf("Fencing of %s requested\n", n.c_str());
+int report(const options& o, command::ticket_state state, const operations::revocation_progress& done = {}) {
+  if (o.json) return print(result_json(o, state, done)), good;
+  fmt::print("ticket {} is {}\n", o.name, name_of(state));
+  for (const auto& node : done.fenced) fmt::print("Fencing of {} requested\n", node.text);
+  for (const auto& subject : done.frozen) fmt::print("{} is frozen: it keeps running in maintenance\n", subject);
   return good;
 }
 
-command::directive maintenance(const std::string& what, bool lifted, const std::string& ticket) {
-  return {.kind = command::directive_kind::maintenance,
-          .subject = what,
-          .lifted = lifted,
-          .note = lifted ? "" : compat::ticket_note(ticket),
-          .ticket = ticket};
+// On a terminal, the request names the nodes that the operator has seen. The cluster fences no others.
+or_error<operations::revoke_ticket> confirmed_revocation(const options& o) {
+  operations::revoke_ticket request{.ticket = o.name, .may_fence_any = true};
+  if (!on_terminal()) return request;
+  const auto preview = preview_operation(o, request);
+  if (!preview) return tl::unexpected(preview.error());
+  if (preview->judged.refusal) return tl::unexpected(request_error{*preview->judged.refusal});
+  request.may_fence_any = false;
+  if (const auto& supposed = preview->judged.supposed)
+    request.may_fence = std::get<operations::revocation_progress>(supposed->step).fenced;
+  const auto question = fmt::format("{} will be fenced, because resources there depend on this ticket. Type the "
+                                    "ticket's name to confirm: ",
+                                    fmt::join(texts_of(request.may_fence), ", "));
+  if (request.may_fence.empty() || typed(question, o.name)) return request;
+  return tl::unexpected(error_of({.kind = operations::causes::not_confirmed}));
 }
 
-// First what keeps who runs from being stopped, then the word.
-int revoke(const options& o, const std::vector<config::ticket>& needed, const console::cluster_status& c) {
-  auto after = of_loss(needed, c);
-  std::string nodes;
-  for (const auto& n : after.fenced) nodes += (nodes.empty() ? "" : ", ") + n.text;
-  if (!nodes.empty() && on_terminal() &&
-      !typed(fmt::format("{} will be fenced, because resources there depend on this ticket. Type the ticket's name "
-                         "to confirm: ",
-                         nodes),
-             o.name))
-    return fail(o, "not confirmed; nothing was done");
-  for (const auto& what : after.frozen)
-    if (auto why = ordered(o, console::order{maintenance(what, false, o.name)}); !why.empty())
-      return fail(o, fmt::format("{} cannot be put into maintenance, so nothing was done: {}", what, why));
-  return note(o, command::ticket_state::revoked, after);
+// Returns when the fencing is requested. `troupe operation wait` waits for its result.
+int revoke(const options& o) {
+  const auto request = confirmed_revocation(o);
+  if (!request) return fail_request(o, request.error());
+  const auto view = begin_operation(o, {*request}).and_then([&](log_index id) { return read_operation(o, id); });
+  if (!view) return fail_request(o, view.error());
+  if (view->line.ended == operations::ending::refused) return fail_operation(o, view->line);
+  const auto& done = std::get<operations::revocation_progress>(view->full.step);
+  const auto unfenced = operations::unfenced_holders(done);
+  if (!unfenced || !o.json) report(o, command::ticket_state::revoked, done);
+  if (!unfenced) return good;
+  return fail_request(o, {operations::explained(*request, *unfenced)},
+                      result_json(o, command::ticket_state::revoked, done));
 }
 
-// Granted, or on standby: what was frozen for it goes on, or is stopped.
-int thaw(const options& o, command::ticket_state is, const console::cluster_status& c) {
-  auto done = note(o, is, {});
-  for (const auto& d : c.directives)
-    if (done == good && d.kind == command::directive_kind::maintenance && d.ticket == o.name)
-      if (auto why = ordered(o, console::order{maintenance(d.subject, true, {})}); !why.empty())
-        return fail(o, fmt::format("{} is still in maintenance: {}", d.subject, why));
-  return done;
+// Another ticket or an operator may keep a frozen resource in maintenance.
+int grant_or_standby(const options& o, command::ticket_state state, const console::cluster_status& before) {
+  if (auto why = ordered(o, console::order{command::ticket_set{o.name, state}}); !why.empty()) return fail(o, why);
+  report(o, state);
+  const command::directive_origin own{command::origin_kind::ticket, o.name};
+  for (const auto& d : before.directives) {
+    const auto claims = claims_in(d);
+    if (o.json || d.kind != command::directive_kind::maintenance) continue;
+    if (std::ranges::count(claims, own, &console::directive_line::origin) == 0) continue;
+    for (const auto& claim : claims)
+      if (claim.origin != own) std::puts(remaining_claim_text(claim).c_str());
+  }
+  return good;
 }
 
 int show(const options& o, const std::vector<config::ticket>& all) {
@@ -159,8 +133,9 @@ int run(const options& o) {
     }
     return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
       if (!s.cluster) return fail(o, "this node is not in a cluster yet. Run `troupe init` to create one.");
-      if (o.what == "revoke") return revoke(o, needed, *s.cluster);
-      return thaw(o, o.what == "grant" ? command::ticket_state::granted : command::ticket_state::standby, *s.cluster);
+      if (o.what == "revoke") return has_operations(s) ? revoke(o) : ticket_compat::revoke(o, needed, *s.cluster);
+      const auto state = o.what == "grant" ? command::ticket_state::granted : command::ticket_state::standby;
+      return has_operations(s) ? grant_or_standby(o, state, *s.cluster) : ticket_compat::thaw(o, state, *s.cluster);
     });
   });
 }

@@ -2,6 +2,7 @@
 #include "actors/console/health/quorum.hpp"
 #include "messages/console/procedure_text.hpp"
 #include "messages/types/bytes.hpp"
+#include "tools/client/views/claim_text.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/problem_text.hpp"
@@ -151,6 +152,8 @@ ordered_json cluster_json(const console::cluster_status& c) {
                         {"node", or_null(!d.node.empty(), d.node.text)},
                         {"progress", procedure_json(d)},
                         {"owner", d.owner},
+                        {"origin", origin_json(d.origin)},
+                        {"other_claims", list_of(d.other_claims, claim_json)},
                         {"note", d.note},
                         {"expires", d.expires ? ordered_json(text_of(*d.expires)) : ordered_json()},
                         {"left_ms", d.left ? ordered_json(d.left->count() / 1'000'000) : ordered_json()}};

@@ -4,6 +4,7 @@
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/console/procedure_text.hpp"
 #include "messages/types/bytes.hpp"
+#include "tools/client/views/claim_text.hpp"
 #include "tools/client/views/colours.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/problem_text.hpp"
@@ -88,7 +89,9 @@ std::string expiry_text(const console::directive_line& d) {
 
 std::string directives_text(const console::cluster_status& c) {
   std::vector<table_row> rows;
-  for (auto& d : c.directives) {
+  std::vector<console::directive_line> claims;
+  for (auto& d : c.directives) std::ranges::move(claims_in(d), std::back_inserter(claims));
+  for (auto& d : claims) {
     auto what = std::string(name_of(d.kind));
     if (d.kind == command::directive_kind::target_role) what = "target: " + std::string(name_of(d.role));
     if (d.kind == command::directive_kind::move) what = "move to " + d.to.text;
@@ -100,7 +103,7 @@ std::string directives_text(const console::cluster_status& c) {
     if (no_longer_configured(c, d.subject))
       more += fmt::format("{}(no longer configured; remove with `{}`)", more.empty() ? "" : " ",
                           console::lifting(d.kind, d.subject));
-    rows.push_back({d.subject.empty() ? "(cluster)" : d.subject, what, "by " + d.owner, more});
+    rows.push_back({d.subject.empty() ? "(cluster)" : d.subject, what, claimant_text(d), more});
   }
   return rows.empty() ? "" : "\nOperator requests\n" + table_of(rows, "  ");
 }

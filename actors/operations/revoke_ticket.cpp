@@ -1,0 +1,30 @@
+// The kernel has revoked the ticket and requested the fencing. This core only determines the result.
+#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/operations/core.hpp"
+
+namespace troupe::operations {
+
+decision decide(const context& c, const revoke_ticket& what, const revoke_ticket::progress& p) {
+  TROUPE_ASSERT(p.boots.size() == p.fenced.size(), "each node is fenced in one boot");
+  std::vector<node_name> spared;
+  for (std::size_t i = 0; i < p.fenced.size(); ++i) {
+    const auto& node = p.fenced[i];
+    const auto* m = cluster::member_of(c.state, node);
+    const cluster::directive_key key{command::directive_kind::fence, node.text};
+    if (cluster::find_claim(c.state, key, {command::origin_kind::ticket, what.ticket}) != nullptr) {
+      if (auto ended = interruption(c)) return ending_with(std::move(*ended));
+      return waiting({.kind = causes::holder_not_fenced, .node = node});
+    }
+    if (m != nullptr && (!m->dead_up_to || *m->dead_up_to < p.boots[i])) spared.push_back(node);
+  }
+  if (!spared.empty()) return ending_with({ending::cancelled, {.kind = causes::holder_fencing_ended, .nodes = spared}});
+  if (auto unfenced = unfenced_holders(p)) return ending_with({ending::failed, std::move(*unfenced)});
+  return ending_with({});
+}
+
+forecast preview(const context&, const revoke_ticket&, const revoke_ticket::progress& p) {
+  return {.step = p};
+}
+
+} // namespace troupe::operations

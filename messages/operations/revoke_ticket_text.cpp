@@ -1,0 +1,57 @@
+#include "messages/operations/text.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::operations {
+
+namespace revocation_text {
+
+std::string names_of(const std::vector<node_name>& nodes) {
+  std::string out;
+  for (const auto& node : nodes) out += (out.empty() ? "" : ", ") + node.text;
+  return out;
+}
+
+} // namespace revocation_text
+
+description describe(const revoke_ticket& what, const revocation_progress& p) {
+  description out{.title = "revocation of ticket " + what.ticket,
+                  .step = "revoke",
+                  .step_text = "revoking the ticket",
+                  .name = what.ticket};
+  if (!p.fenced.empty()) {
+    out.step = "fence";
+    out.step_text = "fencing " + revocation_text::names_of(p.fenced);
+  }
+  return out;
+}
+
+std::string explain(const revoke_ticket& what, const cause& c) {
+  const auto not_fenced = [&](std::string_view why, std::string_view next) {
+    return fmt::format("ticket {} is revoked, but its resources were active on {}, and {}. They are stopped without "
+                       "fencing. {}",
+                       what.ticket, revocation_text::names_of(c.nodes), why, next);
+  };
+  if (c.kind == causes::unknown_ticket)
+    return "there is no ticket '" + what.ticket + "'. Run `troupe ticket` to list the tickets";
+  if (c.kind == causes::holder_not_fenced) return c.node.text + " is not yet fenced";
+  if (c.kind == causes::holder_fencing_ended)
+    return fmt::format("the fencing of {} was cancelled. Check `troupe history`", revocation_text::names_of(c.nodes));
+  if (c.kind == causes::holder_not_confirmed)
+    return not_fenced("you have not confirmed fencing there",
+                      "Run `troupe ticket revoke " + what.ticket + "` again to fence the nodes that still run them");
+  if (c.kind == causes::holder_unfenceable)
+    return not_fenced("no fence device or no other node can power that off",
+                      "Check `troupe status` before you grant the ticket elsewhere");
+  return {};
+}
+
+void project_event(const revoke_ticket& what, const record& after, entry_kind by, console::event_data& entry) {
+  if (by != entry_kind::requested || (after.result && after.result->how == ending::refused)) return;
+  entry = {.kind = console::event_kind::ticket_changed,
+           .nodes = std::get<revocation_progress>(after.step).fenced,
+           .name = what.ticket,
+           .value = "revoked"};
+}
+
+} // namespace troupe::operations

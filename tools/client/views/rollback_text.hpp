@@ -1,0 +1,11 @@
+// What a rollback does with the resources that it adds again, in a cluster with feature::orphan_removal.
+#pragma once
+
+#include "messages/console/console.hpp"
+
+namespace troupe::cli {
+
+// Empty if it adds none.
+std::string returning_resources_text(const config::cluster& present, const console::config_answer& earlier);
+
+} // namespace troupe::cli
