@@ -72,10 +72,6 @@ const directive* find_claim(const state& s, const directive_key& key, const comm
   return other == found->value.other_claims.end() ? nullptr : &*other;
 }
 
-bool has_own_standby(const state& s, const node_name& node) {
-  return find_claim(s, {command::directive_kind::standby, node.text}, {command::origin_kind::node_shutdown}) != nullptr;
-}
-
 command::directive request_for(const directive_key& key, const directive& claim) {
   return {.kind = key.kind,
           .subject = key.subject,

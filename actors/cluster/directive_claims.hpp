@@ -17,9 +17,6 @@ std::vector<const directive*> claims_of(const directive& record);
 // nullptr: this origin has no claim on the directive.
 const directive* find_claim(const state& s, const directive_key& key, const command::directive_origin& origin);
 
-// The node has put itself in standby to shut down, and has not lifted that yet.
-bool has_own_standby(const state& s, const node_name& node);
-
 // The claim of an operator or a failure policy, as a request that sets it again. Its expiry is in cluster time.
 std::optional<command::directive> lasting_request(const directive_key& key, const directive& record);
 command::directive request_for(const directive_key& key, const directive& claim);

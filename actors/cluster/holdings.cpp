@@ -224,6 +224,10 @@ bool is_told_to_go(const state& s, const member& m) {
   return is_present(m) && m.session.value < s.version_of(directive_key{command::directive_kind::shutdown, ""}).value;
 }
 
+bool has_own_standby(const state& s, const node_name& node) {
+  return find_claim(s, {command::directive_kind::standby, node.text}, {command::origin_kind::node_shutdown}) != nullptr;
+}
+
 bool leaves_alone(const state& s, const node_name& node) {
   const auto* standby = s.find(directive_key{command::directive_kind::standby, node.text});
   const auto* m = member_of(s, node);

@@ -124,6 +124,8 @@ const entry<directive>* fencing_ordered(const state& s, const node_name& node);
 
 // The whole cluster is to stop, and this session of a member with it.
 bool is_told_to_go(const state& s, const member& m);
+// The node has put itself in standby to shut down, and has not lifted that yet.
+bool has_own_standby(const state& s, const node_name& node);
 // It leaves in order, by itself, or has left so: its own standby stands until it is back.
 bool leaves_alone(const state& s, const node_name& node);
 // By this order a resource waits for the node `d.to`, which has left so (rules_locks.cpp).

@@ -397,8 +397,7 @@ void lift_own_standby(root_actor* self) {
   self->request(self->state.ledger, std::chrono::seconds{10}, cluster::ask_state{})
       .then(
           [self](const cluster::state_is& s) {
-            auto* found = s.whole->find(own_standby(self));
-            if (!found || found->value.owner != self->state.options.name.text) return;
+            if (!cluster::has_own_standby(*s.whole, self->state.options.name)) return;
             command::directive d;
             d.kind = command::directive_kind::standby;
             d.subject = self->state.options.name.text;

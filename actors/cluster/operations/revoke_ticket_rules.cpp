@@ -33,7 +33,8 @@ void revoke(transaction& t, const command::command& c, const operations::revoke_
 
   const auto& p = std::get<operations::revocation_progress>(r.step);
   for (const auto& node : p.fenced)
-    put_claim(t, fence_key(node), origin_of(what), {.owner = r.owner, .note = "ticket " + what.ticket + " was revoked"});
+    put_claim(t, fence_key(node), origin_of(what),
+              {.owner = r.owner, .note = "ticket " + what.ticket + " was revoked"});
   if (!p.fenced.empty()) return;
   const auto unfenced = operations::unfenced_holders(p);
   r.result = unfenced ? operations::final_result{operations::ending::failed, operations::limited(*unfenced)}

@@ -1,5 +1,6 @@
 // The directives and attributes that come with a restored configuration. Either all of them apply, or nothing does.
 #include "actors/cluster/rules/rules.hpp"
+#include "actors/cluster/rules/rules_directives.hpp"
 
 namespace troupe::cluster::rules {
 
@@ -11,7 +12,7 @@ static refusal try_restore(transaction& t, const provenance& from, const command
     const auto bad = check(t.now(), from, d);
     if (d.lifted && bad == refusal::no_directive) continue; // it has expired meanwhile
     if (bad != refusal::none) return bad;
-    effect(t, from, d);
+    apply_directive(t, from, d);
   }
   for (const auto& item : restored.attributes) {
     const command::attributes one{{item}};

@@ -50,7 +50,8 @@ TEST_CASE("claims: an operator's lifts end one tier each, and never an operation
   c.fail("db", "n1", config::consequence::standby);
   c.set(kind::standby, "n1");
   claim_for_operation(c, {kind::standby, "n1"});
-  for (origins left{origin::operator_request, origin::failure_policy, origin::site, origin::operation}; left.size() > 1;) {
+  for (origins left{origin::operator_request, origin::failure_policy, origin::site, origin::operation};
+       left.size() > 1;) {
     CHECK(c.claims(kind::standby, "n1") == left);
     CHECK(c.lift(kind::standby, "n1") == refusal::none);
     left.erase(left.begin());

@@ -64,8 +64,8 @@ TEST_CASE("tickets: every way to revoke one freezes, and none fences without a c
 TEST_CASE("tickets: the freeze of a released client becomes a claim that such a client does not lift") {
   for (const std::uint32_t level : {9U, 10U}) {
     ticket_script c(ticket_loss::freeze, test::on_one_pdu(), level);
-    c.operator_says(
-        command::directive{.kind = kind::maintenance, .subject = "db", .note = compat::ticket_note("a"), .ticket = "a"});
+    c.operator_says(command::directive{
+        .kind = kind::maintenance, .subject = "db", .note = compat::ticket_note("a"), .ticket = "a"});
     c.operator_says(command::ticket_set{"a"});
     c.operator_says(command::level_set{10});
     REQUIRE(c.claims(kind::maintenance, "db") == origins{origin::ticket});
@@ -82,8 +82,7 @@ TEST_CASE("tickets: a revocation fences the holder only if the operator has conf
   CHECK(!is_granted(c.s, "a"));
   CHECK(c.s.all<directive_key>().empty());
   REQUIRE(stale.result);
-  CHECK(stale.result->why ==
-        operations::cause{.kind = operations::causes::holder_not_confirmed, .nodes = {n1}});
+  CHECK(stale.result->why == operations::cause{.kind = operations::causes::holder_not_confirmed, .nodes = {n1}});
 
   CHECK(!c.revoke({"a", {n1, n2}}).result);
   CHECK(c.claims(kind::fence, "n1") == origins{origin::ticket});

@@ -64,7 +64,8 @@ class claim_observer final : public log_observer {
     const auto& origin = ended.claim.origin;
     if (ended.claim.expires && *ended.claim.expires <= s.now()) return true;
     if (s.version_of(cluster::configuration_key{}) == s.index() || !is_configured(s, ended.key.subject)) return true;
-    if (origin.kind == origin_kind::operation) return s.version_of(cluster::operation_key{origin.operation}) == s.index();
+    if (origin.kind == origin_kind::operation)
+      return s.version_of(cluster::operation_key{origin.operation}) == s.index();
     if (origin.kind == origin_kind::former_group && !s.find(directive_key{ended.key.kind, origin.name})) return true;
     if (const auto* ticket = s.find(cluster::ticket_key{origin.name}); origin.kind == origin_kind::ticket && ticket)
       if (ticket->value.state != command::ticket_state::revoked) return true;
