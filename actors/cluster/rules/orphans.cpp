@@ -186,10 +186,11 @@ bool is_replaced(const state& s, const config::resource& next) {
   return differs;
 }
 
-void inherit_maintenance(transaction& t, const resource_name& removed, const std::string& group) {
+// A resource that leaves its group stays in the group's maintenance until that ends.
+void inherit_maintenance(transaction& t, const resource_name& resource, const std::string& group) {
   const auto* of_group = t.now().find(directive_key{directive_kind::maintenance, group});
   if (of_group == nullptr) return;
-  put_claim(t, {directive_kind::maintenance, removed.text}, {origin_kind::former_group, group},
+  put_claim(t, {directive_kind::maintenance, resource.text}, {origin_kind::former_group, group},
             {.owner = of_group->value.owner, .note = of_group->value.note});
 }
 
@@ -206,8 +207,11 @@ removals prepare_removals(transaction& t, const config::cluster& next) {
     if (orphan_rules::is_replaced(s, r)) replaced.insert(r.name);
   }
   for (const auto& g : s.config().value.groups)
+    for (const auto& r : g.members) removed.former_groups[r] = g.name.text;
+  for (const auto& g : next.groups)
     for (const auto& r : g.members)
-      if (removed.resources.contains(r)) removed.former_groups[r] = g.name.text;
+      if (auto was = removed.former_groups.find(r); was != removed.former_groups.end() && was->second == g.name.text)
+        removed.former_groups.erase(was);
   orphan_rules::sweep(t, replaced); // also what an agent or an operator has written since the removal
   return removed;
 }
@@ -215,7 +219,7 @@ removals prepare_removals(transaction& t, const config::cluster& next) {
 void finish_removals(transaction& t, const removals& removed) {
   if (!t.now().has(feature::orphan_removal)) return;
   for (const auto& [r, group] : removed.former_groups)
-    if (is_held(t.now(), r)) orphan_rules::inherit_maintenance(t, r, group);
+    if (standing_of(t.now(), r) != nullptr || is_held(t.now(), r)) orphan_rules::inherit_maintenance(t, r, group);
   auto ended = removed.resources;
   std::erase_if(ended, [&](const resource_name& r) { return is_held(t.now(), r); });
   orphan_rules::sweep(t, ended);

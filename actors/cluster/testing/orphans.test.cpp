@@ -69,9 +69,14 @@ TEST_CASE("orphans: a removed member stays in its group's maintenance until that
   claim_script c;
   c.run("db", "n1");
   c.set(kind::maintenance, "shop");
-  REQUIRE(c.remove("db") == refusal::none);
-  SUBCASE("the group stays") {}
+  SUBCASE("the group stays") {
+    REQUIRE(c.remove("db") == refusal::none);
+  }
+  SUBCASE("only the group is removed") {
+    REQUIRE(c.reconfigure([](config::cluster& next) { next.groups.clear(); }) == refusal::none);
+  }
   SUBCASE("the group is removed too") {
+    REQUIRE(c.remove("db") == refusal::none);
     REQUIRE(c.remove("app") == refusal::none);
     CHECK(c.claims(kind::maintenance, "app").empty());
   }

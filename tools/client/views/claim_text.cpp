@@ -41,7 +41,6 @@ std::string next_step(const console::directive_line& claim) {
   switch (claim.origin.kind) {
   case origin_kind::site: return fmt::format("Run `troupe unstandby {}`, or `{}` for this node only", name, lift);
   case origin_kind::ticket: return fmt::format("Grant ticket {}, or run `{}` to let it stop", name, lift);
-  case origin_kind::former_group: return fmt::format("Run `{}` to let it stop", lift);
   case origin_kind::node_shutdown: return "This ends when trouped starts there again";
   case origin_kind::operation:
     return fmt::format("Wait for the operation, or run `troupe operation cancel {}`", claim.origin.operation.value);
