@@ -74,6 +74,7 @@ struct veil {
   void operator()(config_answer& a) const {
     a.configuration = conf::without_secrets(std::move(a.configuration));
     if (a.applied) hide(*a.applied);
+    for (auto& d : a.restored.directives) hide(d.note);
   }
   void operator()(node_facts& a) const {
     for (auto& o : a.outputs) hide(o.text);
@@ -99,7 +100,10 @@ struct veil {
       }
     if (!a.cluster) return;
     for (auto& f : a.cluster->failures) hide(f.note);
-    for (auto& d : a.cluster->directives) hide(d.note);
+    for (auto& d : a.cluster->directives) {
+      hide(d.note);
+      for (auto& other : d.other_claims) hide(other.note);
+    }
     for (auto& t : a.cluster->attempts) {
       hide(t.note);
       hide(t.last_error);
