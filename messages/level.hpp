@@ -136,6 +136,7 @@ enum class feature : std::uint32_t {
   plug_records = 10, // a plug that is known to be wrong proves nothing, and a pending power-on is recorded
   requested_power_cycles = 10, // a node with `always-fence` is power-cycled only on request
   spared_debug_starts = 10, // a failed stop after `troupe debug-start` does not fence the node
+  orphan_removal = 10, // the records of a resource, node, site or ticket are removed with it
   directive_claims = 10, // several origins can hold the same directive
   operations = 10, // requests that take several steps are records, and the leader advances them
 };

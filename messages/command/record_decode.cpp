@@ -1,4 +1,5 @@
 #include "messages/command/command_wire.hpp"
+#include "messages/command/directive_owners.hpp"
 #include "messages/command/findings_wire.hpp"
 #include "messages/command/procedures_wire.hpp"
 #include "messages/command/record_codec.hpp"
@@ -157,7 +158,7 @@ untold untold_from(wire::state::Untold::Reader r) {
   return u;
 }
 
-directive stored_directive_from(wire::state::StoredDirective::Reader r) {
+directive claim_from(wire::state::StoredDirective::Reader r) {
   directive d{enum_from(r.getRole(), config::role::promoted, "role"), node_from(r.getTo()),
               text_from(r.getOwner(), command::max_note, "owner"), text_from(r.getNote(), command::max_note, "note"),
               std::nullopt};
@@ -165,6 +166,20 @@ directive stored_directive_from(wire::state::StoredDirective::Reader r) {
   if (r.hasRestart()) d.restart = procedures_wire::read(r.getRestart());
   if (r.hasRolling()) d.rolling = procedures_wire::read(r.getRolling());
   if (r.getHasExpiry()) d.expires = stamp_from(r.getExpires());
+  if (r.hasOrigin())
+    d.origin = {enum_from(r.getOrigin().getKind(), command::last_origin_kind, "origin"),
+                text_from(r.getOrigin().getName(), command::max_note, "origin"),
+                log_index{r.getOrigin().getOperation()}};
+  else
+    d.origin = compat::implied_origin(enum_from(r.getKind(), command::last_directive, "directive"),
+                                      text_from(r.getSubject(), config::max_name, "subject"), d);
+  return d;
+}
+
+directive stored_directive_from(wire::state::StoredDirective::Reader r) {
+  auto d = claim_from(r);
+  bounded(r.getOtherClaims().size(), command::max_claims, "claims");
+  for (auto other : r.getOtherClaims()) d.other_claims.push_back(claim_from(other));
   return d;
 }
 
@@ -175,6 +190,7 @@ kept_version kept_version_from(wire::state::KeptVersion::Reader r) {
   v.node = node_from(r.getNode());
   v.user = text_from(r.getUser(), command::max_note, "user");
   v.note = text_from(r.getNote(), command::max_note, "note");
+  v.removed_requests = command::restored_from(r.getRemovedRequests()).directives;
   return v;
 }
 

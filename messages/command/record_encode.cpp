@@ -1,4 +1,5 @@
 #include "messages/command/command_wire.hpp"
+#include "messages/command/directive_owners.hpp"
 #include "messages/command/findings_wire.hpp"
 #include "messages/command/procedures_wire.hpp"
 #include "messages/command/record_codec.hpp"
@@ -159,8 +160,7 @@ void fill(wire_entry::Builder e, const failure_key& key, const failures& f) {
   w.setSharedLoss(f.shared_loss);
 }
 
-void fill(wire_entry::Builder e, const directive_key& key, const directive& d) {
-  auto w = e.initDirective();
+void fill_claim(wire::state::StoredDirective::Builder w, const directive_key& key, const directive& d) {
   w.setKind(to_wire(key.kind));
   w.setSubject(key.subject);
   w.setRole(to_wire(d.role));
@@ -173,6 +173,19 @@ void fill(wire_entry::Builder e, const directive_key& key, const directive& d) {
   if (d.rolling) procedures_wire::write(w.initRolling(), *d.rolling);
   w.setHasExpiry(d.expires.has_value());
   w.setExpires(d.expires ? to_wire(*d.expires) : 0);
+  if (d.origin == compat::implied_origin(key.kind, key.subject, d)) return; // always up to level 9
+  auto origin = w.initOrigin();
+  origin.setKind(to_wire(d.origin.kind));
+  origin.setName(d.origin.name);
+  origin.setOperation(d.origin.operation.value);
+}
+
+void fill(wire_entry::Builder e, const directive_key& key, const directive& d) {
+  auto w = e.initDirective();
+  fill_claim(w, key, d);
+  if (d.other_claims.empty()) return;
+  auto others = w.initOtherClaims(list_size(d.other_claims));
+  for (unsigned i = 0; i < others.size(); ++i) fill_claim(others[i], key, d.other_claims[i]);
 }
 
 void fill(wire_entry::Builder e, const client_key& key, const last_answer& a) {
@@ -260,6 +273,7 @@ void fill(wire_entry::Builder e, const kept_version_key& key, const kept_version
   w.setUser(v.user);
   w.setNote(v.note);
   if (v.what) config::fill(w.initWhat(), *v.what);
+  if (!v.removed_requests.empty()) command::fill_restored(w.initRemovedRequests(), {v.removed_requests});
 }
 
 void fill(wire_entry::Builder e, const news_key& key, const kept_news& n) {

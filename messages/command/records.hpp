@@ -4,6 +4,7 @@
 #pragma once
 
 #include "messages/command/command.hpp"
+#include "messages/command/directive_origin.hpp"
 #include "messages/command/genesis.hpp"
 #include "messages/command/update_records.hpp"
 
@@ -268,9 +269,11 @@ struct directive {
   std::string owner{};
   std::string note{};
   std::optional<stamp> expires{};
-  std::string ticket{}; // maintenance: the ticket whose revocation caused it
+  std::string ticket{}; // maintenance, up to level 9: the ticket whose revocation caused it
   std::optional<command::restart_progress> restart{};
   std::optional<command::rolling_progress> rolling{};
+  command::directive_origin origin{};
+  std::vector<directive> other_claims{}; // see actors/cluster/directive_claims.hpp; these have none themselves
   bool operator==(const directive&) const = default;
 };
 
@@ -358,9 +361,11 @@ struct kept_version {
   node_name node{};
   std::string user{};
   std::string note{};
+  std::vector<command::directive> removed_requests{}; // see actors/cluster/removed_requests.hpp
   bool operator==(const kept_version& other) const {
     bool same = what == other.what || (what && other.what && *what == *other.what);
-    return same && at == other.at && node == other.node && user == other.user && note == other.note;
+    return same && at == other.at && node == other.node && user == other.user && note == other.note &&
+           removed_requests == other.removed_requests;
   }
 };
 

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "messages/command/command.hpp"
+#include "messages/command/directive_origin.hpp"
 #include "messages/console/checks.hpp"
 #include "messages/console/forecast.hpp"
 #include "messages/console/health.hpp"
@@ -358,6 +359,8 @@ struct directive_line {
   node_name node{};               // of a ban
   std::optional<command::restart_progress> restart{};
   std::optional<command::rolling_progress> rolling{};
+  command::directive_origin origin{};
+  std::vector<directive_line> other_claims{}; // they keep the directive active when this claim ends
   bool operator==(const directive_line&) const = default;
 };
 struct calendar_line { // one that is off by more than a second
@@ -600,6 +603,7 @@ struct config_answer {
   config::cluster configuration{};
   std::optional<event> applied{}; // none: this node's history does not have it any more
   bool past = false;              // it is in force no more
+  command::restored_state restored{}; // what a rollback to it sets again for removed resources
   bool operator==(const config_answer&) const = default;
 };
 

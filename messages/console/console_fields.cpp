@@ -2,6 +2,7 @@
 #include "messages/console/console_fields.hpp"
 
 #include "messages/command/command_codec.hpp"
+#include "messages/command/directive_owners.hpp"
 #include "messages/command/procedures_wire.hpp"
 #include "messages/command/released_notes.hpp"
 #include "messages/config/config_codec.hpp"
@@ -36,6 +37,9 @@ static config::no_quorum_policy last_of(wire_fields&, config::no_quorum_policy) 
 }
 static command::directive_kind last_of(wire_fields&, command::directive_kind) {
   return command::last_directive;
+}
+static command::origin_kind last_of(wire_fields&, command::origin_kind) {
+  return command::last_origin_kind;
 }
 static command::evacuation_state last_of(wire_fields&, command::evacuation_state) {
   return command::evacuation_state::cleared;
@@ -119,6 +123,11 @@ static void fields(wire_fields& w, command::restored_state& x) {
     x = command::restored_from(w.in<wire::command::RestoredState>());
   else
     command::fill_restored(w.out<wire::command::RestoredState>(), x);
+}
+static void fields(wire_fields& w, command::directive_origin& x) {
+  w("kind", x.kind);
+  w("name", x.name, command::max_note);
+  w("operation", x.operation);
 }
 static void fields(wire_fields& w, command::placement& x) {
   w("node", x.node);
@@ -420,6 +429,9 @@ static void fields(wire_fields& w, directive_line& x) {
   w.maybe("hasRestart", "restart", x.restart);
   w.maybe("hasRolling", "rolling", x.rolling);
   if (w.reads() && x.ticket.empty()) x.ticket = compat::ticket_in_note(x.kind, x.note); // from a released daemon
+  w("origin", x.origin);
+  if (w.reads() && x.origin == command::directive_origin{}) x.origin = compat::implied_origin(x.kind, x.subject, x);
+  w("otherClaims", x.other_claims);
 }
 static void directive_fields(wire_fields& w, std::vector<directive_line>& all) {
   std::vector<directive_line> legacy, newer;
@@ -666,6 +678,7 @@ static void fields(wire_fields& w, config_answer& x) {
   w("packed", packed);
   w.maybe("hasApplied", "applied", x.applied);
   w("past", x.past);
+  w("restored", x.restored);
   if (!w.reads()) return;
   auto read = unpack(packed, config::max_encoded).and_then([](const byte_buffer& flat) {
     return config::decode_cluster(flat);

@@ -1,4 +1,5 @@
 #include "messages/command/attribute_forms.hpp"
+#include "messages/command/directive_owners.hpp"
 #include "messages/command/released_notes.hpp"
 #include "messages/legacy/attempt_note.hpp"
 #include "messages/legacy/command_parts.hpp"
@@ -143,6 +144,8 @@ directive stored_directive_from(wire::legacy_state::StoredDirective::Reader r) {
               text_from(r.getOwner(), command::max_note, "owner"), text_from(r.getNote(), command::max_note, "note"),
               std::nullopt};
   d.ticket = compat::ticket_in_note(static_cast<command::directive_kind>(r.getKind()), d.note);
+  d.origin = compat::implied_origin(static_cast<command::directive_kind>(r.getKind()),
+                                    text_from(r.getSubject(), config::max_name, "subject"), d);
   if (r.getHasExpiry()) d.expires = stamp_from(r.getExpires());
   return d;
 }

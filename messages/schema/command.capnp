@@ -191,6 +191,12 @@ struct Directive {
   rolling @12 :RollingProgress;
 }
 
+struct DirectiveOrigin {
+  kind @0 :UInt8;
+  name @1 :Text;
+  operation @2 :UInt64;
+}
+
 struct Cleanup {
   resource @0 :Text;
   node @1 :Text;

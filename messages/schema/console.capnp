@@ -236,6 +236,8 @@ struct Directive @0xcb2d06a7f8591ec3 {
   rolling @12 :Command.RollingProgress;
   hasRestart @13 :Bool;
   hasRolling @14 :Bool;
+  origin @15 :Command.DirectiveOrigin;
+  otherClaims @16 :List(Directive);
 }
 
 struct Calendar @0xc5d3500bdb3fd390 {
@@ -544,6 +546,7 @@ struct Configuration @0x9b73b5a40c58fd12 {
   hasApplied @2 :Bool;
   applied @3 :Event;
   past @4 :Bool;
+  restored @5 :Command.RestoredState;
 }
 
 struct Passed @0xca529f6b0a64aeca {

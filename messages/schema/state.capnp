@@ -199,6 +199,8 @@ struct StoredDirective {
   node @9 :Text;
   restart @10 :Command.RestartProgress;
   rolling @11 :Command.RollingProgress;
+  origin @12 :Command.DirectiveOrigin;    # none: compat::implied_origin()
+  otherClaims @13 :List(StoredDirective);
 }
 
 struct Answer {
@@ -235,6 +237,7 @@ struct KeptVersion {
   user @4 :Text;
   note @5 :Text;
   what @6 :Config.Cluster;  # none: it is in force
+  removedRequests @7 :Command.RestoredState;
 }
 
 struct News {

@@ -43,6 +43,8 @@ static constexpr std::array all{
     plant{"keep-old-proof", "I9", "a proof counts although its node has spoken since", 2, theme::machines},
     plant{"half-goes-on", "I1", "half of the voters leads without electing itself", 2},
     plant{"keep-attributes", "I14", "what lasts until a reboot is there after it", 3},
+    plant{"erase-other-claims", "I14", "a directive keeps only its effective claim", 3},
+    plant{"keep-removed-requests", "I14", "a start request outlives its resource", 3},
     plant{"trust-lease", "I3", "what a watchdog guards is free as soon as its node is lost", 3},
     plant{"tell-nobody", "I14", "a round of notices begins with its act", 3, theme::days},
     plant{"storage-for-death", "I4", "who is shut out of the storage holds nothing any more", 3, {}, "storage"},

@@ -55,6 +55,8 @@ programs += {'troupe': [
     'commands/status.cpp',
     'terminal.cpp',
     'commands/ticket.cpp',
+    'compat/ticket_policies.cpp',
+    'compat/group_start.cpp',
     'commands/timers.cpp',
     'commands/trace.cpp',
     'path_check.cpp',

@@ -6,7 +6,9 @@
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/rules/lease_coverage.hpp"
 #include "actors/cluster/rules/operator_changes.hpp"
+#include "actors/cluster/rules/orphans.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "actors/cluster/rules/rules_directives.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/types/assert.hpp"
@@ -75,6 +77,7 @@ static applied apply_one(state& s, log_index at, const command::command& c, std:
     rules::follow_operations(t, c);
     note_rest(t, c);
     forget_told_news(t, c);
+    rules::forget_stopped_orphans(t);
     leases.carry_over(t);
   }
   if (from.client.value != 0) remember_answer(t, from, result.answer);
@@ -101,8 +104,7 @@ std::optional<stamp> next_deadline(const state& s) {
   auto due = [&](stamp when) {
     if (!first || when < *first) first = when;
   };
-  for (auto& [key, found] : s.all<directive_key>())
-    if (found.value.expires) due(*found.value.expires);
+  if (auto at = rules::next_claim_expiry(s)) due(*at);
   for (auto& [key, found] : s.all<failure_key>())
     if (auto ends = rules::forgotten_at(s, key, found.value)) due(*ends);
   for (auto& [key, found] : s.all<member_key>())
