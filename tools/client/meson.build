@@ -44,8 +44,9 @@ unit_tests += [['membership', files('rules/leave_check.test.cpp',
     'rules/removal_steps.test.cpp'), [cli_text_dep]]]
 
 child_process_dep = declare_dependency(dependencies: conf_dep,
-  link_with: static_library('child_process', 'child_process.cpp', include_directories: root_inc, dependencies: conf_dep))
-unit_tests += [['tools', files('child_process.test.cpp'), [child_process_dep]]]
+  link_with: static_library('child_process', 'child_process.cpp', 'ssh.cpp',
+    include_directories: root_inc, dependencies: conf_dep))
+unit_tests += [['tools', files('child_process.test.cpp', 'ssh.test.cpp'), [child_process_dep]]]
 
 subdir('settle')
 subdir('screens')

@@ -2,6 +2,7 @@
 #include "conf/file.hpp"
 #include "conf/secrets.hpp"
 #include "messages/promotion.hpp"
+#include "tools/client/ssh.hpp"
 #include "tools/client/views/agent_output.hpp"
 #include "tools/client/views/facts_text.hpp"
 #include "tools/troupe/commands.hpp"
@@ -180,9 +181,8 @@ void collect_others(const options& o, const console::node_status& s, const fs::p
   for (const auto& n : c->configuration.nodes) {
     if (n.name == s.node || n.addresses.empty()) continue;
     auto at = (into / (n.name.text + ".tar.gz")).string();
-    std::vector<std::string> words{
-        at,       "ssh",      "-o", "BatchMode=yes", "-o", "ConnectTimeout=10", n.addresses[0].host, "troupe",
-        "report", "--output", "-"};
+    auto words = ssh_arguments({n.addresses[0].host}, "troupe report --output -");
+    words.insert(words.begin(), at);
     auto got = run_briefly(in_shell(words, "out=$1; shift; exec \"$@\" >\"$out\""), 4 * patience);
     if (got) continue;
     std::error_code ignored;

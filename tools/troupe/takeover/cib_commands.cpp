@@ -90,12 +90,6 @@ void add_resource_request(command_list& out, const cib_resource& r, const comman
 
 } // namespace cib_commands_detail
 
-std::string shell_quoted(std::string_view word) {
-  std::string out = "'";
-  for (const char c : word) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return out + "'";
-}
-
 command_list attribute_commands(const attribute_list& changes) {
   command_list out;
   for (const auto& item : changes) out.push_back(cib_commands_detail::attribute_command(item));

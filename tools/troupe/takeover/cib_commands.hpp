@@ -1,13 +1,12 @@
 // The shell commands that give Troupe's runtime state to Pacemaker. Pure.
 #pragma once
 
+#include "tools/client/shell_words.hpp"
 #include "tools/troupe/takeover/cib_state.hpp"
 
 namespace troupe::cli::takeover {
 
 using command_list = std::vector<std::string>;
-
-std::string shell_quoted(std::string_view word);
 
 command_list attribute_commands(const attribute_list& changes);
 

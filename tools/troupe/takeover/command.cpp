@@ -1,9 +1,8 @@
 // troupe takeover: options, forwarding to the coordinator, and the result.
 #include "conf/node_file.hpp"
 #include "conf/toml/units.hpp"
-#include "tools/client/child_process.hpp"
+#include "tools/client/shell_words.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/takeover/cib_commands.hpp"
 #include "tools/troupe/takeover/session.hpp"
 #include "tools/troupe/terminal.hpp"
 
@@ -17,9 +16,8 @@ int run_on_coordinator(const options& o, const host& coordinator) {
   if (!o.file.empty() || !o.output.empty())
     throw step_failure("the takeover began on " + coordinator.name + ". Use --config and --output there");
   std::fprintf(stderr, "The takeover began on %s. Running the command there.\n", coordinator.name.c_str());
-  auto arguments = ssh_command(coordinator.destination, on_terminal() && !o.json);
-  arguments.insert(arguments.begin(), "/usr/bin/env");
-  arguments.push_back("troupe takeover --timeout " + shell_quoted(o.timeout));
+  std::vector<std::string> words{"troupe", "takeover", "--timeout", o.timeout};
+  if (o.ssh != default_ssh) words.insert(words.end(), {"--ssh", o.ssh});
   const std::pair<bool, const char*> flags[] = {{o.undo, "--undo"},
                                                 {o.dry_run, "--dry-run"},
                                                 {o.yes, "--yes"},
@@ -28,7 +26,9 @@ int run_on_coordinator(const options& o, const host& coordinator) {
                                                 {o.discard_changes, "--discard-changes"},
                                                 {o.no_agents, "--no-agents"}};
   for (const auto& [set, flag] : flags)
-    if (set) arguments.emplace_back(flag);
+    if (set) words.emplace_back(flag);
+  const auto terminal = on_terminal() && !o.json ? ssh_terminal::yes : ssh_terminal::no;
+  const auto arguments = ssh_arguments(coordinator.login, shell_line(words), terminal);
   const auto status = wait_for_exit(must(spawn_child({.arguments = arguments}))).status;
   if (status && *status <= unreachable) return *status;
   return fail(o, "the connection to " + coordinator.name + " was lost. Run the command again to continue.");
@@ -70,6 +70,7 @@ int run_here(const options& o) {
   const auto lock = lock_progress();
   const auto earlier = load_progress();
   session s{o, *conf::parse_duration(o.timeout), earlier.value_or(progress{}), earlier.has_value()};
+  for (auto& node : s.state.nodes) node.ssh = o.ssh;
   std::string why;
   try {
     o.undo ? hand_back(s) : take_over(s);
@@ -86,7 +87,7 @@ int run_here(const options& o) {
 int run(const options& o) {
   if (::geteuid() != 0) return fail(o, "the takeover controls system services. Run it as root.");
   try {
-    const auto coordinator = other_coordinator();
+    const auto coordinator = other_coordinator(o.ssh);
     return coordinator ? run_on_coordinator(o, *coordinator) : run_here(o);
   } catch (const step_failure& e) {
     return fail(o, e.what());
@@ -126,6 +127,7 @@ void add_takeover(CLI::App& troupe, work& chosen) {
         if (!limit) return limit.error().text;
         return std::string(*limit >= std::chrono::seconds{1} ? "" : "must be at least 1s");
       });
+  sub.add_option("--ssh", o->ssh, "The ssh command, such as 'ssh -p 2222'");
   add_no_agents(sub, *o);
   sub.add_flag("--json", o->json, "Print the result as JSON");
   sub.callback([o, &chosen] { chosen = [o] { return takeover::command_detail::run(*o); }; });

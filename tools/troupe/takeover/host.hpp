@@ -1,7 +1,7 @@
 // Runs shell scripts on this node, or on another node over ssh.
 #pragma once
 
-#include "messages/types/time.hpp"
+#include "tools/client/ssh.hpp"
 #include "tools/troupe/takeover/failure.hpp"
 
 #include <vector>
@@ -13,13 +13,11 @@ inline constexpr std::chrono::seconds query_timeout{60};
 
 struct host {
   std::string name{};
-  std::string destination{}; // for ssh; empty: this node
+  ssh_target login{};
 };
 
 // Tries the address first. known_hosts or ssh_config may only know the name.
-result<host> reach(const std::string& name, const std::string& address);
-
-std::vector<std::string> ssh_command(const std::string& destination, bool with_terminal = false);
+result<host> reach(const std::string& ssh, const std::string& name, const std::string& address);
 
 // Returns the standard output. The script ends at its first failing command, and finds Pacemaker's own commands even
 // if Troupe's package has replaced them. It travels on standard input, so `ps` does not show it.

@@ -44,7 +44,8 @@ node_record inspect(session& s, const config::node& wanted, const host& on) {
   node_record node;
   node.name = on.name;
   node.address = wanted.addresses.front().host;
-  node.destination = on.destination;
+  node.destination = on.login.destination;
+  node.ssh = on.login.program;
   node.witness = wanted.witness;
   node.boot = next_line(facts);
   const auto pacemaker_name = next_line(facts);
@@ -62,7 +63,7 @@ node_record inspect(session& s, const config::node& wanted, const host& on) {
     throw step_failure(fmt::format("pacemaker.service is not active on {}. Start it with systemctl", node.name));
   if (pacemaker_name != node.name)
     throw step_failure(fmt::format("{} is Pacemaker's node '{}', not {}. Correct the address with --config",
-                                   on.destination, pacemaker_name, node.name));
+                                   on.login.destination, pacemaker_name, node.name));
   return node;
 }
 
@@ -139,7 +140,7 @@ void inspect_nodes(session& s, const config::cluster& target) {
     const auto& name = wanted.name.text;
     if (std::ranges::any_of(s.blockers, [&](const auto& b) { return b.kind == "remote-node" && b.subject == name; }))
       continue;
-    const auto on = name == self ? result<host>(host{name}) : reach(name, wanted.addresses.front().host);
+    const auto on = name == self ? result<host>(host{name}) : reach(s.given.ssh, name, wanted.addresses.front().host);
     try {
       const auto node = inspect(s, wanted, must(on));
       if (s.recorded) continue; // the record has the node as it was before the takeover

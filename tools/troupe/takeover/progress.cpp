@@ -62,10 +62,10 @@ void archive_progress() {
   rename_durably(record_path(), record_path(".old"));
 }
 
-std::optional<host> other_coordinator() {
+std::optional<host> other_coordinator(const std::string& ssh) {
   std::string name, address;
   if (!(std::ifstream(coordinator_file) >> name >> address)) return std::nullopt;
-  auto found = reach(name, address);
+  auto found = reach(ssh, name, address);
   if (!found) throw step_failure("the takeover's record is on " + found.error().text);
   return *found;
 }

@@ -28,13 +28,14 @@ enum class handback_stage {
 };
 
 struct node_record {
-  std::string name, address, destination; // see host::destination
+  std::string name, address, destination; // see ssh_target::destination
   bool witness = false;
   std::string boot;                        // changes with each reboot
   std::string active_units, enabled_units; // of Pacemaker and Corosync before the takeover, separated by spaces
   std::string node_file;                   // node.toml before the takeover; empty: there was none
+  std::string ssh = default_ssh;           // --ssh of this run; not stored
 
-  [[nodiscard]] host machine() const { return {name, destination}; }
+  [[nodiscard]] host machine() const { return {name, {destination, ssh}}; }
 };
 
 struct progress {
@@ -54,6 +55,6 @@ void save_progress(const progress& p);
 void archive_progress();
 
 // Unset: this node is the coordinator, or there is none.
-std::optional<host> other_coordinator();
+std::optional<host> other_coordinator(const std::string& ssh);
 
 } // namespace troupe::cli::takeover

@@ -11,6 +11,7 @@ struct options : file_options { // `file` is --config
   bool undo = false, dry_run = false, yes = false, allow_actions = false, discard_changes = false;
   std::string output;
   std::string timeout = "5m";
+  std::string ssh = default_ssh;
 };
 
 struct difference {
