@@ -1,6 +1,8 @@
 #include "actors/cluster/restarts.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/operations/kind_rules.hpp"
+#include "actors/cluster/operations/released_directives.hpp"
 #include "actors/cluster/readiness.hpp"
 
 #include <algorithm>
@@ -31,13 +33,6 @@ bool awaits(const restart_progress& p, const resource_name& resource) {
   return std::ranges::count(p.awaited, resource, &restart_baseline::resource) > 0;
 }
 
-std::vector<resource_name> resources_named(const state& s, const std::string& subject) {
-  if (standing_of(s, resource_name{subject}) != nullptr) return {resource_name{subject}};
-  for (const auto& g : s.config().value.groups)
-    if (g.name.text == subject) return g.members;
-  return {};
-}
-
 // The resources, and everything that a group or a mandatory order stops with them.
 std::set<resource_name> with_dependents(const state& s, std::vector<resource_name> open) {
   std::multimap<resource_name, std::string> followers;
@@ -49,14 +44,14 @@ std::set<resource_name> with_dependents(const state& s, std::vector<resource_nam
     auto firsts = o.or_first;
     firsts.push_back(o.first);
     for (const auto& first : firsts)
-      for (const auto& r : resources_named(s, first)) followers.emplace(r, o.then);
+      for (const auto& r : restarted_resources(s, first)) followers.emplace(r, o.then);
   }
   std::set<resource_name> all(open.begin(), open.end());
   while (!open.empty()) {
     auto [at, end] = followers.equal_range(open.back());
     open.pop_back();
     for (; at != end; ++at)
-      for (const auto& r : resources_named(s, at->second))
+      for (const auto& r : restarted_resources(s, at->second))
         if (all.insert(r).second) open.push_back(r);
   }
   return all;
@@ -76,16 +71,6 @@ bool is_offline(const state& s, const node_name& node) {
 std::uint32_t places_of(const state& s, const resource_name& resource) {
   const auto* assigned = s.find(assignment_key{resource});
   return assigned != nullptr ? static_cast<std::uint32_t>(assigned->value.places.size()) : 0;
-}
-
-restart_baseline healthy_instances(const state& s, const resource_name& resource) {
-  restart_baseline out{resource};
-  for_each_holder_of(s, resource, [&](const holder_key&, const holder& h) {
-    if (!is_ready(h) || h.open) return;
-    ++out.running;
-    if (h.role == config::role::promoted) ++out.promoted;
-  });
-  return out;
 }
 
 // An operator may have stopped or demoted it in the meantime, or drained a node.
@@ -125,8 +110,55 @@ bool is_numbered(const state& s, const resource_name& resource) {
   return configured != nullptr && definition_of(s, resource, configured->defined_at)->numbered;
 }
 
+// Of a restart that began below level 10. Returns false when it is complete.
+bool advance_one(const state& s, restart_progress& p) {
+  note_restart_progress(s, p);
+  if (p.state != restart_state::running || std::ranges::any_of(p.remaining, &restart_instance::due)) return true;
+  if (first_not_back(s, p) != nullptr) return true;
+  if (p.remaining.empty()) return false;
+  take_restart_step(s, p);
+  return true;
+}
+
+// Its directive only shows the progress of an operation.
+bool has_operation(const state& s, const directive_key& key) {
+  return open_operation_behind(s, key) != nullptr;
+}
+
+} // namespace restart_detail
+
+std::vector<resource_name> restarted_resources(const state& s, const std::string& subject) {
+  if (standing_of(s, resource_name{subject}) != nullptr) return {resource_name{subject}};
+  for (const auto& g : s.config().value.groups)
+    if (g.name.text == subject) return g.members;
+  return {};
+}
+
+command::restart_baseline healthy_instances(const state& s, const resource_name& resource) {
+  command::restart_baseline out{resource};
+  for_each_holder_of(s, resource, [&](const holder_key&, const holder& h) {
+    if (!is_ready(h) || h.open) return;
+    ++out.running;
+    if (h.role == config::role::promoted) ++out.promoted;
+  });
+  return out;
+}
+
+const command::restart_baseline* first_not_back(const state& s, const command::restart_progress& p) {
+  for (const auto& before : p.awaited)
+    if (!restart_detail::is_back(s, before)) return &before;
+  return nullptr;
+}
+
+void note_restart_progress(const state& s, command::restart_progress& p) {
+  using namespace restart_detail;
+  std::erase_if(p.remaining, [&](const restart_instance& i) { return holder_on(s, i.resource, i.node) == nullptr; });
+  abort_if_disturbed(s, p);
+}
+
 // Nodes with a promoted instance come last, after those with only a promoted dependent.
-void take_next_step(const state& s, restart_progress& p) {
+void take_restart_step(const state& s, command::restart_progress& p) {
+  using namespace restart_detail;
   const auto is_promoted = [&](const resource_name& resource, const node_name& node) {
     const auto* h = holder_on(s, resource, node);
     return h != nullptr && h->role == config::role::promoted;
@@ -145,19 +177,6 @@ void take_next_step(const state& s, restart_progress& p) {
   for (auto& each : p.remaining) each.due = each.node == p.node;
 }
 
-// Returns false when the restart is complete.
-bool advance_one(const state& s, restart_progress& p) {
-  std::erase_if(p.remaining, [&](const restart_instance& i) { return holder_on(s, i.resource, i.node) == nullptr; });
-  abort_if_disturbed(s, p);
-  if (p.state != restart_state::running || std::ranges::any_of(p.remaining, &restart_instance::due)) return true;
-  if (!std::ranges::all_of(p.awaited, [&](const auto& before) { return is_back(s, before); })) return true;
-  if (p.remaining.empty()) return false;
-  take_next_step(s, p);
-  return true;
-}
-
-} // namespace restart_detail
-
 std::optional<log_index> restart_due(const state& s, const resource_name& resource, const node_name& node) {
   for (const auto& key : restart_detail::all_restarts(s))
     for (const auto& each : restart_detail::progress_of(s, key).remaining)
@@ -168,7 +187,7 @@ std::optional<log_index> restart_due(const state& s, const resource_name& resour
 command::restart_progress rules::begin_restart(const state& s, const command::directive& c) {
   using namespace restart_detail;
   restart_progress p;
-  const auto named = resources_named(s, c.subject);
+  const auto named = restarted_resources(s, c.subject);
   for (const auto& r : named)
     for_each_holder_of(s, r, [&](const holder_key& key, const holder&) {
       if (c.node.empty() || key.node == c.node) p.remaining.push_back({r, key.node});
@@ -209,7 +228,7 @@ refusal rules::check_restart(const state& s, const command::directive& c) {
 void rules::advance_restarts(transaction& t) {
   using namespace restart_detail;
   for (const auto& key : all_restarts(t.now())) {
-    if (progress_of(t.now(), key).state != restart_state::running) continue;
+    if (progress_of(t.now(), key).state != restart_state::running || has_operation(t.now(), key)) continue;
     auto record = t.now().find(key)->value;
     if (advance_one(t.now(), *record.restart))
       t.put(key, std::move(record));
@@ -220,6 +239,13 @@ void rules::advance_restarts(transaction& t) {
 
 void rules::abort_restarts(transaction& t, const resource_name& failing, const node_name& node) {
   using namespace restart_detail;
+  for (const auto* open : open_operations(t.now())) {
+    const auto* p = std::get_if<restart_progress>(&open->step);
+    if (p == nullptr || p->state != restart_state::running || !awaits(*p, failing)) continue;
+    auto r = *open;
+    abort_with(std::get<restart_progress>(r.step), restart_state::resource_failed, failing, node);
+    store_operation(t, std::move(r));
+  }
   for (const auto& key : all_restarts(t.now()))
     if (const auto& p = progress_of(t.now(), key); p.state == restart_state::running && awaits(p, failing))
       t.update(key, [&](directive& d) { abort_with(*d.restart, restart_state::resource_failed, failing, node); });
@@ -230,7 +256,7 @@ void rules::forget_aborted_restarts(transaction& t, const resource_name& cleaned
   for (const auto& key : all_restarts(t.now()))
     if (const auto& p = progress_of(t.now(), key);
         p.state != restart_state::running && (cleaned.empty() || awaits(p, cleaned)))
-      t.erase(key);
+      erase_released_directive(t, key);
 }
 
 } // namespace troupe::cluster

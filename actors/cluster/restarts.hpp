@@ -1,8 +1,11 @@
 // Restarts that an operator has requested (feature::restarts).
 //
-// The kernel marks the instances of one node as due. The planner treats a due instance like one with outdated
+// Each step marks the instances of one node as due. The planner treats a due instance like one with outdated
 // parameters: it stops its dependents, stops it, and starts them all again. No target role changes, so an interrupted
 // restart cannot leave a resource stopped. Rejected: a client that sends `stop`, waits, and sends `start`.
+//
+// From level 10 on, every new restart is an operation, and the leader checks each step (actors/operations/restart.cpp).
+// The kernel takes the steps only of a restart that began below level 10.
 #pragma once
 
 #include "actors/cluster/state.hpp"
@@ -11,6 +14,14 @@ namespace troupe::cluster {
 
 // The entry that made this instance due for a restart, if it is due.
 std::optional<log_index> restart_due(const state& s, const resource_name& resource, const node_name& node);
+
+std::vector<resource_name> restarted_resources(const state& s, const std::string& subject);
+command::restart_baseline healthy_instances(const state& s, const resource_name& resource);
+// nullptr: every resource has as many healthy instances as before the restart.
+const command::restart_baseline* first_not_back(const state& s, const command::restart_progress& p);
+// Forgets the instances that have stopped. Aborts the restart after the loss of a node or in maintenance.
+void note_restart_progress(const state& s, command::restart_progress& p);
+void take_restart_step(const state& s, command::restart_progress& p); // some instances remain
 
 namespace rules {
 

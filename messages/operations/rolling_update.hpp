@@ -1,16 +1,55 @@
 // `troupe rolling`: drains one node after the other, while a client runs a command on each.
+//
+// The command is never stored: it may contain secrets, and root must not resume a command that another user has
+// written.
 #pragma once
 
 #include "messages/command/procedures.hpp"
 #include "messages/operations/common.hpp"
+#include "messages/types/time.hpp"
 
 namespace troupe::operations {
+
+// What the client has reported about the current node.
+enum class command_state : std::uint8_t {
+  none,
+  logged_in,
+  running,
+  succeeded,
+  failed,
+  disconnected,
+  interrupted, // an earlier client started the command, and reported no result
+};
 
 struct rolling_update_progress {
   command::rolling_step step{};
   std::vector<node_name> remaining{}; // the current node comes first
   drain_progress drain{};
+  std::vector<node_name> done{};
+  log_index client_boot{}; // of the node on which the update was requested
+
+  // The rest concerns the current node.
+  command_state client{};
+  bool touched = false; // the command has been started on it, so it stays in standby if the update stops
+  log_index boot{};     // before the command
+  boot_id boot_mark{};
+  bool shut_down = false; // that boot has ended gracefully
+  bool fenced = false;
+  std::optional<stamp> online_since{};         // without interruption, and since the command has ended
+  bool stays_up = false;                       // the client has since found that no shutdown is scheduled
+  bool restored = false;                       // the standby has ended
+  stamp failures_since{};                      // later failures on the node stop the update
+  std::vector<resource_name> failed_probes{};  // these failed there before, and fail again after each boot
+  std::vector<resource_name> lost_primaries{}; // the drain has left these without a primary
   bool operator==(const rolling_update_progress&) const = default;
+};
+
+// Continues the update that the `rolling` directive describes.
+struct rolling_resumption {
+  std::uint64_t sequence = 0; // of that directive: compare-and-set
+  bool skip = false;          // the command is not repeated on the current node
+  bool take_over = false;     // even if the directive still names a client
+  bool operator==(const rolling_resumption&) const = default;
 };
 
 struct rolling_update {
@@ -19,16 +58,82 @@ struct rolling_update {
   static constexpr std::optional<config::right> needed_right = config::right::standby;
   static constexpr bool has_findings = true;
 
-  std::vector<node_name> nodes{};
+  std::vector<node_name> nodes{}; // empty: all, in the cluster's order
   bool allow_outage = false;
+  std::vector<node_name> excluded{};
+  bool expect_reboot = false;
+  duration pause{};        // how long a node that has not rebooted must stay online
+  duration step_timeout{}; // zero: default_step_timeout
+  std::uint32_t client_pid = 0;
+  std::optional<rolling_resumption> resumes{};
   bool operator==(const rolling_update&) const = default;
+};
+
+inline constexpr duration default_step_timeout = std::chrono::minutes{30};
+inline constexpr duration max_step_timeout = std::chrono::hours{24 * 30};
+inline constexpr duration rolling_client_patience = std::chrono::minutes{2};
+
+inline duration step_timeout_of(const rolling_update& what) {
+  return what.step_timeout <= duration{} ? default_step_timeout : std::min(what.step_timeout, max_step_timeout);
+}
+
+enum class rolling_event : std::uint8_t {
+  logged_in,
+  login_failed,
+  starting, // the client may start the command only when the kernel has accepted this
+  succeeded,
+  failed,
+  disconnected,
+  stays_up,
 };
 
 // From the client that runs the command.
 struct rolling_report {
   node_name node{};
+  rolling_event event{};
+  std::string detail{}; // of `failed`
   bool operator==(const rolling_report&) const = default;
 };
+
+// What the update needs from its client.
+enum class rolling_task : std::uint8_t {
+  none,
+  log_in,         // report logged_in or login_failed
+  start_command,  // report starting
+  run_command,    // once; report succeeded, failed or disconnected
+  check_shutdown, // report stays_up if no shutdown is scheduled or in progress
+};
+
+namespace rolling_causes {
+inline constexpr const char* unfinished = "update-unfinished"; // node: where it stands
+inline constexpr const char* nothing_to_resume = "nothing-to-resume";
+inline constexpr const char* no_node_left = "no-node-left";
+inline constexpr const char* not_begun = "not-begun"; // node
+inline constexpr const char* taken_over = "taken-over";
+inline constexpr const char* outage = "outage";           // a warning: node, resources
+inline constexpr const char* client = "client";           // waiting: node
+inline constexpr const char* client_gone = "client-gone"; // node
+inline constexpr const char* login_failed = "login-failed";
+inline constexpr const char* command_running = "command-running";
+inline constexpr const char* command_failed = "command-failed"; // node, detail
+inline constexpr const char* node_fenced = "node-fenced";
+inline constexpr const char* unclean_reboot = "unclean-reboot";
+inline constexpr const char* not_rebooted = "not-rebooted";
+inline constexpr const char* pausing = "pausing";
+inline constexpr const char* shutdown_check = "shutdown-check";
+inline constexpr const char* result_unknown = "result-unknown";
+inline constexpr const char* failed_after_command = "failed-after-command"; // resource, node, detail
+} // namespace rolling_causes
+
+inline rolling_task task_of(const rolling_update_progress& p, const std::optional<cause>& waits_for) {
+  using command::rolling_step;
+  if (p.fenced) return rolling_task::none;
+  if (p.step == rolling_step::check && p.client == command_state::none) return rolling_task::log_in;
+  if (p.step == rolling_step::command && p.client == command_state::logged_in) return rolling_task::start_command;
+  if (p.client == command_state::running && p.step == rolling_step::command) return rolling_task::run_command;
+  const bool asks = waits_for && waits_for->kind == rolling_causes::shutdown_check && p.online_since && !p.stays_up;
+  return asks ? rolling_task::check_shutdown : rolling_task::none;
+}
 
 description describe(const rolling_update& what, const rolling_update_progress& p);
 std::string explain(const rolling_update& what, const cause& c);

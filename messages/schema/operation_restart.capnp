@@ -10,6 +10,7 @@ using import "limits.capnp".maxItems;
 struct Restart {
   subject @0 :Text $max(63);
   node @1 :Text $max(63);
+  allowOutage @2 :Bool;
 }
 
 struct RestartProgress {

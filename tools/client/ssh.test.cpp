@@ -9,10 +9,10 @@ namespace troupe::cli::ssh_test {
 using kind = remote_exit::kind;
 
 // Stands in for ssh, and connects nowhere. Only the destination "open" accepts a login.
-const std::string mock_ssh =
-    shell_line({"sh", "-c",
-                R"(while [ "$1" = -o ]; do shift 2; done; [ "$1" = open ] && exec sh -c "$2"; echo "no $1." >&2; exit 255)",
-                "ssh"});
+const std::string mock_ssh = shell_line(
+    {"sh", "-c",
+     R"(while [ "$1" = -o ]; do shift 2; done; [ "$1" = open ] && exec sh -c "$2"; echo "no $1." >&2; exit 255)",
+     "ssh"});
 
 TEST_CASE("ssh: words reach the command unchanged") {
   const auto line = shell_line({"sh", "-c", "printf '<%s>' \"$@\" >&2; exit 1", "sh", "it's", "", "$HOME *", "a=b"});

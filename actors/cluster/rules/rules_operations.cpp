@@ -1,5 +1,7 @@
-// The directives of level 9: bans, restarts and rolling updates.
+// The directives of level 9: bans, restarts and rolling updates. See also operations/released_directives.hpp.
+#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/operations/released_directives.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "actors/cluster/rules/rules.hpp"
 
@@ -22,8 +24,27 @@ static refusal check_rolling(const state& s, const command::directive& c) {
   return c.rolling->sequence == last + 1 ? refusal::none : refusal::stale_if;
 }
 
+// From level 10 on, the directive of an older client requests an operation.
+static command::operation_requested as_request(const command::directive& restart) {
+  return {operations::restart{restart.subject, restart.node}, restart.note};
+}
+
+// An operation always has an owner.
+static provenance with_user(provenance from) {
+  from.by.user = from.by.user.value_or(from.by.node.text);
+  return from;
+}
+
+static refusal check_restart_operation(const state& s, const command::directive& c) {
+  if (open_operations(s).size() >= operations::max_open) return refusal::too_large;
+  operations::reservation needed;
+  for (const auto& each : begin_restart(s, c).awaited) needed.resources.push_back(each.resource);
+  return reservation_conflict(s, {}, needed) ? refusal::act_open : refusal::none;
+}
+
 refusal check_operation(const state& s, const command::directive& c) {
   if (!s.has(command::feature_of(c.kind))) return refusal::bad_level;
+  if (c.lifted && open_operation_behind(s, {c.kind, c.subject}) != nullptr) return refusal::none;
   if (c.lifted) return operations_lifted_by(s, c).empty() ? refusal::no_directive : refusal::none;
   if (c.kind == command::directive_kind::rolling) return check_rolling(s, c);
   const bool bans = c.kind == command::directive_kind::ban;
@@ -31,12 +52,16 @@ refusal check_operation(const state& s, const command::directive& c) {
   const command::directive start{.kind = command::directive_kind::target_role, .subject = c.subject, .role = c.role};
   if (auto bad = check(s, provenance{}, start); bad != refusal::none) return bad;
   if ((bans || !c.node.empty()) && member_of(s, c.node) == nullptr) return refusal::unknown_node;
-  return bans ? refusal::none : check_restart(s, c);
+  if (bans) return refusal::none;
+  const auto bad = check_restart(s, c);
+  return bad == refusal::none && s.has(feature::operations) ? check_restart_operation(s, c) : bad;
 }
 
 void apply_operation(transaction& t, const provenance& from, const command::directive& c) {
   if (c.lifted) {
-    for (const auto& key : operations_lifted_by(t.now(), c)) t.erase(key);
+    if (const auto* open = open_operation_behind(t.now(), {c.kind, c.subject}))
+      effect(t, with_user(from), command::operation_cancelled{open->id, std::string(operations::kind_of(open->what))});
+    for (const auto& key : operations_lifted_by(t.now(), c)) erase_released_directive(t, key);
     return;
   }
   directive_key key{c.kind, c.subject};
@@ -46,8 +71,10 @@ void apply_operation(transaction& t, const provenance& from, const command::dire
     record.role = c.role;
     record.expires = c.expires;
   } else if (c.kind == command::directive_kind::restart) {
+    if (t.now().has(feature::operations)) effect(t, with_user(from), as_request(c));
     record.restart = begin_restart(t.now(), c);
   } else {
+    supersede_update(t, {});
     record.rolling = c.rolling;
   }
   t.put(key, std::move(record));
@@ -59,9 +86,11 @@ void note_standby_during_update(transaction& t, const provenance& from, const co
   const auto* update = t.now().find(key);
   if (update == nullptr || c.kind != command::directive_kind::standby || c.lifted || !from.by.user) return;
   const auto* earlier = t.now().find(directive_key{c.kind, c.subject});
-  if (earlier == nullptr || update->value.rolling.value().remaining.at(0).text != c.subject) return;
-  const bool repeated = earlier->value.owner == from.by.user && earlier->value.note == c.note;
-  if (!repeated) t.update(key, [](directive& d) { d.rolling->keep_standby = true; });
+  const auto& p = update->value.rolling.value();
+  if (p.remaining.at(0).text != c.subject) return;
+  const bool on_top = earlier != nullptr && (earlier->value.owner != from.by.user || earlier->value.note != c.note);
+  const bool has_no_client = t.now().has(feature::operations) && p.runner.empty();
+  if (on_top || has_no_client) t.update(key, [](directive& d) { d.rolling->keep_standby = true; });
 }
 
 void forget_bans(transaction& t, const node_name& node) {
@@ -69,15 +98,16 @@ void forget_bans(transaction& t, const node_name& node) {
     if (key.node == node) t.erase(key);
 }
 
-// `troupe rolling` takes its own node last. If the command reboots that node, no client is left to end the standby.
+// An older `troupe rolling` takes its own node last. If the command reboots that node, no client is left to end the
+// standby.
 static void finish_rolling_after_reboot(transaction& t) {
   const directive_key key{command::directive_kind::rolling};
   const auto* stored = t.now().find(key);
-  if (stored == nullptr) return;
+  if (stored == nullptr || open_operation_behind(t.now(), key) != nullptr) return;
   const auto& p = stored->value.rolling.value();
   if (p.remaining != std::vector{p.runner} || p.step < command::rolling_step::command) return;
   if (!acting_session(t.now(), p.runner) || member_of(t.now(), p.runner)->boot == p.runner_boot) return;
-  if (!p.keep_standby) t.erase(directive_key{command::directive_kind::standby, p.runner.text});
+  if (!p.keep_standby) drop_claim(t, {command::directive_kind::standby, p.runner.text}, {});
   t.erase(key);
 }
 

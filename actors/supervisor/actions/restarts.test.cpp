@@ -19,9 +19,10 @@ config::cluster two_clones() {
   return c;
 }
 
+// At level 9, where the kernel takes the steps. See also actors/operations/restart.test.cpp.
 struct restarting : planned {
   restarting()
-    : planned(two_clones()) {
+    : planned(two_clones(), 9) {
     request(command::assigned{
         {{resource_name{"db"}, {{node_name{"n1"}, 0, role::promoted}, {node_name{"n2"}}, {node_name{"n3"}}}}}});
     assign("web", {"n1", "n2", "n3"});

@@ -47,8 +47,8 @@ inline config::cluster of(std::vector<config::resource> resources) {
 // A cluster whose nodes have joined and looked, with the words of a planner.
 struct planned : script {
   readiness ready;
-  explicit planned(config::cluster c)
-    : script(std::move(c)) {
+  explicit planned(config::cluster c, std::uint32_t level = known_level)
+    : script(std::move(c), level) {
     for (auto name : {"n1", "n2", "n3"}) {
       join(name);
       for (auto& r : s.config().value.resources) probe(name, r.name.text.c_str());

@@ -1,9 +1,11 @@
 // Move, ban, clear, cleanup, restart and wait.
 #include "messages/level.hpp"
+#include "messages/operations/text.hpp"
 #include "tools/agent_commands/cluster_text.hpp"
 #include "tools/agent_commands/commands/crm_resource.hpp"
 #include "tools/agent_commands/resource_text.hpp"
 #include "tools/agent_commands/views/cib.hpp"
+#include "tools/troupe/compat/crm_restart.hpp"
 
 #include <fmt/format.h>
 
@@ -117,18 +119,29 @@ void clean_up_resource(session& s, const resource_request& r) {
                         node.empty() ? "all nodes" : node.text));
 }
 
+// Returns false if the restart is still in progress after `timeout`.
+static bool restart_by_operation(session& s, const operations::restart& what, duration timeout) {
+  const auto note = s.called_by_agent() ? "requested by the agent of " + s.from.resource : "";
+  const auto [id, refused] = s.ask<console::ordered>(console::order{command::operation_requested{what, note}}).what;
+  if (refused != refusal::none) throw command_error(error, std::string(plain_text(refused)));
+  const console::ask_operations question{id};
+  return s.poll(timeout, [&] {
+    const auto found = s.ask<console::operation_list>(question).lines;
+    if (found.empty()) throw command_error(error, "the result of the restart is unknown. Check `troupe history`.");
+    const auto& line = found.front();
+    if (!line.ended || line.ended == operations::ending::succeeded) return line.ended.has_value();
+    throw command_error(error, fmt::format("{} {}: {}.", line.title, operations::name_of(*line.ended),
+                                           line.why ? line.why->text : "no reason was recorded"));
+  });
+}
+
 void restart_resource(session& s, const resource_request& r) {
   auto target = managed_target(s, r.id);
   require_level(s, feature::restarts, "--restart");
-  s.direct({.kind = directive_kind::restart,
-            .subject = target.name,
-            .node = r.node.empty() ? node_name{} : s.node_named(r.node)});
-  bool done = s.poll(r.timeout, [&] {
-    const auto* d = s.directive(directive_kind::restart, target.name);
-    if (d != nullptr && d->restart && d->restart->state != command::restart_state::running)
-      throw command_error(error, "the restart of " + r.id + " did not complete. Run `troupe why " + target.name + "`.");
-    return d == nullptr;
-  });
+  const auto node = r.node.empty() ? node_name{} : s.node_named(r.node);
+  const bool done = has(s.cluster().level, feature::operations)
+                        ? restart_by_operation(s, {target.name, node, r.force}, r.timeout)
+                        : restart_by_directive(s, target.name, node, r.timeout);
   if (!done) throw command_error(timed_out, "timed out: the restart is still in progress. Check `troupe status`.");
 }
 

@@ -1,52 +1,78 @@
-// troupe restart: the cluster carries the restart out (actors/cluster/restarts.hpp), and this command follows it.
-#include "actors/console/health/finders.hpp"
-#include "actors/console/health/status_rows.hpp"
+// troupe restart: the cluster carries the restart out (actors/operations/restart.cpp), and this command follows it.
+#include "tools/troupe/compat/restart.hpp"
+
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/directive_options.hpp"
+#include "tools/troupe/operations/client.hpp"
+
+#include <fmt/format.h>
 
 namespace troupe::cli {
 
 namespace restart_command {
 
+using settle::result_kind;
+
 struct options : talk_options {
   command::directive what{.kind = command::directive_kind::restart};
+  bool allow_outage = false;
 };
 
-// The healthy instances of a clone may be all that still serves clients.
-std::string failing_instance(const console::cluster_status& c, const std::string& subject) {
-  console::finding_list found;
-  add_resource_findings(c, found);
-  for (const auto& s : c.services)
-    for (const auto& f : found)
-      if (s.cloned && settle::is_named(s, subject) && f.resource == s.resource &&
-          f.kind == console::finding_kind::start_failed)
-        return f.resource.text + " cannot start on " + f.node.text +
-               ". Fix that first, or restart one instance with --node.";
-  return {};
+nlohmann::ordered_json request_fields(log_index id, const std::optional<operations::explained_cause>& refused = {}) {
+  return {{"applied", !refused}, {"outcome", refused ? refused->text : "applied"}, {"index", id.value}};
 }
 
-// A cancelled restart has no record, like one that has succeeded.
-settle::verdict check_not_cancelled(const options& o, log_index since) {
-  const auto list =
-      settle::query<console::event_list>(o, console::ask_history{console::max_history, {{o.what.subject}}});
-  if (!list) return list.error();
-  for (const auto& e : list->events)
-    if (e.index > since && e.data.kind == console::event_kind::restart_cancelled && e.refused == refusal::none)
-      return {settle::result_kind::blocked, "the restart of " + o.what.subject + " was cancelled by " + e.user};
-  return {};
+int await_result(const options& o, log_index id, const console::node_status& before) {
+  const auto began = settle::clock_now();
+  const auto view = await_operation(o, id, o.settle_timeout);
+  const auto waited = [&] { return std::chrono::floor<std::chrono::milliseconds>(settle::clock_now() - began); };
+  const auto fields = [&](result_kind kind) {
+    auto out = request_fields(id);
+    out["settled"] = kind == result_kind::reached;
+    out["result"] = settle::result_name(kind);
+    out["waited_ms"] = waited().count();
+    return out;
+  };
+  if (!view)
+    return fail_request(o, view.error(),
+                        fields(view.error().status == unreachable ? result_kind::unreachable : result_kind::timeout));
+  if (!has_succeeded(view->line)) return fail_operation(o, view->line, fields(result_kind::blocked));
+
+  // Resources that are only colocated with it may still be following a new primary.
+  talk_options rest = o;
+  rest.settle_timeout -= std::min<duration>(rest.settle_timeout, waited());
+  const auto v = settle::wait_for(rest, {.names = {o.what.subject}, .before = before.cluster}, progress_printer(o));
+  if (!v.reached())
+    return fail_request(o,
+                        {{{.kind = operations::causes::not_ready, .resource = resource_name{o.what.subject}},
+                          "restarted, but not settled: " + v.reason},
+                         v.kind == result_kind::unreachable ? unreachable : bad},
+                        fields(v.kind));
+  if (o.json)
+    print(fields(v.kind));
+  else
+    fmt::print("Settled after {:.1f} s.\n", static_cast<double>(waited().count()) / 1000);
+  return good;
+}
+
+int run_operation(const options& o, const console::node_status& before) {
+  const auto id = begin_operation(o, {operations::restart{o.what.subject, o.what.node, o.allow_outage}, o.what.note});
+  if (!id) return fail_request(o, id.error());
+  const auto checked =
+      await_operation(o, *id, std::chrono::seconds{o.wait}, [](const operation_view& v) { return v.line.admitted; });
+  if (checked && checked->line.ended == operations::ending::refused)
+    return fail_operation(o, checked->line, request_fields(*id, checked->line.why));
+  if (!o.json) fmt::print("Restart of {} requested (operation {})\n", o.what.subject, id->value);
+  std::fflush(stdout);
+  if (o.settle) return await_result(o, *id, before);
+  if (o.json) print(request_fields(*id));
+  return good;
 }
 
 int run(const options& o, const console::node_status& s) {
   if (auto why = why_unsupported(s, o.what.kind); !why.empty()) return fail(o, why);
   if (o.what.lifted) return give_order(o, o.what, "Restart of " + o.what.subject + " cancelled");
-  if (auto why = o.what.node.empty() ? failing_instance(*s.cluster, o.what.subject) : ""; !why.empty())
-    return fail(o, "refused: " + why);
-  return with_wait(
-      o, [&] { return give_order(o, o.what, "Restart of " + o.what.subject + " requested"); },
-      [&] {
-        auto v = settle::wait_for(o, {.requests = {o.what}, .before = s.cluster}, progress_printer(o));
-        return v.reached() ? check_not_cancelled(o, s.cluster->index) : v;
-      });
+  return has_operations(s) ? run_operation(o, s) : compat::restart_by_directive(o, o.what, s);
 }
 
 } // namespace restart_command
@@ -57,15 +83,16 @@ void add_restart(CLI::App& troupe, work& chosen) {
                       "  troupe restart redis --reason 'new certificate'\n"
                       "  troupe restart redis --node n2\n\n"
                       "Resources that depend on it stop first and start again afterwards. A clone gets\n"
-                      "a rolling restart, with the promoted instance last. The first failure aborts the\n"
-                      "restart. The command waits for the result. If it is interrupted, the cluster\n"
-                      "still completes the restart.");
+                      "a rolling restart, with the promoted instance last. Nothing stops that could not\n"
+                      "start again, and the first failure aborts the restart. The command waits for the\n"
+                      "result. If it is interrupted, the cluster still completes the restart.");
   auto o = std::make_shared<restart_command::options>();
   o->settle = true;
   sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
   auto* node = sub.add_option("--node", o->what.node.text, "Restart only the instance on this node")->type_name("NODE");
   node->check([](const std::string& text) { return text.empty() ? "must not be empty" : ""; });
   sub.add_flag("--cancel", o->what.lifted, "Restart no further instances")->excludes(node);
+  sub.add_flag("--allow-outage", o->allow_outage, "Stop a primary even if no replica can be promoted");
   add_reason_option(sub, o->what.note);
   auto* waits = sub.add_flag("--settle")->description("Return only when the restart is complete (default)");
   sub.add_flag_callback(

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "tools/client/settle/wait.hpp"
+#include "tools/client/ssh.hpp"
 
 namespace troupe::cli::rolling {
 
@@ -10,7 +11,7 @@ using settle::result_kind, settle::verdict;
 struct options : talk_options {
   std::vector<std::string> words; // of the operator's command
   std::vector<std::string> nodes, excluded;
-  std::string ssh = "ssh";
+  std::string ssh = default_ssh;
   std::string reason;
   duration pause = std::chrono::seconds{10};
   bool expect_reboot = false, allow_outage = false;

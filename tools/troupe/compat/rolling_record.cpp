@@ -1,11 +1,9 @@
-#include "tools/troupe/rolling/record.hpp"
+#include "tools/troupe/compat/rolling_record.hpp"
 
 #include "actors/console/health/status_rows.hpp"
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/troupe/settling.hpp"
 
-#include <cerrno>
-#include <csignal>
 #include <unistd.h>
 
 namespace troupe::cli::rolling {
@@ -26,17 +24,6 @@ static verdict try_directive(const options& o, const command::directive& d) {
   const auto refused = answer->what.refused;
   if (refused == refusal::none || refused == refusal::no_directive) return {};
   return refused == refusal::stale_if ? taken_over() : stop_because(refusal_text(order, refused));
-}
-
-std::optional<command::rolling_progress> stored_progress(const console::cluster_status& c) {
-  const auto* d = find_directive(c, record_kind, "");
-  return d != nullptr ? d->rolling : std::nullopt;
-}
-
-bool may_be_running(const console::node_status& s, const command::rolling_progress& p) {
-  const auto* m = find_member(*s.cluster, p.runner);
-  if (m == nullptr || m->boot != p.runner_boot || m->boot_is_dead) return false;
-  return p.runner != s.node || ::kill(static_cast<pid_t>(p.runner_pid), 0) == 0 || errno != ESRCH;
 }
 
 verdict submit_directive(const options& o, const command::directive& d) {

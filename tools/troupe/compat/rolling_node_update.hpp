@@ -1,12 +1,11 @@
 // The steps for one node. Each is recorded before it begins, and can be repeated after an interruption.
 #pragma once
 
-#include "tools/troupe/rolling/record.hpp"
+#include "tools/troupe/compat/rolling_record.hpp"
+#include "tools/troupe/rolling/output.hpp"
 #include "tools/troupe/rolling/remote.hpp"
 
 namespace troupe::cli::rolling {
-
-void announce(const options& o, const std::string& line); // nothing with --json
 
 // Continues with the record's current node and step. `self`: the node on which this program runs.
 verdict update_node(const options& o, run_record& record, const node_name& self);

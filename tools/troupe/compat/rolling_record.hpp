@@ -1,14 +1,9 @@
 // The cluster's record of a rolling update. It is both the lock against a second run and the point to resume from.
 #pragma once
 
-#include "tools/troupe/rolling/options.hpp"
+#include "tools/troupe/rolling/earlier_update.hpp"
 
 namespace troupe::cli::rolling {
-
-std::optional<command::rolling_progress> stored_progress(const console::cluster_status& c);
-
-// False only if its process has certainly ended.
-bool may_be_running(const console::node_status& s, const command::rolling_progress& p);
 
 // Repeats the request until the cluster answers. It is no error if there is nothing to lift.
 verdict submit_directive(const options& o, const command::directive& d);

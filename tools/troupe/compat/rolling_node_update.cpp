@@ -1,8 +1,8 @@
-#include "tools/troupe/rolling/node_update.hpp"
+#include "tools/troupe/compat/rolling_node_update.hpp"
 
 #include "actors/console/health/status_rows.hpp"
 #include "tools/client/settle/requests.hpp"
-#include "tools/troupe/rolling/spare.hpp"
+#include "tools/troupe/compat/rolling_spare.hpp"
 #include "tools/troupe/settling.hpp"
 
 #include <fmt/format.h>
@@ -209,12 +209,6 @@ private:
   std::set<resource_name> stopping_;
   std::optional<remote_shell> shell_;
 };
-
-void announce(const options& o, const std::string& line) {
-  if (o.json) return;
-  std::puts(line.c_str());
-  std::fflush(stdout);
-}
 
 verdict update_node(const options& o, run_record& record, const node_name& self) {
   return node_update(o, record, self).run();

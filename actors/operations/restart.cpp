@@ -1,0 +1,168 @@
+// The steps of a restart (actors/cluster/restarts.hpp). Each one must leave a way back to service.
+#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/operations/kind_rules.hpp"
+#include "actors/cluster/readiness.hpp"
+#include "actors/cluster/record_text.hpp"
+#include "actors/cluster/restarts.hpp"
+#include "actors/operations/core.hpp"
+
+#include <algorithm>
+
+namespace troupe::operations {
+
+namespace restart_core {
+
+namespace own = restart_causes;
+using command::restart_instance, command::restart_progress, command::restart_state;
+
+// A step that resumed days later would surprise the operator.
+constexpr duration longest_obstacle = std::chrono::hours{1};
+
+cause cause_of_abort(const cluster::state& s, const restart_progress& p) {
+  cause why{.node = p.node, .resource = p.resource, .count = static_cast<std::uint32_t>(p.remaining.size())};
+  why.kind = p.state == restart_state::node_lost   ? causes::node_lost
+             : p.state == restart_state::unmanaged ? own::unmanaged
+                                                   : own::resource_failed;
+  const auto* failed = s.find(cluster::failure_key{p.resource, p.node});
+  if (failed != nullptr && p.state == restart_state::resource_failed) why.detail = cluster::failure_detail(failed->value);
+  return why;
+}
+
+// The healthy instances of a clone may be all that still serves clients.
+std::optional<cause> failing_instance(const cluster::state& s, const restart& what) {
+  if (!what.node.empty()) return std::nullopt;
+  for (const auto& resource : cluster::restarted_resources(s, what.subject)) {
+    const auto* assigned = s.find(cluster::assignment_key{resource});
+    if (assigned == nullptr || cluster::standing_of(s, resource)->may.max == 1) continue;
+    for (const auto& place : assigned->value.places)
+      if (const auto* f = s.find(cluster::failure_key{resource, place.node}); f != nullptr && f->value.failed_starts > 0)
+        return cause{own::instance_failing, place.node, resource};
+  }
+  return std::nullopt;
+}
+
+// A plan assumes that fencing succeeds. A restart must not depend on that.
+cluster::state without_fencing(const context& c, const restart_progress& p) {
+  auto s = c.state;
+  cluster::transaction t(s, s.index().next(), s.now(), {});
+  t.update(cluster::configuration_key{}, [](cluster::configuration& each) { each.value.devices.clear(); });
+  for (const auto& [key, found] : c.state.all<cluster::attempt_key>()) t.erase(key);
+  auto supposed = c.operation;
+  supposed.step = p;
+  supposed.admitted = true;
+  cluster::rules::store_operation(t, std::move(supposed));
+  t.commit();
+  return s;
+}
+
+std::optional<cause> would_not_start(const context& c, const restart_progress& p, const restart_progress& next) {
+  const auto with_step = plan_of(c, without_fencing(c, next));
+  if (with_step.cut) return cause{.kind = causes::plan_incomplete};
+  std::optional<supervisor::plan> without_step;
+  for (const auto& before : p.awaited) {
+    const auto after = cluster::healthy_instances(with_step.after, before.resource);
+    const auto is_less_than = [&](const auto& other) {
+      return after.running < other.running || after.promoted < other.promoted;
+    };
+    if (!is_less_than(before)) continue;
+    // It may be about to stop for another reason.
+    if (!without_step) without_step = plan_of(c, without_fencing(c, p));
+    if (!is_less_than(cluster::healthy_instances(without_step->after, before.resource))) continue;
+    cause why{own::would_not_start, next.node, before.resource};
+    for (const auto& w : with_step.waits)
+      if (w.at.resource == before.resource && !w.other.empty() && why.nodes.empty()) why.nodes = {w.other};
+    return why;
+  }
+  return std::nullopt;
+}
+
+bool can_be_promoted(const cluster::state& s, const cluster::holder_key& key, const cluster::holder& h) {
+  if (!cluster::is_ready(h) || h.open || !cluster::acting_session(s, key.node)) return false;
+  if (h.role == config::role::promoted) return true;
+  if (const auto said = cluster::promotion_score(s, key.resource, key.node)) return said->value() >= 0;
+  const auto* defined = cluster::definition_of(s, key.resource, h.definition);
+  return defined != nullptr && defined->promotable && defined->promotable->score;
+}
+
+// A replica that has not caught up has no promotion score. The primary then has the only current data.
+std::optional<cause> no_promotable_replica(const cluster::state& s, const restart_progress& next) {
+  for (const auto& each : next.awaited) {
+    bool stops_primary = false, has_replica = false, has_successor = false;
+    cluster::for_each_holder_of(s, each.resource, [&](const cluster::holder_key& key, const cluster::holder& h) {
+      if (key.node == next.node) {
+        stops_primary = h.role == config::role::promoted;
+      } else {
+        has_replica = true;
+        has_successor = has_successor || can_be_promoted(s, key, h);
+      }
+    });
+    if (stops_primary && has_replica && !has_successor) return cause{own::no_promotable_replica, next.node, each.resource};
+  }
+  return std::nullopt;
+}
+
+std::optional<cause> obstacle(const context& c, const restart& what, const restart_progress& p,
+                              const restart_progress& next) {
+  if (auto why = what.allow_outage ? std::nullopt : no_promotable_replica(c.state, next)) return why;
+  return would_not_start(c, p, next);
+}
+
+restart_progress with_next_step(const cluster::state& s, restart_progress p) {
+  cluster::take_restart_step(s, p);
+  return p;
+}
+
+std::optional<cause> refusal_of(const context& c, const restart& what, const restart_progress& p) {
+  if (p.remaining.empty()) return std::nullopt;
+  if (auto why = failing_instance(c.state, what)) return why;
+  auto why = obstacle(c, what, p, with_next_step(c.state, p));
+  // A replica that is still starting may have a score soon.
+  const bool passes = why && why->kind == own::no_promotable_replica && cluster::first_not_back(c.state, p) != nullptr;
+  return passes ? std::nullopt : why;
+}
+
+// What the cluster is still doing, after the last step or for another reason.
+std::optional<cause> unfinished_work(const cluster::state& s, const restart_progress& p) {
+  if (const auto due = std::ranges::find(p.remaining, true, &restart_instance::due); due != p.remaining.end())
+    return cause{causes::still_active, due->node, due->resource};
+  if (const auto* missing = cluster::first_not_back(s, p)) {
+    const bool runs = cluster::healthy_instances(s, missing->resource).running >= missing->running;
+    return cause{.kind = runs ? causes::not_promoted : causes::not_ready, .resource = missing->resource};
+  }
+  if (p.remaining.empty()) return std::nullopt;
+  for (const auto& [key, found] : s.all<cluster::inventory_key>()) // a plan also assumes that probes succeed
+    for (const auto& each : p.awaited)
+      if (cluster::acting_session(s, key.node) && cluster::not_inventoried(s, each.resource, key.node))
+        return cause{causes::not_probed, key.node, each.resource};
+  return std::nullopt;
+}
+
+// An operator may have stopped the resource, or drained its only node.
+final_result completion(const cluster::state& s, const restart& what) {
+  for (const auto& resource : cluster::restarted_resources(s, what.subject))
+    if (cluster::healthy_instances(s, resource).running > 0) return {ending::succeeded};
+  return {ending::failed, {.kind = own::not_running, .resource = resource_name{what.subject}}};
+}
+
+} // namespace restart_core
+
+decision decide(const context& c, const restart& what, const restart::progress& p) {
+  using namespace restart_core;
+  if (p.state != restart_state::running) return ending_with({ending::failed, cause_of_abort(c.state, p)});
+  if (auto end = interruption(c)) return ending_with(*end);
+  const bool first = !c.operation.admitted;
+  if (auto why = first ? refusal_of(c, what, p) : std::nullopt) return ending_with(refused(*why));
+  if (auto why = unfinished_work(c.state, p)) return first ? decision{{.step = p, .waits_for = why}} : waiting(*why);
+  if (p.remaining.empty()) return ending_with(completion(c.state, what));
+  auto next = with_next_step(c.state, p);
+  if (auto why = first ? std::nullopt : obstacle(c, what, p, next))
+    return waited_for(c, why->kind) < longest_obstacle ? waiting(*why) : ending_with({ending::timed_out, *why, true});
+  return {{.step = std::move(next)}};
+}
+
+forecast preview(const context& c, const restart& what, const restart::progress& p) {
+  return {.refusal = restart_core::refusal_of(c, what, p)};
+}
+
+} // namespace troupe::operations

@@ -1,0 +1,99 @@
+#include "messages/console/procedure_text.hpp"
+#include "messages/operations/causes.hpp"
+#include "messages/operations/text.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::operations {
+
+namespace rolling_text_detail {
+
+namespace own = rolling_causes;
+using command::rolling_step;
+
+std::string step_text(rolling_step step, const std::string& node) {
+  switch (step) {
+  case rolling_step::check: return "checking that the cluster can spare " + node;
+  case rolling_step::drain: return "moving resources off " + node;
+  case rolling_step::command: return "running the command on " + node;
+  case rolling_step::rejoin: return "waiting for " + node + " to rejoin";
+  case rolling_step::restore: break;
+  }
+  return "returning " + node + " to service";
+}
+
+// {0} is the node, {1} the resource, and {2} the detail.
+constexpr std::pair<std::string_view, std::string_view> texts[] = {
+    {own::unfinished, "an earlier rolling update is not complete, and stands at {0}. Add --resume, or run "
+                      "`troupe rolling --cancel`"},
+    {own::nothing_to_resume, "there is no unfinished rolling update"},
+    {own::no_node_left, "no node is left to update. Check --node and --exclude"},
+    {own::not_begun, "the update of {0} has not begun. Use --exclude {0} to leave it out"},
+    {own::taken_over, "another `troupe rolling` has resumed the update. Check `troupe status`"},
+    {own::client, "`troupe rolling` has not reported on {0} yet"},
+    {own::client_gone, "`troupe rolling` has ended before it updated {0}. Run it again with --resume"},
+    {own::login_failed, "the ssh login to {0} failed. Fix ssh, then run `troupe rolling` with --resume"},
+    {own::command_running, "the command has not ended on {0}"},
+    {own::command_failed, "the command failed on {0}: {2}. Fix the cause, then run `troupe rolling` with --resume"},
+    {own::node_fenced,
+     "{0} was fenced during its update, which may be incomplete. Check {0}, then run `troupe rolling` with --resume"},
+    {own::unclean_reboot, "{0} has rebooted without a graceful shutdown, so the result of the command is unknown. "
+                          "Check {0}, then run `troupe rolling` with --resume"},
+    {own::not_rebooted, "{0} has not rebooted"},
+    {own::pausing, "checking that {0} stays online"},
+    {own::shutdown_check, "checking over ssh that {0} is not about to shut down"},
+    {own::result_unknown, "{0} has not rebooted after the connection was closed, so the result of the command is "
+                          "unknown. Check {0}, then run `troupe rolling` with --resume"},
+    {own::failed_after_command, "{1} failed on {0} after the command ({2}). Run `troupe why {1}`"},
+};
+
+// The other changes within a step have no released entry.
+bool begins_step(const rolling_update_progress& p, entry_kind by) {
+  if (by != entry_kind::advanced) return by == entry_kind::reported && p.step == rolling_step::rejoin && !p.stays_up;
+  return p.step != rolling_step::rejoin && !p.restored;
+}
+
+} // namespace rolling_text_detail
+
+description describe(const rolling_update&, const rolling_update_progress& p) {
+  description d{.title = "rolling update", .step = console::rolling_step_name(p.step)};
+  if (p.remaining.empty()) return d;
+  d.node = p.remaining.front();
+  d.step_text = rolling_text_detail::step_text(p.step, d.node.text);
+  return d;
+}
+
+std::string explain(const rolling_update&, const cause& c) {
+  using namespace rolling_text_detail;
+  for (const auto& [kind, text] : texts)
+    if (kind == c.kind) return fmt::format(fmt::runtime(text), c.node.text, c.resource.text, c.detail);
+  if (c.kind == causes::only_voter)
+    return quorum_loss_text(c) + ". Add a witness or a fence device for each node, or add --allow-outage";
+  if (c.kind == causes::voter_offline)
+    return quorum_loss_text(c) + ". Bring the other voters online, or add --allow-outage";
+  if (c.kind == causes::last_copy || c.kind == causes::last_primary)
+    return cause_text(c) + ". To accept the outage, add --allow-outage";
+  if (c.kind != own::outage || c.resources.empty()) return {};
+  std::string names;
+  for (const auto& r : c.resources) names += (names.empty() ? "" : ", ") + r.text;
+  return fmt::format("{} will be unavailable while {} is drained", names.substr(0, max_cause_detail), c.node.text);
+}
+
+void project_event(const rolling_update&, const record& after, entry_kind by, console::event_data& entry) {
+  using console::event_kind;
+  const auto& p = std::get<rolling_update_progress>(after.step);
+  if (!after.admitted) return;
+  if (after.result && (after.result->how == ending::succeeded || after.result->how == ending::cancelled)) {
+    entry = {.kind = event_kind::rolling_ended, .request = after.id, .cause = std::string(name_of(after.result->how))};
+    return;
+  }
+  const bool stopped = after.result && by != entry_kind::cancelled;
+  if (!stopped && (after.result || after.waits_for || !rolling_text_detail::begins_step(p, by))) return;
+  entry = {.kind = stopped ? event_kind::rolling_stopped : event_kind::rolling_step,
+           .node = p.remaining.at(0),
+           .request = after.id,
+           .value = std::string(console::rolling_step_name(p.step)),
+           .cause = stopped ? std::string(entry.cause) : after.note};
+}
+
+} // namespace troupe::operations

@@ -1,0 +1,16 @@
+// An unfinished rolling update, as the `rolling` directive shows it.
+#pragma once
+
+#include "tools/troupe/rolling/options.hpp"
+
+namespace troupe::cli::rolling {
+
+std::optional<command::rolling_progress> stored_progress(const console::cluster_status& c);
+
+// False only if its process has certainly ended.
+bool may_be_running(const console::node_status& s, const command::rolling_progress& p);
+
+// Why this run must not continue it; empty: it may.
+std::string conflict(const options& o, const console::node_status& s, const command::rolling_progress& p);
+
+} // namespace troupe::cli::rolling

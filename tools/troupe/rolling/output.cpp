@@ -1,0 +1,48 @@
+#include "tools/troupe/rolling/output.hpp"
+
+#include "tools/client/shell_words.hpp"
+#include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/terminal.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::cli::rolling {
+
+static std::vector<std::string> texts_of(const node_list& nodes) {
+  std::vector<std::string> out;
+  for (const auto& node : nodes) out.push_back(node.text);
+  return out;
+}
+
+void announce(const options& o, const std::string& line) {
+  if (o.json) return;
+  std::puts(line.c_str());
+  std::fflush(stdout);
+}
+
+void announce_plan(const options& o, const node_list& nodes) {
+  announce(o, fmt::format("Command: {}\nNodes, in order: {}", shell_line(o.words), fmt::join(texts_of(nodes), ", ")));
+}
+
+bool is_confirmed(const options& o) {
+  return !on_terminal() || o.yes || typed("Type yes to start: ", "yes");
+}
+
+nlohmann::ordered_json result_json(const options& o, result_kind kind, const node_list& done,
+                                   const node_list& remaining) {
+  return {{"result", settle::result_name(kind)},
+          {"dry_run", o.dry_run},
+          {"done", texts_of(done)},
+          {"remaining", texts_of(remaining)}};
+}
+
+int conclude(const options& o, const verdict& v, const node_list& done, const node_list& remaining) {
+  auto out = result_json(o, v.kind, done, remaining);
+  if (!v.reached()) out["error"] = v.reason;
+  if (o.json) print(out);
+  if (v.reached()) return good;
+  fail(v.reason);
+  return v.kind == result_kind::unreachable ? unreachable : bad;
+}
+
+} // namespace troupe::cli::rolling
