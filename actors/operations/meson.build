@@ -21,3 +21,4 @@ unit_tests += [['operations',
     'drain.test.cpp',
     'record.test.cpp'),
   [operations_core_dep]]]
+unit_tests += [['operations', files('restart.test.cpp', 'rolling_update.test.cpp'), [operations_core_dep]]]

@@ -25,7 +25,8 @@ cause cause_of_abort(const cluster::state& s, const restart_progress& p) {
              : p.state == restart_state::unmanaged ? own::unmanaged
                                                    : own::resource_failed;
   const auto* failed = s.find(cluster::failure_key{p.resource, p.node});
-  if (failed != nullptr && p.state == restart_state::resource_failed) why.detail = cluster::failure_detail(failed->value);
+  if (failed != nullptr && p.state == restart_state::resource_failed)
+    why.detail = cluster::failure_detail(failed->value);
   return why;
 }
 
@@ -36,7 +37,8 @@ std::optional<cause> failing_instance(const cluster::state& s, const restart& wh
     const auto* assigned = s.find(cluster::assignment_key{resource});
     if (assigned == nullptr || cluster::standing_of(s, resource)->may.max == 1) continue;
     for (const auto& place : assigned->value.places)
-      if (const auto* f = s.find(cluster::failure_key{resource, place.node}); f != nullptr && f->value.failed_starts > 0)
+      if (const auto* f = s.find(cluster::failure_key{resource, place.node});
+          f != nullptr && f->value.failed_starts > 0)
         return cause{own::instance_failing, place.node, resource};
   }
   return std::nullopt;
@@ -97,7 +99,8 @@ std::optional<cause> no_promotable_replica(const cluster::state& s, const restar
         has_successor = has_successor || can_be_promoted(s, key, h);
       }
     });
-    if (stops_primary && has_replica && !has_successor) return cause{own::no_promotable_replica, next.node, each.resource};
+    if (stops_primary && has_replica && !has_successor)
+      return cause{own::no_promotable_replica, next.node, each.resource};
   }
   return std::nullopt;
 }

@@ -31,7 +31,8 @@ std::string explain(const restart& what, const cause& c) {
   if (c.kind == own::unmanaged)
     return fmt::format("{0} is in maintenance or unmanaged.{1} Run `troupe why {0}`", resource, rest);
   if (c.kind == own::too_many_instances)
-    return fmt::format("{} and its dependents have too many instances. Restart one node at a time with --node", resource);
+    return fmt::format("{} and its dependents have too many instances. Restart one node at a time with --node",
+                       resource);
   if (c.kind == own::instance_failing)
     return fmt::format("{} cannot start on {}. Fix that first, or restart one instance with --node", resource, node);
   if (c.kind == own::would_not_start)

@@ -22,7 +22,7 @@ std::string step_text(rolling_step step, const std::string& node) {
   return "returning " + node + " to service";
 }
 
-// {0} is the node, {1} the resource, and {2} the detail.
+// {0} is the node, {1} the resource, {2} the detail, and {3} the detail in parentheses.
 constexpr std::pair<std::string_view, std::string_view> texts[] = {
     {own::unfinished, "an earlier rolling update is not complete, and stands at {0}. Add --resume, or run "
                       "`troupe rolling --cancel`"},
@@ -44,7 +44,7 @@ constexpr std::pair<std::string_view, std::string_view> texts[] = {
     {own::shutdown_check, "checking over ssh that {0} is not about to shut down"},
     {own::result_unknown, "{0} has not rebooted after the connection was closed, so the result of the command is "
                           "unknown. Check {0}, then run `troupe rolling` with --resume"},
-    {own::failed_after_command, "{1} failed on {0} after the command ({2}). Run `troupe why {1}`"},
+    {own::failed_after_command, "{1} failed on {0} after the command{3}. Run `troupe why {1}`"},
 };
 
 // The other changes within a step have no released entry.
@@ -65,8 +65,9 @@ description describe(const rolling_update&, const rolling_update_progress& p) {
 
 std::string explain(const rolling_update&, const cause& c) {
   using namespace rolling_text_detail;
+  const auto aside = c.detail.empty() ? "" : " (" + c.detail + ")";
   for (const auto& [kind, text] : texts)
-    if (kind == c.kind) return fmt::format(fmt::runtime(text), c.node.text, c.resource.text, c.detail);
+    if (kind == c.kind) return fmt::format(fmt::runtime(text), c.node.text, c.resource.text, c.detail, aside);
   if (c.kind == causes::only_voter)
     return quorum_loss_text(c) + ". Add a witness or a fence device for each node, or add --allow-outage";
   if (c.kind == causes::voter_offline)

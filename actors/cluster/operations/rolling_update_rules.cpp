@@ -25,8 +25,8 @@ bool is_configured(const state& s, const node_name& node) {
 
 objection conflict_with(const rolling_update& what, const std::optional<command::rolling_progress>& earlier) {
   if (!earlier) return what.resumes ? objection{operations::cause{.kind = own::nothing_to_resume}} : std::nullopt;
-  const bool resumes =
-      what.resumes && what.resumes->sequence == earlier->sequence && (earlier->runner.empty() || what.resumes->take_over);
+  const bool resumes = what.resumes && what.resumes->sequence == earlier->sequence &&
+                       (earlier->runner.empty() || what.resumes->take_over);
   if (resumes) return std::nullopt;
   return operations::cause{.kind = own::unfinished, .node = earlier->remaining.at(0)};
 }
@@ -44,8 +44,8 @@ std::vector<node_name> choose_nodes(const state& s, const rolling_update& what, 
     for (const auto& [key, found] : s.all<member_key>()) nodes.push_back(key.node);
     std::stable_partition(nodes.begin(), nodes.end(), [&](const auto& node) { return !primaries.contains(node); });
   }
-  std::erase_if(nodes,
-                [&](const auto& node) { return !is_configured(s, node) || std::ranges::count(what.excluded, node) > 0; });
+  std::erase_if(
+      nodes, [&](const auto& node) { return !is_configured(s, node) || std::ranges::count(what.excluded, node) > 0; });
   const bool begun =
       earlier && earlier->step != rolling_step::check && !nodes.empty() && nodes.front() == earlier->remaining.front();
   std::stable_partition(nodes.begin() + (begun ? 1 : 0), nodes.end(), [&](const auto& node) { return node != client; });

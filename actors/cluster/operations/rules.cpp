@@ -4,6 +4,7 @@
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
+#include "actors/cluster/operations/released_directives.hpp"
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/cluster/rules/operator_changes.hpp"
 #include "messages/console/console.hpp"
@@ -30,8 +31,9 @@ directive_key key_of_claim(operations::claim_kind kind, const std::string& subje
 refusal check_effect(const state& s, const provenance& owner, const operations::effect& e) {
   if (const auto* c = std::get_if<operations::claim>(&e)) {
     const auto key = key_of_claim(c->kind, c->subject, c->node);
-    return check(s, owner,
-                 command::directive{.kind = key.kind, .subject = key.subject, .role = c->role, .to = c->to, .node = key.node});
+    return check(
+        s, owner,
+        command::directive{.kind = key.kind, .subject = key.subject, .role = c->role, .to = c->to, .node = key.node});
   }
   const auto* stop = std::get_if<operations::shut_down>(&e);
   return stop == nullptr || acting_session(s, stop->node) == stop->session ? refusal::none : refusal::stale_if;
@@ -115,6 +117,7 @@ void store_operation(transaction& t, operations::record r) {
   const bool begins = r.admitted && (before == nullptr || !before->admitted);
   const bool ends = r.result && (before == nullptr || !before->result);
   if (begins) dismiss_results(t, [&](const record& earlier) { return have_same_subject(earlier, r); });
+  update_released_directive(t, r);
   if (ends) close(t, r);
   const operation_key key{r.id};
   t.put(key, std::move(r));

@@ -1,6 +1,4 @@
 #include "actors/cluster/state_codec.hpp"
-#include "actors/scheduler/native/random_cluster.hpp"
-#include "actors/supervisor/actions/plan.hpp"
 #include "actors/supervisor/testing/planned.hpp"
 #include "messages/command/command_codec.hpp"
 
@@ -84,32 +82,6 @@ TEST_CASE("restart: after an interruption the stopped instance starts, and no ot
     CHECK(p.progress() == restart_state::unmanaged);
   }
   CHECK(p.settle() == lines{"start db n2", "start web n2"});
-}
-
-TEST_CASE("restart: in random clusters it ends, and takes each instance down once and alone") {
-  namespace fixture = scheduler::native_fixture;
-  const node_name self{"n1"};
-  std::size_t restarts = 0;
-  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
-    fixture::world w(fixture::random_cluster(seed, 8, true).make());
-    const auto settled = make_plan(w.log.s, {}, self).after;
-    for (const auto& r : settled.config().value.resources) {
-      INFO("seed ", seed, ", resource ", r.name.text);
-      w.log.s = settled;
-      if (w.log.operator_says(command::directive{directive_kind::restart, r.name.text}) != refusal::none) continue;
-      ++restarts;
-      const auto made = make_plan(w.log.s, {}, self);
-      CHECK(made.after.all<cluster::directive_key>().empty());
-      CHECK(made.after.all<cluster::holder_key>().size() == settled.all<cluster::holder_key>().size());
-      std::vector<step_action> taken, expected;
-      for (const auto& each : made.steps)
-        if (each.kind == step_kind::act && each.resource == r.name) taken.push_back(each.action);
-      for (auto i = cluster::may_be_active(settled, r.name).active; i > 0; --i)
-        expected.insert(expected.end(), {step_action::stop, step_action::start});
-      CHECK(taken == expected);
-    }
-  }
-  CHECK(restarts > 200);
 }
 
 TEST_CASE("restart: an instance of an earlier boot is refused") {

@@ -21,8 +21,7 @@ static std::string failing_instance(const console::cluster_status& c, const std:
 
 // A cancelled restart has no record, like one that has succeeded.
 static settle::verdict check_not_cancelled(const talk_options& o, const command::directive& what, log_index since) {
-  const auto list =
-      settle::query<console::event_list>(o, console::ask_history{console::max_history, {{what.subject}}});
+  const auto list = settle::query<console::event_list>(o, console::ask_history{console::max_history, {{what.subject}}});
   if (!list) return list.error();
   for (const auto& e : list->events)
     if (e.index > since && e.data.kind == console::event_kind::restart_cancelled && e.refused == refusal::none)

@@ -33,7 +33,7 @@ operations::rolling_update request_of(const options& o, const std::optional<comm
 }
 
 int fail_with(const options& o, const request_error& e, const node_list& done, const node_list& remaining) {
-  const auto kind = e.status == unreachable                               ? result_kind::unreachable
+  const auto kind = e.status == unreachable                                ? result_kind::unreachable
                     : e.why.what.kind == operations::causes::still_running ? result_kind::timeout
                                                                            : result_kind::blocked;
   return fail_request(o, e, result_json(o, kind, done, remaining));
@@ -44,7 +44,8 @@ or_error<console::operation_preview> lasting_preview(const options& o, const ope
   or_error<console::operation_preview> preview;
   const auto ask_again = [&]() -> verdict {
     preview = preview_operation(o, what);
-    const bool may_pass = preview && preview->judged.refusal && preview->judged.supposed && !preview->judged.supposed->result;
+    const bool may_pass =
+        preview && preview->judged.refusal && preview->judged.supposed && !preview->judged.supposed->result;
     return may_pass ? verdict{result_kind::blocked, {}, settle::usual_patience} : verdict{};
   };
   settle::poll_until(o.settle_timeout, ask_again, {});
@@ -73,7 +74,7 @@ public:
 private:
   // Returns true if the update has advanced.
   bool serve(const operation_view& v) {
-    if (v.line.ended || !v.line.admitted) return false;
+    if (v.line.ended || !is_current(v)) return false;
     const bool advanced = note(v);
     switch (task_of(seen_, v.full.waits_for)) {
     case rolling_task::none: break;
@@ -87,16 +88,22 @@ private:
     return advanced;
   }
 
+  // A daemon that has restarted shows earlier states while it reads its log. No command may run twice for that.
+  [[nodiscard]] bool is_current(const operation_view& v) const {
+    return v.line.admitted && progress_of(v.full).remaining.size() <= seen_.remaining.size();
+  }
+
   bool note(const operation_view& v) {
     const auto& p = progress_of(v.full);
-    if (!v.line.admitted) return false;
+    if (!is_current(v)) return false;
     for (auto i = seen_.done.size(); i < p.done.size(); ++i) announce(o_, p.done[i].text + ": done");
     const bool same_node = p.remaining == seen_.remaining;
     if (!same_node) {
       shell_.reset();
       exit_.reset();
     }
-    const bool advanced = !same_node || p.step != seen_.step || p.client != seen_.client || p.restored != seen_.restored;
+    const bool advanced =
+        !same_node || p.step != seen_.step || p.client != seen_.client || p.restored != seen_.restored;
     seen_ = p;
     return advanced;
   }
@@ -144,9 +151,10 @@ private:
   }
 
   int stopped(int status) const {
-    fail(fmt::format("the update has stopped at {}{}. Continue it with `troupe rolling --resume -- COMMAND`, or abandon "
-                     "it with `troupe rolling --cancel`.",
-                     node().text, seen_.touched ? ", which may still be in standby" : ""));
+    fail(
+        fmt::format("the update has stopped at {}{}. Continue it with `troupe rolling --resume -- COMMAND`, or abandon "
+                    "it with `troupe rolling --cancel`.",
+                    node().text, seen_.touched ? ", which may still be in standby" : ""));
     return status;
   }
 

@@ -1,0 +1,221 @@
+#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/operations/votes.hpp"
+#include "actors/cluster/state_codec.hpp"
+#include "actors/operations/testing.hpp"
+
+namespace troupe::operations::rolling_test {
+
+using namespace test;
+namespace own = rolling_causes;
+using command::directive_kind, command::rolling_step;
+using event = rolling_event;
+
+// db runs on n2. The client is on n1, and updates n2 and n3.
+struct updating : stage {
+  log_index id{};
+
+  explicit updating(rolling_update what = {.nodes = {n2, n3}}) {
+    operator_says(command::directive{.kind = directive_kind::move, .subject = "db", .to = n2});
+    settle();
+    operator_says(command::directive{directive_kind::move, "db", true});
+    id = request(std::move(what));
+    advance(id);
+  }
+
+  [[nodiscard]] const rolling_update_progress& progress() const {
+    return std::get<rolling_update_progress>(operation(id).step);
+  }
+  [[nodiscard]] const command::rolling_progress* shown() const {
+    const auto* found = s.find(cluster::directive_key{directive_kind::rolling});
+    return found != nullptr ? &found->value.rolling.value() : nullptr;
+  }
+  [[nodiscard]] std::string failure() const { return operation(id).result.value().why.kind; }
+
+  refusal tell(event what) { return operator_says(command::operation_reported{id, {progress().remaining.at(0), what}}); }
+  void work() {
+    for (int round = 0; round < 3; ++round) {
+      advance(id);
+      settle();
+    }
+    advance(id);
+  }
+  void start_command() {
+    REQUIRE(tell(event::logged_in) == refusal::none);
+    work();
+    REQUIRE(tell(event::starting) == refusal::none);
+  }
+  void complete_command() {
+    REQUIRE(tell(event::succeeded) == refusal::none);
+    work();
+    REQUIRE(tell(event::stays_up) == refusal::none);
+    work();
+  }
+  void shut_down(const char* name) { REQUIRE(say(command::node_left{node_name{name}, session(name)}, name) == refusal::none); }
+  void resume(bool skip = false) {
+    id = request(rolling_update{.resumes = rolling_resumption{shown()->sequence, skip, true}});
+    advance(id);
+  }
+};
+
+TEST_CASE("rolling update: each node is drained, reserved, patched and restored") {
+  updating c;
+  CHECK_FALSE(c.in_standby(n2)); // not before the client has logged in
+  c.start_command();
+  CHECK(c.held("db", "n2") == nullptr);
+  CHECK(cluster::can_spare(c.s, n3).obstacle.value().kind == causes::voter_reserved);
+  CHECK(c.shown()->step == rolling_step::command);
+  CHECK(cluster::decode_snapshot(cluster::encode_snapshot(c.s)).value().content() == c.s.content());
+  CHECK(c.tell(event::starting) == refusal::stale_if);
+  CHECK(c.say(command::operation_reported{c.id, {n2, event::succeeded}}, "n1", "bob (1001)") == refusal::not_its_own);
+  c.complete_command();
+  CHECK_FALSE(c.in_standby(n2));
+  CHECK_FALSE(cluster::can_spare(c.s, n3).obstacle);
+  c.start_command();
+  c.complete_command();
+  CHECK(c.operation(c.id).result.value().how == ending::succeeded);
+  CHECK(c.progress().done == std::vector{n2, n3});
+  CHECK(c.s.all<cluster::directive_key>().empty());
+}
+
+TEST_CASE("rolling update: the client's node comes last, and the cluster completes its reboot") {
+  CHECK(updating(rolling_update{}).progress().remaining == std::vector{n2, n3, n1});
+  updating c({.nodes = {n1}});
+  c.start_command();
+  c.shut_down("n1");
+  c.join("n1", 2);
+  c.work();
+  CHECK(c.operation(c.id).result.value().how == ending::succeeded);
+}
+
+TEST_CASE("rolling update: after a closed connection only a graceful reboot counts") {
+  updating c;
+  c.start_command();
+  c.tell(event::disconnected);
+  std::string expected;
+  SUBCASE("graceful") {
+    c.shut_down("n2");
+    c.join("n2", 2);
+  }
+  SUBCASE("crashed after a restart of the daemon") {
+    c.shut_down("n2");
+    c.join("n2");
+    c.join("n2", 2);
+    expected = own::unclean_reboot;
+  }
+  SUBCASE("no reboot") {
+    c.clock += 3s;
+    c.work();
+    c.tell(event::stays_up);
+    expected = own::result_unknown;
+  }
+  c.work();
+  if (expected.empty()) {
+    CHECK(c.progress().done == std::vector{n2});
+  } else {
+    CHECK(c.failure() == expected);
+    CHECK(c.shown()->step == rolling_step::drain);
+  }
+}
+
+TEST_CASE("rolling update: a fenced node is not done, even if it has rejoined before the leader looks") {
+  for (const auto reported : {event::succeeded, event::disconnected})
+    for (const bool proof_is_late : {false, true}) {
+      updating c;
+      c.start_command();
+      c.tell(reported);
+      c.operator_says(command::directive{directive_kind::fence, "n2"});
+      REQUIRE(c.attempt("n2", "n1") == refusal::none);
+      if (!proof_is_late) REQUIRE(c.prove("n2", "n1") == refusal::none);
+      c.join("n2", 2);
+      c.work();
+      CHECK(c.failure() == own::node_fenced);
+      CHECK(c.operation(c.id).result->needs_attention);
+      CHECK(c.in_standby(n2));
+      c.resume();
+      CHECK(task_of(c.progress(), {}) == rolling_task::log_in); // the command is repeated
+    }
+}
+
+TEST_CASE("rolling update: a failure leaves the node in standby until it is resumed or cancelled") {
+  updating c;
+  c.start_command();
+  c.tell(event::failed);
+  const auto first = c.id;
+  CHECK(c.failure() == own::command_failed);
+  CHECK(c.shown()->runner.empty());
+  CHECK(cluster::find_claim(c.s, {directive_kind::standby, "n2"}, {}) != nullptr);
+  CHECK(c.refusal_of(rolling_update{}) == own::unfinished);
+  CHECK(c.operation(first).result->needs_attention);
+  bool stays = true;
+  SUBCASE("repeated") {
+    c.resume();
+    c.start_command();
+    c.complete_command();
+    stays = false;
+  }
+  SUBCASE("skipped") {
+    c.resume(true);
+    c.work();
+    stays = false;
+  }
+  SUBCASE("skipped after an operator's standby") {
+    c.operator_says(command::directive{.subject = "n2", .note = "bad disk"});
+    c.resume(true);
+    c.work();
+    CHECK(c.progress().done == std::vector{n2});
+  }
+  SUBCASE("cancelled") {
+    c.operator_says(command::directive{.kind = directive_kind::rolling, .lifted = true});
+    CHECK(c.shown() == nullptr);
+  }
+  CHECK(c.in_standby(n2) == stays);
+  CHECK_FALSE(c.operation(first).result->needs_attention);
+}
+
+TEST_CASE("rolling update: only one of two clients takes a running update over") {
+  updating c;
+  c.start_command();
+  const auto first = c.id;
+  const rolling_update again{.resumes = rolling_resumption{first.value, false, true}};
+  CHECK(c.refusal_of(rolling_update{.resumes = rolling_resumption{first.value}}) == own::unfinished);
+  CHECK(c.refusal_of(again) == "");
+  CHECK(c.refusal_of(again) == own::unfinished);
+  CHECK(c.failure() == own::taken_over);
+  CHECK(c.tell(event::succeeded) == refusal::no_directive);
+  CHECK(c.in_standby(n2));
+  CHECK(cluster::reserver_of(c.s, n2) != nullptr);
+}
+
+TEST_CASE("rolling update: without its client it stops, and returns an unpatched node to service") {
+  updating c;
+  c.tell(event::logged_in);
+  c.work();
+  REQUIRE(c.in_standby(n2));
+  c.clock += 3min;
+  c.work();
+  CHECK(c.failure() == own::client_gone);
+  CHECK_FALSE(c.in_standby(n2));
+  CHECK(c.shown()->step == rolling_step::check);
+}
+
+TEST_CASE("rolling update: the command does not start once another voter has gone") {
+  updating c;
+  c.tell(event::logged_in);
+  c.work();
+  c.lose("n3");
+  CHECK(c.tell(event::starting) == refusal::few_voters);
+}
+
+TEST_CASE("rolling update: a resource that fails on the patched node stops it") {
+  updating c;
+  c.start_command();
+  c.tell(event::succeeded);
+  c.clock += 1s;
+  c.join("n2", 2);
+  c.probe("n2", "db", command::finding::failed);
+  c.advance(c.id);
+  CHECK(c.failure() == own::failed_after_command);
+  CHECK(c.in_standby(n2));
+}
+
+} // namespace troupe::operations::rolling_test
