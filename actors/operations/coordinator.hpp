@@ -1,7 +1,6 @@
 // The leader's actor for operations. It exists only while one is open, and holds no facts.
 //
-// It evaluates one operation at a time, and waits for the outcome of each step. So every decision sees all earlier
-// ones.
+// It evaluates one operation at a time, and waits for the outcome of each step. So every decision sees all earlier ones.
 #pragma once
 
 #include "actors/env/clock.hpp"
@@ -22,8 +21,8 @@ struct coordinator_state {
   std::set<log_index> open;
   log_index last; // evaluated in this round
   bool evaluating = false;
-  bool changed = false;                  // since this round began
-  std::optional<instant> awaits_outcome; // of `sequence`, until then
+  bool changed = false;                      // since this round began
+  std::optional<instant> awaits_outcome;     // of `sequence`, until then
   instant round_began{}, earliest_round{}, next_minor_update{};
   env::alarm alarm;
 };

@@ -21,8 +21,7 @@ public:
   // The instances that are ready and have no action in progress, except those on `ignored` nodes.
   static census of_present(const cluster::state& s, const std::set<node_name>& ignored = {});
   // A plan assumes that every action succeeds. This leaves out the instances that need an action which has failed.
-  static census of_plan(const cluster::state& now, const cluster::state& after,
-                        const std::set<node_name>& ignored = {});
+  static census of_plan(const cluster::state& now, const cluster::state& after, const std::set<node_name>& ignored = {});
 
   [[nodiscard]] const copies& of(const resource_name& resource) const;
   [[nodiscard]] const std::map<resource_name, copies>& all() const { return all_; }

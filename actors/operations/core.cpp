@@ -14,16 +14,14 @@ decision ending_with(final_result r) {
 
 std::optional<final_result> interruption(const context& c) {
   const auto& r = c.operation;
-  if (!r.cancelled_by.empty())
-    return final_result{ending::cancelled, {.kind = causes::cancelled, .name = r.cancelled_by}};
+  if (!r.cancelled_by.empty()) return final_result{ending::cancelled, {.kind = causes::cancelled, .name = r.cancelled_by}};
   if (!r.deadline || c.seen.now < *r.deadline) return std::nullopt;
   return final_result{ending::timed_out, r.waits_for.value_or(cause{causes::deadline}), r.admitted};
 }
 
 duration waited_for(const context& c, std::string_view kind) {
   const auto& r = c.operation;
-  return r.waits_for && r.waits_for->kind == kind ? span_within(r.waits_since, c.seen.now, {}, max_timeout)
-                                                  : duration{};
+  return r.waits_for && r.waits_for->kind == kind ? span_within(r.waits_since, c.seen.now, {}, max_timeout) : duration{};
 }
 
 cluster::state supposing(const context& c, const std::vector<effect>& effects) {

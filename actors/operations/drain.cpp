@@ -136,8 +136,7 @@ public:
     const auto& s = c_.state;
     if (!cluster::acting_session(s, node_) && cluster::holds_anything(s, node_))
       return drain_status{phase::moving, {causes::node_offline, node_}};
-    if (s.find(cluster::inventory_key{node_}) != nullptr)
-      return drain_status{phase::moving, {causes::not_probed, node_}};
+    if (s.find(cluster::inventory_key{node_}) != nullptr) return drain_status{phase::moving, {causes::not_probed, node_}};
     for (const auto& [key, found] : s.all<cluster::holder_key>())
       if (key.node == node_ && plan_.after.find(key) == nullptr)
         return drain_status{phase::moving, {causes::still_active, node_, key.resource}};

@@ -60,8 +60,8 @@ decision decide(const context& c, const leave& what, const leave::progress& p) {
   if (p.step == leave_step::shut_down) return {}; // a daemon cannot abort its shutdown
   if (auto ended = interruption(c)) return ending_with(*ended);
   if (!cluster::acting_session(c.state, what.node)) return waiting({causes::node_offline, what.node});
-  const bool goes_anyway = cluster::leaves_alone(c.state, what.node) ||
-                           cluster::is_told_to_go(c.state, *cluster::member_of(c.state, what.node));
+  const bool goes_anyway =
+      cluster::leaves_alone(c.state, what.node) || cluster::is_told_to_go(c.state, *cluster::member_of(c.state, what.node));
   if (goes_anyway && c.operation.admitted) return stop_daemon(c, what, p, {});
   return p.step == leave_step::check ? begin(c, what, p) : finish_drain(c, what, p);
 }

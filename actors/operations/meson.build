@@ -18,7 +18,8 @@ actor_sources += files('coordinator.cpp', 'evaluator.cpp')
 unit_tests += [['operations',
   files(
     'admission.test.cpp',
+    'restart.test.cpp',
+    'rolling_update.test.cpp',
     'drain.test.cpp',
     'record.test.cpp'),
   [operations_core_dep]]]
-unit_tests += [['operations', files('restart.test.cpp', 'rolling_update.test.cpp'), [operations_core_dep]]]

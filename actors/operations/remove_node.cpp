@@ -33,8 +33,9 @@ std::optional<cause> new_error(const config::cluster& present, const config::clu
   const auto known = conf::validate(present);
   for (const auto& f : conf::validate(next))
     if (f.level == conf::severity::error && std::ranges::count(known, f.what, &conf::finding::what) == 0)
-      return cause{
-          .kind = causes::invalid_configuration, .node = node, .detail = f.key.text() + ": " + f.what + "; " + f.fix};
+      return cause{.kind = causes::invalid_configuration,
+                   .node = node,
+                   .detail = f.key.text() + ": " + f.what + "; " + f.fix};
   return std::nullopt;
 }
 
@@ -51,8 +52,7 @@ bool has_only_vote(const cluster::vote_check& votes) {
 
 decision unconfigure(const context& c, const node_name& node) {
   const auto* left = std::get_if<cluster::left>(&cluster::member_of(c.state, node)->here);
-  if (left != nullptr && !c.seen.faults.silent.contains(node) && c.seen.now < left->since + max_wait_for_exit)
-    return {};
+  if (left != nullptr && !c.seen.faults.silent.contains(node) && c.seen.now < left->since + max_wait_for_exit) return {};
   auto next = configuration_without(c.state, node);
   auto obstacle = new_error(c.state.config().value, next.configuration, node);
   if (const auto bad = cluster::rules::check(c.state, {}, next); !obstacle && bad != refusal::none)

@@ -22,8 +22,7 @@ struct stage : cluster::test::script {
   }
 
   void score(const char* name) {
-    say(command::attributes{{{node_name{name}, command::lifetime::reboot, promotion_attribute(resource_name{"redis"}),
-                              "5"}}},
+    say(command::attributes{{{node_name{name}, command::lifetime::reboot, promotion_attribute(resource_name{"redis"}), "5"}}},
         name);
   }
   // Everything that the cluster would do succeeds.

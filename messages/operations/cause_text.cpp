@@ -21,15 +21,14 @@ constexpr row rows[] = {
     {causes::unknown_operation, "there is no operation {operation}. Run `troupe operation list`"},
     {causes::level_too_low, "this request needs cluster level 10. Upgrade all nodes, then run `troupe raise-level`"},
     {causes::too_many_operations, "too many operations are in progress. Run `troupe operation list`"},
-    {causes::reserved,
-     "{node}{resource} is reserved by operation {operation}. Run `troupe operation wait {operation}`"},
+    {causes::reserved, "{node}{resource} is reserved by operation {operation}. Run `troupe operation wait {operation}`"},
     {causes::rejected, "{detail}"},
     {causes::cancelled, "requested by {name}"},
     {causes::deadline, "the time limit has passed"},
     {causes::internal_error, "internal error: {detail}"},
     {causes::only_voter, "{loss}. Run `troupe shutdown --all` to stop the whole cluster"},
-    {causes::voter_offline, "{loss}. Bring the offline voters online first ({nodes}), or run `troupe shutdown --all` "
-                            "to stop the whole cluster"},
+    {causes::voter_offline,
+     "{loss}. Bring the offline voters online first ({nodes}), or run `troupe shutdown --all` to stop the whole cluster"},
     {causes::voter_being_fenced, "{nodes} {is} being fenced, and {loss}. Wait until the fenced node has rejoined"},
     {causes::voter_reserved,
      "operation {operation} may take {nodes} offline, and {loss}. Run `troupe operation wait {operation}`"},
@@ -44,9 +43,8 @@ constexpr row rows[] = {
      "{resource} cannot be moved off {node}: it is in maintenance, unmanaged or blocked. Run `troupe why {resource}`"},
     {causes::last_copy, "no other node can take over {resources} from {node}. Run `troupe plan --standby {node}` for "
                         "details, or stop {resources} first"},
-    {causes::last_primary,
-     "no other node can take over {resources} from {node}: no replica can be promoted. Wait until "
-     "a replica has caught up, and check it with `troupe plan --standby {node}`"},
+    {causes::last_primary, "no other node can take over {resources} from {node}: no replica can be promoted. Wait until "
+                           "a replica has caught up, and check it with `troupe plan --standby {node}`"},
     {causes::start_failed,
      "{resource} failed to start on {nodes}{error}. Fix the cause, then run `troupe cleanup {resource}`"},
     {causes::promote_failed,

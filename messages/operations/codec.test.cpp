@@ -12,8 +12,7 @@ namespace troupe::operations::codec_test {
 const node_name n3{"n3"};
 
 record full_record() {
-  const cause why{causes::last_copy, n3, resource_name{"db"}, "x", {n3}, {resource_name{"ip"}}, 1, 3,
-                  log_index{4},      "y"};
+  const cause why{causes::last_copy, n3, resource_name{"db"}, "x", {n3}, {resource_name{"ip"}}, 1, 3, log_index{4}, "y"};
   return {.id = log_index{~std::uint64_t{0}},
           .what = remove_node{n3},
           .step = removal_progress{removal_step::drain, {{{resource_name{"db"}, true}}}},
@@ -45,10 +44,11 @@ TEST_CASE("the commands of operations survive their encoding, and need level 10"
   const change next{.step = leave_progress{},
                     .effects = {claim{claim_kind::move, "db", {}, {}, n3}, release{}, shut_down{n3}},
                     .timeout = duration{}};
-  for (const command::body& what : std::vector<command::body>{
-           command::operation_requested{leave{n3}, "note", std::chrono::seconds{9}},
-           command::operation_cancelled{log_index{3}, "leave"}, command::operation_reported{log_index{3}},
-           command::operation_advanced{log_index{3}, log_index{5}, next}}) {
+  for (const command::body& what :
+       std::vector<command::body>{command::operation_requested{leave{n3}, "note", std::chrono::seconds{9}},
+                                  command::operation_cancelled{log_index{3}, "leave"},
+                                  command::operation_reported{log_index{3}},
+                                  command::operation_advanced{log_index{3}, log_index{5}, next}}) {
     CHECK(command::decode(command::encode({{}, what})).value().what == what);
     CHECK_FALSE(command::can_encode(what, level_for(feature::operations) - 1));
   }

@@ -28,8 +28,7 @@ bool is_told_to_shut_down(const state& s, const node_name& node) {
 }
 
 // Why the vote of this node cannot be counted on.
-std::optional<cause> fault_of_voter(const state& s, const node_name& node, const node_faults& faults,
-                                    log_index asking) {
+std::optional<cause> fault_of_voter(const state& s, const node_name& node, const node_faults& faults, log_index asking) {
   if (!acting_session(s, node)) return cause{causes::voter_offline};
   if (is_being_fenced(s, node) || fencing_ordered(s, node) != nullptr) return cause{causes::voter_being_fenced};
   if (faults.stalled.contains(node)) return cause{causes::voter_stalled};

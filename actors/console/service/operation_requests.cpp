@@ -63,11 +63,10 @@ void leave_by_operation(const request_channel& to) {
   const operations::leave what{to.evaluator.self};
   to.submit(command::operation_requested{what}, [to, what](const outcome& became) {
     if (became.refused != refusal::none) return to.reply(failed{"refused: " + std::string(plain_text(became.refused))});
-    to.self
-        ->request(to.self->spawn(admission_watch, to.parts.ledger, became.index), admission_patience, await_admission{})
-        .then([to,
-               what](const admission_is& a) { a.refusal ? to.reply(refusal_of(what, *a.refusal)) : to.reply(noted{}); },
-              fail(to));
+    to.self->request(to.self->spawn(admission_watch, to.parts.ledger, became.index), admission_patience, await_admission{})
+        .then(
+            [to, what](const admission_is& a) { a.refusal ? to.reply(refusal_of(what, *a.refusal)) : to.reply(noted{}); },
+            fail(to));
   });
 }
 
@@ -96,22 +95,15 @@ void if_spare(const request_channel& to, const operations::request& what, const 
 void leave_by_mark(const request_channel& to) {
   const operations::leave what{to.evaluator.self};
   const auto withdraw = [to](const answer& why) { mark_leaving(to, {}, [to, why] { to.reply(why); }); };
-  const auto check_again = [=] {
-    if_spare(
-        to, what, what.node, [to] { leave_now(to); }, withdraw);
-  };
-  if_spare(
-      to, what, what.node, [=] { mark_leaving(to, to.parts.session, check_again); }, to.reply);
+  const auto check_again = [=] { if_spare(to, what, what.node, [to] { leave_now(to); }, withdraw); };
+  if_spare(to, what, what.node, [=] { mark_leaving(to, to.parts.session, check_again); }, to.reply);
 }
 
 void add_plan(const request_channel& to, const operations::verdict& judged, const cluster::state_ptr& supposed) {
   const auto worker = to.self->spawn(inquiry, to.evaluator.directory, to.evaluator.path + "/inquiry");
   to.self->request(worker, inquiry_patience, inquire_plan{supposed, {}, {to.evaluator.self}, supposed->now()})
-      .then(
-          [to, judged](const worked_out& plan) {
-            to.reply(operation_preview{judged, std::get<plan_answer>(plan.what)});
-          },
-          fail(to));
+      .then([to, judged](const worked_out& plan) { to.reply(operation_preview{judged, std::get<plan_answer>(plan.what)}); },
+            fail(to));
 }
 
 } // namespace operation_request_detail
@@ -126,8 +118,7 @@ void answer_preview(const request_channel& to, const ask_preview& asked) {
   operations::preview_operation(to.self, to.evaluator, asked, to.user, [to](result<operations::dry_run> run) {
     if (!run) return to.reply(failed{run.error().text});
     if (!run->supposed) return to.reply(operation_preview{std::move(run->judged)});
-    operation_request_detail::add_plan(to, run->judged,
-                                       std::make_shared<const cluster::state>(std::move(*run->supposed)));
+    operation_request_detail::add_plan(to, run->judged, std::make_shared<const cluster::state>(std::move(*run->supposed)));
   });
 }
 

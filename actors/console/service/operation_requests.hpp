@@ -17,8 +17,7 @@ struct request_channel {
   cluster::state_ptr state;
   operations::evaluator_parts evaluator;
   std::function<void(answer)> reply;
-  std::function<void(command::body, std::function<void(const outcome&)>)>
-      submit; // replies itself if there is no outcome
+  std::function<void(command::body, std::function<void(const outcome&)>)> submit; // replies itself if there is no outcome
 };
 
 void answer_operations(const request_channel& to, const ask_operations& asked);

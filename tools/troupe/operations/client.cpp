@@ -25,14 +25,13 @@ template <class Wanted>
 or_error<Wanted> request(const talk_options& o, const console::request& r) {
   auto heard = ask(o, r);
   if (const auto* none = std::get_if<no_answer>(&heard))
-    return failing(
-        {.kind = none->status == unreachable ? causes::daemon_unreachable : causes::no_answer, .detail = none->why},
-        none->status);
+    return failing({.kind = none->status == unreachable ? causes::daemon_unreachable : causes::no_answer,
+                    .detail = none->why},
+                   none->status);
   auto& answer = std::get<console::answer>(heard);
   if (auto* wanted = std::get_if<Wanted>(&answer)) return std::move(*wanted);
   const auto* refused = std::get_if<console::failed>(&answer);
-  return failing(
-      {.kind = causes::rejected, .detail = refused != nullptr ? refused->why : "unexpected response from the daemon"});
+  return failing({.kind = causes::rejected, .detail = refused != nullptr ? refused->why : "unexpected response from the daemon"});
 }
 
 or_error<outcome> submit(const talk_options& o, command::body what) {
@@ -94,9 +93,7 @@ or_error<std::vector<operations::summary>> list_operations(const talk_options& o
   if (up_to_date)
     if (auto s = request<console::node_status>(o, console::ask_status{.up_to_date = true}); !s)
       return tl::unexpected(s.error());
-  return request<console::operation_list>(o, console::ask_operations{}).map([](auto all) {
-    return std::move(all.lines);
-  });
+  return request<console::operation_list>(o, console::ask_operations{}).map([](auto all) { return std::move(all.lines); });
 }
 
 or_error<operation_view> read_operation(const talk_options& o, log_index id) {

@@ -35,8 +35,7 @@ or_error<console::plan_answer> preview(const options& o, const console::node_sta
     return client_removal::preview(o, status).map_error([&](const error& e) { return rejection(o, e); });
   auto answer = preview_operation(o, operations::remove_node{o.node});
   if (!answer) return tl::unexpected(answer.error());
-  if (const auto& why = answer->judged.refusal)
-    return tl::unexpected(request_error{{why->what, "refused: " + why->text}});
+  if (const auto& why = answer->judged.refusal) return tl::unexpected(request_error{{why->what, "refused: " + why->text}});
   return std::move(answer->plan);
 }
 
