@@ -19,6 +19,8 @@ unit_tests += [['operations',
   files(
     'revoke_ticket.test.cpp',
     'admission.test.cpp',
+    'restart.test.cpp',
+    'rolling_update.test.cpp',
     'drain.test.cpp',
     'record.test.cpp'),
   [operations_core_dep]]]

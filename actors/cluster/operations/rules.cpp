@@ -4,6 +4,7 @@
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
+#include "actors/cluster/operations/released_directives.hpp"
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/cluster/rules/operator_changes.hpp"
 #include "messages/console/console.hpp"
@@ -116,6 +117,7 @@ void store_operation(transaction& t, operations::record r) {
   const bool begins = r.admitted && (before == nullptr || !before->admitted);
   const bool ends = r.result && (before == nullptr || !before->result);
   if (begins) dismiss_results(t, [&](const record& earlier) { return have_same_subject(earlier, r); });
+  update_released_directive(t, r);
   if (ends) close(t, r);
   const operation_key key{r.id};
   t.put(key, std::move(r));
