@@ -63,6 +63,7 @@ programs += {'troupe': [
     'unit_check.cpp',
     'commands/why.cpp',
     'commands/restart.cpp',
+    'compat/restart.cpp',
     'commands/wait.cpp',
     'directive_options.cpp',
     'settling.cpp',
