@@ -10,6 +10,8 @@ operations_core_lib = static_library('operations_core',
     'revoke_ticket.cpp',
     'rolling_update.cpp',
     'switchover.cpp',
+    'switchover_plan.cpp',
+    'switchover_route.cpp',
   include_directories: root_inc, dependencies: operations_needs)
 operations_core_dep = declare_dependency(link_with: operations_core_lib, dependencies: operations_needs)
 actor_sources += files('coordinator.cpp', 'evaluator.cpp')
@@ -20,3 +22,4 @@ unit_tests += [['operations',
     'drain.test.cpp',
     'record.test.cpp'),
   [operations_core_dep]]]
+unit_tests += [['switchover', files('switchover.test.cpp'), [operations_core_dep]]]

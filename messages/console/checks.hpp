@@ -6,8 +6,10 @@
 
 #include "messages/types/ids.hpp"
 
+#include <array>
 #include <optional>
 #include <string>
+#include <tuple>
 
 namespace troupe::console {
 
@@ -26,6 +28,12 @@ struct check_question {
 };
 
 enum class check_kind : std::uint8_t { node, agent, validate, unit, program, secret, device, plug, probe, start };
+inline const char* check_name(check_kind kind) {
+  constexpr std::array names{"node",   "agent",  "validate-all", "unit",  "program",
+                             "secret", "device", "plug",         "probe", "start"};
+  return names.at(static_cast<std::size_t>(kind));
+}
+
 enum class check_result : std::uint8_t {
   passed,
   skipped, // the check does not apply
@@ -48,5 +56,11 @@ struct check_line {
   std::string output{}; // of the agent
   bool operator==(const check_line&) const = default;
 };
+
+// Equal for the same check of a resource on two nodes that lack the same dependency. If that check passes on one of
+// them, the dependency does not explain a failure on the other.
+inline auto conditions_of(const check_line& line) {
+  return std::tuple(line.kind, line.item, line.missing_dependency);
+}
 
 } // namespace troupe::console

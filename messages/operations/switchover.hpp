@@ -2,11 +2,89 @@
 #pragma once
 
 #include "messages/operations/common.hpp"
+#include "messages/types/time.hpp"
 
 namespace troupe::operations {
 
-struct switchover_progress {
+inline constexpr std::size_t max_switchover_instances = 200; // that one switchover starts or promotes
+inline constexpr std::size_t max_switchover_warnings = 8;
+
+namespace causes {
+// `name` is the resource or group, unless `resource` is listed.
+inline constexpr const char* not_on_source = "not-on-source";           // name, node if one was named; it is on nodes
+inline constexpr const char* source_ambiguous = "source-ambiguous";     // name, nodes
+inline constexpr const char* already_on_target = "already-on-target";   // name, node
+inline constexpr const char* not_managed = "not-managed";               // resource: unmanaged, stopped or removed
+inline constexpr const char* action_pending = "action-pending";         // resource, node
+inline constexpr const char* no_target = "no-target";                   // name
+inline constexpr const char* node_unusable = "node-unusable";           // node: in standby or maintenance, or a witness
+inline constexpr const char* node_unresponsive = "node-unresponsive";   // node
+inline constexpr const char* not_allowed = "not-allowed";               // name, node
+inline constexpr const char* would_stop = "would-stop";                 // resource, node: the target
+inline constexpr const char* would_move_back = "would-move-back";       // resource, from node to nodes
+inline constexpr const char* pinned = "pinned";                         // name, node: by a move request
+inline constexpr const char* too_many_instances = "too-many-instances"; // count, total: the limit
+inline constexpr const char* no_replica = "no-replica";                 // resource, node
+inline constexpr const char* no_score = "no-score";                     // resource, node
+inline constexpr const char* replica_behind =
+    "replica-behind"; // resource, node; nodes: ahead of it; detail: the scores
+inline constexpr const char* checks_running = "checks-running";         // node
+inline constexpr const char* check_failed = "check-failed";             // resource, node; name: the check; detail
+inline constexpr const char* check_incomplete = "check-incomplete";     // likewise
+inline constexpr const char* check_inconclusive = "check-inconclusive"; // likewise; resources: the missing dependency
+inline constexpr const char* instance_failed = "instance-failed";       // resource, node; detail
+inline constexpr const char* source_not_stopped = "source-not-stopped"; // resource, node
+inline constexpr const char* moves_back = "moves-back";                 // resource, from node to nodes
+} // namespace causes
+
+enum class switchover_phase : std::uint8_t {
+  checking,   // nothing has changed
+  moving,     // to the target
+  confirming, // all is ready; the claims stay until the placement holds without them
+  returning,  // to the source
+};
+
+// A resource that a switchover starts or promotes somewhere.
+struct switched_resource {
+  resource_name resource{};
+  bool promoted = false;
+  std::uint32_t count = 0;        // so many instances were ready in this role, and must be again
+  std::vector<node_name> nodes{}; // where the plan starts or promotes it
+  bool operator==(const switched_resource&) const = default;
+};
+
+struct switched_primary {
+  resource_name resource{};
+  node_name from{}, to{};                    // from: empty if no instance is demoted for it
+  std::int32_t from_score = 0, to_score = 0; // before the demotion
+  bool operator==(const switched_primary&) const = default;
+};
+
+// Where a switchover moves what.
+struct switchover_route {
+  std::string subject{};    // of the claims: the resource, or its group
+  resource_name resource{}; // the member that stands for the subject
+  bool promoted = false;    // only the promoted role moves
+  bool several = false;     // other instances have the same role
   node_name from{}, to{};
+  bool operator==(const switchover_route&) const = default;
+};
+
+enum class score_exchange : std::uint8_t { none, due, done };
+
+struct switchover_progress {
+  switchover_phase phase{};
+  stamp since{}; // of the phase
+  switchover_route route{};
+  std::vector<switched_resource> resources{};
+  std::vector<switched_primary> primaries{};
+  std::vector<cause> warnings{};
+  std::optional<stamp> down_since{};     // the first stop or demotion; the kernel sets it
+  bool promotion_begun = false;          // the kernel sets it
+  score_exchange scores{};               // the kernel does the exchange
+  std::optional<duration> downtime{};    // set when all resources are ready again
+  std::optional<final_result> setback{}; // why it returns
+  bool returned = false;
   bool operator==(const switchover_progress&) const = default;
 };
 
@@ -16,8 +94,8 @@ struct switchover {
   static constexpr std::optional<config::right> needed_right = config::right::move;
   static constexpr bool has_findings = true;
 
-  std::string subject{}; // a resource or group
-  node_name from{}, to{};
+  std::string subject{};  // a resource or group
+  node_name from{}, to{}; // empty: the cluster chooses
   bool operator==(const switchover&) const = default;
 };
 

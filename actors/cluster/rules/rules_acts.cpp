@@ -6,6 +6,7 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/lost_starts.hpp"
+#include "actors/cluster/operations/switchover_rules.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/stop_retries.hpp"
 #include "actors/cluster/storage_access.hpp"
@@ -73,6 +74,7 @@ refusal check_promote(const state& s, const command::act& c, const holder* here)
   if (!configured) return refusal::unknown_resource;
   if (!here) return refusal::not_held;
   if (!std::holds_alternative<running>(here->now) || here->role == config::role::promoted) return refusal::wrong_phase;
+  if (switchover_forbids_promotion(s, c.at)) return refusal::stale_if;
   auto& may = configured->may;
   if (may_be_active_on(s, c.at.resource, c.at.node).promoted >= may.promoted_node_max)
     return refusal::would_promote_twice;

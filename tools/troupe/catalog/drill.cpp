@@ -19,15 +19,10 @@ using console::check_task;
 
 constexpr duration resource_time_limit = std::chrono::minutes{5}; // its calls, and the wait for a free slot
 
-constexpr std::array check_names{"node",   "agent",  "validate-all", "unit",  "program",
-                                 "secret", "device", "plug",         "probe", "start"};
 constexpr std::array result_names{"passed", "skipped", "warning", "inconclusive", "unchecked", "failed"};
 
-// A missing dependency does not explain a failure if the same check passes on another node that also lacks it.
 void resolve_inconclusive(std::vector<check_report>& reports) {
-  auto key_of = [](const check_report& r) {
-    return std::tuple(r.subject, r.line.kind, r.line.item, r.line.missing_dependency);
-  };
+  auto key_of = [](const check_report& r) { return std::pair(r.subject, console::conditions_of(r.line)); };
   std::set<decltype(key_of(reports.front()))> passed;
   for (const auto& r : reports)
     if (r.line.result == check_result::passed) passed.insert(key_of(r));
@@ -42,7 +37,7 @@ nlohmann::ordered_json check_json(const check_report& r) {
   return {{"node", r.node.text},
           {"resource", or_null(r.task == check_task::device ? "" : r.subject)},
           {"device", or_null(r.task == check_task::device ? r.subject : "")},
-          {"check", check_names.at(static_cast<std::size_t>(line.kind))},
+          {"check", console::check_name(line.kind)},
           {"result", result_names.at(static_cast<std::size_t>(line.result))},
           {"item", or_null(line.item)},
           {"target", or_null(line.target.text)},
@@ -59,7 +54,7 @@ std::string heading_of(const check_report& r) {
   if (line.kind == check_kind::device) return where + ", monitor";
   if (line.kind == check_kind::plug) return fmt::format("{}, target {} (plug {})", where, line.target.text, line.item);
   bool has_item = line.kind != check_kind::validate && !line.item.empty();
-  return where + ", " + check_names.at(static_cast<std::size_t>(line.kind)) + (has_item ? " " + line.item : "");
+  return where + ", " + console::check_name(line.kind) + (has_item ? " " + line.item : "");
 }
 
 void print_check(const check_report& r) {

@@ -3,6 +3,7 @@
 #include "actors/env/posix_basics.hpp"
 #include "conf/toml/units.hpp"
 #include "tools/troupe/commands.hpp"
+#include "tools/troupe/commands/move_warnings.hpp"
 #include "tools/troupe/directive_options.hpp"
 #include "tools/troupe/terminal.hpp"
 #include "tools/client/views/progress_text.hpp"
@@ -217,7 +218,7 @@ void add_stop(CLI::App& troupe, work& chosen) {
 
 void add_move(CLI::App& troupe, work& chosen) {
   auto& sub =
-      declare(troupe, "move", "Move a resource or group to a node (switchover)",
+      declare(troupe, "move", "Move a resource or group to a node, and keep it there",
               "  troupe move db n2 --reason 'new disk in n1'\n"
               "  troupe move db n2 --expires 1h\n"
               "  troupe move db --settle\n\n"
@@ -225,7 +226,9 @@ void add_move(CLI::App& troupe, work& chosen) {
               "fails, db fails over to another node, and moves back when n2 returns.\n\n"
               "For a promotable resource, the promoted role moves. A resource with `migrate`\n"
               "moves by live migration. For a permanent node affinity, configure a\n"
-              "[[location]]. Add --settle to wait until the resource has moved.");
+              "[[location]]. Add --settle to wait until the resource has moved.\n\n"
+              "The command only warns if n2 fails a check or has a lagging replica. For a\n"
+              "planned move that refuses in these cases, use `troupe switchover`.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::move;
   sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
@@ -239,7 +242,9 @@ void add_move(CLI::App& troupe, work& chosen) {
       }
       auto why = s.cluster ? nothing_to_move(*s.cluster, given.what) : std::string();
       if (!why.empty()) return fail(given, "refused: " + why);
-      return directive_detail::request(given, "Move of " + given.what.subject + " to " + given.what.to.text + " requested");
+      return with_move_warnings(given, s, given.what, [&] {
+        return directive_detail::request(given, "Move of " + given.what.subject + " to " + given.what.to.text + " requested");
+      });
     });
   });
 }

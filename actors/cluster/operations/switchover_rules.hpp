@@ -1,0 +1,27 @@
+// What the kernel and the leader's core both need to know about the promotions of a switchover. Pure.
+#pragma once
+
+#include "actors/cluster/state.hpp"
+
+namespace troupe::cluster {
+
+// Scores only rank instances, and each agent has its own scale. The widest gap that Debian's agents leave between a
+// primary and a replica that is known to be current is that of pgsql: 1000 and 100.
+inline constexpr std::int32_t max_primary_score_ratio = 10;
+
+// The agent's promotion score, or else the configured one.
+std::optional<std::int32_t> effective_score(const state& s, const resource_name& resource, const node_name& node);
+
+// Why the replica on `p.to` must not be promoted. It is behind if its score is negative, is lower than that of another
+// replica, or is too far below the score that the primary had.
+std::optional<operations::cause> score_obstacle(const state& s, const operations::switched_primary& p);
+
+// The planner and the core of a switchover decide independently, so only the kernel can keep a promotion from
+// overtaking a lower score or the decision to return.
+bool switchover_forbids_promotion(const state& s, const command::cell& at);
+
+// True if the new primary would lose to the old one only because the agent has left both scores as they were.
+bool has_unchanged_scores(const state& s, const operations::switched_primary& p);
+void exchange_scores(transaction& t, const operations::switched_primary& p);
+
+} // namespace troupe::cluster

@@ -1,0 +1,278 @@
+#include "actors/operations/switchover_plan.hpp"
+
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/operations/switchover_rules.hpp"
+#include "actors/scheduler/native/place_cluster.hpp"
+#include "messages/config/node_kinds.hpp"
+#include "messages/operations/text.hpp"
+
+#include <algorithm>
+
+namespace troupe::operations::switching {
+
+using console::check_result;
+using console::step_action;
+
+static bool is_action(const supervisor::planned_step& step) {
+  return step.kind == console::step_kind::act;
+}
+
+static bool is_arrival(const supervisor::planned_step& step) {
+  return is_action(step) && (step.action == step_action::start || step.action == step_action::promote ||
+                             step.action == step_action::migrate_from);
+}
+
+static duration longest_time_of(const cluster::state& s, const supervisor::planned_step& step) {
+  const auto* configured = cluster::standing_of(s, step.resource);
+  if (!is_action(step) || configured == nullptr) return {};
+  const auto& r = *cluster::definition_of(s, step.resource, configured->defined_at);
+  const auto action = std::max({r.start_timeout, r.stop_timeout, r.promote_timeout, r.demote_timeout, r.migrate});
+  return r.clone && r.clone->notify ? 3 * action : action; // with a notification before and after it
+}
+
+// One target. `baseline` is what the cluster does anyway, so that only the consequences of the claims are judged.
+class examiner {
+public:
+  examiner(const context& c, const supervisor::plan& baseline, const switchover_route& route, examination& out)
+    : c_(c)
+    , baseline_(baseline)
+    , route_(route)
+    , out_(out) {
+    out_.progress = {.phase = switchover_phase::moving, .since = c.seen.now, .route = route};
+    out_.obstacles.clear();
+    out_.longest = {};
+  }
+
+  // It goes on after an obstacle where it can, because `troupe move` warns of some and ignores others.
+  void run() {
+    if (object(endpoint_obstacle(route_.to))) return;
+    const context settled{baseline_.after, c_.operation, c_.seen};
+    plan_ = plan_of(c_, supposing(settled, outward_claims(c_.state, route_)));
+    if (plan_.cut) return void(object(cause{causes::plan_incomplete}));
+    if (object(size_obstacle())) return;
+    read_plan();
+    const bool arrives = has_arrived();
+    if (route_.promoted && !arrives) object(promotion_obstacle(primary_for(route_.resource, route_.to)));
+    for (const auto& primary : out_.progress.primaries) object(promotion_obstacle(primary));
+    if (arrives) run_checks();
+    object(endpoint_obstacle(route_.from));
+    object(busy_instance());
+    if (!arrives) return void(object(cause{.kind = causes::not_allowed, .node = route_.to, .name = route_.subject}));
+    object(stopped_resource());
+    object(move_back());
+  }
+
+private:
+  bool object(std::optional<cause> why) {
+    if (why) out_.obstacles.push_back(limited(std::move(*why)));
+    return why.has_value();
+  }
+
+  [[nodiscard]] std::optional<cause> endpoint_obstacle(const node_name& node) const {
+    if (auto conflict = cluster::reservation_conflict(c_.state, c_.operation.id, {.nodes = {node}})) return conflict;
+    if (!cluster::acting_session(c_.state, node)) return cause{.kind = causes::node_offline, .node = node};
+    if (auto why = node_obstacle(c_.state, node)) return why;
+    if (config::is_witness(c_.state.config().value, node)) return cause{.kind = causes::node_unusable, .node = node};
+    if (c_.seen.faults.stalled.contains(node) || c_.seen.faults.silent.contains(node))
+      return cause{.kind = causes::node_unresponsive, .node = node};
+    return std::nullopt;
+  }
+
+  [[nodiscard]] std::optional<cause> size_obstacle() const {
+    const auto count = static_cast<std::uint32_t>(std::ranges::count_if(plan_.steps, is_arrival));
+    if (count <= max_switchover_instances) return std::nullopt;
+    return cause{.kind = causes::too_many_instances, .count = count, .total = max_switchover_instances};
+  }
+
+  [[nodiscard]] bool has_arrived() const {
+    const auto nodes = ready_nodes(plan_.after, route_.resource, route_.promoted);
+    return nodes.contains(route_.to) && !nodes.contains(route_.from);
+  }
+
+  [[nodiscard]] switched_primary primary_for(const resource_name& r, const node_name& to) const {
+    switched_primary out{.resource = r, .to = to};
+    const auto staying = holding_nodes(plan_.after, r, true);
+    for (const auto& node : holding_nodes(c_.state, r, true))
+      if (node == route_.from || (out.from.empty() && !staying.contains(node))) out.from = node;
+    out.from_score = out.from.empty() ? 0 : cluster::effective_score(c_.state, r, out.from).value_or(0);
+    out.to_score = cluster::effective_score(c_.state, r, to).value_or(0);
+    return out;
+  }
+
+  void read_plan() {
+    auto& p = out_.progress;
+    for (const auto& step : plan_.steps) {
+      out_.longest += longest_time_of(c_.state, step);
+      if (!is_arrival(step)) continue;
+      const bool promoted = step.action == step_action::promote;
+      const bool is_new = !holding_nodes(c_.state, step.resource, promoted).contains(step.node);
+      if (promoted && is_new) p.primaries.push_back(primary_for(step.resource, step.node));
+      const auto count = static_cast<std::uint32_t>(ready_nodes(c_.state, step.resource, promoted).size());
+      if (count == 0) continue; // it does not serve now, so the switchover does not answer for it
+      auto entry = std::ranges::find_if(
+          p.resources, [&](const auto& each) { return each.resource == step.resource && each.promoted == promoted; });
+      if (entry == p.resources.end()) entry = p.resources.insert(entry, {step.resource, promoted, count});
+      entry->nodes.push_back(step.node);
+      if (is_new) arrivals_.insert({step.node, step.resource});
+    }
+  }
+
+  // The score of an instance that is not running says nothing about its data now.
+  [[nodiscard]] std::optional<cause> promotion_obstacle(const switched_primary& primary) const {
+    if (ready_nodes(c_.state, primary.resource, false).contains(primary.to))
+      return cluster::score_obstacle(c_.state, primary);
+    return cause{.kind = causes::no_replica, .node = primary.to, .resource = primary.resource};
+  }
+
+  // nullptr: the answer is still to come.
+  const check_answer* ask(const check_request& request) {
+    if (std::ranges::count(out_.checks, request) == 0) out_.checks.push_back(request);
+    const auto found = c_.seen.checks.find(request);
+    if (found != c_.seen.checks.end()) return &found->second;
+    out_.checks_pending = true;
+    return nullptr;
+  }
+
+  bool passes_elsewhere(const check_request& request, const console::check_line& doubtful) {
+    const auto same_but_passed = [&](const console::check_line& line) {
+      return line.result == check_result::passed && console::conditions_of(line) == console::conditions_of(doubtful);
+    };
+    std::size_t asked = 0;
+    for (const auto& n : c_.state.config().value.nodes) {
+      const check_request other{n.name, request.resource};
+      if (n.name == request.node || n.name == route_.from || endpoint_obstacle(n.name)) continue;
+      const bool has_room = out_.checks.size() + arrivals_.size() < max_checks;
+      if (asked++ == max_comparison_nodes || !has_room) break;
+      if (const auto* answer = ask(other); answer != nullptr && std::ranges::any_of(answer->lines, same_but_passed))
+        return true;
+    }
+    return false;
+  }
+
+  void judge(const check_request& request, const console::check_line& line) {
+    if (line.result < check_result::inconclusive) return;
+    cause why{.kind = line.result == check_result::unchecked ? causes::check_incomplete : causes::check_failed,
+              .node = request.node,
+              .resource = request.resource,
+              .name = console::check_name(line.kind),
+              .detail = line.detail};
+    if (line.result != check_result::inconclusive || passes_elsewhere(request, line)) return void(object(why));
+    why.kind = causes::check_inconclusive;
+    why.resources = {line.missing_dependency};
+    if (out_.progress.warnings.size() < max_switchover_warnings) out_.progress.warnings.push_back(limited(why));
+  }
+
+  void run_checks() {
+    for (const auto& request : arrivals_) {
+      const auto* answer = ask(request);
+      if (answer == nullptr) continue;
+      if (!answer->answered) object(cause{.kind = causes::node_unresponsive, .node = request.node});
+      for (const auto& line : answer->lines) judge(request, line);
+    }
+  }
+
+  // An instance that the switchover would touch is not at rest.
+  [[nodiscard]] std::optional<cause> busy_instance() const {
+    std::set<check_request> touched{{route_.from, route_.resource}};
+    for (const auto& step : plan_.steps)
+      if (is_action(step)) touched.insert({step.node, step.resource});
+    for (const auto& step : baseline_.steps)
+      if (touched.contains({step.node, step.resource}))
+        return cause{.kind = causes::action_pending, .node = step.node, .resource = step.resource};
+    if (ready_nodes(c_.state, route_.resource, route_.promoted).contains(route_.from)) return std::nullopt;
+    return cause{.kind = causes::action_pending, .node = route_.from, .resource = route_.resource};
+  }
+
+  [[nodiscard]] std::optional<cause> stopped_resource() const {
+    for (const auto& step : plan_.steps)
+      for (const bool promoted : {false, true}) {
+        const auto before = ready_nodes(baseline_.after, step.resource, promoted);
+        if (ready_nodes(plan_.after, step.resource, promoted).size() < before.size())
+          return cause{.kind = causes::would_stop, .node = route_.to, .resource = step.resource};
+      }
+    return std::nullopt;
+  }
+
+  // A new primary gets the score of the old one, from its agent or from the switchover.
+  [[nodiscard]] std::optional<cause> move_back() const {
+    auto after = plan_.after;
+    cluster::transaction t(after, after.index().next(), after.now(), {});
+    for (const auto& primary : out_.progress.primaries)
+      if (cluster::has_unchanged_scores(after, primary)) cluster::exchange_scores(t, primary);
+    t.commit();
+    auto why = next_move({after, c_.operation, c_.seen}, out_.progress, causes::would_move_back);
+    if (!why) return why;
+    for (const auto& subject : {why->resource.text, route_.subject})
+      if (const auto* request = c_.state.find(cluster::directive_key{command::directive_kind::move, subject}))
+        return cause{.kind = causes::pinned, .node = request->value.to, .name = subject};
+    return why;
+  }
+
+  const context& c_;
+  const supervisor::plan& baseline_;
+  const switchover_route& route_;
+  examination& out_;
+  supervisor::plan plan_;
+  std::set<check_request> arrivals_;
+};
+
+// The scheduler's choice if the source and the rejected nodes were banned. Empty: there is none.
+static node_name best_target(const context& c, const switchover_route& route, const node_set& rejected) {
+  std::vector<effect> bans{ban_from(route, route.from)};
+  for (const auto& node : rejected) bans.emplace_back(ban_from(route, node));
+  const auto placed = scheduler::place_cluster(supposing(c, bans), scheduler::outlook::all_goes_well);
+  const auto active = holding_nodes(c.state, route.resource, route.promoted);
+  for (const auto& node : placed_nodes(placed.items, route.resource, route.promoted))
+    if (!active.contains(node) && !rejected.contains(node)) return node;
+  return {};
+}
+
+// The scheduler never proposes a replica without a usable score. The first one shows why there is no target.
+static node_name first_replica(const cluster::state& s, const switchover_route& route) {
+  const auto primaries = holding_nodes(s, route.resource, true);
+  for (const auto& node : ready_nodes(s, route.resource, false))
+    if (route.promoted && !primaries.contains(node)) return node;
+  return {};
+}
+
+static void choose_target(const context& c, const supervisor::plan& baseline, switchover_route route, examination& out) {
+  node_set rejected;
+  std::vector<cause> first_obstacles;
+  while (rejected.size() < max_candidates && out.checks.size() + max_switchover_instances <= max_checks) {
+    route.to = best_target(c, route, rejected);
+    if (route.to.empty() && rejected.empty()) route.to = first_replica(c.state, route);
+    if (route.to.empty()) break;
+    examiner(c, baseline, route, out).run();
+    if (out.checks_pending || out.obstacles.empty()) return;
+    if (rejected.empty()) first_obstacles = out.obstacles;
+    rejected.insert(route.to);
+  }
+  out.obstacles = rejected.empty() ? std::vector{cause{.kind = causes::no_target, .name = route.subject}} : first_obstacles;
+}
+
+examination examine(const context& c, const switchover& what) {
+  const auto route = route_of(c.state, what);
+  if (!route) return {.obstacles = {route.error()}};
+  const auto baseline = plan_of(c, c.state);
+  if (baseline.cut) return {.obstacles = {cause{causes::plan_incomplete}}};
+  examination out;
+  if (route->to.empty())
+    choose_target(c, baseline, *route, out);
+  else
+    examiner(c, baseline, *route, out).run();
+  TROUPE_ASSERT(out.checks.size() <= max_checks, "a switchover asks for a limited number of checks");
+  return out;
+}
+
+std::optional<cause> next_move(const context& c, const switchover_progress& p, const char* kind) {
+  const auto items = placement_without_claims(c, p.route);
+  for (const auto& r : p.resources) {
+    const auto next = placed_nodes(items, r.resource, r.promoted);
+    for (const auto& node : assigned_nodes(c.state, r.resource, r.promoted))
+      if (std::ranges::count(r.nodes, node) > 0 && !next.contains(node))
+        return limited({.kind = kind, .node = node, .resource = r.resource, .nodes = {next.begin(), next.end()}});
+  }
+  return std::nullopt;
+}
+
+} // namespace troupe::operations::switching

@@ -1,0 +1,155 @@
+// troupe switchover: requests the operation, and shows its result.
+#include "tools/client/views/forecast/plan_text.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/directive_options.hpp"
+#include "tools/troupe/operations/client.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::cli {
+
+namespace switchover_command {
+
+using json = nlohmann::ordered_json;
+using operations::switchover_progress;
+
+struct options : talk_options {
+  operations::switchover what;
+  std::string note;
+  bool dry_run = false;
+};
+
+double seconds_of(duration d) {
+  return static_cast<double>(std::chrono::duration_cast<std::chrono::milliseconds>(d).count()) / 1000;
+}
+
+json node_json(const node_name& node) {
+  return node.empty() ? json() : json(node.text);
+}
+
+json warning_json(const operations::explained_cause& w) {
+  return {{"kind", w.what.kind},
+          {"node", node_json(w.what.node)},
+          {"resource", w.what.resource.empty() ? json() : json(w.what.resource.text)},
+          {"text", w.text}};
+}
+
+// The fields of every answer. Without --json, it prints the warnings.
+json report(const options& o, const switchover_progress& p, const std::vector<operations::explained_cause>& warnings) {
+  std::set<std::string> resources;
+  for (const auto& r : p.resources) resources.insert(r.resource.text);
+  auto listed = json::array();
+  for (const auto& w : warnings) {
+    listed.push_back(warning_json(w));
+    if (!o.json) fail("warning: " + w.text + ".");
+  }
+  return {{"resource", o.what.subject},
+          {"from", node_json(p.route.from.empty() ? o.what.from : p.route.from)},
+          {"to", node_json(p.route.to.empty() ? o.what.to : p.route.to)},
+          {"dry_run", o.dry_run},
+          {"resources", resources},
+          {"downtime_seconds", p.downtime ? json(seconds_of(*p.downtime)) : json()},
+          {"returned", p.returned},
+          {"promotion_begun", p.promotion_begun},
+          {"warnings", listed}};
+}
+
+int show_dry_run(const options& o) {
+  const auto answer = preview_operation(o, o.what);
+  if (!answer) return fail_request(o, answer.error());
+  const auto& judged = answer->judged;
+  const auto* step = judged.supposed ? std::get_if<switchover_progress>(&judged.supposed->step) : nullptr;
+  const auto p = step != nullptr ? *step : switchover_progress{};
+  auto fields = report(o, p, judged.warnings);
+  fields["result"] = judged.refusal ? "refused" : "possible";
+  if (judged.refusal) return fail_request(o, {*judged.refusal}, fields);
+  fields["plan"] = plan_json(answer->plan);
+  if (o.json)
+    print(fields);
+  else
+    fmt::print("{} can switch over from {} to {}. Nothing was changed.\n\n{}", o.what.subject, p.route.from.text,
+               p.route.to.text, plan_text(answer->plan));
+  return good;
+}
+
+std::string downtime_text(const switchover_progress& p) {
+  return p.down_since ? fmt::format("Downtime: {:.1f} s.", seconds_of(p.downtime.value_or(duration{}))) : "No downtime.";
+}
+
+// Where a switchover without success has left the resource.
+std::string aftermath_text(const options& o, const switchover_progress& p) {
+  if (p.returned) return fmt::format("{} is on {} again. {}", o.what.subject, p.route.from.text, downtime_text(p));
+  const auto why = p.promotion_begun ? fmt::format(", because the promotion on {} had begun", p.route.to.text) : "";
+  return fmt::format("The switchover did not return {} to {}{}. Run `troupe status`.", o.what.subject,
+                     p.route.from.text, why);
+}
+
+int show_result(const options& o, const operation_view& ended) {
+  const auto& p = std::get<switchover_progress>(ended.full.step);
+  std::vector<operations::explained_cause> warnings;
+  for (const auto& w : p.warnings) warnings.push_back(operations::explained(o.what, w));
+  auto fields = report(o, p, warnings);
+  if (!has_succeeded(ended.line)) {
+    const auto status = fail_operation(o, ended.line, fields);
+    if (!o.json && ended.line.admitted) fail(aftermath_text(o, p));
+    return status;
+  }
+  fields["operation"] = ended.line.id.value;
+  fields["result"] = operations::name_of(operations::ending::succeeded);
+  if (o.json)
+    print(fields);
+  else
+    fmt::print("{} switched over from {} to {}. {}\n", o.what.subject, p.route.from.text, p.route.to.text,
+               downtime_text(p));
+  return good;
+}
+
+int run(const options& o, const console::node_status& s) {
+  if (s.cluster && !has_operations(s)) return fail_request(o, error_of({operations::causes::level_too_low}));
+  if (o.dry_run) return show_dry_run(o);
+  const auto id = begin_operation(o, {o.what, o.note});
+  if (!id) return fail_request(o, id.error());
+  const auto ended = await_operation(o, *id, o.settle_timeout);
+  return ended ? show_result(o, *ended) : fail_request(o, ended.error());
+}
+
+std::string check_name_length(const std::string& text) {
+  constexpr std::size_t max_name = 63;
+  return text.empty() || text.size() > max_name ? "must have 1 to 63 characters" : "";
+}
+
+} // namespace switchover_command
+
+void add_switchover(CLI::App& troupe, work& chosen) {
+  auto& sub = declare(troupe, "switchover", "Move a resource or its primary after checking the target",
+                      "  troupe switchover db\n"
+                      "  troupe switchover db --to n2 --dry-run\n"
+                      "  troupe switchover proxy --from n1 --to n3\n\n"
+                      "The cluster first runs the plan, and the checks of `troupe drill` for all that\n"
+                      "would move. It refuses if a check fails, a replica is behind, or the resource\n"
+                      "would move back. If the start fails, the resource returns to its source, unless\n"
+                      "a promotion has begun. No directive remains.\n\n"
+                      "The command waits for the result, and reports the downtime. If the command is\n"
+                      "interrupted, the cluster continues. See `troupe operation list`.");
+  auto o = std::make_shared<switchover_command::options>();
+  const auto is_name = switchover_command::check_name_length;
+  sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required()->check(is_name);
+  sub.add_option("--to", o->what.to.text, "The target (default: the best node that passes the checks)")
+      ->type_name("NODE")
+      ->check(is_name);
+  sub.add_option("--from", o->what.from.text, "The source; needed if several instances are active")
+      ->type_name("NODE")
+      ->check(is_name);
+  sub.add_flag("--dry-run", o->dry_run, "Run the checks and show the plan, but change nothing");
+  add_reason_option(sub, o->note);
+  add_duration_option(sub, "--timeout", o->settle_timeout, "Stop waiting after this time (default: 10m)");
+  add_talk_options(sub, *o);
+  sub.callback([o, &chosen] {
+    chosen = [o] {
+      return ask_for<console::node_status>(*o, console::ask_status{},
+                                           [&](const auto& s) { return switchover_command::run(*o, s); });
+    };
+  });
+}
+
+} // namespace troupe::cli
