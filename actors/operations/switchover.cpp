@@ -45,7 +45,8 @@ std::optional<cause> awaited(const cluster::state& s, const switchover_progress&
   const auto not_ready = [](const resource_name& r, bool promoted) {
     return cause{.kind = promoted ? causes::not_promoted : causes::not_ready, .resource = r};
   };
-  if (is_active_on(s, route, other)) return cause{.kind = causes::still_active, .node = other, .resource = route.resource};
+  if (is_active_on(s, route, other))
+    return cause{.kind = causes::still_active, .node = other, .resource = route.resource};
   if (!ready_nodes(s, route.resource, route.promoted).contains(node)) return not_ready(route.resource, route.promoted);
   for (const auto& r : p.resources) {
     const auto assigned = assigned_nodes(s, r.resource, r.promoted);

@@ -198,7 +198,8 @@ TEST_CASE("a switchover refuses if the resource would move back") {
 
 TEST_CASE("a switchover refuses if another resource would stop") {
   auto configuration = with_web();
-  configuration.locations = {{"web", node_name{"n1"}, score{-score::limit}}, {"web", node_name{"n3"}, score{-score::limit}}};
+  configuration.locations = {{"web", node_name{"n1"}, score{-score::limit}},
+                             {"web", node_name{"n3"}, score{-score::limit}}};
   configuration.colocations = {{"web", std::nullopt, "db", std::nullopt, score{-score::limit}}};
   CHECK(scene(configuration).switched("db", "n2") == "refused would-stop");
 }

@@ -235,7 +235,8 @@ static node_name first_replica(const cluster::state& s, const switchover_route& 
   return {};
 }
 
-static void choose_target(const context& c, const supervisor::plan& baseline, switchover_route route, examination& out) {
+static void choose_target(const context& c, const supervisor::plan& baseline, switchover_route route,
+                          examination& out) {
   node_set rejected;
   std::vector<cause> first_obstacles;
   while (rejected.size() < max_candidates && out.checks.size() + max_switchover_instances <= max_checks) {
@@ -247,7 +248,8 @@ static void choose_target(const context& c, const supervisor::plan& baseline, sw
     if (rejected.empty()) first_obstacles = out.obstacles;
     rejected.insert(route.to);
   }
-  out.obstacles = rejected.empty() ? std::vector{cause{.kind = causes::no_target, .name = route.subject}} : first_obstacles;
+  out.obstacles =
+      rejected.empty() ? std::vector{cause{.kind = causes::no_target, .name = route.subject}} : first_obstacles;
 }
 
 examination examine(const context& c, const switchover& what) {

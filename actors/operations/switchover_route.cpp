@@ -61,7 +61,8 @@ std::optional<cause> node_obstacle(const cluster::state& s, const node_name& nod
 }
 
 // A member moves with its group. The instances of a numbered clone move one at a time.
-static switchover_route subject_of(const cluster::state& s, const switchover& what, std::vector<resource_name>& members) {
+static switchover_route subject_of(const cluster::state& s, const switchover& what,
+                                   std::vector<resource_name>& members) {
   switchover_route route{.subject = what.subject, .to = what.to};
   members = {resource_name{what.subject}};
   for (const auto& g : s.config().value.groups) {

@@ -18,7 +18,8 @@ constexpr std::pair<const char*, const char*> sentences[] = {
     {causes::no_target, "no other node can take over {name}. Run `troupe why {name}`"},
     {causes::node_unusable, "{node} is in standby or maintenance, or is a witness"},
     {causes::node_unresponsive, "{node} is stalled or does not respond"},
-    {causes::not_allowed, "constraints, directives or failures keep {name} from moving to {node}. Run `troupe why {name}`"},
+    {causes::not_allowed,
+     "constraints, directives or failures keep {name} from moving to {node}. Run `troupe why {name}`"},
     {causes::would_stop, "the move to {node} would stop or demote {resource}, with no node to take it over"},
     {causes::would_move_back, "{resource} would not stay on {node}: its scores prefer {nodes}. Raise its stickiness, "
                               "change its constraints, or use `troupe move`"},
@@ -29,10 +30,13 @@ constexpr std::pair<const char*, const char*> sentences[] = {
     {causes::replica_behind, "the replica of {resource} on {node} is behind{detail}. Wait until it has caught up, or "
                              "choose another node"},
     {causes::checks_running, "the checks on {node} have not finished"},
-    {causes::check_failed, "{resource} fails the {name} check on {node}{detail}. See `troupe drill {resource} --node {node}`"},
+    {causes::check_failed,
+     "{resource} fails the {name} check on {node}{detail}. See `troupe drill {resource} --node {node}`"},
     {causes::check_incomplete, "{resource} could not be checked on {node}{detail}"},
-    {causes::check_inconclusive, "the {name} check of {resource} on {node} is inconclusive without {dependency}{detail}"},
-    {causes::instance_failed, "{resource} failed on {node}{detail}. Fix the cause, then run `troupe cleanup {resource}`"},
+    {causes::check_inconclusive,
+     "the {name} check of {resource} on {node} is inconclusive without {dependency}{detail}"},
+    {causes::instance_failed,
+     "{resource} failed on {node}{detail}. Fix the cause, then run `troupe cleanup {resource}`"},
     {causes::source_not_stopped, "{resource} failed to stop on {node}. See `troupe status`"},
     {causes::moves_back, "{resource} reached {node}, but its scores now prefer {nodes}, so it moves again. Use "
                          "`troupe move` to keep it on {node}"},

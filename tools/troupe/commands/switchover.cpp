@@ -19,8 +19,8 @@ struct options : talk_options {
   bool dry_run = false;
 };
 
-double seconds_of(duration d) {
-  return static_cast<double>(std::chrono::duration_cast<std::chrono::milliseconds>(d).count()) / 1000;
+std::int64_t milliseconds_of(duration d) {
+  return std::chrono::duration_cast<std::chrono::milliseconds>(d).count();
 }
 
 json node_json(const node_name& node) {
@@ -48,7 +48,7 @@ json report(const options& o, const switchover_progress& p, const std::vector<op
           {"to", node_json(p.route.to.empty() ? o.what.to : p.route.to)},
           {"dry_run", o.dry_run},
           {"resources", resources},
-          {"downtime_seconds", p.downtime ? json(seconds_of(*p.downtime)) : json()},
+          {"downtime_ms", p.downtime ? json(milliseconds_of(*p.downtime)) : json()},
           {"returned", p.returned},
           {"promotion_begun", p.promotion_begun},
           {"warnings", listed}};
@@ -73,7 +73,8 @@ int show_dry_run(const options& o) {
 }
 
 std::string downtime_text(const switchover_progress& p) {
-  return p.down_since ? fmt::format("Downtime: {:.1f} s.", seconds_of(p.downtime.value_or(duration{}))) : "No downtime.";
+  const std::chrono::duration<double> seconds = p.downtime.value_or(duration{});
+  return p.down_since ? fmt::format("Downtime: {:.2f} s.", seconds.count()) : "No downtime.";
 }
 
 // Where a switchover without success has left the resource.
