@@ -168,7 +168,8 @@ section_spec access_section() {
   row_list<config::cluster> keys{
       right_key(right::standby, "Allows `troupe standby`, `troupe unstandby` and `troupe rolling`."),
       right_key(right::maintenance, "Allows `troupe maintenance`."),
-      right_key(right::move, "Allows `troupe move`, `troupe unmove`, `troupe ban` and `troupe unban`."),
+      right_key(right::move,
+                "Allows `troupe switchover`, `troupe move`, `troupe unmove`, `troupe ban` and `troupe unban`."),
       right_key(right::start, "Allows `troupe start`, `troupe stop` and `troupe restart`."),
       right_key(right::cleanup, "Allows `troupe cleanup`."),
       right_key(right::fence, "Allows `troupe fence`, including the confirmation that a node is off."),
