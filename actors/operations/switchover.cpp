@@ -5,7 +5,6 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/switchover_rules.hpp"
 #include "actors/operations/switchover_plan.hpp"
-#include "actors/scheduler/native/place_cluster.hpp"
 #include "messages/operations/text.hpp"
 
 #include <algorithm>
@@ -93,13 +92,6 @@ std::optional<cause> unclean_departure(const cluster::state& s, const switchover
         why = cause{.kind = causes::node_lost, .node = node};
     });
   return why;
-}
-
-// The assignment may be older than the claims, so the scheduler has the last word.
-bool goes_to(const cluster::state& s, const switchover_route& route, const node_name& node) {
-  if (assigned_nodes(s, route.resource, route.promoted).contains(node)) return true;
-  const auto placed = scheduler::place_cluster(s, scheduler::outlook::all_goes_well);
-  return placed_nodes(placed.items, route.resource, route.promoted).contains(node);
 }
 
 std::optional<cause> target_obstacle(const cluster::state& s, const switchover_progress& p) {

@@ -58,6 +58,8 @@ public:
     object(endpoint_obstacle(route_.from));
     object(busy_instance());
     if (!arrives) return void(object(cause{.kind = causes::not_allowed, .node = route_.to, .name = route_.subject}));
+    if (!goes_to(supposing(c_, outward_claims(c_.state, route_)), route_, route_.to)) // the plan has waited for it
+      object(cause{.kind = causes::node_unusable, .node = route_.to});
     object(stopped_resource());
     object(move_back());
   }

@@ -119,6 +119,13 @@ or_cause<switchover_route> route_of(const cluster::state& s, const switchover& w
   return route;
 }
 
+// The assignment may be older than the claims, so the scheduler has the last word.
+bool goes_to(const cluster::state& s, const switchover_route& route, const node_name& node) {
+  if (assigned_nodes(s, route.resource, route.promoted).contains(node)) return true;
+  const auto placed = scheduler::place_cluster(s, scheduler::outlook::all_goes_well);
+  return placed_nodes(placed.items, route.resource, route.promoted).contains(node);
+}
+
 claim ban_from(const switchover_route& route, const node_name& node) {
   return {claim_kind::ban, route.subject, node, route.promoted ? config::role::promoted : config::role::stopped};
 }

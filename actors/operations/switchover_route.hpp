@@ -23,6 +23,8 @@ std::optional<cause> node_obstacle(const cluster::state& s, const node_name& nod
 // `to` is that of the request, and may be empty.
 or_cause<switchover_route> route_of(const cluster::state& s, const switchover& what);
 
+bool goes_to(const cluster::state& s, const switchover_route& route, const node_name& node);
+
 claim ban_from(const switchover_route& route, const node_name& node);
 
 // The other nodes are banned, so that a failed start leads back to the source and not to a node that was not checked.
