@@ -43,6 +43,7 @@ void add_start(CLI::App& troupe, work& chosen);
 void add_stop(CLI::App& troupe, work& chosen);
 void add_cleanup(CLI::App& troupe, work& chosen);
 void add_raise_level(CLI::App& troupe, work& chosen);
+void add_switchover(CLI::App& troupe, work& chosen);
 void add_move(CLI::App& troupe, work& chosen);
 void add_unmove(CLI::App& troupe, work& chosen);
 void add_ban(CLI::App& troupe, work& chosen);
@@ -76,7 +77,7 @@ struct command_group {
 inline std::vector<command_group> command_groups() {
   return {
       {"Monitor the cluster", {add_status, add_why, add_history, add_wait, add_operation, add_console, add_rehearse, add_drill, add_alert}},
-      {"Manage resources", {add_start, add_stop, add_restart, add_move, add_unmove, add_ban, add_unban, add_cleanup, add_maintenance, add_ticket}},
+      {"Manage resources", {add_start, add_stop, add_restart, add_switchover, add_move, add_unmove, add_ban, add_unban, add_cleanup, add_maintenance, add_ticket}},
       {"Manage nodes", {add_standby, add_unstandby, add_rolling, add_fence, add_evacuation, add_leave, add_node, add_shutdown, add_attribute, add_attributes}},
       {"Change the configuration",
        {add_resource, add_device, add_agent,
