@@ -58,6 +58,7 @@ conf_conflicts_lib = static_library('conf_conflicts',
     'conflicts/conflicts.cpp',
     'conflicts/fence_claims.cpp',
     'conflicts/overlap.cpp',
+    'conflicts/plug_location.cpp',
     'conflicts/resource_claims.cpp',
     'conflicts/spelling.cpp',
   include_directories: root_inc, dependencies: config_values_dep, link_with: conf_lib)

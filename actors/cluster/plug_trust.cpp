@@ -1,7 +1,6 @@
 #include "actors/cluster/plug_trust.hpp"
 
-#include "conf/conflicts/spelling.hpp"
-#include "messages/config/plugs.hpp"
+#include "conf/conflicts/plug_location.hpp"
 #include "messages/config/storage_fencing.hpp"
 
 #include <algorithm>
@@ -10,27 +9,12 @@
 
 namespace troupe::cluster {
 
-// The first of these names that is set. The later ones are older names of the same parameter.
-static std::string first_parameter(const config::fence_device& device, std::initializer_list<const char*> names) {
-  for (const char* name : names)
-    if (auto given = device.params.find(name); given != device.params.end()) return given->second;
-  return {};
-}
-
-static std::set<std::string> outlets_of(const config::fence_device& device, const node_name& target) {
-  auto text = device.targets.size() == 1 ? first_parameter(device, {"plug", "port", "uuid"}) : std::string();
-  if (auto named = device.plugs.find(target); named != device.plugs.end()) text = named->second;
-  std::set<std::string> outlets;
-  for (const auto& each : config::plugs_in(text.empty() ? target.text : text, device))
-    outlets.insert(conf::spelling::plug(each));
-  return outlets;
-}
-
 std::uint64_t plug_identity(const config::fence_device& device, const node_name& target) {
-  const auto address = conf::spelling::host_and_port(first_parameter(device, {"ip", "ipaddr", "hostname"}));
-  const auto port = first_parameter(device, {"ipport", "udpport"});
-  auto text = device.agent + '\n' + address.host + '\n' + conf::spelling::plug(port.empty() ? address.port : port);
-  for (const auto& outlet : outlets_of(device, target)) text += "\nplug=" + outlet;
+  const auto plug = conf::locate_plug(device, target);
+  std::set<std::string> outlets;
+  for (const auto& each : plug.outlets) outlets.insert(conf::spelling::plug(each));
+  auto text = device.agent + '\n' + plug.address.host + '\n' + plug.address.port;
+  for (const auto& outlet : outlets) text += "\nplug=" + outlet;
   for (const char* name : {"devices", "nodename", "region", "switch", "systems_uri", "target", "zone"})
     if (auto given = device.params.find(name); given != device.params.end())
       text += '\n' + given->first + '=' + conf::spelling::any_value(given->second);

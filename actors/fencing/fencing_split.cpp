@@ -190,6 +190,7 @@ void on_last_contact(fencing_actor* self, const last_contact_read& read) {
     sought.backdated = true;
     sought.behind = true; // the previous daemon may have used its first turn
   }
+  if (self->state.set.restarts_turns) sought.heard = env::now_of(self);
   begin_round(self);
 }
 

@@ -22,7 +22,7 @@ founder::founder(config::cluster c, lineage_id lineage, std::uint64_t round, sta
   , give_up_(now + o.patience)
   , ask_again_(now) {
   for (const auto& n : genesis_.configuration.nodes)
-    if (std::ranges::count(voters_, n.name) == 0) silent_non_voters_.insert(n.name);
+    if (std::ranges::count(voters_, n.name) == 0 && !o.skips_non_voters) silent_non_voters_.insert(n.name);
   if (voters_.empty()) fail("the configuration has no voting node");
   else ask_missing(now);
 }

@@ -31,6 +31,7 @@ struct founding_options {
   duration patience = std::chrono::seconds{10}; // for all answers of one kind
   std::uint32_t level = known_level;
   duration non_voter_patience = std::chrono::seconds{3};
+  bool skips_non_voters = false; // a plant
 };
 
 // Whom a voter has answered last. A founder asks again and again until its genesis is fixed, and then says that at once.

@@ -140,9 +140,10 @@ void begin_founding(root_actor* self, init_cluster& order, caf::response_promise
   know(self, order.configuration);
   lineage_id lineage;
   state.env->entropy.fill(lineage.bytes);
+  const founding_options options{.level = state.options.founding_level,
+                                 .skips_non_voters = state.options.plants.contains("found-without-asking")};
   state.founding = std::make_unique<founder>(std::move(order.configuration), lineage, state.env->entropy.number(),
-                                             state.env->calendar.now(), env::now_of(self),
-                                             founding_options{.level = state.options.founding_level});
+                                             state.env->calendar.now(), env::now_of(self), options);
   state.founding_asked = std::move(promise);
   carry_out_founding(self);
 }

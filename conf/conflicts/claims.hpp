@@ -19,6 +19,13 @@ struct claim {
   key_path key;
   reach within = reach::cluster;
   bool of_bmc = false; // the plug is the whole device
+  // Empty: the whole thing. Claims of different parts do not conflict, such as two volumes of a volume group.
+  std::string part{};
+  bool parts_need_one_node = false; // unless they can be active on different nodes
+  // Empty: exclusive. Claims with the same value do not conflict, such as two mounts of one cluster filesystem.
+  std::string shared_as{};
+  bool may_be_local = false;       // the name can stand for another disk on each node
+  bool instances_conflict = false; // the resource is a clone, and must not be one
 };
 
 // Both leave out what `shared` or `shared-plugs` allows.

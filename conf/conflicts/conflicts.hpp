@@ -19,15 +19,16 @@ struct agent_traits {
 
 // One side of a conflict.
 struct party {
-  enum class kind : std::uint8_t { node_address, bmc_address, plug, resource };
+  // `equipment` is the address or a disk of a fence device.
+  enum class kind : std::uint8_t { node_address, equipment, plug, resource };
   kind is{};
   std::string name;        // of the resource as written, or of the node
-  device_name device{};    // of a plug or a BMC address
+  device_name device{};    // of a plug or of equipment
   std::string parameter{}; // of a resource: the entry of `shared` that allows the conflict. Of a device: the plug
 };
 
 struct conflict {
-  party first, second; // `second` is the newer one, and `key` points to it
+  party first, second; // `second` is the newer one, and `key` points to it. A clone can be both
   std::string thing;   // "address 10.0.0.10"; never the value of a parameter that may be a password
   key_path key;
   std::string what, fix;
@@ -39,6 +40,9 @@ std::vector<conflict> find_conflicts(const config::cluster& c, const agent_trait
 
 // A new conflict is an error, and a stored one is a warning.
 std::vector<finding> findings_of(const std::vector<conflict>& conflicts);
+
+// A plug that would take a second node with it: by mistake, or by intent but at the first fencing level of its node.
+std::optional<party> plug_that_hits_two_nodes(const config::cluster& c);
 
 // Sets the key that allows this conflict.
 void allow(config::cluster& c, const conflict& found);

@@ -170,6 +170,95 @@ TEST_CASE("conflicts: only a new conflict is an error, and it is reported at the
   CHECK(keys_in(find_conflicts(joined, {}, &allowed)) == "node.n3.addresses[0]");
 }
 
+TEST_CASE("conflicts: a stored conflict hides no new one, and removing one of its parties adds none") {
+  const auto members = mount("a", "/dev/vg/x") + mount("b", "/dev/vg/x"), third = mount("c", "/dev/vg/x");
+  const auto group = text("[group.g]\nmembers = ['a', 'b']\n");
+  const auto active = cluster_with(members + third + group);
+  auto after = [&](const text& sections) { return keys_in(find_conflicts(cluster_with(sections), {}, &active)); };
+  CHECK(after(mount("b", "/dev/vg/x") + third) == "stored:resource.c.params.device");
+  CHECK(after(members + third) == "resource.b.params.device stored:resource.c.params.device");
+}
+
+TEST_CASE("conflicts: the address and the disks of a fence device") {
+  const auto pdu = device("n1", "apc", "ip = '10.0.9.1', plug = 1");
+  CHECK(conflicts_in(vip("a", "10.0.9.1") + pdu) == "resource.a.params.ip");
+  CHECK(conflicts_in(device("n1", "virsh", "ip = '10.0.0.2'")).empty());
+  const text sbd = "[fence.s]\nagent = 'sbd'\ntargets = ['n1', 'n2', 'n3']\nparams.devices = '/dev/sdx;/dev/sdy'\n";
+  CHECK(conflicts_in(mount("a", "/dev/sdy") + sbd) == "resource.a.params.device");
+  CHECK(conflicts_in(mount("a", "/dev/sdz") + sbd).empty());
+}
+
+TEST_CASE("conflicts: only two different Redfish systems, or names of virtual machines, are two plugs") {
+  auto redfish = [](const text& node, const text& number) {
+    return device(node, "redfish", "ip = 'h', systems_uri = '/redfish/v1/Systems/" + number + "'");
+  };
+  CHECK(conflicts_in(device("n1", "ipmilan", "ip = 'h'") + redfish("n2", "1")) == "fence.f-n2.params.ip");
+  CHECK(conflicts_in(redfish("n1", "1") + redfish("n2", "1/")) == "fence.f-n2.params.ip");
+  CHECK(conflicts_in(redfish("n1", "1") + redfish("n2", "2")).empty());
+  const auto first = device("n1", "virsh", "ip = 'h', plug = 'vm'");
+  CHECK(conflicts_in(first + device("n2", "virsh", "ip = 'h', plug = 'VM'")).empty());
+  CHECK(conflicts_in(first + device("n2", "virsh", "ip = 'h', plug = 'vm'")) == "fence.f-n2.params.plug");
+}
+
+TEST_CASE("conflicts: only a cluster filesystem is mounted on several nodes") {
+  CHECK(conflicts_in(mount("a", "/dev/sdb") + mount("b", "/dev/sdb", "gfs2")) == "resource.b.params.device");
+  CHECK(conflicts_in(mount("a", "/dev/sdb") + "clone = {}\n") == "resource.a.params.device");
+  CHECK(conflicts_in(mount("a", "/dev/sdb", "xfs", ", options = 'ro'") + "[group.g]\nmembers = ['a']\nclone = {}\n") ==
+        "resource.a.params.device");
+  for (const auto& allowed : {mount("a", "/dev/sdb", "gfs2"), mount("a", "/dev/sdb", "ext4", ", force_clones = true"),
+                              mount("a", "/dev/sr0", "iso9660", ", options = 'ro'")})
+    CHECK_MESSAGE(conflicts_in(allowed + "clone = {}\n").empty(), allowed);
+}
+
+TEST_CASE("conflicts: resources that are pinned to one node each may use local disks of one name") {
+  const auto pinned = ban("a", "n2") + ban("a", "n3") + ban("b", "n1");
+  const auto local_disks = mount("a", "/dev/sdb") + mount("b", "/dev/sdb");
+  CHECK(conflicts_in(local_disks + pinned + ban("b", "n3")).empty());
+  CHECK(conflicts_in(local_disks + pinned) == "resource.b.params.device");
+  CHECK(conflicts_in(mount("a", "UUID=1") + mount("b", "UUID=1") + pinned + ban("b", "n3")) ==
+        "resource.b.params.device");
+}
+
+TEST_CASE("conflicts: volumes of one volume group") {
+  auto volume = [](const text& name, const text& mode, const text& more) {
+    return resource(name, "LVM-activate", "vgname = 'vg', vg_access_mode = '" + mode + "'" + more);
+  };
+  auto with = [](const text& name, const text& other) {
+    return "[[colocation]]\nresource = '" + name + "'\nwith = '" + other + "'\n";
+  };
+  const text key = "resource.b.params.vgname", shared = ", activation_mode = 'shared'";
+  CHECK(conflicts_in(volume("a", "lvmlockd", "") + volume("b", "lvmlockd", ", lvname = 'x'")) == key);
+  CHECK(conflicts_in(volume("a", "lvmlockd", shared) + volume("b", "lvmlockd", ", lvname = 'x'")) == key);
+  CHECK(conflicts_in(volume("a", "lvmlockd", shared) + volume("b", "lvmlockd", shared)).empty());
+
+  const auto first = volume("a", "system_id", ", lvname = 'x'");
+  const auto both = first + volume("b", "system_id", ", lvname = 'y'");
+  CHECK(conflicts_in(both + with("b", "a")).empty());
+  CHECK(conflicts_in(both + vip("c", "10.0.0.10") + with("a", "c") + with("b", "c")).empty());
+  CHECK(conflicts_in(both + vip("c", "10.0.0.10") + with("c", "a") + with("c", "b")) == key);
+  CHECK(conflicts_in(both + resource("c", "systemd:x", "", "clone = {}") + with("a", "c") + with("b", "c")) == key);
+  CHECK(conflicts_in(first + volume("b", "system_id", ", lvname = 'x'") + with("b", "a")) == key);
+}
+
+TEST_CASE("conflicts: one fsid for two exported directories") {
+  auto exported = [](const text& name, const text& directories, const text& fsid, const text& clients = "*") {
+    return resource(name, "exportfs",
+                    "directory = '" + directories + "', fsid = '" + fsid + "', clientspec = '" + clients + "'");
+  };
+  CHECK(conflicts_in(exported("a", "/a", "0") + exported("b", "/b", "root")) == "resource.b.params.fsid");
+  CHECK(conflicts_in(exported("a", "/a /c", "1") + exported("b", "/b", "2")) == "resource.b.params.fsid");
+  CHECK(conflicts_in(exported("a", "/a", "1") + exported("b", "/b", "2")).empty());
+  CHECK(conflicts_in(exported("a", "/a", "1") + exported("b", "/a", "1", "10.0.0.0/8")).empty());
+}
+
+TEST_CASE("conflicts: an intended shared plug hits two nodes unless it is their last resort") {
+  const auto own = device("n1", "ipmilan", "ip = 'a'") + device("n2", "ipmilan", "ip = 'b'");
+  const text host = "[fence.host]\nagent = 'fence_ipmilan'\ntargets = ['n1', 'n2']\nparams = { ip = 'h' }\n";
+  CHECK(plug_that_hits_two_nodes(cluster_with(own + host + "level = 2\n")).has_value());
+  CHECK(plug_that_hits_two_nodes(cluster_with(host + "shared-plugs = true\n")).has_value());
+  CHECK_FALSE(plug_that_hits_two_nodes(cluster_with(own + host + "level = 2\nshared-plugs = true\n")).has_value());
+}
+
 TEST_CASE("conflicts: no example has one") {
   for (const auto& e : std::filesystem::directory_iterator("conf/examples"))
     if (auto c = check_text(read_file(e.path(), max_file).value().text, std::nullopt).cluster)

@@ -1,12 +1,13 @@
 // What a fence device switches for each of its targets: a plug of the equipment that its parameters lead to.
 #include "conf/conflicts/claims.hpp"
-#include "conf/conflicts/spelling.hpp"
+#include "conf/conflicts/plug_location.hpp"
+#include "conf/own_agent.hpp"
 #include "messages/config/plugs.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
 
 #include <algorithm>
-#include <initializer_list>
+#include <sstream>
 
 namespace troupe::conf::claims {
 
@@ -25,29 +26,25 @@ constexpr std::string_view standard_ports[] = {"22",   "23",   "80",    "161",  
                                                "6794", "8006", "16992", "16993", "16994"};
 
 // They select one of several units behind an address.
-constexpr std::string_view selectors[] = {"filter", "managed", "namespace",   "partition",
-                                          "suborg", "switch",  "systems_uri", "target"};
+constexpr std::string_view selectors[] = {"filter", "managed", "namespace", "partition", "suborg", "switch", "target"};
+
+// Their plugs are names of virtual machines, in which case matters.
+constexpr std::string_view case_sensitive_agents[] = {"fence_vbox", "fence_virsh", "fence_virt", "fence_xvm"};
 
 // A parameter with one of these in its name says how to talk to the equipment, or names the plug.
 constexpr std::string_view incidental[] = {"timeout", "retr",   "delay", "wait", "sleep", "verbose", "debug",
                                            "quiet",   "passw",  "login", "user", "_key",  "sudo",    "_path",
                                            "ssl",     "method", "plug",  "port", "uuid",  "nodename"};
 
-// The first of these names that is set. The later ones are older names of the same parameter.
-std::string parameter_in(const config::fence_device& d, std::initializer_list<const char*> names) {
-  for (const auto* name : names)
-    if (d.params.contains(name)) return name;
-  return {};
-}
-
-std::string address_parameter(const config::fence_device& d) {
-  return parameter_in(d, {"ip", "ipaddr", "hostname"});
-}
-
 bool is_bmc(const config::fence_device& d, const agent_traits& traits) {
   if (d.agent == "fence_drac5") // with a plug, it talks to a blade chassis
-    return d.targets.size() == 1 && d.plugs.empty() && parameter_in(d, {"plug", "port"}).empty();
+    return d.targets.size() == 1 && d.plugs.empty() && !d.params.contains("plug") && !d.params.contains("port");
   return std::ranges::count(known_bmc_agents, d.agent) > 0 || traits.bmc_agents.contains(d.agent);
+}
+
+std::string plug_spelling(const config::fence_device& d, const std::string& plug) {
+  const bool is_uuid = plug.size() == 36 && std::ranges::count(plug, '-') == 4;
+  return std::ranges::count(case_sensitive_agents, d.agent) > 0 && !is_uuid ? plug : spelling::plug(plug);
 }
 
 struct equipment {
@@ -57,9 +54,7 @@ struct equipment {
 equipment at_address(const config::fence_device& d, const std::string& address) {
   if (auto secret = config::secret_in(address); !secret.empty())
     return {address, "the address in secret " + std::string(secret)};
-  auto [host, port] = spelling::host_and_port(address);
-  if (auto name = parameter_in(d, {"ipport", "udpport"}); !name.empty()) port = d.params.at(name);
-  port = spelling::plug(port);
+  const auto [host, port] = endpoint_of(d, address);
   equipment out{{}, port.empty() || std::ranges::count(standard_ports, port) > 0 ? host : host + " port " + port};
   out.id = out.shown;
   for (const auto& [name, value] : d.params)
@@ -80,42 +75,62 @@ equipment without_address(const config::fence_device& d) {
 }
 
 // As agents::fence::plugs_of(), which also has the metadata.
-std::pair<std::vector<std::string>, key_path> plugs_for(const config::fence_device& d, const node_name& target) {
+std::pair<std::vector<std::string>, key_path> plugs_for(const config::fence_device& d, const node_name& target,
+                                                        const plug_location& found) {
   key_path at{"fence", d.name.text};
-  if (auto named = d.plugs.find(target); named != d.plugs.end())
-    return {config::plugs_in(named->second, d), at / "plugs" / target.text};
-  auto name = parameter_in(d, {"plug", "port", "uuid"});
-  if (name.empty() && d.agent != "fence_pve") name = parameter_in(d, {"nodename"}); // there it names the host
-  if (name.empty() || d.targets.size() > 1) return {{target.text}, at / "targets"};
-  return {config::plugs_in(d.params.at(name), d), at / "params" / name};
+  if (d.plugs.contains(target)) return {found.outlets, at / "plugs" / target.text};
+  if (!found.outlet_parameter.empty()) return {found.outlets, at / "params" / found.outlet_parameter};
+  if (d.targets.size() == 1 && d.params.contains("nodename") && d.agent != "fence_pve") // there it names the host
+    return {config::plugs_in(d.params.at("nodename"), d), at / "params" / "nodename"};
+  return {found.outlets, at / "targets"};
 }
 
+// Without `systems_uri`, an agent controls the BMC's only machine, or its first one.
 void add_bmc(std::vector<claim>& out, const config::fence_device& d, const node_name& target,
              const std::string& address, const key_path& key) {
-  out.push_back(address_claim(address, {party::kind::bmc_address, target.text, d.name}, key));
+  out.push_back(address_claim(address, {party::kind::equipment, target.text, d.name}, key));
   if (d.shared_plugs) return;
   auto bmc = at_address(d, address);
   out.push_back({"BMC " + bmc.id, "the BMC at " + bmc.shown, party{party::kind::plug, target.text, d.name, target.text},
                  key, reach::cluster, true});
+  if (auto system = d.params.find("systems_uri"); system != d.params.end())
+    out.back().part = spelling::lower_case(spelling::any_value(system->second));
 }
 
 void add_target(std::vector<claim>& out, const config::fence_device& d, const node_name& target, bool of_bmc) {
-  auto address = address_parameter(d);
-  if (of_bmc && !address.empty() && !d.params.contains("port_as_ip")) {
-    key_path at{"fence", d.name.text};
+  const auto found = locate_plug(d, target);
+  const auto& address = found.address_parameter;
+  const key_path at{"fence", d.name.text};
+  if (of_bmc && !address.empty() && !d.params.contains("port_as_ip"))
     return add_bmc(out, d, target, d.params.at(address),
                    d.targets.size() > 1 ? at / "targets" : at / "params" / address);
-  }
-  auto [plugs, key] = plugs_for(d, target);
+  if (!address.empty() && target == d.targets.front())
+    out.push_back(
+        address_claim(d.params.at(address), {party::kind::equipment, target.text, d.name}, at / "params" / address));
+  auto [plugs, key] = plugs_for(d, target, found);
   for (const auto& plug : plugs) {
     if (plug.empty() || !config::secret_in(plug).empty()) continue;
     if (of_bmc) {
       add_bmc(out, d, target, plug, key);
     } else if (!d.shared_plugs) {
       auto unit = address.empty() ? without_address(d) : at_address(d, d.params.at(address));
-      out.push_back({"plug " + spelling::plug(plug) + "\n" + unit.id, "plug " + plug + " of " + unit.shown,
+      out.push_back({"plug " + plug_spelling(d, plug) + "\n" + unit.id, "plug " + plug + " of " + unit.shown,
                      party{party::kind::plug, target.text, d.name, plug}, key});
     }
+  }
+}
+
+// SBD writes its messages to the start of each disk.
+void add_sbd_disks(std::vector<claim>& out, const config::fence_device& d) {
+  if (d.agent != own_fence_agent || d.targets.empty() || !d.params.contains("devices")) return;
+  auto list = d.params.at("devices");
+  std::ranges::replace_if(
+      list, [](char c) { return c == ',' || c == ';'; }, ' ');
+  std::istringstream words(list);
+  for (std::string word; words >> word;) {
+    const auto thing = "disk " + spelling::block_device(word);
+    out.push_back({thing, thing, party{party::kind::equipment, d.targets.front().text, d.name},
+                   key_path{"fence", d.name.text, "params", "devices"}});
   }
 }
 
@@ -124,6 +139,7 @@ void add_target(std::vector<claim>& out, const config::fence_device& d, const no
 void add_fence_claims(std::vector<claim>& out, const config::cluster& c, const agent_traits& traits) {
   for (const auto& d : c.devices) {
     if (config::shuts_out(d) && config::goes_by_keys(d)) continue; // validate() compares reservation keys
+    of_devices::add_sbd_disks(out, d);
     for (const auto& target : d.targets) of_devices::add_target(out, d, target, of_devices::is_bmc(d, traits));
   }
 }
@@ -133,7 +149,7 @@ std::set<std::string> fence_agents_to_ask(const config::cluster& c, const config
   std::map<std::string, std::set<node_name>> targets_at;
   std::multimap<std::string, std::string> agents_at;
   for (const auto& d : c.devices) {
-    auto address = of_devices::address_parameter(d);
+    auto address = locate_plug(d, {}).address_parameter;
     if (address.empty()) continue;
     auto id = of_devices::at_address(d, d.params.at(address)).id;
     targets_at[id].insert(d.targets.begin(), d.targets.end());

@@ -1,19 +1,21 @@
 // What a resource manages. Agents mark such parameters as `unique`, but the flag is missing where it matters most
 // (Filesystem, LVM-activate, IPv6addr), and often wrong elsewhere. So the table below replaces it for common agents.
 #include "conf/conflicts/claims.hpp"
+#include "conf/conflicts/overlap.hpp"
 #include "conf/conflicts/spelling.hpp"
 #include "messages/config/numbered.hpp"
 #include "messages/config/secret_reference.hpp"
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <sstream>
 
 namespace troupe::conf::claims {
 
 namespace of_resources {
 
-enum class form : std::uint8_t { text, address, disk, filesystem, disk_list, volume_group };
+enum class form : std::uint8_t { text, address, disk, filesystem, disk_list, volume_group, fsid };
 
 struct known_parameter {
   std::string_view agent, parameter;
@@ -43,6 +45,7 @@ constexpr known_parameter known_parameters[] = {
     {"Raid1", "raiddev", "RAID array", reach::cluster, form::disk_list},
     {"mdraid", "md_dev", "RAID array", reach::cluster, form::disk},
     {"ZFS", "pool", "ZFS pool"},
+    {"exportfs", "fsid", "NFS fsid", local, form::fsid, {"clientspec"}},
     {"drbd", "drbd_resource", "DRBD resource", local},
     {"VirtualDomain", "config", "virtual machine"},
     {"Xen", "xmfile", "virtual machine"},
@@ -82,6 +85,13 @@ constexpr std::string_view shareable_filesystems[] = {
     "nfs",  "nfs4", "efs",   "aznfs", "cifs",  "smbfs",   "smb3",      "glusterfs", "ceph",     "lustre", "gfs2",
     "cvfs", "gpfs", "ocfs2", "none",  "tmpfs", "overlay", "overlayfs", "rozofs",    "virtiofs", "9p"};
 
+constexpr std::string_view cluster_filesystems[] = {"gfs2", "ocfs2"}; // those of them that are on a disk
+// These replay their journal even when they are mounted read-only.
+constexpr std::string_view journaling_filesystems[] = {"ext3", "ext4", "ext4dev", "jfs", "reiser4", "reiserfs", "xfs"};
+constexpr std::string_view true_words[] = {"1", "true", "yes", "on", "ja"};
+// Each node gives these names to its disks by itself.
+constexpr std::string_view kernel_disk_names[] = {"/dev/sd", "/dev/vd", "/dev/xvd", "/dev/nvme", "/dev/md"};
+
 bool is_in_table(const config::agent_ref& agent) {
   return std::ranges::count(known_parameters, agent.type, &known_parameter::agent) > 0;
 }
@@ -107,12 +117,20 @@ claim claim_of(const config::resource& r, const std::string& parameter, std::str
           key_path{"resource", name, "params", parameter}, within};
 }
 
+bool has_mount_option(const config::resource& r, const std::string& option) {
+  return ("," + value_of(r, "options") + ",").find("," + option + ",") != std::string::npos;
+}
+
 bool mounts_exclusively(const config::resource& r) {
-  auto options = "," + value_of(r, "options") + ",";
-  auto device = value_of(r, "device");
-  bool binds = options.find(",bind,") != std::string::npos || options.find(",rbind,") != std::string::npos;
-  bool is_remote = device.find(":/") != std::string::npos;
+  bool binds = has_mount_option(r, "bind") || has_mount_option(r, "rbind");
+  bool is_remote = value_of(r, "device").find(":/") != std::string::npos;
   return !binds && !is_remote && std::ranges::count(shareable_filesystems, value_of(r, "fstype")) == 0;
+}
+
+// As the agent Filesystem decides it, for a disk that is mounted exclusively.
+bool may_be_cloned(const config::resource& r) {
+  if (std::ranges::count(true_words, spelling::lower_case(value_of(r, "force_clones"))) > 0) return true;
+  return has_mount_option(r, "ro") && std::ranges::count(journaling_filesystems, value_of(r, "fstype")) == 0;
 }
 
 std::string address_in(const config::resource& r, const std::string& value) {
@@ -122,34 +140,82 @@ std::string address_in(const config::resource& r, const std::string& value) {
   return address;
 }
 
-std::vector<std::string> things_in(const config::resource& r, const known_parameter& p, const std::string& value) {
-  switch (p.is) {
-  case form::text: return {value.starts_with('/') ? spelling::any_value(value) : value};
-  case form::address: return {address_in(r, value)};
-  case form::disk: return {spelling::block_device(value)};
-  case form::filesystem:
-    return mounts_exclusively(r) ? std::vector{spelling::block_device(value)} : std::vector<std::string>{};
-  case form::volume_group: // lvmlockd locks each volume; in the other modes, a node owns the whole group
-    if (value_of(r, "vg_access_mode") != "lvmlockd" && value_of(r, "vg_access_mode") != "clvmd") return {value};
-    if (value_of(r, "activation_mode") == "shared") return {};
-    return {value_of(r, "lvname").empty() ? value : value + "/" + value_of(r, "lvname")};
-  case form::disk_list: break;
-  }
-  std::vector<std::string> out;
-  std::istringstream words(value);
-  for (std::string word; words >> word;) out.push_back(spelling::block_device(word));
+// In the claims below, `id` has neither its noun nor its qualifiers yet.
+claim named(std::string name) {
+  claim out;
+  out.id = std::move(name);
   return out;
 }
 
-void add_known(std::vector<claim>& out, const config::resource& r, const known_parameter& p) {
+claim disk_named(const std::string& value) {
+  auto out = named(spelling::block_device(value));
+  out.may_be_local = std::ranges::any_of(kernel_disk_names, [&](auto prefix) { return out.id.starts_with(prefix); });
+  return out;
+}
+
+std::vector<claim> mounted_disk(const config::resource& r, const std::string& value, const overlap& where) {
+  auto out = disk_named(value);
+  if (mounts_exclusively(r))
+    out.instances_conflict = where.is_clone(config::written_name(r)) && !may_be_cloned(r);
+  else if (std::ranges::count(cluster_filesystems, value_of(r, "fstype")) > 0)
+    out.shared_as = value_of(r, "fstype");
+  else
+    return {};
+  return {out};
+}
+
+// lvmlockd locks each volume. In the other modes, one node owns the whole group.
+claim volume_group(const config::resource& r, const std::string& value) {
+  auto out = named(value);
+  out.part = value_of(r, "lvname");
+  out.parts_need_one_node = value_of(r, "vg_access_mode") != "lvmlockd" && value_of(r, "vg_access_mode") != "clvmd";
+  if (!out.parts_need_one_node && value_of(r, "activation_mode") == "shared") out.shared_as = "shared";
+  return out;
+}
+
+// The agent numbers several directories consecutively. One directory can be exported twice.
+std::vector<claim> export_ids(const config::resource& r, const std::string& value) {
+  const auto text = value == "root" ? "0" : value;
+  std::uint64_t next = 0;
+  const auto parsed = std::from_chars(text.data(), text.data() + text.size(), next);
+  const bool is_number = parsed.ec == std::errc{} && parsed.ptr == text.data() + text.size();
+  std::vector<claim> out;
+  std::istringstream directories(value_of(r, "directory"));
+  for (std::string directory; directories >> directory;) {
+    out.push_back(named(is_number ? std::to_string(next++) : spelling::lower_case(text)));
+    out.back().shared_as = spelling::any_value(directory);
+  }
+  return out;
+}
+
+std::vector<claim> things_in(const config::resource& r, const known_parameter& p, const std::string& value,
+                             const overlap& where) {
+  switch (p.is) {
+  case form::text: return {named(value.starts_with('/') ? spelling::any_value(value) : value)};
+  case form::address: return {named(address_in(r, value))};
+  case form::disk: return {disk_named(value)};
+  case form::filesystem: return mounted_disk(r, value, where);
+  case form::volume_group: return {volume_group(r, value)};
+  case form::fsid: return export_ids(r, value);
+  case form::disk_list: break;
+  }
+  std::vector<claim> out;
+  std::istringstream words(value);
+  for (std::string word; words >> word;) out.push_back(disk_named(word));
+  return out;
+}
+
+void add_known(std::vector<claim>& out, const config::resource& r, const known_parameter& p, const overlap& where) {
   auto value = value_of(r, p.parameter);
   if (value.empty() || is_shared(r, p.parameter) || !config::secret_in(value).empty()) return;
-  for (const auto& each : things_in(r, p, value)) {
-    auto thing = std::string(p.noun) + " " + each;
-    auto id = thing;
+  for (auto& each : things_in(r, p, value, where)) {
+    each.id = each.thing = std::string(p.noun) + " " + each.id;
     for (auto qualifier : p.qualifiers)
-      if (!qualifier.empty()) id += "\n" + value_of(r, qualifier);
-    out.push_back(claim_of(r, std::string(p.parameter), std::move(id), std::move(thing), p.within));
+      if (!qualifier.empty()) each.id += "\n" + value_of(r, qualifier);
+    each.by = {party::kind::resource, config::written_name(r), {}, std::string(p.parameter)};
+    each.key = {"resource", each.by.name, "params", each.by.parameter};
+    each.within = p.within;
+    out.push_back(std::move(each));
   }
 }
 
@@ -195,13 +261,14 @@ claim address_claim(const std::string& address, party by, key_path key) {
 }
 
 void add_resource_claims(std::vector<claim>& out, const config::cluster& c, const agent_traits& traits) {
+  const overlap where(c);
   for (const auto& r : c.resources) {
     if (of_resources::is_repetition(r)) continue;
     if (r.agent.standard != "ocf") {
       of_resources::add_unit(out, r);
     } else if (of_resources::is_in_table(r.agent)) {
       for (const auto& p : of_resources::known_parameters)
-        if (p.agent == r.agent.type) of_resources::add_known(out, r, p);
+        if (p.agent == r.agent.type) of_resources::add_known(out, r, p, where);
     } else if (auto marked = traits.unique.find(r.agent); marked != traits.unique.end()) {
       for (const auto& names : marked->second) of_resources::add_marked(out, r, names);
     }

@@ -37,6 +37,7 @@ enum class obstacle_kind : std::uint8_t {
   not_promotable,       // no remaining instance may be promoted
   blocked,              // the plan has the reason
   not_checked,          // the limit on work was reached
+  shared_plug,          // `device` would power off another node together with `node`
   unknown,
 };
 std::string_view name_of(obstacle_kind kind);

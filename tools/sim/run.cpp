@@ -85,9 +85,9 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
   auto quiet = options.plan.quiet_for;
   const bool heals = !options.plan.never_heals, strict = options.strict;
   auto end = instant{options.plan.faults_for + (heals ? quiet : -options.plan.tick)};
-  bool restores = rewrites_history(options.plan);
+  bool restores = rewrites_history(options.plan, options.drawn);
   if (restores) {
-    options.given = cluster_for_restores(options.plan.machines);
+    options.given = cluster_for_restores(options.plan.machines, options.drawn);
     options.calm = true;
   }
   auto judges = restores ? invariants_for_restores().make_all() : invariants.make_all();

@@ -114,6 +114,7 @@ world::world(world_options options)
     for (std::uint32_t other = 0; other < count; ++other)
       if (other != i && !(is_light(i) && is_light(other)))
         how.seeds.push_back({identities_[other].name, identities_[other].key, {identities_[other].where}});
+    if (options_.drawn.has("second-founding") && i + 1 < count) how.seeds.pop_back();
     if (options_.drawn.has(two_networks_draw)) {
       how.listen.push_back(on_network(how.listen.front(), true));
       for (auto& seed : how.seeds) seed.addresses.push_back(on_network(seed.addresses.front(), true));

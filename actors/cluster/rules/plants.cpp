@@ -48,6 +48,17 @@ void let_look(transaction& t, const node_name& node) {
   rules::put_inventory(t, node, member_of(t.now(), node)->boot, std::move(all));
 }
 
+// Each resource that this command has given new parameters has a failure on the nodes that do not run it.
+void add_outdated_failures(transaction& t) {
+  const auto& s = t.now();
+  for (const auto& [key, h] : s.all<holder_key>()) {
+    const auto* configured = standing_of(s, key.resource);
+    if (configured == nullptr || configured->defined_at != s.index() || h.value.definition == s.index()) continue;
+    for (const auto& n : s.config().value.nodes)
+      if (n.name != key.node) t.put(failure_key{key.resource, n.name}, {.count = 1, .last = s.now()});
+  }
+}
+
 void open_all_gates(transaction& t) {
   for (auto& key : keys_of<member_key>(t.now()))
     if (t.now().find(key)->value.acts_from > t.now().now()) t.update(key, [](member& m) { m.acts_from = {}; });
@@ -106,6 +117,9 @@ void plants::after(state& s, const command::command& c, applied& done) const {
   if (has(plant::new_is_probed))
     for (auto& key : keys_of<inventory_key>(s))
       if (s.version_of(key) == s.index() && member_of(s, key.node)->session == session_id{}) t.erase(key);
+  if (has(plant::keep_outdated_failures) && std::holds_alternative<command::config_set>(c.what))
+    add_outdated_failures(t);
+  if (has(plant::forget_operator_changes)) t.update(charter_key{}, [](charter& ch) { ch.last_change = {}; });
   if (has(plant::forget_lost_starts))
     for (auto& key : keys_of<failure_key>(s))
       if (s.find(key)->value.lost_starts > 0) t.erase(key);

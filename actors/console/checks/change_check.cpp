@@ -116,9 +116,14 @@ caf::behavior reader(reader_actor* self, env::environment* env, const watching::
 } // namespace metadata_reading
 
 caf::behavior change_check(inquiry_actor* self, env::environment* env, const watching::directory_ptr& directory,
-                           const std::string& path, installed_agents installed) {
+                           const std::string& path, installed_agents installed, change_plants plants) {
   self->publish(directory, path, "inquiry");
   return {[=](inquire_faults& question) -> caf::result<found_faults> {
+    if (plants.accepts_everything && question.whole) question.next = question.whole->config().value;
+    if (plants.ignores_sharing) {
+      for (auto& r : question.next.resources) r.shared.clear();
+      for (auto& d : question.next.devices) d.shared_plugs = false;
+    }
     auto asked = std::make_shared<const inquire_faults>(std::move(question));
     const auto* active = asked->whole ? &asked->whole->config().value : nullptr;
     auto answer = [self, asked, active, promise = self->make_response_promise()](const conf::agent_traits& traits) {

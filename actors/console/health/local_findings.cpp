@@ -44,6 +44,10 @@ finding lost_quorum(const node_status& s, const quorum_view& q) {
       return as(finding_kind::quorum_needs_fencing, unfenced);
     }
   }
+  // Voters that were all wiped get the old cluster back from a node without a vote.
+  if (without_journal.size() == c.voters.size())
+    for (const auto& m : c.members)
+      if (std::ranges::count(without_journal, m.node) == 0 && is_reachable(s, m.node)) f.node = m.node;
   if (!without_journal.empty() && 2 * without_journal.size() >= q.total + (s.session ? 1U : 0U))
     return as(finding_kind::quorum_journals_lost, without_journal);
   return as(q.votes < q.needed ? finding_kind::no_quorum : finding_kind::no_leader, q.missing);

@@ -192,6 +192,10 @@ private:
     }
     if (services_.contains(r) && !services_.at(r)->needs_node.empty())
       candidates.push_back(node_topic(services_.at(r)->needs_node));
+    if (is_in_state(r, service_state::not_placed))
+      for (const auto& m : status_.cluster->members)
+        if (m.not_probed > 0 && (m.here == presence::lost || m.here == presence::suspected || m.here == presence::down))
+          candidates.push_back(node_topic(m.node));
     for (const auto& each : candidates)
       if (groups_.contains(each)) return each;
     return std::nullopt;

@@ -13,9 +13,6 @@ namespace troupe::console {
 
 // Described, the worst problem first, each cause before its consequences, and without a limit on their number. The
 // caller is taken to have quorum. `now` is cluster time.
-//
-// There is no forecast, so `no-failover-node` is missing. A placement runs only while a wanted resource has no node,
-// or an unmanaged clone has fewer instances than it may.
 [[nodiscard]] std::vector<finding> cluster_findings(const cluster::state& s, stamp now);
 
 } // namespace troupe::console

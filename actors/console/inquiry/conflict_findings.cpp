@@ -33,8 +33,10 @@ static finding finding_of_conflict(const conf::conflict& found) {
 
 void add_conflicts(std::vector<finding>& out, const config::cluster& c) {
   std::map<finding_kind, std::size_t> shown;
-  for (const auto& each : conf::find_conflicts(c))
+  for (const auto& each : conf::find_conflicts(c)) {
+    if (each.first.is == each.second.is && each.first.name == each.second.name) continue; // its agent reports it
     if (auto f = finding_of_conflict(each); ++shown[f.kind] <= max_conflicts_shown) add(out, std::move(f));
+  }
 }
 
 } // namespace troupe::console

@@ -1,5 +1,6 @@
 #include "actors/console/inquiry/secret_removal.hpp"
 
+#include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/numbered.hpp"
 #include "messages/config/secret_reference.hpp"
@@ -32,6 +33,14 @@ std::vector<std::string> users_of(const cluster::state& s, const std::string& se
   return {users.begin(), users.end()};
 }
 
+bool is_set_after(const cluster::state& s, const command::config_set& change, const std::string& secret) {
+  const auto name = std::string(config::secret_attribute) + secret;
+  return std::ranges::any_of(change.restored.attributes, [&](const auto& a) { return a.name == name && a.value; }) ||
+         std::ranges::any_of(change.configuration.nodes, [&](const config::node& n) {
+           return s.find(cluster::attribute_key{n.name, command::lifetime::forever, name}) != nullptr;
+         });
+}
+
 } // namespace secret_users
 
 bool removes_a_secret(const command::attributes& change) {
@@ -58,6 +67,22 @@ std::string secret_removal_refusal(const cluster::state& s, const command::attri
     return fmt::format("secret {0} is used by {1}. Remove it from their parameters first, and wait until the resources "
                        "have restarted or stopped. To change the value, run `troupe secret set {0}`.",
                        secret, fmt::join(users, ", "));
+  }
+  return {};
+}
+
+std::string unset_secret_refusal(const cluster::state& s, const command::config_set& change) {
+  for (const auto& r : change.configuration.resources) {
+    const auto secrets = config::secrets_in(r.params);
+    const auto* configured = cluster::standing_of(s, r.name);
+    if (secrets.empty() || configured == nullptr || !cluster::is_held(s, r.name)) continue;
+    if (cluster::wanted_role(s, r, cluster::group_of(s, r.name)) == config::role::stopped) continue;
+    const auto before = config::secrets_in(cluster::definition_of(s, r.name, configured->defined_at)->params);
+    for (const auto& secret : secrets)
+      if (!before.contains(secret) && !secret_users::is_set_after(s, change, secret))
+        return fmt::format("secret {0} is not set, so {1} would stop and could not start again. Run `troupe secret set "
+                           "{0}` first.",
+                           secret, config::written_name(r));
   }
   return {};
 }

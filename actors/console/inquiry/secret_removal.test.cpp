@@ -38,4 +38,26 @@ TEST_CASE("the copy of a secret can be removed from a node that is not entitled 
   CHECK(secret_removal_refusal(scene.s, removal("db", "n3")).empty());
 }
 
+TEST_CASE("an active resource cannot be changed to use a secret that is not set") {
+  cluster::test::script scene;
+  scene.assemble();
+  command::config_set change{.configuration = scene.s.config().value};
+  change.configuration.resources[0].params["password"] = config::secret_reference("pw");
+  CHECK(unset_secret_refusal(scene.s, change).empty());
+  scene.run("db", "n1");
+  CHECK(unset_secret_refusal(scene.s, change).starts_with("secret pw is not set, so db would stop"));
+
+  const command::attribute_item sealed{node_name{"n1"}, command::lifetime::forever, "secret/pw", "sealed"};
+  SUBCASE("the change also stops it") {
+    change.configuration.resources[0].target = config::role::stopped;
+  }
+  SUBCASE("the change restores the secret") {
+    change.restored.attributes = {sealed};
+  }
+  SUBCASE("the secret is set") {
+    REQUIRE(scene.operator_says(command::attributes{{sealed}}) == refusal::none);
+  }
+  CHECK(unset_secret_refusal(scene.s, change).empty());
+}
+
 } // namespace troupe::console::secret_removal_test

@@ -139,7 +139,8 @@ template <class Use>
 void if_sound(caller_actor* self, const cluster::state_ptr& present, const config::cluster& next, Use use) {
   const auto& state = self->state;
   auto check = self->spawn(checks::change_check, state.env, state.directory, path_of(self) + "/inquiry",
-                           checks::installed_agents{state.set.resource_agents, state.set.fence_agents});
+                           checks::installed_agents{state.set.resource_agents, state.set.fence_agents},
+                           state.set.change_plants);
   self->request(check, inquiry_patience, inquire_faults{present, next})
       .then(
           [self, use](const found_faults& found) {
@@ -250,7 +251,9 @@ void apply_unless_same(caller_actor* self, command::config_set asked, bool up_to
     bool same =
         s->version_of(cluster::configuration_key{}) == asked.replaces && s->config().value == asked.configuration &&
         asked.restored == command::restored_state{};
-    if (!same) return if_sound(self, s, asked.configuration, [self, asked] { submit(self, asked); });
+    const auto unset = unset_secret_refusal(*s, asked);
+    if (!same && unset.empty()) return if_sound(self, s, asked.configuration, [self, asked] { submit(self, asked); });
+    if (up_to_date && !same) return reply(self, failed{cut("refused: " + unset, max_shown)});
     if (up_to_date) return reply(self, ordered{{s->index(), refusal::nothing_changes}});
     submit_then(self, command::tick{}, {},
                 [self, asked](const outcome&) { apply_unless_same(self, asked, true); });

@@ -5,6 +5,7 @@
 // Everybody who can open the socket may look. Who may do more is found out when he wants to (permission.hpp).
 #pragma once
 
+#include "actors/console/checks/change_plants.hpp"
 #include "actors/console/inquiry/survival_check.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/env/disk_space.hpp"
@@ -33,6 +34,7 @@ struct console_settings {
   agents::ocf::installation resource_agents{};
   agents::fence::installation fence_agents{};
   std::size_t status_rows = max_rows; // limits the services, holders, failures and waits of a status; at most max_rows
+  checks::change_plants change_plants{};
   // By the console itself:
   caf::actor console{};
   caf::actor doorkeeper{};

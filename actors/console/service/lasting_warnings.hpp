@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/cluster/ledger/messages.hpp"
+#include "actors/console/inquiry/own_knowledge.hpp"
 #include "actors/threads/thinker.hpp"
 #include "actors/watching/observed.hpp"
 #include "messages/findings/finding.hpp"
@@ -12,10 +13,11 @@ namespace troupe::console {
 struct found_warnings {
   std::vector<finding> current;                      // without those that a node publishes itself
   std::vector<command::published_finding> published; // by this or an earlier leader
+  bool are_wanted = false;                           // by an alert
 };
 
-// `current` is empty if no alert would report them. `now` is cluster time.
-[[nodiscard]] found_warnings find_warnings(const cluster::state& s, stamp now);
+// `current` is empty if no alert would report them. It includes the failover forecast. `now` is cluster time.
+[[nodiscard]] found_warnings find_warnings(const cluster::state& s, stamp now, const own_knowledge& known = {});
 
 // Those of `found.current` that are published already or are also in `before`.
 [[nodiscard]] std::vector<finding> lasting_warnings(const found_warnings& found, const std::vector<finding>& before);
@@ -23,7 +25,7 @@ struct found_warnings {
 // Answers one cluster::state_is with find_warnings(), and ends.
 struct warning_search_state {};
 using warning_search_actor = caf::stateful_actor<warning_search_state, watching::observed<threads::thinker>>;
-caf::behavior warning_search(warning_search_actor* self, const watching::directory_ptr& directory);
+caf::behavior warning_search(warning_search_actor* self, const watching::directory_ptr& directory, own_knowledge known);
 
 } // namespace troupe::console
 

@@ -10,7 +10,7 @@ namespace troupe::lasting_warnings_test {
 
 using console::finding_kind;
 
-static cluster::test::script with_lost_node(bool has_alert) {
+static cluster::test::script with_running_resources(bool has_alert) {
   auto c = cluster::test::three_nodes();
   if (has_alert) {
     auto& alert = c.alerts.emplace_back();
@@ -21,8 +21,20 @@ static cluster::test::script with_lost_node(bool has_alert) {
   cluster::test::script log(c);
   log.assemble();
   log.run("db", "n3");
+  return log;
+}
+
+static cluster::test::script with_lost_node(bool has_alert) {
+  auto log = with_running_resources(has_alert);
   log.lose("n3");
   return log;
+}
+
+TEST_CASE("lasting warnings: a forecast that promises no failover is one") {
+  const auto log = with_running_resources(true); // without a fence device
+  const auto found =
+      console::find_warnings(log.s, log.s.now(), {.self = node_name{"n1"}, .unheard = {}, .stopped = {}});
+  CHECK(std::ranges::count(found.current, finding_kind::failover_not_assured, &console::finding::kind) == 1);
 }
 
 TEST_CASE("lasting warnings: a problem is sent at its second look, and a new leader keeps it") {

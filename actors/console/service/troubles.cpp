@@ -1,6 +1,8 @@
 #include "actors/console/service/troubles.hpp"
 
 #include "actors/consensus/messages.hpp"
+#include "actors/console/inquiry/stall_findings.hpp"
+#include "actors/console/service/gathering.hpp"
 #include "actors/console/service/lasting_warnings.hpp"
 #include "actors/history/messages.hpp"
 #include "actors/links/messages.hpp"
@@ -114,15 +116,42 @@ void on_replica(const round_of_checks& round, const consensus::replica_status& s
   round.update(observer_part::replica, std::move(found));
 }
 
+// Between two looks only the stalls change.
 void on_warnings(const round_of_checks& round, const found_warnings& found) {
   auto& state = round.self->state;
-  auto before = std::exchange(state.cluster_warnings, found.current);
-  round.publish(finding_source::cluster, lasting_warnings(found, before.value_or(std::vector<finding>{})));
+  const auto before = round.look_due ? std::exchange(state.cluster_warnings, found.current) : std::nullopt;
+  auto all = found.are_wanted ? state.stalls : std::vector<finding>{};
+  std::ranges::move(lasting_warnings(found, before.value_or(std::vector<finding>{})), std::back_inserter(all));
+  round.publish(finding_source::cluster, std::move(all));
 }
 
-void on_state(const round_of_checks& round, const cluster::state_is& s) {
-  auto thinker = round.self->spawn(warning_search, round.self->state.directory);
-  round.ask<found_warnings>(thinker, s, on_warnings, look_at_troubles);
+void search_warnings(const round_of_checks& round, const own_knowledge& known) {
+  round.ask<cluster::state_is>(round.parts.ledger, cluster::ask_state{},
+                               [known](const round_of_checks& r, const cluster::state_is& s) {
+                                 auto thinker = r.self->spawn(warning_search, r.self->state.directory, known);
+                                 r.ask<found_warnings>(thinker, s, on_warnings, look_at_troubles);
+                               });
+}
+
+// A stalled node is fenced after stall-limit, so its alert cannot wait for two looks.
+void on_contacts(const round_of_checks& round, const consensus::contact_list& contacts) {
+  auto& state = round.self->state;
+  const auto before = std::exchange(state.stalled, contacts.stalled);
+  std::vector<finding> stalls;
+  for (const auto& each : contacts.stalled)
+    if (std::ranges::count(before, each) > 0) stalls.push_back(stall_finding(each));
+  if (std::exchange(state.stalls, stalls) == stalls && !round.look_due) return;
+  gather_knowledge(round.self, state.self, round.parts,
+                   [round](const own_knowledge& known) { search_warnings(round, known); });
+}
+
+void check_cluster(const round_of_checks& round) {
+  if (round.parts.director && round.parts.alerts)
+    return round.ask<consensus::contact_list>(round.parts.replica, consensus::ask_contacts{}, on_contacts);
+  auto& state = round.self->state;
+  state.cluster_warnings.reset();
+  state.stalled.clear();
+  state.stalls.clear();
 }
 
 void check_host(troubles_actor* self, const node::node_parts& parts, bool look_due) {
@@ -131,6 +160,7 @@ void check_host(troubles_actor* self, const node::node_parts& parts, bool look_d
   if (!parts.session) return;
   round.ask<fencing::device_troubles>(parts.fencing, fencing::ask_troubles{}, on_devices);
   round.ask<consensus::replica_status>(parts.replica, consensus::ask_status{}, on_replica);
+  check_cluster(round);
   if (!look_due) return;
   round.update(observer_part::agents, finding_kind::agent_commands_missing, parts.agents.no_commands);
   round.ask<history::history_trouble>(parts.history, history::ask_history_trouble{}, [](auto& r, auto& history) {
@@ -138,10 +168,6 @@ void check_host(troubles_actor* self, const node::node_parts& parts, bool look_d
   });
   round.ask<resource::boot_units>(parts.executor, resource::ask_boot_units{},
                                   [](auto& r, auto& units) { r.update(observer_part::units, units.findings); });
-  if (parts.director && parts.alerts)
-    round.ask<cluster::state_is>(parts.ledger, cluster::ask_state{}, on_state);
-  else
-    self->state.cluster_warnings.reset();
 }
 
 } // namespace

@@ -10,6 +10,7 @@
 #include "actors/env/env.hpp"
 #include "actors/fencing/messages.hpp"
 #include "actors/watching/observed.hpp"
+#include "messages/consensus.hpp"
 
 #include <map>
 
@@ -35,6 +36,8 @@ struct troubles_state {
   std::map<observer_part, std::vector<finding>> host; // together: finding_source::host
   std::vector<finding> devices;
   std::optional<std::vector<finding>> cluster_warnings; // at the last look as the leader
+  std::vector<consensus::stalled_node> stalled;         // at the last check as the leader
+  std::vector<finding> stalls;                          // of the nodes that were stalled at the last two checks
   instant next_look{};
   env::alarm alarm;
 };

@@ -10,6 +10,7 @@
 #include "actors/scheduler/native/explain.hpp"
 #include "actors/supervisor/node_loss/election.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
+#include "actors/supervisor/placement/adoption.hpp"
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/actions/undone.hpp"
 #include "actors/supervisor/survival/site_loss.hpp"
@@ -223,7 +224,7 @@ private:
     for (auto& [key, open] : s_.all<cluster::inventory_key>()) {
       bool never_joined = std::holds_alternative<cluster::never_seen>(cluster::member_of(s_, key.node)->here);
       if (!never_joined || open.version != s_.version_of(cluster::configuration_key{})) continue;
-      if (cluster::machine_is_off(s_, key.node)) continue;
+      if (cluster::machine_is_off(s_, key.node) || !is_awaited(s_, key.node)) continue;
       out_.others.push_back(fmt::format("new resources wait until {0} has joined and probed them. Start trouped on "
                                         "{0}, or it will be fenced after boot-grace",
                                         key.node.text));

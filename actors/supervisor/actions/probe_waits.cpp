@@ -1,6 +1,7 @@
 // Order constraints while probes are outstanding. These rules apply to adoption only: a probe found the instance, or
 // the other resource is new. The probes of a node that rejoins do not delay a failover.
 #include "actors/supervisor/actions/situation.hpp"
+#include "actors/supervisor/placement/adoption.hpp"
 
 #include <algorithm>
 
@@ -22,14 +23,6 @@ std::optional<node_name> situation::may_be_found(const edge& e, const command::c
     if (added || (h->found && (e.same_node || unplaced || !cluster::is_held(s_, e.other)))) return key.node;
   }
   return std::nullopt;
-}
-
-static bool waits_for_new_node(const cluster::state& s, const resource_name& r) {
-  return s.has(feature::new_node_probes) && std::ranges::any_of(s.all<cluster::inventory_key>(), [&](const auto& open) {
-           const auto& node = open.first.node;
-           return std::holds_alternative<cluster::never_seen>(cluster::member_of(s, node)->here) &&
-                  cluster::not_inventoried(s, r, node);
-         });
 }
 
 // A node that has yet to join keeps a dependent running, but delays no stop: that could be part of a failover.

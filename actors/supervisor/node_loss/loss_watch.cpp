@@ -1,6 +1,7 @@
 #include "actors/supervisor/node_loss/loss_watch.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/supervisor/placement/adoption.hpp"
 #include "actors/consensus/stall_text.hpp"
 #include "actors/supervisor/node_loss/loss_evidence.hpp"
 
@@ -59,6 +60,13 @@ void loss_watch::note(const cluster::state& s, const cluster::delta& changed) {
     const auto* row = std::get_if<cluster::row_change<cluster::inventory_key>>(&one);
     const auto* m = row != nullptr ? cluster::member_of(s, row->key.node) : nullptr;
     if (m != nullptr && is<cluster::never_seen>(m->here)) next_.reset();
+    // These can start a resource that a new node has yet to probe.
+    if ((std::holds_alternative<cluster::row_change<cluster::directive_key>>(one) ||
+         std::holds_alternative<cluster::row_change<cluster::configuration_key>>(one)) &&
+        std::ranges::any_of(s.all<cluster::inventory_key>(), [&](const auto& open) {
+          return is<cluster::never_seen>(cluster::member_of(s, open.first.node)->here);
+        }))
+      next_.reset();
   }
 }
 
@@ -153,7 +161,7 @@ const detector::opinion* loss_watch::accusation(const node_name& node, const rec
 std::optional<verdict> loss_watch::judge_one(const cluster::state& s, const node_name& node, const cluster::member& m,
                                              record& r, const look& l, const measure& by) {
   bool never = is<cluster::never_seen>(m.here);
-  if (never && !cluster::holds_anything(s, node)) {
+  if (never && !is_awaited(s, node)) {
     r.watched = {}; // boot-grace begins when a resource waits for the node
     return std::nullopt;
   }
@@ -212,7 +220,7 @@ bool loss_watch::nobody_in_doubt(const cluster::state& s) const {
   return std::ranges::all_of(records_, [&](const auto& entry) {
     auto* m = s.find(cluster::member_key{entry.first});
     if (m == nullptr || is_settled(m->value)) return true;
-    if (is<cluster::never_seen>(m->value.here)) return !cluster::holds_anything(s, entry.first);
+    if (is<cluster::never_seen>(m->value.here)) return !is_awaited(s, entry.first);
     return is<cluster::joined>(m->value.here) && std::ranges::binary_search(vouched_, entry.first);
   });
 }

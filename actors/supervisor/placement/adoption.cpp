@@ -1,6 +1,7 @@
 #include "actors/supervisor/placement/adoption.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/reprobe.hpp"
 #include "actors/scheduler/native/parts.hpp"
 
 #include <algorithm>
@@ -11,6 +12,38 @@ std::optional<node_name> probing_node(const cluster::state& s, const resource_na
   for (const auto& [key, open] : s.all<cluster::inventory_key>())
     if (std::ranges::binary_search(open.value.pending, r) && cluster::acting_session(s, key.node)) return key.node;
   return std::nullopt;
+}
+
+bool waits_for_new_node(const cluster::state& s, const resource_name& r) {
+  return s.has(feature::new_node_probes) && std::ranges::any_of(s.all<cluster::inventory_key>(), [&](const auto& open) {
+           const auto& node = open.first.node;
+           if (!cluster::not_inventoried(s, r, node)) return false;
+           if (std::holds_alternative<cluster::never_seen>(cluster::member_of(s, node)->here)) return true;
+           const auto* configured = cluster::standing_of(s, r);
+           return cluster::rules::has_never_joined(s, node) && configured != nullptr && configured->may.max == 1;
+         });
+}
+
+bool is_awaited(const cluster::state& s, const node_name& node) {
+  const auto* open = s.find(cluster::inventory_key{node});
+  if (open == nullptr || !cluster::rules::has_never_joined(s, node)) return cluster::holds_anything(s, node);
+  const auto& resources = s.config().value.resources;
+  std::optional<scheduler::configuration_parts> parts;
+  std::set<std::size_t> unprobed;
+  for (std::size_t i = 0; i < resources.size(); ++i) {
+    const auto& r = resources[i];
+    const bool is_pending = std::ranges::binary_search(open->value.pending, r.name);
+    if (is_pending && cluster::wanted_role(s, r, cluster::group_of(s, r.name)) != config::role::stopped) return true;
+    if (!is_pending) continue;
+    if (!parts) parts.emplace(s.config().value);
+    unprobed.insert(parts->part_of(i));
+  }
+  // A constraint can make another resource wait for one that is stopped.
+  return std::ranges::any_of(unprobed, [&](std::size_t part) {
+    return std::ranges::any_of(parts->members(part), [&](auto i) {
+      return cluster::wanted_role(s, resources[i], cluster::group_of(s, resources[i].name)) != config::role::stopped;
+    });
+  });
 }
 
 namespace adoption_detail {

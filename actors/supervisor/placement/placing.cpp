@@ -21,19 +21,18 @@ namespace {
 
 bool looked_for_everywhere(const cluster::state& s, const resource_name& r) {
   for (auto& [key, m] : s.all<cluster::member_key>()) {
-    bool expected = std::holds_alternative<cluster::joined>(m.value.here) ||
-                    (std::holds_alternative<cluster::never_seen>(m.value.here) && s.has(feature::new_node_probes));
+    bool expected = std::holds_alternative<cluster::joined>(m.value.here);
     if (expected && cluster::not_inventoried(s, r, key.node)) return false;
   }
-  return true;
+  return !waits_for_new_node(s, r);
 }
 
 bool waits_for_formation(const cluster::state& s) {
   if (!s.all<cluster::assignment_key>().empty()) return false;
   auto& members = s.all<cluster::member_key>();
   return std::any_of(members.begin(), members.end(), [&](auto& row) { // a guest comes when its machine has a place
-    // A node without pending probes is never declared lost, so nothing would end the wait for it.
-    if (s.has(feature::new_node_probes) && !cluster::holds_anything(s, row.first.node)) return false;
+    // A node that is not awaited is never declared lost, so nothing would end the wait for it.
+    if (s.has(feature::new_node_probes) && !is_awaited(s, row.first.node)) return false;
     return row.second.value.configured && std::holds_alternative<cluster::never_seen>(row.second.value.here) &&
            !cluster::is_guest(s, row.first.node);
   });

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/survival/failover.hpp"
+#include "conf/conflicts/conflicts.hpp"
 #include "messages/config/sites.hpp"
 
 #include <algorithm>
@@ -51,18 +52,26 @@ console::survival of_nodes(const cluster::state& s, const known_faults& faults, 
   }
 }
 
+// What rules out a promise for any loss.
+std::optional<console::failover_obstacle> general_obstacle(const cluster::state& s) {
+  if (auto down = present_outage(s)) return down;
+  const auto plug = conf::plug_that_hits_two_nodes(s.config().value);
+  if (!plug) return std::nullopt;
+  return console::failover_obstacle{console::obstacle_kind::shared_plug, node_name{plug->name}, plug->device};
+}
+
 } // namespace survival_detail
 
 console::survival survival_of(const cluster::state& s, const known_faults& faults, const node_name& self, stamp now) {
-  const auto down = present_outage(s);
-  auto out = down ? console::survival{0, down} : survival_detail::of_nodes(s, faults, self, now);
+  const auto general = survival_detail::general_obstacle(s);
+  auto out = general ? console::survival{0, general} : survival_detail::of_nodes(s, faults, self, now);
   std::size_t work = 0;
   for (const auto& site : config::sites_of(s.config().value)) {
     auto online = std::ranges::count_if(config::nodes_in(s.config().value, site),
                                         [&](const auto& n) { return cluster::is_trusted(*cluster::member_of(s, n)); });
     if (online == 0) continue;
     work += static_cast<std::size_t>(online) * survival_detail::work_of_one_plan(s);
-    auto obstacle = down;
+    auto obstacle = general;
     if (!obstacle && work > max_single_loss_work) obstacle = {console::obstacle_kind::not_checked};
     const plan_question asked{.faults = faults, .now = now, .with_reasons = false, .failing_sites = {site}};
     out.sites.push_back({site, obstacle ? obstacle : failover_obstacle_of(s, make_plan(s, asked, self))});

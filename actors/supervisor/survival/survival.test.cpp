@@ -247,4 +247,12 @@ TEST_CASE("each single loss is checked with 32 nodes and 1,000 resources" * doct
   CHECK(result.obstacle->kind == kind::not_checked);
 }
 
+TEST_CASE("survival: nothing is promised while two nodes share a plug") {
+  auto c = fenced(3);
+  c.devices.front().plugs = {{n2, "1"}, {n3, "1"}};
+  const settled w(c);
+  CHECK(w.tolerated() == 0);
+  CHECK(w.obstacle() == console::failover_obstacle{kind::shared_plug, n3, power});
+}
+
 } // namespace troupe::supervisor::survival_test

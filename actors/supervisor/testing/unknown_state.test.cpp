@@ -1,6 +1,7 @@
 // A resource whose state is unknown is treated neither as stopped nor as running.
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "actors/supervisor/node_loss/late_nodes.hpp"
+#include "actors/supervisor/placement/adoption.hpp"
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/testing/planned.hpp"
 
@@ -252,6 +253,44 @@ TEST_CASE("unknown state: a resource that waits for a new node neither stops nor
   if (is_predecessor) return;
   c.assign("db", {"n2"});
   CHECK(c.settle() == std::vector<std::string>{"stop db n1", "start db n2"});
+}
+
+config::cluster with_new_node(config::cluster c) {
+  c.nodes.push_back(c.nodes.front());
+  c.nodes.back().name = node_name{"n4"};
+  return c;
+}
+
+TEST_CASE("unknown state: a resource that a new node may run is not placed when that node is lost") {
+  changing c(of({plain("db")}));
+  c.runs("db", "n1");
+  auto cache = plain("cache");
+  cache.clone.emplace();
+  c.change(with_new_node(of({cache, plain("db"), plain("web")})));
+  c.probes("cache");
+  c.probes("web");
+  REQUIRE(c.lose("n4") == refusal::none);
+  CHECK(too_early_to_place(c.s, resource_name{"web"}));
+  CHECK_FALSE(too_early_to_place(c.s, resource_name{"cache"}));
+}
+
+TEST_CASE("unknown state: a new node is not awaited for a resource that nothing needs to run") {
+  changing c(of({plain("db")}));
+  auto web = plain("web");
+  web.target = config::role::stopped;
+  auto next = with_new_node(of({plain("db"), web}));
+  c.change(next);
+  CHECK_FALSE(is_awaited(c.s, node_name{"n4"}));
+  SUBCASE("an operator starts it") {
+    const command::directive start{
+        .kind = command::directive_kind::target_role, .subject = "web", .role = config::role::started};
+    REQUIRE(c.operator_says(start) == refusal::none);
+  }
+  SUBCASE("another resource depends on it") {
+    next.orders.push_back(ordered("web", "db"));
+    c.change(next);
+  }
+  CHECK(is_awaited(c.s, node_name{"n4"}));
 }
 
 } // namespace troupe::supervisor::unknown_state_test

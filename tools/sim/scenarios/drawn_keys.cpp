@@ -41,9 +41,6 @@ const std::set<std::string_view> structural{"cluster.tolerate",
                                             "fence.level",
                                             "alert.user"};
 
-// These only exempt a section from a check of the configuration. A running cluster does not read them.
-const std::set<std::string_view> without_effect{"shared", "shared-plugs"};
-
 struct leaf {
   const conf::section_spec* section;
   const conf::key_spec* table; // null for a key directly in the section
@@ -62,18 +59,33 @@ struct leaf {
   }
 };
 
-const std::vector<leaf>& leaves() {
+const std::vector<leaf>& all_leaves() {
   static const auto all = [] {
     std::vector<leaf> found;
     for (const auto& section : conf::key_table())
       for (const auto& key : section.keys) {
-        if (without_effect.contains(key.name)) continue;
         if (!key.is_table()) found.push_back({&section, nullptr, &key});
         for (const auto& inner : key.keys) found.push_back({&section, &key, &inner});
       }
     return found;
   }();
   return all;
+}
+
+// Without the keys that allow a conflict, which draw_sharing() sets.
+const std::vector<leaf>& leaves() {
+  static const auto drawn = [] {
+    auto found = all_leaves();
+    std::erase_if(found, [](const leaf& l) { return l.key->name == "shared" || l.key->name == "shared-plugs"; });
+    return found;
+  }();
+  return drawn;
+}
+
+void draw_sharing(config::cluster& c, random_source& random) {
+  for (auto& d : c.devices) d.shared_plugs = one_in(random, 4);
+  for (auto& r : c.resources)
+    if (!r.numbered && !r.params.empty() && one_in(random, 8)) r.shared = {r.params.begin()->first};
 }
 
 // As TOML. Numbers are small and times are short, so that they matter within one run.
@@ -131,6 +143,7 @@ void draw_keys(config::cluster& c, random_source& random) {
     for (auto left = std::max<std::size_t>(l.key->type.words.size(), 3) - 2; left > 0; --left)
       key_draws::set_somewhere(c, l, random);
   }
+  key_draws::draw_sharing(c, random);
 }
 
 void draw_one_key(config::cluster& c, random_source& random) {
@@ -150,13 +163,13 @@ config::cluster without_obstacles(config::cluster c) {
 
 std::set<std::string> all_key_names() {
   std::set<std::string> names;
-  for (const auto& l : key_draws::leaves()) names.insert(l.name());
+  for (const auto& l : key_draws::all_leaves()) names.insert(l.name());
   return names;
 }
 
 std::set<std::string> keys_set_in(const config::cluster& c) {
   std::set<std::string> names;
-  for (const auto& l : key_draws::leaves()) {
+  for (const auto& l : key_draws::all_leaves()) {
     bool set = false;
     l.section->each(c, [&](const std::string&, const auto& object) { set = set || l.is_set(object.get(), c); });
     if (set) names.insert(l.name());

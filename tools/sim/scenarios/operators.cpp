@@ -65,6 +65,7 @@ machine_index operators::somebody() {
 void operators::form() {
   if (formed_) return;
   auto where = somebody();
+  if (configuration_.nodes.size() == 1) where = sees_.k.find(configuration_.nodes.front().name);
   if (console_) {
     console_({where, console::init{configuration_}}, [this](const exchange& done) {
       bool exists = std::holds_alternative<console::formed>(done.answer) || newest_ != log_index{};

@@ -60,7 +60,42 @@ void plan_recovery(scenario& s, random_source& random) {
   s.plan.push_back({at, {}, faults::recovered{s.machines[heir]}});
 }
 
-bool rewrites_history(const scenario& s) {
+void plan_kept_fork(scenario& s, random_source& random) {
+  if (s.machines.size() != 2) return plan_forked_snapshot(s, random);
+  const auto first = random.below(2);
+  const auto &restored = s.machines[first], &keeper = s.machines[1 - first];
+  const auto late = restore_boot_grace + 15s + random_delay(random, 20s);
+  const auto repaired = 80s + late + 40s;
+  s.faults_for = repaired + 30s;
+  s.plan = {{10s, 15s, faults::daemon_leaves{keeper}},
+            {20s, {}, faults::disk_snapshot{restored}},
+            {80s, late, faults::power_loss{keeper, true}},
+            {80s, {}, faults::disk_restored{restored}},
+            {80s, late, faults::partition{{restored}, {keeper}}},
+            {repaired, 5s, faults::disk_replaced{restored}},
+            {repaired, {}, faults::recovered{keeper}}};
+}
+
+void plan_early_snapshot(scenario& s, random_source& random) {
+  const auto late = 10s + random_delay(random, 30s);
+  const auto& founder = s.machines.front();
+  s.faults_for = 100s + late + 1s;
+  s.plan = {{40s, {}, faults::disk_snapshot{founder}},
+            {100s, {}, faults::disk_restored{founder}},
+            {100s, late, faults::partition{{founder}, {s.machines.begin() + 1, s.machines.end()}}}};
+}
+
+void plan_second_founding(scenario& s, random_source& random) {
+  s.plan.clear();
+  s.faults_for = 120s;
+  for (const auto& node : s.machines) {
+    const auto at = node == s.machines.back() ? 80s + random_delay(random, 10s) : duration{40s};
+    s.plan.push_back({at, 1s + random_delay(random, 10s), faults::disk_replaced{node}});
+  }
+}
+
+bool rewrites_history(const scenario& s, const draws& drawn) {
+  if (drawn.has(second_founding_draw)) return true;
   return std::ranges::any_of(s.plan, [](const fault& f) {
     return std::holds_alternative<faults::disk_restored>(f.what) || std::holds_alternative<faults::recovered>(f.what);
   });

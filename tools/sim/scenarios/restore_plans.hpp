@@ -1,4 +1,5 @@
-// Plans in which an operator restores a disk snapshot or runs `troupe recover`. Each replaces the seed's own plan.
+// Plans in which an operator restores a disk snapshot, runs `troupe recover` or founds the cluster again. Each replaces
+// the seed's own plan.
 #pragma once
 
 #include "tools/sim/scenarios/scenario.hpp"
@@ -11,6 +12,19 @@ void plan_restored_snapshot(scenario& s, random_source& random); // the network 
 void plan_forked_snapshot(scenario& s, random_source& random);   // it returns later
 void plan_recovery(scenario& s, random_source& random);
 
-[[nodiscard]] bool rewrites_history(const scenario& s);
+// Two nodes. The restored one boots first, and only the other one has an operator's change. An operator recovers it.
+inline constexpr std::string_view kept_fork_draw = "kept-fork";
+void plan_kept_fork(scenario& s, random_source& random);
+
+// The first node founds the cluster alone, and is later restored to that time.
+inline constexpr std::string_view early_snapshot_draw = "early-snapshot";
+void plan_early_snapshot(scenario& s, random_source& random);
+
+// The voters are wiped, and `troupe init` is tried while the last node still belongs to the old cluster. That node has
+// no vote, and is nobody's seed.
+inline constexpr std::string_view second_founding_draw = "second-founding";
+void plan_second_founding(scenario& s, random_source& random);
+
+[[nodiscard]] bool rewrites_history(const scenario& s, const draws& drawn);
 
 } // namespace troupe::sim

@@ -1,5 +1,7 @@
 #include "tools/sim/scenarios/seed_deck.hpp"
 
+#include <map>
+
 namespace troupe::sim {
 
 static const std::vector<seed_card>& seed_deck() {
@@ -49,7 +51,13 @@ static const std::vector<seed_card>& seed_deck() {
 }
 
 const seed_card& card_of_seed(std::uint64_t seed) {
-  return seed_deck()[seed % seed_deck().size()];
+  // In every second pass through the deck, these replace the scripts that they resemble.
+  static const std::map<std::string_view, seed_card> alternates{{"restored-snapshot", {3, {}, {"early-snapshot"}}},
+                                                                {"forked-snapshot", {2, {}, {"kept-fork"}}},
+                                                                {"recover", {3, {}, {"second-founding"}}}};
+  const auto& card = seed_deck()[seed % seed_deck().size()];
+  const bool alternate = seed / seed_deck().size() % 2 == 1 && !card.others.empty();
+  return alternate && alternates.contains(card.others.front()) ? alternates.at(card.others.front()) : card;
 }
 
 seed_card card_of_seed(std::uint64_t seed, std::size_t machines) {

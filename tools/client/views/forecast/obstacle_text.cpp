@@ -69,6 +69,9 @@ obstacle_words words_of(const console::failover_obstacle& o) {
             fmt::format("Fix the cause, then run `troupe cleanup {}`.", first)};
   case kind::not_promotable: return {"no other instance of " + first + " can be promoted", see_why};
   case kind::not_checked: return {"not every node failure could be checked", "Run `troupe rehearse`."};
+  case kind::shared_plug:
+    return {fmt::format("{} shares its plug on fence device {} with another node", node, o.device.text),
+            "Give each node its own plug."};
   case kind::blocked:
   case kind::unknown: break;
   }
@@ -81,8 +84,10 @@ std::string obstacle_text(const console::failover_obstacle& o, const obstacle_wo
   auto lost = lost_names(o);
   if (!o.lost_sites.empty())
     for (auto& name : lost) name.insert(0, "site ");
+  // A link that fails its checks in one protocol or direction can still carry an election.
+  const char* quorum = o.kind == console::obstacle_kind::cut_link ? "quorum may be lost" : "quorum is lost";
   return fmt::format("If {} {}, {}: {}. {}", fmt::join(lost, " and "), lost.size() == 1 ? "fails" : "fail",
-                     o.resources.empty() ? "quorum is lost" : resources_with(o, "stays", "stay") + " down", words.cause,
+                     o.resources.empty() ? quorum : resources_with(o, "stays", "stay") + " down", words.cause,
                      words.remedy);
 }
 

@@ -1,7 +1,9 @@
-// I14: no configuration with a typing mistake is applied, and failures do not outlive the parameters that caused them.
+// I14: a configuration with a typing mistake is refused unless it says that the sharing is intended. Failures do not
+// outlive the parameters that caused them.
 #include "actors/cluster/state.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 #include "tools/sim/judges/rules.hpp"
+#include "tools/sim/requests/exchange.hpp"
 #include "tools/sim/requests/typing_mistakes.hpp"
 
 #include <algorithm>
@@ -19,6 +21,15 @@ class mistake_observer final : public log_observer {
     if (std::ranges::any_of(change->configuration.resources, is_mistyped) ||
         std::ranges::any_of(change->configuration.devices, is_mistyped))
       report(at, "I14", "a configuration in which two sections control the same thing was applied");
+  }
+
+  void answered(instant at, const exchange& done) override {
+    const auto* order = std::get_if<console::order>(&done.call.what);
+    const auto* change = order != nullptr ? std::get_if<command::config_set>(&order->what) : nullptr;
+    const auto* refused = std::get_if<console::failed>(&done.answer);
+    if (change == nullptr || change->replaces != unknown_version || refused == nullptr) return;
+    if (refused->why.find(mistyped_prefix) != std::string::npos) // it names one of the added sections
+      report(at, "I14", "sharing that is declared as intended was refused: " + refused->why);
   }
 };
 

@@ -1,4 +1,4 @@
-// I1, I2, I3 and I7 after a restored snapshot or a recovery.
+// I1, I2, I3 and I7 after a restored snapshot, a recovery or a second founding.
 //
 // Logs may differ and db may run twice only in the interval that the manual allows: from the moment a restored quorum
 // may start alone until shortly after the network has returned. Logs are never merged, also not in that interval.
@@ -15,18 +15,25 @@ namespace {
 class restored_logs_observer final : public observer {
 public:
   void begins(const scenario& s) override {
-    machines_ = s.machines.size();
-    instant restored_at{}, connected_at{};
+    names_ = s.machines;
     for (const auto& f : s.plan) {
       if (const auto* r = std::get_if<faults::disk_restored>(&f.what)) {
         restored_.insert(static_cast<std::uint32_t>(std::ranges::find(s.machines, r->node) - s.machines.begin()));
-        restored_at = instant{f.at};
+        restored_at_ = instant{f.at};
       }
+      recovers_ = recovers_ || std::holds_alternative<faults::recovered>(f.what);
       if (std::holds_alternative<faults::partition>(f.what))
-        connected_at = std::max(connected_at, instant{f.lasts == duration{} ? s.faults_for : f.at + f.lasts});
+        connected_at_ = std::max(connected_at_, instant{f.lasts == duration{} ? s.faults_for : f.at + f.lasts});
     }
-    fork_from_ = restored_.size() == 1 ? restored_at + restore_boot_grace : restored_at;
-    if (!restored_.empty() && connected_at >= fork_from_) fork_until_ = connected_at + time_to_resolve;
+    allow_fork_after(restored_.size() == 1 ? duration{restore_boot_grace} : duration{});
+  }
+
+  void struck(instant, const fault& f) override {
+    // A node that is restored to a state without peers waits for nobody.
+    if (std::holds_alternative<faults::disk_snapshot>(f.what) && configured_nodes_ == 1) allow_fork_after({});
+    if (const auto* wiped = std::get_if<faults::disk_replaced>(&f.what))
+      lineage_of_.erase(
+          machine_index{static_cast<std::uint32_t>(std::ranges::find(names_, wiped->node) - names_.begin())});
   }
 
   void see(const truth_event& e) override {
@@ -37,6 +44,8 @@ public:
 
   void applied(instant at, machine_index who, const node::applied_command& what) override {
     last_applied_[who] = at;
+    check_founding(at, who, what.lineage);
+    if (what.after != nullptr) note_state(who, *what.after);
     auto& versions = log_[{what.lineage, what.index}];
     auto& ours = versions.try_emplace(what.command, version{what.state}).first->second;
     ours.counts = ours.counts || at >= fork_until_;
@@ -58,13 +67,35 @@ public:
   void at_end(instant end) override {
     for (const auto& [resource, nodes] : running_)
       if (nodes.empty()) report(end, "I7", resource + " does not run");
-    for (std::uint32_t i = 0; i < machines_; ++i)
+    for (std::uint32_t i = 0; i < names_.size(); ++i)
       if (last_applied_[machine_index{i}] + time_to_resolve < end)
         report(end, "I7", fmt::format("n{} does not follow the log", i + 1));
+    for (const auto& [who, has_it] : has_change_)
+      if (was_changed_ && !has_it) report(end, "I2", fmt::format("n{} lacks an operator's change", who.value + 1));
   }
 
 private:
   static constexpr duration time_to_resolve = std::chrono::seconds{20};
+
+  void allow_fork_after(duration wait) {
+    fork_from_ = restored_at_ + wait;
+    if (!restored_.empty() && connected_at_ >= fork_from_) fork_until_ = connected_at_ + time_to_resolve;
+  }
+
+  // Only `troupe recover` may begin a cluster while one of its nodes still belongs to another.
+  void check_founding(instant at, machine_index who, const lineage_id& lineage) {
+    lineage_of_[who] = lineage;
+    for (const auto& [other, theirs] : lineage_of_)
+      if (theirs != lineage && !recovers_)
+        report(at, "I1", fmt::format("n{} and n{} belong to different clusters", who.value + 1, other.value + 1));
+  }
+
+  void note_state(machine_index who, const cluster::state& s) {
+    configured_nodes_ = s.config().value.nodes.size();
+    has_change_[who] = std::ranges::any_of(s.all<cluster::attribute_key>(),
+                                           [](const auto& a) { return a.first.name == change_after_snapshot; });
+    was_changed_ = was_changed_ || has_change_[who];
+  }
 
   void check_instances(instant at) {
     if (at >= fork_from_ && at < fork_until_) return;
@@ -77,9 +108,14 @@ private:
     bool counts = false; // it was applied when no fork was allowed any more
     std::set<machine_index> nodes{};
   };
-  std::size_t machines_ = 0;
   std::set<std::uint32_t> restored_;
-  instant fork_from_{}, fork_until_{};
+  std::vector<node_name> names_;
+  bool recovers_ = false;
+  instant restored_at_{}, connected_at_{}, fork_from_{}, fork_until_{};
+  std::size_t configured_nodes_ = 0;
+  std::map<machine_index, lineage_id> lineage_of_;
+  std::map<machine_index, bool> has_change_; // in its latest state
+  bool was_changed_ = false;
   std::map<std::pair<lineage_id, log_index>, std::map<digest, version>> log_;
   std::map<std::string, std::set<machine_index>> running_;
   std::map<machine_index, instant> last_applied_;

@@ -23,6 +23,9 @@ void move_by_hand(stage& s);          // an unmanaged resource, to a node that i
 void add_node_with_service(stage& s); // its daemon starts later
 void extend_clone(stage& s);          // while a dependent starts slowly
 
+// requests/typing_mistakes.cpp
+void make_typing_mistakes(stage& s); // some of them are declared as intended
+
 // guarded_resource.cpp: each adds one resource that accepts the watchdog proof
 void kill_guarding_daemon(stage& s); // on an isolated node, before the reset
 void isolate_guarded(stage& s);      // its stop is slow, and no fence device works

@@ -1,0 +1,24 @@
+#include "actors/cluster/plug_trust.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::cluster::plug_identity_test {
+
+std::uint64_t hash_of(std::string_view text) {
+  return get_le<std::uint64_t>(digest_of({std::as_bytes(std::span(text))}), 0);
+}
+
+TEST_CASE("plug identity: the hashed text is stable, because the log stores the hash") {
+  const node_name n1{"N1"};
+  config::fence_device d;
+  d.agent = "fence_apc";
+  d.targets = {n1};
+  d.params = {{"nodename", "x"}};
+  CHECK(plug_identity(d, n1) == hash_of("fence_apc\n\n\nplug=n1\nnodename=x"));
+  d.params = {{"ipaddr", "PDU:22"}, {"ipport", "023"}, {"port", "2, 01"}, {"password", "p"}};
+  CHECK(plug_identity(d, n1) == hash_of("fence_apc\npdu\n23\nplug=1\nplug=2"));
+  d.plugs[n1] = "";
+  CHECK(plug_identity(d, n1) == hash_of("fence_apc\npdu\n23\nplug=n1"));
+}
+
+} // namespace troupe::cluster::plug_identity_test

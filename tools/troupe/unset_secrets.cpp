@@ -1,0 +1,20 @@
+#include "tools/troupe/unset_secrets.hpp"
+
+#include "messages/config/trust.hpp"
+#include "messages/findings/kinds.hpp"
+
+#include <algorithm>
+
+namespace troupe::cli {
+
+void warn_of_unset_secrets(const talk_options& o, const config::cluster& applied) {
+  auto has_secret = [](const auto& section) { return !config::secrets_in(section.params).empty(); };
+  if (std::ranges::none_of(applied.resources, has_secret) && std::ranges::none_of(applied.devices, has_secret)) return;
+  const auto heard = ask(o, console::ask_status{});
+  const auto* status = std::get_if<console::node_status>(std::get_if<console::answer>(&heard));
+  if (status == nullptr || !status->cluster) return; // the change has succeeded all the same
+  for (const auto& f : status->cluster->findings)
+    if (f.kind == console::finding_kind::secret_not_set) fail("warning: " + text_of(f));
+}
+
+} // namespace troupe::cli
