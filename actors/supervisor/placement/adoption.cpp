@@ -27,22 +27,27 @@ bool waits_for_new_node(const cluster::state& s, const resource_name& r) {
 bool is_awaited(const cluster::state& s, const node_name& node) {
   const auto* open = s.find(cluster::inventory_key{node});
   if (open == nullptr || !cluster::rules::has_never_joined(s, node)) return cluster::holds_anything(s, node);
-  const auto& resources = s.config().value.resources;
-  std::optional<scheduler::configuration_parts> parts;
-  std::set<std::size_t> unprobed;
-  for (std::size_t i = 0; i < resources.size(); ++i) {
-    const auto& r = resources[i];
-    const bool is_pending = std::ranges::binary_search(open->value.pending, r.name);
-    if (is_pending && cluster::wanted_role(s, r, cluster::group_of(s, r.name)) != config::role::stopped) return true;
-    if (!is_pending) continue;
-    if (!parts) parts.emplace(s.config().value);
-    unprobed.insert(parts->part_of(i));
+  const auto& c = s.config().value;
+  auto is_wanted = [&](std::size_t i) {
+    return cluster::wanted_role(s, c.resources[i], cluster::group_of(s, c.resources[i].name)) != config::role::stopped;
+  };
+  std::vector<std::size_t> unprobed;
+  for (std::size_t i = 0; i < c.resources.size(); ++i) {
+    if (!std::ranges::binary_search(open->value.pending, c.resources[i].name)) continue;
+    if (is_wanted(i)) return true;
+    unprobed.push_back(i);
   }
-  // A constraint can make another resource wait for one that is stopped.
-  return std::ranges::any_of(unprobed, [&](std::size_t part) {
-    return std::ranges::any_of(parts->members(part), [&](auto i) {
-      return cluster::wanted_role(s, resources[i], cluster::group_of(s, resources[i].name)) != config::role::stopped;
-    });
+  // A group or a constraint can make another resource wait for one that is stopped.
+  std::set<std::string> in_orders;
+  for (const auto& o : c.orders) {
+    in_orders.insert({o.first, o.then});
+    in_orders.insert(o.or_first.begin(), o.or_first.end());
+  }
+  const scheduler::configuration_parts parts(c);
+  return std::ranges::any_of(unprobed, [&](std::size_t i) {
+    const auto& name = c.resources[i].name;
+    return in_orders.contains(name.text) || in_orders.contains(cluster::group_of(s, name)) ||
+           std::ranges::any_of(parts.members(parts.part_of(i)), is_wanted);
   });
 }
 

@@ -5,6 +5,7 @@
 #include "messages/config/node_kinds.hpp"
 #include "tools/sim/scenarios/incidents.hpp"
 #include "tools/sim/scenarios/restore_plans.hpp"
+#include "transport/endpoint.hpp"
 
 #include <fmt/format.h>
 
