@@ -4,7 +4,7 @@ import pytest
 from catalog import SWITCH, append_to_config, configured, ok
 from project import TROUPE
 from real_nodes import cluster_run
-from secret_values import executable
+from secret_values import executable, seal
 
 # It marks `disk` as unique unless the file `lenient` exists, and rejects the disk "typo".
 AGENT = """#!/bin/sh
@@ -99,6 +99,20 @@ def test_a_secret_in_use_cannot_be_removed(c):
     assert answer.status == 1 and "used by resource a" in answer.err, answer
     ok(c, "resource", "remove", "a", "--settle")
     ok(c, "secret", "remove", "key")
+
+
+def test_a_running_resource_cannot_get_a_secret_that_is_not_set(c):
+    assert add(c, "a", "sda", "--settle").status == 0
+    change = ("set", "resource.a.params.password", '{ secret = "key" }')
+    seal(c["n2"], "key", "long-enough")
+    ok(c, *change, "--settle")
+    ok(c, "set", "resource.a.params.password", "plain", "--settle")
+    ok(c, "secret", "remove", "key")
+    for command in (change, ("rollback",)):
+        answer = c["n1"].troupe(*command)
+        assert answer.status == 1 and "secret key is not set, so a would stop" in answer.err, answer
+    ok(c, "stop", "a", "--settle")
+    assert "warning: Secret key is not set" in ok(c, "rollback").err
 
 
 def test_failures_expire_when_the_typo_is_corrected(c):

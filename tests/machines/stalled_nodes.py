@@ -187,3 +187,40 @@ def test_one_way_link_is_relayed(make_lab):
     unheard.order("attribute", "set", unheard.name, "a", "1")
     assert fenced(c) == []
     assert_db_untouched(c, before)
+
+
+def alert_log(c):
+    """Adds an alert, and returns the file in which it notes each finding."""
+    program, log = c.folder / "alert", c.folder / "alerts"
+    program.write_text(f'#!/bin/sh\necho "$CRM_alert_event $CRM_alert_finding $CRM_alert_node" >>{log}\n')
+    program.chmod(0o755)
+    log.touch()
+    path = c.folder / "cluster.toml"
+    path.write_text(f'{path.read_text()}[alert.file]\nprogram = "{program}"\n')
+    c["n1"].order("apply", path)
+    return log
+
+
+@pytest.mark.slow
+def test_a_stall_sends_an_alert_before_the_node_is_fenced(make_lab):
+    c = make_lab()
+    disk = DataDisk(c["n3"])
+    form(c)
+    log = alert_log(c)
+    disk.freeze()
+    c["n1"].order("attribute", "set", "n1", "a", "1")
+    c.wait("the stall is sent", lambda: "problem-raised disk-stalled n3" in log.read_text())
+    disk.thaw()
+    c.wait("its end is sent", lambda: "problem-cleared disk-stalled n3" in log.read_text())
+    assert fenced(c) == []
+
+
+@pytest.mark.slow
+def test_a_forecast_without_failover_sends_an_alert(make_lab):
+    c = make_lab(names=TWO)
+    form(c)
+    log = alert_log(c)
+    c["n1"].order("standby", "n2")
+    c.wait("the forecast is sent", lambda: "warning-raised failover-not-assured" in log.read_text(), 120)
+    c["n1"].order("unstandby", "n2")
+    c.wait("its end is sent", lambda: "warning-cleared failover-not-assured" in log.read_text())

@@ -403,6 +403,29 @@ def test_started_at_boot(n):
     n.wait("it is told no more", lambda: not enabled_units())
 
 
+def test_an_enabled_unit_is_shown_on_other_nodes(n):
+    """n2 is a second daemon on the same machine."""
+    folder, port = n.folder / "n2", n.port + 1
+    folder.mkdir()
+    key = n.run(n.bin / "troupe", "keygen", folder / "identity.key").stdout.strip()
+    (folder / "machine-id").write_text(os.urandom(16).hex() + "\n")
+    settings = {"name": "n2", "listen": [f"127.0.0.1:{port}"], "control": "/run/n2/control.sock",
+                "identity": str(folder / "identity.key"), **{k: str(folder / k) for k in ("data", "machine-id")}}
+    seed = n.head[n.head.index("[node.n1]"):].replace("[node.", "[seed.")
+    (folder / "node.toml").write_text("".join(f"{k} = {json.dumps(v)}\n" for k, v in settings.items()) + seed)
+    n.head += f'[node.n2]\nkey = "{key}"\naddresses = ["127.0.0.1:{port}"]\nvoter = false\n'
+    n.run("mkdir", "/run/n2")
+    assert n.run("systemd-run", n.bin / "trouped", "--config", folder / "node.toml").returncode == 0
+    n.systemctl("enable", "--runtime", "eager")
+    n.form(eager='target = "stopped"\n')
+
+    def shown_on_n2():
+        answer = Answer(n.run(n.bin / "troupe", "status", "--json", "--socket", settings["control"]))
+        return answer.out and select(answer.json, "unit-enabled", node="n1")
+    (found,) = n.wait("n2 shows the unit of n1", shown_on_n2)
+    assert (found["resource"], found["command"]) == ("eager", "systemctl disable eager.service")
+
+
 def test_units_are_added_drilled_and_debugged(n):
     n.form()
     assert n.troupe("resource", "add", "web", "systemd:wbe").status == 1

@@ -89,6 +89,49 @@ def test_a_new_node_that_never_joins_is_fenced(grown):
     assert len(runs_on(c, "db")) == 1
 
 
+def test_a_new_node_that_joins_after_boot_grace_keeps_its_resource(grown):
+    c = grown
+    c.power.broken.add("n4")
+    c["n1"].order("apply", config(c, ["mail", "db"], boot_grace="2s"))
+    c.wait("db is blocked", lambda: c["n1"].findings("resources-blocked", node="n4"))
+    c["n4"].machine.start_daemon()
+    c.wait("db is adopted", lambda: (c.holders(c["n4"]) or {}).get("db") == ["n4"])
+    c["n1"].order("wait", "db")
+    assert " db " not in (c.folder / "actions").read_text()
+
+
+@pytest.mark.slow
+def test_a_new_node_is_not_fenced_until_its_resource_is_started(grown):
+    c = grown
+    path = config(c, ["mail", "db"], boot_grace="1s")
+    path.write_text(path.read_text().replace("[resource.db]\n", '[resource.db]\ntarget = "stopped"\n'))
+    c["n1"].order("apply", path)
+    failed = c[runs_on(c, "mail")[0]]
+    failed.machine.crash()  # its loss and its reboot take longer than boot-grace
+    c.wait("mail fails over", lambda: runs_on(c, "mail"))
+    c.wait("the node is back", lambda: (failed.status() or {}).get("session"))
+    assert c["n2"].findings("node-never-seen", node="n4") and runs_on(c, "db") == ["n4"]
+    c["n2"].order("start", "db")
+    c.wait("db starts", lambda: "start db" in (c.folder / "actions").read_text())
+    assert len(runs_on(c, "db")) == 1
+
+
+def test_a_restore_names_the_light_node_that_kept_the_old_cluster(make_lab):
+    c = make_lab(names=("n1", "n2", "n3", "n4"))
+    path = config(c, ["db"])
+    path.write_text(path.read_text().replace("[node.n4]\n", "[node.n4]\nlight = true\n"))
+    c.form(path)
+    c["n1"].order("backup", c.folder / "backup")
+    voters = ("n1", "n2", "n3")
+    for name in voters:
+        c[name].machine.crash()
+        replace_data(c[name])
+    boot(c, *voters)
+    c.wait("n1 has the old cluster again", lambda: c["n1"].says()["cluster"])
+    answer = c["n1"].troupe("restore", c.folder / "backup")
+    assert answer.status == 1 and "wipe the data directory on every node, including n4" in answer.err, answer
+
+
 @pytest.mark.slow
 def test_a_restore_does_not_wait_for_ever_for_a_missing_node(make_lab):
     c = make_lab(names=("n1", "n2", "n3", "n4"))
