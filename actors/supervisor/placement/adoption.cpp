@@ -1,6 +1,7 @@
 #include "actors/supervisor/placement/adoption.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/reprobe.hpp"
 #include "actors/scheduler/native/parts.hpp"
 
 #include <algorithm>
@@ -11,6 +12,43 @@ std::optional<node_name> probing_node(const cluster::state& s, const resource_na
   for (const auto& [key, open] : s.all<cluster::inventory_key>())
     if (std::ranges::binary_search(open.value.pending, r) && cluster::acting_session(s, key.node)) return key.node;
   return std::nullopt;
+}
+
+bool waits_for_new_node(const cluster::state& s, const resource_name& r) {
+  return s.has(feature::new_node_probes) && std::ranges::any_of(s.all<cluster::inventory_key>(), [&](const auto& open) {
+           const auto& node = open.first.node;
+           if (!cluster::not_inventoried(s, r, node)) return false;
+           if (std::holds_alternative<cluster::never_seen>(cluster::member_of(s, node)->here)) return true;
+           const auto* configured = cluster::standing_of(s, r);
+           return cluster::rules::has_never_joined(s, node) && configured != nullptr && configured->may.max == 1;
+         });
+}
+
+bool is_awaited(const cluster::state& s, const node_name& node) {
+  const auto* open = s.find(cluster::inventory_key{node});
+  if (open == nullptr || !cluster::rules::has_never_joined(s, node)) return cluster::holds_anything(s, node);
+  const auto& c = s.config().value;
+  auto is_wanted = [&](std::size_t i) {
+    return cluster::wanted_role(s, c.resources[i], cluster::group_of(s, c.resources[i].name)) != config::role::stopped;
+  };
+  std::vector<std::size_t> unprobed;
+  for (std::size_t i = 0; i < c.resources.size(); ++i) {
+    if (!std::ranges::binary_search(open->value.pending, c.resources[i].name)) continue;
+    if (is_wanted(i)) return true;
+    unprobed.push_back(i);
+  }
+  // A group or a constraint can make another resource wait for one that is stopped.
+  std::set<std::string> in_orders;
+  for (const auto& o : c.orders) {
+    in_orders.insert({o.first, o.then});
+    in_orders.insert(o.or_first.begin(), o.or_first.end());
+  }
+  const scheduler::configuration_parts parts(c);
+  return std::ranges::any_of(unprobed, [&](std::size_t i) {
+    const auto& name = c.resources[i].name;
+    return in_orders.contains(name.text) || in_orders.contains(cluster::group_of(s, name)) ||
+           std::ranges::any_of(parts.members(parts.part_of(i)), is_wanted);
+  });
 }
 
 namespace adoption_detail {
