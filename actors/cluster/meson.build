@@ -97,6 +97,7 @@ unit_tests += [['cluster',
   files(
     'ledger/arrivals.test.cpp',
     'attributes.test.cpp',
+    'plug_identity.test.cpp',
     'ledger/calendar_watch.test.cpp',
     'ledger/cluster_clock.test.cpp',
     'testing/failure_records.test.cpp',

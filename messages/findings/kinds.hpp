@@ -135,6 +135,7 @@ enum class finding_kind : std::uint8_t {
   resources_unknown,
   resources_delayed,
   no_failover_node,
+  failover_not_assured,
   failover_check_incomplete,
   ticket_not_granted,
   active_without_ticket,

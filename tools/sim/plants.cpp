@@ -60,6 +60,7 @@ static constexpr std::array all{
     // Fencing
     plant{"fence-each-other", "I9", "a node fences while it is being fenced", 3, {}, "failing-stops"},
     plant{"retry-out-of-turn", "I9", "with the link cut, fencing is retried at any time", 2, {}, "fence-outage"},
+    plant{"forget-last-contact", "I9", "a restarted daemon begins its turns again", 2, {}, "restart-during-cut"},
     plant{"skip-power-cycle", "I8", "a rebooted node is never fenced to get a power proof", 3, {}, "power-only"},
     plant{"trust-wrong-plug", "I4", "a plug that is known to be wrong stays trusted", 3, {}, "wrong-plug"},
     plant{"trust-swapped-plug", "I3", "a node that went down with a wrong plug keeps its own", 3, {}, "swapped-plugs"},
@@ -81,6 +82,9 @@ static constexpr std::array all{
     // Restored snapshots and recovery
     plant{"skip-boot-wait", "I1", "a sole voter that boots does not look for its peer", 2, {}, "restored-snapshot"},
     plant{"merge-forks", "I1", "peers do not compare their logs", 2, {}, "forked-snapshot"},
+    plant{"forget-operator-changes", "I2", "the only log with an operator's change is given up", 2, {}, "kept-fork"},
+    plant{"ignore-certificates", "I3", "a restored node rejects the peers that joined later", 3, {}, "early-snapshot"},
+    plant{"found-without-asking", "I1", "a founder does not ask the nodes without a vote", 3, {}, "second-founding"},
     plant{"ignore-recovery", "I7", "a node that returns does not follow a recovered cluster", 2, {}, "recover"},
 
     // Resources in an unknown state
@@ -90,6 +94,11 @@ static constexpr std::array all{
     plant{"unprobed-is-stopped", "I9", "a resource whose probe has not answered counts as stopped", 3, {}, "adoption"},
     plant{"trust-late-nodes", "I6", "what a node ran before a power cut counts as running", 3, {}, "late-node"},
     plant{"wait-for-any-dependent", "I8", "a clone instance waits for a dependent elsewhere", 3, {}, "slow-dependent"},
+
+    // Changes of the configuration
+    plant{"accept-conflicts", "I14", "the daemon does not check a new configuration", 0},
+    plant{"ignore-sharing", "I14", "the daemon refuses a conflict that is declared as intended", 0},
+    plant{"keep-outdated-failures", "I14", "a failure still counts after a change of parameters", 0},
 
     // The survival forecast
     plant{"promise-without-fencing", "I8", "status promises a failover with a failing fence device", 3, {}, "promised-loss"},

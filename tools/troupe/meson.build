@@ -17,6 +17,7 @@ programs += {'troupe': [
     'change.cpp',
     'commands/check.cpp',
     'commands/cleanup.cpp',
+    'unset_secrets.cpp',
     'commands/config.cpp',
     '../client/conversation.cpp',
     'commands/raise_level.cpp',

@@ -130,6 +130,7 @@ const std::vector<row>& rows() {
       aimed("renames", 10, rename_volumes),
       aimed("adoption", 0, adopt_services),
       aimed("new-node", 12, add_node_with_service, 3),
+      aimed("typing-mistakes", 2, make_typing_mistakes, 1),
       aimed("moved-by-hand", 0, move_by_hand, 3),
       aimed("slow-dependent", 0, extend_clone),
       aimed("watchdog-close", 0, kill_guarding_daemon),
@@ -144,6 +145,9 @@ const std::vector<row>& rows() {
       // Restored snapshots and recovery
       {"restored-snapshot", script, 0, plan_restored_snapshot, 2},
       {"forked-snapshot", script, 0, plan_forked_snapshot, 2},
+      {kept_fork_draw, script, 0, plan_kept_fork, 2},
+      {early_snapshot_draw, script, 0, plan_early_snapshot, 2},
+      {second_founding_draw, script, 0, plan_second_founding, 2},
       {"recover", script, 0, plan_recovery, 2},
       // The survival forecast
       {"promised-loss", script, 0, plan_no_faults},
