@@ -7,6 +7,7 @@ void add_traits(conf::agent_traits& to, const config::agent_ref& agent, const me
   std::vector<conf::agent_traits::parameter_set> sets;
   std::map<std::string, conf::agent_traits::parameter_set> groups;
   for (const auto& p : described.parameters) {
+    if (p.reloadable && described.can("reload-agent")) to.reloadable[agent].insert(p.name);
     if (!p.unique_group.empty())
       groups[p.unique_group].push_back(p.name);
     else if (p.unique && p.type != value_type::boolean)

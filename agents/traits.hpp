@@ -1,4 +1,4 @@
-// What an agent's metadata contributes to the search for conflicts (conf/conflicts/conflicts.hpp).
+// What an agent's metadata contributes to the search for conflicts, and to the choice between reload and restart.
 #pragma once
 
 #include "agents/metadata.hpp"

@@ -21,8 +21,8 @@ struct checked {
 // them all. Its findings are placed like all others.
 using more_checks = std::function<std::vector<finding>(const config::cluster&)>;
 
-// `told` by the caller, or recognised.
+// `told` by the caller, or recognised. A cluster.toml is completed from `active_nodes` (cluster/active_nodes.hpp).
 checked check_text(std::string_view text, std::optional<file_kind> told, const abilities& can = {},
-                   const more_checks& more = {});
+                   const more_checks& more = {}, const config::cluster* active_nodes = nullptr);
 
 } // namespace troupe::conf

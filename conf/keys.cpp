@@ -136,10 +136,4 @@ result<machine_id> parse_machine_id(std::string_view text) {
   return out;
 }
 
-result<machine_id> read_machine_id(const std::string& path) {
-  auto file = read_file(path, max_key_file);
-  if (!file) return tl::unexpected(file.error());
-  return parse_machine_id(file->text).map_error([&](const error& e) { return error{path + ": " + e.text}; });
-}
-
 } // namespace troupe::conf

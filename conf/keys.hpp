@@ -52,6 +52,5 @@ result<identity> read_identity(const std::string& path);
 
 // The machine: 32 hexadecimal digits and a newline, as in /etc/machine-id (machine-id(5)); not all zero.
 result<machine_id> parse_machine_id(std::string_view text);
-result<machine_id> read_machine_id(const std::string& path);
 
 } // namespace troupe::conf

@@ -113,7 +113,6 @@ TEST_CASE("machine ids: 32 hexadecimal digits and at most one newline") {
     CHECK_MESSAGE(!parse_machine_id(bad), bad);
   CHECK(why(parse_machine_id(std::string(32, '0'))) == "is all zeros, which is not a valid machine ID; run "
                                                        "systemd-machine-id-setup");
-  CHECK(why(read_machine_id("/nowhere")) == "/nowhere: cannot be opened: No such file or directory");
 }
 
 } // namespace troupe::conf::keys_test

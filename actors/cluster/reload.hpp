@@ -1,7 +1,7 @@
 // Parameter changes without a restart (feature::reload_agent).
 //
-// The client that submits a configuration reads the agents' metadata, and lists the resources of which only reloadable
-// parameters change. So the plan that the operator confirms is exact, and no other change waits for metadata.
+// The daemon that submits a configuration reads its agents' metadata, and lists the resources of which only reloadable
+// parameters change (conf/cluster/reloads.hpp). It does the same for a plan. No other change waits for metadata.
 //
 // A reload does not change where an instance is active, so it needs no action from the leader: the node calls the agent
 // and reports the result, as for a monitor. The instance keeps its old definition until then. If the agent rejects the

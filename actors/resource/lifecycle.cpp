@@ -379,6 +379,19 @@ lifecycle::activity lifecycle::doing() const {
   return out;
 }
 
+lifecycle::call_kind lifecycle::kind_of_call() const {
+  const auto& call = std::get<calling>(state_);
+  if (call.health || std::holds_alternative<check_job>(call.what)) return call_kind::check;
+  static constexpr std::array of_action{call_kind::start, call_kind::stop, call_kind::promote, call_kind::demote};
+  if (const auto* act = std::get_if<act_job>(&call.what)) return of_action.at(static_cast<std::size_t>(act->action));
+  if (std::holds_alternative<probe_job>(call.what)) return call_kind::probe;
+  if (std::holds_alternative<glance_job>(call.what)) return call_kind::glance;
+  if (std::holds_alternative<reload_job>(call.what)) return call_kind::reload;
+  if (std::holds_alternative<notice_job>(call.what)) return call_kind::notice;
+  const bool monitors = std::holds_alternative<pulse_job>(call.what) || std::holds_alternative<monitor_job>(call.what);
+  return monitors ? call_kind::monitor : call_kind::stop;
+}
+
 std::string lifecycle::name_of(const job& j) const {
   if (auto* act = std::get_if<act_job>(&j)) return fmt::format("{} (action {})", config::name_of(act->action), act->id.value);
   if (std::holds_alternative<probe_job>(j)) return "probe";

@@ -129,6 +129,9 @@ public:
     std::string next; // what waits for its turn; empty: nothing
   };
   [[nodiscard]] activity doing() const;
+  // Calls of one kind replace each other's output. Only while calls() is true.
+  enum class call_kind : std::uint8_t { start, stop, promote, demote, probe, glance, reload, check, notice, monitor };
+  [[nodiscard]] call_kind kind_of_call() const;
   [[nodiscard]] bool calls() const { // its agent
     auto* c = std::get_if<calling>(&state_);
     return c != nullptr && !c->failure;

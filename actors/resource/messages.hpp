@@ -112,6 +112,7 @@ struct last_words { // of an agent, when it was last called so
   instant at;
   std::int32_t exit_code = 0;
   std::string text; // readable
+  lifecycle::call_kind kind{};
 };
 inline constexpr std::size_t max_calls_kept = 6;
 inline constexpr std::size_t max_words_kept = 3072; // bytes of each

@@ -129,15 +129,15 @@ void keep_words(instance_actor* self, const agents::outcome& how) {
   auto* ended = std::get_if<agents::exited>(&how);
   if (ended == nullptr || !state.core->calls()) return;
   auto call = state.core->doing().what;
-  auto kind = call.substr(0, call.find(' '));
-  std::erase_if(state.said, [&](const last_words& w) { return w.call.substr(0, w.call.find(' ')) == kind; });
+  const auto kind = state.core->kind_of_call();
+  std::erase_if(state.said, [&](const last_words& w) { return w.kind == kind; });
   if (state.said.size() == max_calls_kept) state.said.erase(state.said.begin());
   auto text = agents::readable(ended->output) + agents::readable(ended->error_output);
   // Of a unit, the journal lines in the report say more than the output of systemctl.
   if (debug_mode_of(state) != command::debug_mode::none && state.core->wants().how->definition->agent.standard != "systemd")
     state.debug_text = console::shortened(state.debug_text + text, console::max_check_output);
   if (debug_mode_of(state) == command::debug_mode::trace) text.clear();
-  state.said.push_back({std::move(call), env::now_of(self), ended->status, console::shortened(std::move(text), max_words_kept)});
+  state.said.push_back({std::move(call), env::now_of(self), ended->status, console::shortened(std::move(text), max_words_kept), kind});
 }
 
 } // namespace

@@ -15,6 +15,7 @@ struct agent_traits {
   using parameter_set = std::vector<std::string>; // their values together identify one thing
   std::map<config::agent_ref, std::vector<parameter_set>> unique;
   std::set<std::string> bmc_agents; // fence agents that control only the machine at their address
+  std::map<config::agent_ref, std::set<std::string>> reloadable{}; // parameters that `reload-agent` applies
 };
 
 // One side of a conflict.

@@ -241,9 +241,6 @@ TEST_CASE("agents find the promoted instance, and the nodes, with grep") {
   CHECK(cluster.out("crm_resource -O -N n1") ==
         "redis\t(ocf:heartbeat:Dummy):\t Promoted: redis_promote_0 (node=n1, call=1, rc=0): complete\n");
   CHECK(cluster.out("crm_resource -O -N n2").ends_with("redis_promote_0 (node=n2, call=-1, rc=0): pending\n"));
-  CHECK_FALSE(is_settled(s));
-  s.cluster->holders.pop_back();
-  CHECK(is_settled(s));
   cluster.status.cluster.reset();
   CHECK(cluster.run("crm_mon -X").code == disconnected);
 }

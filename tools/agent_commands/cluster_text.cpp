@@ -101,14 +101,4 @@ result<std::vector<numbered>> numbers_of(const console::node_status& s) {
   return out;
 }
 
-bool is_settled(const console::node_status& s) {
-  if (!has_quorum(s) || !s.cluster) return false;
-  auto busy = [](auto& one) {
-    return one.now == console::service_state::under_way || one.now == console::service_state::due ||
-           one.now == console::service_state::not_placed;
-  };
-  return std::ranges::none_of(s.cluster->services, busy) &&
-         std::ranges::none_of(s.cluster->holders, [](auto& h) { return h.open.has_value(); });
-}
-
 } // namespace troupe::agent_commands

@@ -39,7 +39,4 @@ struct numbered {                                                     // crm_nod
 // By name. An error: two nodes have the same number, and one of them would get the other one's reservations.
 result<std::vector<numbered>> numbers_of(const console::node_status& s);
 
-// crm_resource --wait: somebody leads, nothing is under way, and nothing is to be done that could be done.
-bool is_settled(const console::node_status& s);
-
 } // namespace troupe::agent_commands

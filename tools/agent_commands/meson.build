@@ -1,5 +1,5 @@
 # Pacemaker's commands: one program with many names (bin/meson.build makes the links).
-agent_commands_needs = [agents_dep, console_codec_dep, conf_words_dep, import_cib_dep, pugixml_dep, fmt_dep]
+agent_commands_needs = [agents_dep, console_codec_dep, conf_words_dep, import_cib_dep, poll_dep, pugixml_dep, fmt_dep]
 agent_commands_lib = static_library('agent_commands',
     'arguments.cpp',
     'attribute_order.cpp',

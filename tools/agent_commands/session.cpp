@@ -2,8 +2,7 @@
 
 #include "tools/agent_commands/cluster_text.hpp"
 #include "tools/agent_commands/options.hpp"
-
-#include <thread>
+#include "tools/client/settle/goal.hpp"
 
 namespace troupe::agent_commands {
 
@@ -48,13 +47,17 @@ void session::forget() {
 }
 
 bool session::poll(duration limit, const std::function<bool()>& done) {
-  constexpr std::chrono::milliseconds interval{200};
-  for (duration waited{}; waited < limit; waited += interval) {
-    std::this_thread::sleep_for(interval);
+  return cli::settle::holds_within(limit, [&] {
     forget();
-    if (done()) return true;
-  }
-  return false;
+    return done();
+  });
+}
+
+bool session::is_idle() {
+  const auto judged = cli::settle::judged_status(
+      {.scope = console::settle_scope::idle}, [&](const auto& asked) { return ask<console::node_status>(asked); },
+      [&] { return ask<console::plan_answer>(console::ask_plan{}); });
+  return judged.settling->verdict.reached();
 }
 
 node_name session::node_named(const std::string& name) {
@@ -89,9 +92,10 @@ void session::reconfigure(const std::function<void(config::cluster&)>& change) {
   constexpr int max_attempts = 5;
   for (int i = 0; i < max_attempts; ++i) {
     auto current = ask<console::config_answer>(console::ask_config{});
-    change(current.configuration);
-    command::config_set next{current.version, std::move(current.configuration)};
-    auto refused = ask<console::ordered>(console::order{std::move(next)}).what.refused;
+    command::config_set next{current.version, current.configuration};
+    change(next.configuration);
+    const console::change_terms terms{std::move(current.configuration)};
+    auto refused = ask<console::ordered>(console::order{std::move(next), terms}).what.refused;
     if (refused != refusal::stale_config) return require_applied(refused);
   }
   throw command_error(error, "the configuration keeps changing concurrently. Try again.");

@@ -35,6 +35,7 @@ public:
   // Both invalidate the references that the functions above have returned.
   void forget();
   bool poll(duration limit, const std::function<bool()>& done);
+  bool is_idle(); // see console::settle_scope::idle
 
   // Accepts any letter case, and this machine's host name.
   node_name node_named(const std::string& name);

@@ -105,9 +105,11 @@ told read_answer(connection& c, const talk_options& o) {
     }
     auto got = c.read(room);
     if (got == -EAGAIN || got == -EWOULDBLOCK)
-      return no_answer{bad, "no answer within " + std::to_string(o.wait) +
-                                "s: the daemon is hung or is an older version. The request may still take effect. "
-                                "Check `troupe status` and `troupe history`."};
+      return no_answer{bad,
+                       "no answer within " + std::to_string(o.wait) +
+                           "s: the daemon is hung or is an older version. The request may still take effect. "
+                           "Check `troupe status` and `troupe history`.",
+                       console::because(console::refusal_kind::no_answer)};
     if (got <= 0)
       return no_answer{unreachable, "the daemon closed the connection: it is shutting down or has too many clients. "
                                     "Check `troupe history` to see whether the request took effect."};
@@ -122,11 +124,21 @@ int fail(const std::string& why) {
   return bad;
 }
 
+no_answer error_in(told heard) {
+  if (auto* none = std::get_if<no_answer>(&heard)) return std::move(*none);
+  if (auto* refused = std::get_if<console::failed>(&std::get<console::answer>(heard)))
+    return {bad, std::move(refused->why), std::move(refused->cause)};
+  return {bad, "unexpected response from the daemon. Use the same version for all Troupe programs.",
+          console::because(console::refusal_kind::version_mismatch)};
+}
+
 told ask(const talk_options& o, const console::request& r) {
   link_detail::connection c;
   if (auto wrong = c.open(o.socket, o.wait); !wrong.empty()) return link_detail::unreachable_at(o.socket, wrong);
   auto bytes = console::encode(r, std::chrono::seconds{o.wait}, o.read_only);
-  if (bytes.size() > console::max_request) return no_answer{bad, "the request is too large for the daemon"};
+  if (bytes.size() > console::max_request)
+    return no_answer{bad, "the request is too large for the daemon",
+                     console::because(console::refusal_kind::too_large)};
   // It was there, and hung up before it heard anything.
   if (!c.write(console::frame(bytes)))
     return no_answer{unreachable,

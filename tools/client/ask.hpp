@@ -3,6 +3,7 @@
 #pragma once
 
 #include "messages/console/console.hpp"
+#include "messages/types/result.hpp"
 
 #include <string>
 #include <variant>
@@ -26,8 +27,25 @@ struct talk_options {
 struct no_answer {
   exit_status status;
   std::string why;
+  console::refusal_cause cause{}; // empty: it follows from `status`
 };
 using told = std::variant<no_answer, console::answer>;
 told ask(const talk_options& o, const console::request& r);
+
+// Why `heard` is not the answer that was expected.
+no_answer error_in(told heard);
+
+// The one typed query. ask_for() and settle::query() only present its error differently.
+template <class Wanted>
+tl::expected<Wanted, no_answer> answer_to(const talk_options& o, const console::request& r) {
+  auto heard = ask(o, r);
+  if (auto* wanted = std::get_if<Wanted>(std::get_if<console::answer>(&heard))) return std::move(*wanted);
+  return tl::unexpected(error_in(std::move(heard)));
+}
+
+// The daemon is older than this program, whatever the level of its cluster.
+inline bool is_up_to_level_9(const console::node_status& s) {
+  return !s.health.has_value();
+}
 
 } // namespace troupe::cli

@@ -33,10 +33,8 @@ std::optional<Wanted> asked(const std::string& socket, const console::request& w
   o.socket = socket;
   o.wait = patience;
   o.read_only = true;
-  auto heard = cli::ask(o, what);
-  const auto* answer = std::get_if<console::answer>(&heard);
-  const auto* wanted = answer == nullptr ? nullptr : std::get_if<Wanted>(answer);
-  return wanted == nullptr ? std::nullopt : std::optional<Wanted>(*wanted);
+  auto heard = cli::answer_to<Wanted>(o, what);
+  return heard ? std::optional(std::move(*heard)) : std::nullopt;
 }
 
 class node_metrics final : public prometheus::Collectable {

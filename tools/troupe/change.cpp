@@ -1,12 +1,15 @@
 #include "tools/troupe/change.hpp"
 
+#include "messages/config/config_codec.hpp"
 #include "messages/events/text.hpp"
 #include "messages/types/utf8.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
-#include "tools/troupe/reloadable.hpp"
+#include "tools/troupe/compat/reloadable.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -23,20 +26,19 @@ int refuse_removal(const talk_options& o, const std::vector<node_name>& kept) {
   });
 }
 
-void say_outcome(const talk_options& o, std::uint64_t version, const outcome& what,
+void say_outcome(const talk_options& o, std::uint64_t version, const console::ordered& answer,
                  const std::vector<node_name>& kept) {
+  const auto& what = answer.what;
   switch (what.refused) {
-  case refusal::none:
-    std::printf("applied: version %llu replaces version %llu\n", static_cast<unsigned long long>(what.index.value),
-                static_cast<unsigned long long>(version));
-    return;
+  case refusal::none: fmt::print("applied: version {} replaces version {}\n", what.index.value, version); return;
   case refusal::nothing_changes:
     std::printf("nothing changed: the configuration is identical to version %llu\n",
                 static_cast<unsigned long long>(version));
     return;
   case refusal::stale_config:
-    fail("refused: version " + std::to_string(version) +
-         " is not the active version. Review the changes with `troupe history --versions`, then apply again.");
+    fail("refused: version " + std::to_string(version) + " is not the active version. " +
+         (answer.conflicts.empty() ? "" : fmt::format("Changed since: {}. ", fmt::join(answer.conflicts, ", "))) +
+         "Review the changes with `troupe history --versions`, then apply again.");
     return;
   case refusal::still_holds: refuse_removal(o, kept); return;
   default: fail("refused: " + std::string(plain_text(what.refused)));
@@ -45,39 +47,53 @@ void say_outcome(const talk_options& o, std::uint64_t version, const outcome& wh
 
 } // namespace change_detail
 
-static int submit_configuration(const talk_options& o, std::uint64_t replaces, config::cluster next,
+static int submit_configuration(const change_options& o, std::uint64_t replaces, config::cluster next,
                                 const std::string& note, const conf::diagnostics& found) {
   std::vector<node_name> kept;
   for (const auto& n : next.nodes) kept.push_back(n.name);
   command::config_set order{log_index{replaces}, std::move(next), note};
   order.reloadable = reloadable_resources(o, order.configuration);
-  return ask_for<console::ordered>(o, console::order{std::move(order)}, [&](const console::ordered& told_of) {
+  const console::order request{std::move(order), console::change_terms{o.basis}};
+  return ask_for<console::ordered>(o, request, [&](const console::ordered& told_of) {
     const auto& [index, refused] = told_of.what;
     bool applied = refused == refusal::none;
+    const auto replaced = told_of.replaced ? told_of.replaced->value : replaces;
+    const nlohmann::ordered_json report{{"applied", applied},
+                                        {"outcome", std::string(name_of(refused))},
+                                        {"index", index.value},
+                                        {"replaced", replaced},
+                                        {"diagnostics", json_of(found)}};
     if (o.json)
-      print({{"applied", applied},
-             {"outcome", std::string(name_of(refused))},
-             {"index", index.value},
-             {"replaced", replaces},
-             {"diagnostics", json_of(found)}});
+      print(applied ? report : with_cause(report, cause_of(told_of)));
     else
-      change_detail::say_outcome(o, replaces, told_of.what, kept);
+      change_detail::say_outcome(o, replaced, told_of, kept);
     return applied || refused == refusal::nothing_changes ? good : bad;
   });
 }
 
-int give_configuration(const talk_options& o, std::uint64_t replaces, config::cluster next, const std::string& note,
+int give_configuration(const change_options& o, std::uint64_t replaces, config::cluster next, const std::string& note,
                        const conf::diagnostics& found) {
   auto wanted = goal_of_configuration(o, next);
   return with_settle(o, std::move(wanted),
                      [&] { return submit_configuration(o, replaces, std::move(next), note, found); });
 }
 
+console::ask_plan plan_question(const talk_options& o, config::cluster next,
+                                const std::optional<config::cluster>& basis) {
+  auto reloadable = reloadable_resources(o, next);
+  return {.configuration = std::move(next), .reloadable = std::move(reloadable), .terms = console::change_terms{basis}};
+}
+
+int change_part(change_options o, const console::config_answer& read, config::cluster next,
+                const conf::diagnostics& found) {
+  // One request has room for both, except near the size limit.
+  if (config::encode(read.configuration).size() + config::encode(next).size() < console::max_request / 2)
+    o.basis = read.configuration;
+  return change_to(o, read.version.value, std::move(next), found);
+}
+
 int change_to(const change_options& o, std::uint64_t replaces, config::cluster next, const conf::diagnostics& found) {
-  console::ask_plan question;
-  question.configuration = next;
-  question.reloadable = reloadable_resources(o, next);
-  return ask_for<console::plan_answer>(o, question, [&](const console::plan_answer& p) -> int {
+  return ask_for<console::plan_answer>(o, plan_question(o, next, o.basis), [&](const console::plan_answer& p) -> int {
     if (p.changes.empty() && p.refused.empty()) {
       if (o.json || o.settle)
         return give_configuration(o, replaces, std::move(next), o.note, found); // the cluster says so as well
@@ -86,10 +102,10 @@ int change_to(const change_options& o, std::uint64_t replaces, config::cluster n
       return good;
     }
     if (!o.json) std::fputs((plan_text(p) + "\n").c_str(), stdout);
-    if (!p.refused.empty()) return fail(o, "the configuration cannot be used: " + p.refused);
+    if (!p.refused.empty())
+      return fail(o, because(refusal_kind::invalid_configuration), "the configuration cannot be used: " + p.refused);
     std::fflush(stdout);
-    if (on_terminal() && !o.yes && !typed("Type yes to apply the change: ", "yes"))
-      return fail(o, "not confirmed; nothing was done");
+    if (on_terminal() && !o.yes && !typed("Type yes to apply the change: ", "yes")) return fail_unconfirmed(o);
     return give_configuration(o, replaces, std::move(next), o.note, found);
   });
 }

@@ -11,15 +11,23 @@ namespace troupe::cli {
 struct change_options : file_options {
   std::string note; // why
   bool yes = false; // ask nothing
+  // What the change was made from, if it depends only on the keys that it writes. Unset: on the whole version.
+  std::optional<config::cluster> basis;
 };
 void add_message(CLI::App& sub, std::string& note);
 void add_change_options(CLI::App& sub, change_options& o); // with those of talking
 
 // Gives it to the cluster and says what became of it.
-int give_configuration(const talk_options& o, std::uint64_t replaces, config::cluster next, const std::string& note,
+int give_configuration(const change_options& o, std::uint64_t replaces, config::cluster next, const std::string& note,
                        const conf::diagnostics& found);
 // The same after its plan was shown; a person is asked.
 int change_to(const change_options& o, std::uint64_t replaces, config::cluster next, const conf::diagnostics& found);
+// The same for a change of single keys or sections of `read`. It does not conflict with changes of others.
+int change_part(change_options o, const console::config_answer& read, config::cluster next,
+                const conf::diagnostics& found);
+// The question for the plan of a new configuration.
+console::ask_plan plan_question(const talk_options& o, config::cluster next,
+                                const std::optional<config::cluster>& basis = {});
 // Calls use(version, configuration) with the one that is in force, or with one that is kept.
 int with_configuration(const talk_options& o, std::optional<std::uint64_t> version,
                        const std::function<int(const console::config_answer&)>& use);

@@ -1,12 +1,14 @@
 #include "tools/troupe/cluster_text.hpp"
 
 #include "conf/check.hpp"
+#include "conf/cluster/active_nodes.hpp"
 #include "conf/cluster/cluster_file.hpp"
 #include "conf/file.hpp"
 #include "conf/host_names.hpp"
 #include "conf/system_hosts.hpp"
 #include "messages/command/command_codec.hpp"
 #include "messages/command/command_pieces.hpp"
+#include "tools/client/views/config_text.hpp"
 #include "tools/troupe/agent_check.hpp"
 #include "tools/troupe/command.hpp"
 
@@ -19,9 +21,10 @@ namespace cluster_text_detail {
 
 // `daemon`: null if the text replaces no configuration.
 cluster_file read_text(const std::string& path, const std::string& text, const conf::more_checks& more,
-                       const talk_options* daemon) {
-  cluster_file out{path, {}, {}};
-  auto checked = daemon != nullptr ? check_replacement(*daemon, text, more) : conf::check_text(text, conf::file_kind::cluster, {}, more);
+                       const talk_options* daemon, const config::cluster* active_nodes = nullptr) {
+  cluster_file out{path, {}, {}, base_version_of(text)};
+  auto checked = daemon != nullptr ? check_replacement(*daemon, text, more, active_nodes)
+                                   : conf::check_text(text, conf::file_kind::cluster, {}, more, active_nodes);
   check_size(checked.cluster, checked.found);
   if (!checked.found.good()) checked.cluster.reset();
   out.cluster = std::move(checked.cluster);
@@ -30,9 +33,9 @@ cluster_file read_text(const std::string& path, const std::string& text, const c
   return out;
 }
 
-cluster_file read(const std::string& path, const conf::more_checks& more, const talk_options* daemon) {
+cluster_file read(const std::string& path, const conf::more_checks& more, const talk_options* daemon, const config::cluster* active_nodes) {
   auto file = conf::read_file(path, conf::max_file);
-  if (file) return read_text(path, file->text, more, daemon);
+  if (file) return read_text(path, file->text, more, daemon, active_nodes);
   cluster_file out{path, {}, {}};
   out.found.error({}, {}, file.error().text, "check the path and its permissions");
   fail(file.error().text);
@@ -41,10 +44,8 @@ cluster_file read(const std::string& path, const conf::more_checks& more, const 
 
 // What it has now; nothing where there is no cluster yet, or no answer.
 std::optional<config::cluster> in_force(const talk_options& o) {
-  auto heard = ask(o, console::ask_config{});
-  auto* answer = std::get_if<console::answer>(&heard);
-  auto* known = answer ? std::get_if<console::config_answer>(answer) : nullptr;
-  return known ? std::optional(known->configuration) : std::nullopt;
+  auto known = answer_to<console::config_answer>(o, console::ask_config{});
+  return known ? std::optional(std::move(known->configuration)) : std::nullopt;
 }
 
 } // namespace cluster_text_detail
@@ -53,14 +54,13 @@ using namespace cluster_text_detail;
 
 // Whatever is wrong with the daemon, the request that follows will say it.
 console::agent_folders daemon_agent_folders(const talk_options& o) {
-  auto heard = ask(o, console::ask_status{});
-  auto* answer = std::get_if<console::answer>(&heard);
-  auto* status = answer ? std::get_if<console::node_status>(answer) : nullptr;
+  const auto status = answer_to<console::node_status>(o, console::ask_status{});
   return status ? status->agents : console::agent_folders{};
 }
 
-conf::checked check_replacement(const talk_options& o, const std::string& text, const conf::more_checks& more) {
-  auto checked = conf::check_text(text, conf::file_kind::cluster, {}, more);
+conf::checked check_replacement(const talk_options& o, const std::string& text, const conf::more_checks& more,
+                                const config::cluster* active_nodes) {
+  auto checked = conf::check_text(text, conf::file_kind::cluster, {}, more, active_nodes);
   if (checked.found.good() || checked.found.full(conf::severity::error) || !checked.kind) return checked;
   auto active = in_force(o);
   if (!active) return checked;
@@ -75,6 +75,7 @@ conf::checked check_replacement(const talk_options& o, const std::string& text, 
   }
   auto root = conf::parse(text, repeated).value();
   conf::resolve_host_names(root, conf::resolve_host, repeated);
+  if (active_nodes != nullptr) conf::add_active_nodes(root, *active_nodes);
   return {checked.kind, conf::read_cluster_tree(root, {}, repeated), std::move(as_warnings)};
 }
 
@@ -110,12 +111,12 @@ void check_size(const std::optional<config::cluster>& c, conf::diagnostics& foun
 
 int refuse(const talk_options& o, const cluster_file& file) {
   auto why = file.path + " cannot be used; nothing was done";
-  if (o.json) print({{"error", why}, {"diagnostics", json_of(file.found)}});
+  if (o.json) print(with_cause({{"error", why}, {"diagnostics", json_of(file.found)}}, because(refusal_kind::invalid_configuration)));
   return fail(why);
 }
 
-cluster_file read_cluster(const std::string& path) {
-  return read(path, {}, nullptr);
+cluster_file read_cluster(const std::string& path, const config::cluster* active_nodes) {
+  return read(path, {}, nullptr, active_nodes);
 }
 
 namespace cluster_text_detail {
@@ -142,11 +143,16 @@ cluster_file compared_with_agents(const file_options& o, Read read_it) {
 } // namespace cluster_text_detail
 
 cluster_file read_to_run(const file_options& o) {
-  return compared_with_agents(o, [&](const conf::more_checks& more) { return read(o.file, more, &o); });
+  const auto active = o.keep_nodes ? in_force(o) : std::nullopt;
+  return compared_with_agents(o, [&](const conf::more_checks& more) { return read(o.file, more, &o, active ? &*active : nullptr); });
 }
 
 cluster_file read_text_to_run(const file_options& o, const std::string& name, const std::string& text) {
   return compared_with_agents(o, [&](const conf::more_checks& more) { return read_text(name, text, more, &o); });
+}
+
+void add_keep_nodes(CLI::App& sub, file_options& o) {
+  sub.add_flag("--keep-nodes", o.keep_nodes, "Keep the nodes, and the keys from `troupe join`, that the file omits");
 }
 
 void add_no_agents(CLI::App& sub, file_options& o) {

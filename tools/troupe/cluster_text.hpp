@@ -21,8 +21,10 @@ struct cluster_file {
   std::string path;
   std::optional<config::cluster> cluster; // none: it has errors, or cannot be read
   conf::diagnostics found;                // all was said on stderr
+  std::optional<std::uint64_t> based_on{}; // the version that `troupe config` made it from
 };
-cluster_file read_cluster(const std::string& path);
+// `active_nodes`: see conf/cluster/active_nodes.hpp.
+cluster_file read_cluster(const std::string& path, const config::cluster* active_nodes = nullptr);
 // Says that a file without a cluster cannot be used, with --json all that was found; an exit status.
 int refuse(const talk_options& o, const cluster_file& file);
 
@@ -31,7 +33,8 @@ console::agent_folders daemon_agent_folders(const talk_options& o);
 
 // Checks a text that is to replace the daemon's configuration. If that has all of the errors too, they are only warnings:
 // an older version has accepted them, and they must not block other changes.
-conf::checked check_replacement(const talk_options& o, const std::string& text, const conf::more_checks& more);
+conf::checked check_replacement(const talk_options& o, const std::string& text, const conf::more_checks& more,
+                                const config::cluster* active_nodes = nullptr);
 
 // Appends the conflicts of `c` to `found`. Those that the daemon's configuration already has are only warnings.
 std::vector<conf::finding> with_conflicts(std::vector<conf::finding> found, const talk_options& o,
@@ -41,7 +44,9 @@ std::vector<conf::finding> with_conflicts(std::vector<conf::finding> found, cons
 struct file_options : talk_options {
   std::string file;
   bool no_agents = false;
+  bool keep_nodes = false;
 };
+void add_keep_nodes(CLI::App& sub, file_options& o);
 void add_no_agents(CLI::App& sub, file_options& o);
 
 // The same, and compared with the agents of this machine, in the folders that its daemon uses: whoever runs the file

@@ -1,65 +1,36 @@
 #include "tools/troupe/confirm_site.hpp"
 
-#include "actors/console/health/quorum.hpp"
+#include "tools/client/settle/poll.hpp"
+#include "tools/troupe/compat/site_step.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <thread>
 
 namespace troupe::cli {
 
 namespace site_confirmation {
 
-using console::member_line, console::node_status, console::presence;
-using boots = std::map<node_name, log_index>;
+using settle::result_kind, settle::verdict;
 
-constexpr auto poll_interval = std::chrono::milliseconds{200};
 constexpr std::size_t max_resources_named = 12;
 // A request can lose a race against an election or a fence device. A refusal that repeats is final.
-constexpr int max_refusals = 5;         // for one node
+constexpr std::size_t max_refusals = 5; // for each node
 constexpr int tolerates_until_lost = 4; // an election, and the longest silence that a new leader permits
 
-bool has_quorum(const node_status& s) {
-  return !s.replica.leader.empty();
-}
-
-bool is_member(const member_line& m) {
-  return m.here == presence::joined || m.here == presence::detached;
-}
-
-std::vector<std::string> names_in(const boots& nodes) {
+std::vector<std::string> names_in(const std::vector<console::confirmed_node>& nodes) {
   std::vector<std::string> names;
-  for (const auto& [node, boot] : nodes) names.push_back(node.text);
+  for (const auto& each : nodes) names.push_back(each.node.text);
   return names;
 }
 
-// Why nothing may be confirmed; empty if it may.
-std::string objection(const node_status& s, const std::string& site, const boots& nodes) {
-  for (const auto& m : s.cluster->members)
-    if (nodes.contains(m.node) && (has_quorum(s) ? is_member(m) : is_reachable(s, m.node)))
-      return fmt::format("{} is online, so site {} cannot be confirmed off. Power it off, wait until `troupe status` "
-                         "no longer shows it online, then confirm again.",
-                         m.node.text, site);
-  if (has_quorum(s)) return {};
-  if (s.unproved.empty())
-    return fmt::format("no quorum, and a confirmation on {} cannot restore it now. That needs exactly half of the "
-                       "votes, and must run on a voter. Run `troupe status` for the next step.",
-                       s.node.text);
-  for (const auto& node : s.unproved)
-    if (!nodes.contains(node))
-      return fmt::format("no quorum, and {0} is also unreachable. Bring {0} online or confirm that it is off, then "
-                         "confirm site {1} again.",
-                         node.text, site);
-  return {};
-}
-
-std::string question(const console::cluster_status& c, const std::string& site, const boots& nodes) {
+std::string question(const console::cluster_status& c, const std::string& site,
+                     const std::vector<console::confirmed_node>& nodes) {
   std::set<std::string> held;
   for (const auto& h : c.holders)
-    if (nodes.contains(h.node)) held.insert(h.resource.text);
+    if (std::ranges::count(nodes, h.node, &console::confirmed_node::node) > 0) held.insert(h.resource.text);
   std::vector<std::string> named(held.begin(), held.end());
   if (named.size() > max_resources_named) {
     named.resize(max_resources_named);
@@ -76,66 +47,71 @@ std::string question(const console::cluster_status& c, const std::string& site, 
       site, fmt::join(names_in(nodes), ", "), stake);
 }
 
-// Without quorum only the missing voters can be confirmed. The other nodes follow when the new leader has lost them.
+// Repeats the request until the daemon has confirmed all nodes (actors/console/health/site_steps.hpp).
 class confirmation {
 public:
-  confirmation(const talk_options& o, std::string reason, boots nodes, const console::cluster_status& shown)
+  confirmation(const talk_options& o, console::fence request, bool old_daemon)
     : options_(o)
-    , reason_(std::move(reason))
-    , open_(std::move(nodes)) {
-    for (const auto& m : shown.members) sessions_[m.node] = m.session;
+    , request_(std::move(request))
+    , old_daemon_(old_daemon) {}
+
+  std::optional<no_answer> objection() {
+    auto trial = request_;
+    trial.site->dry_run = true;
+    auto heard = send(trial);
+    const auto* answer = std::get_if<console::answer>(&heard);
+    if (answer != nullptr && !std::holds_alternative<console::failed>(*answer)) return std::nullopt;
+    return error_in(std::move(heard));
   }
 
-  // Returns why it did not finish; empty if it did.
-  std::string run(duration patience) {
-    for (duration waited{};; waited += poll_interval) {
-      auto heard = ask(options_, console::ask_status{});
-      if (const auto* none = std::get_if<no_answer>(&heard)) return none->why;
-      const auto* s = std::get_if<node_status>(&std::get<console::answer>(heard));
-      if (s != nullptr && s->cluster) {
-        if (auto node = returned(*s)) return node->text + " is running again. Check `troupe status`.";
-        advance(*s);
-      }
-      if (open_.empty()) return {};
-      if (!final_refusal_.empty()) return final_refusal_;
-      if (waited >= patience) return "timed out. Check `troupe status`, then confirm again.";
-      std::this_thread::sleep_for(poll_interval);
-    }
+  std::optional<no_answer> run(duration patience) {
+    const auto v = settle::poll_until(patience, [&] { return advance(); }, {});
+    if (v.reached()) return std::nullopt;
+    if (v.kind == result_kind::blocked) return error_;
+    return no_answer{bad, "timed out. Check `troupe status`, then confirm again.",
+                     because(refusal_kind::not_settled, {{"site", request_.target.text}})};
   }
 
-  [[nodiscard]] const boots& open() const { return open_; }
+  [[nodiscard]] std::vector<std::string> remaining() const {
+    const auto status = answer_to<console::node_status>(options_, console::ask_status{});
+    if (!status || !status->cluster) return names_in(request_.site->nodes);
+    std::vector<std::string> names;
+    for (const auto& node : console::next_site_step(*status, request_).remaining) names.push_back(node.text);
+    return names;
+  }
+
   [[nodiscard]] log_index index() const { return index_; }
 
 private:
-  // One node that is alive disproves the confirmation for the whole site.
-  [[nodiscard]] std::optional<node_name> returned(const node_status& s) const {
-    for (const auto& m : s.cluster->members)
-      if (open_.contains(m.node) && (m.session != sessions_.at(m.node) || (is_member(m) && is_reachable(s, m.node))))
-        return m.node;
-    return std::nullopt;
+  [[nodiscard]] told send(const console::fence& request) const {
+    return old_daemon_ ? take_site_step_here(options_, request) : ask(options_, request);
   }
 
-  void advance(const node_status& s) {
-    index_ = s.cluster->index;
-    for (const auto& m : s.cluster->members) {
-      if (!open_.contains(m.node)) continue;
-      if (has_quorum(s) && (m.boot_is_dead || m.here == presence::left))
-        open_.erase(m.node);
-      else if (has_quorum(s) ? !is_member(m) : std::ranges::count(s.unproved, m.node) > 0)
-        confirm(m.node);
+  verdict advance() {
+    for (std::size_t step = 0; step < request_.site->nodes.size(); ++step, ++request_.site->round) {
+      auto heard = send(request_);
+      const auto* answer = std::get_if<console::answer>(&heard);
+      if (std::get_if<console::noted>(answer) != nullptr) break;
+      const auto* done = std::get_if<console::ordered>(answer);
+      if (done != nullptr) index_ = done->what.index;
+      if (done != nullptr && done->what.refused == refusal::nothing_changes) return {};
+      if (done != nullptr && done->what.refused == refusal::none) continue;
+      const bool unanswered = answer == nullptr;
+      error_ = done != nullptr
+                   ? no_answer{bad, std::string(plain_text(done->what.refused)), cause_of(request_, done->what.refused)}
+                   : error_in(std::move(heard));
+      const bool disproved = error_.cause.subjects.contains("site") && done == nullptr;
+      if (unanswered || disproved || ++refusals_ >= max_refusals * request_.site->nodes.size())
+        return {result_kind::blocked};
     }
-  }
-
-  void confirm(const node_name& node) {
-    auto why = ordered(options_, console::fence{node, open_.at(node), reason_});
-    if (!why.empty() && ++refusals_[node] >= max_refusals) final_refusal_ = why;
+    return {result_kind::pending};
   }
 
   const talk_options& options_;
-  std::string reason_, final_refusal_;
-  std::map<node_name, int> refusals_;
-  boots open_;
-  std::map<node_name, session_id> sessions_;
+  console::fence request_;
+  bool old_daemon_;
+  no_answer error_{bad, {}};
+  std::size_t refusals_ = 0;
   log_index index_;
 };
 
@@ -145,15 +121,15 @@ int confirm_site_off(const talk_options& o, const console::node_status& shown, c
                      const std::string& reason) {
   using namespace site_confirmation;
   const auto& c = *shown.cluster;
-  boots nodes;
-  for (const auto& m : c.members)
-    if (m.site == site) nodes[m.node] = m.boot;
-  if (auto why = objection(shown, site, nodes); !why.empty()) return fail(o, why);
-  if (!typed(question(c, site, nodes), site)) return fail(o, "not confirmed; nothing was done");
-  confirmation all(o, reason, nodes, c);
-  if (auto why = all.run(std::chrono::seconds{o.wait} + tolerates_until_lost * c.limits.tolerate); !why.empty())
-    return fail(o, fmt::format("site {} is not completely fenced (remaining: {}): {}", site,
-                               fmt::join(names_in(all.open()), ", "), why));
+  const auto nodes = console::nodes_of_site(c, site);
+  confirmation all(o, {node_name{site}, log_index{}, reason, console::site_confirmation{nodes}},
+                   is_up_to_level_9(shown));
+  if (const auto error = all.objection()) return fail(o, *error);
+  if (!typed(question(c, site, nodes), site)) return fail_unconfirmed(o);
+  if (const auto error = all.run(std::chrono::seconds{o.wait} + tolerates_until_lost * c.limits.tolerate))
+    return fail(o, error->cause,
+                fmt::format("site {} is not completely fenced (remaining: {}): {}", site,
+                            fmt::join(all.remaining(), ", "), error->why));
   auto outcome = fmt::format("Site {} ({}) is marked as fenced: you confirmed that it is off", site,
                              fmt::join(names_in(nodes), ", "));
   if (o.json)

@@ -22,9 +22,24 @@ void add_talk_options(CLI::App& sub, talk_options& o) {
 }
 
 int fail(const talk_options& o, const std::string& why, exit_status status) {
-  if (o.json) print({{"error", why}});
-  fail(why);
-  return status;
+  return fail(o, no_answer{status, why});
+}
+
+int fail(const talk_options& o, const console::refusal_cause& cause, const std::string& why, exit_status status) {
+  return fail(o, no_answer{status, why, cause});
+}
+
+int fail(const talk_options& o, const no_answer& error) {
+  const auto of_status = error.status == usage         ? refusal_kind::usage
+                         : error.status == unreachable ? refusal_kind::unreachable
+                                                       : refusal_kind::failed;
+  if (o.json) print(error_json(error.why, error.cause.kind.empty() ? because(of_status) : error.cause));
+  fail(error.why);
+  return error.status;
+}
+
+int fail_unconfirmed(const talk_options& o) {
+  return fail(o, because(refusal_kind::not_confirmed), "not confirmed; nothing was done");
 }
 
 int follow(const talk_options& o, const console::watch& what,
@@ -53,8 +68,9 @@ int say_outcome(const talk_options& o, const console::request& r, const console:
   auto& [index, refused] = told_of.what;
   bool applied = refused == refusal::none;
   auto outcome = refusal_text(r, refused);
+  const nlohmann::ordered_json report{{"applied", applied}, {"outcome", outcome}, {"index", index.value}};
   if (o.json)
-    print({{"applied", applied}, {"outcome", outcome}, {"index", index.value}});
+    print(applied ? report : with_cause(report, cause_of(r, refused)));
   else if (applied)
     std::printf("%s (history entry %llu)\n", done.c_str(), static_cast<unsigned long long>(index.value));
   else

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "tools/client/ask.hpp"
+#include "tools/client/views/refusal_json.hpp"
 #include "tools/troupe/command.hpp"
 
 #include <nlohmann/json.hpp>
@@ -17,19 +18,20 @@ namespace troupe::cli {
 // Declares --socket, --wait and --json.
 void add_talk_options(CLI::App& sub, talk_options& o);
 
-// Says why there is no answer; returns `status`.
-int fail(const talk_options& o, const std::string& why, exit_status status = bad);
+using console::because, console::refusal_kind;
 
-// Asks, and hands an answer of this type to `show`, which returns the exit status. All else is said on stderr, and with
-// --json as {"error": ...} as well.
+// These print the error, with --json also as {"error", "kind", "subjects"}, and return the exit status. Without a
+// cause, the kind follows from the exit status.
+int fail(const talk_options& o, const std::string& why, exit_status status = bad);
+int fail(const talk_options& o, const console::refusal_cause& cause, const std::string& why, exit_status status = bad);
+int fail(const talk_options& o, const no_answer& error);
+int fail_unconfirmed(const talk_options& o);
+
+// Asks, and hands an answer of this type to `show`, which returns the exit status. Anything else is an error.
 template <class Wanted, class Show>
 int ask_for(const talk_options& o, const console::request& r, Show show) {
-  auto heard = ask(o, r);
-  if (auto* none = std::get_if<no_answer>(&heard)) return fail(o, none->why, none->status);
-  auto& answer = std::get<console::answer>(heard);
-  if (auto* refused = std::get_if<console::failed>(&answer)) return fail(o, refused->why);
-  if (auto* wanted = std::get_if<Wanted>(&answer)) return show(*wanted);
-  return fail(o, "unexpected response from the daemon. Use the same version for all Troupe programs.");
+  auto heard = answer_to<Wanted>(o, r);
+  return heard ? static_cast<int>(show(*heard)) : fail(o, heard.error());
 }
 
 // Goes on with what comes for who watches, until the daemon ends it or `show` returns an exit status.

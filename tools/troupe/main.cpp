@@ -37,7 +37,7 @@ static std::string unknown_command(const CLI::App& app, int argc, char** argv) {
 // Whoever asked for JSON gets it, though what he asked could not be parsed.
 static int bad_usage(const std::string& why, int argc, char** argv) {
   bool json = std::any_of(argv, argv + argc, [](std::string_view each) { return each == "--json"; });
-  if (json) print({{"error", why}});
+  if (json) print(error_json(why, because(refusal_kind::usage)));
   return usage;
 }
 

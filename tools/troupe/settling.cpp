@@ -35,13 +35,14 @@ verdict monitored_since(const talk_options& o, const console::holder_line& was, 
   return {result_kind::pending, "monitor " + was.resource.text + " on " + was.node.text};
 }
 
-verdict wait_after_change(talk_options o, const settle::goal& wanted) {
+verdict wait_after_change(talk_options o, const console::settle_question& wanted,
+                          const std::vector<console::holder_line>& earlier_holders) {
   const auto changed = settle::clock_now();
   const bool ends_maintenance = std::ranges::any_of(
       wanted.requests, [](const auto& d) { return d.kind == command::directive_kind::maintenance && d.lifted; });
-  if (ends_maintenance && wanted.before) {
+  if (ends_maintenance) {
     const auto monitored = [&] {
-      for (const auto& h : wanted.before->holders)
+      for (const auto& h : earlier_holders)
         if (auto v = h.now == console::phase::failed ? monitored_since(o, h, changed) : verdict{}; !v.reached())
           return v;
       return verdict{};
@@ -50,7 +51,7 @@ verdict wait_after_change(talk_options o, const settle::goal& wanted) {
     o.settle_timeout -=
         std::min<duration>(o.settle_timeout, std::chrono::floor<std::chrono::seconds>(settle::clock_now() - changed));
   }
-  return settle::wait_for(o, wanted, progress_printer(o));
+  return settle::wait_for_answer(o, wanted, progress_printer(o));
 }
 
 } // namespace settling_detail
@@ -93,7 +94,11 @@ int with_wait(const talk_options& o, const work& change, const std::function<set
   out["settled"] = v.reached();
   out["result"] = settle::result_name(v.kind);
   out["waited_ms"] = waited;
-  if (!v.reached()) out["error"] = v.reason;
+  if (!v.reached()) {
+    out["error"] = v.reason;
+    out = with_cause(std::move(out), because(v.kind == result_kind::unreachable ? refusal_kind::unreachable
+                                                                                : refusal_kind::not_settled));
+  }
   if (o.json)
     print(out);
   else if (v.reached())
@@ -104,9 +109,17 @@ int with_wait(const talk_options& o, const work& change, const std::function<set
 }
 
 int with_settle(const talk_options& o, settle::goal wanted, const work& change) {
-  if (o.settle)
-    if (auto s = settle::query<console::node_status>(o, console::ask_status{})) wanted.before = std::move(s->cluster);
-  return with_wait(o, change, [&] { return settling_detail::wait_after_change(o, wanted); });
+  if (!o.settle) return change();
+  wanted.before.reset();
+  auto question = settle::question_for(wanted);
+  question.with_baseline = true;
+  std::vector<console::holder_line> holders;
+  if (auto s = settle::judged_status(o, question); s && s->cluster) {
+    question.after_change = true;
+    question.before = std::move(s->settling->baseline.resources);
+    holders = std::move(s->cluster->holders);
+  }
+  return with_wait(o, change, [&] { return settling_detail::wait_after_change(o, question, holders); });
 }
 
 settle::verdict wait_for_daemon_exit(const talk_options& o) {

@@ -1,4 +1,5 @@
 // The directives and attributes that come with a restored configuration. Either all of them apply, or nothing does.
+#include "actors/cluster/rules/restore_conflicts.hpp"
 #include "actors/cluster/rules/rules.hpp"
 
 namespace troupe::cluster::rules {
@@ -25,6 +26,7 @@ static refusal try_restore(transaction& t, const provenance& from, const command
 refusal check_restored(const state& s, const provenance& from, const command::config_set& c) {
   if (c.restored == command::restored_state{}) return refusal::none;
   if (!s.has(feature::restore)) return refusal::bad_level;
+  if (s.has(feature::restore_conflicts) && !restore_conflicts(s, c).empty()) return refusal::stale_if;
   state copy = s;
   transaction trial(copy, s.index().next(), from.at, {});
   install_configuration(trial, c.configuration);

@@ -1,5 +1,6 @@
 #include "actors/console/checks/change_check.hpp"
 
+#include "actors/console/checks/agent_traits.hpp"
 #include "actors/console/inquiry/new_faults.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/resource/verdict.hpp"
@@ -125,15 +126,19 @@ caf::behavior change_check(inquiry_actor* self, env::environment* env, const wat
       caf::response_promise(promise).deliver(found_faults{new_faults(active, asked->next, traits)});
       self->quit();
     };
-    if (auto names = conf::agents_to_ask(asked->next, active); names.empty())
-      answer({});
-    else
-      self->request(self->spawn(metadata_reading::reader, env, directory, path + "/metadata", installed),
-                    metadata_reading::max_reading_time, metadata_reading::read_traits{std::move(names)})
-          .then([answer](const metadata_reading::traits_read& read) { answer(read.traits); },
-                [answer](const caf::error&) { answer({}); });
+    with_agent_traits(self, env, directory, path, installed, conf::agents_to_ask(asked->next, active), answer);
     return caf::delegated<found_faults>{};
   }};
+}
+
+void with_agent_traits(inquiry_actor* self, env::environment* env, const watching::directory_ptr& directory,
+                       const std::string& path, const installed_agents& installed, conf::agent_names names,
+                       const std::function<void(const conf::agent_traits&)>& use) {
+  if (names.empty()) return use({});
+  self->request(self->spawn(metadata_reading::reader, env, directory, path + "/metadata", installed),
+                metadata_reading::max_reading_time, metadata_reading::read_traits{std::move(names)})
+      .then([use](const metadata_reading::traits_read& read) { use(read.traits); },
+            [use](const caf::error&) { use({}); });
 }
 
 } // namespace troupe::console::checks

@@ -80,6 +80,11 @@ health_report assess_health(const node_status& s) {
   return out;
 }
 
+std::string why_no_cluster(const node_status& s) {
+  using enum finding_kind;
+  return text_of(describe({.kind = s.replica.as == part::none ? no_cluster : status_unavailable}));
+}
+
 bool has_only_notices(const std::vector<problem>& all) {
   return std::ranges::all_of(all, [](const problem& p) { return p.label == urgency::notice; });
 }

@@ -9,6 +9,7 @@
 namespace troupe::console {
 
 [[nodiscard]] health_report assess_health(const node_status& s); // not limited in size
+[[nodiscard]] std::string why_no_cluster(const node_status& s);  // for a status without a cluster
 [[nodiscard]] bool has_only_notices(const std::vector<problem>& all);
 [[nodiscard]] std::vector<finding> flattened(std::vector<problem> all); // each cause, then its consequences
 

@@ -6,11 +6,15 @@ health_core_lib = static_library('health_core',
     'node_findings.cpp',
     'problems.cpp',
     'quorum.cpp',
+    'request_results.cpp',
     'resource_findings.cpp',
+    'resource_text.cpp',
+    'settled.cpp',
+    'site_steps.cpp',
     'sites.cpp',
     'status_answer.cpp',
   include_directories: root_inc, dependencies: [console_codec_dep, conf_timers_dep, exit_codes_dep])
 health_core_dep = declare_dependency(link_with: health_core_lib, include_directories: root_inc,
   dependencies: [console_codec_dep, conf_timers_dep, exit_codes_dep])
 
-unit_tests += [['console', files('status_answer.test.cpp'), [health_core_dep]]]
+unit_tests += [['console', files('settled.test.cpp', 'site_steps.test.cpp', 'status_answer.test.cpp'), [health_core_dep]]]

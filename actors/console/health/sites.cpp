@@ -18,6 +18,12 @@ std::string_view name_of(site_state state) {
   return "offline";
 }
 
+bool names_site(const cluster_status& c, const std::string& name) {
+  auto is_that_node = [&](const member_line& m) { return m.configured && m.node.text == name; };
+  return !name.empty() && std::ranges::count(c.members, name, &member_line::site) > 0 &&
+         std::ranges::none_of(c.members, is_that_node);
+}
+
 std::vector<site_view> site_views(const node_status& s) {
   if (!s.cluster) return {};
   const auto& c = *s.cluster;

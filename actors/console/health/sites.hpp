@@ -13,6 +13,9 @@ enum class site_state : std::uint8_t {
 };
 std::string_view name_of(site_state state);
 
+// Where a command takes a node or a site, a node of that name comes first.
+bool names_site(const cluster_status& c, const std::string& name);
+
 struct site_view {
   std::string name;
   site_state state{};

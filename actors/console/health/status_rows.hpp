@@ -26,6 +26,13 @@ namespace troupe::console {
   return std::ranges::any_of(c.members, [&](const auto& m) { return m.node == node && m.here == p; });
 }
 
+[[nodiscard]] inline bool is_named(const service_line& s, const std::string& name) {
+  return !name.empty() && (s.resource.text == name || s.group == name);
+}
+[[nodiscard]] inline bool is_named(const member_line& m, const std::string& name) {
+  return !name.empty() && (m.node.text == name || m.site == name);
+}
+
 // Holders come sorted by resource.
 template <class Visit>
 void for_each_holder(const cluster_status& c, const resource_name& r, Visit visit) {

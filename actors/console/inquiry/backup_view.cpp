@@ -54,6 +54,7 @@ backup_data backup_of(const cluster::state& s) {
   backup_data out{s.version_of(cluster::configuration_key{}), s.config().value};
   backup_detail::add_directives(out, s);
   backup_detail::add_attributes(out, s);
+  out.of_operators.as_of = s.index();
   for (const auto& [key, found] : s.all<cluster::ticket_key>())
     if (found.value.state == command::ticket_state::granted) out.granted_tickets.push_back(key.name);
   return out;

@@ -95,6 +95,15 @@ result<fence_order> order_fence(const cluster::state& s, const fence& asked, con
   return asked.vouched ? fence_detail::proof(s, asked, *m) : fence_detail::attempt(s, asked.target, *m, self);
 }
 
+refusal_cause fence_refusal_cause(const cluster::state& s, const fence& asked) {
+  const auto* m = cluster::member_of(s, asked.target);
+  const auto kind = m == nullptr                               ? refusal_kind::unknown_node
+                    : asked.vouched && cluster::is_trusted(*m) ? refusal_kind::node_online
+                    : asked.vouched && asked.vouched != m->boot ? refusal_kind::node_rebooted
+                                                               : refusal_kind::cannot_fence;
+  return because(kind, {{"node", asked.target.text}});
+}
+
 // As the leader would see it that begins now: how long its pause is, it knows alone.
 void add_ordered_fencings(cluster_status& out, const cluster::state& s, std::size_t rows) {
   supervisor::fence_plan plan;

@@ -18,6 +18,7 @@ struct fence_order {
 
 // `self`: the node that is asked; it executes if it can, else the first by name that has joined.
 result<fence_order> order_fence(const cluster::state& s, const fence& asked, const node_name& self);
+refusal_cause fence_refusal_cause(const cluster::state& s, const fence& asked); // if order_fence() fails
 
 // What an operator has ordered and is not done yet, among what `status` says is waited for: and why.
 void add_ordered_fencings(cluster_status& out, const cluster::state& s, std::size_t rows = max_rows);

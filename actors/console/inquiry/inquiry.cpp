@@ -1,6 +1,8 @@
 #include "actors/console/inquiry/inquiry.hpp"
 
 #include "actors/cluster/ledger/status_view.hpp"
+#include "actors/console/health/settled.hpp"
+#include "actors/console/health/status_answer.hpp"
 #include "actors/console/inquiry/cluster_health.hpp"
 #include "actors/console/inquiry/new_faults.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
@@ -22,12 +24,16 @@ node_status status(const inquire_status& asked) {
   add_next_losses(out, *s, now);
   cluster::show_dates(out, *s, now);
   if (asked.survives && !asked.known.unled) out.survives = asked.survives->of(*s, asked.known, now);
-  return complete_status(asked.local, std::move(out), asked.rows);
+  auto whole = joined_status(asked.local, std::move(out));
+  if (asked.settling)
+    whole.settling = assess_goal(*asked.settling, answer_plan(asked.whole, {}, asked.known, asked.now), whole);
+  return status_answer(std::move(whole), asked.rows);
 }
 
 answer why(const inquire_why& asked) {
   if (auto found = explain(asked.whole, *asked.history, asked.subject, asked.known)) return std::move(*found);
-  return failed{"there is no resource, group or node " + asked.subject + ". Run `troupe status` to list the names."};
+  return failed{"there is no resource, group or node " + asked.subject + ". Run `troupe status` to list the names.",
+                because(refusal_kind::unknown_name, {{"name", asked.subject}})};
 }
 
 } // namespace

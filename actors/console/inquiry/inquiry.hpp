@@ -23,6 +23,7 @@ struct inquire_status { // answered with worked_out
   local_status local;
   std::shared_ptr<survival_check> survives{}; // null: no forecast
   std::size_t rows = max_rows;                // see console_settings::status_rows
+  std::optional<settle_question> settling{};
 };
 
 struct inquire_why { // answered with worked_out

@@ -19,7 +19,7 @@ static void add_observed(node_status& out, const finding& f) {
   add(out.findings, f);
 }
 
-node_status complete_status(local_status local, std::optional<cluster_status> whole, std::size_t rows) {
+node_status joined_status(local_status local, std::optional<cluster_status> whole) {
   auto& out = local.status;
   out.cluster = std::move(whole);
   for (const auto& f : local.observed) add_observed(out, f);
@@ -28,7 +28,11 @@ node_status complete_status(local_status local, std::optional<cluster_status> wh
     if (out.cluster) set_standings(out.cluster->voters, out.node, *local.replica);
   }
   if (const auto& events = local.failover_events) out.last_failover = last_failover({events->begin(), events->end()});
-  return status_answer(std::move(out), rows);
+  return std::move(out);
+}
+
+node_status complete_status(local_status local, std::optional<cluster_status> whole, std::size_t rows) {
+  return status_answer(joined_status(std::move(local), std::move(whole)), rows);
 }
 
 } // namespace troupe::console

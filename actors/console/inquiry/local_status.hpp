@@ -15,6 +15,9 @@ struct local_status {
   std::shared_ptr<const std::vector<event>> failover_events; // null: not requested
 };
 
+// Not yet judged or cut.
+[[nodiscard]] node_status joined_status(local_status local, std::optional<cluster_status> whole);
+
 // The answer, judged and cut: see status_answer().
 [[nodiscard]] node_status complete_status(local_status local, std::optional<cluster_status> whole,
                                           std::size_t rows = max_rows);

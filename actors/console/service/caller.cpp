@@ -15,10 +15,12 @@
 #include "actors/console/inquiry/stall_findings.hpp"
 #include "actors/console/inquiry/token_list.hpp"
 #include "actors/console/inquiry/versions.hpp"
+#include "actors/console/service/changes.hpp"
 #include "actors/console/service/gathering.hpp"
 #include "actors/console/service/live.hpp"
 #include "actors/console/service/peers.hpp"
 #include "actors/console/service/permission.hpp"
+#include "actors/console/service/site_requests.hpp"
 #include "actors/console/service/veil.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/fencing/messages.hpp"
@@ -54,9 +56,14 @@ constexpr std::size_t max_founded = transport::max_stream_payload - 4096;
 // The next request is a message of its own: a caller may have sent thousands that are answered at once.
 void reply(caller_actor* self, answer a) {
   auto& state = self->state;
+  if (!state.continuations.empty()) {
+    auto next = std::move(state.continuations.back());
+    state.continuations.pop_back();
+    return next(std::move(a));
+  }
   if (!state.may_all) hide_secrets(a, state.passwords);
   auto bytes = encode(a);
-  if (bytes.size() > max_answer) bytes = encode(failed{"the response is too large to send"});
+  if (bytes.size() > max_answer) bytes = encode(failed{"the response is too large to send", because(refusal_kind::too_large)});
   state.set.socket->write(state.id, frame(bytes));
   state.busy = false;
   state.order_waits = false;
@@ -101,7 +108,7 @@ void carry_out(caller_actor* self, const ask_actors&) {
 void answer_status(caller_actor* self, const ask_status& asked) {
   auto survives = asked.with_survival ? self->state.set.survives : nullptr;
   const auto& set = self->state.set;
-  gather_status(self, {set.self, set.root, self->state.directory, path_of(self), survives, set.status_rows},
+  gather_status(self, {set.self, set.root, self->state.directory, path_of(self), survives, set.status_rows, asked.settling},
                 [self](answer told) { reply(self, told); });
 }
 
@@ -144,7 +151,8 @@ void if_sound(caller_actor* self, const cluster::state_ptr& present, const confi
       .then(
           [self, use](const found_faults& found) {
             if (found.why.empty()) return use();
-            reply(self, failed{cut("the configuration cannot be used: " + found.why, max_shown)});
+            reply(self, failed{cut("the configuration cannot be used: " + found.why, max_shown),
+                               because(refusal_kind::invalid_configuration)});
           },
           fail(self));
 }
@@ -154,7 +162,8 @@ void carry_out(caller_actor* self, init& asked) {
     return reply(self, failed{fmt::format("the configuration is {} bytes, but `troupe init` accepts at most {}. "
                                           "Create the cluster with fewer resources, then add the rest with `troupe "
                                           "apply`.", size,
-                                          max_founded)});
+                                          max_founded),
+                              because(refusal_kind::too_large)});
   if_sound(self, {}, asked.configuration, [self, configuration = asked.configuration] {
     self->request(self->state.set.root, caf::infinite, node::init_cluster{configuration})
         .then([self](const node::formed_cluster& done) { reply(self, formed{done.lineage}); }, fail(self));
@@ -204,7 +213,8 @@ void submit_then(caller_actor* self, command::body what, std::vector<log_index> 
   auto answered = [self, use](const cluster::told_outcome& told) {
     if (told.answer.refused != refusal::not_allowed) return use(told.answer);
     reply(self, failed{"permission denied: " + self->state.set.self.text +
-                       " is a restricted node. Run this command on an unrestricted node."});
+                       " is a restricted node. Run this command on an unrestricted node.",
+                       because(refusal_kind::permission_denied, {{"node", self->state.set.self.text}})});
   };
   self->request(state.set.root, caf::infinite, std::move(said))
       .then(answered, [self](const caf::error& e) {
@@ -212,7 +222,8 @@ void submit_then(caller_actor* self, command::body what, std::vector<log_index> 
         auto why = text_of(self, e);
         if (s.until && env::now_of(self) >= *s.until)
           why = fmt::format("no answer within {}s: {}", std::chrono::ceil<std::chrono::seconds>(s.wait).count(), why);
-        reply(self, failed{cut(std::move(why), max_shown)});
+        reply(self, failed{cut(std::move(why), max_shown),
+                           because(e == cluster::request_expired ? refusal_kind::expired : refusal_kind::failed)});
       });
   state.order_waits = true;
   look_for_leader(self);
@@ -236,7 +247,7 @@ void with_state(caller_actor* self, Use use) {
       .then(
           [self, use](const node::node_parts& parts) {
             if (!parts.ledger) return reply(self, failed{"this node is not in a cluster yet. Run `troupe init` to "
-                                                         "create one."});
+                                                         "create one.", because(refusal_kind::no_cluster)});
             self->request(parts.ledger, part_patience, cluster::ask_state{})
                 .then([use, parts](const cluster::state_is& s) { use(s.whole, parts); }, fail(self));
           },
@@ -267,6 +278,8 @@ void clean_up_from(caller_actor* self, const cleanups& all, std::size_t next) {
 }
 
 void carry_out(caller_actor* self, order& asked) {
+  if (auto* change = std::get_if<command::config_set>(&asked.what); change && asked.terms)
+    return apply_change(self, std::move(*change), std::move(*asked.terms));
   if (auto* apply = std::get_if<command::config_set>(&asked.what)) return apply_unless_same(self, std::move(*apply));
   if (auto* clean = std::get_if<command::cleanup>(&asked.what); clean && !clean->resource.empty())
     return with_state(self, [self, asked = *clean](const cluster::state_ptr& s, const node::node_parts&) {
@@ -276,7 +289,7 @@ void carry_out(caller_actor* self, order& asked) {
   if (auto* change = std::get_if<command::attributes>(&asked.what); change && removes_a_secret(*change))
     return with_state(self, [self, asked = *change](const cluster::state_ptr& s, const node::node_parts&) {
       auto why = secret_removal_refusal(*s, asked);
-      why.empty() ? submit(self, asked) : reply(self, failed{cut("refused: " + why, max_shown)});
+      why.empty() ? submit(self, asked) : reply(self, failed{cut("refused: " + why, max_shown), because(refusal_kind::in_use)});
     });
   submit(self, std::move(asked.what));
 }
@@ -284,7 +297,9 @@ void carry_out(caller_actor* self, order& asked) {
 void carry_out(caller_actor* self, const debug_start& asked) {
   with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts&) {
     auto action = checks::debug_start_action(*s, asked);
-    if (!action) return reply(self, failed{cut("refused: " + action.error().text, max_shown)});
+    if (!action)
+      return reply(self, failed{cut("refused: " + action.error().text, max_shown),
+                                because(refusal_kind::cannot_start, {{"resource", asked.resource.text}, {"node", asked.node.text}})});
     submit(self, std::move(*action));
   });
 }
@@ -313,7 +328,7 @@ void fence_without_leader(caller_actor* self, const caf::actor& replica, const n
   self->request(replica, part_patience, consensus::fence_without_leader{target})
       .then(
           [self, target, at, request, hopeless](bool taken) {
-            if (!taken && !hopeless.empty()) return reply(self, failed{hopeless});
+            if (!taken && !hopeless.empty()) return reply(self, failed{hopeless, because(refusal_kind::cannot_fence, {{"node", target.text}})});
             if (!taken) return submit(self, request.what, request.causes);
             self->state.env->log.write(env::log_level::warning, "console",
                                        fmt::format("no quorum: {} requested fencing of {}", self->state.user, target.text));
@@ -324,6 +339,7 @@ void fence_without_leader(caller_actor* self, const caf::actor& replica, const n
 
 // What is refused here is judged by what this node knows, which may be old.
 void carry_out(caller_actor* self, const fence& asked) {
+  if (asked.site) return confirm_site(self, asked);
   with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts& parts) {
     gather_knowledge(self, self->state.set.self, parts, [self, asked, s, whom = parts.fencing, replica = parts.replica](const own_knowledge& known) {
       bool unled = known.unled;
@@ -336,7 +352,7 @@ void carry_out(caller_actor* self, const fence& asked) {
         fencing::vouched_for word{asked.target, *asked.vouched, self->state.user, asked.note};
         auto no = [self] {
           reply(self, failed{"no quorum, and fencing this node cannot restore it now. Run `troupe status` for the "
-                             "next step."});
+                             "next step.", because(refusal_kind::no_quorum)});
         };
         self->request(whom, part_patience, std::move(word))
             .then([self, s, no](bool taken) { taken ? reply(self, ordered{{s->index(), refusal::none}}) : no(); },
@@ -348,8 +364,9 @@ void carry_out(caller_actor* self, const fence& asked) {
       if (!order && unled)
         return reply(self, failed{cut(fmt::format("no quorum. According to the last state on {}, {}", here.text,
                                                   order.error().text),
-                                      max_shown)});
-      if (!order) return reply(self, failed{cut(order.error().text, max_shown)});
+                                      max_shown),
+                                  because(refusal_kind::no_quorum, {{"node", asked.target.text}})});
+      if (!order) return reply(self, failed{cut(order.error().text, max_shown), fence_refusal_cause(*s, asked)});
       if (unled && !asked.vouched)
         return fence_without_leader(self, replica, asked.target, s->index(), *order,
                                     stalled_peer_refusal(*s, known, self->state.env->host.boot, asked.target));
@@ -423,7 +440,9 @@ void carry_out(caller_actor* self, const ask_plan& asked) {
         auto question = asked;
         if (question.configuration && !self->state.may_all)
           question.configuration = conf::with_active_secrets(*asked.configuration, s.whole->config().value);
-        inquire(self, inquire_plan{s.whole, question, known, s.now});
+        prepare_plan(self, s.whole, std::move(question), [self, s, known](ask_plan prepared) {
+          inquire(self, inquire_plan{s.whole, std::move(prepared), known, s.now});
+        });
       };
       self->request(ledger, part_patience, cluster::ask_state{}).then(plan, fail(self));
     });
@@ -433,7 +452,7 @@ void carry_out(caller_actor* self, const ask_plan& asked) {
 // A daemon that has not joined may still replay an evacuation that ended long ago, and an agent would act on it.
 void carry_out(caller_actor* self, const ask_evacuations&) {
   with_state(self, [self](const cluster::state_ptr& s, const node::node_parts& parts) {
-    if (!parts.session) return reply(self, failed{"this node has not joined the cluster. Run `troupe status`."});
+    if (!parts.session) return reply(self, failed{"this node has not joined the cluster. Run `troupe status`.", because(refusal_kind::node_offline, {{"node", self->state.set.self.text}})});
     evacuation_list out;
     for (const auto& [key, found] : s->all<cluster::evacuation_key>()) out.items.push_back(found.value);
     reply(self, std::move(out));
@@ -471,7 +490,8 @@ void carry_out(caller_actor* self, const ask_config& asked) {
   with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts& parts) {
     if (asked.version && *asked.version != s->version_of(cluster::configuration_key{})) {
       auto kept = find_version(*s, *asked.version);
-      if (!kept) return reply(self, failed{cut(kept.error().text, max_shown)});
+      if (!kept) return reply(self, failed{cut(kept.error().text, max_shown),
+ because(refusal_kind::unknown_version, {{"version", std::to_string(asked.version->value)}})});
       return reply(self, std::move(*kept));
     }
     auto told = [self, s](const std::vector<event>& kept) {
@@ -492,7 +512,7 @@ void ask_book(caller_actor* self, Asked asked, Use use) {
       .then(
           [self, asked = std::move(asked), use](const node::node_parts& parts) {
             if (!parts.attributes) return reply(self, failed{"this node is not in a cluster yet. Run `troupe init` "
-                                                             "to create one."});
+                                                             "to create one.", because(refusal_kind::no_cluster)});
             self->request(parts.attributes, caf::infinite, asked)
                 .then([self, use](Answered& told) { reply(self, use(told)); }, fail(self));
           },
@@ -517,7 +537,7 @@ void carry_out(caller_actor* self, const note_attribute& asked) {
   if (!self->state.may_all)
     return submit_then(self, command::attributes{{asked.what}}, {}, [self](const outcome& became) {
       if (became.refused == refusal::none) return reply(self, noted{});
-      reply(self, failed{std::string(plain_text(became.refused))});
+      reply(self, failed{std::string(plain_text(became.refused)), because(kind_of(became.refused))});
     });
   ask_book<attributes::attribute_noted>(self, attributes::note_attribute{asked.what, asked.dampen},
                                         [](attributes::attribute_noted&) { return noted{}; });
@@ -540,12 +560,25 @@ void take_next(caller_actor* self) {
   if (read->wait.count() > 0) state.until = env::now_of(self) + read->wait;
   auto asked = std::make_shared<request>(std::move(read->what));
   with_permission(self, *asked, [self, asked](std::string why_not) {
-    if (!why_not.empty()) return reply(self, failed{std::move(why_not)});
+    if (!why_not.empty()) return reply(self, failed{std::move(why_not), because(refusal_kind::permission_denied)});
     std::visit([self](auto& one) { carry_out(self, one); }, *asked);
   });
 }
 
 } // namespace
+
+void answer_request(caller_actor* self, answer a) {
+  reply(self, std::move(a));
+}
+
+void carry_out_step(caller_actor* self, request step, std::function<void(answer)> then) {
+  self->state.continuations.push_back(std::move(then));
+  std::visit([self](auto& one) { carry_out(self, one); }, step);
+}
+
+void with_cluster_state(caller_actor* self, const std::function<void(const cluster::state_ptr&)>& use) {
+  with_state(self, [use](const cluster::state_ptr& s, const node::node_parts&) { use(s); });
+}
 
 caf::behavior caller(caller_actor* self, env::environment* env, const watching::directory_ptr& directory,
                      console_settings settings, transport::caller_id id, transport::caller_credentials who) {

@@ -4,6 +4,7 @@
 // is told so when there is no leader that could take its order, and gets an answer when its time is over.
 #pragma once
 
+#include "actors/cluster/ledger/messages.hpp"
 #include "actors/console/service/console.hpp"
 #include "actors/console/service/gathering.hpp"
 #include "actors/env/clock.hpp"
@@ -39,8 +40,15 @@ struct caller_state {
   bool unled_told = false; // of the present request
   caf::actor live;         // speaks to this caller while it watches
   env::alarm alarm;
+  std::vector<std::function<void(answer)>> continuations; // the last one gets the next answer instead of the caller
 };
 using caller_actor = caf::stateful_actor<caller_state, watching::observed<caf::event_based_actor>>;
+
+// For a request that consists of other requests. An answer goes to the last continuation, or else to the caller.
+void answer_request(caller_actor* self, answer a);
+void carry_out_step(caller_actor* self, request step, std::function<void(answer)> then);
+// Answers with the error if there is no state.
+void with_cluster_state(caller_actor* self, const std::function<void(const cluster::state_ptr&)>& use);
 
 caf::behavior caller(caller_actor* self, env::environment* env, const watching::directory_ptr& directory,
                      console_settings settings, transport::caller_id id, transport::caller_credentials who);

@@ -4,6 +4,7 @@
 #include "actors/console/checks/checker.hpp"
 #include "actors/console/enrollment/sponsor.hpp"
 #include "actors/console/service/caller.hpp"
+#include "actors/console/service/change_queue.hpp"
 #include "actors/console/service/peers.hpp"
 #include "actors/console/service/troubles.hpp"
 #include "actors/node/node_main.hpp"
@@ -96,6 +97,7 @@ caf::behavior console(console_actor* self, env::environment* env, const watching
     self->send_exit(self->state.checker, caf::exit_reason::user_shutdown);
     self->send_exit(self->state.peers, caf::exit_reason::user_shutdown);
     self->send_exit(self->state.doorkeeper, caf::exit_reason::user_shutdown);
+    self->send_exit(self->state.set.changes, caf::exit_reason::user_shutdown);
     self->quit(e.reason);
   });
   if (auto wrong = open(self); !wrong.empty()) {
@@ -107,6 +109,7 @@ caf::behavior console(console_actor* self, env::environment* env, const watching
                               resource::agent_place{state.set.resource_agents, state.set.self}, state.set.root);
   state.peers = state.set.peers = self->spawn(peers, directory, state.set.self, state.set.root, state.checker);
   state.doorkeeper = state.set.doorkeeper = self->spawn(doorkeeper, directory, state.set.lists);
+  state.set.changes = self->spawn(change_queue, directory);
   state.sponsor = self->spawn(join_sponsor, directory, state.set.self, state.set.root);
   state.troubles = self->spawn(troubles, directory, state.set.self, state.set.root, env, state.set.data_space,
                                state.set.pacemaker);

@@ -36,6 +36,7 @@ struct console_settings {
   // By the console itself:
   caf::actor console{};
   caf::actor doorkeeper{};
+  caf::actor changes{}; // see change_queue.hpp
   caf::actor peers{}; // takes questions to other nodes
   std::shared_ptr<survival_check> survives = std::make_shared<survival_check>();
 };

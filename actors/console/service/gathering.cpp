@@ -2,6 +2,7 @@
 
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
+#include "actors/console/health/settled.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/console/inquiry/stall_findings.hpp"
 #include "actors/console/service/host_warnings.hpp"
@@ -54,7 +55,9 @@ using gathering_ptr = std::shared_ptr<gathering>;
 
 // Without the state there is little to judge, so it needs no thread.
 void answer_without_state(gathering& g) {
-  g.then(complete_status(std::move(g.local), std::nullopt));
+  auto status = complete_status(std::move(g.local), std::nullopt);
+  if (g.where.settling) status.settling = assess_goal(*g.where.settling, {}, status);
+  g.then(std::move(status));
 }
 
 // The rest takes thinking: on a copy of the state, in an actor of its own.
@@ -63,7 +66,8 @@ void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g) {
   self->request(g->ledger, part_patience, cluster::ask_state{})
       .then(
           [self, g, silent](const cluster::state_is& s) {
-            inquire_status question{s.whole, s.halted, s.now, g->known, g->local, g->where.survives, g->where.rows};
+            inquire_status question{s.whole,  s.halted,          s.now,         g->known,
+                                    g->local, g->where.survives, g->where.rows, g->where.settling};
             auto thinks = self->spawn(inquiry, g->where.directory, g->where.path + "/inquiry");
             self->request(thinks, inquiry_patience, std::move(question))
                 .then([g](worked_out& told) { g->then(std::move(told.what)); }, silent);

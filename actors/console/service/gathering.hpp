@@ -29,6 +29,7 @@ struct status_place {
   std::string path;                           // of who gathers
   std::shared_ptr<survival_check> survives{}; // null: the status has no survival forecast
   std::size_t rows = max_rows;                // see console_settings::status_rows
+  std::optional<settle_question> settling{};
 };
 
 // Calls then() with a node_status, or `failed`.

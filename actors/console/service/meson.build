@@ -5,6 +5,9 @@ console_service_core_dep = declare_dependency(link_with: console_service_core_li
   dependencies: [conf_secrets_dep, console_codec_dep, consensus_core_dep, history_core_dep])
 actor_sources += files(
     'caller.cpp',
+    '../checks/change_preparation.cpp',
+    'change_queue.cpp',
+    'changes.cpp',
     'console.cpp',
     'doorkeeper.cpp',
     'gathering.cpp',
@@ -14,6 +17,7 @@ actor_sources += files(
     'live.cpp',
     'peers.cpp',
     'permission.cpp',
+    'site_requests.cpp',
     'troubles.cpp')
 actor_tests += files(
     'doorkeeper.test.cpp',

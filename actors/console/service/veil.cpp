@@ -72,6 +72,7 @@ struct veil {
   void operator()(node_status& a) const {
     for (auto& f : a.findings) hide(f);
     for (auto& text : a.fence_troubles) hide(text);
+    if (a.settling) hide(a.settling->verdict.reason);
     if (a.health)
       for (auto& p : a.health->problems) {
         hide(p.cause);

@@ -133,10 +133,7 @@ void restart_resource(session& s, const resource_request& r) {
 }
 
 void wait_until_idle(session& s, const resource_request& r) {
-  // The plan also covers a change that the leader has not yet acted on.
-  auto is_idle = [&] {
-    return is_settled(s.status()) && s.ask<console::plan_answer>(console::ask_plan{}).steps.empty();
-  };
+  const auto is_idle = [&] { return s.is_idle(); };
   if (!s.poll(r.timeout, is_idle))
     throw command_error(timed_out, "timed out: actions are still outstanding. Check `troupe status`.");
 }

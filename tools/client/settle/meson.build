@@ -1,5 +1,5 @@
-# Waiting for the result of a change. The program supplies ../ask.cpp.
-settle_dep = declare_dependency(dependencies: cli_text_dep,
-  link_with: static_library('settle', 'assess.cpp', 'requests.cpp', 'wait.cpp',
-    include_directories: root_inc, dependencies: cli_text_dep))
-unit_tests += [['tools', files('assess.test.cpp', '../ask.cpp'), [settle_dep]]]
+# Waiting for the result of a change. For settle_dep, the program supplies ../ask.cpp.
+poll_dep = declare_dependency(dependencies: [conf_dep, health_core_dep],
+  link_with: static_library('poll', 'poll.cpp', include_directories: root_inc, dependencies: conf_dep))
+settle_dep = declare_dependency(dependencies: [poll_dep, cli_text_dep],
+  link_with: static_library('settle', 'wait.cpp', include_directories: root_inc, dependencies: [poll_dep, cli_text_dep]))

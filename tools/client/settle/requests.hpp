@@ -1,12 +1,10 @@
-// Whether a request has had its effect. A cluster can be idle without that: in maintenance, or when a constraint or a
-// later request overrules it. Pure.
+// Whether a request has had its effect, judged from a status that a command already has.
 #pragma once
 
-#include "tools/client/settle/assess.hpp"
+#include "actors/console/health/request_results.hpp"
 
 namespace troupe::cli::settle {
 
-// Assumes that no action is pending for the request's resources.
-verdict assess_request(const console::cluster_status& c, const command::directive& request);
+using console::assess_request;
 
 } // namespace troupe::cli::settle

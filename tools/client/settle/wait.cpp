@@ -1,43 +1,10 @@
 #include "tools/client/settle/wait.hpp"
 
-#include "conf/toml/units.hpp"
-
 #include <algorithm>
-#include <thread>
 
 namespace troupe::cli::settle {
 
-constexpr duration shortest_poll = std::chrono::milliseconds{50}, longest_poll = std::chrono::milliseconds{500};
 constexpr duration detection_margin = std::chrono::seconds{10};
-
-clock_time clock_now() {
-  return std::chrono::steady_clock::now();
-}
-
-verdict poll_until(duration timeout, const std::function<verdict()>& check, const progress_callback& progress) {
-  const auto began = clock_now();
-  auto last_hope = began;
-  std::string shown;
-  for (;;) {
-    const auto asked = clock_now();
-    auto v = check();
-    const auto now = clock_now();
-    if (v.kind != result_kind::blocked) last_hope = now;
-    if (v.reached() || (v.kind == result_kind::blocked && std::max<duration>(asked - last_hope, {}) >= v.patience))
-      return v;
-    if (now - began >= timeout) {
-      if (v.kind == result_kind::pending)
-        v = {result_kind::timeout, "timed out after " + conf::text_of(timeout) + ": " + v.reason};
-      return v;
-    }
-    const bool about_to_fail = v.kind == result_kind::blocked && v.patience <= usual_patience;
-    if (progress && !about_to_fail && std::exchange(shown, v.reason) != v.reason) progress(v.reason);
-    // The plan of a large cluster is expensive, so the daemon gets as much time for other queries.
-    const auto pause =
-        std::max<duration>(std::clamp<duration>((now - began) / 10, shortest_poll, longest_poll), now - asked);
-    std::this_thread::sleep_for(std::min<duration>(pause, began + timeout - now));
-  }
-}
 
 tl::expected<console::node_status, verdict> quorate_status(const talk_options& o, bool up_to_date) {
   if (up_to_date) // without quorum, that request would expire and leave an entry in the history
@@ -52,37 +19,63 @@ std::vector<node_name> silent_nodes(const talk_options& o) {
   return facts ? std::move(facts->silent) : std::vector<node_name>{};
 }
 
-verdict wait_for(const talk_options& o, const goal& wanted, const progress_callback& progress) {
+console::settle_question question_for(const goal& wanted) {
+  console::settle_question out{.scope = wanted.repairs_all ? console::settle_scope::all : console::settle_scope::named,
+                               .names = wanted.names,
+                               .may_stop = wanted.may_stop,
+                               .after_change = wanted.before.has_value()};
+  for (const auto& d : wanted.requests) out.requests.push_back({d.kind, d.subject, d.lifted, d.role, d.to, d.node});
+  if (wanted.before) out.before = console::baseline_of(out, *wanted.before).resources;
+  return out;
+}
+
+tl::expected<console::node_status, verdict> judged_status(const talk_options& o,
+                                                          const console::settle_question& question) {
+  std::optional<verdict> error;
+  const auto or_empty = [&]<class Answer>(tl::expected<Answer, verdict> heard) {
+    if (!heard && !error) error = heard.error();
+    return heard ? std::move(*heard) : Answer{};
+  };
+  auto status = judged_status(
+      question,
+      [&](const auto& asked) {
+        return error ? console::node_status{} : or_empty(query<console::node_status>(o, asked));
+      },
+      [&] { return or_empty(query<console::plan_answer>(o, console::ask_plan{})); });
+  if (error) return tl::unexpected(*error);
+  return status;
+}
+
+verdict wait_for_answer(const talk_options& o, console::settle_question question, const progress_callback& progress) {
   const auto deadline = clock_now() + o.settle_timeout;
-  std::optional<std::vector<console::failure_line>> known;
   bool current = false; // this node has what was committed through other nodes
-  const auto observe = [&]() -> tl::expected<observation, verdict> {
+  std::optional<clock_time> first_silence;
+  question.with_baseline = true;
+  const auto check = [&]() -> verdict {
     auto link = o;
     const auto left = std::chrono::ceil<std::chrono::seconds>(deadline - clock_now()).count();
     link.wait = static_cast<unsigned>(std::min<std::int64_t>(std::max<std::int64_t>(left, 2), o.wait));
-    if (!current)
-      if (auto s = quorate_status(link, true); !s) return tl::unexpected(s.error());
-    auto plan = query<console::plan_answer>(link, console::ask_plan{});
-    if (!plan) return tl::unexpected(plan.error());
-    auto status = quorate_status(link);
-    if (!status) return tl::unexpected(status.error());
-    return observation{std::move(*plan), std::move(*status)};
-  };
-  std::optional<clock_time> first_silence;
-  const auto check = [&] {
-    auto seen = observe();
-    current = seen.has_value();
-    if (!seen) return seen.error();
-    if (!known) known = seen->status.cluster->failures;
-    if (auto v = assess(wanted, *seen, *known); !v.reached()) return v;
+    if (!std::exchange(current, false))
+      if (auto s = quorate_status(link, true); !s) return s.error();
+    auto s = judged_status(link, question);
+    if (!s) return s.error();
+    if (auto v = assess_quorum(*s); !v.reached()) return v;
+    current = true;
+    if (std::exchange(question.with_baseline, false)) question.known_failures = s->settling->baseline.failures;
+    if (!s->settling->verdict.reached()) return s->settling->verdict;
     // By now the cluster would have noticed a failure. A daemon of the first release never answers.
-    if (first_silence && clock_now() - *first_silence > 2 * seen->status.cluster->limits.tolerate + detection_margin)
-      return verdict{};
-    seen->silent = silent_nodes(o);
+    if (first_silence && clock_now() - *first_silence > 2 * s->cluster->limits.tolerate + detection_margin) return {};
+    auto doubting = question;
+    doubting.silent = silent_nodes(o);
     if (!first_silence) first_silence = clock_now();
-    return assess(wanted, *seen, *known);
+    if (!doubting.silent.empty()) s = judged_status(link, doubting);
+    return s ? s->settling->verdict : s.error();
   };
   return poll_until(o.settle_timeout, check, progress);
+}
+
+verdict wait_for(const talk_options& o, const goal& wanted, const progress_callback& progress) {
+  return wait_for_answer(o, question_for(wanted), progress);
 }
 
 } // namespace troupe::cli::settle

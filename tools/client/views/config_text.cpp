@@ -7,11 +7,32 @@
 
 #include <fmt/format.h>
 
+#include <charconv>
+
 namespace troupe::cli {
 
 namespace config_detail {
 
 using nlohmann::ordered_json;
+
+// A comment, because released versions refuse unknown keys.
+constexpr std::string_view version_mark = "#:troupe-version ";
+
+std::optional<std::uint64_t> number_in(std::string_view text) {
+  std::uint64_t number = 0;
+  const auto* end = text.data() + text.size();
+  const auto [rest, wrong] = std::from_chars(text.data(), end, number);
+  return wrong == std::errc{} && rest == end ? std::optional(number) : std::nullopt;
+}
+
+// Files that were written by versions up to level 9 have only this line.
+std::optional<std::uint64_t> released_version_in(std::string_view line) {
+  constexpr std::string_view before = ": version ";
+  const auto at = line.rfind(before);
+  if (!line.starts_with("# The configuration of cluster ") || !line.ends_with('.') || at == line.npos) return {};
+  line.remove_suffix(1);
+  return number_in(line.substr(at + before.size()));
+}
 
 std::string origin_of(const console::config_answer& a) {
   if (a.version == log_index{}) return "Applied by `troupe init`.";
@@ -32,7 +53,22 @@ std::string config_text(const console::config_answer& a) {
              : fmt::format("To change it, edit this file and run `troupe apply FILE --version "
                            "{}`.",
                            a.version.value));
+  out += fmt::format("{}{}\n", config_detail::version_mark, a.version.value);
   return out + "\n" + conf::toml_text(conf::sections_of(a.configuration));
+}
+
+std::optional<std::uint64_t> base_version_of(std::string_view text) {
+  std::optional<std::uint64_t> released;
+  for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+    end = std::min(text.find('\n', at), text.size());
+    auto line = text.substr(at, end - at);
+    line.remove_prefix(std::min(line.find_first_not_of(" \t\xef\xbb\xbf"), line.size()));
+    line = line.substr(0, line.find_last_not_of(" \t\r") + 1);
+    if (line.starts_with(config_detail::version_mark))
+      if (const auto version = config_detail::number_in(line.substr(config_detail::version_mark.size()))) return version;
+    if (!released) released = config_detail::released_version_in(line);
+  }
+  return released;
 }
 
 nlohmann::ordered_json config_json(const console::config_answer& a) {

@@ -33,11 +33,20 @@ targets = ["n1"]
   return {log_index{17}, *c, e};
 }
 
+TEST_CASE("config: the version of a file is found below other comments, and in the files of released versions") {
+  CHECK(base_version_of("# our cluster\n\n" + config_text(answered())) == 17);
+  CHECK(base_version_of("[cluster]\r\n  #:troupe-version 18\r\n") == 18);
+  CHECK(base_version_of("# ours\n# The configuration of cluster shop: version 95.\n") == 95);
+  for (const auto* other : {"", "# version 95.", "[cluster]", "#:troupe-version x", "#:troupe-version 99999999999999999999"})
+    CHECK_FALSE(base_version_of(other));
+}
+
 TEST_CASE("config: a file that says which version it is, since when and by whom") {
   CHECK(config_text(answered()) == R"(# The configuration of cluster shop: version 17.
 # Applied 1970-01-01 00:00:00.000Z by root (0) at n2.
 # Comments from the applied file are not stored.
 # To change it, edit this file and run `troupe apply FILE --version 17`.
+#:troupe-version 17
 
 [cluster]
 name = "shop"

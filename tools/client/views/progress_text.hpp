@@ -12,7 +12,4 @@ inline constexpr const char* follow_progress = "Run `troupe status` to follow th
 // `cluster` is the status after the request. Names the obstacles that the status shows; `troupe why` knows the others.
 std::string progress_text(const console::cluster_status& cluster, const command::directive& request);
 
-// What blocks the request, with the fix; empty: nothing that the status shows.
-std::string request_obstacle(const console::cluster_status& cluster, const command::directive& request);
-
 } // namespace troupe::cli

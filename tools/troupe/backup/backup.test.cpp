@@ -1,4 +1,5 @@
 #include "conf/cluster/cluster_file.hpp"
+#include "conf/cluster/rebase.hpp"
 #include "conf/keys.hpp"
 #include "tools/troupe/backup/merge.hpp"
 
@@ -83,6 +84,65 @@ TEST_CASE("restore: it neither lifts a restriction nor trusts a removed node aga
   other.key.bytes[0] = std::byte{3};
   live.configuration.nodes.push_back(other);
   CHECK(merge(saved, live, {}, now).value().configuration.nodes.back() == other);
+}
+
+config::cluster configuration(const std::string& of_cluster, const std::string& sections) {
+  std::string text = "[cluster]\nname = 'c'\n" + of_cluster + "\n";
+  for (const char number : {'1', '2'}) {
+    public_key key;
+    key.bytes[0] = static_cast<std::byte>(number);
+    text += std::string("[node.n") + number + "]\naddresses = ['10.0.0." + number + ":5410']\nkey = '" +
+            conf::text_of(key) + "'\n";
+  }
+  conf::diagnostics found;
+  auto c = conf::parse_cluster_file(text + sections, found);
+  REQUIRE_MESSAGE(c, found.text("sample"));
+  return *c;
+}
+
+const std::string db = "[resource.db]\nagent = 'ocf:heartbeat:Dummy'\nparams = { password = { secret = 'db' } }\n";
+const std::string restricted = "light = true\nrestricted = true\n";
+
+std::string device(const std::string& name, const std::string& keys) {
+  return "[fence." + name + "]\nagent = 'fence_dummy'\n" + keys + "\n";
+}
+
+config::cluster restored(const config::cluster& saved, const config::cluster& live, bool exact = false) {
+  auto merged = merge({now, saved}, {.configuration = live}, {.exact = exact}, now);
+  REQUIRE_MESSAGE(merged, merged.error().text);
+  return merged->configuration;
+}
+
+TEST_CASE("restore: no newer protection is undone") {
+  const auto both = device("pdu", "targets = ['n1', 'n2']"), rights = std::string("[access]\nfence = ['al']\n");
+  const std::vector<std::pair<std::string, std::string>> saved_and_live{
+      {restricted + db, restricted + "opt-in = true\n" + db},
+      {db + both, "always-fence = true\n" + db + both},
+      {db, "witness = true\n" + db},
+      {restricted + db, restricted + db + "[[location]]\nresource = 'db'\nnode = 'n2'\nscore = '-infinity'\n"},
+      {db + device("pdu", "targets = ['n1']"), db + both},
+      {db + both, db + device("pdu", "targets = ['n1', 'n2']\nplugs = { n2 = '7' }")},
+      {db + both, db + device("bmc", "targets = ['n1', 'n2']")},
+      {db + rights, db},
+      {db, db + "[[ticket]]\nname = 'site'\nresource = 'db'\n"},
+      {"[resource.db]\nagent = 'ocf:heartbeat:Dummy'\nparams = { password = 'plain' }\n", db}};
+  for (const auto& each : saved_and_live) {
+    CAPTURE(each.second);
+    const auto live = configuration("", each.second);
+    CHECK(conf::changed_keys(live, restored(configuration("", each.first), live)) == std::vector<std::string>{});
+  }
+  const auto fenced = configuration("", db + both);
+  CHECK(restored(configuration("fencing = 'off'", db), fenced) == fenced);
+  CHECK(restored(configuration("fencing = 'off'", db), fenced, true) == fenced);
+}
+
+TEST_CASE("restore: what was removed comes back, and an empty cluster gets the whole backup") {
+  const auto saved = configuration("", db + device("pdu", "targets = ['n1', 'n2']") + "[access]\nfence = ['al']\n");
+  CHECK(restored(saved, empty_cluster(saved)) == saved);
+  CHECK(restored(saved, configuration("", db + "[access]\nfence = ['al', 'bo']\n")) == saved);
+  CHECK(restored(saved, configuration("", db + device("bmc", "targets = ['n1', 'n2']")), true) == saved);
+  const auto unfenced = configuration("fencing = 'off'", db);
+  CHECK(restored(unfenced, empty_cluster(unfenced)) == unfenced);
 }
 
 } // namespace troupe::backup::test

@@ -38,7 +38,8 @@ std::string section(const std::string& heading, const std::vector<Item>& items) 
 
 std::string changes_text(const changes& c, const std::vector<std::string>& secrets) {
   using text_detail::section;
-  return section("Directives to set", c.set) + section("Directives to lift", c.lifted) +
+  return section("Newer protections that stay (change them with `troupe edit`)", c.protections) +
+         section("Directives to set", c.set) + section("Directives to lift", c.lifted) +
          section("Newer directives that stay (use --exact to lift them)", c.kept) +
          section("Expired directives, not restored", c.expired) + section("Attributes to restore", c.attributes) +
          section("Attributes that agents maintain, not restored", c.outdated_attributes) +
@@ -54,7 +55,8 @@ nlohmann::ordered_json changes_json(const changes& c, const std::vector<std::str
           {"attributes_set", json_of(c.attributes)},
           {"attributes_skipped", json_of(c.outdated_attributes)},
           {"secrets_set", secrets},
-          {"tickets_skipped", c.tickets}};
+          {"tickets_skipped", c.tickets},
+          {"protections_kept", c.protections}};
 }
 
 } // namespace troupe::backup

@@ -11,7 +11,8 @@ namespace troupe::backup {
 template <class Use>
 int with_live_state(const cli::talk_options& o, const console::node_status& status, Use use) {
   if (status.cluster && !status.cluster->no_quorum) // only released daemons omit this field
-    return cli::fail(o, "the running trouped is too old for backups. Upgrade it and restart it.");
+    return cli::fail(o, console::because(console::refusal_kind::version_mismatch),
+                     "the running trouped is too old for backups. Upgrade it and restart it.");
   return cli::ask_for<console::backup_data>(o, console::ask_backup{}, use);
 }
 

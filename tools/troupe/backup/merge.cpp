@@ -1,7 +1,9 @@
 #include "tools/troupe/backup/merge.hpp"
 
+#include "conf/cluster/rebase.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/promotion.hpp"
+#include "tools/troupe/backup/protections.hpp"
 
 #include <fmt/format.h>
 
@@ -11,7 +13,7 @@ namespace troupe::backup {
 
 namespace merge_detail {
 
-// A restore never removes a node, brings back an old key, or lifts a restriction.
+// A restore never removes a node or brings back an old key.
 result<config::cluster> with_live_nodes(config::cluster next, const config::cluster& live, bool add_nodes) {
   next.name = live.name;
   std::vector<std::string> missing;
@@ -19,7 +21,6 @@ result<config::cluster> with_live_nodes(config::cluster next, const config::clus
     if (const auto* present = config::find_node(live, n.name)) {
       n.key = present->key;
       n.addresses = present->addresses;
-      n.restricted = n.restricted || present->restricted;
     } else {
       missing.push_back(n.name.text);
     }
@@ -30,12 +31,12 @@ result<config::cluster> with_live_nodes(config::cluster next, const config::clus
                                fmt::join(missing, ", ")));
   for (const auto& n : live.nodes)
     if (config::find_node(next, n.name) == nullptr) next.nodes.push_back(n);
-  return validated(next);
+  return next;
 }
 
 const command::directive* counterpart(const std::vector<command::directive>& all, const command::directive& d) {
   const auto found = std::ranges::find_if(all, [&](const auto& other) {
-    return other.kind == d.kind && other.subject == d.subject && other.node == d.node;
+    return other.kind == d.kind && other.subject == d.subject && other.node == d.node && other.ticket == d.ticket;
   });
   return found == all.end() ? nullptr : &*found;
 }
@@ -129,7 +130,13 @@ result<changes> merge(const contents& saved, const console::backup_data& live, c
                     saved.configuration.name, live.configuration.name));
   auto next = with_live_nodes(saved.configuration, live.configuration, o.add_nodes);
   if (!next) return tl::unexpected(next.error());
-  changes out{std::move(*next)};
+  std::set<node_name> newer_nodes;
+  for (const auto& n : live.configuration.nodes)
+    if (config::find_node(saved.configuration, n.name) == nullptr) newer_nodes.insert(n.name);
+  auto protected_next = with_active_protections(*next, live.configuration, newer_nodes, o.exact);
+  if (!protected_next) return tl::unexpected(protected_next.error());
+  changes out{std::move(*protected_next)};
+  out.protections = conf::changed_keys(*next, out.configuration);
   merge_directives(out, saved.of_operators.directives, live.of_operators.directives, o.exact, now);
   if (!o.exact) protect_members(out, live);
   merge_attributes(out, saved, live, o.exact);

@@ -7,7 +7,7 @@
 namespace troupe::backup {
 
 struct merge_options {
-  bool exact = false;         // also undo the stops, standbys, bans and attributes that are newer than the backup
+  bool exact = false;         // also undo newer directives, attributes, fence devices and access limits
   bool other_cluster = false; // accept the backup of a cluster with another name
   bool add_nodes = false;     // add missing nodes with the keys from the backup
 };
@@ -19,6 +19,7 @@ struct changes {
   std::vector<command::attribute_item> attributes{};
   std::vector<command::attribute_item> outdated_attributes{}; // of agents; not restored
   std::vector<std::string> tickets{};                         // were granted; not restored
+  std::vector<std::string> protections{}; // the keys that differ from the backup: see protections.hpp
 };
 
 result<changes> merge(const contents& saved, const console::backup_data& live, const merge_options& o, stamp now);

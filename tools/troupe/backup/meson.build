@@ -1,6 +1,6 @@
 # troupe backup and troupe restore.
 backup_needs = [cli_text_dep, conf_dep, conf_sealed_dep, env_posix_dep, json_dep, fmt_dep]
-backup_core_lib = static_library('backup_core', 'backup_file.cpp', 'changes_text.cpp', 'merge.cpp',
+backup_core_lib = static_library('backup_core', 'backup_file.cpp', 'changes_text.cpp', 'merge.cpp', 'protections.cpp',
   include_directories: root_inc, dependencies: backup_needs)
 backup_core_dep = declare_dependency(link_with: backup_core_lib, dependencies: backup_needs)
 backup_lib = static_library('backup', 'backup_command.cpp', 'restore_command.cpp', 'secret_keys.cpp',

@@ -12,7 +12,8 @@
 #include "tools/troupe/backup/live_state.hpp"
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/reloadable.hpp"
+#include "tools/troupe/compat/reloadable.hpp"
+#include "tools/troupe/compat/restore_preview.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
 
@@ -26,8 +27,14 @@ struct options : cli::talk_options {
   bool yes = false, dry_run = false, no_secrets = false, allow_conflicts = false;
 };
 
-int refuse(const options& o, const std::string& why) {
-  return cli::fail(o, "nothing was restored: " + printable(why));
+using console::refusal_kind;
+
+int refuse(const options& o, const console::refusal_cause& cause, const std::string& why) {
+  return cli::fail(o, cause, "nothing was restored: " + printable(why));
+}
+
+int refuse(const options& o, refusal_kind kind, const std::string& why) {
+  return refuse(o, console::because(kind), why);
 }
 
 bool confirmed(const options& o, const std::string& question) {
@@ -86,11 +93,17 @@ int finish(const options& o, nlohmann::ordered_json report, bool applied, const 
 }
 
 int submit(const options& o, const command::config_set& order, const nlohmann::ordered_json& report) {
-  return cli::ask_for<console::ordered>(o, console::order{order}, [&](const console::ordered& done) {
-    if (done.what.refused == refusal::nothing_changes) return finish(o, report, false, "Nothing to restore.");
-    if (done.what.refused != refusal::none) return refuse(o, std::string(plain_text(done.what.refused)));
-    return finish(o, report, true, fmt::format("Backup restored as version {}.", done.what.index.value));
-  });
+  return cli::ask_for<console::ordered>(
+      o, console::order{order, console::change_terms{}}, [&](const console::ordered& done) {
+        if (done.what.refused == refusal::nothing_changes) return finish(o, report, false, "Nothing to restore.");
+        if (!done.conflicts.empty())
+          return refuse(o, cli::cause_of(done),
+                        fmt::format("changed since the preview: {}. Run the restore again to see the new plan.",
+                                    fmt::join(done.conflicts, ", ")));
+        if (done.what.refused != refusal::none)
+          return refuse(o, cli::cause_of(done), std::string(plain_text(done.what.refused)));
+        return finish(o, report, true, fmt::format("Backup restored as version {}.", done.what.index.value));
+      });
 }
 
 // A backup cannot be edited, so the keys that allow its conflicts are added here.
@@ -109,13 +122,14 @@ result<void> resolve_conflicts(const options& o, config::cluster& next, const co
 }
 
 int restore_into(const options& o, const contents& saved, const console::backup_data& live, const node_name& here) {
-  auto merged = merge(saved, live, o.merging, env::posix_calendar{}.now());
-  if (!merged) return refuse(o, merged.error().text);
+  const auto now = env::posix_calendar{}.now();
+  auto merged = merge(saved, live, o.merging, now);
+  if (!merged) return refuse(o, refusal_kind::invalid_configuration, merged.error().text);
   if (auto resolved = resolve_conflicts(o, merged->configuration, live.configuration); !resolved)
-    return refuse(o, resolved.error().text);
+    return refuse(o, refusal_kind::invalid_configuration, resolved.error().text);
   const auto own_key = key_of(live.configuration, here);
   auto secrets = open_secrets(o, saved, own_key);
-  if (!secrets) return refuse(o, secrets.error().text);
+  if (!secrets) return refuse(o, refusal_kind::invalid_backup, secrets.error().text);
   for (const auto& [name, value] : open_with_daemon(o, own_key, by_name(live.secrets)))
     if (secrets->contains(name) && secrets->at(name) == value) secrets->erase(name);
   std::vector<std::string> names;
@@ -125,16 +139,24 @@ int restore_into(const options& o, const contents& saved, const console::backup_
   order.replaces = live.version;
   order.reloadable = cli::reloadable_resources(o, order.configuration);
   order.note = "restore of the backup from " + cli::text_of(saved.created);
-  const console::ask_plan question{
-      .configuration = order.configuration, .reloadable = order.reloadable, .restored = order.restored};
+  const console::ask_plan question{.configuration = order.configuration,
+                                   .reloadable = order.reloadable,
+                                   .restored = order.restored,
+                                   .terms = console::change_terms{}};
+  order.restored.as_of = live.of_operators.as_of;
   return cli::ask_for<console::plan_answer>(o, question, [&](const console::plan_answer& plan) {
-    if (!plan.refused.empty()) return refuse(o, plan.refused);
+    if (!plan.refused.empty()) return refuse(o, refusal_kind::invalid_configuration, plan.refused);
     auto report = changes_json(*merged, names);
     report["plan"] = cli::plan_json(plan);
     if (!o.json) fmt::print("{}{}\n", changes_text(*merged, names), cli::plan_text(plan));
     if (o.dry_run) return finish(o, report, false, "Dry run: nothing was changed.");
-    if (!confirmed(o, "Type yes to restore the backup: ")) return refuse(o, "not confirmed");
-    return cli::with_settle(o, {}, [&] { return submit(o, order, report); });
+    if (!confirmed(o, "Type yes to restore the backup: "))
+      return refuse(o, refusal_kind::not_confirmed, "not confirmed");
+    return cli::with_settle(o, {}, [&] {
+      if (is_preview_current(o, saved, live, o.merging, now)) return submit(o, order, report);
+      return refuse(o, refusal_kind::conflict,
+                    "directives or attributes have changed since the preview. Run the restore again.");
+    });
   });
 }
 
@@ -146,29 +168,32 @@ int restore(const options& o, const contents& saved, const console::node_status&
 // For the original machines after their data directories were lost.
 int create_and_restore(const options& o, const contents& saved, const console::node_status& status) {
   if (o.dry_run)
-    return refuse(o, "this node is not in a cluster, so there is no plan yet. Omit --dry-run to create the cluster");
+    return refuse(o, refusal_kind::no_cluster,
+                  "this node is not in a cluster, so there is no plan yet. Omit --dry-run to create the cluster");
   if (!confirmed(o, "This node is not in a cluster. Type yes to create one from the nodes of the backup: "))
-    return refuse(o, "not confirmed");
+    return refuse(o, refusal_kind::not_confirmed, "not confirmed");
   const auto why = cli::ordered(o, console::init{empty_cluster(saved.configuration)});
   if (!why.empty())
-    return refuse(o, "cannot create the cluster: " + why +
-                         ". On new machines, run `troupe setup` and `troupe join` first");
+    return refuse(o, refusal_kind::no_cluster,
+                  "cannot create the cluster: " + why +
+                      ". On new machines, run `troupe setup` and `troupe join` first");
   if (!o.json) fmt::print("Created cluster {} without resources.\n\n", saved.configuration.name);
   return restore(o, saved, status);
 }
 
 int run(const options& o) {
   const auto file = conf::read_file(o.file, max_file);
-  if (!file) return refuse(o, file.error().text);
+  if (!file) return refuse(o, refusal_kind::invalid_backup, file.error().text);
   const auto saved = parse_file(file->text);
-  if (!saved) return refuse(o, o.file + ": " + saved.error().text);
+  if (!saved) return refuse(o, refusal_kind::invalid_backup, o.file + ": " + saved.error().text);
   if (!o.json) fmt::print("Backup of cluster {} from {}\n\n", saved->configuration.name, cli::text_of(saved->created));
   return cli::ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& status) {
     if (!status.cluster) return create_and_restore(o, *saved, status);
     if (!has(status.cluster->level, feature::restore))
-      return refuse(o, fmt::format("a restore needs level {}, but the cluster is at level {}. Upgrade all nodes, then "
-                                   "run `troupe raise-level`",
-                                   level_for(feature::restore), status.cluster->level));
+      return refuse(o, refusal_kind::level_too_low,
+                    fmt::format("a restore needs level {}, but the cluster is at level {}. Upgrade all nodes, then "
+                                "run `troupe raise-level`",
+                                level_for(feature::restore), status.cluster->level));
     return restore(o, *saved, status);
   });
 }
@@ -180,7 +205,8 @@ void troupe::cli::add_restore(CLI::App& troupe, work& chosen) {
                       "  troupe restore cluster.backup --dry-run\n"
                       "  troupe restore cluster.backup --passphrase-file /root/passphrase\n\n"
                       "The command shows the plan and asks. Everything takes effect at once, so a\n"
-                      "resource that was stopped never starts. Nodes keep their keys and addresses.\n"
+                      "resource that was stopped never starts. Nodes keep their keys and addresses,\n"
+                      "and newer protections such as fence devices and revoked rights stay.\n"
                       "On new machines, run `troupe setup` and `troupe join` first, with the original\n"
                       "node names.");
   auto o = std::make_shared<backup::restoring::options>();
@@ -190,7 +216,7 @@ void troupe::cli::add_restore(CLI::App& troupe, work& chosen) {
   auto* identity =
       sub.add_option("--identity", o->identity, "Decrypt with the key file of an original node")->type_name("FILE");
   sub.add_flag("--no-secrets", o->no_secrets, "Keep the current secrets")->excludes(passphrase, identity);
-  sub.add_flag("--exact", o->merging.exact, "Also remove newer directives and attributes");
+  sub.add_flag("--exact", o->merging.exact, "Also undo newer directives, attributes, devices and rights");
   sub.add_flag("--add-nodes", o->merging.add_nodes, "Add missing nodes with their saved keys");
   sub.add_flag("--other-cluster", o->merging.other_cluster, "Accept a backup with another cluster name");
   sub.add_flag("--allow-conflicts", o->allow_conflicts, "Mark shared plugs, addresses and disks as intended");

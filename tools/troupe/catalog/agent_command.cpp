@@ -47,7 +47,8 @@ int list(const options& o) {
     return is_standard ? agent.standard != o.name : ::strcasestr(agent.name.c_str(), o.name.c_str()) == nullptr;
   });
   if (all.empty() && !is_standard)
-    return fail(o, "no installed agent matches '" + o.name + "'. Run `troupe agent list` to see all agents.");
+    return fail(o, because(refusal_kind::unknown_agent, {{"agent", o.name}}),
+                "no installed agent matches '" + o.name + "'. Run `troupe agent list` to see all agents.");
   auto items = json::array();
   for (const auto& agent : all) {
     items.push_back({{"name", agent.name}, {"standard", agent.standard}});
@@ -152,7 +153,7 @@ int describe(const options& o) {
   if (o.name.empty()) return fail(o, "name an agent, as in `troupe agent describe ocf:heartbeat:IPaddr2`", usage);
   auto folders = folders_for(o);
   auto agent = find_agent(o.name, folders);
-  if (!agent) return fail(o, agent.error().text);
+  if (!agent) return fail(o, because(refusal_kind::unknown_agent, {{"agent", o.name}}), agent.error().text);
   auto m = describe_agent(*agent, folders);
   if (!m) return fail(o, agent->name + ": " + m.error().text);
   if (o.json) {

@@ -111,7 +111,8 @@ int with_cluster_view(const talk_options& o, const std::function<int(const clust
     return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
       if (!s.cluster) return fail(o, "the daemon is too busy to report the cluster's state. Try again.");
       if (!s.cluster->no_quorum) // not sent by daemons up to level 8
-        return fail(o, "trouped on " + s.node.text + " is too old for this command. Upgrade and restart it.");
+        return fail(o, because(refusal_kind::version_mismatch, {{"node", s.node.text}}),
+                    "trouped on " + s.node.text + " is too old for this command. Upgrade and restart it.");
       return use({s.node, *s.cluster, now.configuration, s.cluster->index, !s.unled});
     });
   });

@@ -3,13 +3,12 @@
 #include "agents/ocf/exit_codes.hpp"
 #include "conf/cluster/removal.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "tools/client/settle/poll.hpp"
 #include "tools/troupe/catalog/drill.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 
 #include <fmt/format.h>
-
-#include <poll.h>
 
 namespace troupe::cli {
 
@@ -18,7 +17,6 @@ namespace catalog::debug_start_command {
 using console::check_result;
 
 constexpr duration queue_allowance = std::chrono::minutes{5}; // the start may wait for other actions on its node
-constexpr int status_pause = 100;                             // milliseconds
 
 struct options : talk_options {
   console::debug_start what;
@@ -34,30 +32,37 @@ bool is_busy(const console::cluster_status& s, const resource_name& name) {
 }
 
 void wait_while(const options& o, cluster_view& view, const std::function<bool(const console::cluster_status&)>& busy) {
-  auto deadline = env::posix_now() + std::chrono::seconds{o.wait};
-  while (busy(view.status) && env::posix_now() < deadline) {
-    ::poll(nullptr, 0, status_pause);
-    auto heard = ask(o, console::ask_status{});
-    const auto* now = std::get_if<console::node_status>(std::get_if<console::answer>(&heard));
-    if (now == nullptr || !now->cluster) return; // the next request reports the cause
+  if (!busy(view.status)) return;
+  settle::holds_within(std::chrono::seconds{o.wait}, [&] {
+    const auto now = answer_to<console::node_status>(o, console::ask_status{});
+    if (!now || !now->cluster) return true; // the next request reports the cause
     view.status = *now->cluster;
-  }
+    return !busy(view.status);
+  });
 }
 
-// The next three return the reason for a refusal, or an empty text.
-
-std::string invalid_request(const options& o, const cluster_view& view) {
-  auto named = conf::resources_named(view.configuration, o.what.resource.text);
-  if (!named) return named.error().text;
+std::optional<no_answer> invalid_request(const options& o, const cluster_view& view) {
+  const auto refuse = [](refusal_kind kind, console::refusal_subjects subjects, std::string why) {
+    return no_answer{bad, std::move(why), because(kind, std::move(subjects))};
+  };
+  const auto& name = o.what.resource.text;
+  auto named = conf::resources_named(view.configuration, name);
+  if (!named) return refuse(refusal_kind::unknown_resource, {{"resource", name}}, named.error().text);
   if (named->front() != o.what.resource)
-    return o.what.resource.text + " is a group. Name one member, such as " + named->front().text + ".";
+    return refuse(refusal_kind::invalid_argument, {{"resource", name}},
+                  name + " is a group. Name one member, such as " + named->front().text + ".");
   if (config::find_node(view.configuration, o.what.node) == nullptr)
-    return "there is no node '" + o.what.node.text + "'. Run `troupe status` to list the names.";
+    return refuse(refusal_kind::unknown_node, {{"node", o.what.node.text}},
+                  "there is no node '" + o.what.node.text + "'. Run `troupe status` to list the names.");
   if (!has(view.status.level, feature::debug_start))
-    return fmt::format("debug-start needs cluster level {}. Upgrade all nodes, then run `troupe raise-level`.",
-                       level_for(feature::debug_start));
-  return view.has_quorum ? "" : "no quorum, so another node may run the resource. Run `troupe status`.";
+    return refuse(refusal_kind::level_too_low, {},
+                  fmt::format("debug-start needs cluster level {}. Upgrade all nodes, then run `troupe raise-level`.",
+                              level_for(feature::debug_start)));
+  if (view.has_quorum) return std::nullopt;
+  return refuse(refusal_kind::no_quorum, {}, "no quorum, so another node may run the resource. Run `troupe status`.");
 }
+
+// The next two return the reason for a refusal, or an empty text.
 
 std::string known_instance(const options& o, const console::cluster_status& s) {
   const auto& name = o.what.resource;
@@ -122,7 +127,9 @@ int start(const options& o, cluster_view view) {
   const auto& name = o.what.resource;
   return ask_for<console::ordered>(o, o.what, [&](const console::ordered& action) {
     if (action.what.refused != refusal::none)
-      return fail(o, fmt::format("refused: {}. Run `troupe why {}`.", plain_text(action.what.refused), name.text));
+      return fail(o,
+                  because(refusal_kind::cannot_start, {{"resource", o.what.resource.text}, {"node", o.what.node.text}}),
+                  fmt::format("refused: {}. Run `troupe why {}`.", plain_text(action.what.refused), name.text));
     if (!o.json)
       fmt::print("Starting {} on {} (history entry {})\n", name.text, o.what.node.text, action.what.index.value);
     std::fflush(stdout);
@@ -145,12 +152,19 @@ int start(const options& o, cluster_view view) {
 int run(options o) {
   return with_cluster_view(o, [&](cluster_view view) {
     if (o.what.node.empty()) o.what.node = view.self;
-    if (auto why = invalid_request(o, view); !why.empty()) return fail(o, why);
+    if (auto error = invalid_request(o, view)) return fail(o, *error);
     wait_while(o, view, [&](const auto& s) { return is_busy(s, o.what.resource); });
-    if (auto why = known_instance(o, view.status); !why.empty()) return fail(o, "refused: " + why);
+    if (auto why = known_instance(o, view.status); !why.empty())
+      return fail(o,
+                  because(refusal_kind::cannot_start, {{"resource", o.what.resource.text}, {"node", o.what.node.text}}),
+                  "refused: " + why);
     return run_checks(o, view, probe_jobs(o, view), [&](const auto& probes) {
       auto why = unknown_instance(o.what.resource, probes);
-      return why.empty() ? start(o, view) : fail(o, "refused: " + why);
+      return why.empty() ? start(o, view)
+                         : fail(o,
+                                because(refusal_kind::cannot_start,
+                                        {{"resource", o.what.resource.text}, {"node", o.what.node.text}}),
+                                "refused: " + why);
     });
   });
 }

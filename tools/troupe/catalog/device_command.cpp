@@ -54,11 +54,12 @@ int add(const options& o) {
   return with_configuration(o, {}, [&](const console::config_answer& now) {
     auto next = now.configuration;
     if (all_configured(next, {o.name}))
-      return fail(o,
+      return fail(o, because(refusal_kind::already_exists, {{"device", o.name}}),
                   "fence device " + o.name + " already exists. Change it with `troupe set`, or choose another name.");
     auto folders = daemon_agent_folders(o);
     auto agent = agent_to_add(o, folders, true);
-    if (!agent) return fail(o, agent.error().text);
+    if (!agent)
+      return fail(o, because(refusal_kind::unknown_agent, {{"agent", o.arguments.front()}}), agent.error().text);
     d->agent = agent->name;
     next.devices.push_back(*d);
     // The key is removed from the file, not from the value, so that the default of `accepts` changes with it.
@@ -66,7 +67,7 @@ int add(const options& o) {
     auto& cluster_keys = std::ranges::find(sections, "cluster", &conf::section::kind)->content;
     std::erase_if(cluster_keys, [](const auto& e) { return e.key == "fencing"; });
     if (next.fencing == config::fencing_policy::off && !o.json) std::puts("This also turns fencing on.");
-    auto status = submit_addition(o, now.version, std::move(sections), "fence", folders);
+    auto status = submit_addition(o, now, std::move(sections), "fence", folders);
     if (status == good && !o.json) std::printf("Test the device with `troupe device test %s`.\n", o.name.c_str());
     return status;
   });
@@ -76,10 +77,11 @@ int remove(const options& o) {
   if (o.name.empty()) return fail(o, "name the fence device to remove", usage);
   return with_configuration(o, {}, [&](const console::config_answer& now) {
     auto names = o.names();
-    if (auto known = all_configured(now.configuration, names); !known) return fail(o, known.error().text);
+    if (auto known = all_configured(now.configuration, names); !known)
+      return fail(o, because(refusal_kind::unknown_device, {{"device", o.name}}), known.error().text);
     auto sections = conf::sections_of(now.configuration);
     std::erase_if(sections, [&](const auto& s) { return s.kind == "fence" && std::ranges::count(names, s.name) > 0; });
-    return submit_removal(o, now.version, sections);
+    return submit_removal(o, now, sections);
   });
 }
 
@@ -116,10 +118,12 @@ void add_nodes_without_device(std::vector<check_report>& reports, const config::
 
 int test(const options& o) {
   return with_cluster_view(o, [&](const cluster_view& view) {
-    if (auto known = all_configured(view.configuration, o.names()); !known) return fail(o, known.error().text);
+    if (auto known = all_configured(view.configuration, o.names()); !known)
+      return fail(o, because(refusal_kind::unknown_device, {{"device", o.name}}), known.error().text);
     auto jobs = device_jobs(view.configuration, o.names());
     if (jobs.empty())
-      return fail(o, "no node can use the device, because a node never fences itself. Add another node first.");
+      return fail(o, because(refusal_kind::cannot_fence),
+                  "no node can use the device, because a node never fences itself. Add another node first.");
     return run_checks(o, view, jobs, [&](std::vector<check_report> reports) {
       add_shared_plugs(reports, o, view);
       if (o.names().empty()) add_nodes_without_device(reports, view.configuration);

@@ -61,31 +61,35 @@ int add(const options& o) {
   return with_configuration(o, {}, [&](const console::config_answer& now) {
     auto next = now.configuration;
     if (conf::resources_named(next, o.name))
-      return fail(o, "'" + o.name + "' already exists. Change it with `troupe set`, or choose another name.");
+      return fail(o, because(refusal_kind::already_exists, {{"resource", o.name}}),
+                  "'" + o.name + "' already exists. Change it with `troupe set`, or choose another name.");
     auto folders = daemon_agent_folders(o);
     auto r = new_resource(o, folders);
-    if (!r) return fail(o, r.error().text);
+    if (!r) return fail(o, because(refusal_kind::unknown_agent, {{"agent", o.arguments.front()}}), r.error().text);
     r->params = *params;
     r->accepts = conf::accepted_proofs(next.fencing);
     next.resources.push_back(std::move(*r));
     if (auto joined = o.group.empty() ? result<void>{} : join_group(next, o); !joined)
-      return fail(o, joined.error().text);
-    return submit_addition(o, now.version, conf::sections_of(next), "resource", folders);
+      return fail(o, because(refusal_kind::invalid_argument, {{"resource", o.group}}), joined.error().text);
+    return submit_addition(o, now, conf::sections_of(next), "resource", folders);
   });
 }
 
 int remove(const options& o) {
   if (o.name.empty()) return fail(o, "name the resource or group to remove", usage);
   return with_configuration(o, {}, [&](const console::config_answer& now) {
+    for (const auto& name : o.names())
+      if (auto known = conf::resources_named(now.configuration, name); !known)
+        return fail(o, because(refusal_kind::unknown_resource, {{"resource", name}}), known.error().text);
     auto next = conf::without_resources(now.configuration, o.names());
-    if (!next) return fail(o, next.error().text);
+    if (!next) return fail(o, because(refusal_kind::invalid_argument, {{"resource", o.name}}), next.error().text);
     std::vector<conf::finding> notes;
     for (const auto& item : next->cleanup)
       notes.push_back({conf::severity::warning,
                        {item.section},
                        fmt::format("This also {} {} {}", item.removed ? "removes" : "changes", item.section, item.text),
                        "`troupe rollback` restores it"});
-    return submit_removal(o, now.version, conf::sections_of(next->rest), notes);
+    return submit_removal(o, now, conf::sections_of(next->rest), notes);
   });
 }
 

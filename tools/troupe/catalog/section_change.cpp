@@ -138,29 +138,29 @@ result<installed_agent> agent_to_add(const section_options& o, const console::ag
                                       : " is a fence agent. Use `troupe device add`."));
 }
 
-int submit_addition(const section_options& o, log_index replaces, std::vector<conf::section> sections,
+int submit_addition(const section_options& o, const console::config_answer& read, std::vector<conf::section> sections,
                     const std::string& kind, const console::agent_folders& folders) {
   for (const auto& text : o.keys) {
     auto given = split_assignment(text, "--set KEY=VALUE");
     if (!given) return fail(o, given.error().text, usage);
     auto done = conf::set_key(sections, {kind + "." + conf::toml_key(o.name) + "." + given->first, given->second});
-    if (!done) return fail(o, done.error().text);
+    if (!done) return fail(o, because(refusal_kind::invalid_argument, {{"key", given->first}}), done.error().text);
   }
   auto file = validated(o, sections, [&](const config::cluster& c) { return check_section(o, c, kind, folders); });
   if (!file.cluster) return refuse(o, file);
   for (const auto& s : conf::sections_of(conf::without_secrets(*file.cluster)))
     if (!o.json && s.kind == kind && s.name == o.name) fmt::print("{}\n", conf::toml_text(std::vector{s}));
-  return change_to(o, replaces.value, std::move(*file.cluster), file.found);
+  return change_part(o, read, std::move(*file.cluster), file.found);
 }
 
-int submit_removal(const change_options& o, log_index replaces, const std::vector<conf::section>& sections,
-                   const std::vector<conf::finding>& notes) {
+int submit_removal(const change_options& o, const console::config_answer& read,
+                   const std::vector<conf::section>& sections, const std::vector<conf::finding>& notes) {
   auto file = validated(o, sections, {});
   for (const auto& note : notes) {
     file.found.add({}, note);
     if (!o.json && file.cluster) fmt::print("{}.\n", note.what);
   }
-  return file.cluster ? change_to(o, replaces.value, std::move(*file.cluster), file.found) : refuse(o, file);
+  return file.cluster ? change_part(o, read, std::move(*file.cluster), file.found) : refuse(o, file);
 }
 
 } // namespace troupe::cli::catalog

@@ -29,10 +29,10 @@ result<config::parameters> parameters_to_add(const section_options& o);
 result<installed_agent> agent_to_add(const section_options& o, const console::agent_folders& folders, bool fence);
 
 // Applies --set to the new section [KIND.NAME] and checks it against its agent. Then it shows the plan and asks.
-int submit_addition(const section_options& o, log_index replaces, std::vector<conf::section> sections,
+int submit_addition(const section_options& o, const console::config_answer& read, std::vector<conf::section> sections,
                     const std::string& kind, const console::agent_folders& folders);
 // `notes` describe what else changes. With --json they are part of the diagnostics.
-int submit_removal(const change_options& o, log_index replaces, const std::vector<conf::section>& sections,
-                   const std::vector<conf::finding>& notes = {});
+int submit_removal(const change_options& o, const console::config_answer& read,
+                   const std::vector<conf::section>& sections, const std::vector<conf::finding>& notes = {});
 
 } // namespace troupe::cli::catalog

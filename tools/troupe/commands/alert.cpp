@@ -70,8 +70,9 @@ int run(const options& o) {
   return ask_for<console::config_answer>(o.talk, console::ask_config{}, [&](const console::config_answer& a) {
     auto all = tell_all(a.configuration, o);
     if (!all.empty()) return show(o, all);
-    return fail(o.talk, o.name.empty() ? "no alert is configured: add [alert.NAME] to cluster.toml"
-                                       : "no alert '" + o.name + "' is configured");
+    return fail(o.talk, because(refusal_kind::unknown_name, {{"name", o.name}}),
+                o.name.empty() ? "no alert is configured: add [alert.NAME] to cluster.toml"
+                               : "no alert '" + o.name + "' is configured");
   });
 }
 

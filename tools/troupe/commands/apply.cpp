@@ -2,16 +2,13 @@
 //
 // A file that was cut off is a sound configuration without the rest, and one that was made from an old version undoes what
 // others have changed. So a person is shown what goes, and asked; and the version that `troupe config` wrote into the
-// file's first line counts. A script that names no version replaces the present one, as it always did, with a warning.
+// file counts. A script that names no version replaces the present one, as it always did, with a warning.
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/client/views/forecast/danger_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
-#include "tools/troupe/reloadable.hpp"
 #include "tools/troupe/terminal.hpp"
-
-#include <fstream>
 
 namespace troupe::cli {
 
@@ -23,24 +20,12 @@ struct options : change_options {
 
 constexpr unsigned script_waits = 5; // seconds for the warning; then the script goes on without it
 
-std::optional<std::uint64_t> version_of_file(const std::string& path) {
-  std::string first;
-  std::getline(std::ifstream(path), first);
-  return version_in(first);
-}
-
 // What the new configuration takes away, a line each; none: the daemon cannot tell.
 std::optional<std::string> losses_of(const options& o, const config::cluster& next) {
   talk_options asking = o;
   if (!on_terminal()) asking.wait = std::min(o.wait, script_waits);
-  console::ask_plan question;
-  question.configuration = next;
-  question.reloadable = reloadable_resources(asking, next);
-  auto heard = ask(asking, question);
-  auto* answer = std::get_if<console::answer>(&heard);
-  auto* plan = answer ? std::get_if<console::plan_answer>(answer) : nullptr;
-  if (plan == nullptr) return std::nullopt;
-  return losses_text(*plan);
+  const auto plan = answer_to<console::plan_answer>(asking, plan_question(asking, next));
+  return plan ? std::optional(losses_text(*plan)) : std::nullopt;
 }
 
 // False: somebody was asked, and does not want it.
@@ -55,7 +40,7 @@ bool wanted(const options& o, const config::cluster& next) {
 }
 
 int replace(const options& o, std::uint64_t present, cluster_file file) {
-  auto made_from = version_of_file(o.file);
+  auto made_from = file.based_on;
   bool other = !o.version && made_from && *made_from != present;
   if (other && !on_terminal())
     fail("warning: " + o.file + " is based on version " + std::to_string(*made_from) + ", but version " +
@@ -63,7 +48,7 @@ int replace(const options& o, std::uint64_t present, cluster_file file) {
          std::to_string(*made_from) + " to prevent this.");
   auto version = o.version ? *o.version : other && on_terminal() ? *made_from : present;
   // One that is not the present one is refused: nothing is lost.
-  if (version == present && !wanted(o, *file.cluster)) return fail(o, "not confirmed; nothing was done");
+  if (version == present && !wanted(o, *file.cluster)) return fail_unconfirmed(o);
   return give_configuration(o, version, std::move(*file.cluster), o.note, file.found);
 }
 
@@ -71,7 +56,7 @@ int run(const options& o) {
   auto file = read_to_run(o);
   if (!file.cluster) return refuse(o, file);
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
-    if (!s.cluster) return fail(o, why_no_cluster(s));
+    if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
     return replace(o, s.cluster->configuration.value, std::move(file));
   });
 }
@@ -87,14 +72,15 @@ void add_apply(CLI::App& troupe, work& chosen) {
       "Run this on any node. It lists what the change removes or stops, and asks for\n"
       "confirmation on a terminal. For a dry run, use `troupe plan FILE`.\n\n"
       "With --version, the change is refused if another version is active. On a\n"
-      "terminal, the default is the version that `troupe config` wrote in the first\n"
-      "line of the file. Otherwise the file replaces the active version, including any\n"
-      "changes that others have made.\n\n"
+      "terminal, the default is the version that `troupe config` wrote into the file.\n"
+      "Otherwise the file replaces the active version, including any changes that\n"
+      "others have made.\n\n"
       "Parameters are checked against the agents on this machine, as in `troupe check`.");
   auto o = std::make_shared<apply_detail::options>();
   sub.add_option("FILE", o->file, "The cluster.toml")->required();
   sub.add_option("--version", o->version, "Apply only if this version is active")
       ->type_name("VERSION")->check(CLI::NonNegativeNumber);
+  add_keep_nodes(sub, *o);
   add_change_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return apply_detail::run(*o); }; });
 }

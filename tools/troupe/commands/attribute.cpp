@@ -17,14 +17,17 @@ struct options : talk_options {
 int note(const options& o) {
   bool sets = o.what == "set";
   if (sets && o.value.empty())
-    return fail(o, "set needs a value: troupe attribute set " + o.node + " " + o.name + " VALUE");
-  if (!sets && !o.value.empty()) return fail(o, "unset takes no value");
+    return fail(o, because(refusal_kind::invalid_argument, {{"name", o.name}}),
+                "set needs a value: troupe attribute set " + o.node + " " + o.name + " VALUE");
+  if (!sets && !o.value.empty())
+    return fail(o, because(refusal_kind::invalid_argument, {{"name", o.name}}), "unset takes no value");
   if (sets && o.name == fencing::slowest_off_attribute) {
     auto time = conf::parse_duration(o.value);
     if (!time || *time > fencing::max_slowest_off || o.until_reboot)
-      return fail(o, o.name + " must be a duration of at most " + conf::text_of(fencing::max_slowest_off) +
-                         ", with a unit and without --until-reboot. Example: troupe attribute set " + o.node + " " +
-                         o.name + " 45s");
+      return fail(o, because(refusal_kind::invalid_argument, {{"name", o.name}}),
+                  o.name + " must be a duration of at most " + conf::text_of(fencing::max_slowest_off) +
+                      ", with a unit and without --until-reboot. Example: troupe attribute set " + o.node + " " +
+                      o.name + " 45s");
   }
   command::attribute_item item{
       node_name{o.node}, o.until_reboot ? command::lifetime::reboot : command::lifetime::forever, o.name, {}};

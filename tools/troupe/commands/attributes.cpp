@@ -48,7 +48,7 @@ int run(const talk_options& o, const std::string& node) {
       if (s.cluster)
         for (auto& m : s.cluster->members) nodes.push_back(m.node.text);
       if (std::find(nodes.begin(), nodes.end(), node) != nodes.end()) return show(o, list, node);
-      return fail(o, "there is no node '" + node + "'; " + conf::suggestion(node, nodes, "nodes"));
+      return fail(o, because(refusal_kind::unknown_node, {{"node", node}}), "there is no node '" + node + "'; " + conf::suggestion(node, nodes, "nodes"));
     });
   });
 }

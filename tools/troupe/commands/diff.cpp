@@ -12,7 +12,7 @@ namespace troupe::cli {
 
 namespace diff_command {
 
-struct options : talk_options {
+struct options : file_options {
   std::vector<std::string> what;
 };
 
@@ -33,8 +33,12 @@ std::optional<std::uint64_t> number_in(const std::string& text) {
 int with_side(const options& o, const std::optional<std::string>& what, const use_side& use) {
   auto version = what ? number_in(*what) : std::nullopt;
   if (what && !version) {
-    auto file = read_cluster(*what);
-    return file.cluster ? use({*what, std::move(*file.cluster)}) : refuse(o, file);
+    const auto use_file = [&](const config::cluster* active_nodes) {
+      auto file = read_cluster(*what, active_nodes);
+      return file.cluster ? use({*what, std::move(*file.cluster)}) : refuse(o, file);
+    };
+    if (!o.keep_nodes) return use_file(nullptr);
+    return with_configuration(o, {}, [&](const console::config_answer& a) { return use_file(&a.configuration); });
   }
   return with_configuration(o, version, [&](const console::config_answer& a) {
     return use({"version " + std::to_string(a.version.value), a.configuration});
@@ -68,7 +72,8 @@ int with_previous(const options& o, const std::function<int(const std::string&)>
   return ask_for<console::version_list>(o, console::ask_versions{}, [&](const console::version_list& all) {
     auto old = std::ranges::find(all.versions, false, &console::version_line::in_force);
     if (old == all.versions.end())
-      return fail(o, "no earlier configuration is stored; to compare with a file, run `troupe diff FILE`");
+      return fail(o, because(refusal_kind::unknown_version),
+                  "no earlier configuration is stored; to compare with a file, run `troupe diff FILE`");
     return use(std::to_string(old->version.value));
   });
 }
@@ -107,6 +112,7 @@ void add_diff(CLI::App& troupe, work& chosen) {
               "below their section. The exit status is 0 if the configurations are the same, and 1 if they differ.");
   auto o = std::make_shared<diff_command::options>();
   sub.add_option("WHAT", o->what, "Version numbers or files")->type_name("FILE")->expected(0, 2);
+  add_keep_nodes(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return diff_command::run(*o); }; });
 }

@@ -88,7 +88,7 @@ int run(change_options o) {
     if (!mine.why_not().empty()) return fail(o, mine.why_not());
     o.file = mine.path();
     auto file = read_again(o, text);
-    if (!file) return fail(o, "nothing was changed");
+    if (!file) return fail(o, because(refusal_kind::nothing_changes), "nothing was changed");
     auto status =
         file->cluster ? change_to(o, now.version.value, std::move(*file->cluster), file->found) : refuse(o, *file);
     if (status == good) return status;

@@ -39,11 +39,13 @@ int show(const options& o, const console::evacuation_list& list) {
 }
 
 int record(const options& o, const console::evacuation_list& list) {
-  if (o.node.empty()) return fail(o, "name the node: troupe evacuation " + o.verb + " NODE");
+  if (o.node.empty())
+    return fail(o, because(refusal_kind::invalid_argument), "name the node: troupe evacuation " + o.verb + " NODE");
   auto found = std::ranges::find(list.items, node_name{o.node}, &command::evacuation::node);
   if (found == list.items.end())
-    return fail(o, o.node +
-                       " has no evacuation. One begins when a node with `evacuate = true` is powered off by fencing.");
+    return fail(o, because(refusal_kind::wrong_state, {{"node", o.node}}),
+                o.node +
+                    " has no evacuation. One begins when a node with `evacuate = true` is powered off by fencing.");
   command::evacuation next{found->node, o.fenced == 0 ? found->fenced : log_index{o.fenced}, verbs.at(o.verb),
                            console::cut(o.problem, command::max_note)};
   return give_order(o, next, "Evacuation of " + o.node + " is " + state_name(next.state));

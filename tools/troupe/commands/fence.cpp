@@ -33,10 +33,10 @@ bool talks(const console::member_line& m) {
 
 int vouch_for(const options& o, const console::cluster_status& c, const console::member_line& m, log_index boot) {
   if (boot == m.boot && talks(m))
-    return fail(o, o.what.target.text +
+    return fail(o, because(refusal_kind::node_online, {{"node", o.what.target.text}}), o.what.target.text +
                        " is online, so it cannot be confirmed off. Power it off, wait until `troupe status` no "
                        "longer shows it online, then confirm again.");
-  if (!confirmed(c, m, boot)) return fail(o, "not confirmed; nothing was done");
+  if (!confirmed(c, m, boot)) return fail_unconfirmed(o);
   auto proof = o.what;
   proof.vouched = boot;
   return give_request(o, proof, o.what.target.text + " is marked as fenced: you confirmed that it is off");
@@ -49,18 +49,18 @@ bool may_be_half(const console::cluster_status& c, const node_name& target) {
 
 int vouch(const options& o) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
-    if (!s.cluster) return fail(o, why_no_cluster(s));
+    if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
     if (names_site(*s.cluster, o.what.target.text)) return confirm_site_off(o, s, o.what.target.text, o.what.note);
     bool waits_at_boot = s.replica.leader.empty() && s.cluster->voters.size() == 1 &&
                          s.cluster->voters.front().node == s.node && o.what.target != s.node;
     if (s.replica.leader.empty() && !waits_at_boot && !may_be_half(*s.cluster, o.what.target))
-      return fail(o, unled_refusal(s, o.what.target));
+      return fail(o, because(refusal_kind::no_quorum, {{"node", o.what.target.text}}), unled_refusal(s, o.what.target));
     auto& members = s.cluster->members;
     auto found = std::find_if(members.begin(), members.end(), [&](auto& m) { return m.node == o.what.target; });
     if (found == members.end())
-      return fail(o, "there is no node " + o.what.target.text + " in this cluster. Run `troupe status` to list the nodes.");
+      return fail(o, because(refusal_kind::unknown_node, {{"node", o.what.target.text}}), "there is no node " + o.what.target.text + " in this cluster. Run `troupe status` to list the nodes.");
     if (s.replica.leader.empty()) { // half of the voters needs no more to go on
-      if (!confirmed(*s.cluster, *found, found->boot)) return fail(o, "not confirmed; nothing was done");
+      if (!confirmed(*s.cluster, *found, found->boot)) return fail_unconfirmed(o);
       auto word = o.what;
       word.vouched = found->boot;
       if (waits_at_boot) return give_request(o, word, s.node.text + " no longer waits for " + found->node.text);
@@ -88,7 +88,7 @@ int run(const options& o) {
   if (!on_terminal()) return order(o);
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     auto question = s.cluster ? shot_text(*s.cluster, node) : std::string();
-    if (!question.empty() && !typed(question, node.text)) return fail(o, "not confirmed; nothing was done");
+    if (!question.empty() && !typed(question, node.text)) return fail_unconfirmed(o);
     return order(o);
   });
 }

@@ -62,7 +62,7 @@ int search(const options& o) {
       if (auto match = filtered(e, filter)) found.events.push_back(std::move(*match));
     for (auto& name : o.names) // a removed resource still has its history
       if (now && found.events.empty() && !is_configured(now->configuration, name))
-        return fail(o, "there is no resource, group, node or fence device '" + name + "'. Run `troupe status` to list the names.");
+        return fail(o, because(refusal_kind::unknown_name, {{"name", name}}), "there is no resource, group, node or fence device '" + name + "'. Run `troupe status` to list the names.");
     auto from = all.events.size() == console::max_history ? all.events.front().at : all.searched_from;
     if (!o.all_since && found.events.size() >= o.last)
       found.events.erase(found.events.begin(), found.events.end() - o.last);

@@ -21,7 +21,7 @@ struct options {
 };
 
 int no_key(const options& o, const std::string& why) {
-  if (o.json) print({{"error", why}});
+  if (o.json) print(error_json(why, {}));
   return fail(why);
 }
 

@@ -1,10 +1,9 @@
 // troupe plan [FILE]: what would change, and what the cluster would do. Nothing happens.
 #include "messages/config/sites.hpp"
 #include "tools/client/views/status/sites.hpp"
-#include "tools/troupe/cluster_text.hpp"
+#include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
-#include "tools/troupe/reloadable.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 
 namespace troupe::cli {
@@ -34,8 +33,7 @@ int run(const options& o) {
   if (!o.file.empty()) {
     file = read_to_run(o);
     if (!file.cluster) return refuse(o, file);
-    asked.configuration = std::move(file.cluster);
-    asked.reloadable = reloadable_resources(o, *asked.configuration);
+    asked = plan_question(o, std::move(*file.cluster));
   }
   for (auto& n : o.standby) asked.standby.push_back(node_name{n});
   if (o.failing.empty()) return show(o, file, asked);
@@ -71,6 +69,7 @@ void add_plan(CLI::App& troupe, work& chosen) {
   sub.add_option("--standby", o->standby, "Assume that this node or site is in standby (repeatable)")
       ->type_name("NODE")
       ->allow_extra_args(false);
+  add_keep_nodes(sub, *o);
   add_no_agents(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return plan_detail::run(*o); }; });

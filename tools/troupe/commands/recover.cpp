@@ -202,7 +202,7 @@ std::string question(const here& us, const node::estate& e, const std::vector<cl
 int begin(const options& o, const here& us, env::posix_folder& to, node::estate e,
           const std::vector<cluster::gone_node>& gone) {
   auto name = e.state.config().value.name;
-  if (!typed(question(us, e, gone), name)) return fail(o, "not confirmed; nothing was done");
+  if (!typed(question(us, e, gone), name)) return fail_unconfirmed(o);
   node::operator_word by{user(), {}, {}};
   by.at = env::posix_calendar{}.now();
   fill_random(by.fresh.bytes);

@@ -25,25 +25,18 @@ struct options : file_options {
 };
 
 struct no_answer_to_it : std::runtime_error {
-  using std::runtime_error::runtime_error;
-  exit_status status = bad;
+  explicit no_answer_to_it(no_answer none)
+    : std::runtime_error(none.why)
+    , error(std::move(none)) {}
+  no_answer error;
 };
 
 // What the daemon says; all questions of a rehearsal need their answer.
 template <class Wanted>
 Wanted asked(const talk_options& o, const console::request& r) {
-  auto heard = ask(o, r);
-  auto give_up = [](const std::string& why, exit_status status) {
-    no_answer_to_it e(why);
-    e.status = status;
-    throw e;
-  };
-  if (auto* none = std::get_if<no_answer>(&heard)) give_up(none->why, none->status);
-  auto& answer = std::get<console::answer>(heard);
-  if (auto* refused = std::get_if<console::failed>(&answer)) give_up(refused->why, bad);
-  if (!std::holds_alternative<Wanted>(answer))
-    give_up("unexpected answer from trouped. Use the same version of troupe and trouped", bad);
-  return std::get<Wanted>(std::move(answer));
+  auto heard = answer_to<Wanted>(o, r);
+  if (!heard) throw no_answer_to_it(heard.error());
+  return std::move(*heard);
 }
 
 class rehearsal {
@@ -213,7 +206,7 @@ int run(const options& o) {
     }
     return warnings.empty() && bears_each_loss(all) && storms.weathered ? good : bad;
   } catch (const no_answer_to_it& e) {
-    return fail(o, e.what(), e.status);
+    return fail(o, e.error);
   }
 }
 

@@ -55,12 +55,14 @@ void name_what_has_failed(const options& o, const config::cluster& c) {
 }
 
 int run(const options& o) {
-  if (auto fault = conf::name_fault(o.name); !fault.empty()) return fail(o, "'" + o.name + "' is " + fault);
+  if (auto fault = conf::name_fault(o.name); !fault.empty())
+    return fail(o, because(refusal_kind::invalid_argument, {{"name", o.name}}), "'" + o.name + "' is " + fault);
   bool sets = o.what == "set";
   std::string value;
   if (sets) {
     value = hidden_line("Value of secret " + o.name + ": ");
-    if (auto fault = fault_of(value); !fault.empty()) return fail(o, fault);
+    if (auto fault = fault_of(value); !fault.empty())
+      return fail(o, because(refusal_kind::invalid_argument, {{"name", o.name}}), fault);
   }
   return ask_for<console::config_answer>(o, console::ask_config{}, [&](const console::config_answer& a) {
     const auto& nodes = a.configuration.nodes;

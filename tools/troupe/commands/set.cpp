@@ -17,10 +17,10 @@ int run(const options& o) {
   if (o.unset == o.what.value.has_value()) return fail(o, "give either a value or --unset", usage);
   return with_configuration(o, {}, [&](const console::config_answer& now) {
     auto text = conf::with_key(now.configuration, o.what);
-    if (!text) return fail(o, text.error().text);
+    if (!text) return fail(o, because(refusal_kind::invalid_argument, {{"key", o.what.key}}), text.error().text);
     auto file = read_text_to_run(o, "the new configuration", *text);
     if (!file.cluster) return refuse(o, file);
-    return change_to(o, now.version.value, std::move(*file.cluster), file.found);
+    return change_part(o, now, std::move(*file.cluster), file.found);
   });
 }
 

@@ -17,13 +17,13 @@ struct options : talk_options {
 
 int run(const options& o) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
-    if (!s.cluster) return fail(o, why_no_cluster(s));
+    if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
     auto text = shutdown_text(s);
     auto& name = s.cluster->name;
     if (!o.force && !on_terminal())
-      return fail(o, "refused: " + text + "Add --force to shut down without confirmation.");
-    if (!o.force && !typed(text + "Type the cluster's name to confirm: ", name))
-      return fail(o, "not confirmed; nothing was done");
+      return fail(o, because(refusal_kind::not_confirmed),
+                  "refused: " + text + "Add --force to shut down without confirmation.");
+    if (!o.force && !typed(text + "Type the cluster's name to confirm: ", name)) return fail_unconfirmed(o);
     return give_order(o, command::directive{.kind = command::directive_kind::shutdown, .note = o.reason},
                       "Shutdown of " + name +
                           " requested. All managed resources will stop, then trouped will exit on every node");

@@ -16,6 +16,7 @@ struct options : talk_options {
   bool all = false;
   bool follow = false;
   bool verbose = false;
+  bool active_here = false;
 };
 
 void show(const options& o, const console::node_status& s) {
@@ -35,12 +36,26 @@ std::string unknown_node(const options& o, const console::node_status& s) {
 
 int once(const options& o) {
   return ask_for<console::node_status>(o, console::ask_status{.with_survival = true}, [&](const console::node_status& s) -> int {
-    if (auto why = unknown_node(o, s); !why.empty()) return fail(o, why);
+    if (auto why = unknown_node(o, s); !why.empty()) return fail(o, because(refusal_kind::unknown_node, {{"node", o.only.node}}), why);
     if (o.json)
       print(status_json(s, o.only));
     else
       show(o, s);
     return is_healthy(s) ? good : bad;
+  });
+}
+
+int list_active_here(const options& o) {
+  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
+    std::set<std::string> names;
+    if (s.cluster)
+      for (const auto& h : s.cluster->holders)
+        if (h.node == s.node) names.insert(h.resource.text);
+    if (o.json)
+      print({{"node", s.node.text}, {"resources", names}});
+    else
+      for (const auto& name : names) std::puts(name.c_str());
+    return good;
   });
 }
 
@@ -61,9 +76,10 @@ void show_next(const options& o, const console::node_status& s) {
 }
 
 // In the place of a status, so that nobody takes the last one for the present.
-void show_trouble(const options& o, const std::string& why) {
+void show_trouble(const options& o, const console::failed& trouble) {
+  const auto& why = trouble.why;
   if (o.json)
-    show_line({{"error", why}});
+    show_line(error_json(why, trouble.cause));
   else if (lines_of_output() > 0)
     std::printf("%s%s\n", clear_screen, why.c_str());
   else
@@ -73,10 +89,10 @@ void show_trouble(const options& o, const std::string& why) {
 int go_on(const options& o) {
   return follow(o, {}, [&](const console::answer& answer) -> std::optional<exit_status> {
     if (const auto* s = std::get_if<console::node_status>(&answer)) {
-      if (auto why = unknown_node(o, *s); !why.empty()) return static_cast<exit_status>(fail(o, why));
+      if (auto why = unknown_node(o, *s); !why.empty()) return static_cast<exit_status>(fail(o, because(refusal_kind::unknown_node, {{"node", o.only.node}}), why));
       show_next(o, *s);
     }
-    if (const auto* no = std::get_if<console::failed>(&answer)) show_trouble(o, no->why);
+    if (const auto* no = std::get_if<console::failed>(&answer)) show_trouble(o, *no);
     return {};
   });
 }
@@ -103,9 +119,12 @@ void add_status(CLI::App& troupe, work& chosen) {
   sub.add_option("--name", o->only.name, "Show only resources and groups that match (wildcards: * and ?)")->type_name("RESOURCE");
   sub.add_flag("--all", o->all, "List every resource");
   sub.add_flag("-v,--verbose", o->verbose, "Also show problem kinds, all waits, sessions, boots and the lineage");
+  sub.add_flag("--active-here", o->active_here, "Only list the resources that may be active on this node")->excludes("--follow");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
-    chosen = [o] { return o->follow ? status_command::go_on(*o) : status_command::once(*o); };
+    chosen = [o] {
+ if (o->active_here) return status_command::list_active_here(*o);
+ return o->follow ? status_command::go_on(*o) : status_command::once(*o); };
   });
 }
 

@@ -59,14 +59,11 @@ int run(const options& o) {
   }
   if (!o.tolerate.empty()) {
     auto read = conf::parse_duration(o.tolerate);
-    if (!read) {
-      fail("--tolerate: " + read.error().text);
-      return usage;
-    }
+    if (!read) return fail(o, "--tolerate: " + read.error().text, usage);
     in.tolerate = *read;
   }
   auto derived = conf::derive(in);
-  if (!derived) return fail(derived.error().text);
+  if (!derived) return fail(o, because(refusal_kind::invalid_argument), derived.error().text);
   if (o.json)
     print_json(*derived);
   else

@@ -33,11 +33,13 @@ int run(const options& o) {
   console::ask_node asked{node_name{o.node}, console::about::decisions, o.area, 0};
   bool begun = false;
   return follow(o, {asked}, [&](const console::answer& answer) -> std::optional<exit_status> {
-    if (const auto* no = std::get_if<console::failed>(&answer)) return static_cast<exit_status>(fail(o, no->why));
+    if (const auto* no = std::get_if<console::failed>(&answer))
+      return static_cast<exit_status>(fail(o, no->cause, no->why));
     const auto* facts = std::get_if<console::node_facts>(&answer);
     if (facts == nullptr) return {};
     if (!facts->silent.empty())
-      return static_cast<exit_status>(fail(o, o.node + " is not responding, or its version does not support tracing"));
+      return static_cast<exit_status>(fail(o, because(refusal_kind::node_offline, {{"node", o.node}}),
+                                           o.node + " is not responding, or its version does not support tracing"));
     if (!std::exchange(begun, true)) std::fputs("Tracing. Press Ctrl-C to stop.\n", stderr); // maybe nothing for long
     show(o, *facts);
     return {};

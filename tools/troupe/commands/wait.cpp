@@ -14,38 +14,11 @@ struct options : talk_options {
   std::vector<std::string> names;
 };
 
-// Empty: all are known.
-std::optional<std::string> unknown_name(const options& o, const console::cluster_status& c) {
-  for (const auto& name : o.names)
-    if (c.services.size() < console::max_rows &&
-        std::ranges::none_of(c.services, [&](const auto& s) { return settle::is_named(s, name); }) &&
-        std::ranges::none_of(c.members, [&](const auto& m) { return settle::is_named(m, name); }))
-      return name;
-  return std::nullopt;
-}
-
-verdict check_names(const options& o) {
-  auto s = settle::quorate_status(o);
-  if (s && unknown_name(o, *s->cluster)) s = settle::quorate_status(o, true); // it may be new on another node
-  if (!s) return s.error();
-  const auto name = unknown_name(o, *s->cluster);
-  if (!name) return {};
-  return {result_kind::blocked,
-          "there is no resource, group or node '" + *name + "'. Run `troupe status` to list the names."};
-}
-
 verdict wait_for_names(options o) {
-  const auto began = settle::clock_now();
   o.wait = std::min(o.wait, 2 + static_cast<unsigned>(o.settle_timeout / std::chrono::seconds{1}));
   // A wrong socket must not cost the whole timeout.
   if (auto s = settle::quorate_status(o); !s && s.error().kind == result_kind::unreachable) return s.error();
-  if (auto v = settle::poll_until(
-          o.settle_timeout, [&] { return check_names(o); }, progress_printer(o));
-      !v.reached())
-    return v;
-  o.settle_timeout -=
-      std::min<duration>(o.settle_timeout, std::chrono::floor<std::chrono::seconds>(settle::clock_now() - began));
-  return settle::wait_for(o, {.names = o.names}, progress_printer(o));
+  return settle::wait_for_answer(o, {.scope = console::settle_scope::existing, .names = o.names}, progress_printer(o));
 }
 
 } // namespace wait_command

@@ -84,7 +84,9 @@ int report_refusal(const options& o, const protocol::join_token& token, const st
                    : fmt::format("no answer from {} within {} s. Check that trouped is running there, that the port is "
                                  "open for UDP and TCP, and that `troupe token list` there shows token {}.",
                                  fmt::join(asked, ", "), o.wait, command::id_of_token(token.key_pair().key()).text);
-  if (o.json) print({{"error", why}, {"reason", reply ? name_of(reply->result) : "no-answer"}});
+  if (o.json)
+    print(with_cause({{"error", why}, {"reason", reply ? name_of(reply->result) : "no-answer"}},
+                     because(reply ? refusal_kind::join_refused : refusal_kind::no_answer)));
   return fail(why);
 }
 
@@ -120,7 +122,8 @@ int report_online(const options& o, const local_node& node, bool changed) {
   const auto* self = config::find_node(c, node.settings.name);
   if (self == nullptr)
     return fail(o, "the running trouped has another node name than " + node.file + ". Fix the file.");
-  if (auto conflict = conf::join_conflict(*self, wanted_node(o, node)); !conflict.empty()) return fail(o, conflict);
+  if (auto conflict = conf::join_conflict(*self, wanted_node(o, node)); !conflict.empty())
+    return fail(o, because(refusal_kind::conflict), conflict);
   if (changed) wait_for_election(node, c);
   if (o.json) {
     print(node_json(node, c.name, *self, changed));
@@ -176,15 +179,16 @@ int enroll(const options& o, local_node& node, const protocol::join_token& token
 
 int run(const options& o) {
   auto token = read_token(o);
-  if (!token) return fail(o, token.error().text);
+  if (!token) return fail(o, because(refusal_kind::invalid_argument), token.error().text);
   auto node = inspect_node(o, token->contacts);
   if (!node) return fail(o, node.error().text);
   bool same_cluster = node->lineage && protocol::tag_of(*node->lineage) == token->cluster;
   if (node->is_member() && !same_cluster)
-    return fail(o, fmt::format("this machine already belongs to another cluster, named {}. Run `troupe node remove {}` "
-                               "on another node of that cluster. If it has no other node or no longer lists this one, "
-                               "stop trouped and empty {}.",
-                               node->cluster, node->settings.name.text, node->settings.data));
+    return fail(o, because(refusal_kind::already_exists),
+                fmt::format("this machine already belongs to another cluster, named {}. Run `troupe node remove {}` "
+                            "on another node of that cluster. If it has no other node or no longer lists this one, "
+                            "stop trouped and empty {}.",
+                            node->cluster, node->settings.name.text, node->settings.data));
   if (node->is_member() && is_online(query_status(node->daemon))) return report_online(o, *node, false);
   return enroll(o, *node, *token, same_cluster);
 }

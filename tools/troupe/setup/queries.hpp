@@ -4,19 +4,13 @@
 #include "actors/env/posix_basics.hpp"
 #include "messages/types/result.hpp"
 #include "tools/client/ask.hpp"
-
-#include <poll.h>
+#include "tools/client/settle/poll.hpp"
 
 namespace troupe::cli::setup {
 
 template <class Answer>
 result<Answer> query(const talk_options& o, const console::request& request) {
-  auto heard = ask(o, request);
-  if (const auto* none = std::get_if<no_answer>(&heard)) return failure(none->why);
-  auto& answer = std::get<console::answer>(heard);
-  if (const auto* refused = std::get_if<console::failed>(&answer)) return failure(refused->why);
-  if (auto* wanted = std::get_if<Answer>(&answer)) return std::move(*wanted);
-  return failure("unexpected response from the daemon. Use the same version for all Troupe programs.");
+  return answer_to<Answer>(o, request).map_error([](const no_answer& none) { return error{none.why}; });
 }
 
 inline result<console::node_status> query_status(const talk_options& o) {
@@ -40,12 +34,8 @@ inline result<void> check_enrollment_level(const console::node_status& s) {
 }
 
 // False if the time ran out.
-template <class Condition>
-bool poll_until(duration limit, Condition is_met) {
-  constexpr int interval_ms = 200;
-  for (auto deadline = env::posix_now() + limit; !is_met(); ::poll(nullptr, 0, interval_ms))
-    if (env::posix_now() >= deadline) return false;
-  return true;
+inline bool poll_until(duration limit, const std::function<bool()>& is_met) {
+  return settle::holds_within(limit, is_met);
 }
 
 } // namespace troupe::cli::setup

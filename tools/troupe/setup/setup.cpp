@@ -74,12 +74,14 @@ int report(const options& o, const local_node& node, const console::node_status&
   const auto* self = config::find_node(c, status.node);
   if (self == nullptr) return fail(o, status.node.text + " was removed from the cluster. Run `troupe join`.");
   if (!o.cluster.empty() && o.cluster != c.name)
-    return fail(o, fmt::format("this node already belongs to cluster {}. Omit --cluster, or rename the cluster with "
-                               "`troupe set cluster.name {}`.",
-                               c.name, o.cluster));
+    return fail(o, because(refusal_kind::already_exists),
+                fmt::format("this node already belongs to cluster {}. Omit --cluster, or rename the cluster with "
+                            "`troupe set cluster.name {}`.",
+                            c.name, o.cluster));
   auto wanted = *self;
   wanted.site = o.site;
-  if (auto conflict = conf::join_conflict(*self, wanted); !conflict.empty()) return fail(o, conflict);
+  if (auto conflict = conf::join_conflict(*self, wanted); !conflict.empty())
+    return fail(o, because(refusal_kind::conflict), conflict);
   auto out = node_json(node, c.name, *self, changed);
   out["token"] = nullptr;
   out["join_command"] = nullptr;

@@ -82,7 +82,9 @@ std::optional<command::token_id> id_in(const std::string& text) {
 }
 
 int revoke(const options& o, const console::node_status&) {
-  auto unknown = [&] { return fail(o, "no such token. Run `troupe token list` to see the IDs."); };
+  auto unknown = [&] {
+    return fail(o, because(refusal_kind::unknown_token), "no such token. Run `troupe token list` to see the IDs.");
+  };
   auto id = id_in(o.id);
   if (!id) return unknown();
   return ask_for<console::ordered>(
@@ -90,7 +92,7 @@ int revoke(const options& o, const console::node_status&) {
         auto refused = done.what.refused;
         if (refused == refusal::no_directive) return unknown();
         if (refused != refusal::none && refused != refusal::nothing_changes)
-          return fail(o, "refused: " + std::string(plain_text(refused)));
+          return fail(o, because(console::kind_of(refused)), "refused: " + std::string(plain_text(refused)));
         if (o.json)
           print({{"id", id->text}, {"changed", refused == refusal::none}});
         else
@@ -102,7 +104,9 @@ int revoke(const options& o, const console::node_status&) {
 int run(const options& o, int (*action)(const options&, const console::node_status&)) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& status) {
     auto supported = check_enrollment_level(status);
-    return supported ? action(o, status) : fail(o, supported.error().text);
+    return supported ? action(o, status)
+                     : fail(o, because(status.cluster ? refusal_kind::level_too_low : refusal_kind::no_cluster),
+                            supported.error().text);
   });
 }
 

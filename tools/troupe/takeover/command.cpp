@@ -79,7 +79,7 @@ int run_here(const options& o) {
   }
   auto answer = result_json(s);
   if (!why.empty()) answer["error"] = why;
-  if (o.json) print(answer);
+  if (o.json) print(why.empty() ? answer : with_cause(answer, {}));
   return why.empty() ? int{good} : fail(why);
 }
 

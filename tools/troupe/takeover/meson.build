@@ -5,7 +5,8 @@ takeover_core_lib = static_library('takeover_core', 'cib_commands.cpp', 'cib_sta
   include_directories: root_inc, dependencies: takeover_core_needs)
 takeover_core_dep = declare_dependency(link_with: takeover_core_lib, dependencies: takeover_core_needs)
 
-takeover_needs = [takeover_core_dep, child_process_dep, cli11_dep, cli_text_dep, conf_difference_dep, env_posix_dep, json_dep]
+takeover_needs = [takeover_core_dep, child_process_dep, cli11_dep, cli_text_dep, conf_difference_dep, env_posix_dep, json_dep,
+  settle_dep]
 takeover_lib = static_library('takeover',
     'command.cpp',
     'guard.cpp',

@@ -6,8 +6,6 @@
 
 #include <fmt/format.h>
 
-#include <thread>
-
 namespace troupe::cli::takeover {
 
 void session::save() {
@@ -81,14 +79,6 @@ void session::wait_until(const std::string& what, const std::function<bool()>& c
   };
   if (!holds_within(timeout, attempt))
     throw step_failure(fmt::format("timed out after {} waiting until {}{}", conf::text_of(timeout), what, cause));
-}
-
-bool holds_within(duration limit, const std::function<bool()>& condition) {
-  for (const auto deadline = env::posix_now() + limit; !condition();) {
-    if (env::posix_now() >= deadline) return false;
-    std::this_thread::sleep_for(std::chrono::milliseconds{500});
-  }
-  return true;
 }
 
 stamp current_date() {

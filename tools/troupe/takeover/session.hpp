@@ -1,6 +1,7 @@
 // One run of `troupe takeover`: its options, its progress, and what it tells the operator.
 #pragma once
 
+#include "tools/client/settle/poll.hpp"
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/takeover/cib_state.hpp"
 #include "tools/troupe/takeover/progress.hpp"
@@ -45,7 +46,7 @@ struct session {
   void wait_until(const std::string& what, const std::function<bool()>& condition) const;
 };
 
-bool holds_within(duration limit, const std::function<bool()>& condition);
+using settle::holds_within;
 stamp current_date();
 std::string action_text(const planned_action& a);
 

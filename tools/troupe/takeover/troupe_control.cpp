@@ -3,6 +3,7 @@
 #include "conf/cluster/cluster_file.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/ticket.hpp"
+#include "tools/client/settle/wait.hpp"
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/troupe/takeover/cib_commands.hpp"
 #include "tools/troupe/takeover/conversion.hpp"
@@ -24,12 +25,9 @@ talk_options local_daemon(const session& s) {
 
 template <class Answer>
 Answer query(const session& s, const console::request& request) {
-  auto heard = ask(local_daemon(s), request);
-  if (const auto* none = std::get_if<no_answer>(&heard)) throw step_failure(none->why);
-  auto& answer = std::get<console::answer>(heard);
-  if (auto* wanted = std::get_if<Answer>(&answer)) return std::move(*wanted);
-  const auto* failed = std::get_if<console::failed>(&answer);
-  throw step_failure(failed != nullptr ? failed->why : "unexpected response from the daemon. Restart trouped");
+  auto heard = answer_to<Answer>(local_daemon(s), request);
+  if (!heard) throw step_failure(heard.error().why);
+  return std::move(*heard);
 }
 
 void submit(const session& s, command::body what) {
@@ -53,14 +51,21 @@ void configure(const session& s, const config::cluster& next) {
                                   s.given.undo ? "handback to Pacemaker" : "takeover from Pacemaker"});
 }
 
-bool is_settled(const session& s) {
-  const auto status = cluster_status(s);
-  for (const auto& m : status.members) {
+// These two throw the reason for waiting.
+bool have_all_joined(const session& s) {
+  for (const auto& m : cluster_status(s).members) {
     if (m.here != console::presence::joined) throw step_failure(m.node.text + " is not online");
     if (m.not_probed > 0) throw step_failure(m.node.text + " has not finished its probes");
   }
-  return std::ranges::none_of(status.holders, [](const auto& h) { return h.open.has_value(); }) &&
-         std::ranges::all_of(status.attempts, &console::attempt_line::failed);
+  return true;
+}
+
+bool is_settled(const session& s) {
+  if (!have_all_joined(s)) return false;
+  const auto status = settle::judged_status(local_daemon(s), {.scope = console::settle_scope::idle});
+  const auto verdict = status ? status->settling->verdict : status.error();
+  if (!verdict.reached()) throw step_failure(verdict.reason);
+  return true;
 }
 
 } // namespace troupe_control_detail
@@ -119,7 +124,7 @@ void form_cluster(const session& s, const config::cluster& target) {
 
 void await_troupe_nodes(const session& s) {
   for (const auto& node : s.state.nodes) change(node.machine(), "systemctl start trouped", s.timeout);
-  s.wait_until("Troupe is idle on all nodes", [&] { return is_settled(s); });
+  s.wait_until("all nodes are online", [&] { return have_all_joined(s); });
 }
 
 void pause_troupe(const session& s) {

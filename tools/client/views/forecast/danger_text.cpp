@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 
 namespace troupe::cli {
@@ -61,16 +60,6 @@ std::string losses_text(const console::plan_answer& p) {
   for (std::size_t i = 0; i < lines.size() && i < max_dangers; ++i) out += "  " + lines[i] + "\n";
   if (lines.size() > max_dangers) out += fmt::format("  and {} more; see `troupe plan`\n", lines.size() - max_dangers);
   return out;
-}
-
-std::optional<std::uint64_t> version_in(const std::string& first_line) {
-  constexpr std::string_view mark = ": version ";
-  auto at = first_line.rfind(mark);
-  if (!first_line.starts_with("# The configuration of cluster ") || at == std::string::npos) return std::nullopt;
-  std::uint64_t version = 0;
-  auto* end = first_line.data() + first_line.size();
-  auto [rest, wrong] = std::from_chars(first_line.data() + at + mark.size(), end, version);
-  return wrong == std::errc{} && rest != end && *rest == '.' ? std::optional(version) : std::nullopt;
 }
 
 // It has put itself on standby, and goes when its services have moved.

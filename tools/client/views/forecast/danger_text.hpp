@@ -16,9 +16,6 @@ std::string shot_text(const console::cluster_status& c, const node_name& node);
 // What a new configuration removes, and which running services it stops, a line each; empty: nothing.
 std::string losses_text(const console::plan_answer& p);
 
-// The version that a file was made from, as the first line of `troupe config` says it.
-std::optional<std::uint64_t> version_in(const std::string& first_line);
-
 // The members that are here now, as far as this node hears. Of one that belongs to a cluster.
 std::vector<node_name> heard_by(const console::node_status& s);
 

@@ -59,14 +59,6 @@ TEST_CASE("what a configuration stops only when maintenance ends is a loss as we
   CHECK(losses_text(p) == "  stops db when it is managed again\n");
 }
 
-TEST_CASE("the version in a file's first line") {
-  CHECK(version_in("# The configuration of cluster shop: version 95.") == 95);
-  for (auto other : {"", "# The configuration of cluster shop: version 95", "# version 95.", "[cluster]",
-                     "# The configuration of cluster shop: version x.",
-                     "# The configuration of cluster shop: version 99999999999999999999999."})
-    CHECK_FALSE(version_in(other));
-}
-
 TEST_CASE("what ends with a shutdown, and who cannot be told") {
   CHECK(shutdown_text(three()) == "This shuts down cluster shop. Resources to stop: db, web.\n"
                                   "n3 will not receive the request: not online.\n");

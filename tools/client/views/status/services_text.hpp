@@ -1,6 +1,7 @@
 // The resource table of a status: one line for each resource, and groups with their members. Pure.
 #pragma once
 
+#include "actors/console/health/resource_text.hpp"
 #include "actors/console/health/status_rows.hpp"
 #include "tools/client/views/view.hpp"
 
@@ -11,10 +12,7 @@
 namespace troupe::cli {
 
 std::string services_text(const std::vector<service_row>& rows, bool colours = false);
-// Of one service: where it runs, how it is, and the same as a word for programs.
-std::string runs_on(const console::cluster_status& c, const console::service_line& s);
-std::string state_text(const console::cluster_status& c, const console::service_line& s);
-std::string_view word_of(console::service_state s);
-std::string_view progress_word(config::action action); // "starting"
+std::string_view word_of(console::service_state s); // for programs
+using console::progress_word, console::runs_on, console::state_text;
 
 } // namespace troupe::cli

@@ -4,12 +4,6 @@
 
 namespace troupe::cli {
 
-bool names_site(const console::cluster_status& c, const std::string& name) {
-  auto is_that_node = [&](const console::member_line& m) { return m.configured && m.node.text == name; };
-  return !name.empty() && std::ranges::count(c.members, name, &console::member_line::site) > 0 &&
-         std::ranges::none_of(c.members, is_that_node);
-}
-
 nlohmann::ordered_json sites_json(const console::node_status& s) {
   auto texts = [](const std::vector<node_name>& nodes) {
     auto list = nlohmann::ordered_json::array();

@@ -7,8 +7,7 @@
 
 namespace troupe::cli {
 
-// Where a command takes a node or a site, a node of that name comes first.
-bool names_site(const console::cluster_status& c, const std::string& name);
+using console::names_site;
 
 nlohmann::ordered_json sites_json(const console::node_status& s);
 

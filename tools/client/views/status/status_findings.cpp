@@ -25,11 +25,6 @@ bool is_healthy(const console::node_status& s) {
   return console::has_only_notices(problems(s));
 }
 
-std::string why_no_cluster(const console::node_status& s) {
-  using enum console::finding_kind;
-  return text_of(console::describe({.kind = s.replica.as == console::part::none ? no_cluster : status_unavailable}));
-}
-
 std::vector<std::string> notices(config::fencing_policy p) {
   std::vector<std::string> out;
   for (auto& f : console::policy_findings(p)) out.push_back(text_of(describe(f)));

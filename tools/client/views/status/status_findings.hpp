@@ -1,6 +1,7 @@
 // The health of a status, as its daemon has judged it. Its text, its JSON and its exit status all follow from it. Pure.
 #pragma once
 
+#include "actors/console/health/assessment.hpp"
 #include "actors/console/health/status_rows.hpp"
 
 #include <string>
@@ -18,7 +19,7 @@ std::vector<problem> problems(const console::node_status& s);
 std::vector<console::finding> findings(const console::node_status& s);
 bool is_healthy(const console::node_status& s); // there are only notices, so the exit status is 0
 
-std::string why_no_cluster(const console::node_status& s); // for an answer without a cluster
+using console::why_no_cluster;
 std::vector<std::string> notices(config::fencing_policy p);
 
 } // namespace troupe::cli

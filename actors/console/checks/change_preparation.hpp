@@ -1,0 +1,27 @@
+// Completes a configuration change before it is planned or submitted: merges it with the changes that others have made
+// since its author read the configuration, and decides which resources are reloaded instead of restarted.
+#pragma once
+
+#include "actors/console/checks/change_check.hpp"
+
+namespace troupe::console::checks {
+
+struct prepare_change { // answered with prepared_change
+  cluster::state_ptr whole;
+  command::config_set change;
+  change_terms terms;
+};
+
+struct prepared_change {
+  command::config_set change;           // for the state of the request
+  std::vector<std::string> conflicts{}; // what has changed since; then `change` is unaltered
+};
+
+// Answers one request within inquiry_patience, and ends.
+caf::behavior change_preparation(inquiry_actor* self, env::environment* env, const watching::directory_ptr& directory,
+                                 const std::string& path, installed_agents installed);
+
+} // namespace troupe::console::checks
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::prepare_change)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::prepared_change)

@@ -1,0 +1,162 @@
+#include "actors/console/health/request_results.hpp"
+
+#include "actors/console/health/status_rows.hpp"
+#include "messages/console/procedure_text.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::console {
+
+namespace request_detail {
+
+using command::directive_kind;
+
+bool has_request(const cluster_status& c, directive_kind kind, const std::string& subject) {
+  return std::ranges::any_of(c.directives, [&](const auto& d) { return d.kind == kind && d.subject == subject; });
+}
+
+bool is_online(const cluster_status& c, const node_name& node) {
+  auto member = std::ranges::find(c.members, node, &member_line::node);
+  return member != c.members.end() && member->here == presence::joined;
+}
+
+// The functions below return an obstacle and its fix, or nothing.
+std::string maintenance_of(const cluster_status& c, const std::string& subject) {
+  if (has_request(c, directive_kind::maintenance, ""))
+    return "the cluster is in maintenance. Run `troupe maintenance off`.";
+  if (has_request(c, directive_kind::maintenance, subject))
+    return fmt::format("{0} is in maintenance. Run `troupe maintenance off {0}`.", subject);
+  return {};
+}
+
+std::string resource_obstacle(const cluster_status& c, const service_line& s) {
+  for (const auto& subject : {s.resource.text, s.group})
+    if (auto why = maintenance_of(c, subject); !why.empty()) return why;
+  return s.managed ? "" : s.resource.text + " is unmanaged. Set `managed = true` in its configuration.";
+}
+
+std::string node_obstacle(const cluster_status& c, const node_name& node) {
+  if (!is_online(c, node)) return node.text + " is not online. Check `troupe status`.";
+  return maintenance_of(c, node.text);
+}
+
+std::string obstacle(const cluster_status& c, const command::directive& request) {
+  bool moves = request.kind == directive_kind::move;
+  for (const auto& s : c.services) {
+    if (s.resource.text != request.subject && s.group != request.subject) continue;
+    if (auto why = resource_obstacle(c, s); !why.empty()) return why;
+    if (moves && s.wanted == config::role::stopped)
+      return fmt::format("{} is stopped. Run `troupe start {}`.", s.resource.text, request.subject);
+  }
+  if (!moves) return request.node.empty() ? "" : maintenance_of(c, request.node.text);
+  for (const auto& d : c.directives)
+    if (d.kind == directive_kind::ban && d.subject == request.subject && d.node == request.to)
+      return fmt::format("{0} is banned from {1}. Run `troupe unban {0} {1}`.", d.subject, d.node.text);
+  if (has_request(c, directive_kind::standby, request.to.text))
+    return fmt::format("{0} is in standby. Run `troupe unstandby {0}`.", request.to.text);
+  return node_obstacle(c, request.to);
+}
+
+std::string drain_obstacle(const cluster_status& c, const node_name& node) {
+  auto why = node_obstacle(c, node);
+  for (const auto& h : c.holders) {
+    if (h.node != node) continue;
+    auto s = std::ranges::find(c.services, h.resource, &service_line::resource);
+    if (why.empty() && s != c.services.end()) why = resource_obstacle(c, *s);
+  }
+  return why;
+}
+
+settle_verdict unmet(const cluster_status& c, const command::directive& request, const resource_name& r,
+                     const std::string& state) {
+  const auto why = request_obstacle(c, request);
+  const auto rest = why.empty() ? fmt::format(". Run `troupe why {}`.", r.text) : ": " + why;
+  return {settle_result::blocked, r.text + " " + state + rest, usual_patience};
+}
+
+// An empty node stands for any node.
+bool is_active(const cluster_status& c, const service_line& s, const node_name& node, bool promoted) {
+  const auto fits = [&](const auto& at) {
+    return (node.empty() || at.node == node) && (!promoted || at.role == config::role::promoted);
+  };
+  bool found = c.left_out > 0 && std::ranges::any_of(s.places, fits); // the list of holders may be cut
+  for_each_holder(c, s.resource, [&](const auto& h) { found = found || fits(h); });
+  return found;
+}
+
+// What is wrong with one resource of the request; empty: nothing.
+std::string shortfall(const cluster_status& c, const command::directive& d, const service_line& s) {
+  const bool promoted = s.promotable && d.role == config::role::promoted;
+  switch (d.kind) {
+  case directive_kind::target_role:
+    if (d.role == config::role::stopped) return is_active(c, s, {}, false) ? "is still active" : "";
+    if (!is_active(c, s, {}, false)) return "is not running";
+    if (promoted == is_active(c, s, {}, true)) return {};
+    return promoted ? "is not promoted" : "is still promoted";
+  case directive_kind::ban:
+    if (!is_active(c, s, d.node, d.role == config::role::promoted)) return {};
+    return (promoted ? "is still promoted on " : "is still active on ") + d.node.text;
+  default: return {};
+  }
+}
+
+// A member of a group that an operator has stopped does not count, and one instance of a numbered clone is enough.
+settle_verdict runs_as_requested(const cluster_status& c, const command::directive& d) {
+  const bool promoted = d.kind == directive_kind::move && std::ranges::any_of(c.services, [&](const auto& s) {
+                          return is_named(s, d.subject) && s.promotable && s.wanted == config::role::promoted;
+                        });
+  if (std::ranges::any_of(c.services,
+                          [&](const auto& s) { return is_named(s, d.subject) && is_active(c, s, d.to, promoted); }))
+    return {};
+  return unmet(c, d, resource_name{d.subject},
+               (promoted ? "is not promoted" : "is not running") + (d.to.empty() ? std::string() : " on " + d.to.text));
+}
+
+settle_verdict restarted(const cluster_status& c, const command::directive& d) {
+  const auto* stored = find_directive(c, d.kind, d.subject);
+  if (stored == nullptr || !stored->restart) return runs_as_requested(c, d);
+  const auto& p = *stored->restart;
+  auto text = fmt::format("restart of {} {}", d.subject, restart_text(p));
+  if (p.state == command::restart_state::running) return {settle_result::pending, text};
+  for (const auto& f : c.failures)
+    if (p.state == command::restart_state::resource_failed && f.resource == p.resource && f.node == p.node)
+      text += fmt::format(" ({}, exit code {}{})", f.operation, f.exit_code, f.note.empty() ? "" : ": " + f.note);
+  if (!p.remaining.empty()) text += fmt::format(". Instances not restarted: {}", p.remaining.size());
+  return {settle_result::blocked,
+          fmt::format("{}. Run `troupe why {}`.", text, p.resource.empty() ? p.node.text : p.resource.text)};
+}
+
+} // namespace request_detail
+
+std::string request_obstacle(const cluster_status& c, const command::directive& request) {
+  if (request.kind == command::directive_kind::standby)
+    return request_detail::drain_obstacle(c, node_name{request.subject});
+  return request_detail::obstacle(c, request);
+}
+
+settle_verdict assess_request(const cluster_status& c, const command::directive& request) {
+  using namespace request_detail;
+  if (request.lifted) return {};
+  if (request.kind == directive_kind::restart) return restarted(c, request);
+  if (request.kind == directive_kind::move) return runs_as_requested(c, request);
+  const node_name node{request.subject};
+  if (request.kind == directive_kind::standby) {
+    if (find_directive(c, request.kind, request.subject) == nullptr)
+      return {settle_result::blocked,
+              "the standby of " + node.text + " was cancelled or has expired. Check `troupe history`."};
+    const auto left = std::ranges::find(c.holders, node, &holder_line::node);
+    return left == c.holders.end() ? settle_verdict{}
+                                   : unmet(c, request, left->resource, "is still active on " + node.text);
+  }
+  if (request.kind == directive_kind::fence) {
+    const bool open = find_directive(c, request.kind, request.subject) != nullptr ||
+                      std::ranges::count(c.attempts, node, &attempt_line::target) > 0;
+    return open ? settle_verdict{settle_result::pending, node.text + " is not yet fenced"} : settle_verdict{};
+  }
+  for (const auto& s : c.services)
+    if (auto state = is_named(s, request.subject) ? shortfall(c, request, s) : ""; !state.empty())
+      return unmet(c, request, s.resource, state);
+  return {};
+}
+
+} // namespace troupe::console

@@ -1,0 +1,412 @@
+#include "actors/console/health/settled.hpp"
+
+#include "actors/console/health/assessment.hpp"
+#include "actors/console/health/finders.hpp"
+#include "actors/console/health/request_results.hpp"
+#include "actors/console/health/resource_text.hpp"
+#include "actors/console/health/sites.hpp"
+#include "messages/console/procedure_text.hpp"
+
+#include <fmt/format.h>
+
+#include <map>
+
+namespace troupe::console {
+
+namespace settling {
+
+using command::directive_kind;
+
+constexpr std::uint32_t hopeless_attempts = 3;                   // the cluster keeps trying, but the wait ends
+constexpr duration promotion_patience = std::chrono::minutes{2}; // agents set scores in a later monitor
+constexpr std::size_t max_dependency_chain = 256;
+constexpr std::size_t max_explained = 256;
+
+bool is_at_rest(service_state s) {
+  return s == service_state::good || s == service_state::stopped;
+}
+
+earlier_state state_of(const service_line& s) {
+  using enum service_state;
+  if (s.now == stopped) return earlier_state::stopped;
+  if (s.now == under_way || s.now == due || s.now == waits) return earlier_state::busy;
+  if (s.now != good) return earlier_state::blocked;
+  const bool demoted =
+      s.promotable && std::ranges::count(s.places, config::role::promoted, &command::placement::role) == 0;
+  return demoted ? earlier_state::demoted : earlier_state::running;
+}
+
+// Stopped or demoted, as requested.
+bool is_held_down(const service_line& s) {
+  return state_of(s) == earlier_state::stopped || state_of(s) == earlier_state::demoted;
+}
+
+// Replaces each site by its nodes.
+settle_question without_sites(settle_question g, const cluster_status& c) {
+  const auto drains_site = [&](const auto& d) { return d.kind == directive_kind::standby && names_site(c, d.subject); };
+  for (const auto& m : c.members) {
+    if (m.site.empty() || !names_site(c, m.site)) continue;
+    if (std::ranges::count(g.names, m.site) > 0) g.names.push_back(m.node.text);
+    const auto d = std::ranges::find(g.requests, m.site, &awaited_request::subject);
+    if (d != g.requests.end() && drains_site(*d) && !m.witness)
+      g.requests.push_back({.subject = m.node.text, .lifted = d->lifted});
+  }
+  std::erase_if(g.requests, drains_site);
+  return g;
+}
+
+std::set<std::string> names_in(const settle_question& g) {
+  std::set<std::string> out(g.names.begin(), g.names.end());
+  for (const auto& d : g.requests)
+    if (!d.subject.empty()) out.insert(d.subject);
+  return out;
+}
+
+bool is_on_any(const cluster_status& c, const resource_name& r, const std::set<std::string>& nodes) {
+  bool there = false;
+  for_each_holder(c, r, [&](const auto& h) { there = there || nodes.contains(h.node.text); });
+  return there;
+}
+
+settle_verdict assess_names(const settle_question& g, const cluster_status& c) {
+  if (g.scope != settle_scope::existing || c.left_out > 0) return {};
+  for (const auto& name : g.names)
+    if (std::ranges::none_of(c.services, [&](const auto& s) { return is_named(s, name); }) &&
+        std::ranges::none_of(c.members, [&](const auto& m) { return is_named(m, name); }))
+      return {settle_result::blocked,
+              "there is no resource, group or node '" + name + "'. Run `troupe status` to list the names."};
+  return {};
+}
+
+settle_verdict assess_idle(const plan_answer& plan, const cluster_status& c) {
+  if (!plan.steps.empty()) return {settle_result::pending, plan.steps.front().what};
+  for (const auto& s : c.services)
+    if (s.now == service_state::under_way || s.now == service_state::due)
+      return {settle_result::pending, s.resource.text + ": " + state_text(c, s)};
+  for (const auto& h : c.holders)
+    if (h.open) return {settle_result::pending, fmt::format("{} is {}", h.resource.text, progress_word(*h.open))};
+  for (const auto& a : c.attempts)
+    if (!a.failed) return {settle_result::pending, a.target.text + " is being fenced"};
+  return {};
+}
+
+class assessor {
+public:
+  assessor(const settle_question& wanted, const plan_answer& plan, const node_status& status)
+    : goal_(wanted)
+    , plan_(plan)
+    , status_(status)
+    , c_(*status.cluster)
+    , names_(names_in(wanted))
+    , called_by_name_(wanted.names.begin(), wanted.names.end()) {
+    for (const auto& s : c_.services) services_[s.resource] = &s;
+    for (const auto& step : plan_.steps)
+      if (auto*& first = steps_[step.resource]; first == nullptr || first->kind == step_kind::place) first = &step;
+    for (const auto& step : plan_.steps)
+      if (names_.contains(step.node.text)) on_named_nodes_.insert(step.resource);
+    for (const auto& was : goal_.before) {
+      earlier_[was.resource] = was.state;
+      if (was.on_named_node) on_named_nodes_.insert(was.resource);
+      const auto* now = service(was.resource);
+      newly_held_down_ = newly_held_down_ || (now != nullptr && is_held_down(*now) && state_of(*now) != was.state);
+    }
+    for (const auto& w : c_.waits) waits_[w.resource].push_back(&w);
+    add_resource_findings(c_, facts_);
+    add_node_findings(status, facts_);
+    for (const auto& f : facts_) facts_of_[f.resource].push_back(&f);
+    unreachable_.insert(goal_.silent.begin(), goal_.silent.end());
+    for (const auto& f : facts_)
+      if (f.kind == finding_kind::node_unreachable) unreachable_.insert(f.node);
+    if (std::ranges::any_of(c_.members, [](const auto& m) { return !m.cut_from.empty(); }))
+      unreachable_.clear(); // a third node may relay
+    retrying_ = std::ranges::any_of(facts_, is_failure) ||
+                std::ranges::any_of(c_.attempts, [](const auto& a) { return a.failed || a.failures > 0; });
+  }
+
+  settle_verdict run() {
+    for (const auto& s : c_.services) consider(s);
+    for (const auto& name : goal_.names) consider_node(node_name{name});
+    const bool everything = names_.empty() && !goal_.after_change;
+    for (const auto& step : plan_.steps)
+      if (step.kind == step_kind::look || (step.kind == step_kind::fence && everything))
+        note({settle_result::pending, step.what});
+    if (plan_.cut || plan_.steps.size() >= max_rows) note({settle_result::pending, "thousands of actions remain"});
+    if (c_.left_out > 0 && std::ranges::none_of(c_.services, console::is_at_rest)) // those at rest are omitted first
+      note({settle_result::pending, "thousands of resources are not in their target state"});
+    const auto idle = consider_requests();
+    if (!failed_.reached()) return failed_;
+    if (pending_count_ > 1) pending_.reason += fmt::format(" (and {} more)", pending_count_ - 1);
+    if (!pending_.reached()) return pending_;
+    if (blocked_.reached()) return idle;
+    if (std::ranges::any_of(c_.members, [&](const auto& m) { return may_resolve_itself(m); }))
+      return {settle_result::pending, blocked_.reason};
+    return blocked_;
+  }
+
+private:
+  template <class Row>
+  using by_resource = std::map<resource_name, std::vector<const Row*>>;
+
+  template <class Row>
+  static const std::vector<const Row*>& rows_of(const by_resource<Row>& all, const service_line& s) {
+    static const std::vector<const Row*> none;
+    const auto found = all.find(s.resource);
+    return found == all.end() ? none : found->second;
+  }
+
+  static bool is_among(const service_line& s, const std::set<std::string>& names) {
+    return names.contains(s.resource.text) || (!s.group.empty() && names.contains(s.group));
+  }
+
+  static bool is_failure(const finding& f) {
+    return f.kind == finding_kind::start_failed || f.kind == finding_kind::promote_failed ||
+           f.kind == finding_kind::resource_failed;
+  }
+
+  void note(settle_verdict v) {
+    if (v.reached()) return;
+    if (v.kind == settle_result::pending) ++pending_count_;
+    auto& slot = v.kind == settle_result::pending ? pending_ : v.patience == duration{} ? failed_ : blocked_;
+    if (slot.reached() || v.patience > slot.patience) slot = std::move(v);
+  }
+
+  // Returns what remains pending while no action is. A blocked resource explains that better.
+  settle_verdict consider_requests() {
+    settle_verdict idle;
+    for (const auto& d : goal_.requests) {
+      if (d.kind == directive_kind::fence) note(failed_fencing(node_name{d.subject}));
+      auto v = assess_request(
+          c_, {.kind = d.kind, .subject = d.subject, .lifted = d.lifted, .role = d.role, .to = d.to, .node = d.node});
+      if (v.kind == settle_result::pending)
+        idle = std::move(v);
+      else if (!v.reached() && v.patience == duration{})
+        failed_ = std::move(v);
+      else
+        note(std::move(v));
+    }
+    for (const auto& d : c_.directives) {
+      if (!d.restart || d.restart->state != command::restart_state::running) continue;
+      for (const auto& each : d.restart->awaited)
+        if (const auto* s = service(each.resource); s != nullptr && is_required(*s))
+          idle = {settle_result::pending, "restart of " + d.subject + " " + restart_text(*d.restart)};
+    }
+    return idle;
+  }
+
+  void consider_node(const node_name& node) {
+    const auto m = std::ranges::find(c_.members, node, &member_line::node);
+    if (m == c_.members.end()) return;
+    if (!is_online(node)) note({settle_result::pending, node.text + " is not online"});
+    if (find_directive(c_, directive_kind::standby, node.text) != nullptr)
+      note(assess_request(c_, {.kind = directive_kind::standby, .subject = node.text}));
+  }
+
+  void consider(const service_line& s) {
+    if (is_required(s)) return note(assess_service(s));
+    if (!goal_.after_change) return;
+    const auto was = earlier_.find(s.resource);
+    const auto state = was == earlier_.end() ? earlier_state::running : was->second;
+    if (state != earlier_state::busy && state != earlier_state::blocked) {
+      if (!has_fact(finding_kind::stopped_after_failure, s) || state != earlier_state::stopped) note(assess_service(s));
+      return;
+    }
+    // The change may have unblocked it. If it was busy already, a change to another resource need not wait for it.
+    const bool was_busy = state == earlier_state::busy;
+    if (steps_.contains(s.resource) && !retrying_ && (names_.empty() || !was_busy)) note(assess_service(s));
+  }
+
+  [[nodiscard]] bool is_required(const service_line& s) const {
+    if (goal_.scope == settle_scope::all || (names_.empty() && !goal_.after_change)) return true;
+    return is_among(s, names_) || on_named_nodes_.contains(s.resource) || is_on_any(c_, s.resource, names_) ||
+           std::ranges::any_of(s.places, [&](const auto& p) { return names_.contains(p.node.text); });
+  }
+
+  [[nodiscard]] settle_verdict assess_service(const service_line& s) const {
+    const auto& root = root_cause(s);
+    if (auto v = keeps_failing(root); !v.reached()) return v;
+    if (const auto step = steps_.find(s.resource); step != steps_.end()) {
+      const auto& waits = rows_of(waits_, root);
+      const bool unclean = !waits.empty() && waits.front()->why == wait_reason::unclean;
+      return {settle_result::pending, unclean || failure_of(root) != nullptr ? explain(root) : step->second->what};
+    }
+    if (s.now == service_state::under_way || s.now == service_state::due || s.now == service_state::not_placed)
+      return {settle_result::pending, explain(s)};
+    if (has_fact(finding_kind::stopped_after_failure, s)) return {settle_result::blocked, explain(s), usual_patience};
+    if (is_at_rest(s.now)) return assess_resting(s);
+    if (is_stopped_on_purpose(s, root)) return {};
+    if (steps_.contains(root.resource)) return {settle_result::pending, explain(root)};
+    return {settle_result::blocked, explain(s),
+            root.now == service_state::not_promoted ? promotion_patience : usual_patience};
+  }
+
+  [[nodiscard]] settle_verdict assess_resting(const service_line& s) const {
+    for (const auto& f : c_.findings)
+      if (f.kind == finding_kind::reload_pending &&
+          (f.more_resources > 0 || std::ranges::count(f.resources, s.resource) > 0))
+        return {settle_result::pending, f.what};
+    for (const auto& p : s.places)
+      if (!is_online(p.node) && s.managed && find_directive(c_, directive_kind::maintenance, p.node.text) == nullptr)
+        return {settle_result::pending,
+                fmt::format("the state of {} is unknown: {} is not responding", s.resource.text, p.node.text)};
+    const bool misplaced = has_fact(finding_kind::move_blocked, s) || has_fact(finding_kind::move_target_standby, s);
+    if (misplaced && !goal_.after_change && is_called_by_name(s))
+      return {settle_result::blocked, explain(s), usual_patience};
+    return {};
+  }
+
+  [[nodiscard]] bool is_called_by_name(const service_line& s) const { return is_among(s, called_by_name_); }
+
+  // It follows a resource that an operator has stopped or demoted.
+  [[nodiscard]] bool is_stopped_on_purpose(const service_line& s, const service_line& root) const {
+    if (goal_.may_stop.contains(s.resource)) return true;
+    if (!goal_.after_change && is_called_by_name(s)) return false;
+    if (is_held_down(root)) return true;
+    // The status does not always name the cause.
+    bool active = false;
+    for_each_holder(c_, s.resource, [&](const auto&) { active = true; });
+    return newly_held_down_ && !active && !is_called_by_name(s);
+  }
+
+  [[nodiscard]] const service_line& root_cause(const service_line& s) const {
+    const auto* at = &s;
+    for (std::size_t i = 0; i < max_dependency_chain && !is_at_rest(at->now) && failure_of(*at) == nullptr; ++i) {
+      const auto* next = service(at->needs_resource);
+      for (const auto* w : rows_of(waits_, *at))
+        if (next == nullptr) next = service(w->blocking_resource);
+      if (next == nullptr || next == at) break;
+      at = next;
+    }
+    return *at;
+  }
+
+  [[nodiscard]] settle_verdict keeps_failing(const service_line& s) const {
+    for (const auto* w : rows_of(waits_, s))
+      if (auto v = failed_fencing(w->blocking_node.empty() ? w->node : w->blocking_node); !v.reached()) return v;
+    const auto* current = s.again ? failure_of(s) : nullptr;
+    const auto moves = [&](const auto& step) { return step.resource == s.resource && step.kind == step_kind::place; };
+    if (current == nullptr) return {};
+    for (const auto& f : c_.failures) {
+      if (f.resource != s.resource || f.node != current->node) continue;
+      const bool old = goal_.with_baseline ||
+                       std::ranges::count(goal_.known_failures, failure_count{f.resource, f.node, f.count}) > 0;
+      const auto needed = std::ranges::any_of(plan_.steps, moves) ? 2 * hopeless_attempts : hopeless_attempts;
+      if (!old && std::max(f.failed_starts, f.failed_promotes) >= needed) return {settle_result::blocked, explain(s)};
+    }
+    return {};
+  }
+
+  [[nodiscard]] settle_verdict failed_fencing(const node_name& node) const {
+    const auto a = std::ranges::find(c_.attempts, node, &attempt_line::target);
+    // Each node and each fencing level gets its turn.
+    if (a == c_.attempts.end() || a->failures < 2 * hopeless_attempts ||
+        std::ranges::count(plan_.self_fencing, node) > 0)
+      return {};
+    return {settle_result::blocked, fmt::format("fencing of {} has failed {} times: {}. Run `troupe status`.",
+                                                node.text, a->failures, a->last_error)};
+  }
+
+  [[nodiscard]] bool may_resolve_itself(const member_line& m) const {
+    if (m.here == presence::lost)
+      return !m.witness && !m.unprovable && std::ranges::count(c_.proofs, m.node, &proof_line::node) > 0;
+    const bool boots = !m.runs_in.empty() && m.here != presence::joined &&
+                       std::ranges::count(c_.holders, m.runs_in, &holder_line::resource) > 0;
+    return boots || m.here == presence::suspected || (m.here == presence::never_seen && m.not_probed > 0);
+  }
+
+  [[nodiscard]] bool is_online(const node_name& node) const {
+    return has_presence(c_, node, presence::joined) && !unreachable_.contains(node);
+  }
+
+  // Only the first reason of each kind is shown, and the search for one is too slow for thousands of resources.
+  [[nodiscard]] std::string explain(const service_line& s) const {
+    if (++explained_ > max_explained)
+      return fmt::format("{0}: {1}. Run `troupe why {0}`.", s.resource.text, state_text(c_, s));
+    if (!problems_) problems_ = status_.health ? status_.health->problems : assess_health(status_).problems;
+    const auto concerns = [&](const finding& f) {
+      return f.resource == s.resource || std::ranges::count(f.resources, s.resource) > 0;
+    };
+    for (const auto& p : *problems_) {
+      if (p.label == urgency::notice) continue;
+      if (concerns(p.cause)) return text_of(p.cause);
+      if (std::ranges::any_of(p.consequences, concerns)) return s.resource.text + ": " + text_of(p.cause);
+    }
+    const auto w = std::ranges::find(c_.waits, s.resource, &wait_line::resource);
+    return fmt::format("{}. Run `troupe why {}`.",
+                       w != c_.waits.end() ? w->what : s.resource.text + ": " + state_text(c_, s), s.resource.text);
+  }
+
+  [[nodiscard]] const finding* failure_of(const service_line& s) const {
+    for (const auto* f : rows_of(facts_of_, s))
+      if (is_failure(*f)) return f;
+    return nullptr;
+  }
+  [[nodiscard]] bool has_fact(finding_kind kind, const service_line& s) const {
+    return std::ranges::count(rows_of(facts_of_, s), kind, &finding::kind) > 0;
+  }
+  [[nodiscard]] const service_line* service(const resource_name& name) const {
+    const auto found = services_.find(name);
+    return found == services_.end() ? nullptr : found->second;
+  }
+
+  const settle_question& goal_;
+  const plan_answer& plan_;
+  const node_status& status_;
+  const cluster_status& c_;
+  std::set<std::string> names_; // including the subjects of requests
+  std::set<std::string> called_by_name_;
+  std::set<resource_name> on_named_nodes_; // before the change, or in a step of the plan
+  std::set<node_name> unreachable_;
+  mutable std::optional<std::vector<problem>> problems_;
+  mutable std::size_t explained_ = 0;
+  by_resource<wait_line> waits_;
+  by_resource<finding> facts_of_;
+  finding_list facts_;
+  std::map<resource_name, const service_line*> services_;
+  std::map<resource_name, const step_line*> steps_; // the next one of each resource
+  std::map<resource_name, earlier_state> earlier_;
+  bool newly_held_down_ = false; // the change has stopped or demoted a resource
+  bool retrying_ = false;        // the plan assumes success, so it may never run out of steps
+  settle_verdict failed_, pending_, blocked_;
+  std::size_t pending_count_ = 0;
+};
+
+settle_verdict verdict_on(const settle_question& asked, const plan_answer& plan, const node_status& status) {
+  if (auto v = assess_quorum(status); !v.reached()) return v;
+  if (plan.unled || plan.leaderless) return {settle_result::pending, "the cluster has no quorum"};
+  if (!plan.refused.empty()) return {settle_result::pending, plan.refused};
+  if (auto v = assess_names(asked, *status.cluster); !v.reached()) return v;
+  if (asked.scope == settle_scope::idle) return assess_idle(plan, *status.cluster);
+  return assessor(without_sites(asked, *status.cluster), plan, status).run();
+}
+
+} // namespace settling
+
+settle_verdict assess_quorum(const node_status& s) {
+  if (!s.cluster) return {settle_result::pending, why_no_cluster(s)};
+  if (!s.cluster->halted.empty()) return {settle_result::blocked, s.node.text + " has halted: " + s.cluster->halted};
+  if (s.unled) return {settle_result::pending, s.node.text + " has no quorum"};
+  if (!s.session) return {settle_result::pending, s.node.text + " has not joined the cluster"};
+  if (s.replica.chosen < s.replica.newest_known) return {settle_result::pending, s.node.text + " is catching up"};
+  return {};
+}
+
+settle_baseline baseline_of(const settle_question& asked, const cluster_status& c) {
+  const auto names = settling::names_in(settling::without_sites(asked, c));
+  settle_baseline out;
+  for (const auto& s : c.services)
+    if (out.resources.size() < max_baseline_rows)
+      out.resources.push_back({s.resource, settling::state_of(s), settling::is_on_any(c, s.resource, names)});
+  for (const auto& f : c.failures)
+    if (out.failures.size() < max_baseline_rows && (f.failed_starts > 0 || f.failed_promotes > 0))
+      out.failures.push_back({f.resource, f.node, f.count});
+  return out;
+}
+
+settle_answer assess_goal(const settle_question& asked, const plan_answer& plan, const node_status& status) {
+  settle_answer out{settling::verdict_on(asked, plan, status)};
+  out.verdict.reason = cut(std::move(out.verdict.reason), max_shown);
+  if (asked.with_baseline && status.cluster) out.baseline = baseline_of(asked, *status.cluster);
+  return out;
+}
+
+} // namespace troupe::console

@@ -1,0 +1,23 @@
+// The one definition of "settled". The daemon applies it to its whole state, before it cuts the lists of a status. A
+// client only does so for a daemon up to level 9. Pure.
+//
+// A status alone cannot tell: just after a request, every resource is still where it was last assigned. The plan runs
+// the scheduler on the same state, so it has steps for as long as anything remains to be done.
+#pragma once
+
+#include "messages/console/console.hpp"
+
+namespace troupe::console {
+
+inline constexpr std::size_t max_baseline_rows = 32'768; // of each list; later ones count as new
+
+// `plan` is not newer than `status`.
+[[nodiscard]] settle_answer assess_goal(const settle_question& asked, const plan_answer& plan,
+                                        const node_status& status);
+
+// It has a leader, has joined, and has applied all entries that it knows of.
+[[nodiscard]] settle_verdict assess_quorum(const node_status& s);
+
+[[nodiscard]] settle_baseline baseline_of(const settle_question& asked, const cluster_status& c);
+
+} // namespace troupe::console

@@ -1,0 +1,100 @@
+#include "actors/console/health/settled.hpp"
+
+#include "messages/findings/kinds.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::console::settled_test {
+
+const node_name n1{"n1"};
+const resource_name db{"db"};
+
+struct observation {
+  plan_answer plan{};
+  node_status status{};
+};
+
+settle_verdict assess(const settle_question& asked, const observation& seen) {
+  return assess_goal(asked, seen.plan, seen.status).verdict;
+}
+
+observation running_db() {
+  observation seen{.status = {.node = n1, .session = session_id{1}}};
+  seen.status.replica.leader = n1;
+  auto& c = seen.status.cluster.emplace();
+  c.members = {{.node = n1, .here = presence::joined}};
+  c.voters = {{n1, standing::votes}};
+  c.holders = {{db, 0, n1, phase::running, config::role::started}};
+  c.services = {{.resource = db, .wanted = config::role::started, .places = {{n1}}}};
+  return seen;
+}
+
+TEST_CASE("settle: a status that looks good is not enough") {
+  auto seen = running_db();
+  REQUIRE(assess({}, seen).reached());
+  SUBCASE("the scheduler has not run") {
+    seen.plan.steps = {{.kind = step_kind::place, .resource = db}};
+  }
+  SUBCASE("a probe is missing") {
+    seen.plan.steps = {{.kind = step_kind::look, .node = n1}};
+  }
+  SUBCASE("no quorum") {
+    seen.status.unled = duration{};
+  }
+  SUBCASE("the log is behind") {
+    seen.status.replica.newest_known = slot_number{9};
+  }
+  SUBCASE("the node is suspected") {
+    seen.status.cluster->members[0].here = presence::suspected;
+  }
+  SUBCASE("a reload is due") {
+    add(seen.status.cluster->findings, {.kind = finding_kind::reload_pending, .nodes = {n1}, .resources = {db}});
+  }
+  CHECK(assess({}, seen).kind == settle_result::pending);
+  CHECK(assess({.names = {"db"}}, seen).kind == settle_result::pending);
+}
+
+TEST_CASE("settle: an idle cluster has not necessarily done what was requested") {
+  using kind = command::directive_kind;
+  auto seen = running_db();
+  seen.status.cluster->members[0].site = "east";
+  seen.status.cluster->directives = {{kind::standby, "n1"}};
+  for (const auto& d : {awaited_request{kind::standby, "n1"}, awaited_request{kind::standby, "east"},
+                        awaited_request{kind::target_role, "db"},
+                        awaited_request{.kind = kind::move, .subject = "db", .to = node_name{"n2"}},
+                        awaited_request{.kind = kind::ban, .subject = "db", .node = n1}}) {
+    const auto v = assess({.requests = {d}}, seen);
+    CHECK(v.kind == settle_result::blocked);
+    CHECK(v.patience == usual_patience);
+  }
+}
+
+TEST_CASE("settle: a resource counts although the lists of an answer have no room for it") {
+  auto seen = running_db();
+  auto& c = *seen.status.cluster;
+  for (std::size_t i = 0; i < max_rows; ++i)
+    c.services.insert(c.services.end() - 1,
+                      {.resource = resource_name{"a" + std::to_string(i)}, .now = service_state::stopped});
+  const awaited_request start{command::directive_kind::target_role, "a0", false, config::role::started};
+  CHECK(assess({.requests = {start}}, seen).kind == settle_result::blocked);
+  CHECK(assess({.scope = settle_scope::existing, .names = {"db", "n1"}}, seen).reached());
+  CHECK(assess({.scope = settle_scope::existing, .names = {"typo"}}, seen).kind == settle_result::blocked);
+}
+
+TEST_CASE("settle: an older problem of another resource does not fail a change, and does not keep a cluster busy") {
+  auto seen = running_db();
+  auto& c = *seen.status.cluster;
+  c.services.push_back(
+      {.resource = resource_name{"web"}, .wanted = config::role::started, .now = service_state::stopped});
+  settle_question asked{.names = {"db"}, .after_change = true};
+  asked.before = baseline_of(asked, c).resources;
+  c.services.back().now = service_state::nowhere;
+  CHECK(assess(asked, seen).kind == settle_result::blocked);
+  asked.before = baseline_of(asked, c).resources;
+  CHECK(assess(asked, seen).reached());
+  CHECK(assess({.scope = settle_scope::idle}, seen).reached());
+  c.holders.front().open = config::action::stop;
+  CHECK(assess({.scope = settle_scope::idle}, seen).kind == settle_result::pending);
+}
+
+} // namespace troupe::console::settled_test

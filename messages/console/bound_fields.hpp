@@ -1,0 +1,14 @@
+// The parts of requests and answers that messages/binding converts (schema/console_parts.capnp).
+#pragma once
+
+#include "messages/console/console.hpp"
+#include "messages/wire_fields.hpp"
+
+namespace troupe::console {
+
+void fields(wire_fields& w, refusal_cause& x);
+void fields(wire_fields& w, settle_question& x);
+void fields(wire_fields& w, settle_answer& x);
+void fields(wire_fields& w, site_confirmation& x);
+
+} // namespace troupe::console

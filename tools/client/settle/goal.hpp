@@ -1,0 +1,37 @@
+// What a command waits for. The daemon decides whether that is reached (actors/console/health/settled.hpp).
+#pragma once
+
+#include "actors/console/health/settled.hpp"
+#include "actors/console/health/status_rows.hpp"
+#include "tools/client/settle/poll.hpp"
+
+#include <set>
+
+namespace troupe::cli::settle {
+
+using console::assess_quorum, console::is_named;
+
+struct goal {
+  std::vector<std::string> names{};           // resources, groups or nodes; with no names and no requests: everything
+  std::vector<command::directive> requests{}; // whose results are expected
+  // The status before a change. Side effects on other resources are then awaited too, but not their older problems.
+  std::optional<console::cluster_status> before{};
+  bool repairs_all = false;           // older problems count too
+  std::set<resource_name> may_stop{}; // it is no failure if these cannot run
+};
+
+console::settle_question question_for(const goal& wanted);
+
+// The status with the answer to the question. `status_for` and `plan` ask the daemon, and return its status and its
+// plan_answer. A daemon up to level 9 ignores the question, so its lists are judged here by the same rules.
+template <class AskStatus, class AskPlan>
+console::node_status judged_status(const console::settle_question& question, AskStatus status_for, AskPlan plan) {
+  auto status = status_for(console::ask_status{.settling = question});
+  if (status.settling) return status;
+  const auto steps = status.cluster ? plan() : console::plan_answer{};
+  status = status_for(console::ask_status{});
+  status.settling = console::assess_goal(question, steps, status);
+  return status;
+}
+
+} // namespace troupe::cli::settle
