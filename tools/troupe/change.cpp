@@ -52,6 +52,7 @@ static int submit_configuration(const change_options& o, std::uint64_t replaces,
   std::vector<node_name> kept;
   for (const auto& n : next.nodes) kept.push_back(n.name);
   command::config_set order{log_index{replaces}, std::move(next), note};
+  order.restored = o.restored;
   order.reloadable = reloadable_resources(o, order.configuration);
   const console::order request{std::move(order), console::change_terms{o.basis}};
   return ask_for<console::ordered>(o, request, [&](const console::ordered& told_of) {
@@ -93,7 +94,9 @@ int change_part(change_options o, const console::config_answer& read, config::cl
 }
 
 int change_to(const change_options& o, std::uint64_t replaces, config::cluster next, const conf::diagnostics& found) {
-  return ask_for<console::plan_answer>(o, plan_question(o, next, o.basis), [&](const console::plan_answer& p) -> int {
+  auto question = plan_question(o, next, o.basis);
+  question.restored = o.restored;
+  return ask_for<console::plan_answer>(o, question, [&](const console::plan_answer& p) -> int {
     if (p.changes.empty() && p.refused.empty()) {
       if (o.json || o.settle)
         return give_configuration(o, replaces, std::move(next), o.note, found); // the cluster says so as well

@@ -13,6 +13,7 @@ struct change_options : file_options {
   bool yes = false; // ask nothing
   // What the change was made from, if it depends only on the keys that it writes. Unset: on the whole version.
   std::optional<config::cluster> basis;
+  command::restored_state restored; // is set together with the configuration
 };
 void add_message(CLI::App& sub, std::string& note);
 void add_change_options(CLI::App& sub, change_options& o); // with those of talking

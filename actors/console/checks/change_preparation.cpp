@@ -28,8 +28,8 @@ prepared_change for_state(const cluster::state& s, command::config_set change, c
     change.replaces = active;
   }
   if (auto newer = cluster::restore_conflicts(s, change); !newer.empty()) return {std::move(change), std::move(newer)};
-  const bool restores_nothing =
-      change.restored.directives.empty() && change.restored.attributes.empty() && change.configuration == s.config().value;
+  const bool restores_nothing = change.restored.directives.empty() && change.restored.attributes.empty() &&
+                                change.configuration == s.config().value;
   if (restores_nothing || !s.has(feature::restore_conflicts)) change.restored.as_of = {};
   return {std::move(change)};
 }

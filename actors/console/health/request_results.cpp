@@ -40,21 +40,21 @@ std::string node_obstacle(const cluster_status& c, const node_name& node) {
   return maintenance_of(c, node.text);
 }
 
-std::string obstacle(const cluster_status& c, const command::directive& request) {
-  bool moves = request.kind == directive_kind::move;
+std::string obstacle(const cluster_status& c, const command::directive& asked) {
+  bool moves = asked.kind == directive_kind::move;
   for (const auto& s : c.services) {
-    if (s.resource.text != request.subject && s.group != request.subject) continue;
+    if (s.resource.text != asked.subject && s.group != asked.subject) continue;
     if (auto why = resource_obstacle(c, s); !why.empty()) return why;
     if (moves && s.wanted == config::role::stopped)
-      return fmt::format("{} is stopped. Run `troupe start {}`.", s.resource.text, request.subject);
+      return fmt::format("{} is stopped. Run `troupe start {}`.", s.resource.text, asked.subject);
   }
-  if (!moves) return request.node.empty() ? "" : maintenance_of(c, request.node.text);
+  if (!moves) return asked.node.empty() ? "" : maintenance_of(c, asked.node.text);
   for (const auto& d : c.directives)
-    if (d.kind == directive_kind::ban && d.subject == request.subject && d.node == request.to)
+    if (d.kind == directive_kind::ban && d.subject == asked.subject && d.node == asked.to)
       return fmt::format("{0} is banned from {1}. Run `troupe unban {0} {1}`.", d.subject, d.node.text);
-  if (has_request(c, directive_kind::standby, request.to.text))
-    return fmt::format("{0} is in standby. Run `troupe unstandby {0}`.", request.to.text);
-  return node_obstacle(c, request.to);
+  if (has_request(c, directive_kind::standby, asked.to.text))
+    return fmt::format("{0} is in standby. Run `troupe unstandby {0}`.", asked.to.text);
+  return node_obstacle(c, asked.to);
 }
 
 std::string drain_obstacle(const cluster_status& c, const node_name& node) {
@@ -67,9 +67,9 @@ std::string drain_obstacle(const cluster_status& c, const node_name& node) {
   return why;
 }
 
-settle_verdict unmet(const cluster_status& c, const command::directive& request, const resource_name& r,
+settle_verdict unmet(const cluster_status& c, const command::directive& asked, const resource_name& r,
                      const std::string& state) {
-  const auto why = request_obstacle(c, request);
+  const auto why = request_obstacle(c, asked);
   const auto rest = why.empty() ? fmt::format(". Run `troupe why {}`.", r.text) : ": " + why;
   return {settle_result::blocked, r.text + " " + state + rest, usual_patience};
 }
@@ -128,34 +128,34 @@ settle_verdict restarted(const cluster_status& c, const command::directive& d) {
 
 } // namespace request_detail
 
-std::string request_obstacle(const cluster_status& c, const command::directive& request) {
-  if (request.kind == command::directive_kind::standby)
-    return request_detail::drain_obstacle(c, node_name{request.subject});
-  return request_detail::obstacle(c, request);
+std::string request_obstacle(const cluster_status& c, const command::directive& asked) {
+  if (asked.kind == command::directive_kind::standby)
+    return request_detail::drain_obstacle(c, node_name{asked.subject});
+  return request_detail::obstacle(c, asked);
 }
 
-settle_verdict assess_request(const cluster_status& c, const command::directive& request) {
+settle_verdict assess_request(const cluster_status& c, const command::directive& asked) {
   using namespace request_detail;
-  if (request.lifted) return {};
-  if (request.kind == directive_kind::restart) return restarted(c, request);
-  if (request.kind == directive_kind::move) return runs_as_requested(c, request);
-  const node_name node{request.subject};
-  if (request.kind == directive_kind::standby) {
-    if (find_directive(c, request.kind, request.subject) == nullptr)
+  if (asked.lifted) return {};
+  if (asked.kind == directive_kind::restart) return restarted(c, asked);
+  if (asked.kind == directive_kind::move) return runs_as_requested(c, asked);
+  const node_name node{asked.subject};
+  if (asked.kind == directive_kind::standby) {
+    if (find_directive(c, asked.kind, asked.subject) == nullptr)
       return {settle_result::blocked,
               "the standby of " + node.text + " was cancelled or has expired. Check `troupe history`."};
     const auto left = std::ranges::find(c.holders, node, &holder_line::node);
     return left == c.holders.end() ? settle_verdict{}
-                                   : unmet(c, request, left->resource, "is still active on " + node.text);
+                                   : unmet(c, asked, left->resource, "is still active on " + node.text);
   }
-  if (request.kind == directive_kind::fence) {
-    const bool open = find_directive(c, request.kind, request.subject) != nullptr ||
+  if (asked.kind == directive_kind::fence) {
+    const bool open = find_directive(c, asked.kind, asked.subject) != nullptr ||
                       std::ranges::count(c.attempts, node, &attempt_line::target) > 0;
     return open ? settle_verdict{settle_result::pending, node.text + " is not yet fenced"} : settle_verdict{};
   }
   for (const auto& s : c.services)
-    if (auto state = is_named(s, request.subject) ? shortfall(c, request, s) : ""; !state.empty())
-      return unmet(c, request, s.resource, state);
+    if (auto state = is_named(s, asked.subject) ? shortfall(c, asked, s) : ""; !state.empty())
+      return unmet(c, asked, s.resource, state);
   return {};
 }
 

@@ -7,9 +7,9 @@
 namespace troupe::console {
 
 // What blocks the request, with the fix; empty: nothing that the status shows.
-std::string request_obstacle(const cluster_status& c, const command::directive& request);
+std::string request_obstacle(const cluster_status& c, const command::directive& asked);
 
 // Assumes that no action is pending for the request's resources.
-settle_verdict assess_request(const cluster_status& c, const command::directive& request);
+settle_verdict assess_request(const cluster_status& c, const command::directive& asked);
 
 } // namespace troupe::console

@@ -8,7 +8,8 @@ namespace troupe::console {
 
 void confirm_site(caller_actor* self, const fence& asked) {
   const auto& state = self->state;
-  const status_place where{state.set.self, state.set.root, state.directory, fmt::format("node/console/{}", state.id.value)};
+  const status_place where{state.set.self, state.set.root, state.directory,
+                           fmt::format("node/console/{}", state.id.value)};
   gather_status(self, where, [self, asked](answer gathered) {
     const auto* status = std::get_if<node_status>(&gathered);
     if (status == nullptr) return answer_request(self, std::move(gathered));

@@ -196,7 +196,8 @@ result<config::cluster> with_active_protections(config::cluster restored, const 
     const auto* now = config::find_node(active, n.name);
     if (now == nullptr) continue;
     keep_node_limits(n, *now);
-    if (exact ? has_device(active, n.name) && !has_device(restored, n.name) : has_newer_device(restored, active, n.name))
+    if (exact ? has_device(active, n.name) && !has_device(restored, n.name)
+              : has_newer_device(restored, active, n.name))
       with_own_fencing.insert(n.name);
   }
   keep_bans_of(newer_nodes, restored, active);

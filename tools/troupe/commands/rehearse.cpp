@@ -28,6 +28,8 @@ struct no_answer_to_it : std::runtime_error {
   explicit no_answer_to_it(no_answer none)
     : std::runtime_error(none.why)
     , error(std::move(none)) {}
+  explicit no_answer_to_it(const std::string& why)
+    : no_answer_to_it(no_answer{bad, why}) {}
   no_answer error;
 };
 
