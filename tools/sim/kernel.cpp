@@ -75,7 +75,7 @@ void kernel::pause(machine_index m, bool clock_stops) {
   machine.paused = true;
   if (clock_stops) machine.clock.stop(now_);
   effects_.add(clock_stops ? effect::machine_and_clock_paused : effect::machine_paused);
-  tell(truth_kind::paused, m, {}, std::string(clock_stops ? with_its_clock : "its clock goes on"));
+  tell(truth_kind::paused, m, {}, clock_stops ? "with its clock" : "its clock goes on");
 }
 
 void kernel::resume(machine_index m) {

@@ -34,9 +34,6 @@ enum class truth_kind : std::uint8_t {
 std::string_view name_of(truth_kind kind);
 
 inline constexpr std::string_view after_leaving = "left";    // why a daemon is down: it exited on request
-inline constexpr std::string_view by_power_loss = "power off"; // why a service has stopped
-inline constexpr std::string_view by_crash = "died";
-inline constexpr std::string_view with_its_clock = "with its clock"; // how a machine is paused
 inline constexpr std::string_view by_shutdown = "shut down"; // why a machine is off
 
 struct truth_event {

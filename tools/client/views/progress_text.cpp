@@ -1,6 +1,5 @@
 #include "tools/client/views/progress_text.hpp"
 
-#include "actors/console/health/request_results.hpp"
 #include "tools/client/views/status/sites.hpp"
 
 #include <fmt/format.h>

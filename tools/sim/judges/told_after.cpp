@@ -91,7 +91,7 @@ private:
   }
   void happened(const truth_event& event) override {
     if (event.kind == truth_kind::service_started) up_.try_emplace({event.slice, event.machine}, event.at);
-    if (event.kind == truth_kind::service_stopped && event.detail == sim::by_power_loss &&
+    if (event.kind == truth_kind::service_stopped && event.detail == "power off" &&
         healthy_.contains({event.slice, event.machine}))
       gone_[event.slice] = event.at;
     if (event.kind == truth_kind::service_stopped) {

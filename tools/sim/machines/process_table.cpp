@@ -255,7 +255,7 @@ void process_table::lose_power() {
   names_.clear();
   ending_.clear();
   unseen_.clear();
-  while (!services_.empty()) stop_service(std::string(services_.begin()->first), std::string(by_power_loss));
+  while (!services_.empty()) stop_service(std::string(services_.begin()->first), "power off");
 }
 
 } // namespace troupe::sim

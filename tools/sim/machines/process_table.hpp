@@ -33,6 +33,7 @@ inline constexpr std::size_t max_running_agents = 10'000; // on one machine
 // OCF exit codes that the simulated agents use.
 inline constexpr std::string_view system_started = "as the system starts it"; // instead of parameters
 inline constexpr std::string_view by_itself = "by itself"; // why it is promoted no more
+inline constexpr std::string_view by_crash = "died";
 inline constexpr std::string_view by_hand = "by hand"; // why a service stopped
 inline constexpr std::string_view alert_program = "/usr/share/troupe/alert_sim";
 inline constexpr std::string_view tells = "tell"; // what it does: to somebody, of a command

@@ -1,4 +1,5 @@
 // troupe wait: returns when the cluster, or a part of it, is in its desired state.
+#include "messages/types/printable.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/settling.hpp"
 
@@ -18,6 +19,7 @@ verdict wait_for_names(options o) {
   o.wait = std::min(o.wait, 2 + static_cast<unsigned>(o.settle_timeout / std::chrono::seconds{1}));
   // A wrong socket must not cost the whole timeout.
   if (auto s = settle::quorate_status(o); !s && s.error().kind == result_kind::unreachable) return s.error();
+  for (auto& name : o.names) name = printable(name, {}, console::max_noted); // no valid name changes
   return settle::wait_for_answer(o, {.scope = console::settle_scope::existing, .names = o.names}, progress_printer(o));
 }
 

@@ -46,7 +46,7 @@ private:
 class stopped_clocks {
 public:
   void see(const truth_event& event) {
-    if (event.kind == truth_kind::paused && event.detail == sim::with_its_clock) fires_by_[event.machine] = instant::max();
+    if (event.kind == truth_kind::paused && event.detail == "with its clock") fires_by_[event.machine] = instant::max();
     if (event.kind == truth_kind::resumed && fires_by_[event.machine] == instant::max())
       fires_by_[event.machine] = event.at + lease_lasts_;
     if (event.kind == truth_kind::power_off) fires_by_.erase(event.machine);
