@@ -225,6 +225,8 @@ rebased rebase(const config::cluster& basis, const config::cluster& wanted, cons
   if (basis == wanted) return {active};
   rebasing::merger merge(basis, wanted, active);
   const auto root = merge.run();
+  if (basis.on_removal != active.on_removal && wanted.resources.size() < basis.resources.size())
+    merge.conflicts.emplace_back("cluster.on-removal"); // the author was shown whether the resources stop
   if (!merge.conflicts.empty()) return {{}, std::move(merge.conflicts)};
   diagnostics found;
   rebased out{read_cluster_tree(root, {}, found)};

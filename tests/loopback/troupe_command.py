@@ -28,7 +28,7 @@ def test_usage(folder):
     assert run("chekc")[2] == "troupe: unknown command 'chekc'; did you mean 'check'?\n"
     for args, why in (["stats"], "unknown command 'stats'; did you mean 'status'?"), (["standby"], "NODE is required"):
         status, out, err = run(*args, "--json")
-        assert (status, json.loads(out)) == (2, {"error": why})
+        assert (status, json.loads(out)) == (2, {"error": why, "kind": "usage", "subjects": {}})
         assert why in err, err
 
 
@@ -393,7 +393,7 @@ def test_keygen_nowhere(folder):
     assert err.endswith("cannot be created: No such file or directory\n"), err
     status, out, again = run("keygen", "--json", folder / "no" / "key")
     assert (status, again) == (1, err)
-    assert json.loads(out) == {"error": err.removeprefix("troupe: ").strip()}
+    assert json.loads(out) == {"error": err.removeprefix("troupe: ").strip(), "kind": "failed", "subjects": {}}
 
 
 def test_keygen_touches_nothing_that_exists(folder):
