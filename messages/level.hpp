@@ -137,6 +137,7 @@ enum class feature : std::uint32_t {
   requested_power_cycles = 10, // a node with `always-fence` is power-cycled only on request
   spared_debug_starts = 10, // a failed stop after `troupe debug-start` does not fence the node
   orphan_removal = 10, // the records of a resource, node, site or ticket are removed with it
+  restore_conflicts = 10, // a restore is refused if it would undo a request that is newer than its preview
   directive_claims = 10, // several origins can hold the same directive
   operations = 10, // requests that take several steps are records, and the leader advances them
 };

@@ -74,6 +74,8 @@ consensus_codec_dep = declare_dependency(link_with: consensus_codec_lib, include
 
 # The conversation over the control socket.
 console_codec_lib = static_library('console_codec', 'console/console.cpp', 'console/console_codec.cpp', 'console/console_fields.cpp',
+    'console/bound_fields.cpp',
+    'console/refusal_cause.cpp',
     'findings/catalog.cpp',
     'findings/published.cpp',
     'findings/text.cpp',
@@ -105,6 +107,7 @@ unit_tests += [['messages',
     'config/condition.test.cpp',
     'config/config_codec.test.cpp',
     'consensus_codec.test.cpp',
+    'console/bound_fields.test.cpp',
     'console/console_codec.test.cpp',
     'findings/catalog.test.cpp',
     'events/event.test.cpp',

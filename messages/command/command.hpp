@@ -355,6 +355,7 @@ inline constexpr std::size_t max_restored_items = 65'536; // of each list
 struct restored_state {
   std::vector<directive> directives{};
   std::vector<attribute_item> attributes{};
+  log_index as_of{}; // of the state that the items were chosen for; 0: unconditional (feature::restore_conflicts)
   bool operator==(const restored_state&) const = default;
 };
 struct config_set {

@@ -568,6 +568,7 @@ body body_from(wire_command::Reader r) {
 } // namespace
 
 void fill_restored(wire::command::RestoredState::Builder w, const restored_state& c) {
+  w.setAsOf(c.as_of.value);
   auto directives = w.initDirectives(list_size(c.directives));
   for (unsigned i = 0; i < directives.size(); ++i) fill_directive(directives[i], c.directives[i]);
   auto items = w.initAttributes(list_size(c.attributes));
@@ -575,7 +576,7 @@ void fill_restored(wire::command::RestoredState::Builder w, const restored_state
 }
 
 restored_state restored_from(wire::command::RestoredState::Reader r) {
-  restored_state out;
+  restored_state out{.as_of = log_index{r.getAsOf()}};
   bounded(r.getDirectives().size(), max_restored_items, "directives");
   bounded(r.getAttributes().size(), max_restored_items, "attributes");
   for (auto each : r.getDirectives()) out.directives.push_back(directive_from(each));

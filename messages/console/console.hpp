@@ -10,6 +10,9 @@
 #include "messages/console/checks.hpp"
 #include "messages/console/forecast.hpp"
 #include "messages/console/health.hpp"
+#include "messages/console/refusal_cause.hpp"
+#include "messages/console/settling.hpp"
+#include "messages/console/site_confirmation.hpp"
 #include "messages/console/wait_reason.hpp"
 #include "messages/events/filter.hpp"
 #include "messages/events/text.hpp"
@@ -51,6 +54,7 @@ std::string shortened(std::string text, std::size_t max);
 struct ask_status {
   bool with_survival = false; // costs one plan for each node
   bool up_to_date = false;    // includes all that was committed before the request; costs a log entry and needs quorum
+  std::optional<settle_question> settling{}; // costs one plan; daemons up to level 9 ignore it
   bool operator==(const ask_status&) const = default;
 };
 struct ask_actors {
@@ -65,8 +69,17 @@ struct init { // form a cluster
   config::cluster configuration{};
   bool operator==(const init&) const = default;
 };
+// With these, the daemon decides which resources a new configuration reloads, and names any conflict. Daemons up to
+// level 9 ignore them.
+struct change_terms {
+  // The configuration that the new one was made from. The change then conflicts only with changes of the same keys
+  // (conf/cluster/rebase.hpp). Unset: it depends on the whole version that it replaces.
+  std::optional<config::cluster> basis{};
+  bool operator==(const change_terms&) const = default;
+};
 struct order { // a command for the log; see may_order()
   command::body what{};
+  std::optional<change_terms> terms{}; // of a config_set
   bool operator==(const order&) const = default;
 };
 struct fence { // answered with `ordered`: the attempt, or the proof
@@ -74,6 +87,9 @@ struct fence { // answered with `ordered`: the attempt, or the proof
   std::optional<log_index>
       vouched{};      // an operator knows that this boot of it, and all before it, are dead; unset: attempt
   std::string note{}; // how he knows
+  // `target` is a site, and the daemon takes one step. The answer is that for one node, `noted` if no node can be
+  // confirmed now, or refusal::nothing_changes when all are fenced.
+  std::optional<site_confirmation> site{};
   bool operator==(const fence&) const = default;
 };
 struct ask_why { // of a resource or a node
@@ -89,6 +105,7 @@ struct ask_plan { // what would be done; what if
   std::vector<std::string> failing_sites{}; // each is lost with its nodes and fence devices
   bool after_maintenance = false; // as if the maintenance of the whole cluster had ended
   command::restored_state restored{}; // with `configuration`
+  std::optional<change_terms> terms{}; // with `configuration`; they replace `reloadable`
   bool operator==(const ask_plan&) const = default;
 };
 struct ask_attribute { // from agents, through their commands
@@ -188,14 +205,18 @@ bool may_order(const command::body& what);
 // --- answers ---
 struct failed { // there is no answer, or nothing was done; says what to do
   std::string why{};
+  refusal_cause cause{};
   bool operator==(const failed&) const = default;
 };
 struct formed {
   lineage_id lineage{};
   bool operator==(const formed&) const = default;
 };
+inline constexpr std::size_t max_named_conflicts = 8;
 struct ordered { // it stands in the log, applied or refused
   outcome what{};
+  std::vector<std::string> conflicts{}; // of a change with terms: what has changed since it was made
+  std::optional<log_index> replaced{};  // the version that such a change was merged with
   bool operator==(const ordered&) const = default;
 };
 
@@ -513,6 +534,7 @@ struct node_status {
   std::vector<node_name> unproved{}; // its half of the voters needs their deaths; first who needs an operator's word
   std::optional<health_report> health{}; // judged before the lists were cut; not sent by daemons up to level 9
   std::optional<failover_summary> last_failover{}; // only sent with the survival forecast
+  std::optional<settle_answer> settling{};         // see ask_status
   bool operator==(const node_status&) const = default;
 };
 

@@ -6,6 +6,7 @@
 #include "messages/command/procedures_wire.hpp"
 #include "messages/command/released_notes.hpp"
 #include "messages/config/config_codec.hpp"
+#include "messages/console/bound_fields.hpp"
 #include "messages/events/event_fields.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/operations/codec.hpp"
@@ -149,6 +150,10 @@ static void fields(wire_fields& w, fence& x) {
   w("target", x.target);
   w.maybe("isVouched", "vouched", x.vouched);
   w("note", x.note, command::max_note);
+  w.maybe("hasSite", "site", x.site);
+}
+static void fields(wire_fields& w, change_terms& x) {
+  w.maybe("hasBasis", "basis", x.basis);
 }
 static void fields(wire_fields& w, ask_plan& x) {
   w.maybe("hasConfiguration", "configuration", x.configuration);
@@ -212,6 +217,7 @@ static void fields(wire_fields& w, ask_attribute& x) {
 static bool is(wire_fields& w, ask_status& x) {
   w("withSurvival", x.with_survival);
   w("upToDate", x.up_to_date);
+  w.maybe("hasSettling", "settling", x.settling);
   return w.member("status");
 }
 static bool is(wire_fields& w, ask_actors&) {
@@ -251,7 +257,9 @@ static bool is(wire_fields& w, ask_why& x) {
 }
 static bool is(wire_fields& w, ask_plan& x) {
   w("settled", x.settled);
-  return w.member("plan", x);
+  if (!w.member("plan", x)) return false;
+  w.maybe("hasTerms", "terms", x.terms);
+  return true;
 }
 static bool is(wire_fields& w, ask_attribute& x) {
   return w.member("askAttribute", x);
@@ -285,6 +293,7 @@ static bool is(wire_fields& w, leave& x) {
 static bool is(wire_fields& w, order& x) {
   auto bytes = w.reads() ? byte_buffer{} : command::encode_compatible(x.what);
   if (!w.member("order", bytes)) return false;
+  w.maybe("hasTerms", "terms", x.terms);
   if (!w.reads()) return true;
   auto read = command::decode(bytes);
   if (!read) throw malformed{read.error().text};
@@ -573,6 +582,7 @@ static void fields(wire_fields& w, node_status& x) {
   w.maybe("isUnled", "unled", x.unled);
   w.maybe("hasHealth", "health", x.health);
   w.maybe("hasLastFailover", "lastFailover", x.last_failover);
+  w.maybe("hasSettling", "settling", x.settling);
 }
 
 // --- why, plan, config ---
@@ -794,13 +804,17 @@ static void fields(wire_fields& w, waiting& x) {
 static bool is(wire_fields& w, failed& x) {
   if (!w.member("failed", x.why, max_said)) return false;
   if (w.reads()) w.lines("failed", x.why, max_said);
+  w("cause", x.cause);
   return true;
 }
 static bool is(wire_fields& w, formed& x) {
   return w.member("formed", x.lineage);
 }
 static bool is(wire_fields& w, ordered& x) {
-  return w.member("ordered", x.what);
+  if (!w.member("ordered", x.what)) return false;
+  if (w.reads() || !x.conflicts.empty()) w("conflicts", x.conflicts, max_named_conflicts);
+  w.maybe("hasReplaced", "replaced", x.replaced);
+  return true;
 }
 static bool is(wire_fields& w, event_list& x) {
   w.maybe("hasSearchedFrom", "searchedFrom", x.searched_from);

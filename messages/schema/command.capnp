@@ -328,6 +328,7 @@ struct SecretCopies {
 struct RestoredState {
   directives @0 :List(Directive);
   attributes @1 :List(AttributeItem);
+  asOf @2 :UInt64;
 }
 
 struct Planned {

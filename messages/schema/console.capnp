@@ -5,6 +5,7 @@ using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("troupe::wire::console");
 
 using Command = import "command.capnp";
+using Parts = import "console_parts.capnp";
 
 struct Request @0xc3a58e2f70d1964b {
   protocol @0 :UInt32;
@@ -45,6 +46,15 @@ struct Request @0xc3a58e2f70d1964b {
   hasSince @31 :Bool;
   since @32 :Int64;
   dampen @33 :Int64;        # of noteAttribute; nanoseconds
+  hasTerms @36 :Bool;       # of order and plan
+  terms @37 :ChangeTerms;
+  hasSettling @38 :Bool;    # of status
+  settling @39 :Parts.SettleQuestion;
+}
+
+struct ChangeTerms {
+  hasBasis @0 :Bool;
+  basis @1 :AnyPointer; # see config::embed_compatible()
 }
 
 # Data holds a value of messages/operations/codec.hpp.
@@ -104,6 +114,8 @@ struct Fence @0x96fb3d2c84d0759a {
   isVouched @1 :Bool;
   vouched @2 :UInt64;
   note @3 :Text;
+  hasSite @4 :Bool;
+  site @5 :Parts.SiteConfirmation;
 }
 
 struct TokenLine {
@@ -407,6 +419,8 @@ struct Status @0x8f614aeb3c9d5207 {
   health @22 :Health;
   hasLastFailover @23 :Bool;
   lastFailover @24 :FailoverSummary;
+  hasSettling @25 :Bool;
+  settling @26 :Parts.SettleAnswer;
 }
 
 struct Problem @0xd7a3c91e5b48f026 {
@@ -667,4 +681,8 @@ struct Answer @0xb1836c0d5ebf7429 {
   }
   hasSearchedFrom @23 :Bool; # of history
   searchedFrom @24 :Int64;
+  cause @27 :Parts.RefusalCause; # of failed
+  conflicts @28 :List(Text);     # of ordered
+  hasReplaced @29 :Bool;
+  replaced @30 :UInt64;
 }

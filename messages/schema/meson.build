@@ -10,6 +10,7 @@ schemas = [
   'config',     # config::cluster
   'consensus',  # consensus::message
   'console',    # an operator's command and the daemon
+  'console_parts',
   'formation',  # formation::message, genesis
   'gossip',     # the detector's
   'guard_test', # of capnp_guard.test.cpp

@@ -46,7 +46,7 @@ programs += {'troupe': [
     'commands/rehearse.cpp',
     'commands/report.cpp',
     'commands/rollback.cpp',
-    'reloadable.cpp',
+    'compat/reloadable.cpp',
     'run_briefly.cpp',
     'commands/schema.cpp',
     'commands/secret.cpp',
