@@ -29,7 +29,7 @@ struct pair final : observer {
     w.run_until(db_dies);
     // The leader has the answer of n2 before that of its own disk: a cut in between does not keep it from choosing.
     w.begin({db_dies.time_since_epoch(), 1s, faults::disk_slow{n1, 10ms}});
-    w.processes(machine_index{1}).kill_service("db", "died");
+    w.processes(machine_index{1}).kill_service("db", truth_cause::crash);
   }
   static world_options options(duration off_takes) {
     world_options o{.seed = 1};

@@ -75,7 +75,7 @@ void kernel::pause(machine_index m, bool clock_stops) {
   machine.paused = true;
   if (clock_stops) machine.clock.stop(now_);
   effects_.add(clock_stops ? effect::machine_and_clock_paused : effect::machine_paused);
-  tell(truth_kind::paused, m, {}, clock_stops ? "with its clock" : "its clock goes on");
+  tell(truth_kind::paused, m, {}, clock_stops ? truth_detail(truth_cause::clock_stops) : "its clock goes on");
 }
 
 void kernel::resume(machine_index m) {
@@ -94,11 +94,11 @@ random_source kernel::random_for(std::string_view what, std::uint64_t number) co
   return random_source{seed_for(seed_, what, number)};
 }
 
-void kernel::tell(truth_kind kind, machine_index m, std::string slice, std::string detail) {
-  auto text =
-      fmt::format("{}{}{}{}{}", name_of(kind), slice.empty() ? "" : " ", slice, detail.empty() ? "" : ": ", detail);
+void kernel::tell(truth_kind kind, machine_index m, std::string slice, truth_detail detail) {
+  auto text = fmt::format("{}{}{}{}{}", name_of(kind), slice.empty() ? "" : " ", slice, detail.text.empty() ? "" : ": ",
+                          detail.text);
   trace_.story(now_, kind >= truth_kind::fault_began ? "world" : name(m), text);
-  truth_.add({now_, kind, m, hardware(m).boot, std::move(slice), std::move(detail)});
+  truth_.add({now_, kind, m, hardware(m).boot, std::move(slice), std::move(detail.text), detail.cause});
 }
 
 } // namespace troupe::sim

@@ -73,7 +73,7 @@ public:
   truth_log& truth() { return truth_; }
   feed<operation_event>& operations() { return operations_; }
   feed<log_line>& logs() { return logs_; }
-  void tell(truth_kind kind, machine_index m, std::string slice = {}, std::string detail = {});
+  void tell(truth_kind kind, machine_index m, std::string slice = {}, truth_detail detail = {});
 
 private:
   void run(event_queue::event event);

@@ -42,8 +42,8 @@ public:
     if (e.kind == truth_kind::service_started) started_on[e.slice] = node;
     if (e.kind == truth_kind::service_stopped) running.erase(e.slice), events.push_back(e.slice + " stops");
     if (e.kind == truth_kind::fence_landed) events.push_back(node + " is fenced");
-    if (e.kind == truth_kind::power_off && e.detail == by_its_watchdog) events.push_back(node + " is reset");
-    if (e.kind == truth_kind::daemon_down && e.detail == after_leaving) exited[e.machine] = running;
+    if (e.kind == truth_kind::power_off && e.cause == truth_cause::watchdog) events.push_back(node + " is reset");
+    if (e.kind == truth_kind::daemon_down && e.cause == truth_cause::left) exited[e.machine] = running;
   }
   void operation(const operation_event& op) override {
     if (op.began() && op.action == "stop") ++stop_calls[op.slice];

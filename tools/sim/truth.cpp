@@ -15,6 +15,24 @@ std::string_view name_of(truth_kind kind) {
   return names[static_cast<std::size_t>(kind)];
 }
 
+std::string_view name_of(truth_cause cause) {
+  using enum truth_cause;
+  switch (cause) {
+  case other: break;
+  case power_off: return "power off";
+  case crash: return "died";
+  case by_hand: return "by hand";
+  case by_itself: return "by itself";
+  case system_start: return "as the system starts it";
+  case left: return "left";
+  case shutdown: return "shut down";
+  case watchdog: return "its watchdog";
+  case fencing: return "fenced";
+  case clock_stops: return "with its clock";
+  }
+  return {};
+}
+
 void truth_log::add(truth_event event) {
   TROUPE_ASSERT(events_.size() < max_truth_events, "a node runs in circles: the truth of one run grew without bound");
   events_.push_back(event);

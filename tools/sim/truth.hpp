@@ -19,7 +19,7 @@ enum class truth_kind : std::uint8_t {
   paused,
   resumed,
   service_started, // from here on the service of this slice runs on this machine
-  service_stopped, // detail: "stop", "killed", "died", "power off"
+  service_stopped,
   promoted,
   demoted,
   started_unseen, // by its system, and late: service_started is told when an agent first sees it, as nobody could know before
@@ -33,8 +33,36 @@ enum class truth_kind : std::uint8_t {
 };
 std::string_view name_of(truth_kind kind);
 
-inline constexpr std::string_view after_leaving = "left";    // why a daemon is down: it exited on request
-inline constexpr std::string_view by_shutdown = "shut down"; // why a machine is off
+// The causes that judges distinguish.
+enum class truth_cause : std::uint8_t {
+  other,
+  power_off,    // a service or a daemon ends with its machine
+  crash,        // a service dies
+  by_hand,      // an operator stops a service
+  by_itself,    // a primary loses its role
+  system_start, // a service starts without the cluster, and with unknown parameters
+  left,         // a daemon exits on request
+  shutdown,     // a machine powers itself off
+  watchdog,
+  fencing,
+  clock_stops, // a pause also stops the machine's clock
+};
+std::string_view name_of(truth_cause cause);
+
+// A cause for the judges, or a text for the trace.
+struct truth_detail {
+  truth_detail() = default;
+  truth_detail(truth_cause why)
+    : cause(why)
+    , text(name_of(why)) {}
+  truth_detail(std::string words)
+    : text(std::move(words)) {}
+  truth_detail(const char* words)
+    : text(words) {}
+
+  truth_cause cause = truth_cause::other;
+  std::string text;
+};
 
 struct truth_event {
   instant at;
@@ -42,7 +70,8 @@ struct truth_event {
   machine_index machine;
   std::uint32_t boot = 0; // how often this machine has booted: a service belongs to one boot
   std::string slice;      // of services
-  std::string detail;
+  std::string detail;     // for the trace; of a start or a reload, the parameters
+  truth_cause cause = truth_cause::other;
 };
 
 inline constexpr std::size_t max_truth_events = 1'000'000; // a run of days; more is a runaway node

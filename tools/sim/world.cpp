@@ -88,7 +88,7 @@ world::world(world_options options)
   , kernel_({options_.seed, options_.plan.machines, options_.plan.tick, std::move(options_.trace_sink)})
   , fabric_(kernel_)
   , grid_(
-        kernel_, [this](machine_index m, std::string why) { power_off(m, std::move(why)); },
+        kernel_, [this](machine_index m, truth_detail why) { power_off(m, std::move(why)); },
         [this](machine_index m) { power_on(m); })
   , identities_(identities(kernel_))
   , random_(kernel_.random_for("world"))
@@ -133,7 +133,7 @@ world::world(world_options options)
     if (options_.given ? needs_watchdogs(*options_.given)
                        : options_.with_operators && (has_watchdogs(kernel_, options_.drawn) || adds_guarded_resource(options_.drawn)))
       machines_.back()->watchdog = std::make_unique<sim_watchdog>(kernel_, m, watchdog_driver_of(options_.drawn, m), [this, m] {
-        power_off(m, std::string(by_its_watchdog));
+        power_off(m, truth_cause::watchdog);
         power_on(m);
       });
     if (options_.drawn.has("migration-lands") || options_.drawn.has("watchdog-migration"))
@@ -163,7 +163,7 @@ void world::start_aimed_draws() {
 
 void world::attach_sbd_disk() {
   auto reset = [this](machine_index m) {
-    power_off(m, "fenced");
+    power_off(m, truth_cause::fencing);
     power_on(m);
   };
   sbd_ = std::make_unique<sbd_disk>(
@@ -183,7 +183,7 @@ void world::let_operators_in() {
     for (auto* o : observers_) o->given_up(kernel_.now(), v);
   };
   auto end_service = [this](const std::string& slice) {
-    for (auto& m : machines_) m->processes.kill_service(slice, std::string(by_hand));
+    for (auto& m : machines_) m->processes.kill_service(slice, truth_cause::by_hand);
   };
   auto configuration = draw_cluster(identities_, kernel_.random_for("cluster"), options_.drawn);
   if (options_.drawn.has("sbd") || options_.drawn.has("sbd-missing")) {
@@ -220,8 +220,10 @@ void world::let_operators_in() {
       kernel_, configuration,
       guest_machines::means{
           [this](machine_index m) { power_on(m); },
-          [this](machine_index m, std::string why) { power_off(m, std::move(why)); },
-          [this](machine_index host, const std::string& slice) { processes(host).kill_service(slice, std::string(by_crash)); }});
+          [this](machine_index m, truth_detail why) { power_off(m, std::move(why)); },
+          [this](machine_index host, const std::string& slice) {
+            processes(host).kill_service(slice, truth_cause::crash);
+          }});
   auto calm_from = options_.calm ? instant{} : instant{options_.plan.faults_for};
   auto switch_on = [this](machine_index m) { restore_power(m); };
   auto& drawn = options_.drawn;
@@ -460,10 +462,10 @@ void world::daemon_ended(machine_index m) {
   if (users_ && here.running->ended_for_good() && !here.stays_away) here.stays_away = until_started_by_hand();
   if (auto away = std::exchange(here.stays_away, std::nullopt)) {
     kernel_.effects().add(effect::daemon_left);
-    kill_daemon(m, std::string(after_leaving), *away);
+    kill_daemon(m, truth_cause::left, *away);
     if (!here.shuts_down) return;
     kernel_.effects().add(effect::machine_shut_down);
-    power_off(m, std::string(by_shutdown));
+    power_off(m, truth_cause::shutdown);
     return kernel_.after(*away, kernel_.world(), [this, m] { restore_power(m); });
   }
   if (kernel_.now() - here.daemon_since > init_forgives) here.init_wait = init_waits;
@@ -471,7 +473,7 @@ void world::daemon_ended(machine_index m) {
   here.init_wait = std::min(here.init_wait * 2, init_waits_most);
 }
 
-void world::kill_daemon(machine_index m, std::string why, duration back_after) {
+void world::kill_daemon(machine_index m, truth_detail why, duration back_after) {
   auto& here = *machines_[m.value];
   if (!here.running) return;
   ++kernel_.hardware(m).life; // what it had under way is nobody's now
@@ -482,14 +484,14 @@ void world::kill_daemon(machine_index m, std::string why, duration back_after) {
     kernel_.after(back_after, kernel_.boot_of(m), [this, m] { start_daemon(m); });
 }
 
-void world::power_off(machine_index m, std::string why) {
+void world::power_off(machine_index m, truth_detail why) {
   auto& hardware = kernel_.hardware(m);
   if (hardware.power == power::off) return;
   hardware.power = power::off;
   hardware.paused = false;
   hardware.held.clear();
   kernel_.tell(truth_kind::power_off, m, {}, why);
-  kill_daemon(m, "power off", {});
+  kill_daemon(m, truth_cause::power_off, {});
   machines_[m.value]->processes.lose_power();
   auto loss = machines_[m.value]->disk.lose_power(random_);
   if (loss.write_lost) kernel_.effects().add(effect::write_lost);

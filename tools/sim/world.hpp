@@ -83,10 +83,10 @@ public:
   sim::operators* people() { return operators_.get(); }
 
   // --- what faults and fence devices do to machines ---
-  void power_off(machine_index m, std::string why);
+  void power_off(machine_index m, truth_detail why);
   void power_on(machine_index m);
   void restore_power(machine_index m); // by hand: every supply of it, too
-  void kill_daemon(machine_index m, std::string why, duration back_after);
+  void kill_daemon(machine_index m, truth_detail why, duration back_after);
 
 private:
   struct machine {

@@ -150,7 +150,7 @@ void world::fail_service(const faults::service_dies& how) {
   auto slice = how.slice.empty() && !table.services().empty() ? pick(random_, table.services()).first : how.slice;
   if (!table.services().contains(slice)) return;
   kernel_.effects().add(how.check_only ? effect::check_broken : effect::service_died);
-  how.check_only ? table.break_check(slice) : table.kill_service(slice, std::string(by_crash));
+  how.check_only ? table.break_check(slice) : table.kill_service(slice, truth_cause::crash);
 }
 
 void world::repair(machine_index m) {

@@ -23,7 +23,7 @@ public:
     if (event.kind != truth_kind::daemon_down) return;
     if (auto word = last_word_.extract(event.machine))
       read_[event.machine] = std::min(read_[event.machine], word.mapped());
-    if (event.detail != "left") read_.erase(event.machine);
+    if (event.cause != truth_cause::left) read_.erase(event.machine);
   }
 
   void logged(const log_line& line) {

@@ -30,7 +30,7 @@ public:
     read_.see(event);
     if (event.kind == truth_kind::daemon_up) alone_.erase(event.machine);
     if (event.kind == truth_kind::service_started) ended_.erase(event.slice);
-    if (event.kind != truth_kind::service_stopped || event.detail != by_hand || !configuration()) return;
+    if (event.kind != truth_kind::service_stopped || event.cause != truth_cause::by_hand || !configuration()) return;
     auto& c = *configuration();
     auto r = std::ranges::find(c.resources, resource_name{event.slice}, &config::resource::name);
     if (r == c.resources.end() || r->monitors.empty() || ignores_failures(*r) || is_clone(c, event.slice)) return;

@@ -91,7 +91,7 @@ private:
   }
   void happened(const truth_event& event) override {
     if (event.kind == truth_kind::service_started) up_.try_emplace({event.slice, event.machine}, event.at);
-    if (event.kind == truth_kind::service_stopped && event.detail == "power off" &&
+    if (event.kind == truth_kind::service_stopped && event.cause == truth_cause::power_off &&
         healthy_.contains({event.slice, event.machine}))
       gone_[event.slice] = event.at;
     if (event.kind == truth_kind::service_stopped) {

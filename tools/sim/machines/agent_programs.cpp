@@ -205,7 +205,7 @@ void process_table::act(const std::string& slice, const std::string& action, con
   }
 }
 
-void process_table::stop_service(const std::string& slice, std::string why) {
+void process_table::stop_service(const std::string& slice, truth_detail why) {
   if (services_.erase(slice) == 0) return;
   kernel_.tell(truth_kind::service_stopped, machine_, slice, std::move(why));
   auto heard = watched_.extract(slice);

@@ -15,7 +15,7 @@ class guest_machines {
 public:
   struct means {
     std::function<void(machine_index)> power_on;
-    std::function<void(machine_index, std::string why)> power_off;
+    std::function<void(machine_index, truth_detail why)> power_off;
     std::function<void(machine_index host, const std::string& slice)> kill_service;
   };
   // The guests of this configuration are off from here on.

@@ -63,7 +63,7 @@ void power_grid::switch_off(const outlet& at, bool on_again) {
   kernel_.tell(truth_kind::fence_landed, at.machine, {}, on_again ? "reboot" : "off");
   auto& cut = cut_[at.machine];
   cut.insert(at.supply);
-  if (cut.size() == at.supplies) off_(at.machine, std::string(by_fencing));
+  if (cut.size() == at.supplies) off_(at.machine, truth_cause::fencing);
   if (on_again) switch_on(at);
 }
 

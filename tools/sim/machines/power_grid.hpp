@@ -19,7 +19,6 @@ namespace troupe::sim {
 
 inline constexpr duration fence_takes = std::chrono::milliseconds{300};
 inline constexpr std::string_view outlet_prefix = "outlet-"; // a plug is a node's name, with or without this
-inline constexpr std::string_view by_fencing = "fenced"; // why a machine lost its power
 
 struct program_run { // what a simulated program will do
   duration takes{};
@@ -34,7 +33,7 @@ struct program_run { // what a simulated program will do
 
 class power_grid {
 public:
-  power_grid(kernel& k, std::function<void(machine_index, std::string why)> off, std::function<void(machine_index)> on)
+  power_grid(kernel& k, std::function<void(machine_index, truth_detail why)> off, std::function<void(machine_index)> on)
     : kernel_(k)
     , off_(std::move(off))
     , on_(std::move(on)) {}
@@ -55,7 +54,7 @@ private:
   kernel& kernel_;
   std::map<machine_index, std::set<std::uint32_t>> cut_; // supplies that are switched off
   std::set<machine_index> keys_;                         // on the shared disks (disk_array.hpp)
-  std::function<void(machine_index, std::string)> off_;
+  std::function<void(machine_index, truth_detail)> off_;
   std::function<void(machine_index)> on_;
 };
 

@@ -227,22 +227,22 @@ void process_table::forget_callbacks() {
 }
 
 void process_table::start_by_itself(const std::string& slice) {
-  if (!services_.try_emplace(slice, service{false, std::string(system_started)}).second) return;
+  if (!services_.try_emplace(slice, service{false, std::string(name_of(truth_cause::system_start))}).second) return;
   kernel_.effects().add(effect::system_started);
-  kernel_.tell(truth_kind::service_started, machine_, slice, std::string(system_started));
+  kernel_.tell(truth_kind::service_started, machine_, slice, truth_cause::system_start);
 }
 
 void process_table::start_unseen(const std::string& slice) {
   if (!services_.contains(slice) && unseen_.insert(slice).second) kernel_.tell(truth_kind::started_unseen, machine_, slice);
 }
 
-void process_table::kill_service(const std::string& slice, std::string why) {
+void process_table::kill_service(const std::string& slice, truth_detail why) {
   stop_service(slice, std::move(why));
 }
 
 void process_table::lose_role(const std::string& slice) {
   services_.at(slice).promoted = false;
-  kernel_.tell(truth_kind::demoted, machine_, slice, std::string(by_itself));
+  kernel_.tell(truth_kind::demoted, machine_, slice, truth_cause::by_itself);
 }
 
 void process_table::break_check(const std::string& slice) {
@@ -255,7 +255,7 @@ void process_table::lose_power() {
   names_.clear();
   ending_.clear();
   unseen_.clear();
-  while (!services_.empty()) stop_service(std::string(services_.begin()->first), "power off");
+  while (!services_.empty()) stop_service(std::string(services_.begin()->first), truth_cause::power_off);
 }
 
 } // namespace troupe::sim

@@ -31,10 +31,6 @@ inline constexpr duration agent_computes = std::chrono::milliseconds{150}; // at
 inline constexpr std::size_t max_running_agents = 10'000; // on one machine
 
 // OCF exit codes that the simulated agents use.
-inline constexpr std::string_view system_started = "as the system starts it"; // instead of parameters
-inline constexpr std::string_view by_itself = "by itself"; // why it is promoted no more
-inline constexpr std::string_view by_crash = "died";
-inline constexpr std::string_view by_hand = "by hand"; // why a service stopped
 inline constexpr std::string_view alert_program = "/usr/share/troupe/alert_sim";
 inline constexpr std::string_view tells = "tell"; // what it does: to somebody, of a command
 inline constexpr std::string_view check_program = "/usr/local/bin/check_sim";
@@ -80,7 +76,7 @@ public:
   [[nodiscard]] const std::map<std::string, service>& services() const { return services_; }
   void start_by_itself(const std::string& slice); // as systemd does at boot
   void start_unseen(const std::string& slice);    // the same, when the daemon may have looked already
-  void kill_service(const std::string& slice, std::string why);
+  void kill_service(const std::string& slice, truth_detail why);
   void lose_role(const std::string& slice); // it goes on, not promoted
   void break_check(const std::string& slice);
   void lose_power();
@@ -113,7 +109,7 @@ private:
   void plan_landing(program_run& run, const std::string& slice, const agents::command& call);
   void act(const std::string& slice, const std::string& action, const config::parameters& given);
   void tell(const operation& op, std::optional<int> status);
-  void stop_service(const std::string& slice, std::string why);
+  void stop_service(const std::string& slice, truth_detail why);
   [[nodiscard]] int monitor(const std::string& slice);
   void trouble(program_run& run, const std::string& slice, const std::string& action);
   void start_operation(const operation& op);

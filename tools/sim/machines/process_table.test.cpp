@@ -25,9 +25,9 @@ struct site { // two machines, and the switch they hang on
   explicit site(std::uint64_t seed = 1)
     : k{{seed, machine_names(2), 1ms, {}}}
     , grid{k,
-           [this](machine_index m, std::string why) {
+           [this](machine_index m, truth_detail why) {
              k.hardware(m).power = power::off;
-             switched.push_back(k.name(m) + " off: " + why);
+             switched.push_back(k.name(m) + " off: " + why.text);
            },
            [this](machine_index m) {
              k.hardware(m).power = power::on;
@@ -220,7 +220,7 @@ TEST_CASE("ending a slice ends the service and what runs there, and nothing else
 TEST_CASE("a service dies unasked: the monitor says 7") {
   site s;
   s("vip", site::ocf("start"));
-  s.here.kill_service("vip", "died");
+  s.here.kill_service("vip", truth_cause::crash);
   CHECK(s("vip", site::ocf("monitor")) == "=7");
   CHECK(s.truth() == "service started service stopped:died ");
 }

@@ -9,8 +9,6 @@
 
 namespace troupe::sim {
 
-inline constexpr std::string_view by_its_watchdog = "its watchdog"; // why power went
-
 struct watchdog_driver {
   bool magic_close = true; // if not, the machine gets a better driver at its next boot
   bool nowayout = false;

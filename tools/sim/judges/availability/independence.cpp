@@ -30,8 +30,8 @@ public:
     weather_.see(event);
     judge_due(event.at);
     if (event.kind == truth_kind::daemon_up) std::erase_if(busy_, [&](auto& b) { return b.first.second == event.machine; });
-    bool died = event.kind == truth_kind::service_stopped && event.detail == "died";
-    bool lost_role = event.kind == truth_kind::demoted && event.detail == by_itself;
+    bool died = event.kind == truth_kind::service_stopped && event.cause == truth_cause::crash;
+    bool lost_role = event.kind == truth_kind::demoted && event.cause == truth_cause::by_itself;
     if ((!died && !lost_role) || !configuration()) return;
     auto& c = *configuration();
     auto r = std::find_if(c.resources.begin(), c.resources.end(), [&](auto& x) { return x.name.text == event.slice; });

@@ -31,7 +31,7 @@ public:
 
   void see(const truth_event& event) override {
     if (event.kind == truth_kind::power_on) fenced_.erase(name_of(event.machine).text);
-    if (event.kind != truth_kind::power_off || event.detail != by_fencing || lands_late(event)) return;
+    if (event.kind != truth_kind::power_off || event.cause != truth_cause::fencing || lands_late(event)) return;
     auto target = name_of(event.machine);
     bool allowed =
         fenced_.empty() || (boot_grace_is_over(event.at) && (requested_.contains(target) || reboots(target)));

@@ -42,7 +42,8 @@ public:
       last_up_ = event.at;
     }
     if (event.kind == truth_kind::service_started || event.kind == truth_kind::reloaded)
-      runs_[event.slice][event.machine] = event.detail;
+      runs_[event.slice][event.machine] =
+          event.cause == truth_cause::system_start ? std::nullopt : std::optional(event.detail);
     if (event.kind == truth_kind::service_stopped) runs_[event.slice].erase(event.machine);
     if (event.kind == truth_kind::promoted) promoted_[event.slice].insert(event.machine);
     if (event.kind == truth_kind::service_stopped || event.kind == truth_kind::demoted)
@@ -160,9 +161,9 @@ private:
       for (auto& [name, value] : r.params)
         parameters += fmt::format("{}{}={}", parameters.empty() ? "" : " ", name, value);
       for (auto& [m, with] : on)
-        if (with != parameters && with != system_started)
+        if (with && *with != parameters)
           report(end, "I7",
-                 fmt::format("{} runs on n{} with {} instead of {}", r.name.text, m.value + 1, with, parameters),
+                 fmt::format("{} runs on n{} with {} instead of {}", r.name.text, m.value + 1, *with, parameters),
                  {symptom::old_parameters, r.name.text, name_of(m), end});
     }
     for (auto& [slice, on] : runs_) {
@@ -221,7 +222,7 @@ private:
   std::set<std::string> released_; // by on-removal
   instant last_up_{};
   std::optional<cluster::state> last_;
-  std::map<std::string, std::map<machine_index, std::string>> runs_; // with which parameters
+  std::map<std::string, std::map<machine_index, std::optional<std::string>>> runs_; // with which parameters, if known
   std::map<std::string, std::set<machine_index>> promoted_;
 };
 

@@ -17,7 +17,7 @@ public:
   void see(const truth_event& event) override {
     bool well = is_well(event.at);
     weather_.see(event);
-    if (event.kind == truth_kind::power_off && event.detail == by_its_watchdog && well)
+    if (event.kind == truth_kind::power_off && event.cause == truth_cause::watchdog && well)
       report(event.at, "I9",
              fmt::format("n{} is reset by its watchdog, and all machines are well", event.machine.value + 1));
   }

@@ -39,7 +39,7 @@ private:
     if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::power_off)
       for (auto& [slice, on] : at_work_) on.erase(event.machine);
     if (event.kind == truth_kind::service_stopped) runs_[event.machine].erase(event.slice);
-    if (event.kind != truth_kind::service_started || event.detail == system_started) return;
+    if (event.kind != truth_kind::service_started || event.cause == truth_cause::system_start) return;
     runs_[event.machine].insert(event.slice);
     if (configuration() != nullptr) judge_room(event);
   }

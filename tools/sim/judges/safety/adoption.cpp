@@ -43,7 +43,7 @@ private:
       const bool is_new = !before.contains(name);
       if (!r.managed || (!is_new && before.at(name)) || is_clone(world_.config(), name)) continue;
       for (const auto& [node, instance] : world_.instances(name))
-        if (instance.parameters == system_started) {
+        if (instance.by_system) {
           candidates_[name] = {node, instance.since, at, is_new};
           count_case();
         }

@@ -64,13 +64,15 @@ public:
     }
     if (event.kind == truth_kind::promoted) state_of(promotion_of(event.slice), event.machine) = up::yes;
     if (event.kind == truth_kind::demoted)
-      state_of(promotion_of(event.slice), event.machine) = event.detail == by_itself ? up::ended_by_itself : up::no;
+      state_of(promotion_of(event.slice), event.machine) =
+          event.cause == truth_cause::by_itself ? up::ended_by_itself : up::no;
     if (event.kind != truth_kind::service_started) return;
-    if (event.detail == system_started) // its node may not have looked yet, and cannot wait for it then
+    if (event.cause == truth_cause::system_start) // its node may not have looked yet, and cannot wait for it then
       tried_.insert({event.slice, event.machine});
     else
       tried_.erase({event.slice, event.machine});
-    if (event.detail != system_started) judge(event); // else no act has a part in it, not even the last one there
+    if (event.cause != truth_cause::system_start) // else no act has a part in it, not even the last one there
+      judge(event);
     state_of(event.slice, event.machine) = up::yes;
   }
 

@@ -46,7 +46,8 @@ private:
 class stopped_clocks {
 public:
   void see(const truth_event& event) {
-    if (event.kind == truth_kind::paused && event.detail == "with its clock") fires_by_[event.machine] = instant::max();
+    if (event.kind == truth_kind::paused && event.cause == truth_cause::clock_stops)
+      fires_by_[event.machine] = instant::max();
     if (event.kind == truth_kind::resumed && fires_by_[event.machine] == instant::max())
       fires_by_[event.machine] = event.at + lease_lasts_;
     if (event.kind == truth_kind::power_off) fires_by_.erase(event.machine);
@@ -99,7 +100,7 @@ public:
     if (event.kind == truth_kind::service_stopped || (promoted_ && event.kind == truth_kind::demoted))
       active_[event.slice].erase(event.machine);
     if (event.kind != (promoted_ ? truth_kind::promoted : truth_kind::service_started) ||
-        event.detail == system_started)
+        event.cause == truth_cause::system_start)
       return;
     active_[event.slice].insert(event.machine);
     count_case();
@@ -165,7 +166,7 @@ public:
     }
     if (event.kind != truth_kind::service_started) return;
     active_[event.slice].insert(event.machine);
-    if (event.detail == system_started)
+    if (event.cause == truth_cause::system_start)
       by_system_.insert({event.slice, event.machine});
     else
       by_system_.erase({event.slice, event.machine});
@@ -237,7 +238,7 @@ public:
     keys_.see(event);
     if (event.kind == truth_kind::power_off) release(event.machine);
     if (event.kind == truth_kind::service_stopped) active_[event.slice].erase(event.machine);
-    if (event.kind != truth_kind::service_started || event.detail == system_started) return;
+    if (event.kind != truth_kind::service_started || event.cause == truth_cause::system_start) return;
     active_[event.slice].insert(event.machine);
     // A migration lands at the moment it leaves its source. That is the same instance, not a new start.
     if (std::exchange(departed_, {}) == std::pair{event.slice, event.at}) return;

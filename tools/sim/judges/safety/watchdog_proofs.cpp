@@ -55,7 +55,7 @@ class survivor_observer final : public log_observer {
         std::ranges::any_of(leases_, survives))
       count_case();
     if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::paused) leases_.erase(event.machine);
-    if (event.kind == truth_kind::power_off && event.detail == by_its_watchdog && leases_[event.machine] > 2)
+    if (event.kind == truth_kind::power_off && event.cause == truth_cause::watchdog && leases_[event.machine] > 2)
       report(event.at, "I9",
              fmt::format("n{} is reset by its watchdog, although it is one of two voters and its daemon runs",
                          event.machine.value + 1));

@@ -32,7 +32,7 @@ TEST_CASE("availability: a request affects its resource and what is tied to it")
 TEST_CASE("availability: fencing must not power off a majority") {
   court c(keeps_majority());
   std::string expected;
-  c.truth(truth_kind::power_off, n1, {}, std::string(by_fencing));
+  c.truth(truth_kind::power_off, n1, {}, truth_cause::fencing);
   SUBCASE("two at once") {
     expected = "I9 the cluster has powered off its own majority: n1, n2 (2 of 3 voters)";
   }
@@ -45,7 +45,7 @@ TEST_CASE("availability: fencing must not power off a majority") {
   SUBCASE("a faulty device acts late") {
     c.judge->struck(c.now - 5s, {{}, 1s, faults::fence_late{{name_of(n2)}, 5s}});
   }
-  c.truth(truth_kind::power_off, n2, {}, std::string(by_fencing));
+  c.truth(truth_kind::power_off, n2, {}, truth_cause::fencing);
   CHECK(c.verdict() == expected);
 }
 

@@ -59,8 +59,8 @@ struct court {
     log.done(resource, name, end);
     tell(r);
   }
-  void truth(truth_kind kind, machine_index m, std::string slice = {}, std::string detail = {}) {
-    judge->see({now, kind, m, 1, std::move(slice), std::move(detail)});
+  void truth(truth_kind kind, machine_index m, std::string slice = {}, truth_detail detail = {}) {
+    judge->see({now, kind, m, 1, std::move(slice), std::move(detail.text), detail.cause});
   }
   void begins(machine_index m, const char* slice, const std::string& scope, const char* action) {
     judge->operation({now, m, 1, slice, scope, action, {}, {}, {}});

@@ -74,11 +74,11 @@ TEST_CASE("I9: a watchdog that resets a machine") {
   SUBCASE("which stood still") {
     c.truth(truth_kind::paused, n2);
     c.now += 12s;
-    c.truth(truth_kind::power_off, n2, {}, std::string(by_its_watchdog));
+    c.truth(truth_kind::power_off, n2, {}, truth_cause::watchdog);
     CHECK(c.verdict().empty());
   }
   SUBCASE("which was well") {
-    c.truth(truth_kind::power_off, n2, {}, std::string(by_its_watchdog));
+    c.truth(truth_kind::power_off, n2, {}, truth_cause::watchdog);
     CHECK(c.verdict() == "I9 n2 is reset by its watchdog, and all machines are well");
   }
 }

@@ -72,7 +72,7 @@ TEST_CASE("excuses: maintenance and a second copy") {
   court c(found_twice(), plain_resources());
   c.start("db", n2);
   const bool excused = set_some_maintenance(c);
-  c.truth(truth_kind::service_started, n1, "db", std::string(system_started));
+  c.truth(truth_kind::service_started, n1, "db", truth_cause::system_start);
   commit(c, command::report{name_of(n1),
                             c.log.session("n1"),
                             c.log.node("n1").reports + 1,
@@ -116,7 +116,7 @@ TEST_CASE("excuses: a pause covers a second copy only until the watchdog must ha
   config.resources[0].accepts.insert(config::proof_kind::watchdog);
   court c(single_active(), config);
   c.start("db", n1);
-  c.truth(truth_kind::paused, n1, {}, "with its clock");
+  c.truth(truth_kind::paused, n1, {}, truth_cause::clock_stops);
   c.truth(truth_kind::service_started, n2, "db");
   c.now += 100s;
   c.truth(truth_kind::resumed, n1);

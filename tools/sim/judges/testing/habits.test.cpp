@@ -124,7 +124,7 @@ TEST_CASE("I14: an instance that went with its machine") {
   court c(told_after(), with);
   for (auto m : {n1, n2}) c.start("redis", m);
   c.now += 30s;
-  c.truth(truth_kind::service_stopped, n2, "redis", "power off");
+  c.truth(truth_kind::service_stopped, n2, "redis", truth_cause::power_off);
   c.now += 20s;
   std::string expected;
   SUBCASE("he is told") {
@@ -146,7 +146,7 @@ TEST_CASE("I14: the word of an instance that went with its machine waits for a n
   for (auto m : {n1, n2}) c.start("redis", m);
   c.judge->operation({c.now, n1, 1, "redis", "notice-1.1", "notify", {}, {}, "post-start"});
   c.now += 30s;
-  c.truth(truth_kind::service_stopped, n2, "redis", "power off");
+  c.truth(truth_kind::service_stopped, n2, "redis", truth_cause::power_off);
   c.now += 50s;
   c.judge->actors(c.now, n1, {});
   CHECK(c.verdict().empty());
@@ -342,7 +342,7 @@ TEST_CASE("I8: a service that lost its role, and nothing was done") {
   with.resources[1].monitors.push_back({10s, 5s, {}, 0});
   court c(independence(), with);
   c.start("redis", n1);
-  c.truth(truth_kind::demoted, n1, "redis", std::string(by_itself));
+  c.truth(truth_kind::demoted, n1, "redis", truth_cause::by_itself);
   c.judge->at_end(c.now + 60s);
   CHECK(c.verdict() == "I8 redis lost its role on n1 at 61.000000s and nothing was done about it");
 }
@@ -356,7 +356,7 @@ TEST_CASE("I6: who comes after a promotion that has ended by itself") {
   c.truth(truth_kind::promoted, n1, "redis");
   std::string expected;
   SUBCASE("nobody could know") {
-    c.truth(truth_kind::demoted, n1, "redis", std::string(by_itself));
+    c.truth(truth_kind::demoted, n1, "redis", truth_cause::by_itself);
   }
   SUBCASE("it was demoted") {
     c.truth(truth_kind::demoted, n1, "redis");

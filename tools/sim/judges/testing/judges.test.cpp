@@ -13,7 +13,7 @@ namespace troupe::sim::judges_test {
 TEST_CASE("I3: a plain service on two machines, whoever believes what; a clone on as many as it may") {
   court c(single_active());
   c.truth(truth_kind::service_started, n1, "db");
-  c.truth(truth_kind::service_stopped, n1, "db", "died");
+  c.truth(truth_kind::service_stopped, n1, "db", truth_cause::crash);
   c.truth(truth_kind::service_started, n2, "db");
   for (auto m : {n1, n2, n3}) c.truth(truth_kind::service_started, m, "redis");
   CHECK(c.verdict().empty());
@@ -27,7 +27,7 @@ TEST_CASE("I3: no more promoted than may be, however they came to be so") {
   c.truth(truth_kind::promoted, n1, "redis");
   c.truth(truth_kind::demoted, n1, "redis");
   c.truth(truth_kind::promoted, n2, "redis");
-  c.truth(truth_kind::service_stopped, n2, "redis", "died");
+  c.truth(truth_kind::service_stopped, n2, "redis", truth_cause::crash);
   c.truth(truth_kind::promoted, n1, "redis");
   CHECK(c.verdict().empty());
   c.truth(truth_kind::promoted, n3, "redis");
@@ -38,13 +38,13 @@ TEST_CASE("I4: what a lost machine may still run, even if it does not") {
   court c(fence_first());
   c.start("db", n1);
   c.lose("n1");
-  c.truth(truth_kind::service_stopped, n1, "db", "died"); // nobody can know
+  c.truth(truth_kind::service_stopped, n1, "db", truth_cause::crash); // nobody can know
   SUBCASE("started elsewhere before its power is off") {
     c.truth(truth_kind::service_started, n2, "db");
     CHECK(c.verdict() == "I4 db starts on n2 while it may still run on n1, declared lost and not off");
   }
   SUBCASE("after") {
-    c.truth(truth_kind::power_off, n1, {}, "fenced");
+    c.truth(truth_kind::power_off, n1, {}, truth_cause::fencing);
     c.truth(truth_kind::service_started, n2, "db");
     CHECK(c.verdict().empty());
   }
@@ -173,7 +173,7 @@ TEST_CASE("I8: in a calm world nothing goes away; and how long things were away"
 TEST_CASE("I3: what the system has started twice") {
   court c(found_twice());
   c.start("db", n1);
-  c.truth(truth_kind::service_started, n2, "db", std::string(system_started));
+  c.truth(truth_kind::service_started, n2, "db", truth_cause::system_start);
   c.join("n2", 2);
   c.log.probe("n2", "db", command::finding::started);
   c.tell(command::report{node_name{"n2"},
@@ -211,7 +211,7 @@ TEST_CASE("I3: what the system has started waits for the stop of a later member 
   c.start("db", n1);
   c.start("redis", n2);
   c.act(config::action::stop, "redis", "n2");
-  c.truth(truth_kind::service_started, n2, "db", std::string(system_started));
+  c.truth(truth_kind::service_started, n2, "db", truth_cause::system_start);
   c.log.probe("n2", "db", command::finding::started);
   c.tell(command::report{node_name{"n2"}, c.log.session("n2"), 1, {command::probed{db, 0, command::finding::started, 0}}});
   pass(c, 20s);
@@ -254,7 +254,7 @@ TEST_CASE("I8: a service that died, and nothing was done") {
   with.resources[0].monitors.push_back({10s, 5s, {}, 0});
   court c(independence(), with);
   c.start("db", n1);
-  c.truth(truth_kind::service_stopped, n1, "db", "died");
+  c.truth(truth_kind::service_stopped, n1, "db", truth_cause::crash);
   SUBCASE("and nobody has even looked") {
     c.judge->at_end(c.now + 4s);
     CHECK(c.verdict() == "I8 db died on n1 at 61.000000s, and nobody has looked at it for 3s");
@@ -286,7 +286,7 @@ TEST_CASE("I8: what dies between the end of an act and its report is left to its
   c.begins(n1, "db", scope, "start");
   c.truth(truth_kind::service_started, n1, "db");
   c.ends(n1, "db", scope, "start");
-  c.truth(truth_kind::service_stopped, n1, "db", "died");
+  c.truth(truth_kind::service_stopped, n1, "db", truth_cause::crash);
   c.done("db", "n1");
   pass(c, 10s);
   CHECK(c.verdict().empty());
@@ -305,7 +305,7 @@ TEST_CASE("I8: nothing is done on a node while the call of a fencing that was ta
   c.tell();
   REQUIRE(c.log.say(command::fence_failed{node_name{"n1"}, c.log.last.answer.index, "taken back"}) == refusal::none);
   c.tell();
-  c.truth(truth_kind::service_stopped, n1, "db", "died");
+  c.truth(truth_kind::service_stopped, n1, "db", truth_cause::crash);
   c.begins(n1, "db", "monitor-1.1", "monitor");
   pass(c, 60s);
   CHECK(c.verdict().empty());
@@ -327,7 +327,7 @@ TEST_CASE("I8: what has died waits for a failed stop only if that comes after it
   c.start("redis", n1);
   c.act(config::action::stop, "redis", "n1");
   c.done("redis", "n1", act_end::failed);
-  c.truth(truth_kind::service_stopped, n1, "db", "died");
+  c.truth(truth_kind::service_stopped, n1, "db", truth_cause::crash);
   c.begins(n1, "db", "monitor-1.1", "monitor");
   pass(c, 60s);
   CHECK(c.verdict() == expected);

@@ -182,7 +182,7 @@ TEST_CASE("I8: who is silent is given up in time") {
   court c(failover()); // 2 s are tolerated
   c.start("db", n1);
   c.truth(truth_kind::power_off, n1);
-  c.truth(truth_kind::service_stopped, n1, "db", "power off");
+  c.truth(truth_kind::service_stopped, n1, "db", truth_cause::power_off);
   SUBCASE("in time") {
     pass(c, 3s);
     c.lose("n1");

@@ -167,7 +167,7 @@ TEST_CASE("I14: maintenance") {
     CHECK(c.verdict() == "I14 db on n1 is told to start, and has been in maintenance since 61.000000s");
   }
   SUBCASE("somebody ends it by hand") {
-    c.truth(truth_kind::service_stopped, n1, "db", std::string(by_hand));
+    c.truth(truth_kind::service_stopped, n1, "db", truth_cause::by_hand);
     SUBCASE("which is noticed") {
       c.log.report("n1", {command::monitored{resource_name{"db"}, 0, false, 7, "gone"}});
       c.tell();
@@ -190,7 +190,7 @@ TEST_CASE("I14: an end has to be noticed only when an act from before the mainte
   command::directive d{.kind = command::directive_kind::maintenance, .subject = "db"};
   CHECK(c.log.operator_says(d) == refusal::none);
   c.tell(d);
-  c.truth(truth_kind::service_stopped, n1, "db", std::string(by_hand));
+  c.truth(truth_kind::service_stopped, n1, "db", truth_cause::by_hand);
   pass(c, 60s);
   CHECK(c.verdict().empty());
   c.done("db", "n1", act_end::not_run);

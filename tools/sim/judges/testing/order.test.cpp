@@ -34,7 +34,7 @@ TEST_CASE("I6: before its predecessor, and where it must never be") {
   }
   SUBCASE("it died, and nobody can know yet") {
     c.start("redis", n2);
-    c.truth(truth_kind::service_stopped, n2, "redis", "died");
+    c.truth(truth_kind::service_stopped, n2, "redis", truth_cause::crash);
     c.start("db", n1);
     CHECK(c.verdict().empty());
   }
@@ -72,8 +72,8 @@ TEST_CASE("I6: beside what it must be apart from") {
   SUBCASE("by the system, where an act had started it in an earlier life") {
     c.truth(truth_kind::power_off, n2);
     c.truth(truth_kind::power_on, n2);
-    c.truth(truth_kind::service_started, n2, "redis", std::string(system_started));
-    c.truth(truth_kind::service_started, n2, "db", std::string(system_started));
+    c.truth(truth_kind::service_started, n2, "redis", truth_cause::system_start);
+    c.truth(truth_kind::service_started, n2, "db", truth_cause::system_start);
     CHECK(c.verdict().empty());
   }
 }

@@ -28,8 +28,7 @@ private:
       if (!need.ordered || !check || check->only_in || all.empty() || is_clone(world_.config(), need.resource))
         continue;
       count_case();
-      if (std::ranges::any_of(
-              all, [](const auto& each) { return each.second.checked || each.second.parameters == system_started; }))
+      if (std::ranges::any_of(all, [](const auto& each) { return each.second.checked || each.second.by_system; }))
         continue;
       report(at, "I6",
              fmt::format("{} starts, and {} has never passed its health check", act->at.resource.text, need.resource),

@@ -24,7 +24,7 @@ public:
     if (event.kind != truth_kind::daemon_down) return;
     const auto knows = std::exchange(nodes_[event.machine], {});
     // A node without quorum cannot know that maintenance has ended.
-    if (event.detail != after_leaving || knows.read < rules_changed_at_) return;
+    if (event.cause != truth_cause::left || knows.read < rules_changed_at_) return;
     count_case();
     const auto node = name_of(event.machine);
     for (const auto& [key, h] : world_.log().all<cluster::holder_key>()) {

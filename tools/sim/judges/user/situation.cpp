@@ -15,6 +15,7 @@ void situation::see(const truth_event& event) {
   auto& all = instances_[event.slice];
   const auto node = name_of(event.machine);
   if (event.kind == truth_kind::service_started) all[node] = {event.detail, event.at, event.at};
+  if (event.cause == truth_cause::system_start) all[node].by_system = true;
   if (event.kind == truth_kind::service_stopped) all.erase(node);
   if (event.kind == truth_kind::promoted || event.kind == truth_kind::demoted)
     all[node].promoted = event.kind == truth_kind::promoted;
@@ -22,9 +23,10 @@ void situation::see(const truth_event& event) {
   if (event.kind == truth_kind::reloaded) {
     all[node].parameters = event.detail;
     all[node].warms_since = event.at;
+    all[node].by_system = false;
   }
-  if (event.kind == truth_kind::check_broken || event.detail == by_crash || event.detail == by_hand ||
-      event.detail == by_itself)
+  if (event.kind == truth_kind::check_broken || event.cause == truth_cause::crash ||
+      event.cause == truth_cause::by_hand || event.cause == truth_cause::by_itself)
     failed_at_[event.slice] = event.at;
 }
 

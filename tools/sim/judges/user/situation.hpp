@@ -16,8 +16,9 @@ public:
     instant since{};
     instant warms_since{}; // its start, or its last reload
     bool promoted = false;
-    bool broken = false;  // it fails its health check
-    bool checked = false; // it has passed its health check since it started
+    bool broken = false;    // it fails its health check
+    bool checked = false;   // it has passed its health check since it started
+    bool by_system = false; // the cluster has neither started nor reloaded it
   };
   enum class call_kind : std::uint8_t { action, probe, monitor, check, fencing };
   struct call { // of an agent

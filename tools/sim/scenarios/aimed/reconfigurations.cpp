@@ -84,7 +84,7 @@ void move_by_hand(stage& s) {
   s.after(s.between(17s, 30s), [&s, manage] {
     const auto from = s.host_of("manual"), to = s.any_host(from);
     s.isolate(to, s.between(40s, 60s));
-    s.on(from).kill_service("manual", std::string(by_hand));
+    s.on(from).kill_service("manual", truth_cause::by_hand);
     s.on(to).start_by_itself("manual");
     s.after(s.between(12s, 25s), [manage] { manage(true); });
   });
