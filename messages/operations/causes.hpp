@@ -29,10 +29,10 @@ inline constexpr const char* voter_catching_up = "voter-catching-up";
 inline constexpr const char* needed_as_relay = "needed-as-relay"; // nodes: the ends of the broken link
 
 // The drain of node
-inline constexpr const char* cannot_move = "cannot-move";       // resource stays there
-inline constexpr const char* last_copy = "last-copy";           // resource, resources: no other node can run them
-inline constexpr const char* last_primary = "last-primary";     // resource, resources: no other instance can be promoted
-inline constexpr const char* start_failed = "start-failed";     // resource, on nodes; detail
+inline constexpr const char* cannot_move = "cannot-move";   // resource stays there
+inline constexpr const char* last_copy = "last-copy";       // resource, resources: no other node can run them
+inline constexpr const char* last_primary = "last-primary"; // resource, resources: no other instance can be promoted
+inline constexpr const char* start_failed = "start-failed"; // resource, on nodes; detail
 inline constexpr const char* promote_failed = "promote-failed"; // resource, on nodes; detail
 inline constexpr const char* plan_incomplete = "plan-incomplete";
 inline constexpr const char* still_active = "still-active"; // resource, on node

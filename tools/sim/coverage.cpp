@@ -32,6 +32,9 @@ std::string goal_of(const console::request& r) {
 std::string goal_of(const command::any_body& c) {
   return "command " + alternative_name(c);
 }
+std::string goal_of_success(const operations::request& what) {
+  return "success of " + std::string(operations::kind_of(what));
+}
 std::string goal_of(effect e) {
   return "effect " + std::string(name_of(e));
 }
@@ -54,6 +57,9 @@ void coverage_meter::applied(instant, machine_index, const node::applied_command
   if (what.refused != refusal::none && !std::holds_alternative<command::denied>(body))
     return; // which is always refused
   if (commands_.insert(body.index()).second) reached_.insert(coverage_detail::goal_of(body));
+  for (const auto& [key, r] : what.after->all<cluster::operation_key>())
+    if (r.version == what.index && r.value.result && r.value.result->how == operations::ending::succeeded)
+      reached_.insert(coverage_detail::goal_of_success(r.value.what));
   const auto version = what.after->version_of(cluster::configuration_key{});
   if (version <= configuration_) return;
   configuration_ = version;
@@ -78,6 +84,7 @@ std::vector<gap> gaps_in(const coverage& reached, const invariant_registry& judg
   for (const auto& key : all_key_names()) require("key " + key);
   for (const auto& each : request_kinds()) require(goal_of(each));
   for (const auto& each : alternatives_of<command::any_body>()) require(goal_of(each));
+  for (const auto& each : alternatives_of<operations::request>()) require(goal_of_success(each));
   for (std::size_t i = 0; i < effect_count; ++i) require(goal_of(static_cast<effect>(i)));
   for (const auto& each : judges.rows()) require(goal_of(each));
   return gaps;

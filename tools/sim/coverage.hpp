@@ -1,5 +1,5 @@
-// What runs have exercised: keys, requests, log commands, effects of faults, and judges. The goals come from the key
-// table and from the types, so a new feature is a gap until a seed draws it.
+// What runs have exercised: keys, requests, log commands, operations, effects of faults, and judges. The goals come
+// from the key table and from the types, so a new feature is a gap until a seed draws it.
 #pragma once
 
 #include "tools/sim/effects.hpp"

@@ -147,6 +147,10 @@ invariant_registry standard_invariants() {
   all.add("I17", "answers agree with the log", requests_are_recorded);
   all.add("I17", "accepted requests take effect", requests_take_effect);
   all.add("I17", "a shutdown stops the resources", shutdown_stops_everything);
+  all.add("I17", "an admitted operation costs neither quorum nor a service", operations_cost_nothing);
+  all.add("I17", "the result of an operation is true", operation_results_are_true);
+  all.add("I17", "an operation ends by its deadline, and leaves nothing behind", operations_end);
+  all.add("I9", "the revocation of a ticket fences only its holders", tickets_fence_only_holders);
   return all;
 }
 

@@ -7,10 +7,10 @@
 namespace troupe::sim {
 
 std::string_view name_of(truth_kind kind) {
-  static constexpr std::array<std::string_view, 18> names{
+  static constexpr std::array<std::string_view, 20> names{
       "power on",        "power off", "daemon up", "daemon down",  "paused",      "resumed",    "service started",
       "service stopped", "promoted",  "demoted",   "started unseen", "check broken", "reloaded",
-      "fence landed", "let in", "shut out",
+      "fence landed", "let in", "shut out", "patch began", "patch done",
       "fault began",     "fault ended"};
   return names[static_cast<std::size_t>(kind)];
 }

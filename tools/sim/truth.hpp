@@ -28,6 +28,8 @@ enum class truth_kind : std::uint8_t {
   fence_landed, // a device acted upon this machine; detail: what it did
   let_in,       // this machine's key is put on the shared disks
   shut_out,     // it is taken away
+  patch_began,  // the command of a rolling update
+  patch_done,   // it has done all of its work
   fault_began,  // of the world: machine is the first
   fault_ended,
 };

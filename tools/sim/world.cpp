@@ -44,6 +44,10 @@ static node::tuning draw_sizes(const kernel& k) {
   return sizes;
 }
 
+static bool has_console(const draws& drawn) {
+  return drawn.has("console") || drawn.has("operations") || drawn.has("operations-in-faults");
+}
+
 static bool needs_watchdogs(const config::cluster& c) {
   return std::ranges::any_of(c.resources, [](auto& r) { return r.accepts.contains(config::proof_kind::watchdog); });
 }
@@ -234,10 +238,11 @@ void world::let_operators_in() {
       std::move(configuration));
   operators_->stay_away(options_.plan.unattended_from(), instant{options_.plan.faults_for});
   operators_->change_nothing_until(opening_ends);
-  if (drawn.has("console")) {
+  if (has_console(drawn)) {
     console_access access = [this](console_call call, answer_handler then) { ask(std::move(call), std::move(then)); };
     operators_->use_console(access);
-    users_ = std::make_unique<console_users>(workplace{kernel_, options_.plan, access, [this](const fault& f) { begin(f); }}, opening_ends);
+    users_ = std::make_unique<console_users>(workplace{kernel_, options_.plan, access, [this](const fault& f) { begin(f); }},
+                                             opening_ends, drawn.has("operations-in-faults"));
   }
   operators_->begin();
   if (!options_.calm) let_others_in();
@@ -448,7 +453,7 @@ void world::start_daemon(machine_index m) {
   auto* watchdog = here.watchdog ? here.watchdog->for_new_daemon(options_.plants.contains("trust-any-watchdog")) : nullptr;
   here.running = std::make_unique<daemon>(daemon::place{kernel_, fabric_, here.disk, here.processes, m, watchdog}, options_.make,
                                           here.options, daemon::callbacks{list, on_end});
-  if (options_.drawn.has("console")) here.running->open_console(here.options, limits_.status_rows);
+  if (has_console(options_.drawn)) here.running->open_console(here.options, limits_.status_rows);
 }
 
 duration world::until_started_by_hand() {

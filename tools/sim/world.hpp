@@ -66,7 +66,7 @@ public:
   void run() { run_until(instant{options_.plan.faults_for + options_.plan.quiet_for}); }
   void begin(const fault& f); // as if the plan had said so, now
 
-  void ask(console_call call, answer_handler then); // needs the draw "console"
+  void ask(console_call call, answer_handler then); // needs the draw "console" or "operations"
   [[nodiscard]] const internal_limits& limits() const { return limits_; }
   [[nodiscard]] const world_options& options() const { return options_; }
   [[nodiscard]] const config::cluster& installed() const { return installed_; } // where nodes and devices really are
@@ -81,6 +81,7 @@ public:
   [[nodiscard]] const std::string& stuck() const { return stuck_; }
   [[nodiscard]] const sim::operators* people() const { return operators_.get(); }
   sim::operators* people() { return operators_.get(); }
+  console_users& users() { return *users_; } // needs a console
 
   // --- what faults and fence devices do to machines ---
   void power_off(machine_index m, truth_detail why);

@@ -123,6 +123,7 @@ void plants::after(state& s, const command::command& c, applied& done) const {
   if (auto* round = std::get_if<command::notice_begun>(&c.what); round && good && has(plant::tell_nobody))
     t.update(notices_key{round->resource},
              [](notices& n) { n.stage = command::notice_stage::acting, n.asked.clear(); });
+  if (good) spoil_operations(t, set_);
   auto touched = t.commit();
   done.touched.insert(done.touched.end(), touched.begin(), touched.end());
 }

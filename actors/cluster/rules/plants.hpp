@@ -13,6 +13,14 @@
 namespace troupe::cluster {
 
 enum class plant : std::uint8_t {
+  drain_every_node, // a drain puts every node in standby
+  succeed_at_once, // an operation succeeds when it is admitted
+  refuse_afterwards, // an operation that has succeeded counts as refused
+  crashed_is_patched, // a node that is fenced or crashes during its patch counts as done
+  ignore_deadlines, // an operation does not end at its deadline
+  keep_claims, // an operation keeps its claim when it ends
+  pin_after_switchover, // a switchover leaves a move behind
+  ticket_fences_others, // the revocation of a ticket fences a node that holds nothing
   skip_fence_wait,  // what runs on a lost node is taken for stopped
   lost_is_probed,   // a lost node counts as probed after a configuration change or maintenance
   new_is_probed,    // a node that has never joined counts as probed for a new resource
@@ -43,6 +51,14 @@ struct plant_name {
   std::string_view name;
 };
 inline constexpr auto all_plants = std::to_array<plant_name>({
+    {plant::drain_every_node, "drain-every-node"},
+    {plant::succeed_at_once, "succeed-at-once"},
+    {plant::refuse_afterwards, "refuse-afterwards"},
+    {plant::crashed_is_patched, "crashed-is-patched"},
+    {plant::ignore_deadlines, "ignore-deadlines"},
+    {plant::keep_claims, "keep-claims"},
+    {plant::pin_after_switchover, "pin-after-switchover"},
+    {plant::ticket_fences_others, "ticket-fences-others"},
     {plant::skip_fence_wait, "skip-fence-wait"},
     {plant::lost_is_probed, "lost-is-probed"},
     {plant::new_is_probed, "new-is-probed"},
@@ -68,6 +84,8 @@ inline constexpr auto all_plants = std::to_array<plant_name>({
     {plant::trust_wrong_plug, "trust-wrong-plug"},
     {plant::forget_power_on, "forget-power-on"},
 });
+
+void spoil_operations(transaction& t, const std::set<plant>& planted); // operation_plants.cpp
 
 class plants {
 public:

@@ -56,10 +56,11 @@ void absence_meter::see(const truth_event& event) {
 }
 
 void absence_meter::fact(instant at, const command::command& what, const cluster::state& after) {
-  bool may_change =
-      std::holds_alternative<command::directive>(what.what) || std::holds_alternative<command::config_set>(what.what) ||
-      configured_since() == at || std::holds_alternative<command::tick>(what.what) ||
-      std::holds_alternative<command::assigned>(what.what) || std::holds_alternative<command::node_left>(what.what);
+  bool may_change = std::holds_alternative<command::directive>(what.what) ||
+                    std::holds_alternative<command::config_set>(what.what) || command::concerns_operation(what.what) ||
+                    configured_since() == at || std::holds_alternative<command::tick>(what.what) ||
+                    std::holds_alternative<command::assigned>(what.what) ||
+                    std::holds_alternative<command::node_left>(what.what);
   if (!may_change) return;
   auto affected = affected_by_requests(after);
   auto& wanted = after.config().resources;

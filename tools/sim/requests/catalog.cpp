@@ -16,6 +16,7 @@ namespace troupe::sim {
 
 namespace request_draws {
 
+using namespace std::chrono_literals;
 using command::directive_kind;
 
 class generator {
@@ -57,6 +58,11 @@ public:
     for (const auto& [key, d] : log_.all<cluster::directive_key>())
       if (key.kind == directive_kind::target_role && log_.resource(key.subject) != nullptr)
         r.resource.text = key.subject;
+  }
+  void operator()(console::ask_operations& r) { r.id = coin() ? operation().id : log_index{}; }
+  void operator()(console::ask_preview& r) {
+    r = {pick(random_, alternatives_of<operations::request>()), random_.next()};
+    std::visit(*this, r.what);
   }
   void operator()(console::order& r) { std::visit(*this, static_cast<command::any_body&>(r.what)); }
 
@@ -118,6 +124,43 @@ public:
     }
   }
 
+  void operator()(command::operation_requested& r) {
+    std::visit(*this, r.what);
+    r.timeout = one_in(random_, 5) ? time_between(random_, 200ms, 3s) : time_between(random_, 40s, 120s);
+  }
+  void operator()(command::operation_cancelled& r) {
+    const auto chosen = operation();
+    r = {chosen.id, std::string(operations::kind_of(chosen.what))};
+  }
+  // Only a step that no client is asked for: a false report is outside the fault model. rolling_runner sends the
+  // others.
+  void operator()(command::operation_reported& r) { r = {operation().id, {node_name{"none"}}}; }
+
+  void operator()(operations::leave& r) { r.node = node(); }
+  void operator()(operations::remove_node& r) { r.node = node(); }
+  void operator()(operations::restart& r) {
+    const auto at = instance();
+    r = {one_in(random_, 4) ? subject() : at.resource.text, one_in(random_, 4) ? at.node : node_name{}};
+  }
+  void operator()(operations::switchover& r) {
+    const auto at = instance();
+    r = {one_in(random_, 4) ? subject() : at.resource.text, coin() ? at.node : node_name{},
+         coin() ? node() : node_name{}};
+  }
+  void operator()(operations::revoke_ticket& r) {
+    r.ticket = c_.tickets.empty() ? std::string(drawn_ticket) : pick(random_, c_.tickets).name;
+    r.may_fence_any = !one_in(random_, 3);
+    r.may_fence = {node()};
+  }
+  void operator()(operations::rolling_update& r) {
+    if (!one_in(random_, 3)) r.nodes = {node(), node()};
+    r.allow_outage = one_in(random_, 8);
+    r.pause = time_between(random_, 0s, 4s);
+    r.step_timeout = one_in(random_, 8) ? time_between(random_, 1s, 5s) : duration{60s};
+    if (const auto* earlier = log_.directive(directive_kind::rolling, ""); earlier != nullptr && !one_in(random_, 4))
+      r.resumes = operations::rolling_resumption{earlier->rolling.value().sequence, one_in(random_, 4), coin()};
+  }
+
 private:
   bool coin() { return one_in(random_, 2); }
   std::string number() { return std::to_string(random_.below(1000)); }
@@ -127,10 +170,21 @@ private:
     return !c_.groups.empty() && one_in(random_, 4) ? pick(random_, c_.groups).name.text : resource().text;
   }
 
+  cluster::holder_key instance() {
+    const auto& holders = log_.all<cluster::holder_key>();
+    return holders.empty() ? cluster::holder_key{resource(), 0, node()} : pick(random_, holders).first;
+  }
+
+  // Usually the newest one.
+  operations::record operation() {
+    const auto& all = log_.all<cluster::operation_key>();
+    if (all.empty()) return {.id = log_.index()};
+    return one_in(random_, 4) ? pick(random_, all).second.value : all.rbegin()->second.value;
+  }
+
   // From a node on which the resource runs.
   void ban(command::directive& d) {
-    const auto& holders = log_.all<cluster::holder_key>();
-    const auto at = holders.empty() ? cluster::holder_key{resource(), 0, node()} : pick(random_, holders).first;
+    const auto at = instance();
     d.subject = at.resource.text;
     d.node = at.node;
     if (const auto* r = log_.resource(d.subject); r != nullptr && r->promotable && coin())
@@ -155,6 +209,9 @@ void add_orders(std::vector<console::request>& kinds) {
     if constexpr (std::is_same_v<T, command::directive>)
       for (int kind = 0; kind <= static_cast<int>(command::last_directive); ++kind)
         kinds.emplace_back(console::order{command::directive{static_cast<directive_kind>(kind)}});
+    else if constexpr (std::is_same_v<T, command::operation_requested>)
+      for (const auto& kind : alternatives_of<operations::request>())
+        kinds.emplace_back(console::order{command::operation_requested{kind}});
     else if constexpr (!daemon_command<T>)
       kinds.emplace_back(console::order{blank});
   };
@@ -173,6 +230,11 @@ const std::vector<console::request>& request_kinds() {
   return all;
 }
 
+bool needs_operations(const console::request& kind) {
+  if (const auto* order = std::get_if<console::order>(&kind)) return command::concerns_operation(order->what);
+  return std::holds_alternative<console::ask_operations>(kind) || std::holds_alternative<console::ask_preview>(kind);
+}
+
 console::request draw_request(console::request kind, const log_view& log, const node_name& node,
                               random_source& random) {
   std::visit(request_draws::generator(log, node, random), kind);
@@ -182,6 +244,8 @@ console::request draw_request(console::request kind, const log_view& log, const 
 std::string kind_name(const console::request& r) {
   const auto* order = std::get_if<console::order>(&r);
   if (order == nullptr) return alternative_name(r);
+  if (const auto* asked = std::get_if<command::operation_requested>(&order->what))
+    return fmt::format("operation {}", operations::kind_of(asked->what));
   const auto* directive = std::get_if<command::directive>(&order->what);
   return directive == nullptr ? alternative_name(order->what)
                               : fmt::format("directive {}", cli::name_of(directive->kind));
@@ -192,6 +256,8 @@ std::string describe(const exchange& done) {
   if (const auto* failed = std::get_if<console::failed>(&done.answer)) text += ", " + failed->why;
   if (const auto* ordered = std::get_if<console::ordered>(&done.answer); ordered != nullptr && !done.was_applied())
     text += fmt::format(", {}", name_of(ordered->what.refused));
+  if (const auto* preview = std::get_if<console::operation_preview>(&done.answer); preview && preview->judged.refusal)
+    text += ", " + preview->judged.refusal->text;
   if (const auto* status = std::get_if<console::node_status>(&done.answer)) {
     text += cli::is_healthy(*status) ? ", ok" : ", not ok";
     if (status->cluster && status->cluster->survives)

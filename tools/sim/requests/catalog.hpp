@@ -19,12 +19,15 @@ concept daemon_command =
                 command::fence_failed, command::fence_proof, command::plug_report, command::tick, command::notice_begun,
                 command::notice_turned, command::voters_elected, command::calendars, command::lease, command::denied,
                 command::late_power_off, command::secret_copies, command::storage_report, command::alert_progress,
-                command::findings_changed, command::attribute_delayed>;
+                command::findings_changed, command::attribute_delayed, command::operation_advanced>;
 
 inline constexpr std::string_view health_attribute = "#health-disk";
 
-// A blank request of each type, with one order for each command of operators and for each kind of directive.
+// A blank request of each type, with one order for each command of operators, kind of directive and kind of
+// operation.
 [[nodiscard]] const std::vector<console::request>& request_kinds();
+
+[[nodiscard]] bool needs_operations(const console::request& kind); // feature::operations
 
 // A request of the same kind that suits the cluster, for the console of `node`.
 [[nodiscard]] console::request draw_request(console::request kind, const log_view& log, const node_name& node,

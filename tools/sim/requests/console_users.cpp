@@ -22,6 +22,7 @@ const Command* ordered_in(const console::request& r) {
 }
 
 std::uint64_t draw_weight(const console::request& kind, random_source& random) {
+  if (needs_operations(kind)) return 0;                             // see operation_users
   if (ordered_in<command::node_removal>(kind) != nullptr) return 0; // only as an assurance
   const auto* directive = ordered_in<command::directive>(kind);
   const bool stops_nodes = std::holds_alternative<console::leave>(kind) ||
@@ -36,10 +37,11 @@ std::uint64_t draw_weight(const console::request& kind, random_source& random) {
 
 using namespace std::chrono_literals;
 
-console_users::console_users(workplace at, instant works_from)
+console_users::console_users(workplace at, instant works_from, bool prefers_operations)
   : at_(std::move(at))
   , random_(at_.k.random_for("console users"))
-  , longest_pause_(time_between(random_, 4s, 30s)) {
+  , longest_pause_(time_between(random_, 4s, 30s))
+  , prefers_operations_(prefers_operations) {
   for (const auto& kind : request_kinds()) kinds_.insert(kinds_.end(), user_detail::draw_weight(kind, random_), &kind);
   auto& k = at_.k;
   k.after(5s, k.world(), [this] { monitor(); });
@@ -100,14 +102,22 @@ void console_users::test_an_assurance() {
     const auto* status = std::get_if<console::node_status>(&done.answer);
     const bool promises = status != nullptr && status->cluster && status->cluster->survives &&
                           status->cluster->survives->tolerated_losses > 0;
+    if (prefers_operations_ && operations_.are_available()) return operations_.play_any();
     if (promises && !one_in(random_, 4)) return cause_promised_loss(*status);
-    const auto choice = random_.below(5);
-    for (auto left = 1 + random_.below(2); left > 0; --left) {
-      if (choice == 0) nodes_.leave(any_member());
-      if (choice == 1) send(console::order{command::node_removal{}});
-      if (choice == 2) send(console::order{command::directive{command::directive_kind::restart}});
-    }
+    test_a_request();
   });
+}
+
+void console_users::test_a_request() {
+  const auto choice = random_.below(5);
+  if (choice > 2) return operations_.play_any();
+  const std::array<operations::request, 3> kinds{operations::leave{}, operations::remove_node{}, operations::restart{}};
+  if (!operations_.uses_old_client()) return operations_.play(kinds.at(choice));
+  for (auto left = 1 + random_.below(2); left > 0; --left) {
+    if (choice == 0) nodes_.leave(any_member());
+    if (choice == 1) send(console::order{command::node_removal{}});
+    if (choice == 2) send(console::order{command::directive{command::directive_kind::restart}});
+  }
 }
 
 void console_users::cause_promised_loss(const console::node_status& status) {
@@ -123,7 +133,7 @@ void console_users::cause_promised_loss(const console::node_status& status) {
 // The class `operators` lifts the directives.
 void console_users::undo_changes() {
   at_.k.after(2s, at_.k.world(), [this] { undo_changes(); });
-  if (log_.empty() || nodes_.restore(any_member(), random_)) return;
+  if (log_.empty() || operations_.cancel_all() || nodes_.restore(any_member(), random_)) return;
   auto order = [&](command::body what) { at_.ask({any_member(), console::order{std::move(what)}}, {}); };
   if (auto next = without_obstacles(log_.config()); next != log_.config())
     order(command::config_set{log_.config_version(), std::move(next)});

@@ -5,14 +5,15 @@
 // must cost neither quorum nor a service. After the faults they undo their changes.
 #pragma once
 
-#include "tools/sim/requests/node_changes.hpp"
+#include "tools/sim/requests/operation_users.hpp"
 
 namespace troupe::sim {
 
 class console_users {
 public:
-  console_users(workplace at, instant works_from);
+  console_users(workplace at, instant works_from, bool prefers_operations);
   void applied(const node::applied_command& what);
+  [[nodiscard]] operation_users& operations() { return operations_; }
 
 private:
   void monitor();
@@ -20,6 +21,7 @@ private:
   void send(const console::request& kind);
   void make_typing_mistake();
   void test_an_assurance();
+  void test_a_request();
   void cause_promised_loss(const console::node_status& status);
   void undo_changes();
   [[nodiscard]] machine_index any_member();
@@ -28,8 +30,10 @@ private:
   random_source random_;
   log_view log_;
   node_changes nodes_{at_, log_};
+  operation_users operations_{at_, log_, nodes_};
   std::vector<const console::request*> kinds_; // each as often as its weight says
   duration longest_pause_;
+  bool prefers_operations_; // to the loss that `status` promises to survive
 };
 
 } // namespace troupe::sim

@@ -21,6 +21,15 @@ static std::optional<cli::setup::removal_step> removal_step_in(const exchange& d
   return step ? std::optional(*step) : std::nullopt;
 }
 
+static bool keeps_every_service(const console::plan_answer& plan, const log_view& log) {
+  return std::ranges::all_of(log.all<cluster::holder_key>(), [&](const auto& h) {
+    return std::ranges::any_of(plan.after, [&](const console::running_line& line) {
+      return line.resource == h.first.resource &&
+             (line.role == config::role::promoted || h.second.value.role != config::role::promoted);
+    });
+  });
+}
+
 void node_changes::leave(machine_index where) {
   at_.ask({where, console::ask_status{}}, [this, where](const exchange& done) {
     const auto* status = std::get_if<console::node_status>(&done.answer);
@@ -29,12 +38,21 @@ void node_changes::leave(machine_index where) {
   });
 }
 
+// That client does not check the plan, so the operator first runs `troupe plan --standby`.
 void node_changes::remove(machine_index where, const node_name& node) {
-  at_.ask({where, console::ask_status{}}, [this, where, node](const exchange& done) {
+  auto begin = [this, where, node](const exchange& done) {
     if (!removal_step_in(done, node)) return;
-    if (!complete_) complete_ = log_.config();
+    expect_removal();
     continue_removal(where, node);
+  };
+  at_.ask({where, console::ask_plan{.standby = {node}}}, [this, where, begin](const exchange& done) {
+    const auto* plan = std::get_if<console::plan_answer>(&done.answer);
+    if (plan != nullptr && keeps_every_service(*plan, log_)) at_.ask({where, console::ask_status{}}, begin);
   });
+}
+
+void node_changes::expect_removal() {
+  if (!complete_) complete_ = log_.config();
 }
 
 void node_changes::continue_removal(machine_index where, const node_name& node) {

@@ -1,21 +1,12 @@
-// The commands that take several requests: `troupe leave`, `node remove` and `join`. Their decisions are the product's
-// own. Only the loops around them are written here.
+// The commands that take several requests: `troupe join`, and `leave` and `node remove` as a client below level 10 runs
+// them. Their decisions are the product's own. Only the loops around them are written here.
 #pragma once
 
 #include "actors/node/node_main.hpp"
-#include "tools/sim/kernel.hpp"
 #include "tools/sim/log_view.hpp"
-#include "tools/sim/requests/exchange.hpp"
-#include "tools/sim/scenarios/scenario.hpp"
+#include "tools/sim/requests/workplace.hpp"
 
 namespace troupe::sim {
-
-struct workplace {
-  kernel& k;
-  const scenario& plan;
-  console_access ask;
-  std::function<void(const fault&)> inject;
-};
 
 class node_changes {
 public:
@@ -26,6 +17,7 @@ public:
   void leave(machine_index where);
   void remove(machine_index where, const node_name& node); // gives up when the faults end
 
+  void expect_removal(); // restore() returns to the present configuration
   // Takes one step to undo the removals. False: none is left.
   bool restore(machine_index where, random_source& random);
   void applied(const node::applied_command& what);

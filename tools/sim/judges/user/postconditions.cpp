@@ -1,6 +1,7 @@
 // I17: an answer of the console agrees with the log, and an accepted command has written what it says. Each type of
 // request and of command has a postcondition here; a type without one does not compile.
 #include "actors/cluster/attributes.hpp"
+#include "actors/cluster/directive_claims.hpp"
 #include "actors/console/service/rights.hpp"
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
@@ -66,13 +67,26 @@ struct record_check {
                               : !item.value || item.name.starts_with(promotion_attribute({}));
     });
   }
+  bool operator()(const command::operation_requested& c) const {
+    return has(cluster::operation_key{s.index()}, [&](const auto& r) { return r.what == c.what; });
+  }
+  bool operator()(const command::operation_cancelled& c) const {
+    return has(cluster::operation_key{c.id},
+               [](const auto& r) { return !r.cancelled_by.empty() || (r.result && !r.result->needs_attention); });
+  }
+  bool operator()(const command::operation_reported& c) const {
+    return s.version_of(cluster::operation_key{c.id}) == s.index();
+  }
   bool operator()(const command::directive& c) const {
     using enum command::directive_kind;
     const cluster::directive_key key{c.kind, c.subject, c.kind == ban ? c.node : node_name{}};
-    if (c.lifted) return s.find(key) == nullptr;
+    const auto* own = cluster::find_claim(s, key, {});
+    if (c.lifted) // the claims of other origins may stay
+      return s.find(key) == nullptr ||
+             (s.has(feature::directive_claims) && own == nullptr && s.version_of(key) == s.index());
     if (c.expires && *c.expires <= s.now()) return true;
     if (c.kind != shutdown)
-      return has(key, [&](const auto& d) { return d.role == c.role && d.to == c.to && d.rolling == c.rolling; });
+      return own != nullptr && own->role == c.role && own->to == c.to && own->rolling == c.rolling;
     return std::ranges::all_of(s.all<cluster::member_key>(), [&](const auto& m) {
       return !std::holds_alternative<cluster::joined>(m.second.value.here) ||
              s.find(cluster::directive_key{standby, m.first.node.text}) != nullptr;
@@ -207,6 +221,21 @@ struct answer_check {
     return is<evacuation_list>([&](const auto& a) {
       return std::ranges::all_of(a.items, [&](const auto& e) { return past.applied_at.contains(e.fenced); });
     });
+  }
+  // A result never changes.
+  bool operator()(const ask_operations& r) const {
+    auto is_true = [&](const operations::summary& line) {
+      const auto* stored = log.find(cluster::operation_key{line.id});
+      if (stored == nullptr) return past.requests.contains(line.id);
+      return line.kind == kind_of(stored->what) &&
+             (!line.ended || (stored->result && stored->result->how == line.ended));
+    };
+    return is<operation_list>(
+        [&](const auto& a) { return std::ranges::all_of(a.lines, is_true) && (!a.full || a.full->id == r.id); });
+  }
+  bool operator()(const ask_preview& r) const {
+    return is<operation_preview>(
+        [&](const auto& a) { return !a.judged.supposed || a.judged.supposed->what == r.what; });
   }
   bool operator()(const ask_tokens&) const {
     return is<token_list>([&](const auto& a) {

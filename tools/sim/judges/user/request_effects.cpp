@@ -117,6 +117,7 @@ private:
     if (const auto* act = std::get_if<command::act>(&what.what))
       act->debug != command::debug_mode::none ? void(debugged_.insert(act->at.resource.text))
                                               : void(debugged_.erase(act->at.resource.text));
+    if (std::holds_alternative<command::operation_cancelled>(what.what)) restarts_.clear();
     const auto* d = std::get_if<command::directive>(&what.what);
     if (d != nullptr && d->kind == command::directive_kind::restart)
       return d->lifted ? restarts_.clear() : note_restart(d->subject);

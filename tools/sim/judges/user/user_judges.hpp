@@ -14,6 +14,10 @@ std::unique_ptr<observer> shutdown_stops_everything(const situation& w);
 std::unique_ptr<observer> fencing_has_a_cause(const situation& w);
 std::unique_ptr<observer> dependents_wait_for_checks(const situation& w);
 std::unique_ptr<observer> operations_are_limited(const situation& w);
+std::unique_ptr<observer> operations_cost_nothing(const situation& w);
+std::unique_ptr<observer> operation_results_are_true(const situation& w);
+std::unique_ptr<observer> operations_end(const situation& w);
+std::unique_ptr<observer> tickets_fence_only_holders(const situation& w);
 
 // A node reports its own faults, such as a slow disk, within 20 s of noticing them (docs/STATUS.md).
 inline constexpr duration node_reports_within = std::chrono::seconds{30};

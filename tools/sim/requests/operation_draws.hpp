@@ -1,0 +1,12 @@
+// The draws that request operations outside the unattended phase.
+#pragma once
+
+namespace troupe::sim {
+
+class stage;
+
+// Each kind except a removal is the first operation in one of five consecutive seeds.
+void request_operations(stage& s);
+void request_operations_in_faults(stage& s);
+
+} // namespace troupe::sim
