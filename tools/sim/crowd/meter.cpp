@@ -20,7 +20,7 @@ void meter::fact(instant at, const command::command& what, const cluster::state&
 
 void meter::see(const sim::truth_event& event) {
   if (event.kind == sim::truth_kind::service_started && event.at < rests_until) found_.serving = event.at - *formed_;
-  bool lost = event.kind == sim::truth_kind::service_stopped && event.cause == truth_cause::power_off;
+  bool lost = event.kind == sim::truth_kind::service_stopped && event.cause == sim::truth_cause::power_off;
   if (lost && !sim::is_clone(*configuration(), event.slice)) loss_ = loss{event.at, event.slice};
 }
 

@@ -11,10 +11,10 @@ inline constexpr std::string_view licence_ticket = "licence", licensed_resource 
 
 class operation_users {
 public:
-  operation_users(const workplace& at, const log_view& log, node_changes& nodes)
+  operation_users(const workplace& at, const log_view& log, node_changes& changes)
     : at_(at)
     , log_(log)
-    , nodes_(nodes)
+    , nodes_(changes)
     , random_(at.k.random_for("operations")) {}
 
   [[nodiscard]] bool are_available() const; // the cluster has their level

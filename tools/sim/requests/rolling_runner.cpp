@@ -57,7 +57,8 @@ private:
     const bool started = command_.node == node;
     switch (operations::task_of(p, r.waits_for)) {
     case rolling_task::none: return;
-    case rolling_task::log_in: return report(node, is_up(node) ? rolling_event::logged_in : rolling_event::login_failed);
+    case rolling_task::log_in:
+      return report(node, is_up(node) ? rolling_event::logged_in : rolling_event::login_failed);
     case rolling_task::start_command: return report(node, rolling_event::starting);
     case rolling_task::run_command: return started ? report_result() : run_command(node);
     case rolling_task::check_shutdown:
@@ -70,7 +71,8 @@ private:
   }
 
   void report_result() {
-    if (command_.result || !is_same_boot()) report(command_.node, command_.result.value_or(rolling_event::disconnected));
+    if (command_.result || !is_same_boot())
+      report(command_.node, command_.result.value_or(rolling_event::disconnected));
   }
 
   void run_command(const node_name& node) {
@@ -89,8 +91,8 @@ private:
     if (drawn == loses_power) at_.strike(time_between(random_, 1s, 8s), faults::power_loss{node});
     if (drawn == is_fenced) at_.ask({where_, console::fence{node, {}, "test"}}, {});
     const auto takes = drawn == is_fenced ? duration{20s} : time_between(random_, 1s, 4s);
-    at_.k.after(takes, at_.k.boot_of(target), [self = shared_from_this(), node, drawn] {
-      if (self->command_.node == node && self->is_same_boot()) self->finish_command(drawn);
+    at_.k.after(takes, at_.k.boot_of(target), [self = shared_from_this(), target, drawn] {
+      if (self->at_.k.find(self->command_.node) == target && self->is_same_boot()) self->finish_command(drawn);
     });
   }
 

@@ -85,7 +85,8 @@ private:
     auto cannot_restart = [&](const std::string& resource) {
       const auto& running = world_.instances(resource);
       return std::ranges::any_of(world_.config().nodes, [&](const config::node& n) {
-        return (running.empty() || running.contains(n.name)) && !world_.health().agent_ok(resource, n.name, world_.now());
+        return (running.empty() || running.contains(n.name)) &&
+               !world_.health().agent_ok(resource, n.name, world_.now());
       });
     };
     exempt([&](const service& s) { return std::ranges::any_of(world_.relations(s.resource).tied, cannot_restart); });

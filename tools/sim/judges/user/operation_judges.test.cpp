@@ -80,8 +80,9 @@ TEST_CASE("operation results: a switchover succeeds only with the resource on it
   for (const auto target : {n2, n3}) {
     operating c(operation_results_are_true);
     c.begin(operations::switchover{"db", {}, name_of(n2)});
-    c.advance({.step = operations::switchover_progress{
-                   .route = {.subject = "db", .resource = resource_name{"db"}, .from = name_of(n1), .to = name_of(n2)}}});
+    c.advance(
+        {.step = operations::switchover_progress{
+             .route = {.subject = "db", .resource = resource_name{"db"}, .from = name_of(n1), .to = name_of(n2)}}});
     c.stop("db", n1);
     c.start("db", target);
     c.finish(ending::succeeded);

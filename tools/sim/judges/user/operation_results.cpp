@@ -1,5 +1,5 @@
-// I17: the stored result of an operation is true. After `succeeded` it has happened on the machines, and after `refused`
-// nothing has stopped for it. A node of a rolling update is done only if its patch is complete.
+// I17: the stored result of an operation is true. After `succeeded` it has happened on the machines, and after
+// `refused` nothing has stopped for it. A node of a rolling update is done only if its patch is complete.
 #include "messages/config/node_kinds.hpp"
 #include "messages/operations/text.hpp"
 #include "tools/sim/judges/user/demand.hpp"
@@ -39,9 +39,8 @@ struct success_check {
   template <class Which>
   [[nodiscard]] objection survivor(Which which) const {
     for (const auto& [at, since] : seen.instances)
-      if (const auto* now = w.find(at.first, at.second); now != nullptr && now->since == since &&
-                                                         w.log().resource(at.first) != nullptr &&
-                                                         which(at.first, at.second))
+      if (const auto* now = w.find(at.first, at.second);
+          now != nullptr && now->since == since && w.log().resource(at.first) != nullptr && which(at.first, at.second))
         return fmt::format("{} has never stopped on {}", at.first, at.second.text);
     return {};
   }
@@ -148,7 +147,8 @@ private:
     for (const auto& [key, h] : world_.log().all<cluster::holder_key>())
       if (const auto* real = world_.find(key.resource.text, key.node);
           real != nullptr && std::holds_alternative<cluster::running>(h.value.now) &&
-          world_.log().is<cluster::joined>(key.node) && key.boot == world_.log().find(cluster::member_key{key.node})->boot)
+          world_.log().is<cluster::joined>(key.node) &&
+          key.boot == world_.log().find(cluster::member_key{key.node})->boot)
         seen.instances[{key.resource.text, key.node}] = real->since;
     if (const auto* p = std::get_if<operations::rolling_update_progress>(&r.step); p != nullptr && p->touched)
       seen.resumed_at = p->remaining.at(0);
@@ -179,7 +179,8 @@ private:
       const auto& r = *world_.log().find(cluster::operation_key{id});
       const auto* p = std::get_if<operations::rolling_update_progress>(&r.step);
       if (p == nullptr || p->client != operations::command_state::running || p->remaining.at(0) != patched) continue;
-      if (auto why = success_check{world_, seen}.survivor([&](const auto&, const auto& node) { return node == patched; }))
+      if (auto why =
+              success_check{world_, seen}.survivor([&](const auto&, const auto& node) { return node == patched; }))
         report(at, "I17", fmt::format("{} is being patched, but {}", patched.text, *why),
                {symptom::request_costs_service, {}, patched, at});
     }

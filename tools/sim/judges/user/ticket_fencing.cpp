@@ -1,5 +1,5 @@
-// I9: the revocation of a ticket fences only nodes that hold a resource with `on-loss = "fence"`, and only those that the
-// operator has confirmed. operation_results.cpp checks that it fences them.
+// I9: the revocation of a ticket fences only nodes that hold a resource with `on-loss = "fence"`, and only those that
+// the operator has confirmed. operation_results.cpp checks that it fences them.
 #include "tools/sim/judges/user/situation.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 
@@ -41,8 +41,9 @@ private:
   // The cluster cannot know that an instance has ended until its node reports that.
   [[nodiscard]] bool may_run(const std::string& resource, const node_name& node) const {
     return world_.find(resource, node) != nullptr ||
-           std::ranges::any_of(world_.log().all<cluster::holder_key>(),
-                               [&](const auto& h) { return h.first.resource.text == resource && h.first.node == node; });
+           std::ranges::any_of(world_.log().all<cluster::holder_key>(), [&](const auto& h) {
+             return h.first.resource.text == resource && h.first.node == node;
+           });
   }
 };
 
