@@ -1,6 +1,7 @@
 // I8: a service that died, or is promoted no more, gets an operation, or what is ordered behind it does, within a
 // bound: its monitor's interval and time-out as often as failures are tolerated, and a moment for everybody else.
 // Judged only where nothing global is wrong: agents of other services may be as slow as they like.
+#include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/plans.hpp"
 #include "tools/sim/judges/restraints.hpp"
