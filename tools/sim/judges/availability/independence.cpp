@@ -1,6 +1,7 @@
 // I8: a service that died, or is promoted no more, gets an operation, or what is ordered behind it does, within a
 // bound: its monitor's interval and time-out as often as failures are tolerated, and a moment for everybody else.
 // Judged only where nothing global is wrong: agents of other services may be as slow as they like.
+#include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/plans.hpp"
 #include "tools/sim/judges/restraints.hpp"
@@ -30,8 +31,8 @@ public:
     weather_.see(event);
     judge_due(event.at);
     if (event.kind == truth_kind::daemon_up) std::erase_if(busy_, [&](auto& b) { return b.first.second == event.machine; });
-    bool died = event.kind == truth_kind::service_stopped && event.detail == "died";
-    bool lost_role = event.kind == truth_kind::demoted && event.detail == by_itself;
+    bool died = event.kind == truth_kind::service_stopped && event.cause == truth_cause::crash;
+    bool lost_role = event.kind == truth_kind::demoted && event.cause == truth_cause::by_itself;
     if ((!died && !lost_role) || !configuration()) return;
     auto& c = *configuration();
     auto r = std::find_if(c.resources.begin(), c.resources.end(), [&](auto& x) { return x.name.text == event.slice; });
