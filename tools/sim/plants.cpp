@@ -123,6 +123,18 @@ static constexpr std::array all{
           "sbd-missing"},
     plant{"ignore-dampening", "I14", "a delayed attribute changes at once", 3, {}, "dampening"},
 
+    // Operations
+    plant{"drain-every-node", "I17", "a drain puts every node in standby", 3, {}, "operations"},
+    plant{"succeed-at-once", "I17", "an operation succeeds when it is admitted", 3, {}, "operations"},
+    plant{"refuse-afterwards", "I17", "an operation that has succeeded counts as refused", 3, {}, "operations"},
+    plant{"crashed-is-patched", "I17", "a node that is fenced or crashes during its patch counts as done", 3, {},
+          "operations"},
+    plant{"ignore-deadlines", "I17", "an operation does not end at its deadline", 3, {}, "operations"},
+    plant{"keep-claims", "I17", "an operation keeps its claim when it ends", 3, {}, "operations"},
+    plant{"pin-after-switchover", "I17", "a switchover leaves a move behind", 3, {}, "operations"},
+    plant{"ticket-fences-others", "I9", "the revocation of a ticket fences a node that holds nothing", 3, {},
+          "operations"},
+
 };
 
 std::span<const plant> plants() {

@@ -2,6 +2,7 @@
 
 #include "messages/types/assert.hpp"
 #include "tools/sim/machines/sbd_disk.hpp"
+#include "tools/sim/requests/operation_draws.hpp"
 #include "tools/sim/scenarios/aimed/aimed_draws.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/fencing_draws.hpp"
@@ -140,6 +141,8 @@ const std::vector<row>& rows() {
       aimed("watchdog-stop", 0, move_guarded_from_dead_node),
       aimed("watchdog-migration", 0, isolate_migration_target),
       aimed("watchdog-survivor", 0, isolate_guarded),
+      aimed("operations", 0, request_operations),
+      aimed("operations-in-faults", 5, request_operations_in_faults),
       // This one needs the complete plan.
       {"unattended", feature, 1, add_unattended_phase},
       // Restored snapshots and recovery
