@@ -20,10 +20,10 @@ std::vector<resource_name> resources_of(const config::cluster& c, const std::str
 
 } // namespace ticket_detail
 
-bool needs_ticket(const config::cluster& c, const std::string& subject, const std::string& ticket) {
+bool needs_ticket(const config::cluster& c, const std::string& subject, const std::string& name) {
   const auto named = ticket_detail::resources_of(c, subject);
   return std::ranges::any_of(c.tickets, [&](const config::ticket& need) {
-    if (need.name != ticket) return false;
+    if (need.name != name) return false;
     const auto dependents = ticket_detail::resources_of(c, need.what);
     return std::ranges::find_first_of(named, dependents) != named.end();
   });
@@ -37,10 +37,10 @@ std::set<std::string> configured_tickets(const config::cluster& c) {
   return names;
 }
 
-ticket_consequences consequences_of_revoking(const state& s, const std::string& ticket) {
+ticket_consequences consequences_of_revoking(const state& s, const std::string& name) {
   ticket_consequences out;
   for (const auto& need : s.config().value.tickets) {
-    if (need.name != ticket || need.on_loss == config::ticket_loss::stop) continue;
+    if (need.name != name || need.on_loss == config::ticket_loss::stop) continue;
     const auto consider = [&](const holder_key& at, const holder& h) {
       if (need.promoted && h.role != config::role::promoted) return;
       const auto* m = member_of(s, at.node);

@@ -2,7 +2,7 @@
 //
 //   bool, enum, integer        the same               std::optional<struct>    the struct, or null
 //   duration                   Int64 (nanoseconds)    any other std::optional  union { unset :Void; value :T }
-//   score                      Int32                  std::vector, std::set    List of structs, texts or enums
+//   score                      Int32                  std::vector, std::set    List of structs, texts, enums or ordinals
 //   std::string, label         Text                   std::map                 List of structs (key, value)
 //   struct with `bytes`        Data                   std::variant of structs  a struct that is one unnamed union
 //   ordinal                    UInt64                 stamp, milliseconds      Int64 (milliseconds)
@@ -194,6 +194,9 @@ void write_list(capnp::AnyPointer::Builder to, const field_layout& field, const 
   if constexpr (std::is_enum_v<item_type>) {
     auto out = to.initAs<capnp::List<std::uint16_t>>(list_size(items));
     for (auto item : items) out.set(i++, static_cast<std::uint16_t>(item));
+  } else if constexpr (is_ordinal<item_type>) {
+    auto out = to.initAs<capnp::List<std::uint64_t>>(list_size(items));
+    for (auto item : items) out.set(i++, item.value);
   } else if constexpr (text<item_type>) {
     auto out = to.initAs<capnp::List<capnp::Text>>(list_size(items));
     for (const auto& item : items) out.set(i++, text_reader(string_in(item)));
@@ -287,6 +290,8 @@ T read_list(capnp::AnyPointer::Reader from, const field_layout& field) {
   if constexpr (std::is_enum_v<item_type>)
     read_all(from.getAs<capnp::List<std::uint16_t>>(),
              [&](auto n) { return static_cast<item_type>(in_range(n, field)); });
+  else if constexpr (is_ordinal<item_type>)
+    read_all(from.getAs<capnp::List<std::uint64_t>>(), [](auto n) { return item_type{n}; });
   else if constexpr (text<item_type>)
     read_all(from.getAs<capnp::List<capnp::Text>>(), [&](auto t) { return item_type(read_text(t, field)); });
   else

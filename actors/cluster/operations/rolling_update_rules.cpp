@@ -192,8 +192,8 @@ void apply_report(transaction& t, const command::provenance&, operations::record
                   const operations::rolling_report& report) {
   using namespace rolling_rules_detail;
   auto& p = std::get<update_progress>(r.step);
-  const auto fail = [&](const char* kind) {
-    r.result = {operations::ending::failed, {.kind = kind, .node = report.node, .detail = report.detail}, true};
+  const auto fail = [&](const char* why) {
+    r.result = {operations::ending::failed, {.kind = why, .node = report.node, .detail = report.detail}, true};
   };
   auto timeout = operations::step_timeout_of(std::get<rolling_update>(r.what));
   switch (report.event) {

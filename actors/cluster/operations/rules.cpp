@@ -232,7 +232,7 @@ void follow_operations(transaction& t, const command::command& c) {
     if (stored == nullptr || stored->result) continue; // the rules of another operation have ended it
     auto r = *stored;
     const auto what = r.what;
-    std::visit([&](const auto& kind) { follow(t, c, kind, r); }, what);
+    std::visit([&](const auto& request) { follow(t, c, request, r); }, what);
     store_operation(t, std::move(r));
   }
 }

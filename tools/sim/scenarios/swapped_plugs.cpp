@@ -21,7 +21,7 @@ public:
     : machines_(options.plan.machines) {
     TROUPE_ASSERT(machines_.size() >= 3, "a third node runs the fence agent");
     std::ranges::sort(machines_);
-    options.given = cluster_for_restores(machines_);
+    options.given = cluster_for_restores(machines_, options.drawn);
     options.given->devices.front().plugs = {{tested(), victim().text}, {victim(), tested().text}};
     options.given->stickiness = score{};
     options.given->locations.push_back({"db", victim(), score{100}});

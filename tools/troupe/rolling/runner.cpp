@@ -1,5 +1,6 @@
 #include "tools/troupe/rolling/runner.hpp"
 
+#include "messages/types/assert.hpp"
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/rolling/output.hpp"
 #include "tools/troupe/rolling/remote.hpp"
