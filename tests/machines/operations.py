@@ -51,7 +51,7 @@ def test_a_removal_outlives_its_command_and_its_leader(form, agent):
     agent.hold("stop db n4")
     with in_background(c["n1"], "node", "remove", "n4"):
         c.wait("db stops", lambda: agent.is_held("stop db n4"))
-    leader = c.leader_now()
+    leader = c[c.leader()]
     other = next(node for node in c if node.name not in (leader.name, "n4"))
     assert c.wait("status shows it", lambda: other.findings("operation-running", node="n4"))
     [running] = operations(other)
@@ -100,7 +100,7 @@ def test_a_node_stays_if_its_resource_cannot_start_elsewhere(form, agent):
 
 
 def test_the_only_primary_stays_and_a_local_resource_stops(form, agent):
-    local = resource("local") + "".join(f'[[location]]\nresource = "local"\nnode = "{name}"\nscore = "never"\n'
+    local = resource("local") + "".join(f'[[location]]\nresource = "local"\nnode = "{name}"\nscore = "-infinity"\n'
                                         for name in ("n1", "n2"))
     c = form(resource("db", 'promotable = {}\ntarget = "unpromoted"') + local, clones=["db"])
     c["n1"].order("attribute", "set", "n3", "master-db", "10")
