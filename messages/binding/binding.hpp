@@ -2,8 +2,8 @@
 //
 //   bool, enum, integer        the same               std::optional<struct>    the struct, or null
 //   duration                   Int64 (nanoseconds)    any other std::optional  union { unset :Void; value :T }
-//   score                      Int32                  std::vector, std::set    List of structs, texts, enums or ordinals
-//   std::string, label         Text                   std::map                 List of structs (key, value)
+//   score                      Int32                  std::vector, std::set    List of structs, texts, enums or
+//   ordinals std::string, label         Text                   std::map                 List of structs (key, value)
 //   struct with `bytes`        Data                   std::variant of structs  a struct that is one unnamed union
 //   ordinal                    UInt64                 stamp, milliseconds      Int64 (milliseconds)
 //

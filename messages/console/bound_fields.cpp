@@ -16,10 +16,25 @@ void convert(wire_fields& w, Value& x) {
     binding::write(w.out<Schema>(), x);
 }
 
+// A map of strings has the entries of the configuration's parameters (config_codec.cpp), so subjects travel as a list.
+struct subject {
+  std::string key{}, value{};
+  bool operator==(const subject&) const = default;
+};
+struct listed_cause {
+  std::string kind{};
+  std::vector<subject> subjects{};
+};
+
 } // namespace bound_parts
 
 void fields(wire_fields& w, refusal_cause& x) {
-  bound_parts::convert<wire::console_parts::RefusalCause>(w, x);
+  bound_parts::listed_cause listed{x.kind};
+  for (const auto& [key, value] : x.subjects) listed.subjects.push_back({key, value});
+  bound_parts::convert<wire::console_parts::RefusalCause>(w, listed);
+  if (!w.reads()) return;
+  x = {std::move(listed.kind)};
+  for (auto& each : listed.subjects) x.subjects[each.key] = std::move(each.value);
 }
 
 void fields(wire_fields& w, settle_question& x) {

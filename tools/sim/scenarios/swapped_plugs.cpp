@@ -32,9 +32,8 @@ public:
     auto& k = w.inside();
     w.people()->stay_away_until(daemon_dies_at + daemon_stays_dead);
     k.at(tested_at, k.world(), [this, &w] {
-      w.people()->order(command::directive{.kind = command::directive_kind::fence,
-                                           .subject = tested().text,
-                                           .boot = tested_boot_});
+      w.people()->order(
+          command::directive{.kind = command::directive_kind::fence, .subject = tested().text, .boot = tested_boot_});
     });
     k.at(daemon_dies_at, k.world(),
          [this, &w] { w.kill_daemon(w.inside().find(victim()), "killed", daemon_stays_dead); });

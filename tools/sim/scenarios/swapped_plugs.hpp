@@ -1,5 +1,5 @@
-// The script "swapped-plugs": two nodes have each other's plug. An operator tests one with `troupe fence`, and later the
-// daemon of the other one dies while its resource keeps running.
+// The script "swapped-plugs": two nodes have each other's plug. An operator tests one with `troupe fence`, and later
+// the daemon of the other one dies while its resource keeps running.
 #pragma once
 
 #include "tools/sim/observer.hpp"
