@@ -66,8 +66,8 @@ TEST_CASE("admission is checked again before the shutdown") {
   const auto id = c.request(remove_node{n3});
   REQUIRE(c.say(c.decision_on(id).value()) == refusal::none);
   c.settle();
-  c.faults.stalled = {n2};
-  CHECK(c.advance(id).waits_for.value().kind == causes::voter_stalled);
+  c.faults.cut_links = {{n1, n2}};
+  CHECK(c.advance(id).waits_for.value().kind == causes::needed_as_relay);
   CHECK_FALSE(c.operation(id).shutdown);
   c.faults = {};
   CHECK(c.advance(id).shutdown == shut_down{n3, c.session("n3")});

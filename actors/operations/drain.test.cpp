@@ -67,6 +67,8 @@ TEST_CASE("a resource that an operator stops during a drain is not awaited") {
 
 TEST_CASE("the only instance that can be promoted is not drained") {
   auto c = with_db_on_n3();
+  c.operator_says(command::directive{
+      .kind = command::directive_kind::target_role, .subject = "redis", .role = config::role::promoted});
   c.score("n3");
   c.settle();
   REQUIRE(c.held("redis", "n3")->role == config::role::promoted);
@@ -78,14 +80,15 @@ TEST_CASE("the only instance that can be promoted is not drained") {
 
 TEST_CASE("a resource that only its node may run stops with a leave, but prevents a removal") {
   auto c = with_db_on_n3({n1, n2});
-  CHECK(c.refusal_of(remove_node{n3}) == causes::last_copy);
+  CHECK(c.refusal_of(remove_node{n3}) == causes::invalid_configuration);
   CHECK(c.refusal_of(leave{n3}).empty());
 }
 
-TEST_CASE("a node does not leave while its only substitute is in standby") {
+TEST_CASE("a node is not drained while its only substitute is in standby") {
   auto c = with_db_on_n3({n1});
   c.operator_says(command::directive{.subject = "n2"});
   CHECK(c.refusal_of(leave{n3}) == causes::last_copy);
+  CHECK(c.refusal_of(remove_node{n3}) == causes::last_copy);
 }
 
 TEST_CASE("a resource in maintenance stays with a leave, but prevents a removal") {

@@ -17,8 +17,35 @@ TEST_CASE("a removal goes from its request to the new voters") {
   c.faults.silent = {n3};
   CHECK(c.advance(id).waits_for.value().kind == causes::still_votes);
   CHECK(cluster::member_of(c.s, n3) == nullptr);
+  c.operator_says(command::operation_cancelled{id, "remove-node"});
+  CHECK_FALSE(c.advance(id).result); // too late
   c.say(command::voters_elected{{{n1, journal_id{1}}, {n2, journal_id{2}}}});
   CHECK(c.operation(id).result.value().how == ending::succeeded);
+}
+
+TEST_CASE("a cancelled removal gives the only voter its vote back") {
+  stage c;
+  c.say(command::voters_elected{{{n3, journal_id{3}}}});
+  const auto before = c.s.config().value;
+  const auto id = c.request(remove_node{n3});
+  REQUIRE(std::get<removal_progress>(c.advance(id).step).step == removal_step::transfer_vote);
+  CHECK(c.s.config().value != before);
+  c.operator_says(command::operation_cancelled{id, "remove-node"});
+  CHECK(c.advance(id).result.value().how == ending::cancelled);
+  CHECK(c.s.config().value == before);
+}
+
+TEST_CASE("a removal does not wait for ever for a node that failed during its shutdown") {
+  stage c;
+  c.settle();
+  const auto id = c.request(remove_node{n3});
+  c.advance(id);
+  c.settle();
+  REQUIRE(c.advance(id).shutdown);
+  c.lose("n3");
+  CHECK(c.advance(id).waits_for.value().kind == causes::node_unclean);
+  c.clock += 1h;
+  CHECK(c.advance(id).result.value().needs_attention);
 }
 
 TEST_CASE("a step is compare-and-set on the record") {

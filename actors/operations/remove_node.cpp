@@ -16,6 +16,8 @@ namespace troupe::operations {
 namespace removal_detail {
 
 constexpr duration election_limit = std::chrono::minutes{5};
+// After the shutdown the operator's timeout no longer applies, but the reservation must not last for ever.
+constexpr duration patience_after_shutdown = std::chrono::minutes{30};
 // A daemon that is cut off before it learns that it has left would not disarm its watchdog.
 constexpr stamp::duration max_wait_for_exit = std::chrono::seconds{5};
 
@@ -58,10 +60,9 @@ decision unconfigure(const context& c, const node_name& node) {
   if (const auto bad = cluster::rules::check(c.state, {}, next); !obstacle && bad != refusal::none)
     obstacle = cause{.kind = causes::rejected, .node = node, .detail = std::string(plain_text(bad))};
   if (obstacle) return c.operation.admitted ? waiting(*obstacle) : ending_with(refused(*obstacle));
-  return {.next = {.step = removal_progress{removal_step::release_vote},
-                   .reserved = reservation{},
-                   .timeout = election_limit},
-          .configuration = std::move(next)};
+  return {
+      .next = {.step = removal_progress{removal_step::release_vote}, .reserved = reservation{}, .timeout = duration{}},
+      .configuration = std::move(next)};
 }
 
 decision begin(const context& c, const node_name& node) {
@@ -110,19 +111,48 @@ bool is_shutting_down(const context& c, const node_name& node) {
   return told && cluster::acting_session(c.state, node) == told->session;
 }
 
-} // namespace removal_detail
+// Undoes transfer_vote().
+std::optional<command::config_set> restored_vote(const cluster::state& s, const node_name& node) {
+  if (config::find_node(s.config().value, node)->voter != false) return std::nullopt;
+  command::config_set next{s.version_of(cluster::configuration_key{}), s.config().value,
+                           "abandon the removal of node " + node.text};
+  auto& setting = std::ranges::find(next.configuration.nodes, node, &config::node::name)->voter;
+  setting.reset();
+  for (const auto& [key, kept] : s.all<cluster::kept_version_key>()) {
+    const auto* earlier = kept.value.what ? config::find_node(*kept.value.what, node) : nullptr;
+    if (earlier != nullptr && earlier->voter != false) setting = earlier->voter;
+  }
+  if (cluster::rules::check(s, {}, next) != refusal::none) return std::nullopt;
+  return next;
+}
 
-decision decide(const context& c, const remove_node& what, const remove_node::progress& p) {
-  using namespace removal_detail;
-  const auto& node = what.node;
-  if (p.step != removal_step::release_vote && is_shutting_down(c, node)) return {}; // a daemon cannot abort that
+decision next_step(const context& c, const node_name& node, const removal_progress& p) {
   if (auto ended = interruption(c)) return ending_with(*ended);
-  if (p.step == removal_step::release_vote) return waiting({causes::still_votes, node});
   if (p.step == removal_step::check) return begin(c, node);
   if (p.step == removal_step::shut_down && !cluster::acting_session(c.state, node)) return take_offline(c, node, p);
   const auto drain = assess_drain(c, node, p.drain);
   if (drain.is == drain_status::phase::failed) return ending_with({ending::failed, drain.why, true});
   return drain.is == drain_status::phase::moving ? waiting(drain.why) : take_offline(c, node, p);
+}
+
+} // namespace removal_detail
+
+decision decide(const context& c, const remove_node& what, const remove_node::progress& p) {
+  using namespace removal_detail;
+  const auto& node = what.node;
+  // Neither the removal from the configuration nor the shutdown of a daemon can be cancelled.
+  if (p.step == removal_step::release_vote) {
+    const cause why{causes::still_votes, node};
+    return waited_for(c, why.kind) < election_limit ? waiting(why) : ending_with({ending::failed, why, true});
+  }
+  if (is_shutting_down(c, node)) return {};
+  auto decided = next_step(c, node, p);
+  const auto& why = decided.next.waits_for;
+  if (p.step == removal_step::shut_down && why && waited_for(c, why->kind) >= patience_after_shutdown)
+    return ending_with({ending::timed_out, *why, true});
+  if (p.step == removal_step::transfer_vote && decided.next.result)
+    decided.configuration = restored_vote(c.state, node);
+  return decided;
 }
 
 forecast preview(const context& c, const remove_node& what, const remove_node::progress&) {

@@ -37,13 +37,13 @@ def in_background(node, *words):
 
 
 def operations(node):
-    return node.order("operation", "list", "--json").json()["operations"]
+    return node.order("operation", "list", "--json").json["operations"]
 
 
 def refusal(node, *words):
     answer = node.troupe(*words, "--json")
     assert answer.status == 1, answer
-    return answer.json()["kind"], answer.json()["subjects"]
+    return answer.json["kind"], answer.json["subjects"]
 
 
 def test_a_removal_outlives_its_command_and_its_leader(form, agent):
@@ -59,7 +59,7 @@ def test_a_removal_outlives_its_command_and_its_leader(form, agent):
     assert (running["kind"], running["state"], running["step"]) == ("remove-node", "running", "drain")
     leader.machine.crash()
     agent.release()
-    assert other.order("operation", "wait", running["id"], "--json").json()["result"] == "succeeded"
+    assert other.order("operation", "wait", running["id"], "--json").json["result"] == "succeeded"
     assert "[node.n4]" not in other.order("config").out
 
 
@@ -73,7 +73,7 @@ def test_a_removal_reserves_its_node_until_it_is_cancelled(form, agent):
         c.wait("n2 knows of it", lambda: c["n2"].findings("operation-running"))
         assert refusal(c["n2"], "leave") == reserved
         assert refusal(c["n1"], "node", "remove", "n2") == reserved
-        assert c["n2"].order("operation", "cancel", number, "--json").json()["result"] == "cancelled"
+        assert c["n2"].order("operation", "cancel", number, "--json").json["result"] == "cancelled"
         assert removal.wait(60) == 1
     agent.release()
     c["n1"].order("wait")
@@ -87,7 +87,7 @@ def test_a_node_stays_if_its_resource_cannot_start_elsewhere(form, agent):
     c = form(resource("db", prefers="n3"))
     for name in ("n1", "n2"):
         agent.fail(f"start db {name}")
-    number = c["n3"].order("leave", "--json").json()["operation"]
+    number = c["n3"].order("leave", "--json").json["operation"]
     assert refusal(c["n1"], "operation", "wait", number)[0] == "start-failed"
     c.wait("db is back", lambda: agent.nodes("db") == ["n3"])
     assert c["n1"].findings("operation-failed", node="n3")
@@ -102,13 +102,13 @@ def test_a_node_stays_if_its_resource_cannot_start_elsewhere(form, agent):
 def test_the_only_primary_stays_and_a_local_resource_stops(form, agent):
     local = resource("local") + "".join(f'[[location]]\nresource = "local"\nnode = "{name}"\nscore = "-infinity"\n'
                                         for name in ("n1", "n2"))
-    c = form(resource("db", 'promotable = {}\ntarget = "unpromoted"') + local, clones=["db"])
+    c = form(resource("db", 'promotable = {}\ntarget = "started"') + local, clones=["db"])
     c["n1"].order("attribute", "set", "n3", "master-db", "10")
     c["n1"].order("set", "resource.db.target", "promoted", "--settle")
     assert refusal(c["n3"], "leave")[0] == "last-primary"
     assert refusal(c["n1"], "node", "remove", "n3")[0] == "last-primary"
     c["n1"].order("attribute", "set", "n2", "master-db", "5")
-    assert refusal(c["n1"], "node", "remove", "n3")[0] == "last-copy"
+    assert refusal(c["n1"], "node", "remove", "n3")[0] == "invalid-configuration"
     c["n3"].order("leave", "--settle")
     assert "promote db n2" in agent.new_calls()
     assert agent.nodes("local") == []

@@ -39,8 +39,11 @@ void add_operations(cluster_status& out, const cluster::state& s, stamp now) {
     const auto& r = found.value;
     if (r.result && !r.result->needs_attention) continue;
     out.operations.push_back(line_of(s, r, now));
-    if (std::visit([](const auto& what) { return what.has_findings; }, r.what))
-      add(out.findings, finding_of(out.operations.back()));
+    if (!std::visit([](const auto& what) { return what.has_findings; }, r.what)) continue;
+    add(out.findings, finding_of(out.operations.back()));
+    // Monitoring knows `troupe leave` by this kind. After the drain, the node's own standby causes it.
+    if (std::holds_alternative<operations::leave>(r.what) && r.admitted && !r.result && !r.shutdown)
+      out.findings.back().kind = finding_kind::node_leaving;
   }
 }
 

@@ -39,7 +39,7 @@ verdict await_step(const options& o, log_index id, operations::leave_step step, 
                    or_error<operation_view>& seen) {
   const auto check = [&]() -> verdict {
     seen = read_operation(o, id);
-    if (!seen && seen.error().why.what.kind == operations::causes::daemon_unreachable) return {};
+    if (!seen && seen.error().status == unreachable) return {};
     if (!seen) return {result_kind::pending, seen.error().why.text};
     if (has_failed(seen)) return {result_kind::blocked, seen->line.why.value().text};
     if (seen->line.ended || std::get<operations::leave_progress>(seen->full.step).step >= step) return {};

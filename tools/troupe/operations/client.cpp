@@ -16,24 +16,22 @@ namespace causes = operations::causes;
 
 constexpr duration longest_checks = std::chrono::minutes{30};
 
-tl::unexpected<request_error> failing(const cause& c, exit_status status = bad) {
-  auto e = error_of(c);
-  e.status = status;
-  return tl::unexpected(std::move(e));
+tl::unexpected<request_error> failing(const cause& c) {
+  return tl::unexpected(error_of(c));
+}
+
+request_error error_from(const no_answer& none) {
+  cause c{.kind = none.cause.kind, .detail = none.why};
+  const auto by_status = none.status == unreachable ? refusal_kind::unreachable : refusal_kind::failed;
+  if (c.kind.empty()) c.kind = console::name_of(by_status);
+  if (const auto node = none.cause.subjects.find("node"); node != none.cause.subjects.end())
+    c.node = node_name{node->second};
+  return {{c, none.why}, none.status};
 }
 
 template <class Wanted>
 or_error<Wanted> request(const talk_options& o, const console::request& r) {
-  auto heard = ask(o, r);
-  if (const auto* none = std::get_if<no_answer>(&heard))
-    return failing(
-        {.kind = none->status == unreachable ? causes::daemon_unreachable : causes::no_answer, .detail = none->why},
-        none->status);
-  auto& answer = std::get<console::answer>(heard);
-  if (auto* wanted = std::get_if<Wanted>(&answer)) return std::move(*wanted);
-  const auto* refused = std::get_if<console::failed>(&answer);
-  return failing(
-      {.kind = causes::rejected, .detail = refused != nullptr ? refused->why : "unexpected response from the daemon"});
+  return answer_to<Wanted>(o, r).map_error(error_from);
 }
 
 or_error<outcome> submit(const talk_options& o, command::body what) {
@@ -42,7 +40,8 @@ or_error<outcome> submit(const talk_options& o, command::body what) {
 
 or_error<log_index> index_if_applied(const outcome& became) {
   if (became.refused == refusal::none) return became.index;
-  return failing({.kind = causes::rejected, .detail = std::string(plain_text(became.refused))});
+  return tl::unexpected(
+      error_from({bad, std::string(plain_text(became.refused)), because(console::kind_of(became.refused))}));
 }
 
 void add_error(nlohmann::ordered_json& fields, const std::string& text, const cause& c) {
