@@ -8,3 +8,6 @@ subdir('agent_commands')
 subdir('fence_sbd')
 subdir('sim')
 subdir('trouped')
+
+unit_tests += [['membership', files('troupe/compat/leave_check.test.cpp', 'troupe/compat/removal_steps.test.cpp'),
+  [cli_text_dep]]]

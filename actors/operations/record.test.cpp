@@ -28,6 +28,8 @@ TEST_CASE("a cancelled removal gives the only voter its vote back") {
   c.say(command::voters_elected{{{n3, journal_id{3}}}});
   const auto before = c.s.config().value;
   const auto id = c.request(remove_node{n3});
+  c.advance(id);
+  c.settle();
   REQUIRE(std::get<removal_progress>(c.advance(id).step).step == removal_step::transfer_vote);
   CHECK(c.s.config().value != before);
   c.operator_says(command::operation_cancelled{id, "remove-node"});

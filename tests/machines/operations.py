@@ -100,15 +100,15 @@ def test_a_node_stays_if_its_resource_cannot_start_elsewhere(form, agent):
 
 
 def test_the_only_primary_stays_and_a_local_resource_stops(form, agent):
-    local = resource("local") + "".join(f'[[location]]\nresource = "local"\nnode = "{name}"\nscore = "-infinity"\n'
-                                        for name in ("n1", "n2"))
-    c = form(resource("db", 'promotable = {}\ntarget = "started"') + local, clones=["db"])
+    c = form(resource("db", 'promotable = {}\ntarget = "started"') + resource("local", prefers="n3"), clones=["db"])
+    for name in ("n1", "n2"):
+        c["n1"].order("ban", "local", name)
     c["n1"].order("attribute", "set", "n3", "master-db", "10")
     c["n1"].order("set", "resource.db.target", "promoted", "--settle")
     assert refusal(c["n3"], "leave")[0] == "last-primary"
     assert refusal(c["n1"], "node", "remove", "n3")[0] == "last-primary"
     c["n1"].order("attribute", "set", "n2", "master-db", "5")
-    assert refusal(c["n1"], "node", "remove", "n3")[0] == "invalid-configuration"
+    assert refusal(c["n1"], "node", "remove", "n3")[0] == "last-copy"
     c["n3"].order("leave", "--settle")
     assert "promote db n2" in agent.new_calls()
     assert agent.nodes("local") == []

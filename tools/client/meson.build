@@ -44,9 +44,6 @@ cli_text_lib = static_library('cli_text',
   include_directories: root_inc, dependencies: [health_core_dep, exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
 cli_text_dep = declare_dependency(link_with: cli_text_lib, include_directories: root_inc,
   dependencies: [health_core_dep, exit_codes_dep, conf_dep, conf_reference_dep, conf_timers_dep, console_codec_dep, json_dep, fmt_dep])
-unit_tests += [['membership', files('../troupe/compat/leave_check.test.cpp',
-    '../troupe/compat/removal_steps.test.cpp'), [cli_text_dep]]]
-
 child_process_dep = declare_dependency(dependencies: conf_dep,
   link_with: static_library('child_process', 'child_process.cpp', 'ssh.cpp',
     include_directories: root_inc, dependencies: conf_dep))

@@ -1,10 +1,9 @@
 #include "tools/troupe/operations/client.hpp"
 
+#include "actors/env/posix_basics.hpp"
 #include "messages/types/assert.hpp"
 #include "tools/client/views/operation_text.hpp"
 #include "tools/troupe/settling.hpp"
-
-#include <random>
 
 namespace troupe::cli {
 
@@ -58,8 +57,7 @@ request_error error_of(const operations::cause& c) {
 
 or_error<console::operation_preview> preview_operation(const talk_options& o, const operations::request& what) {
   using namespace operation_client;
-  std::random_device entropy;
-  const console::ask_preview question{what, std::uint64_t{entropy()} << 32 | entropy()};
+  const console::ask_preview question{what, env::posix_entropy{}.number()};
   or_error<console::operation_preview> answer;
   const auto complete = [&]() -> verdict {
     answer = request<console::operation_preview>(o, question);
