@@ -2,9 +2,11 @@
 #include "messages/console/console_fields.hpp"
 
 #include "messages/command/command_codec.hpp"
+#include "messages/command/directive_owners.hpp"
 #include "messages/command/procedures_wire.hpp"
 #include "messages/command/released_notes.hpp"
 #include "messages/config/config_codec.hpp"
+#include "messages/console/bound_fields.hpp"
 #include "messages/events/event_fields.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/operations/codec.hpp"
@@ -36,6 +38,9 @@ static config::no_quorum_policy last_of(wire_fields&, config::no_quorum_policy) 
 }
 static command::directive_kind last_of(wire_fields&, command::directive_kind) {
   return command::last_directive;
+}
+static command::origin_kind last_of(wire_fields&, command::origin_kind) {
+  return command::last_origin_kind;
 }
 static command::evacuation_state last_of(wire_fields&, command::evacuation_state) {
   return command::evacuation_state::cleared;
@@ -120,6 +125,11 @@ static void fields(wire_fields& w, command::restored_state& x) {
   else
     command::fill_restored(w.out<wire::command::RestoredState>(), x);
 }
+static void fields(wire_fields& w, command::directive_origin& x) {
+  w("kind", x.kind);
+  w("name", x.name, command::max_note);
+  w("operation", x.operation);
+}
 static void fields(wire_fields& w, command::placement& x) {
   w("node", x.node);
   w("ordinal", x.ordinal);
@@ -140,6 +150,10 @@ static void fields(wire_fields& w, fence& x) {
   w("target", x.target);
   w.maybe("isVouched", "vouched", x.vouched);
   w("note", x.note, command::max_note);
+  w.maybe("hasSite", "site", x.site);
+}
+static void fields(wire_fields& w, change_terms& x) {
+  w.maybe("hasBasis", "basis", x.basis);
 }
 static void fields(wire_fields& w, ask_plan& x) {
   w.maybe("hasConfiguration", "configuration", x.configuration);
@@ -203,6 +217,7 @@ static void fields(wire_fields& w, ask_attribute& x) {
 static bool is(wire_fields& w, ask_status& x) {
   w("withSurvival", x.with_survival);
   w("upToDate", x.up_to_date);
+  w.maybe("hasSettling", "settling", x.settling);
   return w.member("status");
 }
 static bool is(wire_fields& w, ask_actors&) {
@@ -242,7 +257,9 @@ static bool is(wire_fields& w, ask_why& x) {
 }
 static bool is(wire_fields& w, ask_plan& x) {
   w("settled", x.settled);
-  return w.member("plan", x);
+  if (!w.member("plan", x)) return false;
+  w.maybe("hasTerms", "terms", x.terms);
+  return true;
 }
 static bool is(wire_fields& w, ask_attribute& x) {
   return w.member("askAttribute", x);
@@ -276,6 +293,7 @@ static bool is(wire_fields& w, leave& x) {
 static bool is(wire_fields& w, order& x) {
   auto bytes = w.reads() ? byte_buffer{} : command::encode_compatible(x.what);
   if (!w.member("order", bytes)) return false;
+  w.maybe("hasTerms", "terms", x.terms);
   if (!w.reads()) return true;
   auto read = command::decode(bytes);
   if (!read) throw malformed{read.error().text};
@@ -420,6 +438,9 @@ static void fields(wire_fields& w, directive_line& x) {
   w.maybe("hasRestart", "restart", x.restart);
   w.maybe("hasRolling", "rolling", x.rolling);
   if (w.reads() && x.ticket.empty()) x.ticket = compat::ticket_in_note(x.kind, x.note); // from a released daemon
+  w("origin", x.origin);
+  if (w.reads() && x.origin == command::directive_origin{}) x.origin = compat::implied_origin(x.kind, x.subject, x);
+  w("otherClaims", x.other_claims);
 }
 static void directive_fields(wire_fields& w, std::vector<directive_line>& all) {
   std::vector<directive_line> legacy, newer;
@@ -561,6 +582,7 @@ static void fields(wire_fields& w, node_status& x) {
   w.maybe("isUnled", "unled", x.unled);
   w.maybe("hasHealth", "health", x.health);
   w.maybe("hasLastFailover", "lastFailover", x.last_failover);
+  w.maybe("hasSettling", "settling", x.settling);
 }
 
 // --- why, plan, config ---
@@ -666,6 +688,7 @@ static void fields(wire_fields& w, config_answer& x) {
   w("packed", packed);
   w.maybe("hasApplied", "applied", x.applied);
   w("past", x.past);
+  w("restored", x.restored);
   if (!w.reads()) return;
   auto read = unpack(packed, config::max_encoded).and_then([](const byte_buffer& flat) {
     return config::decode_cluster(flat);
@@ -781,13 +804,17 @@ static void fields(wire_fields& w, waiting& x) {
 static bool is(wire_fields& w, failed& x) {
   if (!w.member("failed", x.why, max_said)) return false;
   if (w.reads()) w.lines("failed", x.why, max_said);
+  w("cause", x.cause);
   return true;
 }
 static bool is(wire_fields& w, formed& x) {
   return w.member("formed", x.lineage);
 }
 static bool is(wire_fields& w, ordered& x) {
-  return w.member("ordered", x.what);
+  if (!w.member("ordered", x.what)) return false;
+  if (w.reads() || !x.conflicts.empty()) w("conflicts", x.conflicts, max_named_conflicts);
+  w.maybe("hasReplaced", "replaced", x.replaced);
+  return true;
 }
 static bool is(wire_fields& w, event_list& x) {
   w.maybe("hasSearchedFrom", "searchedFrom", x.searched_from);

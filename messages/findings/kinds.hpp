@@ -135,6 +135,7 @@ enum class finding_kind : std::uint8_t {
   resources_unknown,
   resources_delayed,
   no_failover_node,
+  failover_not_assured,
   failover_check_incomplete,
   ticket_not_granted,
   active_without_ticket,
@@ -142,6 +143,10 @@ enum class finding_kind : std::uint8_t {
   unit_conflicts,
   resource_adopted,
   reload_pending,
+
+  // Operations
+  operation_failed,
+  operation_running,
 
   // Replicated services
   primary_undecided,
@@ -158,6 +163,7 @@ enum class finding_kind : std::uint8_t {
   address_conflict,
   plug_reads_off,
   plug_not_connected,
+  plug_swapped,
   fence_device_unusable,
   fence_device_failing,
   fence_target_failing,

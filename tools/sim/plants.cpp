@@ -43,6 +43,8 @@ static constexpr std::array all{
     plant{"keep-old-proof", "I9", "a proof counts although its node has spoken since", 2, theme::machines},
     plant{"half-goes-on", "I1", "half of the voters leads without electing itself", 2},
     plant{"keep-attributes", "I14", "what lasts until a reboot is there after it", 3},
+    plant{"erase-other-claims", "I14", "a directive keeps only its effective claim", 3},
+    plant{"keep-removed-requests", "I14", "a start request outlives its resource", 3},
     plant{"trust-lease", "I3", "what a watchdog guards is free as soon as its node is lost", 3},
     plant{"tell-nobody", "I14", "a round of notices begins with its act", 3, theme::days},
     plant{"storage-for-death", "I4", "who is shut out of the storage holds nothing any more", 3, {}, "storage"},
@@ -58,8 +60,10 @@ static constexpr std::array all{
     // Fencing
     plant{"fence-each-other", "I9", "a node fences while it is being fenced", 3, {}, "failing-stops"},
     plant{"retry-out-of-turn", "I9", "with the link cut, fencing is retried at any time", 2, {}, "fence-outage"},
+    plant{"forget-last-contact", "I9", "a restarted daemon begins its turns again", 2, {}, "restart-during-cut"},
     plant{"skip-power-cycle", "I8", "a rebooted node is never fenced to get a power proof", 3, {}, "power-only"},
     plant{"trust-wrong-plug", "I4", "a plug that is known to be wrong stays trusted", 3, {}, "wrong-plug"},
+    plant{"trust-swapped-plug", "I3", "a node that went down with a wrong plug keeps its own", 3, {}, "swapped-plugs"},
     plant{"forget-power-on", "I7", "a power-on that has failed is not retried", 0},
     plant{"forget-lost-starts", "I14", "the loss of a node during a start is not counted", 3, {}, "crashing-start"},
 
@@ -78,6 +82,9 @@ static constexpr std::array all{
     // Restored snapshots and recovery
     plant{"skip-boot-wait", "I1", "a sole voter that boots does not look for its peer", 2, {}, "restored-snapshot"},
     plant{"merge-forks", "I1", "peers do not compare their logs", 2, {}, "forked-snapshot"},
+    plant{"forget-operator-changes", "I2", "the only log with an operator's change is given up", 2, {}, "kept-fork"},
+    plant{"ignore-certificates", "I3", "a restored node rejects the peers that joined later", 3, {}, "early-snapshot"},
+    plant{"found-without-asking", "I1", "a founder does not ask the nodes without a vote", 3, {}, "second-founding"},
     plant{"ignore-recovery", "I7", "a node that returns does not follow a recovered cluster", 2, {}, "recover"},
 
     // Resources in an unknown state
@@ -87,6 +94,11 @@ static constexpr std::array all{
     plant{"unprobed-is-stopped", "I9", "a resource whose probe has not answered counts as stopped", 3, {}, "adoption"},
     plant{"trust-late-nodes", "I6", "what a node ran before a power cut counts as running", 3, {}, "late-node"},
     plant{"wait-for-any-dependent", "I8", "a clone instance waits for a dependent elsewhere", 3, {}, "slow-dependent"},
+
+    // Changes of the configuration
+    plant{"accept-conflicts", "I14", "the daemon does not check a new configuration", 0},
+    plant{"ignore-sharing", "I14", "the daemon refuses a conflict that is declared as intended", 0},
+    plant{"keep-outdated-failures", "I14", "a failure still counts after a change of parameters", 0},
 
     // The survival forecast
     plant{"promise-without-fencing", "I8", "status promises a failover with a failing fence device", 3, {}, "promised-loss"},
@@ -110,6 +122,18 @@ static constexpr std::array all{
     plant{"trust-missing-sbd", "I3", "the SBD agent does not check that sbd runs", 3, {},
           "sbd-missing"},
     plant{"ignore-dampening", "I14", "a delayed attribute changes at once", 3, {}, "dampening"},
+
+    // Operations
+    plant{"drain-every-node", "I17", "a drain puts every node in standby", 3, {}, "operations"},
+    plant{"succeed-at-once", "I17", "an operation succeeds when it is admitted", 3, {}, "operations"},
+    plant{"refuse-afterwards", "I17", "an operation that has succeeded counts as refused", 3, {}, "operations"},
+    plant{"crashed-is-patched", "I17", "a node that is fenced or crashes during its patch counts as done", 3, {},
+          "operations"},
+    plant{"ignore-deadlines", "I17", "an operation does not end at its deadline", 3, {}, "operations"},
+    plant{"keep-claims", "I17", "an operation keeps its claim when it ends", 3, {}, "operations"},
+    plant{"pin-after-switchover", "I17", "a switchover leaves a move behind", 3, {}, "operations"},
+    plant{"ticket-fences-others", "I9", "the revocation of a ticket fences a node that holds nothing", 3, {},
+          "operations"},
 
 };
 

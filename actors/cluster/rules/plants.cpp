@@ -48,6 +48,17 @@ void let_look(transaction& t, const node_name& node) {
   rules::put_inventory(t, node, member_of(t.now(), node)->boot, std::move(all));
 }
 
+// Each resource that this command has given new parameters has a failure on the nodes that do not run it.
+void add_outdated_failures(transaction& t) {
+  const auto& s = t.now();
+  for (const auto& [key, h] : s.all<holder_key>()) {
+    const auto* configured = standing_of(s, key.resource);
+    if (configured == nullptr || configured->defined_at != s.index() || h.value.definition == s.index()) continue;
+    for (const auto& n : s.config().value.nodes)
+      if (n.name != key.node) t.put(failure_key{key.resource, n.name}, {.count = 1, .last = s.now()});
+  }
+}
+
 void open_all_gates(transaction& t) {
   for (auto& key : keys_of<member_key>(t.now()))
     if (t.now().find(key)->value.acts_from > t.now().now()) t.update(key, [](member& m) { m.acts_from = {}; });
@@ -114,6 +125,9 @@ void plants::after(state& s, const command::command& c, applied& done) const {
   if (has(plant::new_is_probed))
     for (auto& key : keys_of<inventory_key>(s))
       if (s.version_of(key) == s.index() && member_of(s, key.node)->session == session_id{}) t.erase(key);
+  if (has(plant::keep_outdated_failures) && std::holds_alternative<command::config_set>(c.what))
+    add_outdated_failures(t);
+  if (has(plant::forget_operator_changes)) t.update(charter_key{}, [](charter& ch) { ch.last_change = {}; });
   if (has(plant::forget_lost_starts))
     for (auto& key : keys_of<failure_key>(s))
       if (s.find(key)->value.lost_starts > 0) t.erase(key);
@@ -122,6 +136,9 @@ void plants::after(state& s, const command::command& c, applied& done) const {
     auto* plug = s.find(key);
     if (plug && (plug->value.distrust ? has(plant::trust_wrong_plug) : has(plant::forget_power_on))) t.erase(key);
   }
+  if (has(plant::trust_swapped_plug))
+    for (auto& key : keys_of<plug_key>(s))
+      if (auto& distrust = s.find(key)->value.distrust; distrust && !distrust->went_down_with.empty()) t.erase(key);
   if (has(plant::erase_other_claims))
     for (auto& key : keys_of<directive_key>(s)) t.update(key, [](directive& d) { d.other_claims.clear(); });
   if (has(plant::keep_removed_requests) && s.version_of(configuration_key{}) == s.index()) request_start_of_removed(t);
@@ -134,6 +151,7 @@ void plants::after(state& s, const command::command& c, applied& done) const {
   if (auto* round = std::get_if<command::notice_begun>(&c.what); round && good && has(plant::tell_nobody))
     t.update(notices_key{round->resource},
              [](notices& n) { n.stage = command::notice_stage::acting, n.asked.clear(); });
+  if (good) spoil_operations(t, set_);
   auto touched = t.commit();
   done.touched.insert(done.touched.end(), touched.begin(), touched.end());
 }

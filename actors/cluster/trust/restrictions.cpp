@@ -49,6 +49,9 @@ struct allow_list {
   bool operator()(const command::attributes& c) const {
     return std::ranges::all_of(c.items, [this](const auto& item) { return may_set(configuration, by.node, item); });
   }
+  bool operator()(const command::operation_requested& c) const {
+    return c.what == operations::request{operations::leave{by.node}};
+  }
   bool operator()(const command::tick&) const { return true; }
   bool operator()(const command::denied&) const { return true; }
   template <class Other>
@@ -75,6 +78,7 @@ bool owns_client_id(const node_name& node, client_id client) {
 
 bool overrides_standby(const state& s, const command::provenance& from, const command::directive& d) {
   if (d.kind != command::directive_kind::standby || from.by.user) return false;
+  if (s.has(feature::directive_claims) && d.subject == from.by.node.text) return false; // it has its own claim
   const auto* present = s.find(directive_key{d.kind, d.subject});
   return present != nullptr && present->value.owner != from.by.node.text &&
          config::is_restricted(s.config().value, from.by.node);

@@ -1,5 +1,6 @@
 #include "actors/console/checks/change_check.hpp"
 
+#include "actors/console/checks/agent_traits.hpp"
 #include "actors/console/inquiry/new_faults.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/resource/verdict.hpp"
@@ -116,24 +117,33 @@ caf::behavior reader(reader_actor* self, env::environment* env, const watching::
 } // namespace metadata_reading
 
 caf::behavior change_check(inquiry_actor* self, env::environment* env, const watching::directory_ptr& directory,
-                           const std::string& path, installed_agents installed) {
+                           const std::string& path, installed_agents installed, change_plants plants) {
   self->publish(directory, path, "inquiry");
   return {[=](inquire_faults& question) -> caf::result<found_faults> {
+    if (plants.accepts_everything && question.whole) question.next = question.whole->config().value;
+    if (plants.ignores_sharing) {
+      for (auto& r : question.next.resources) r.shared.clear();
+      for (auto& d : question.next.devices) d.shared_plugs = false;
+    }
     auto asked = std::make_shared<const inquire_faults>(std::move(question));
     const auto* active = asked->whole ? &asked->whole->config().value : nullptr;
     auto answer = [self, asked, active, promise = self->make_response_promise()](const conf::agent_traits& traits) {
       caf::response_promise(promise).deliver(found_faults{new_faults(active, asked->next, traits)});
       self->quit();
     };
-    if (auto names = conf::agents_to_ask(asked->next, active); names.empty())
-      answer({});
-    else
-      self->request(self->spawn(metadata_reading::reader, env, directory, path + "/metadata", installed),
-                    metadata_reading::max_reading_time, metadata_reading::read_traits{std::move(names)})
-          .then([answer](const metadata_reading::traits_read& read) { answer(read.traits); },
-                [answer](const caf::error&) { answer({}); });
+    with_agent_traits(self, env, directory, path, installed, conf::agents_to_ask(asked->next, active), answer);
     return caf::delegated<found_faults>{};
   }};
+}
+
+void with_agent_traits(inquiry_actor* self, env::environment* env, const watching::directory_ptr& directory,
+                       const std::string& path, const installed_agents& installed, conf::agent_names names,
+                       const std::function<void(const conf::agent_traits&)>& use) {
+  if (names.empty()) return use({});
+  self->request(self->spawn(metadata_reading::reader, env, directory, path + "/metadata", installed),
+                metadata_reading::max_reading_time, metadata_reading::read_traits{std::move(names)})
+      .then([use](const metadata_reading::traits_read& read) { use(read.traits); },
+            [use](const caf::error&) { use({}); });
 }
 
 } // namespace troupe::console::checks

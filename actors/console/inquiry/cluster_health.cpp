@@ -4,6 +4,7 @@
 #include "actors/console/health/assessment.hpp"
 #include "actors/console/inquiry/conflict_findings.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
+#include "actors/console/inquiry/operation_view.hpp"
 #include "actors/console/inquiry/service_advice.hpp"
 #include "actors/console/inquiry/services.hpp"
 #include "actors/console/inquiry/unreadable_secrets.hpp"
@@ -19,6 +20,7 @@ cluster_status whole_status(const cluster::state& s, stamp now) {
   add_unreadable_secrets(out, s);
   add_conflicts(out.findings, s.config().value);
   add_ordered_fencings(out, s, all_rows);
+  add_operations(out, s, now);
   return out;
 }
 
@@ -27,6 +29,7 @@ std::vector<finding> cluster_findings(const cluster::state& s, stamp now) {
   // The view of a follower that has joined, hears a leader, and has nothing of its own to report.
   node_status view{.session = session_id{}, .cluster = whole_status(s, now)};
   view.replica = {.as = part::follower, .leader = s.constitution().voters.front().node};
+  add_next_losses(*view.cluster, s, now);
   cluster::show_dates(*view.cluster, s, now);
   return flattened(assess_health(view).problems);
 }

@@ -8,17 +8,18 @@
 #include "actors/console/checks/change_check.hpp"
 #include "actors/console/checks/debug_start.hpp"
 #include "actors/console/inquiry/cleanup_orders.hpp"
-#include "actors/console/inquiry/departures.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/console/inquiry/secret_removal.hpp"
-#include "actors/console/inquiry/stall_findings.hpp"
 #include "actors/console/inquiry/token_list.hpp"
 #include "actors/console/inquiry/versions.hpp"
+#include "actors/console/service/changes.hpp"
 #include "actors/console/service/gathering.hpp"
 #include "actors/console/service/live.hpp"
+#include "actors/console/service/operation_requests.hpp"
 #include "actors/console/service/peers.hpp"
 #include "actors/console/service/permission.hpp"
+#include "actors/console/service/site_requests.hpp"
 #include "actors/console/service/veil.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/fencing/messages.hpp"
@@ -54,9 +55,14 @@ constexpr std::size_t max_founded = transport::max_stream_payload - 4096;
 // The next request is a message of its own: a caller may have sent thousands that are answered at once.
 void reply(caller_actor* self, answer a) {
   auto& state = self->state;
+  if (!state.continuations.empty()) {
+    auto next = std::move(state.continuations.back());
+    state.continuations.pop_back();
+    return next(std::move(a));
+  }
   if (!state.may_all) hide_secrets(a, state.passwords);
   auto bytes = encode(a);
-  if (bytes.size() > max_answer) bytes = encode(failed{"the response is too large to send"});
+  if (bytes.size() > max_answer) bytes = encode(failed{"the response is too large to send", because(refusal_kind::too_large)});
   state.set.socket->write(state.id, frame(bytes));
   state.busy = false;
   state.order_waits = false;
@@ -101,7 +107,7 @@ void carry_out(caller_actor* self, const ask_actors&) {
 void answer_status(caller_actor* self, const ask_status& asked) {
   auto survives = asked.with_survival ? self->state.set.survives : nullptr;
   const auto& set = self->state.set;
-  gather_status(self, {set.self, set.root, self->state.directory, path_of(self), survives, set.status_rows},
+  gather_status(self, {set.self, set.root, self->state.directory, path_of(self), survives, set.status_rows, asked.settling},
                 [self](answer told) { reply(self, told); });
 }
 
@@ -139,12 +145,14 @@ template <class Use>
 void if_sound(caller_actor* self, const cluster::state_ptr& present, const config::cluster& next, Use use) {
   const auto& state = self->state;
   auto check = self->spawn(checks::change_check, state.env, state.directory, path_of(self) + "/inquiry",
-                           checks::installed_agents{state.set.resource_agents, state.set.fence_agents});
+                           checks::installed_agents{state.set.resource_agents, state.set.fence_agents},
+                           state.set.change_plants);
   self->request(check, inquiry_patience, inquire_faults{present, next})
       .then(
           [self, use](const found_faults& found) {
             if (found.why.empty()) return use();
-            reply(self, failed{cut("the configuration cannot be used: " + found.why, max_shown)});
+            reply(self, failed{cut("the configuration cannot be used: " + found.why, max_shown),
+                               because(refusal_kind::invalid_configuration)});
           },
           fail(self));
 }
@@ -154,7 +162,8 @@ void carry_out(caller_actor* self, init& asked) {
     return reply(self, failed{fmt::format("the configuration is {} bytes, but `troupe init` accepts at most {}. "
                                           "Create the cluster with fewer resources, then add the rest with `troupe "
                                           "apply`.", size,
-                                          max_founded)});
+                                          max_founded),
+                              because(refusal_kind::too_large)});
   if_sound(self, {}, asked.configuration, [self, configuration = asked.configuration] {
     self->request(self->state.set.root, caf::infinite, node::init_cluster{configuration})
         .then([self](const node::formed_cluster& done) { reply(self, formed{done.lineage}); }, fail(self));
@@ -204,7 +213,8 @@ void submit_then(caller_actor* self, command::body what, std::vector<log_index> 
   auto answered = [self, use](const cluster::told_outcome& told) {
     if (told.answer.refused != refusal::not_allowed) return use(told.answer);
     reply(self, failed{"permission denied: " + self->state.set.self.text +
-                       " is a restricted node. Run this command on an unrestricted node."});
+                       " is a restricted node. Run this command on an unrestricted node.",
+                       because(refusal_kind::permission_denied, {{"node", self->state.set.self.text}})});
   };
   self->request(state.set.root, caf::infinite, std::move(said))
       .then(answered, [self](const caf::error& e) {
@@ -212,7 +222,8 @@ void submit_then(caller_actor* self, command::body what, std::vector<log_index> 
         auto why = text_of(self, e);
         if (s.until && env::now_of(self) >= *s.until)
           why = fmt::format("no answer within {}s: {}", std::chrono::ceil<std::chrono::seconds>(s.wait).count(), why);
-        reply(self, failed{cut(std::move(why), max_shown)});
+        reply(self, failed{cut(std::move(why), max_shown),
+                           because(e == cluster::request_expired ? refusal_kind::expired : refusal_kind::failed)});
       });
   state.order_waits = true;
   look_for_leader(self);
@@ -236,11 +247,27 @@ void with_state(caller_actor* self, Use use) {
       .then(
           [self, use](const node::node_parts& parts) {
             if (!parts.ledger) return reply(self, failed{"this node is not in a cluster yet. Run `troupe init` to "
-                                                         "create one."});
+                                                         "create one.", because(refusal_kind::no_cluster)});
             self->request(parts.ledger, part_patience, cluster::ask_state{})
                 .then([use, parts](const cluster::state_is& s) { use(s.whole, parts); }, fail(self));
           },
           fail(self));
+}
+
+void with_channel(caller_actor* self, const std::function<void(const request_channel&)>& use) {
+  with_state(self, [self, use](const cluster::state_ptr& s, const node::node_parts& parts) {
+    const auto& state = self->state;
+    use({.self = self,
+         .root = state.set.root,
+         .user = state.user,
+         .parts = parts,
+         .state = s,
+         .evaluator = {state.set.self, parts.ledger, parts.replica, state.set.peers, state.directory, path_of(self)},
+         .reply = [self](answer a) { reply(self, std::move(a)); },
+         .submit = [self](command::body what, std::function<void(const outcome&)> then) {
+           submit_then(self, std::move(what), {}, std::move(then));
+         }});
+  });
 }
 
 // Whoever applies what is applied already is told so, and nothing is done. But this node may be behind, or cut off: so
@@ -250,7 +277,9 @@ void apply_unless_same(caller_actor* self, command::config_set asked, bool up_to
     bool same =
         s->version_of(cluster::configuration_key{}) == asked.replaces && s->config().value == asked.configuration &&
         asked.restored == command::restored_state{};
-    if (!same) return if_sound(self, s, asked.configuration, [self, asked] { submit(self, asked); });
+    const auto unset = unset_secret_refusal(*s, asked);
+    if (!same && unset.empty()) return if_sound(self, s, asked.configuration, [self, asked] { submit(self, asked); });
+    if (up_to_date && !same) return reply(self, failed{cut("refused: " + unset, max_shown)});
     if (up_to_date) return reply(self, ordered{{s->index(), refusal::nothing_changes}});
     submit_then(self, command::tick{}, {},
                 [self, asked](const outcome&) { apply_unless_same(self, asked, true); });
@@ -267,16 +296,20 @@ void clean_up_from(caller_actor* self, const cleanups& all, std::size_t next) {
 }
 
 void carry_out(caller_actor* self, order& asked) {
+  if (auto* change = std::get_if<command::config_set>(&asked.what); change && asked.terms)
+    return apply_change(self, std::move(*change), std::move(*asked.terms));
   if (auto* apply = std::get_if<command::config_set>(&asked.what)) return apply_unless_same(self, std::move(*apply));
   if (auto* clean = std::get_if<command::cleanup>(&asked.what); clean && !clean->resource.empty())
     return with_state(self, [self, asked = *clean](const cluster::state_ptr& s, const node::node_parts&) {
       auto all = std::make_shared<const std::vector<command::cleanup>>(cleanup_orders(*s, asked));
       clean_up_from(self, all, 0);
     });
+  if (auto* removal = std::get_if<command::node_removal>(&asked.what))
+    return with_channel(self, [what = *removal](const request_channel& to) { remove_unless_needed(to, what); });
   if (auto* change = std::get_if<command::attributes>(&asked.what); change && removes_a_secret(*change))
     return with_state(self, [self, asked = *change](const cluster::state_ptr& s, const node::node_parts&) {
       auto why = secret_removal_refusal(*s, asked);
-      why.empty() ? submit(self, asked) : reply(self, failed{cut("refused: " + why, max_shown)});
+      why.empty() ? submit(self, asked) : reply(self, failed{cut("refused: " + why, max_shown), because(refusal_kind::in_use)});
     });
   submit(self, std::move(asked.what));
 }
@@ -284,7 +317,9 @@ void carry_out(caller_actor* self, order& asked) {
 void carry_out(caller_actor* self, const debug_start& asked) {
   with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts&) {
     auto action = checks::debug_start_action(*s, asked);
-    if (!action) return reply(self, failed{cut("refused: " + action.error().text, max_shown)});
+    if (!action)
+      return reply(self, failed{cut("refused: " + action.error().text, max_shown),
+                                because(refusal_kind::cannot_start, {{"resource", asked.resource.text}, {"node", asked.node.text}})});
     submit(self, std::move(*action));
   });
 }
@@ -313,7 +348,7 @@ void fence_without_leader(caller_actor* self, const caf::actor& replica, const n
   self->request(replica, part_patience, consensus::fence_without_leader{target})
       .then(
           [self, target, at, request, hopeless](bool taken) {
-            if (!taken && !hopeless.empty()) return reply(self, failed{hopeless});
+            if (!taken && !hopeless.empty()) return reply(self, failed{hopeless, because(refusal_kind::cannot_fence, {{"node", target.text}})});
             if (!taken) return submit(self, request.what, request.causes);
             self->state.env->log.write(env::log_level::warning, "console",
                                        fmt::format("no quorum: {} requested fencing of {}", self->state.user, target.text));
@@ -324,6 +359,7 @@ void fence_without_leader(caller_actor* self, const caf::actor& replica, const n
 
 // What is refused here is judged by what this node knows, which may be old.
 void carry_out(caller_actor* self, const fence& asked) {
+  if (asked.site) return confirm_site(self, asked);
   with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts& parts) {
     gather_knowledge(self, self->state.set.self, parts, [self, asked, s, whom = parts.fencing, replica = parts.replica](const own_knowledge& known) {
       bool unled = known.unled;
@@ -336,7 +372,7 @@ void carry_out(caller_actor* self, const fence& asked) {
         fencing::vouched_for word{asked.target, *asked.vouched, self->state.user, asked.note};
         auto no = [self] {
           reply(self, failed{"no quorum, and fencing this node cannot restore it now. Run `troupe status` for the "
-                             "next step."});
+                             "next step.", because(refusal_kind::no_quorum)});
         };
         self->request(whom, part_patience, std::move(word))
             .then([self, s, no](bool taken) { taken ? reply(self, ordered{{s->index(), refusal::none}}) : no(); },
@@ -348,8 +384,9 @@ void carry_out(caller_actor* self, const fence& asked) {
       if (!order && unled)
         return reply(self, failed{cut(fmt::format("no quorum. According to the last state on {}, {}", here.text,
                                                   order.error().text),
-                                      max_shown)});
-      if (!order) return reply(self, failed{cut(order.error().text, max_shown)});
+                                      max_shown),
+                                  because(refusal_kind::no_quorum, {{"node", asked.target.text}})});
+      if (!order) return reply(self, failed{cut(order.error().text, max_shown), fence_refusal_cause(*s, asked)});
       if (unled && !asked.vouched)
         return fence_without_leader(self, replica, asked.target, s->index(), *order,
                                     stalled_peer_refusal(*s, known, self->state.env->host.boot, asked.target));
@@ -358,43 +395,18 @@ void carry_out(caller_actor* self, const fence& asked) {
   });
 }
 
-void go(caller_actor* self) {
+void carry_out(caller_actor* self, const leave& asked) {
+  if (asked.unless_needed) return with_channel(self, leave_unless_needed);
   self->send(self->state.set.root, node::leave_for_good{self->state.user});
   reply(self, noted{});
 }
 
-// Calls then() when the log says whether this node is about to leave, or after a second without a leader.
-template <class Then>
-void mark_leaving(caller_actor* self, const caf::actor& book, std::optional<session_id> in, Then then) {
-  self->request(book, caf::infinite, attributes::note_attribute{leaving_mark(self->state.set.self, in)})
-      .then([then](const attributes::attribute_noted&) { then(); }, fail(self));
+void carry_out(caller_actor* self, const ask_operations& asked) {
+  with_channel(self, [asked](const request_channel& to) { answer_operations(to, asked); });
 }
 
-void leave_in_turn(caller_actor* self) {
-  with_state(self, [self](const cluster::state_ptr&, const node::node_parts& before) {
-    if (!before.session || !before.attributes) return go(self);
-    mark_leaving(self, before.attributes, before.session, [self] {
-      with_state(self, [self](const cluster::state_ptr& s, const node::node_parts& parts) {
-        auto cost = cost_behind_others(*s, self->state.set.self);
-        if (cost.empty()) return go(self);
-        mark_leaving(self, parts.attributes, {}, [self, cost] { reply(self, failed{"refused: " + cost}); });
-      });
-    });
-  });
-}
-
-void carry_out(caller_actor* self, const leave& asked) {
-  if (!asked.unless_needed) return go(self);
-  with_state(self, [self](const cluster::state_ptr& s, const node::node_parts& parts) {
-    if (!parts.session) return go(self);
-    self->request(parts.replica, part_patience, consensus::ask_contacts{})
-        .then(
-            [self, s](const consensus::contact_list& c) {
-              auto why = leave_refusal(*s, self->state.set.self, c.stalled);
-              why.empty() ? leave_in_turn(self) : reply(self, failed{"refused: " + why});
-            },
-            fail(self));
-  });
+void carry_out(caller_actor* self, const ask_preview& asked) {
+  with_channel(self, [asked](const request_channel& to) { answer_preview(to, asked); });
 }
 
 template <class Question>
@@ -423,7 +435,9 @@ void carry_out(caller_actor* self, const ask_plan& asked) {
         auto question = asked;
         if (question.configuration && !self->state.may_all)
           question.configuration = conf::with_active_secrets(*asked.configuration, s.whole->config().value);
-        inquire(self, inquire_plan{s.whole, question, known, s.now});
+        prepare_plan(self, s.whole, std::move(question), [self, s, known](ask_plan prepared) {
+          inquire(self, inquire_plan{s.whole, std::move(prepared), known, s.now});
+        });
       };
       self->request(ledger, part_patience, cluster::ask_state{}).then(plan, fail(self));
     });
@@ -433,7 +447,7 @@ void carry_out(caller_actor* self, const ask_plan& asked) {
 // A daemon that has not joined may still replay an evacuation that ended long ago, and an agent would act on it.
 void carry_out(caller_actor* self, const ask_evacuations&) {
   with_state(self, [self](const cluster::state_ptr& s, const node::node_parts& parts) {
-    if (!parts.session) return reply(self, failed{"this node has not joined the cluster. Run `troupe status`."});
+    if (!parts.session) return reply(self, failed{"this node has not joined the cluster. Run `troupe status`.", because(refusal_kind::node_offline, {{"node", self->state.set.self.text}})});
     evacuation_list out;
     for (const auto& [key, found] : s->all<cluster::evacuation_key>()) out.items.push_back(found.value);
     reply(self, std::move(out));
@@ -471,7 +485,8 @@ void carry_out(caller_actor* self, const ask_config& asked) {
   with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts& parts) {
     if (asked.version && *asked.version != s->version_of(cluster::configuration_key{})) {
       auto kept = find_version(*s, *asked.version);
-      if (!kept) return reply(self, failed{cut(kept.error().text, max_shown)});
+      if (!kept) return reply(self, failed{cut(kept.error().text, max_shown),
+ because(refusal_kind::unknown_version, {{"version", std::to_string(asked.version->value)}})});
       return reply(self, std::move(*kept));
     }
     auto told = [self, s](const std::vector<event>& kept) {
@@ -492,7 +507,7 @@ void ask_book(caller_actor* self, Asked asked, Use use) {
       .then(
           [self, asked = std::move(asked), use](const node::node_parts& parts) {
             if (!parts.attributes) return reply(self, failed{"this node is not in a cluster yet. Run `troupe init` "
-                                                             "to create one."});
+                                                             "to create one.", because(refusal_kind::no_cluster)});
             self->request(parts.attributes, caf::infinite, asked)
                 .then([self, use](Answered& told) { reply(self, use(told)); }, fail(self));
           },
@@ -517,7 +532,7 @@ void carry_out(caller_actor* self, const note_attribute& asked) {
   if (!self->state.may_all)
     return submit_then(self, command::attributes{{asked.what}}, {}, [self](const outcome& became) {
       if (became.refused == refusal::none) return reply(self, noted{});
-      reply(self, failed{std::string(plain_text(became.refused))});
+      reply(self, failed{std::string(plain_text(became.refused)), because(kind_of(became.refused))});
     });
   ask_book<attributes::attribute_noted>(self, attributes::note_attribute{asked.what, asked.dampen},
                                         [](attributes::attribute_noted&) { return noted{}; });
@@ -540,12 +555,25 @@ void take_next(caller_actor* self) {
   if (read->wait.count() > 0) state.until = env::now_of(self) + read->wait;
   auto asked = std::make_shared<request>(std::move(read->what));
   with_permission(self, *asked, [self, asked](std::string why_not) {
-    if (!why_not.empty()) return reply(self, failed{std::move(why_not)});
+    if (!why_not.empty()) return reply(self, failed{std::move(why_not), because(refusal_kind::permission_denied)});
     std::visit([self](auto& one) { carry_out(self, one); }, *asked);
   });
 }
 
 } // namespace
+
+void answer_request(caller_actor* self, answer a) {
+  reply(self, std::move(a));
+}
+
+void carry_out_step(caller_actor* self, request step, std::function<void(answer)> then) {
+  self->state.continuations.push_back(std::move(then));
+  std::visit([self](auto& one) { carry_out(self, one); }, step);
+}
+
+void with_cluster_state(caller_actor* self, const std::function<void(const cluster::state_ptr&)>& use) {
+  with_state(self, [use](const cluster::state_ptr& s, const node::node_parts&) { use(s); });
+}
 
 caf::behavior caller(caller_actor* self, env::environment* env, const watching::directory_ptr& directory,
                      console_settings settings, transport::caller_id id, transport::caller_credentials who) {

@@ -2,6 +2,7 @@
 
 #include "messages/types/assert.hpp"
 #include "tools/sim/machines/sbd_disk.hpp"
+#include "tools/sim/requests/operation_draws.hpp"
 #include "tools/sim/scenarios/aimed/aimed_draws.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/fencing_draws.hpp"
@@ -130,6 +131,7 @@ const std::vector<row>& rows() {
       aimed("renames", 10, rename_volumes),
       aimed("adoption", 0, adopt_services),
       aimed("new-node", 12, add_node_with_service, 3),
+      aimed("typing-mistakes", 2, make_typing_mistakes, 1),
       aimed("moved-by-hand", 0, move_by_hand, 3),
       aimed("slow-dependent", 0, extend_clone),
       aimed("watchdog-close", 0, kill_guarding_daemon),
@@ -139,17 +141,24 @@ const std::vector<row>& rows() {
       aimed("watchdog-stop", 0, move_guarded_from_dead_node),
       aimed("watchdog-migration", 0, isolate_migration_target),
       aimed("watchdog-survivor", 0, isolate_guarded),
+      aimed("operations", 0, request_operations),
+      aimed("operations-in-faults", 5, request_operations_in_faults),
       // This one needs the complete plan.
       {"unattended", feature, 1, add_unattended_phase},
       // Restored snapshots and recovery
       {"restored-snapshot", script, 0, plan_restored_snapshot, 2},
       {"forked-snapshot", script, 0, plan_forked_snapshot, 2},
+      {kept_fork_draw, script, 0, plan_kept_fork, 2},
+      {early_snapshot_draw, script, 0, plan_early_snapshot, 2},
+      {second_founding_draw, script, 0, plan_second_founding, 2},
       {"recover", script, 0, plan_recovery, 2},
       // The survival forecast
       {"promised-loss", script, 0, plan_no_faults},
       {"promised-site-loss", script, 0, plan_no_faults},
       // SBD
       {"sbd-missing", script, 0, draw_sbd_missing},
+      // Fencing
+      {"swapped-plugs", script, 0, plan_no_faults, 3},
   };
   return all;
 }

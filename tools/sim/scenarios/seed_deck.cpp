@@ -1,5 +1,7 @@
 #include "tools/sim/scenarios/seed_deck.hpp"
 
+#include <map>
+
 namespace troupe::sim {
 
 static const std::vector<seed_card>& seed_deck() {
@@ -7,7 +9,7 @@ static const std::vector<seed_card>& seed_deck() {
       {5, {"watchdog-close"}, {"undeclared-sites", "aimed-faults"}},
       {3, {"primary-loss", "renames"}, {"checks", "always-even"}},
       {2, {"even-split"}, {"host-fault", "long-stall"}},
-      {3, {"leader-changes"}, {"constraints"}},
+      {3, {"leader-changes", "operations"}, {"constraints"}},
       {3, {"brief-cuts"}, {"storage", "storage-first"}},
       {3, {"adoption", "slow-disks"}, {"storage-outage", "leader-changes"}},
       {2, {"fence-outage"}, {"ups-shutdown"}},
@@ -30,7 +32,7 @@ static const std::vector<seed_card>& seed_deck() {
       {3, {"leader-changes"}, {"raise-level", "false-alarms"}},
       {3, {"power-only"}, {"migration-lands", "aimed-faults"}},
       {3, {"promises", "dead-devices"}},
-      {3, {"stalled-node"}, {"fence-outage"}},
+      {3, {"stalled-node", "operations"}, {"fence-outage"}},
       {3, {"watchdog-shutdown"}, {"brief-cuts"}},
       {5, {"daemon-crashes"}, {"guests"}},
       {2, {}, {"recover"}},
@@ -39,7 +41,7 @@ static const std::vector<seed_card>& seed_deck() {
       {2, {"flapping"}, {"storage-outage", "power-cut", "even-split"}},
       {3, {"bad-disk"}, {"fencing-off"}},
       {5, {"site-promises"}, {"sites", "remote-devices", "ups-shutdown"}},
-      {3, {"leader-links"}, {"only-watchdogs", "odd-watchdogs"}},
+      {3, {"leader-links", "operations"}, {"only-watchdogs", "odd-watchdogs"}},
       {2, {"primary-loss"}, {"checks", "enabled-units"}},
       {5, {"mass-loss"}, {"compute-nodes", "storage", "aimed-faults"}},
       {3, {"late-confirmation"}, {"only-watchdogs"}},
@@ -49,7 +51,13 @@ static const std::vector<seed_card>& seed_deck() {
 }
 
 const seed_card& card_of_seed(std::uint64_t seed) {
-  return seed_deck()[seed % seed_deck().size()];
+  // In every second pass through the deck, these replace the scripts that they resemble.
+  static const std::map<std::string_view, seed_card> alternates{{"restored-snapshot", {3, {}, {"early-snapshot"}}},
+                                                                {"forked-snapshot", {2, {}, {"kept-fork"}}},
+                                                                {"recover", {3, {}, {"second-founding"}}}};
+  const auto& card = seed_deck()[seed % seed_deck().size()];
+  const bool alternate = seed / seed_deck().size() % 2 == 1 && !card.others.empty();
+  return alternate && alternates.contains(card.others.front()) ? alternates.at(card.others.front()) : card;
 }
 
 seed_card card_of_seed(std::uint64_t seed, std::size_t machines) {

@@ -1,0 +1,53 @@
+#include "messages/console/bound_fields.hpp"
+
+#include "messages/binding/binding.hpp"
+
+#include <console_parts.capnp.h>
+
+namespace troupe::console {
+
+namespace bound_parts {
+
+template <class Schema, class Value>
+void convert(wire_fields& w, Value& x) {
+  if (w.reads())
+    x = binding::read<Value>(w.in<Schema>());
+  else
+    binding::write(w.out<Schema>(), x);
+}
+
+// A map of strings has the entries of the configuration's parameters (config_codec.cpp), so subjects travel as a list.
+struct subject {
+  std::string key{}, value{};
+  bool operator==(const subject&) const = default;
+};
+struct listed_cause {
+  std::string kind{};
+  std::vector<subject> subjects{};
+};
+
+} // namespace bound_parts
+
+void fields(wire_fields& w, refusal_cause& x) {
+  bound_parts::listed_cause listed{x.kind};
+  for (const auto& [key, value] : x.subjects) listed.subjects.push_back({key, value});
+  bound_parts::convert<wire::console_parts::RefusalCause>(w, listed);
+  if (!w.reads()) return;
+  x = {std::move(listed.kind)};
+  for (auto& each : listed.subjects) x.subjects[each.key] = std::move(each.value);
+}
+
+void fields(wire_fields& w, settle_question& x) {
+  bound_parts::convert<wire::console_parts::SettleQuestion>(w, x);
+}
+
+void fields(wire_fields& w, settle_answer& x) {
+  bound_parts::convert<wire::console_parts::SettleAnswer>(w, x);
+  if (w.reads()) x.verdict.reason = printable(x.verdict.reason);
+}
+
+void fields(wire_fields& w, site_confirmation& x) {
+  bound_parts::convert<wire::console_parts::SiteConfirmation>(w, x);
+}
+
+} // namespace troupe::console
