@@ -45,7 +45,7 @@ def test_a_site_and_an_operator_end_only_their_own_standby(c):
 
 def test_a_node_lifts_its_own_standby_behind_an_operators(c):
     form(c)
-    c["n3"].stop()
+    c["n3"].end()
     c.wait("n3 has left", lambda: origins(c, "n3") == ["node_shutdown"])
     ok(c, "standby", "n3")
     assert origins(c, "n3") == ["operator", "node_shutdown"]

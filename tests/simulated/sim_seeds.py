@@ -248,6 +248,7 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "forget-lost-starts": "crashing-start",
            "trust-wrong-plug": "wrong-plug", "trust-swapped-plug": "swapped-plugs",
            "ignore-dampening": "dampening",
+           "erase-other-claims": "claims", "keep-removed-requests": "claims",
            "promise-without-fencing": "promised-loss",
            "misplaced-fence-device": "promised-site-loss",
            "watchdog-for-death": "only-watchdogs"}

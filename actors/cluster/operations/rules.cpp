@@ -50,7 +50,9 @@ std::optional<stamp> deadline_after(const state& s, duration timeout) {
 }
 
 objection first_objection(const state& s, record& r) {
-  if (open_operations(s).size() >= operations::max_open) return cause{operations::causes::too_many_operations};
+  // Other operations must not keep a ticket from being revoked.
+  const auto limit = operations::max_open * (std::holds_alternative<operations::revoke_ticket>(r.what) ? 2 : 1);
+  if (open_operations(s).size() >= limit) return cause{operations::causes::too_many_operations};
   if (auto why = std::visit([&](const auto& what) { return prepare(s, what, r); }, r.what)) return why;
   if (operations::is_encodable(r)) return reservation_conflict(s, r.id, r.reserved);
   r.step = operations::first_step(r.what);

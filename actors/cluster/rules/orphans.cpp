@@ -16,14 +16,18 @@ namespace orphan_rules {
 using command::directive_kind;
 using command::origin_kind;
 
+// Unconfigured objects that are known to have existed. A score or a grant can also be set before its object is added.
+struct ended_objects {
+  std::set<resource_name> resources{};
+  std::set<std::string> tickets{};
+};
+
 // Has one is_orphan() for each kind of record, so a new kind does not compile until it says what it belongs to.
 class ownership {
 public:
-  // `ended`: unconfigured resources that are known to have existed, and whose records a namesake must not get.
-  ownership(const state& s, const std::set<resource_name>& ended)
+  ownership(const state& s, const ended_objects& ended)
     : s_(s)
-    , ended_(ended)
-    , tickets_(s.all<ticket_key>().empty() ? std::set<std::string>{} : configured_tickets(s.config().value)) {
+    , ended_(ended) {
     for (const auto& g : s.config().value.groups) groups_.insert(g.name.text);
     for (const auto& [key, found] : s.all<directive_key>())
       for (const auto* claim : claims_of(found.value))
@@ -79,7 +83,7 @@ public:
     return false;
   }
 
-  bool is_orphan(const ticket_key& key, const auto&) const { return !tickets_.contains(key.name); }
+  bool is_orphan(const ticket_key& key, const auto&) const { return ended_.tickets.contains(key.name); }
 
   // Only a stop, a probe or a proof removes a holder [K1].
   bool is_orphan(const holder_key&, const auto&) const { return false; }
@@ -121,7 +125,9 @@ public:
 private:
   [[nodiscard]] bool is_configured(const resource_name& r) const { return standing_of(s_, r) != nullptr; }
   [[nodiscard]] bool exists(const resource_name& r) const { return is_configured(r) || is_held(s_, r); }
-  [[nodiscard]] bool has_ended(const resource_name& r) const { return !is_configured(r) && ended_.contains(r); }
+  [[nodiscard]] bool has_ended(const resource_name& r) const {
+    return !is_configured(r) && ended_.resources.contains(r);
+  }
 
   // An operator may set a score before the resource is added, or use such a name for another purpose.
   [[nodiscard]] bool is_orphaned_score(const std::string& name, const std::string& value, const because& set) const {
@@ -131,8 +137,8 @@ private:
   }
 
   const state& s_;
-  const std::set<resource_name>& ended_;
-  std::set<std::string> tickets_, groups_, protecting_groups_;
+  const ended_objects& ended_;
+  std::set<std::string> groups_, protecting_groups_;
 };
 
 // The last loss of a removed node still counts for the brake [K8]. The earlier ones would make a namesake rest.
@@ -161,7 +167,7 @@ void trim_references(transaction& t, const ownership& owned) {
   trim_losses(t, owned);
 }
 
-void sweep(transaction& t, const std::set<resource_name>& ended) {
+void sweep(transaction& t, const ended_objects& ended) {
   const ownership owned(t.now(), ended);
   std::vector<record_key> orphans;
   t.now().for_each([&](const auto& key, const auto& found) {
@@ -201,6 +207,8 @@ removals prepare_removals(transaction& t, const config::cluster& next) {
   if (!s.has(feature::orphan_removal) || s.find(configuration_key{}) == nullptr) return {};
   removals removed;
   for (const auto& [name, configured] : s.config().resources) removed.resources.insert(name);
+  removed.tickets = configured_tickets(s.config().value);
+  for (const auto& kept : configured_tickets(next)) removed.tickets.erase(kept);
   std::set<resource_name> replaced;
   for (const auto& r : next.resources) {
     removed.resources.erase(r.name);
@@ -212,7 +220,7 @@ removals prepare_removals(transaction& t, const config::cluster& next) {
     for (const auto& r : g.members)
       if (auto was = removed.former_groups.find(r); was != removed.former_groups.end() && was->second == g.name.text)
         removed.former_groups.erase(was);
-  orphan_rules::sweep(t, replaced); // also what an agent or an operator has written since the removal
+  orphan_rules::sweep(t, {replaced}); // also what an agent or an operator has written since the removal
   return removed;
 }
 
@@ -222,7 +230,7 @@ void finish_removals(transaction& t, const removals& removed) {
     if (standing_of(t.now(), r) != nullptr || is_held(t.now(), r)) orphan_rules::inherit_maintenance(t, r, group);
   auto ended = removed.resources;
   std::erase_if(ended, [&](const resource_name& r) { return is_held(t.now(), r); });
-  orphan_rules::sweep(t, ended);
+  orphan_rules::sweep(t, {ended, removed.tickets});
 }
 
 void forget_stopped_orphans(transaction& t) {
@@ -232,16 +240,19 @@ void forget_stopped_orphans(transaction& t) {
   for (const auto& key : t.touched())
     if (const auto* at = std::get_if<holder_key>(&key))
       if (standing_of(s, at->resource) == nullptr && !is_held(s, at->resource)) ended.insert(at->resource);
-  if (!ended.empty()) orphan_rules::sweep(t, ended);
+  if (!ended.empty()) orphan_rules::sweep(t, {ended});
 }
 
 void forget_earlier_orphans(transaction& t) {
   const auto& s = t.now();
-  std::set<resource_name> ended;
-  for (const auto& [key, version] : s.all<kept_version_key>())
-    if (version.value.what)
-      for (const auto& r : version.value.what->resources)
-        if (standing_of(s, r.name) == nullptr && !is_held(s, r.name)) ended.insert(r.name);
+  orphan_rules::ended_objects ended;
+  for (const auto& [key, version] : s.all<kept_version_key>()) {
+    if (!version.value.what) continue;
+    for (const auto& r : version.value.what->resources)
+      if (standing_of(s, r.name) == nullptr && !is_held(s, r.name)) ended.resources.insert(r.name);
+    ended.tickets.merge(configured_tickets(*version.value.what));
+  }
+  for (const auto& kept : configured_tickets(s.config().value)) ended.tickets.erase(kept);
   orphan_rules::sweep(t, ended);
 }
 

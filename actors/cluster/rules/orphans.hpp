@@ -14,6 +14,7 @@ namespace troupe::cluster::rules {
 // What a configuration change removes, as far as the new configuration cannot tell.
 struct removals {
   std::set<resource_name> resources;
+  std::set<std::string> tickets;
   std::map<resource_name, std::string> former_groups;
 };
 

@@ -14,7 +14,7 @@ inline config::cluster with_site_and_group() {
   c.nodes[0].site = c.nodes[1].site = "a";
   auto app = c.resources[0];
   app.name = resource_name{"app"};
-  c.resources.push_back(app);
+  c.resources.insert(c.resources.begin(), app);
   auto& shop = c.groups.emplace_back();
   shop.name = config::group_name{"shop"};
   shop.members = {resource_name{"db"}, app.name};

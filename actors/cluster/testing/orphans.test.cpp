@@ -113,6 +113,10 @@ TEST_CASE("orphans: a grant ends with the last resource that needs the ticket") 
   CHECK(c.s.find(ticket_key{"pay"}) != nullptr);
   c.remove("db");
   CHECK(c.s.find(ticket_key{"pay"}) == nullptr);
+
+  c.operator_says(command::ticket_set{"pay", command::ticket_state::granted}); // before it is configured
+  REQUIRE(c.reconfigure([](config::cluster& next) { next.tickets = {{"pay", "app"}}; }) == refusal::none);
+  CHECK(c.s.find(ticket_key{"pay"}) != nullptr);
 }
 
 TEST_CASE("orphans: only a rollback finds the stop of a removed resource") {

@@ -30,6 +30,7 @@ int to(options o, std::uint64_t version, std::uint64_t present) {
   if (o.note.empty()) o.note = fmt::format("rollback to version {}", version);
   return with_configuration(o, version, [&](const console::config_answer& old) {
     if (auto status = show_returning_resources(o, old); status != good) return status;
+    o.restored = old.restored;
     return change_to(o, present, old.configuration, {});
   });
 }

@@ -23,6 +23,9 @@ void move_by_hand(stage& s);          // an unmanaged resource, to a node that i
 void add_node_with_service(stage& s); // its daemon starts later
 void extend_clone(stage& s);          // while a dependent starts slowly
 
+// requests/claim_draws.cpp
+void overlap_claims(stage& s);
+
 // requests/typing_mistakes.cpp
 void make_typing_mistakes(stage& s); // some of them are declared as intended
 
