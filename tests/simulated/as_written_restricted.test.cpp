@@ -76,7 +76,7 @@ TEST_CASE("restricted: its on-fail policy applies, and it can neither choose ano
   c.go();
   REQUIRE(c.at({"db"}) == "n3");
   c.fails("db", "n3", 7, config::consequence::standby);
-  CHECK(c.say(command::directive{.subject = "n3", .lifted = true}, "n3") == refusal::not_allowed);
+  CHECK(c.say(command::directive{.subject = "n3", .lifted = true}, "n3") == refusal::no_directive);
   c.go();
   CHECK(c.at({"db"}) == "n1");
 }

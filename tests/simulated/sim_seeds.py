@@ -153,6 +153,8 @@ PLANTED = {
     "stand-after-boot": "1",
     "silence-is-proof": "2",
     "keep-old-proof": "1",
+    "erase-other-claims": "1",
+    "keep-removed-requests": "1",
     "half-goes-on": "55",
     "answer-before-sync": "35",
     "count-minority": "5",

@@ -73,6 +73,7 @@ TEST_CASE("status: each way in which a node is offline") {
   CHECK(cli::findings(s).at(0).cause == "No space left");
   CHECK(when(presence::joined) == "node-leaving n3");
   c.directives[0].owner = "root (0)";
+  c.directives[0].origin = {};
   CHECK(cli::is_healthy(s));
   CHECK(when(presence::left) == risk);
   CHECK(find_kind(s, finding_kind::node_left_in_standby));
