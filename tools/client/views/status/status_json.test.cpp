@@ -47,6 +47,7 @@ paths printed() {
                                                       c.directives);
   c.services[0].places.emplace_back();
   c.directives[0].restart.emplace();
+  c.directives[0].other_claims.emplace_back();
   s.replica.leader = node_name{"n1"};
   c.survives.emplace().obstacle.emplace();
   c.members[0].site = c.survives->sites.emplace_back().site = "a";
