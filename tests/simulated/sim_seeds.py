@@ -153,6 +153,8 @@ PLANTED = {
     "stand-after-boot": "1",
     "silence-is-proof": "2",
     "keep-old-proof": "1",
+    "erase-other-claims": "1",
+    "keep-removed-requests": "1",
     "half-goes-on": "55",
     "answer-before-sync": "35",
     "count-minority": "5",
@@ -248,6 +250,7 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "forget-lost-starts": "crashing-start",
            "trust-wrong-plug": "wrong-plug", "trust-swapped-plug": "swapped-plugs",
            "ignore-dampening": "dampening",
+           "erase-other-claims": "claims", "keep-removed-requests": "claims",
            "promise-without-fencing": "promised-loss",
            "misplaced-fence-device": "promised-site-loss",
            "watchdog-for-death": "only-watchdogs"}
