@@ -133,6 +133,7 @@ const std::vector<row>& rows() {
       aimed("new-node", 12, add_node_with_service, 3),
       aimed("typing-mistakes", 2, make_typing_mistakes, 1),
       aimed("moved-by-hand", 0, move_by_hand, 3),
+      aimed("claims", 0, overlap_claims),
       aimed("slow-dependent", 0, extend_clone),
       aimed("watchdog-close", 0, kill_guarding_daemon),
       aimed("watchdog-no-magic-close", 0, kill_guarding_daemon),
