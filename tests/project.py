@@ -10,3 +10,4 @@ TEST_AGENTS = SOURCE / "tests/resource.d"
 PACKAGES = SOURCE / os.environ.get("TROUPE_PACKAGES", "build-package")
 SCHEDULER_CASES = SOURCE / os.environ.get("TROUPE_SCHEDULER_CASES", "../shared/scheduler-cases")
 RELEASED_BIN = SOURCE / os.environ.get("TROUPE_RELEASED_BIN", "build-release/084a5d7/build/bin")
+LEVEL_9_BIN = SOURCE / os.environ.get("TROUPE_LEVEL_9_BIN", "build-release/43a0489/build/bin")

@@ -18,6 +18,12 @@ using command::restart_instance, command::restart_progress, command::restart_sta
 
 // A step that resumed days later would surprise the operator.
 constexpr duration longest_obstacle = std::chrono::hours{1};
+// Actions have their own timeouts. This ends a wait for an action that never begins.
+constexpr duration longest_step = std::chrono::hours{24};
+
+decision waiting_at_most(const context& c, const cause& why, duration limit) {
+  return waited_for(c, why.kind) < limit ? waiting(why) : ending_with({ending::timed_out, why, true});
+}
 
 cause cause_of_abort(const cluster::state& s, const restart_progress& p) {
   cause why{.node = p.node, .resource = p.resource, .count = static_cast<std::uint32_t>(p.remaining.size())};
@@ -156,11 +162,11 @@ decision decide(const context& c, const restart& what, const restart::progress& 
   if (auto end = interruption(c)) return ending_with(*end);
   const bool first = !c.operation.admitted;
   if (auto why = first ? refusal_of(c, what, p) : std::nullopt) return ending_with(refused(*why));
-  if (auto why = unfinished_work(c.state, p)) return first ? decision{{.step = p, .waits_for = why}} : waiting(*why);
+  if (auto why = unfinished_work(c.state, p))
+    return first ? decision{{.step = p, .waits_for = why}} : waiting_at_most(c, *why, longest_step);
   if (p.remaining.empty()) return ending_with(completion(c.state, what));
   auto next = with_next_step(c.state, p);
-  if (auto why = first ? std::nullopt : obstacle(c, what, p, next))
-    return waited_for(c, why->kind) < longest_obstacle ? waiting(*why) : ending_with({ending::timed_out, *why, true});
+  if (auto why = first ? std::nullopt : obstacle(c, what, p, next)) return waiting_at_most(c, *why, longest_obstacle);
   return {{.step = std::move(next)}};
 }
 

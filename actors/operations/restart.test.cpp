@@ -1,6 +1,6 @@
 #include "actors/cluster/restarts.hpp"
-#include "actors/scheduler/native/random_cluster.hpp"
 #include "actors/operations/testing.hpp"
+#include "actors/scheduler/native/random_cluster.hpp"
 
 namespace troupe::operations::restart_test {
 

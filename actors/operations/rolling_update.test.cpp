@@ -31,7 +31,9 @@ struct updating : stage {
   }
   [[nodiscard]] std::string failure() const { return operation(id).result.value().why.kind; }
 
-  refusal tell(event what) { return operator_says(command::operation_reported{id, {progress().remaining.at(0), what}}); }
+  refusal tell(event what) {
+    return operator_says(command::operation_reported{id, {progress().remaining.at(0), what}});
+  }
   void work() {
     for (int round = 0; round < 3; ++round) {
       advance(id);
@@ -50,7 +52,9 @@ struct updating : stage {
     REQUIRE(tell(event::stays_up) == refusal::none);
     work();
   }
-  void shut_down(const char* name) { REQUIRE(say(command::node_left{node_name{name}, session(name)}, name) == refusal::none); }
+  void shut_down(const char* name) {
+    REQUIRE(say(command::node_left{node_name{name}, session(name)}, name) == refusal::none);
+  }
   void resume(bool skip = false) {
     id = request(rolling_update{.resumes = rolling_resumption{shown()->sequence, skip, true}});
     advance(id);

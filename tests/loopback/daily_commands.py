@@ -8,7 +8,7 @@ from gated_agent import GatedAgent, resource
 from json_page import assert_documented
 from lab.cluster import toml
 from operator_orders import at_terminal
-from project import TROUPE
+from project import BIN, TROUPE
 
 DB = resource("db", prefers="n1")
 APP_AFTER_DB = resource("app", prefers="n2") + '[[order]]\nfirst = "db"\nthen = "app"\n'
@@ -87,6 +87,34 @@ def test_restart_outlives_its_client_and_the_leader(c, agent):
     run(c, "wait", "db")
     assert [call for call in agent.new_calls() if "start" in call] == ["start db n1", "start db n2", "start db n3"]
     assert agent.nodes("db") == ["n1", "n2", "n3"]
+
+
+def test_restart_keeps_the_primary_until_a_replica_can_be_promoted(c, agent):
+    form(c, agent, PRIMARY)
+    for name in ("n2", "n3"):
+        run(c, "attribute", "set", name, "master-db", "--", "-1")
+    assert run(c, "restart", "db", "--node", "n1", status=1)["kind"] == "no-promotable-replica"
+    index = run(c, "restart", "db", "--no-settle")["index"]
+    c.wait("the restart waits", lambda: "no replica of db" in c["n1"].troupe("operation", "list").out)
+    assert agent.new_calls() == ["stop db n2", "start db n2", "stop db n3", "start db n3"]
+    run(c, "attribute", "set", "n2", "master-db", "1")
+    run(c, "operation", "wait", str(index))
+    assert "stop db n1" in agent.new_calls()
+
+
+@pytest.mark.parametrize("command", [[TROUPE, "restart"], [BIN / "agent-commands/crm_resource", "--restart", "-r"]],
+                         ids=["troupe", "crm_resource"])
+def test_cancelled_restart_is_no_success(c, agent, command):
+    form(c, agent, resource("db", "clone = {}"))
+    agent.hold("stop db n1")
+    socket = dict.fromkeys(["TROUPE_CONTROL", "TROUPE_SOCKET"], str(c["n1"].control))
+    with subprocess.Popen([*command, "db"], env=socket) as client:
+        c.wait("the stop has begun", lambda: agent.is_held("stop db n1"))
+        run(c, "restart", "db", "--cancel", on="n2")
+        agent.release()
+        assert client.wait(60) == 1
+    run(c, "wait")
+    assert agent.new_calls() == ["stop db n1", "start db n1"]
 
 
 def test_settle_returns_with_the_result(c, agent):

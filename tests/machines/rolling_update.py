@@ -112,6 +112,8 @@ def test_stops_at_a_failure_and_resumes(form):
     operator.exit("n2", 100)
     assert_documented("rolling", outcome(first, 1))
     assert requests(c) == [("standby", "n2"), ("standby", "n3"), ("rolling", "")]
+    assert c["n1"].says()["health"] == "warning"
+    assert "rolling_stopped" in [e["kind"] for e in c["n1"].history()]
     outcome(operator.start(), 1)
 
     second = operator.start("--resume", on="n3")
@@ -122,6 +124,9 @@ def test_stops_at_a_failure_and_resumes(form):
     operator.serve("n3")
     assert outcome(third)["done"] == ["n1", "n3"]
     assert requests(c) == [("standby", "n3")]
+    assert [o["kind"] for o in c["n2"].says()["cluster"]["operations"]] == []
+    for path in (c["n1"].folder / "data").rglob("*"):
+        assert not path.is_file() or b"lab-update" not in path.read_bytes(), path
 
 
 def test_refuses_before_it_changes_anything(form, agent):
@@ -153,6 +158,46 @@ def test_stops_if_the_command_breaks_the_node(form, agent):
     assert requests(c) == []
 
 
+def test_a_resource_returns_if_the_patched_node_cannot_run_it(form, agent):
+    c, operator = form(resource("db", prefers="n1"), names=("n1", "n2"))
+    process = operator.start()
+    agent.fail("start db n2")
+    operator.serve("n2")
+    assert outcome(process, 1)["kind"] == "start-failed"
+    c.wait("db is back on n1", lambda: c.holders() == {"db": ["n1"]})
+    assert not operator.file("asked", "n1").exists()
+
+
+def test_a_fenced_node_is_not_done(form):
+    c, operator = form(DB)
+    process = operator.start()
+    assert operator.next_node() == "n2"
+    assert c["n3"].troupe("leave").status == 1
+    c["n1"].order("fence", "n2", "--yes", "--settle")
+    operator.exit("n2", 255)
+    result = outcome(process, 1)
+    assert (result["kind"], result["done"]) == ("node-fenced", [])
+    c.settled()
+    resumed = operator.start("--resume", "--exclude", "n1,n3")
+    operator.serve("n2")
+    assert outcome(resumed)["done"] == ["n2"]
+
+
+def test_outlives_the_leader_and_its_client(form):
+    c, operator = form(DB, restart_grace="60s")
+    first = operator.start("--node", "n2,n3")
+    assert operator.next_node() == "n2"
+    c[c.leader()].machine.restart_daemon()
+    c.settled()
+    operator.exit("n2")
+    assert operator.next_node() == "n3"
+    second = operator.start("--resume", "--force", "--skip", on="n2")
+    assert outcome(second)["done"] == ["n3"]
+    operator.exit("n3")
+    assert outcome(first, 1)["kind"] == "taken-over"
+    assert requests(c) == []
+
+
 def test_keeps_the_standby_of_an_operator(form):
     c, operator = form(DB)
     c["n1"].order("standby", "n3", "--expires", "1h")
@@ -163,7 +208,7 @@ def test_keeps_the_standby_of_an_operator(form):
     operator.serve("n3")
     assert outcome(process)["done"] == ["n2", "n3"]
     directives = c["n1"].says()["cluster"]["directives"]
-    assert [(d["subject"], d["left_ms"]) for d in directives] == [("n2", None), ("n3", None)]
+    assert [(d["subject"], d["left_ms"] is None) for d in directives] == [("n2", True), ("n3", False)]
 
 
 def test_command_in_brackets_is_not_a_list(form):

@@ -1,0 +1,142 @@
+"""The released commands in each phase of a rolling upgrade from commit 43a0489 (level 9), with both versions of `troupe`.
+
+`tools/build-release 43a0489` builds the old programs. TROUPE_LEVEL_9_BIN selects another directory that contains them.
+"""
+import signal
+import subprocess
+
+import pytest
+
+from gated_agent import GatedAgent, resource
+from lab.cluster import DEADLINE, Answer
+from project import BIN, LEVEL_9_BIN
+
+OLD, NEW = LEVEL_9_BIN, BIN
+
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(not (OLD / "trouped").exists(), reason="run tools/build-release 43a0489 first"),
+]
+
+SERVICES = (resource("db", prefers="n2") + resource("web", "clone = {}")
+            + '[[ticket]]\nname = "site"\nresource = "db"\non-loss = "stop"\n')
+# Stands in for ssh, and connects nowhere. The command fails while the file `broken` exists.
+SSH = """cd "${0%/*}" || exit 255
+while [ "$1" = -o ]; do shift 2; done
+[ "$2" = patch ] || exit 0
+echo "$1" >> patched
+[ ! -e broken ]
+"""
+
+
+class Upgrade:
+    def __init__(self, c, agent):
+        self.c, self.agent = c, agent
+        (c.folder / "ssh").write_text(SSH)
+        for node in c:
+            node.machine.program[0] = str(node.folder / "trouped")
+            (node.folder / "trouped").symlink_to(OLD / "trouped")
+        c.boot()
+        self.run(OLD, "n1", "init", c.config(SERVICES, late_margin="1s", tolerate="4s"))
+        c.settled()
+        self.run(OLD, "n1", "ticket", "grant", "site")
+        self.wait_idle()
+        assert c["n1"].says()["cluster"]["level"] == 9
+
+    def run(self, programs, name, command, *args, status=0):
+        answer = Answer(subprocess.run([programs / "troupe", command, "--socket", self.c[name].control, *args],
+                                       stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=4 * DEADLINE))
+        assert answer.status == status, f"{programs}/troupe {command} {args} on {name}: {answer}"
+        return answer
+
+    def wait_idle(self):
+        self.run(NEW, "n1", "wait")
+        self.agent.new_calls()
+
+    def upgrade(self, name):
+        node = self.c[name]
+        (node.folder / "trouped").unlink()
+        (node.folder / "trouped").symlink_to(NEW / "trouped")
+        node.order("maintenance", "on", name)
+        assert node.machine.signal_daemon(signal.SIGTERM) == 0
+        node.machine.start_daemon()
+        self.c.settled()
+        node.order("maintenance", "off", name)
+        self.wait_idle()
+
+    def rolling(self, programs, name, *options, status=0):
+        return self.run(programs, name, "rolling", "--json", "--ssh", f"sh {self.c.folder}/ssh", "--pause", "0", *options,
+                        "--", "patch", status=status).json
+
+    def directives(self):
+        return [(d["kind"], d["subject"]) for d in self.c["n1"].says()["cluster"]["directives"]]
+
+    def stop_an_update(self, programs, name):
+        (self.c.folder / "broken").touch()
+        assert self.rolling(programs, name, "--node", "n3", status=1)["remaining"] == ["n3"]
+        (self.c.folder / "broken").unlink()
+        self.c.wait("n3 stays in standby", lambda: self.directives() == [("standby", "n3"), ("rolling", "")])
+
+    def resume_the_update(self, programs, name):
+        assert self.rolling(programs, name, "--resume")["done"] == ["n3"]
+        self.wait_idle()
+        assert self.directives() == []
+
+    def check_commands(self, programs, other, name):
+        """`other` resumes the rolling update that `programs` has begun."""
+        self.run(programs, name, "restart", "web")
+        assert self.agent.new_calls() == [f"{verb} web {n}" for n in self.c.nodes for verb in ("stop", "start")]
+        self.stop_an_update(programs, name)
+        self.resume_the_update(other, name)
+        self.run(programs, name, "ticket", "revoke", "site", "--settle")
+        assert self.agent.nodes("db") == []
+        self.run(programs, name, "ticket", "grant", "site", "--settle")
+        assert len(self.agent.nodes("db")) == 1
+        self.run(programs, "n3", "leave", "--settle")
+        self.c.wait("n3 has left", lambda: self.c["n1"].says()["cluster"]["members"][2]["state"] == "left")
+        self.c["n3"].machine.start_daemon()
+        self.c.settled()
+        self.c.wait("the standby of n3 has ended", lambda: self.directives() == [])
+        self.wait_idle()
+
+
+@pytest.fixture
+def cluster(make_lab, folder):
+    agent = GatedAgent(folder)
+    return Upgrade(make_lab(resource_agents=[agent.folder]), agent)
+
+
+@pytest.mark.parametrize("programs, other", [(NEW, OLD), (OLD, NEW)], ids=["new-client", "old-client"])
+def test_commands_work_in_each_phase(cluster, programs, other):
+    cluster.upgrade("n1")
+    cluster.check_commands(programs, other, "n2")
+    cluster.upgrade("n3")
+    cluster.check_commands(programs, other, "n1")
+    cluster.upgrade("n2")
+    cluster.run(NEW, "n1", "raise-level")
+    cluster.check_commands(programs, other, "n1")
+    cluster.run(programs, "n1", "node", "remove", "n3", "--yes")
+
+
+@pytest.mark.parametrize("programs, upgraded", [(NEW, "n1"), (NEW, "n3"), (OLD, "n1")],
+                         ids=["new-removes-old", "old-daemon-removes-new", "old-client"])
+def test_node_remove_with_mixed_versions(cluster, programs, upgraded):
+    cluster.upgrade(upgraded)
+    cluster.run(programs, "n1", "node", "remove", "n3", "--yes")
+    assert [m["node"] for m in cluster.c["n1"].says()["cluster"]["members"]] == ["n1", "n2"]
+    assert cluster.agent.nodes("web") == ["n1", "n2"]
+
+
+def test_unfinished_work_continues_after_raise_level(cluster):
+    for name in cluster.c.nodes:
+        cluster.upgrade(name)
+    cluster.stop_an_update(NEW, "n1")
+    cluster.wait_idle()
+    cluster.agent.hold("stop web n1")
+    cluster.run(NEW, "n1", "restart", "web", "--no-settle")
+    cluster.c.wait("the stop has begun", lambda: cluster.agent.is_held("stop web n1"))
+    cluster.run(NEW, "n1", "raise-level")
+    cluster.agent.release()
+    cluster.run(NEW, "n1", "wait")
+    assert cluster.agent.new_calls() == ["stop web n1", "start web n1", "stop web n2", "start web n2"]
+    cluster.resume_the_update(NEW, "n2")
