@@ -191,6 +191,12 @@ struct Directive {
   rolling @12 :RollingProgress;
 }
 
+struct DirectiveOrigin {
+  kind @0 :UInt8;
+  name @1 :Text;
+  operation @2 :UInt64;
+}
+
 struct Cleanup {
   resource @0 :Text;
   node @1 :Text;
@@ -322,6 +328,7 @@ struct SecretCopies {
 struct RestoredState {
   directives @0 :List(Directive);
   attributes @1 :List(AttributeItem);
+  asOf @2 :UInt64;
 }
 
 struct Planned {

@@ -162,6 +162,9 @@ struct Plug {
   executor @6 :Text;
   failures @7 :UInt32;
   lastError @8 :Text;
+  victimsUntil @9 :Int64;
+  wentDownWith @10 :Text;
+  lostBoot @11 :UInt64;
 }
 
 struct Failures {
@@ -180,6 +183,7 @@ struct Failures {
   output @12 :Text;
   unrecovered @13 :Bool;
   lostStarts @14 :UInt32;
+  sharedLoss @15 :Bool;
 }
 
 struct StoredDirective {
@@ -195,6 +199,8 @@ struct StoredDirective {
   node @9 :Text;
   restart @10 :Command.RestartProgress;
   rolling @11 :Command.RollingProgress;
+  origin @12 :Command.DirectiveOrigin;    # none: compat::implied_origin()
+  otherClaims @13 :List(StoredDirective);
 }
 
 struct Answer {
@@ -231,6 +237,7 @@ struct KeptVersion {
   user @4 :Text;
   note @5 :Text;
   what @6 :Config.Cluster;  # none: it is in force
+  removedRequests @7 :Command.RestoredState;
 }
 
 struct News {

@@ -1,6 +1,7 @@
 #include "messages/types/assert.hpp"
 #include "tools/sim/judges/delayed_attributes.hpp"
 #include "tools/sim/judges/judges.hpp"
+#include "tools/sim/judges/ownership.hpp"
 #include "tools/sim/judges/rules.hpp"
 #include "tools/sim/judges/safety/watchdog_proofs.hpp"
 #include "tools/sim/judges/user/situation.hpp"
@@ -129,6 +130,8 @@ invariant_registry standard_invariants() {
   all.add("I14", "what is well is not moved for nothing, nor given to who may not act yet", sound_moves);
   all.add("I14", "nobody touches what is in maintenance, and its end is noticed", maintenance_kept);
   all.add("I14", "on-fail and on-twice have their documented consequences", failure_policies);
+  all.add("I14", "one directive does not erase another", claims_end_by_their_origin);
+  all.add("I14", "no record outlives its resource", records_end_with_their_object);
   all.add("I15", "without a quorum a node stops what it runs, or goes on, as configured", lone_nodes);
   all.add("I1", "a majority has written each committed command", majority_has_written);
   all.add("I2", "a voter gives up its journal after a failed sync", failed_syncs_are_noticed);
@@ -147,6 +150,10 @@ invariant_registry standard_invariants() {
   all.add("I17", "answers agree with the log", requests_are_recorded);
   all.add("I17", "accepted requests take effect", requests_take_effect);
   all.add("I17", "a shutdown stops the resources", shutdown_stops_everything);
+  all.add("I17", "an admitted operation costs neither quorum nor a service", operations_cost_nothing);
+  all.add("I17", "the result of an operation is true", operation_results_are_true);
+  all.add("I17", "an operation ends by its deadline, and leaves nothing behind", operations_end);
+  all.add("I9", "the revocation of a ticket fences only its holders", tickets_fence_only_holders);
   return all;
 }
 

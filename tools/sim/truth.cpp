@@ -7,12 +7,30 @@
 namespace troupe::sim {
 
 std::string_view name_of(truth_kind kind) {
-  static constexpr std::array<std::string_view, 18> names{
+  static constexpr std::array<std::string_view, 20> names{
       "power on",        "power off", "daemon up", "daemon down",  "paused",      "resumed",    "service started",
       "service stopped", "promoted",  "demoted",   "started unseen", "check broken", "reloaded",
-      "fence landed", "let in", "shut out",
+      "fence landed", "let in", "shut out", "patch began", "patch done",
       "fault began",     "fault ended"};
   return names[static_cast<std::size_t>(kind)];
+}
+
+std::string_view name_of(truth_cause cause) {
+  using enum truth_cause;
+  switch (cause) {
+  case other: break;
+  case power_off: return "power off";
+  case crash: return "died";
+  case by_hand: return "by hand";
+  case by_itself: return "by itself";
+  case system_start: return "as the system starts it";
+  case left: return "left";
+  case shutdown: return "shut down";
+  case watchdog: return "its watchdog";
+  case fencing: return "fenced";
+  case clock_stops: return "with its clock";
+  }
+  return {};
 }
 
 void truth_log::add(truth_event event) {

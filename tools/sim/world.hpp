@@ -66,7 +66,7 @@ public:
   void run() { run_until(instant{options_.plan.faults_for + options_.plan.quiet_for}); }
   void begin(const fault& f); // as if the plan had said so, now
 
-  void ask(console_call call, answer_handler then); // needs the draw "console"
+  void ask(console_call call, answer_handler then); // needs the draw "console" or "operations"
   [[nodiscard]] const internal_limits& limits() const { return limits_; }
   [[nodiscard]] const world_options& options() const { return options_; }
   [[nodiscard]] const config::cluster& installed() const { return installed_; } // where nodes and devices really are
@@ -81,12 +81,13 @@ public:
   [[nodiscard]] const std::string& stuck() const { return stuck_; }
   [[nodiscard]] const sim::operators* people() const { return operators_.get(); }
   sim::operators* people() { return operators_.get(); }
+  console_users& users() { return *users_; } // needs a console
 
   // --- what faults and fence devices do to machines ---
-  void power_off(machine_index m, std::string why);
+  void power_off(machine_index m, truth_detail why);
   void power_on(machine_index m);
   void restore_power(machine_index m); // by hand: every supply of it, too
-  void kill_daemon(machine_index m, std::string why, duration back_after);
+  void kill_daemon(machine_index m, truth_detail why, duration back_after);
 
 private:
   struct machine {

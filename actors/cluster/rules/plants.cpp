@@ -48,9 +48,28 @@ void let_look(transaction& t, const node_name& node) {
   rules::put_inventory(t, node, member_of(t.now(), node)->boot, std::move(all));
 }
 
+// Each resource that this command has given new parameters has a failure on the nodes that do not run it.
+void add_outdated_failures(transaction& t) {
+  const auto& s = t.now();
+  for (const auto& [key, h] : s.all<holder_key>()) {
+    const auto* configured = standing_of(s, key.resource);
+    if (configured == nullptr || configured->defined_at != s.index() || h.value.definition == s.index()) continue;
+    for (const auto& n : s.config().value.nodes)
+      if (n.name != key.node) t.put(failure_key{key.resource, n.name}, {.count = 1, .last = s.now()});
+  }
+}
+
 void open_all_gates(transaction& t) {
   for (auto& key : keys_of<member_key>(t.now()))
     if (t.now().find(key)->value.acts_from > t.now().now()) t.update(key, [](member& m) { m.acts_from = {}; });
+}
+
+void request_start_of_removed(transaction& t) {
+  const auto& versions = t.now().all<kept_version_key>();
+  if (versions.size() < 2) return;
+  for (const auto& r : std::next(versions.rbegin())->second.value.what->resources)
+    if (!standing_of(t.now(), r.name))
+      t.put(directive_key{command::directive_kind::target_role, r.name.text}, {config::role::started});
 }
 
 } // namespace
@@ -106,6 +125,9 @@ void plants::after(state& s, const command::command& c, applied& done) const {
   if (has(plant::new_is_probed))
     for (auto& key : keys_of<inventory_key>(s))
       if (s.version_of(key) == s.index() && member_of(s, key.node)->session == session_id{}) t.erase(key);
+  if (has(plant::keep_outdated_failures) && std::holds_alternative<command::config_set>(c.what))
+    add_outdated_failures(t);
+  if (has(plant::forget_operator_changes)) t.update(charter_key{}, [](charter& ch) { ch.last_change = {}; });
   if (has(plant::forget_lost_starts))
     for (auto& key : keys_of<failure_key>(s))
       if (s.find(key)->value.lost_starts > 0) t.erase(key);
@@ -114,6 +136,12 @@ void plants::after(state& s, const command::command& c, applied& done) const {
     auto* plug = s.find(key);
     if (plug && (plug->value.distrust ? has(plant::trust_wrong_plug) : has(plant::forget_power_on))) t.erase(key);
   }
+  if (has(plant::trust_swapped_plug))
+    for (auto& key : keys_of<plug_key>(s))
+      if (auto& distrust = s.find(key)->value.distrust; distrust && !distrust->went_down_with.empty()) t.erase(key);
+  if (has(plant::erase_other_claims))
+    for (auto& key : keys_of<directive_key>(s)) t.update(key, [](directive& d) { d.other_claims.clear(); });
+  if (has(plant::keep_removed_requests) && s.version_of(configuration_key{}) == s.index()) request_start_of_removed(t);
   if (has(plant::no_late_margin)) open_all_gates(t);
   if (std::holds_alternative<command::tick>(c.what) && has(plant::forget_failures))
     for (auto& key : keys_of<failure_key>(t.now())) t.erase(key);
@@ -123,6 +151,7 @@ void plants::after(state& s, const command::command& c, applied& done) const {
   if (auto* round = std::get_if<command::notice_begun>(&c.what); round && good && has(plant::tell_nobody))
     t.update(notices_key{round->resource},
              [](notices& n) { n.stage = command::notice_stage::acting, n.asked.clear(); });
+  if (good) spoil_operations(t, set_);
   auto touched = t.commit();
   done.touched.insert(done.touched.end(), touched.begin(), touched.end());
 }

@@ -13,6 +13,14 @@
 namespace troupe::cluster {
 
 enum class plant : std::uint8_t {
+  drain_every_node, // a drain puts every node in standby
+  succeed_at_once, // an operation succeeds when it is admitted
+  refuse_afterwards, // an operation that has succeeded counts as refused
+  crashed_is_patched, // a node that is fenced or crashes during its patch counts as done
+  ignore_deadlines, // an operation does not end at its deadline
+  keep_claims, // an operation keeps its claim when it ends
+  pin_after_switchover, // a switchover leaves a move behind
+  ticket_fences_others, // the revocation of a ticket fences a node that holds nothing
   skip_fence_wait,  // what runs on a lost node is taken for stopped
   lost_is_probed,   // a lost node counts as probed after a configuration change or maintenance
   new_is_probed,    // a node that has never joined counts as probed for a new resource
@@ -26,6 +34,8 @@ enum class plant : std::uint8_t {
   no_late_margin,   // who was shot gets acts as soon as the attempt is closed
   forget_failures,  // each tick forgets them, old or not
   keep_attributes,  // what lasts until a reboot is there after it
+  erase_other_claims,    // a directive keeps only its effective claim
+  keep_removed_requests, // a start request outlives its resource
   tell_nobody,      // a round of notices begins with its act
   trust_lease,      // what a watchdog guards is free as soon as its node is lost
   stop_voids_lease, // a lease no longer covers a holder once a stop is ordered for it
@@ -35,7 +45,10 @@ enum class plant : std::uint8_t {
   fence_each_other,   // fence attempts that conflict are accepted
   witness_looks,      // a witness that joins has to look for services
   forget_lost_starts, // the loss of a node during a start is not counted
+  keep_outdated_failures,  // a failure still counts after a change of parameters
+  forget_operator_changes, // the state does not name the latest change by an operator
   trust_wrong_plug,   // a plug that is known to be wrong stays trusted
+  trust_swapped_plug, // so does the plug of a node that went down with it
   forget_power_on,    // a power-on that has failed is not recorded
 };
 struct plant_name {
@@ -43,6 +56,14 @@ struct plant_name {
   std::string_view name;
 };
 inline constexpr auto all_plants = std::to_array<plant_name>({
+    {plant::drain_every_node, "drain-every-node"},
+    {plant::succeed_at_once, "succeed-at-once"},
+    {plant::refuse_afterwards, "refuse-afterwards"},
+    {plant::crashed_is_patched, "crashed-is-patched"},
+    {plant::ignore_deadlines, "ignore-deadlines"},
+    {plant::keep_claims, "keep-claims"},
+    {plant::pin_after_switchover, "pin-after-switchover"},
+    {plant::ticket_fences_others, "ticket-fences-others"},
     {plant::skip_fence_wait, "skip-fence-wait"},
     {plant::lost_is_probed, "lost-is-probed"},
     {plant::new_is_probed, "new-is-probed"},
@@ -56,6 +77,8 @@ inline constexpr auto all_plants = std::to_array<plant_name>({
     {plant::no_late_margin, "no-late-margin"},
     {plant::forget_failures, "forget-failures"},
     {plant::keep_attributes, "keep-attributes"},
+    {plant::erase_other_claims, "erase-other-claims"},
+    {plant::keep_removed_requests, "keep-removed-requests"},
     {plant::tell_nobody, "tell-nobody"},
     {plant::trust_lease, "trust-lease"},
     {plant::stop_voids_lease, "stop-voids-lease"},
@@ -65,9 +88,14 @@ inline constexpr auto all_plants = std::to_array<plant_name>({
     {plant::fence_each_other, "fence-each-other"},
     {plant::witness_looks, "witness-looks"},
     {plant::forget_lost_starts, "forget-lost-starts"},
+    {plant::keep_outdated_failures, "keep-outdated-failures"},
+    {plant::forget_operator_changes, "forget-operator-changes"},
     {plant::trust_wrong_plug, "trust-wrong-plug"},
+    {plant::trust_swapped_plug, "trust-swapped-plug"},
     {plant::forget_power_on, "forget-power-on"},
 });
+
+void spoil_operations(transaction& t, const std::set<plant>& planted); // operation_plants.cpp
 
 class plants {
 public:

@@ -74,6 +74,7 @@ struct veil {
   void operator()(config_answer& a) const {
     a.configuration = conf::without_secrets(std::move(a.configuration));
     if (a.applied) hide(*a.applied);
+    for (auto& d : a.restored.directives) hide(d.note);
   }
   void operator()(node_facts& a) const {
     for (auto& o : a.outputs) hide(o.text);
@@ -92,6 +93,7 @@ struct veil {
   void operator()(node_status& a) const {
     for (auto& f : a.findings) hide(f);
     for (auto& text : a.fence_troubles) hide(text);
+    if (a.settling) hide(a.settling->verdict.reason);
     if (a.health)
       for (auto& p : a.health->problems) {
         hide(p.cause);
@@ -99,7 +101,10 @@ struct veil {
       }
     if (!a.cluster) return;
     for (auto& f : a.cluster->failures) hide(f.note);
-    for (auto& d : a.cluster->directives) hide(d.note);
+    for (auto& d : a.cluster->directives) {
+      hide(d.note);
+      for (auto& other : d.other_claims) hide(other.note);
+    }
     for (auto& t : a.cluster->attempts) {
       hide(t.note);
       hide(t.last_error);

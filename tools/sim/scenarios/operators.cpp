@@ -51,7 +51,7 @@ void operators::applied(const node::applied_command& what) {
   // Who leaves puts its standby again as often as somebody lifts it: nobody goes on doing that.
   bool calm = sees_.k.now() >= sees_.calm_from;
   for (auto& [key, found] : s.all<cluster::directive_key>())
-    if (!calm || found.value.owner != key.subject) directives_.push_back(key);
+    if (!calm || found.value.origin.kind != command::origin_kind::node_shutdown) directives_.push_back(key);
   for (auto& [key, found] : s.all<cluster::member_key>()) members_[key.node] = found.value;
   failures_ = !s.all<cluster::failure_key>().empty();
   if (sees_.plan_wrongly && newest_.value % wrong_plan_every == 0) wrong_plan_ = wrong_plan(s, wrong_ones_);
@@ -65,6 +65,7 @@ machine_index operators::somebody() {
 void operators::form() {
   if (formed_) return;
   auto where = somebody();
+  if (configuration_.nodes.size() == 1) where = sees_.k.find(configuration_.nodes.front().name);
   if (console_) {
     console_({where, console::init{configuration_}}, [this](const exchange& done) {
       bool exists = std::holds_alternative<console::formed>(done.answer) || newest_ != log_index{};

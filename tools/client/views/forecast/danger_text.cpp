@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 
 namespace troupe::cli {
@@ -63,20 +62,11 @@ std::string losses_text(const console::plan_answer& p) {
   return out;
 }
 
-std::optional<std::uint64_t> version_in(const std::string& first_line) {
-  constexpr std::string_view mark = ": version ";
-  auto at = first_line.rfind(mark);
-  if (!first_line.starts_with("# The configuration of cluster ") || at == std::string::npos) return std::nullopt;
-  std::uint64_t version = 0;
-  auto* end = first_line.data() + first_line.size();
-  auto [rest, wrong] = std::from_chars(first_line.data() + at + mark.size(), end, version);
-  return wrong == std::errc{} && rest != end && *rest == '.' ? std::optional(version) : std::nullopt;
-}
-
 // It has put itself on standby, and goes when its services have moved.
 static bool leaves(const console::cluster_status& c, const node_name& n) {
   return std::ranges::any_of(c.directives, [&](auto& d) {
-    return d.kind == command::directive_kind::standby && d.subject == n.text && d.owner == n.text;
+    return d.kind == command::directive_kind::standby && d.subject == n.text &&
+           d.origin.kind == command::origin_kind::node_shutdown;
   });
 }
 
