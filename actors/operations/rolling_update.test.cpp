@@ -127,8 +127,7 @@ TEST_CASE("rolling update: a fenced node is not done, even if it has rejoined be
       updating c;
       c.start_command();
       c.tell(reported);
-      c.operator_says(command::directive{directive_kind::fence, "n2"});
-      REQUIRE(c.attempt("n2", "n1") == refusal::none);
+      REQUIRE(c.operator_says(command::fence_attempt{n2, c.node("n2").boot, n1, c.session("n1"), 1}) == refusal::none);
       if (!proof_is_late) REQUIRE(c.prove("n2", "n1") == refusal::none);
       c.join("n2", 2);
       c.work();
@@ -206,7 +205,13 @@ TEST_CASE("rolling update: the command does not start once another voter has gon
   updating c;
   c.tell(event::logged_in);
   c.work();
-  c.lose("n3");
+  SUBCASE("lost, before the leader has looked") {
+    c.lose("n3");
+  }
+  SUBCASE("stalled, which only the leader knows") {
+    c.faults.stalled = {n3};
+    c.advance(c.id);
+  }
   CHECK(c.tell(event::starting) == refusal::few_voters);
 }
 

@@ -92,7 +92,7 @@ def test_restart_outlives_its_client_and_the_leader(c, agent):
 def test_restart_keeps_the_primary_until_a_replica_can_be_promoted(c, agent):
     form(c, agent, PRIMARY)
     for name in ("n2", "n3"):
-        run(c, "attribute", "set", name, "master-db", "--", "-1")
+        run(c, "attribute", "set", name, "master-db", "-1")
     assert run(c, "restart", "db", "--node", "n1", status=1)["kind"] == "no-promotable-replica"
     index = run(c, "restart", "db", "--no-settle")["index"]
     c.wait("the restart waits", lambda: "no replica of db" in c["n1"].troupe("operation", "list").out)

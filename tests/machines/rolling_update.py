@@ -173,7 +173,7 @@ def test_a_fenced_node_is_not_done(form):
     process = operator.start()
     assert operator.next_node() == "n2"
     assert c["n3"].troupe("leave").status == 1
-    c["n1"].order("fence", "n2", "--yes", "--settle")
+    c["n1"].order("fence", "n2", "--settle")
     operator.exit("n2", 255)
     result = outcome(process, 1)
     assert (result["kind"], result["done"]) == ("node-fenced", [])

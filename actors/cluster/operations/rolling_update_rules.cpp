@@ -181,6 +181,7 @@ refusal check_report(const state& s, const command::provenance& from, const oper
   if (!r.admitted || report.node != p.remaining.at(0) || task_for(report.event) != task_of(p, r.waits_for))
     return refusal::stale_if;
   if (report.event != rolling_event::starting) return refusal::none;
+  if (r.waits_for && r.waits_for->kind != own::client) return refusal::few_voters; // the leader has seen a fault
   // The client may have been suspended since the leader's check.
   if (!acting_session(s, report.node)) return refusal::not_joined;
   if (holds_anything(s, report.node)) return refusal::still_holds;

@@ -92,7 +92,7 @@ int run_update_in_client(const options& o, const console::node_status& s,
     announce(o, "Dry run: nothing was changed.");
     return conclude(o, {}, {}, *nodes);
   }
-  if (!is_confirmed(o)) return fail(o, "not confirmed; nothing was done");
+  if (!is_confirmed(o)) return fail_unconfirmed(o);
   return update_all(o, record, s.node);
 }
 

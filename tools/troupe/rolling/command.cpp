@@ -34,10 +34,12 @@ static int start_update(const options& o) {
   if (auto v = settle::poll_until(std::chrono::seconds{o.wait}, read, progress_printer(o)); !v.reached())
     return conclude(o, v, {}, {});
   const auto stored = stored_progress(*s->cluster);
-  if (!stored && (o.resume || o.cancel)) return fail(o, "there is no unfinished rolling update");
+  if (!stored && (o.resume || o.cancel))
+    return fail(o, because(refusal_kind::no_directive), "there is no unfinished rolling update");
   if (o.cancel) return cancel_update(o, *stored);
   if (auto why = stored ? conflict(o, *s, *stored) : ""; !why.empty())
-    return conclude(o, stop_because(why), {}, stored->remaining);
+    return fail_request(o, {{{operations::rolling_causes::unfinished, stored->remaining.front()}, why}},
+                        result_json(o, result_kind::blocked, {}, stored->remaining));
   return has_operations(*s) ? run_update(o, s->node, stored) : run_update_in_client(o, *s, stored);
 }
 

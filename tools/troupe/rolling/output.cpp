@@ -38,7 +38,11 @@ nlohmann::ordered_json result_json(const options& o, result_kind kind, const nod
 
 int conclude(const options& o, const verdict& v, const node_list& done, const node_list& remaining) {
   auto out = result_json(o, v.kind, done, remaining);
-  if (!v.reached()) out["error"] = v.reason;
+  if (!v.reached()) {
+    out["error"] = v.reason;
+    out = with_cause(std::move(out), because(v.kind == result_kind::unreachable ? refusal_kind::unreachable
+                                                                                : refusal_kind::not_settled));
+  }
   if (o.json) print(out);
   if (v.reached()) return good;
   fail(v.reason);

@@ -80,7 +80,10 @@ private:
     switch (task_of(seen_, v.full.waits_for)) {
     case rolling_task::none: break;
     case rolling_task::log_in: report(log_in() ? rolling_event::logged_in : rolling_event::login_failed); break;
-    case rolling_task::start_command: report(rolling_event::starting); break;
+    case rolling_task::start_command:
+      if (!v.full.waits_for || v.full.waits_for->kind == operations::rolling_causes::client)
+        report(rolling_event::starting);
+      break;
     case rolling_task::run_command: return run_command() || advanced;
     case rolling_task::check_shutdown:
       if (log_in(true) && !shell_->is_going_down()) report(rolling_event::stays_up);
