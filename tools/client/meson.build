@@ -47,12 +47,13 @@ cli_text_dep = declare_dependency(link_with: cli_text_lib, include_directories: 
 unit_tests += [['membership', files('../troupe/compat/leave_check.test.cpp',
     '../troupe/compat/removal_steps.test.cpp'), [cli_text_dep]]]
 
-child_process_dep = declare_dependency(dependencies: conf_dep,
+subdir('settle')
+
+child_process_dep = declare_dependency(dependencies: [conf_dep, poll_dep],
   link_with: static_library('child_process', 'child_process.cpp', 'ssh.cpp',
     include_directories: root_inc, dependencies: conf_dep))
 unit_tests += [['tools', files('child_process.test.cpp', 'ssh.test.cpp'), [child_process_dep]]]
 
-subdir('settle')
 subdir('screens')
 
 unit_tests += [['tools', files(

@@ -1,6 +1,7 @@
 #include "tools/client/ssh.hpp"
 
 #include "conf/toml/units.hpp"
+#include "tools/client/settle/poll.hpp"
 
 #include <algorithm>
 #include <csignal>
@@ -58,7 +59,7 @@ remote_exit run_remote(const ssh_target& target, const remote_call& call) {
   arguments.push_back(std::to_string(seconds.count()));
   std::ranges::copy(ssh_arguments(target, call.line, call.terminal), std::back_inserter(arguments));
 
-  const auto began = std::chrono::steady_clock::now();
+  const auto began = settle::clock_now();
   const auto child = spawn_child({.arguments = arguments,
                                   .input = call.input,
                                   .output = call.output,
@@ -66,7 +67,7 @@ remote_exit run_remote(const ssh_target& target, const remote_call& call) {
   if (!child) return {kind::failure, child.error().text};
   const auto ended = wait_for_exit(*child);
   if (ended.status == 0) return {kind::success, ended.text};
-  if (std::chrono::steady_clock::now() - began >= seconds)
+  if (settle::clock_now() - began >= seconds)
     return {kind::timeout, "timed out after " + conf::text_of(duration{seconds})};
   const auto said = ssh_detail::last_words(errors);
   return {ssh_detail::was_cut_off(ended) ? kind::disconnected : kind::failure, said.empty() ? ended.text : said};
