@@ -22,6 +22,8 @@ public:
     : script(c) {
     for (const auto* name : {"n1", "n2", "n3"}) join(name);
     set_scores("1001", "1000", "1000");
+    operator_says(
+        command::directive{.kind = directive_kind::target_role, .subject = "redis", .role = config::role::promoted});
     operator_says(command::directive{.kind = directive_kind::move, .subject = "db", .to = node_name{"n1"}});
     settle();
     operator_says(command::directive{.kind = directive_kind::move, .subject = "db", .lifted = true});
@@ -107,7 +109,9 @@ public:
       out += (out.empty() ? "" : " ") + n.text;
     return out;
   }
-  [[nodiscard]] bool has_directives() const { return !s.all<cluster::directive_key>().empty(); }
+  [[nodiscard]] bool has_directives() const {
+    return s.all<cluster::directive_key>().size() > 1;
+  } // beside the target role
 };
 
 config::cluster with_web() {
@@ -223,6 +227,27 @@ TEST_CASE("a switchover returns to the source if a start fails") {
   CHECK_FALSE(c.has_directives());
 }
 
+TEST_CASE("a switchover goes to a node where the start has failed only if that node is named") {
+  scene c;
+  c.begin("db", "n2");
+  c.perform(action::stop, "db", "n1");
+  c.perform(action::start, "db", "n2", act_end::failed);
+  REQUIRE(c.finish() == "failed start-failed");
+  c.operator_says(command::directive{.subject = "n3"});
+  CHECK(c.switched("db") == "refused start-failed");
+  CHECK(c.switched("db", "n2") == "succeeded");
+  CHECK(c.state_of().warnings.at(0).kind == "start-failed");
+}
+
+TEST_CASE("a switchover by live migration has no downtime") {
+  auto configuration = cluster::test::three_nodes();
+  configuration.resources.front().migrate = 1min;
+  scene c(configuration);
+  CHECK(c.switched("db", "n2") == "succeeded");
+  CHECK(c.on("db") == "n2");
+  CHECK_FALSE(c.state_of().down_since);
+}
+
 TEST_CASE("a switchover returns if it is cancelled, times out or loses its target") {
   scene c;
   c.begin("db", "n2");
@@ -269,6 +294,32 @@ TEST_CASE("a switchover of a clone moves the named instance") {
   CHECK(c.switched("web") == "refused source-ambiguous");
   CHECK(c.switched("web", "", "n1") == "succeeded");
   CHECK(c.on("web") == "n2 n3");
+}
+
+TEST_CASE("a switchover of a cloned group moves one whole instance") {
+  auto configuration = with_web();
+  configuration.resources.push_back(configuration.resources.front());
+  configuration.resources.back().name = resource_name{"cache"};
+  configuration.groups = {
+      {config::group_name{"front"}, {resource_name{"cache"}, resource_name{"web"}}, config::clone_options{.max = 2}}};
+  configuration.locations = {{"front", node_name{"n1"}, score{1}}, {"front", node_name{"n2"}, score{1}}};
+  configuration.stickiness = score{10};
+  scene c(configuration);
+  REQUIRE(c.on("web") == "n1 n2");
+  CHECK(c.switched("web", "n3", "n2") == "succeeded");
+  CHECK(c.on("cache") + ", " + c.on("web") == "n1 n3, n1 n3");
+}
+
+TEST_CASE("a switchover moves the named one of two primaries") {
+  auto configuration = cluster::test::three_nodes();
+  configuration.resources.back().promotable->max = 2;
+  scene c(configuration);
+  c.set_scores("1001", "1001", "1000");
+  c.settle();
+  REQUIRE(c.on("redis", true) == "n1 n2");
+  CHECK(c.switched("redis", "n3") == "refused source-ambiguous");
+  CHECK(c.switched("redis", "n3", "n1") == "succeeded");
+  CHECK(c.on("redis", true) == "n2 n3");
 }
 
 TEST_CASE("a switchover promotes no replica that is behind or has no score") {

@@ -44,7 +44,7 @@ public:
   }
 
   // It goes on after an obstacle where it can, because `troupe move` warns of some and ignores others.
-  void run() {
+  void run(bool target_was_named) {
     if (object(endpoint_obstacle(route_.to))) return;
     const context settled{baseline_.after, c_.operation, c_.seen};
     plan_ = plan_of(c_, supposing(settled, outward_claims(c_.state, route_)));
@@ -60,6 +60,7 @@ public:
     if (!arrives) return void(object(cause{.kind = causes::not_allowed, .node = route_.to, .name = route_.subject}));
     if (!goes_to(supposing(c_, outward_claims(c_.state, route_)), route_, route_.to)) // the plan has waited for it
       object(cause{.kind = causes::node_unusable, .node = route_.to});
+    if (auto why = earlier_failure()) target_was_named ? warn(*why) : void(object(why));
     object(stopped_resource());
     object(move_back());
   }
@@ -68,6 +69,11 @@ private:
   bool object(std::optional<cause> why) {
     if (why) out_.obstacles.push_back(limited(std::move(*why)));
     return why.has_value();
+  }
+
+  void warn(cause why) {
+    auto& warnings = out_.progress.warnings;
+    if (warnings.size() < max_switchover_warnings) warnings.push_back(limited(std::move(why)));
   }
 
   [[nodiscard]] std::optional<cause> endpoint_obstacle(const node_name& node) const {
@@ -161,7 +167,7 @@ private:
     if (line.result != check_result::inconclusive || passes_elsewhere(request, line)) return void(object(why));
     why.kind = causes::check_inconclusive;
     why.resources = {line.missing_dependency};
-    if (out_.progress.warnings.size() < max_switchover_warnings) out_.progress.warnings.push_back(limited(why));
+    warn(why);
   }
 
   void run_checks() {
@@ -183,6 +189,20 @@ private:
         return cause{.kind = causes::action_pending, .node = step.node, .resource = step.resource};
     if (ready_nodes(c_.state, route_.resource, route_.promoted).contains(route_.from)) return std::nullopt;
     return cause{.kind = causes::action_pending, .node = route_.from, .resource = route_.resource};
+  }
+
+  // The last start or promotion there has failed. An operator who names the node may have fixed the cause.
+  [[nodiscard]] std::optional<cause> earlier_failure() const {
+    for (const auto& [node, resource] : arrivals_) {
+      const auto* found = c_.state.find(cluster::failure_key{resource, node});
+      if (found == nullptr || found->value.failed_starts + found->value.failed_promotes == 0) continue;
+      return cause{.kind = found->value.failed_starts > 0 ? causes::start_failed : causes::promote_failed,
+                   .node = node,
+                   .resource = resource,
+                   .nodes = {node},
+                   .detail = found->value.note};
+    }
+    return std::nullopt;
   }
 
   [[nodiscard]] std::optional<cause> stopped_resource() const {
@@ -245,7 +265,7 @@ static void choose_target(const context& c, const supervisor::plan& baseline, sw
     route.to = best_target(c, route, rejected);
     if (route.to.empty() && rejected.empty()) route.to = first_replica(c.state, route);
     if (route.to.empty()) break;
-    examiner(c, baseline, route, out).run();
+    examiner(c, baseline, route, out).run(false);
     if (out.checks_pending || out.obstacles.empty()) return;
     if (rejected.empty()) first_obstacles = out.obstacles;
     rejected.insert(route.to);
@@ -263,7 +283,7 @@ examination examine(const context& c, const switchover& what) {
   if (route->to.empty())
     choose_target(c, baseline, *route, out);
   else
-    examiner(c, baseline, *route, out).run();
+    examiner(c, baseline, *route, out).run(true);
   TROUPE_ASSERT(out.checks.size() <= max_checks, "a switchover asks for a limited number of checks");
   return out;
 }

@@ -62,7 +62,7 @@ int show_dry_run(const options& o) {
   const auto p = step != nullptr ? *step : switchover_progress{};
   auto fields = report(o, p, judged.warnings);
   fields["result"] = judged.refusal ? "refused" : "possible";
-  if (judged.refusal) return fail_request(o, {*judged.refusal}, fields);
+  if (judged.refusal) return fail_request(o, {{judged.refusal->what, "refused: " + judged.refusal->text}}, fields);
   fields["plan"] = plan_json(answer->plan);
   if (o.json)
     print(fields);
