@@ -49,7 +49,7 @@ struct fencing_settings {
   bool asks_nobody = false;     // a plant
   bool retries_out_of_turn = false; // a plant
   bool takes_first_turn = false;    // a plant
-  bool restarts_turns = false;      // a plant
+  bool swaps_turns = false;         // a plant
 };
 
 struct clearing { // of agents that are nobody's

@@ -120,6 +120,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   r.turn_lasts = offs_in_a_row(s) * slowest_off(s) + state.timers.tolerate / 2;
   if (sought.heard != instant{}) r.turns_from = sought.heard + state.timers.lost_if_suspected;
   r.first_by_name = std::ranges::min(ours) < std::ranges::min(sought.others);
+  if (state.set.swaps_turns && sought.backdated) r.first_by_name = !r.first_by_name;
   r.retries_out_of_turn = state.set.retries_out_of_turn;
   remark_on(self, false,
             fmt::format("only half of the voters are reachable: checking the power state of {}{}",
@@ -190,7 +191,6 @@ void on_last_contact(fencing_actor* self, const last_contact_read& read) {
     sought.backdated = true;
     sought.behind = true; // the previous daemon may have used its first turn
   }
-  if (self->state.set.restarts_turns) sought.heard = env::now_of(self);
   begin_round(self);
 }
 

@@ -77,7 +77,7 @@ caf::actor spawn_fencing(root_actor* self) {
   s.trusts_failures = planted(self, "failed-is-off");
   s.retries_out_of_turn = planted(self, "retry-out-of-turn");
   s.takes_first_turn = planted(self, "both-fence-at-once");
-  s.restarts_turns = planted(self, "forget-last-contact");
+  s.swaps_turns = planted(self, "swap-turns-at-restart");
   s.asks_nobody = planted(self, "let-in-unasked");
   return self->spawn<caf::monitored>(fencing::fencing, state.env, state.directory, std::move(s));
 }

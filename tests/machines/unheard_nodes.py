@@ -91,8 +91,9 @@ def test_a_new_node_that_never_joins_is_fenced(grown):
 
 def test_a_new_node_that_joins_after_boot_grace_keeps_its_resource(grown):
     c = grown
-    c.power.broken.add("n4")
-    c["n1"].order("apply", config(c, ["mail", "db"], boot_grace="2s"))
+    path = config(c, ["mail", "db"], boot_grace="2s")
+    path.write_text(path.read_text().replace(toml(list(c.nodes)), toml(["n1", "n2", "n3"])))  # n4 cannot be fenced
+    c["n1"].order("apply", path)
     c.wait("db is blocked", lambda: c["n1"].findings("resources-blocked", node="n4"))
     c["n4"].machine.start_daemon()
     c.wait("db is adopted", lambda: (c.holders(c["n4"]) or {}).get("db") == ["n4"])

@@ -19,6 +19,7 @@ ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
                                  ("2", "promised-loss"), ("3", "promised-loss"), ("5", "promised-loss"),
                                  ("5", "promised-site-loss"), ("5", "sites"),
                                  ("2", "forked-snapshot"), ("3", "forked-snapshot"), ("3", "recover"),
+                                 ("2", "kept-fork"), ("3", "early-snapshot"), ("3", "second-founding"),
                                  ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"),
                                  ("3", "swapped-plugs"))]
 # Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.
@@ -151,6 +152,10 @@ ONCE_FAILED = [
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.
 PLANTED = {
     "stand-after-boot": "1",
+    "swap-turns-at-restart": "1",
+    "forget-operator-changes": "2",
+    "ignore-certificates": "2",
+    "found-without-asking": "2",
     "silence-is-proof": "2",
     "keep-old-proof": "1",
     "half-goes-on": "55",
@@ -245,6 +250,8 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "disarm-during-migration": "watchdog-migration",
            "lease-with-two-voters": "watchdog-survivor",
            "trust-missing-sbd": "sbd-missing",
+           "swap-turns-at-restart": "restart-during-cut", "forget-operator-changes": "kept-fork",
+           "ignore-certificates": "early-snapshot", "found-without-asking": "second-founding",
            "forget-lost-starts": "crashing-start",
            "trust-wrong-plug": "wrong-plug", "trust-swapped-plug": "swapped-plugs",
            "ignore-dampening": "dampening",

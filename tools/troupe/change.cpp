@@ -8,6 +8,7 @@
 #include "tools/troupe/compat/reloadable.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
+#include "tools/troupe/unset_secrets.hpp"
 
 #include <fmt/format.h>
 
@@ -68,6 +69,7 @@ static int submit_configuration(const change_options& o, std::uint64_t replaces,
       print(applied ? report : with_cause(report, cause_of(told_of)));
     else
       change_detail::say_outcome(o, replaced, told_of, kept);
+    if (applied) warn_of_unset_secrets(o, std::get<command::config_set>(request.what).configuration);
     return applied || refused == refusal::nothing_changes ? good : bad;
   });
 }

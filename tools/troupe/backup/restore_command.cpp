@@ -4,7 +4,9 @@
 #include "conf/sealed.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/trust.hpp"
+#include "messages/findings/kinds.hpp"
 #include "messages/types/printable.hpp"
+#include "tools/client/settle/poll.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/agent_check.hpp"
@@ -181,6 +183,22 @@ int create_and_restore(const options& o, const contents& saved, const console::n
   return restore(o, saved, status);
 }
 
+// Wiped voters get their old cluster back from any node that still has it, and then never have quorum. The daemon
+// reports that only after its first election has failed.
+std::string lost_journals(const options& o, console::node_status status) {
+  std::string why;
+  cli::settle::holds_within(std::chrono::seconds{15}, [&] {
+    if (!status.cluster || !status.health || !status.replica.leader.empty()) return true;
+    for (const auto& p : status.health->problems)
+      if (p.cause.kind == console::finding_kind::quorum_journals_lost) why = text_of(p.cause);
+    const auto& voters = status.cluster->voters;
+    if (!why.empty() || std::ranges::count(voters, console::standing::votes, &console::voter_line::as) > 0) return true;
+    if (auto next = cli::answer_to<console::node_status>(o, console::ask_status{})) status = std::move(*next);
+    return false;
+  });
+  return why;
+}
+
 int run(const options& o) {
   const auto file = conf::read_file(o.file, max_file);
   if (!file) return refuse(o, refusal_kind::invalid_backup, file.error().text);
@@ -189,6 +207,7 @@ int run(const options& o) {
   if (!o.json) fmt::print("Backup of cluster {} from {}\n\n", saved->configuration.name, cli::text_of(saved->created));
   return cli::ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& status) {
     if (!status.cluster) return create_and_restore(o, *saved, status);
+    if (const auto why = lost_journals(o, status); !why.empty()) return refuse(o, refusal_kind::no_quorum, why);
     if (!has(status.cluster->level, feature::restore))
       return refuse(o, refusal_kind::level_too_low,
                     fmt::format("a restore needs level {}, but the cluster is at level {}. Upgrade all nodes, then "

@@ -31,6 +31,9 @@ public:
   void struck(instant, const fault& f) override {
     // A node that is restored to a state without peers waits for nobody.
     if (std::holds_alternative<faults::disk_snapshot>(f.what) && configured_nodes_ == 1) allow_fork_after({});
+    // Neither does one whose peer is off.
+    const auto* off = std::get_if<faults::power_loss>(&f.what);
+    if (off != nullptr && off->stays_off && instant{f.at} == restored_at_ && names_.size() == 2) allow_fork_after({});
     if (const auto* wiped = std::get_if<faults::disk_replaced>(&f.what))
       lineage_of_.erase(
           machine_index{static_cast<std::uint32_t>(std::ranges::find(names_, wiped->node) - names_.begin())});
