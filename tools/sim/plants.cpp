@@ -60,7 +60,7 @@ static constexpr std::array all{
     // Fencing
     plant{"fence-each-other", "I9", "a node fences while it is being fenced", 3, {}, "failing-stops"},
     plant{"retry-out-of-turn", "I9", "with the link cut, fencing is retried at any time", 2, {}, "fence-outage"},
-    plant{"forget-last-contact", "I9", "a restarted daemon begins its turns again", 2, {}, "restart-during-cut"},
+    plant{"swap-turns-at-restart", "I9", "a restarted daemon takes the turns of its peer", 2, {}, "restart-during-cut"},
     plant{"skip-power-cycle", "I8", "a rebooted node is never fenced to get a power proof", 3, {}, "power-only"},
     plant{"trust-wrong-plug", "I4", "a plug that is known to be wrong stays trusted", 3, {}, "wrong-plug"},
     plant{"trust-swapped-plug", "I3", "a node that went down with a wrong plug keeps its own", 3, {}, "swapped-plugs"},
