@@ -167,7 +167,7 @@ TEST_CASE("requests come back as they were") {
                            leave{}};
   byte_buffer bytes;
   for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "d03eebc7034972dec84c03463bd80b575a73b99760d6bbe09bd16806b2df6cea"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "2f2c0a1ef0a1ad4e415a65d1004fb2a7f5bc4bcffaec54422b24625d30594441"); // programs of other versions read them
   all.emplace_back(leave{true});
   all.emplace_back(ask_plan{small(), {node_name{"n1"}}, {}, true});
   for (auto& r : all) {
@@ -210,7 +210,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "b321560fe1c60f46ebefd4a22804fdb8135c6ca8de01162527959c2762cfe7ab"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "a49ca604eda449c13aac5b0fb975fdadb76973a73157a0ce17f5aa9efa3af05d"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);

@@ -14,7 +14,7 @@ def starts(c):
 
 def assert_refused(c, *args):
     answer = c["n1"].troupe("debug-start", *args, "--json", "--wait", "5")
-    assert (answer.status, list(answer.json)) == (1, ["error"]), answer
+    assert (answer.status, list(answer.json)) == (1, ["error", "kind", "subjects"]), answer
 
 
 def test_the_whole_output_is_shown(c):

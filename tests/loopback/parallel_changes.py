@@ -117,3 +117,9 @@ def test_a_restore_does_not_undo_what_its_preview_did_not_show(c, n1):
         succeeds(c["n2"], "standby", "n3")
     assert restore["status"] == 0, restore
     assert {d["subject"] for d in n1.status()["cluster"]["directives"]} == {"db", "n3"}
+
+
+def test_the_resources_of_a_node_are_listed_for_scripts(c, n1):
+    succeeds(n1, "move", "db", "n2", "--settle")
+    succeeds(c["n2"], "wait")
+    assert [succeeds(node, "status", "--active-here").out for node in c] == ["", "db\n", ""]

@@ -53,7 +53,7 @@ def test_refusals_name_their_subjects(c):
         "drill rx": resource, "switchover rx": resource,
         "maintenance on x": ("unknown-name", {"name": "x"}),
         "why x": ("unknown-name", {"name": "x"}),
-        "history x": ("unknown-name", {"name": "x"}),
+        "history y": ("unknown-name", {"name": "y"}),
         "unstandby n2": ("no-directive", {"node": "n2"}),
         "start db --role promoted": ("not-promotable", {"resource": "db"}),
         "fence n2": ("cannot-fence", {"node": "n2"}),
@@ -69,4 +69,5 @@ def test_refusals_name_their_subjects(c):
         "shutdown --all": ("not-confirmed", {}),
         "wait x": ("not-settled", {}),
     }
-    assert {words: refusal(n1.troupe(*words.split(), "--json")) for words in expected} == expected
+    found = {words: refusal(n1.troupe(*words.split(), "--json")) for words in expected}
+    assert {words: got for words, got in found.items() if got != expected[words]} == {}

@@ -12,6 +12,7 @@ meta-data) exec echo '<resource-agent name="tunable"><parameters><parameter name
 monitor) [ -e "$state" ] && exit 0 || exit 7 ;;
 start) touch "$state" ;;
 stop) rm -f "$state" ;;
+reload-agent) while [ -e "$OCF_RESKEY_directory/gate" ]; do sleep 0.1; done ;;
 esac
 echo "$1 $OCF_RESOURCE_INSTANCE $OCF_RESKEY_size" >> "$OCF_RESKEY_directory/calls"
 [ "$1 $OCF_RESKEY_size" != "reload-agent huge" ] || exit 3
@@ -63,7 +64,10 @@ def test_reloadable_parameter(c):
     form(c)
     plan = run(c, "plan", "--json", config(c, size=2)).json
     assert [(change["restarts"], change["reloads"]) for change in plan["changes"]] == [(False, True)]
+    (c.folder / "gate").touch()
     run(c, "apply", config(c, size=2))
+    assert [f["resources"] for f in select(c["n1"].status(), "reload-pending")] == [["db"]]
+    (c.folder / "gate").unlink()
     assert take_calls(c) == ["reload-agent db 2"]
 
     run(c, "maintenance", "on", "db")

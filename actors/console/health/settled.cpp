@@ -78,6 +78,12 @@ settle_verdict assess_names(const settle_question& g, const cluster_status& c) {
   return {};
 }
 
+// Between its steps, such an operation has nothing in the plan. One for nodes does not count, because the command of a
+// rolling update may itself wait for the cluster.
+bool acts_on_resource(const operations::summary& operation) {
+  return !operation.ended && !operation.resource.empty();
+}
+
 settle_verdict assess_idle(const plan_answer& plan, const cluster_status& c) {
   if (!plan.steps.empty()) return {settle_result::pending, plan.steps.front().what};
   for (const auto& s : c.services)
@@ -87,6 +93,8 @@ settle_verdict assess_idle(const plan_answer& plan, const cluster_status& c) {
     if (h.open) return {settle_result::pending, fmt::format("{} is {}", h.resource.text, progress_word(*h.open))};
   for (const auto& a : c.attempts)
     if (!a.failed) return {settle_result::pending, a.target.text + " is being fenced"};
+  for (const auto& operation : c.operations)
+    if (acts_on_resource(operation)) return {settle_result::pending, operation.title + ": " + operation.step_text};
   return {};
 }
 
@@ -190,6 +198,11 @@ private:
         if (const auto* s = service(each.resource); s != nullptr && is_required(*s))
           idle = {settle_result::pending, "restart of " + d.subject + " " + restart_text(*d.restart)};
     }
+    for (const auto& operation : c_.operations)
+      if (acts_on_resource(operation) && std::ranges::any_of(c_.services, [&](const auto& s) {
+            return is_named(s, operation.resource.text) && is_required(s);
+          }))
+        idle = {settle_result::pending, operation.title + ": " + operation.step_text};
     return idle;
   }
 

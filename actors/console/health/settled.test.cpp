@@ -47,6 +47,9 @@ TEST_CASE("settle: a status that looks good is not enough") {
   SUBCASE("the node is suspected") {
     seen.status.cluster->members[0].here = presence::suspected;
   }
+  SUBCASE("a switchover is between two steps") {
+    seen.status.cluster->operations = {{.kind = "switchover", .resource = db}};
+  }
   SUBCASE("a reload is due") {
     add(seen.status.cluster->findings, {.kind = finding_kind::reload_pending, .nodes = {n1}, .resources = {db}});
   }

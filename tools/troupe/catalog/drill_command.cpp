@@ -16,14 +16,17 @@ struct options : talk_options {
   [[nodiscard]] bool covers(const node_name& n) const { return nodes.empty() || std::ranges::count(nodes, n.text) > 0; }
 };
 
-result<std::vector<check_job>> jobs_for(const options& o, const config::cluster& c) {
+tl::expected<std::vector<check_job>, no_answer> jobs_for(const options& o, const config::cluster& c) {
   for (const auto& node : o.nodes)
     if (config::find_node(c, node_name{node}) == nullptr)
-      return failure("there is no node '" + node + "'. Run `troupe status` to list the names.");
+      return tl::unexpected(no_answer{bad, "there is no node '" + node + "'. Run `troupe status` to list the names.",
+                                      because(refusal_kind::unknown_node, {{"node", node}})});
   std::set<resource_name> resources;
   for (const auto& name : o.names) {
     auto named = conf::resources_named(c, name);
-    if (!named) return tl::unexpected(named.error());
+    if (!named)
+      return tl::unexpected(
+          no_answer{bad, named.error().text, because(refusal_kind::unknown_resource, {{"resource", name}})});
     resources.insert(named->begin(), named->end());
   }
   if (o.names.empty())
@@ -52,7 +55,7 @@ void add_nodes_without_device(const options& o, const cluster_view& view, std::v
 int run(const options& o) {
   return with_cluster_view(o, [&](const cluster_view& view) {
     auto jobs = jobs_for(o, view.configuration);
-    if (!jobs) return fail(o, jobs.error().text);
+    if (!jobs) return fail(o, jobs.error());
     return run_checks(o, view, *jobs, [&](std::vector<check_report> reports) {
       if (!o.no_devices) add_nodes_without_device(o, view, reports);
       return show_checks(o, std::move(reports), o.verbose);

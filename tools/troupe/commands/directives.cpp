@@ -119,19 +119,25 @@ bool confirms_standby(const options& given) {
   return !s || !s->cluster || accepts_warning(last_node_warning(*s->cluster, given.what.subject), given.yes);
 }
 
+console::refusal_cause immovable(const console::cluster_status& c, const command::directive& d) {
+  bool known = std::ranges::any_of(c.services, [&](auto& line) { return settle::is_named(line, d.subject); });
+  return because(known ? refusal_kind::cannot_move : refusal_kind::unknown_resource, {{"resource", d.subject}, {"node", d.to.text}});
+}
+
 int ban(options given, const console::node_status& s, bool names_node) {
   auto& d = given.what;
-  if (auto why = why_unsupported(s, d.kind); !why.empty()) return fail(given, why);
+  if (auto why = why_unsupported(s, d.kind); !why.empty())
+    return fail(given, because(s.cluster ? refusal_kind::level_too_low : refusal_kind::no_cluster), why);
   if (names_node && d.node.empty()) return fail(given, "NODE must not be empty", usage);
   if (d.lifted) return record(given, d.subject + " is no longer banned from " + (names_node ? d.node.text : "any node"));
   bool promoted = d.role == config::role::promoted;
   auto here = current_node(*s.cluster, d.subject, promoted);
-  if (!names_node && !here) return fail(given, here.error().text);
+  if (!names_node && !here) return fail(given, immovable(*s.cluster, d), here.error().text);
   if (!names_node) d.node = *here;
   if (here && *here == d.node) {
     auto after = nodes_after_ban(given, *s.cluster, d);
     auto warning = "no other node can take over " + d.subject + (promoted ? ". It will be demoted." : ". It will stop.");
-    if (after && after->empty() && !accepts_warning(warning, given.yes)) return fail(given, "not confirmed; nothing was done");
+    if (after && after->empty() && !accepts_warning(warning, given.yes)) return fail_unconfirmed(given);
   }
   return request(given, "Ban of " + d.subject + (promoted ? " from promotion on " : " from ") + d.node.text + " requested");
 }
@@ -158,7 +164,7 @@ void add_standby(CLI::App& troupe, work& chosen) {
   sub.add_option("NODE", o->what.subject, "The node, or a site")->required();
   sub.add_flag("--yes", o->yes, "Do not ask for confirmation");
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    if (!directive_detail::confirms_standby(given)) return fail(given, "not confirmed; nothing was done");
+    if (!directive_detail::confirms_standby(given)) return fail_unconfirmed(given);
     return directive_detail::request(given, "Standby requested for " + given.what.subject);
   });
 }
@@ -256,11 +262,11 @@ void add_move(CLI::App& troupe, work& chosen) {
     return ask_for<console::node_status>(given, console::ask_status{}, [&](const console::node_status& s) {
       if (node->count() == 0 && s.cluster) {
         auto best = best_other_node(given, *s.cluster, given.what.subject);
-        if (!best) return fail(given, best.error().text);
+        if (!best) return fail(given, directive_detail::immovable(*s.cluster, given.what), best.error().text);
         given.what.to = *best;
       }
       auto why = s.cluster ? nothing_to_move(*s.cluster, given.what) : std::string();
-      if (!why.empty()) return fail(given, "refused: " + why);
+      if (!why.empty()) return fail(given, directive_detail::immovable(*s.cluster, given.what), "refused: " + why);
       return with_move_warnings(given, s, given.what, [&] {
         return directive_detail::request(given, "Move of " + given.what.subject + " to " + given.what.to.text + " requested");
       });

@@ -67,9 +67,10 @@ int request_operation(const options& o, const console::node_status& s, std::opti
 
 int request(const options& o, std::optional<log_index>& begun) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
-    if (!s.cluster) return fail(o, why_no_cluster(s));
+    if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
     if (has_operations(s) && s.session && !o.force) return request_operation(o, s, begun);
-    if (auto refusal = why_not_leave(s); !refusal.empty() && !o.force) return fail(o, refusal);
+    if (auto refusal = why_not_leave(s); !refusal.empty() && !o.force)
+      return fail(o, because(refusal_kind::quorum_at_risk, {{"node", s.node.text}}), refusal);
     return ask_for<console::noted>(o, console::leave{!o.force}, [&](const auto&) { return announce(o, s.node); });
   });
 }

@@ -70,7 +70,8 @@ int run_operation(const options& o, const console::node_status& before) {
 }
 
 int run(const options& o, const console::node_status& s) {
-  if (auto why = why_unsupported(s, o.what.kind); !why.empty()) return fail(o, why);
+  if (auto why = why_unsupported(s, o.what.kind); !why.empty())
+    return fail(o, because(s.cluster ? refusal_kind::level_too_low : refusal_kind::no_cluster), why);
   if (o.what.lifted) return give_order(o, o.what, "Restart of " + o.what.subject + " cancelled");
   return has_operations(s) ? run_operation(o, s) : compat::restart_by_directive(o, o.what, s);
 }

@@ -47,8 +47,9 @@ int run(const options& o) {
     if (!present) return fail(o, "this node cannot determine the active version. Run the command on another node.");
     if (o.version) return to(o, *o.version, *present);
     if (!before)
-      return fail(o, "no earlier configuration is stored: there has been no change since the cluster was created or "
-                     "reached feature level 8");
+      return fail(o, because(refusal_kind::unknown_version),
+                  "no earlier configuration is stored: there has been no change since the cluster was created or "
+                  "reached feature level 8");
     return to(o, *before, *present);
   });
 }

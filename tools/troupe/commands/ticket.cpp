@@ -125,14 +125,19 @@ int run(const options& o) {
   return ask_for<console::config_answer>(o, console::ask_config{}, [&](const console::config_answer& a) -> int {
     auto needed = tickets_of(a.configuration, o.name);
     if (o.what.empty() || o.what == "list") return show(o, needed);
-    if (o.name.empty()) return fail(o, "the ticket name is missing: troupe ticket " + o.what + " NAME");
+    if (o.name.empty())
+      return fail(o, because(refusal_kind::invalid_argument),
+                  "the ticket name is missing: troupe ticket " + o.what + " NAME");
     if (needed.empty()) {
       std::vector<std::string> names;
       for (const auto& t : tickets_of(a.configuration, {})) names.push_back(t.name);
-      return fail(o, "there is no ticket '" + o.name + "'; " + conf::suggestion(o.name, names, "tickets"));
+      return fail(o, because(refusal_kind::unknown_name, {{"name", o.name}}),
+                  "there is no ticket '" + o.name + "'; " + conf::suggestion(o.name, names, "tickets"));
     }
     return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
-      if (!s.cluster) return fail(o, "this node is not in a cluster yet. Run `troupe init` to create one.");
+      if (!s.cluster)
+        return fail(o, because(refusal_kind::no_cluster),
+                    "this node is not in a cluster yet. Run `troupe init` to create one.");
       if (o.what == "revoke") return has_operations(s) ? revoke(o) : ticket_compat::revoke(o, needed, *s.cluster);
       const auto state = o.what == "grant" ? command::ticket_state::granted : command::ticket_state::standby;
       return has_operations(s) ? grant_or_standby(o, state, *s.cluster) : ticket_compat::thaw(o, state, *s.cluster);

@@ -1,7 +1,7 @@
 #include "tools/troupe/compat/rolling_node_update.hpp"
 
+#include "actors/console/health/request_results.hpp"
 #include "actors/console/health/status_rows.hpp"
-#include "tools/client/settle/requests.hpp"
 #include "tools/troupe/compat/rolling_spare.hpp"
 #include "tools/troupe/settling.hpp"
 
@@ -79,7 +79,7 @@ private:
     }
     if (auto v = wait_until_spare(); !v.reached()) return v; // another node may have failed during a long drain
     p_.boot = member().boot;
-    return drains ? settle::assess_request(*status_.cluster, standby) : verdict{};
+    return drains ? console::assess_request(*status_.cluster, standby) : verdict{};
   }
 
   verdict run_command() {

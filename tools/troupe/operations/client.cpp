@@ -24,16 +24,14 @@ tl::unexpected<request_error> failing(const cause& c, exit_status status = bad) 
 
 template <class Wanted>
 or_error<Wanted> request(const talk_options& o, const console::request& r) {
-  auto heard = ask(o, r);
-  if (const auto* none = std::get_if<no_answer>(&heard))
-    return failing(
-        {.kind = none->status == unreachable ? causes::daemon_unreachable : causes::no_answer, .detail = none->why},
-        none->status);
-  auto& answer = std::get<console::answer>(heard);
-  if (auto* wanted = std::get_if<Wanted>(&answer)) return std::move(*wanted);
-  const auto* refused = std::get_if<console::failed>(&answer);
-  return failing(
-      {.kind = causes::rejected, .detail = refused != nullptr ? refused->why : "unexpected response from the daemon"});
+  return answer_to<Wanted>(o, r).map_error([](const no_answer& none) {
+    auto e = failing({.kind = none.status == unreachable ? causes::daemon_unreachable : causes::rejected,
+                      .detail = none.why},
+                     none.status)
+                 .value();
+    if (!none.cause.kind.empty()) e.why.what.kind = none.cause.kind;
+    return e;
+  });
 }
 
 or_error<outcome> submit(const talk_options& o, command::body what) {

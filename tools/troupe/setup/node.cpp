@@ -102,7 +102,9 @@ int remove_configured(const options& o, const console::node_status& status, cons
 }
 
 int run(const options& o, const console::node_status& status) {
-  if (!status.cluster) return fail(o, "this node is not in a cluster. Run this command on a node of the cluster.");
+  if (!status.cluster)
+    return fail(o, because(refusal_kind::no_cluster),
+                "this node is not in a cluster. Run this command on a node of the cluster.");
   return ask_for<console::config_answer>(
       o, console::ask_config{}, [&](const auto& active) { return remove_configured(o, status, active.configuration); });
 }
