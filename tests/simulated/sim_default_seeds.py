@@ -7,10 +7,7 @@ import pytest
 from project import SIM
 
 # A seed for each entry of tools/sim/known_failures.cpp. A sweep prints the seeds that show each one.
-KNOWN = {
-    "admission-ignores-voter": 155,
-    "removal-stops-last-copy": 505,
-}
+KNOWN: dict[str, int] = {}
 # The plants without hints. Any 40 consecutive seeds should find each.
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
           "ignore-max-operations": "I10"}
@@ -20,7 +17,7 @@ RARE_PLANTS = {"forget-power-on": ("I7", 60)}
 CLEAN = [1, 2, 3, 4, 6, 8, 58]
 # These run only in the full tier.
 CLEAN += [pytest.param(seed, marks=pytest.mark.slow)
-          for seed in (12, 20, 24, 41, 50, 53, 60, 85, 90, 100, 103, 131, 297, 464, 657, 1026)]
+          for seed in (12, 20, 24, 41, 50, 53, 60, 85, 90, 100, 103, 131, 155, 297, 464, 505, 657, 1026)]
 
 
 def run(*arguments):
@@ -53,12 +50,12 @@ def test_the_lists_are_complete():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", KNOWN)
-def test_known_failure(name):
-    code, out = run("run", "--seed", KNOWN[name])
-    assert f"KNOWN {name}:" in out, "Delete the entry if the fault is fixed. Otherwise find a new seed with a sweep."
-    assert code == 0, out
-    assert run("run", "--seed", KNOWN[name], "--strict")[0] == 1
+def test_known_failures():
+    for name, seed in KNOWN.items():
+        code, out = run("run", "--seed", seed)
+        assert f"KNOWN {name}:" in out, "Delete the entry if the fault is fixed. Otherwise find a new seed with a sweep."
+        assert code == 0, out
+        assert run("run", "--seed", seed, "--strict")[0] == 1
 
 
 @pytest.mark.parametrize("name", PLANTS)

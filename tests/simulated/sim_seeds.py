@@ -21,6 +21,7 @@ ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
                                  ("2", "forked-snapshot"), ("3", "forked-snapshot"), ("3", "recover"),
                                  ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"),
                                  ("3", "swapped-plugs"))]
+ASKED_FOR += [(str(seed), "3", "operations") for seed in range(2, 7)]  # each begins with another kind
 # Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.
 ONCE_FAILED = [
     ("1009", "3", "the only voter was fenced while the voter that it had just fenced was still off"),
@@ -251,6 +252,19 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "promise-without-fencing": "promised-loss",
            "misplaced-fence-device": "promised-site-loss",
            "watchdog-for-death": "only-watchdogs"}
+
+OPERATION_PLANTS = {
+    "drain-every-node": "11",
+    "succeed-at-once": "7",
+    "refuse-afterwards": "7",
+    "crashed-is-patched": "6",
+    "ignore-deadlines": "1",
+    "keep-claims": "5",
+    "pin-after-switchover": "5",
+    "ticket-fences-others": "9",
+}
+PLANTED.update(OPERATION_PLANTS)
+DRAW_OF.update(dict.fromkeys(OPERATION_PLANTS, "operations"))
 
 SHORT_PLANTS = ("skip-fence-wait", "silence-is-proof", "needless-fence", "ignore-orders", "watchdog-for-death")
 

@@ -7,6 +7,7 @@
 #include "conf/cluster/cluster_writer.hpp"
 #include "conf/toml/toml_text.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "messages/operations/text.hpp"
 #include "messages/types/assert.hpp"
 #include "tools/sim/requests/catalog.hpp"
 #include "tools/sim/requests/console_users.hpp"
@@ -292,6 +293,13 @@ void world::ask(console_call call, answer_handler then) {
   });
 }
 
+static std::string progress_text(const operations::record& r) {
+  const auto said = operations::describe(r);
+  const auto why = r.result ? r.result->why : r.waits_for.value_or(operations::cause{});
+  return fmt::format("operation {} ({}): {} {} {} {}", r.id.value, said.title,
+                     r.result ? name_of(r.result->how) : said.step, why.kind, why.resource.text, why.node.text);
+}
+
 // The log, among the lines of the trace.
 void world::write_down(const node::applied_command& what) {
   if (what.index <= written_ || !kernel_.record().written() || !what.what) return;
@@ -302,6 +310,9 @@ void world::write_down(const node::applied_command& what) {
   kernel_.record().aside(kernel_.now(), "log",
                          fmt::format("{} {} ({}){}", what.index.value, history::describe(what.what->what),
                                      name_of(what.what->from.why), refused));
+  if (what.after == nullptr) return;
+  for (const auto& [key, r] : what.after->all<cluster::operation_key>())
+    if (r.version == what.index) kernel_.record().aside(kernel_.now(), "log", progress_text(r.value));
 }
 
 void world::look_at_actors() {

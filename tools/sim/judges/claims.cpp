@@ -1,6 +1,7 @@
 // A claim on a directive ends only by its expiry, by its own origin, or by an operator who lifts that directive.
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/operations/records.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 #include "tools/sim/judges/ownership.hpp"
 
@@ -42,6 +43,21 @@ bool is_ended_by_request(const ended_claim& ended, const command::provenance& fr
   return origin.kind == origin_kind::operator_request || !ended.beside_operator;
 }
 
+// A resource waits only for a node that has left gracefully.
+bool names_as_failed(const command::body& what, const node_name& node) {
+  const auto* lost = std::get_if<command::node_lost>(&what);
+  const auto* proof = std::get_if<command::fence_proof>(&what);
+  return (lost != nullptr && lost->node == node) || (proof != nullptr && proof->target == node);
+}
+
+// `rolling --resume` takes back the standby that the interrupted update has left to the operator.
+bool is_taken_over(const directive_key& key, const command::body& what, const cluster::state& s) {
+  const auto* asked = std::get_if<command::operation_requested>(&what);
+  const auto* update = asked != nullptr ? std::get_if<operations::rolling_update>(&asked->what) : nullptr;
+  return update != nullptr && update->resumes &&
+         cluster::find_claim(s, key, cluster::origin_of_operation(s.index())) != nullptr;
+}
+
 class claim_observer final : public log_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     if (!after.has(feature::directive_claims)) return;
@@ -69,6 +85,8 @@ class claim_observer final : public log_observer {
     if (origin.kind == origin_kind::former_group && !s.find(directive_key{ended.key.kind, origin.name})) return true;
     if (const auto* ticket = s.find(cluster::ticket_key{origin.name}); origin.kind == origin_kind::ticket && ticket)
       if (ticket->value.state != command::ticket_state::revoked) return true;
+    if (origin.kind == origin_kind::shutdown_lock && names_as_failed(what.what, ended.claim.to)) return true;
+    if (origin.kind == origin_kind::operator_request && is_taken_over(ended.key, what.what, s)) return true;
     if (const auto* d = std::get_if<command::directive>(&what.what))
       return is_ended_by_request(ended, what.from, *d, s.config().value);
     // A restore lifts directives, and so does the end of a rolling update that a released client has begun.

@@ -23,6 +23,7 @@ config::cluster with_typing_mistake(config::cluster c, random_source& random) {
       bmc.proves = config::proof_kind::power;
       bmc.targets = {node};
       bmc.plugs.clear();
+      bmc.shared_plugs = false;
       bmc.params = {{one_in(random, 2) ? "ip" : "ipaddr", "192.0.2.101"}};
       c.devices.push_back(std::move(bmc));
     }

@@ -23,7 +23,8 @@ bool is_harmless(const command::body& request) {
     return item.name != health_attribute && !item.name.starts_with(promotion_attribute({}));
   };
   const auto* set = std::get_if<command::attributes>(&request);
-  return set != nullptr ? std::ranges::all_of(set->items, moves_nothing) : command::concerns_operation(request);
+  if (set != nullptr) return std::ranges::all_of(set->items, moves_nothing);
+  return command::concerns_operation(request) || std::holds_alternative<command::tick>(request); // of the console
 }
 
 // The operator has accepted the consequences.

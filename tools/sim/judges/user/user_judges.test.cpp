@@ -110,7 +110,7 @@ TEST_CASE("an accepted request must take effect on the machine") {
                                        {.kind = directive_kind::ban, .subject = "db", .node = name_of(n1)}})
     for (bool obeyed : {false, true}) {
       CAPTURE(static_cast<int>(d.kind));
-      running c(requests_take_effect);
+      running c(requests_take_effect, d.kind == directive_kind::restart ? 9 : known_level); // later it needs a leader
       c.request(d);
       if (obeyed) c.stop("db", n1), c.stop("redis", n1);
       CHECK(c.objects_after(8s) != obeyed);
