@@ -14,7 +14,6 @@ const resource_name first{"claimed-a"}, second{"claimed-b"};
 
 void set_members(config::cluster& c, const std::vector<resource_name>& members) {
   std::erase_if(c.groups, [](const config::group& g) { return g.name == group; });
-  if (members.size() == 1) std::erase_if(c.resources, [](const config::resource& r) { return r.name == second; });
   for (const auto& r : members) ensure_resource(c, r.text);
   c.groups.push_back({group, members, {}});
 }
@@ -35,8 +34,13 @@ void take_step(stage& s) {
   }
   const bool removes = s.log().resource(second.text) != nullptr;
   s.reconfigure([removes](config::cluster& c) {
+    if (removes) std::erase_if(c.resources, [](const config::resource& r) { return r.name == second; });
     set_members(c, removes ? std::vector{first} : std::vector{first, second});
   });
+}
+
+void request_maintenance(stage& s, const std::string& subject) {
+  s.request(command::directive{.kind = directive_kind::maintenance, .subject = subject});
 }
 
 } // namespace claim_draws
@@ -44,7 +48,11 @@ void take_step(stage& s) {
 void overlap_claims(stage& s) {
   using namespace claim_draws;
   s.reconfigure([](config::cluster& c) { set_members(c, {first, second}); });
-  s.repeat(1s, 4s, [&s] { take_step(s); });
+  // A member that has left its group gets a second claim. Random steps follow.
+  s.after(4s, [&s] { request_maintenance(s, group.text); });
+  s.after(6s, [&s] { s.reconfigure([](config::cluster& c) { set_members(c, {first}); }); });
+  s.after(8s, [&s] { request_maintenance(s, second.text); });
+  s.after(10s, [&s] { s.repeat(1s, 4s, [&s] { take_step(s); }); });
 }
 
 } // namespace troupe::sim

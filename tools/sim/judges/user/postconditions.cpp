@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/console/service/rights.hpp"
+#include "messages/config/sites.hpp"
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 #include "tools/sim/requests/catalog.hpp"
@@ -79,6 +80,14 @@ struct record_check {
   }
   bool operator()(const command::directive& c) const {
     using enum command::directive_kind;
+    if (c.kind == standby && config::names_site(s.config().value, c.subject)) {
+      const auto origin = s.has(feature::directive_claims)
+                              ? command::directive_origin{command::origin_kind::site, c.subject}
+                              : command::directive_origin{};
+      return std::ranges::all_of(config::nodes_in(s.config().value, c.subject), [&](const node_name& node) {
+        return (cluster::find_claim(s, {standby, node.text}, origin) == nullptr) == c.lifted;
+      });
+    }
     const cluster::directive_key key{c.kind, c.subject, c.kind == ban ? c.node : node_name{}};
     const auto* own = cluster::find_claim(s, key, {});
     if (c.lifted) // the claims of other origins may stay
