@@ -16,7 +16,7 @@ std::string step_text(rolling_step step, const std::string& node) {
   case rolling_step::check: return "checking that the cluster can spare " + node;
   case rolling_step::drain: return "moving resources off " + node;
   case rolling_step::command: return "running the command on " + node;
-  case rolling_step::rejoin: return "waiting for " + node + " to rejoin";
+  case rolling_step::rejoin: return "checking that " + node + " is back";
   case rolling_step::restore: break;
   }
   return "returning " + node + " to service";
