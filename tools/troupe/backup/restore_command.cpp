@@ -188,11 +188,14 @@ int create_and_restore(const options& o, const contents& saved, const console::n
 std::string lost_journals(const options& o, console::node_status status) {
   std::string why;
   cli::settle::holds_within(std::chrono::seconds{15}, [&] {
+    why.clear();
     if (!status.cluster || !status.health || !status.replica.leader.empty()) return true;
-    for (const auto& p : status.health->problems)
-      if (p.cause.kind == console::finding_kind::quorum_journals_lost) why = text_of(p.cause);
-    const auto& voters = status.cluster->voters;
-    if (!why.empty() || std::ranges::count(voters, console::standing::votes, &console::voter_line::as) > 0) return true;
+    for (const auto& p : status.health->problems) {
+      if (p.cause.kind != console::finding_kind::quorum_journals_lost) continue;
+      why = text_of(p.cause);
+      if (!p.cause.node.empty()) return true; // it is named when all voters have answered
+    }
+    if (std::ranges::count(status.cluster->voters, console::standing::votes, &console::voter_line::as) > 0) return true;
     if (auto next = cli::answer_to<console::node_status>(o, console::ask_status{})) status = std::move(*next);
     return false;
   });
