@@ -153,7 +153,7 @@ ONCE_FAILED = [
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.
 PLANTED = {
     "stand-after-boot": "1",
-    "swap-turns-at-restart": "1",
+    "swap-turns-at-restart": "6",
     "forget-operator-changes": "2",
     "ignore-certificates": "2",
     "found-without-asking": "2",
