@@ -19,8 +19,10 @@ ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
                                  ("2", "promised-loss"), ("3", "promised-loss"), ("5", "promised-loss"),
                                  ("5", "promised-site-loss"), ("5", "sites"),
                                  ("2", "forked-snapshot"), ("3", "forked-snapshot"), ("3", "recover"),
+                                 ("2", "kept-fork"), ("3", "early-snapshot"), ("3", "second-founding"),
                                  ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"),
                                  ("3", "swapped-plugs"))]
+ASKED_FOR += [(str(seed), "3", "operations") for seed in range(2, 7)]  # each begins with another kind
 # Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.
 ONCE_FAILED = [
     ("1009", "3", "the only voter was fenced while the voter that it had just fenced was still off"),
@@ -151,8 +153,14 @@ ONCE_FAILED = [
 # is said or drawn differently moves it: then it is sought again, and named, so that it can be written here.
 PLANTED = {
     "stand-after-boot": "1",
+    "swap-turns-at-restart": "1",
+    "forget-operator-changes": "2",
+    "ignore-certificates": "2",
+    "found-without-asking": "2",
     "silence-is-proof": "2",
     "keep-old-proof": "1",
+    "erase-other-claims": "1",
+    "keep-removed-requests": "1",
     "half-goes-on": "55",
     "answer-before-sync": "35",
     "count-minority": "5",
@@ -245,12 +253,28 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "disarm-during-migration": "watchdog-migration",
            "lease-with-two-voters": "watchdog-survivor",
            "trust-missing-sbd": "sbd-missing",
+           "swap-turns-at-restart": "restart-during-cut", "forget-operator-changes": "kept-fork",
+           "ignore-certificates": "early-snapshot", "found-without-asking": "second-founding",
            "forget-lost-starts": "crashing-start",
            "trust-wrong-plug": "wrong-plug", "trust-swapped-plug": "swapped-plugs",
            "ignore-dampening": "dampening",
+           "erase-other-claims": "claims", "keep-removed-requests": "claims",
            "promise-without-fencing": "promised-loss",
            "misplaced-fence-device": "promised-site-loss",
            "watchdog-for-death": "only-watchdogs"}
+
+OPERATION_PLANTS = {
+    "drain-every-node": "11",
+    "succeed-at-once": "7",
+    "refuse-afterwards": "7",
+    "crashed-is-patched": "6",
+    "ignore-deadlines": "1",
+    "keep-claims": "5",
+    "pin-after-switchover": "5",
+    "ticket-fences-others": "9",
+}
+PLANTED.update(OPERATION_PLANTS)
+DRAW_OF.update(dict.fromkeys(OPERATION_PLANTS, "operations"))
 
 SHORT_PLANTS = ("skip-fence-wait", "silence-is-proof", "needless-fence", "ignore-orders", "watchdog-for-death")
 

@@ -30,6 +30,7 @@ int to(options o, std::uint64_t version, std::uint64_t present) {
   if (o.note.empty()) o.note = fmt::format("rollback to version {}", version);
   return with_configuration(o, version, [&](const console::config_answer& old) {
     if (auto status = show_returning_resources(o, old); status != good) return status;
+    o.restored = old.restored;
     return change_to(o, present, old.configuration, {});
   });
 }
@@ -47,8 +48,9 @@ int run(const options& o) {
     if (!present) return fail(o, "this node cannot determine the active version. Run the command on another node.");
     if (o.version) return to(o, *o.version, *present);
     if (!before)
-      return fail(o, "no earlier configuration is stored: there has been no change since the cluster was created or "
-                     "reached feature level 8");
+      return fail(o, because(refusal_kind::unknown_version),
+                  "no earlier configuration is stored: there has been no change since the cluster was created or "
+                  "reached feature level 8");
     return to(o, *before, *present);
   });
 }
