@@ -264,11 +264,11 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "watchdog-for-death": "only-watchdogs"}
 
 OPERATION_PLANTS = {
-    "drain-every-node": "11",
+    "drain-every-node": "36",
     "succeed-at-once": "7",
     "refuse-afterwards": "7",
     "crashed-is-patched": "6",
-    "ignore-deadlines": "1",
+    "ignore-deadlines": "12",
     "keep-claims": "5",
     "pin-after-switchover": "5",
     "ticket-fences-others": "9",
