@@ -137,7 +137,10 @@ public:
   void operator()(command::operation_reported& r) { r = {operation().id, {node_name{"none"}}}; }
 
   void operator()(operations::leave& r) { r.node = node(); }
-  void operator()(operations::remove_node& r) { r.node = node(); }
+  void operator()(operations::remove_node& r) { // a node cannot remove itself
+    r.node = node();
+    if (r.node == here_) r.node = (c_.nodes.back().name == here_ ? c_.nodes.front() : c_.nodes.back()).name;
+  }
   void operator()(operations::restart& r) {
     const auto at = instance();
     r = {one_in(random_, 4) ? subject() : at.resource.text, one_in(random_, 4) ? at.node : node_name{}};
