@@ -1,4 +1,4 @@
-"""The released commands in each phase of a rolling upgrade from commit 43a0489 (level 9), with both versions of `troupe`.
+"""The released commands in each phase of a rolling upgrade from 43a0489 (level 9), with both versions of `troupe`.
 
 `tools/build-release 43a0489` builds the old programs. TROUPE_LEVEL_9_BIN selects another directory that contains them.
 """
@@ -65,7 +65,8 @@ class Upgrade:
         self.wait_idle()
 
     def rolling(self, programs, name, *options, status=0):
-        return self.run(programs, name, "rolling", "--json", "--ssh", f"sh {self.c.folder}/ssh", "--pause", "0", *options,
+        return self.run(programs, name, "rolling", "--json", "--ssh", f"sh {self.c.folder}/ssh",
+                        "--pause", "0", *options,
                         "--", "patch", status=status).json
 
     def directives(self):

@@ -95,7 +95,8 @@ def test_an_exported_file_is_stale_also_below_a_comment(c, n1):
 def test_a_file_without_nodes(c, n1):
     path = c.folder / "without_nodes.toml"
     nodes = configuration(n1)["node"]
-    path.write_text(f'[cluster]\nname = "{configuration(n1)["cluster"]["name"]}"\ntolerate = "3s"\nfencing = "off"\n' + DB)
+    name = configuration(n1)["cluster"]["name"]
+    path.write_text(f'[cluster]\nname = "{name}"\ntolerate = "3s"\nfencing = "off"\n' + DB)
     succeeds(n1, "diff", path, "--keep-nodes")
     path.write_text("node.n2.attributes.rack = '2'\n" + path.read_text())
     succeeds(n1, "apply", path, "--keep-nodes", "--no-agents")

@@ -54,7 +54,7 @@ def test_the_lists_are_complete():
 def test_known_failures():
     for name, seed in KNOWN.items():
         code, out = run("run", "--seed", seed)
-        assert f"KNOWN {name}:" in out, "Delete the entry if the fault is fixed. Otherwise find a new seed with a sweep."
+        assert f"KNOWN {name}:" in out, "Delete the entry if the fault is fixed. Otherwise sweep for a new seed."
         assert code == 0, out
         assert run("run", "--seed", seed, "--strict")[0] == 1
 

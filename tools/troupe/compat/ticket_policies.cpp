@@ -67,7 +67,7 @@ command::directive maintenance(const std::string& what, bool lifted, const std::
   return {.kind = command::directive_kind::maintenance,
           .subject = what,
           .lifted = lifted,
-          .note = lifted ? "" : compat::ticket_note(ticket),
+          .note = lifted ? "" : troupe::compat::ticket_note(ticket),
           .ticket = ticket};
 }
 
