@@ -162,12 +162,19 @@ private:
     return out.empty() ? std::nullopt : std::optional(value{{}, std::move(out)});
   }
 
+  // One change sets a key that decides how many instances run, and the other one changes the members.
+  static bool changes_unseen_members(const versions& key, const versions& members) {
+    return !same(key.wanted, key.active) &&
+           !same(members.basis, same(key.basis, key.wanted) ? members.wanted : members.active);
+  }
+
   // Two changes may create the same group for their new resources.
   std::optional<value> merge_group(const key_path& at, const versions& v) {
     table out;
     for (const auto& key : v.keys()) {
       const auto of_key = v / key;
       if (key != "members" && v.basis == nullptr && !same(of_key.wanted, of_key.active)) return conflict(at);
+      if ((key == "clone" || key == "promotable") && changes_unseen_members(of_key, v / "members")) return conflict(at);
       auto merged = key == "members" ? merge_members(at / key, of_key) : merge_value(at / key, of_key);
       if (key == "members" && items_of(merged ? &*merged : nullptr).empty()) return std::nullopt;
       if (merged) out.push_back({key, {}, std::move(*merged)});

@@ -81,6 +81,9 @@ TEST_CASE("rebase: a change whose basis has changed names the difference") {
   CHECK(conflicts(a + prefers("a", 1), a + prefers("a", 2), a + prefers("a", 3)) == names{"location"});
   CHECK(conflicts(a + b + c + group("'a', 'b', 'c'"), a + b + c + group("'a', 'b'"), a + b + c + group("'a', 'c'")) ==
         names{"group.g.members"});
+  const auto grown = a + b + group("'a', 'b'"), cloned = a + group("'a'") + "clone = {}\n";
+  CHECK(conflicts(a + group("'a'"), grown, cloned) == names{"group.g"});
+  CHECK(conflicts(a + group("'a'"), cloned, grown) == names{"group.g"});
 }
 
 TEST_CASE("reloads: only a change of reloadable parameters needs no restart") {
