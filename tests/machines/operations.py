@@ -83,6 +83,15 @@ def test_a_removal_reserves_its_node_until_it_is_cancelled(form, agent):
     c["n2"].order("leave", "--settle")
 
 
+def test_a_leave_fails_if_its_daemon_is_killed(form, agent):
+    c = form(resource("db", prefers="n3"))
+    agent.hold("stop db n3")
+    with in_background(c["n3"], "leave", "--settle") as leave:
+        c.wait("db stops", lambda: agent.is_held("stop db n3"))
+        c["n3"].machine.signal_daemon()
+        assert leave.wait(60) == 1
+
+
 def test_a_node_stays_if_its_resource_cannot_start_elsewhere(form, agent):
     c = form(resource("db", prefers="n3"))
     for name in ("n1", "n2"):

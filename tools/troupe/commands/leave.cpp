@@ -6,6 +6,8 @@
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/settling.hpp"
 
+#include <unistd.h>
+
 namespace troupe::cli {
 
 namespace leave_detail {
@@ -75,6 +77,15 @@ int request(const options& o, std::optional<log_index>& begun) {
   });
 }
 
+// A daemon that is killed leaves its socket behind, and its successor knows the result.
+verdict confirm_graceful_exit(const options& o, log_index id) {
+  if (settle::holds_within(settle::usual_patience, [&] { return ::access(o.socket.c_str(), F_OK) != 0; })) return {};
+  const auto seen = read_operation(o, id);
+  if (seen && has_succeeded(seen->line)) return {};
+  return {result_kind::blocked,
+          "trouped ended unexpectedly, and resources may still run here. Run `troupe status` on another node."};
+}
+
 verdict await_exit(options o, std::optional<log_index> id) {
   if (!id) return wait_for_daemon_exit(o);
   const auto began = settle::clock_now();
@@ -82,7 +93,8 @@ verdict await_exit(options o, std::optional<log_index> id) {
   if (auto v = await_step(o, *id, operations::leave_step::shut_down, o.settle_timeout, seen); !v.reached()) return v;
   o.settle_timeout -=
       std::min<duration>(o.settle_timeout, std::chrono::floor<std::chrono::seconds>(settle::clock_now() - began));
-  return wait_for_daemon_exit(o);
+  const auto v = wait_for_daemon_exit(o);
+  return v.reached() ? confirm_graceful_exit(o, *id) : v;
 }
 
 int run(const options& o) {
