@@ -69,6 +69,8 @@ cluster::state as_if_healthy(cluster::state s, const node_name& except) {
   const auto before = s;
   cluster::transaction t(s, s.index().next(), s.now(), {});
   for (const auto& [key, found] : before.all<cluster::failure_key>()) t.erase(key);
+  for (const auto& [key, found] : before.all<cluster::directive_key>())
+    if (key.kind == command::directive_kind::ban && found.value.expires) t.erase(key);
   for (const auto& node : before.config().value.nodes) {
     if (node.name == except) continue;
     copy_detail::bring_online(t, before, node.name);

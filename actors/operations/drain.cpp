@@ -53,6 +53,20 @@ bool is_lost(const copies& before, const copies& after) {
   return (before.running > 0 && after.running == 0) || (before.promoted > 0 && after.promoted == 0);
 }
 
+bool is_on(const copies& counted, const node_name& node) {
+  return std::ranges::any_of(counted.places, [&](const auto& place) { return place.first == node; });
+}
+
+// A plan counts an instance that is still starting. Until it is ready, the one on this node is the last working copy.
+std::optional<cause> only_ready_instance(const context& c, const node_name& node, const census& planned,
+                                         const std::set<node_name>& unresponsive) {
+  const auto present = census::of_present(c.state, unresponsive);
+  for (const auto& [resource, now] : present.all())
+    if (now.places.size() == 1 && is_on(now, node) && planned.of(resource).places.size() > 1)
+      return cause{.kind = causes::not_ready, .resource = resource};
+  return std::nullopt;
+}
+
 // A primary or a failed start is named first, because the other losses often follow from it.
 cause loss_of(const context& c, const node_name& node, const std::vector<resource_name>& lost, const census& after) {
   std::vector<resource_name> primaries;
@@ -68,17 +82,19 @@ cause loss_of(const context& c, const node_name& node, const std::vector<resourc
           .resources = named};
 }
 
-// Those of `lost` that another node would take over if all were healthy.
+// Those of `lost` that another node would take over if all were healthy, or that run on another node.
 std::vector<resource_name> avoidable_losses(const context& c, const node_name& node, const cluster::state& drained,
                                             const census& before, std::vector<resource_name> lost) {
   const auto at_best = census::of_present(plan_of(c, as_if_healthy(drained, node)).after);
-  std::erase_if(lost, [&](const auto& resource) { return is_lost(before.of(resource), at_best.of(resource)); });
+  std::erase_if(lost, [&](const auto& resource) {
+    return is_lost(before.of(resource), at_best.of(resource)) && is_on(before.of(resource), node);
+  });
   return lost;
 }
 
-// A resource that is down or starting for another reason does not delay the drain.
+// With `awaits_starts`, also the resources that are starting for another reason: the node may be their only fallback.
 drain_progress affected_by(const context& c, const node_name& node, const supervisor::plan& plan, const census& before,
-                           const census& after) {
+                           const census& after, bool awaits_starts) {
   std::set<resource_name> touched;
   for (const auto& step : plan.steps)
     if (step.kind == supervisor::step_kind::act) touched.insert(step.resource);
@@ -86,7 +102,7 @@ drain_progress affected_by(const context& c, const node_name& node, const superv
   drain_progress p;
   for (const auto& resource : touched) {
     const auto &was = before.of(resource), &will = after.of(resource);
-    const bool concerned = was.places != will.places || present.of(resource).running > 0 ||
+    const bool concerned = awaits_starts || was.places != will.places || present.of(resource).running > 0 ||
                            cluster::may_be_active_on(c.state, resource, node).active > 0;
     if (concerned && was.running > 0 && will.running > 0)
       p.awaited.push_back({resource, was.promoted > 0 && will.promoted > 0});
@@ -207,7 +223,9 @@ drain_plan plan_drain(const context& c, const node_name& node, const drain_optio
     const auto lost = options.pinned_may_stop ? avoidable_losses(c, node, drained, before, out.stopping) : out.stopping;
     if (!lost.empty()) return {loss_of(c, node, lost, after), out.stopping};
   }
-  out.progress = affected_by(c, node, with, before, after);
+  if (auto why = options.allow_outage ? std::nullopt : only_ready_instance(c, node, before, unresponsive))
+    return {std::move(why), out.stopping};
+  out.progress = affected_by(c, node, with, before, after, !options.pinned_may_stop);
   return out;
 }
 

@@ -55,6 +55,42 @@ TEST_CASE("a drain undoes itself when no other node can start a resource") {
   CHECK(c.held("db", "n3") != nullptr);
 }
 
+TEST_CASE("a removal waits for a start that began before it") {
+  auto c = with_db_on_n3();
+  c.operator_says(command::directive{.subject = "n3"});
+  c.settle();
+  const char* heir = c.held("db", "n1") != nullptr ? "n1" : "n2";
+  c.stop("db", heir);
+  c.done("db", heir);
+  REQUIRE(c.start("db", heir) == refusal::none);
+  const auto id = c.request(remove_node{n3});
+  CHECK_FALSE(c.advance(id).shutdown);
+  c.done("db", heir);
+  CHECK(c.advance(id).shutdown);
+}
+
+TEST_CASE("the only ready instance is not drained while the others start") {
+  auto c = with_db_on_n3();
+  for (const auto* node : {"n1", "n2"}) {
+    c.stop("redis", node);
+    c.done("redis", node);
+    REQUIRE(c.start("redis", node) == refusal::none);
+  }
+  CHECK(c.refusal_of(leave{n3}) == causes::not_ready);
+  c.done("redis", "n1");
+  CHECK(c.refusal_of(leave{n3}).empty());
+}
+
+TEST_CASE("bans that expire do not tie a resource to the leaving node") {
+  auto c = with_db_on_n3();
+  for (const auto& node : {n1, n2})
+    c.operator_says(command::directive{.kind = command::directive_kind::ban,
+                                       .subject = "db",
+                                       .expires = c.clock + std::chrono::minutes{10},
+                                       .node = node});
+  CHECK(c.refusal_of(leave{n3}) == causes::last_copy);
+}
+
 TEST_CASE("a resource that an operator stops during a drain is not awaited") {
   auto c = with_db_on_n3();
   const auto id = c.request(remove_node{n3});

@@ -140,6 +140,10 @@ std::optional<cause> unfinished_work(const cluster::state& s, const restart_prog
     return cause{.kind = runs ? causes::not_promoted : causes::not_ready, .resource = missing->resource};
   }
   if (p.remaining.empty()) return std::nullopt;
+  for (const auto& [key, found] : s.all<cluster::holder_key>()) // a drain may be stopping the other instance
+    if (found.value.open && found.value.open->action == config::action::stop &&
+        std::ranges::count(p.awaited, key.resource, &command::restart_baseline::resource) > 0)
+      return cause{causes::still_active, key.node, key.resource};
   for (const auto& [key, found] : s.all<cluster::inventory_key>()) // a plan also assumes that probes succeed
     for (const auto& each : p.awaited)
       if (cluster::acting_session(s, key.node) && cluster::not_inventoried(s, each.resource, key.node))
