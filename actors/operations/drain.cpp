@@ -82,13 +82,11 @@ cause loss_of(const context& c, const node_name& node, const std::vector<resourc
           .resources = named};
 }
 
-// Those of `lost` that another node would take over if all were healthy, or that run on another node.
+// Those of `lost` that another node would take over if all were healthy.
 std::vector<resource_name> avoidable_losses(const context& c, const node_name& node, const cluster::state& drained,
                                             const census& before, std::vector<resource_name> lost) {
   const auto at_best = census::of_present(plan_of(c, as_if_healthy(drained, node)).after);
-  std::erase_if(lost, [&](const auto& resource) {
-    return is_lost(before.of(resource), at_best.of(resource)) && is_on(before.of(resource), node);
-  });
+  std::erase_if(lost, [&](const auto& resource) { return is_lost(before.of(resource), at_best.of(resource)); });
   return lost;
 }
 

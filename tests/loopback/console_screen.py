@@ -84,9 +84,9 @@ def test_live_and_with_actions(c):
         t.press("Enter")
         t.wait("› n3", "LINKS", "HISTORY")
         t.type("4")
-        t.wait("ACTORS OF n1", "node/ledger")
+        t.wait("ACTORS OF n1", "node/executor")
         t.press("Right")
-        t.wait("ACTORS OF n2", "node/ledger")  # which n1 has asked
+        t.wait("ACTORS OF n2", "node/executor")  # which n1 has asked
         t.type("/links")
         t.press("Enter")
         t.wait("filter: links")

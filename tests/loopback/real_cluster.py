@@ -539,7 +539,7 @@ def test_a_guest_moves_while_it_runs(c):
     c.wait("it has come", lambda: f"migrate_from on {to}" in log.read_text() and
            f"vm runs on {to}" in c["n2"].troupe("why", "vm").out)
     assert log.read_text().splitlines() == [
-        f"start on {at}", f"migrate_to on {at}", f"stop on {at}", f"migrate_from on {to}"]
+        f"start on {at}", f"validate-all on {to}", f"migrate_to on {at}", f"stop on {at}", f"migrate_from on {to}"]
     assert vm.read_text().strip() == to
     assert pathlib.Path(f"{vm}.source").read_text().strip() == at
 
