@@ -12,7 +12,7 @@ void warn_of_unset_secrets(const talk_options& o, const config::cluster& applied
   if (std::ranges::none_of(applied.resources, has_secret) && std::ranges::none_of(applied.devices, has_secret)) return;
   const auto heard = ask(o, console::ask_status{});
   const auto* status = std::get_if<console::node_status>(std::get_if<console::answer>(&heard));
-  if (status == nullptr || !status->cluster) return; // the change has succeeded all the same
+  if (status == nullptr || !status->cluster) return; // the change was applied; only the warning is skipped
   for (const auto& f : status->cluster->findings)
     if (f.kind == console::finding_kind::secret_not_set) fail("warning: " + text_of(f));
 }
