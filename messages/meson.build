@@ -24,6 +24,7 @@ config_values_lib = static_library('config_values',
     'config/storage_fencing.cpp',
   'config/ticket.cpp',
     'config/trust.cpp',
+    'config/virtual_ip.cpp',
   include_directories: root_inc, dependencies: [types_dep, fmt_dep])
 config_values_dep = declare_dependency(link_with: config_values_lib, include_directories: root_inc,
   dependencies: [types_dep, fmt_dep])
@@ -43,6 +44,7 @@ subdir('legacy')
 
 config_codec_lib = static_library('config_codec', 'binding/layout.cpp', 'config/config_codec.cpp',
   'operations/codec.cpp',
+  'address/codec.cpp',
   include_directories: root_inc, dependencies: legacy_dep)
 config_codec_dep = declare_dependency(link_with: config_codec_lib, dependencies: legacy_dep)
 

@@ -22,7 +22,7 @@ admitted<unwrapped> unwrap(byte_view text) {
   if (get_le<std::uint8_t>(text, 0) != envelope_version) return tl::unexpected(refusal::wrong_version);
   auto kind = get_le<std::uint8_t>(text, 1);
   bool known = kind >= static_cast<std::uint8_t>(message_kind::gossip) &&
-               kind <= static_cast<std::uint8_t>(message_kind::joining);
+               kind <= static_cast<std::uint8_t>(message_kind::lease);
   if (!known || get_le<std::uint16_t>(text, 2) != 0) return tl::unexpected(refusal::malformed);
   unwrapped out;
   out.head.kind = static_cast<message_kind>(kind);

@@ -6,6 +6,7 @@
 #include "actors/env/disk.hpp"
 #include "actors/env/log_signal.hpp"
 #include "actors/env/watchdog.hpp"
+#include "agents/address/host.hpp"
 #include "agents/processes.hpp"
 #include "messages/types/bytes.hpp"
 #include "messages/types/ids.hpp"
@@ -61,6 +62,7 @@ struct environment {
   log_sink& log;
   host_identity host;
   env::watchdog* watchdog = nullptr; // none: this machine has none, or it is not ours
+  agents::address::host* addresses = nullptr; // none: this daemon cannot hold addresses
 };
 
 } // namespace troupe::env

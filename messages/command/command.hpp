@@ -4,6 +4,7 @@
 // An equal value is no command. A command means what its level says; new bodies come with a new level.
 #pragma once
 
+#include "messages/address/report.hpp"
 #include "messages/command/call_details.hpp"
 #include "messages/command/delayed_attributes.hpp"
 #include "messages/command/enrollment.hpp"
@@ -427,7 +428,7 @@ using any_body =
                  notice_turned, voters_elected, calendars, lease, denied, late_power_off, storage_report, ticket_set,
                  fork_report, alert_progress, evacuation, secret_copies, token_created, token_revoked, node_removal,
                  findings_changed, attribute_delayed, plug_report, operation_requested, operation_cancelled,
-                 operation_reported, operation_advanced>;
+                 operation_reported, operation_advanced, address_report>;
 // A class of its own, so that what copies, moves and compares all kinds is compiled once, in command.cpp, and not in every
 // source that touches a command.
 struct body : any_body {

@@ -6,6 +6,7 @@
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/legacy/legacy.hpp"
+#include "messages/address/wire.hpp"
 #include "messages/operations/wire.hpp"
 #include "messages/wire_format.hpp"
 
@@ -67,6 +68,7 @@ void fill_config_set(wire::command::ConfigSet::Builder w, const config_set& c) {
   for (unsigned i = 0; i < names.size(); ++i) names.set(i, c.reloadable[i].text);
 }
 void fill(wire_command::Builder b, const config_set& c) { fill_config_set(b.initConfigSet(), c); }
+void fill(wire_command::Builder b, const address_report& c) { b.setAddressReport(address::as_data(c)); }
 void fill(wire_command::Builder b, const operation_requested& c) { b.setOperationRequested(operations::as_data(c)); }
 void fill(wire_command::Builder b, const operation_cancelled& c) { b.setOperationCancelled(operations::as_data(c)); }
 void fill(wire_command::Builder b, const operation_reported& c) { b.setOperationReported(operations::as_data(c)); }
@@ -549,6 +551,7 @@ body body_from(wire_command::Reader r) {
     return node_removal{name_from<node_name>(r.getNodeRemoval().getNode(), "node"),
                         session_id{r.getNodeRemoval().getSession()}};
   case wire_command::PLUG_REPORT: return updates_wire::read(r.getPlugReport());
+  case wire_command::ADDRESS_REPORT: return address::from_data<address_report>(r.getAddressReport());
   case wire_command::OPERATION_REQUESTED: return operations::from_data<operation_requested>(r.getOperationRequested());
   case wire_command::OPERATION_CANCELLED: return operations::from_data<operation_cancelled>(r.getOperationCancelled());
   case wire_command::OPERATION_REPORTED: return operations::from_data<operation_reported>(r.getOperationReported());
@@ -605,6 +608,7 @@ byte_buffer encode_compatible(const body& what) {
 
 bool can_encode(const body& what, std::uint32_t level) {
   if (is_enrollment(what)) return has(level, feature::enrollment);
+  if (std::holds_alternative<address_report>(what)) return has(level, feature::addresses);
   if (concerns_operation(what)) return has(level, feature::operations);
   if (std::holds_alternative<findings_changed>(what)) return has(level, feature::node_findings);
   if (std::holds_alternative<attribute_delayed>(what)) return has(level, feature::attribute_dampening);

@@ -5,6 +5,7 @@
 #include "messages/command/record_codec.hpp"
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
+#include "messages/address/wire.hpp"
 #include "messages/operations/wire.hpp"
 #include "messages/wire_format.hpp"
 
@@ -270,6 +271,14 @@ void read_entry(wire_entry::Reader e, Put put) {
   case wire_entry::PLUG:
     return put(plug_key{node_from(e.getPlug().getTarget()), name_from<device_name>(e.getPlug().getDevice(), "device")},
                updates_wire::read(e.getPlug()));
+  case wire_entry::ADDRESS_LEASE: {
+    auto record = address::from_data<address::lease_record>(e.getAddressLease().getValue());
+    if (record.terms.empty()) throw malformed{"an address lease has no terms"};
+    return put(address_lease_key{node_from(e.getAddressLease().getNode())}, record);
+  }
+  case wire_entry::TRACKING:
+    return put(tracking_key{node_from(e.getTracking().getNode())},
+               address::from_data<address::tracking_results>(e.getTracking().getValue()));
   case wire_entry::OPERATION: {
     auto record = operations::from_data<operations::record>(e.getOperation());
     if (record.step.index() != record.what.index()) throw malformed{"an operation has the step of another kind"};

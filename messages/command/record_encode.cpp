@@ -5,6 +5,7 @@
 #include "messages/command/record_codec.hpp"
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
+#include "messages/address/wire.hpp"
 #include "messages/operations/wire.hpp"
 #include "messages/wire_format.hpp"
 
@@ -302,6 +303,16 @@ void fill(wire_entry::Builder e, const token_key&, const token_record& record) {
 }
 void fill(wire_entry::Builder e, const plug_key& key, const plug_record& record) {
   updates_wire::write(e.initPlug(), key, record);
+}
+void fill(wire_entry::Builder e, const address_lease_key& key, const address::lease_record& record) {
+  auto w = e.initAddressLease();
+  w.setNode(key.node.text);
+  w.setValue(address::as_data(record));
+}
+void fill(wire_entry::Builder e, const tracking_key& key, const address::tracking_results& record) {
+  auto w = e.initTracking();
+  w.setNode(key.node.text);
+  w.setValue(address::as_data(record));
 }
 void fill(wire_entry::Builder e, const operation_key&, const operations::record& record) {
   e.setOperation(operations::as_data(record));

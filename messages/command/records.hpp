@@ -428,7 +428,8 @@ struct charter { // what makes it this cluster
   each(fork_key, fork_record) each(alert_progress_key, command::alert_position) each(cleanup_key, last_cleanup)        \
   each(recovery_key, recovery_record) each(clock_history_key, clock_history) each(evacuation_key, command::evacuation) \
   each(token_key, token_record) each(findings_key, findings_record) each(delayed_key, command::delayed_value) \
-  each(plug_key, plug_record) each(operation_key, operations::record)
+  each(plug_key, plug_record) each(operation_key, operations::record) \
+  each(address_lease_key, address::lease_record) each(tracking_key, address::tracking_results)
 
 template <class Key>
 struct record_of;

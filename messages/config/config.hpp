@@ -166,6 +166,22 @@ struct health_check {
   bool operator==(const health_check&) const = default;
 };
 
+// A condition of an address, which each node that could hold the address tests all the time (level 10).
+// Exactly one of `http`, `tcp`, `command` and `interface` is set.
+inline constexpr std::size_t max_tracks = 16; // of one address
+struct track {
+  std::string http; // URL
+  std::string tcp;  // HOST:PORT
+  std::vector<std::string> command;
+  std::string interface; // must have carrier
+  duration interval = std::chrono::seconds{1};
+  duration timeout = std::chrono::seconds{1};
+  std::uint32_t fall = 2;  // consecutive failures until the condition has failed
+  std::uint32_t rise = 2;  // consecutive successes until it holds again
+  std::int32_t weight = 0; // 0: a failure rules the node out; above 0: score while it holds; below 0: while it fails
+  bool operator==(const track&) const = default;
+};
+
 struct resource {
   resource_name name;
   agent_ref agent;
@@ -195,6 +211,7 @@ struct resource {
   std::optional<health_check> check{};
   std::string clone_id{}; // see clone_id.hpp
   std::vector<std::string> shared{}; // parameters that are exempt from conf/conflicts (level 10)
+  std::vector<track> tracks{};       // of an address (level 10)
   bool operator==(const resource&) const = default;
 };
 

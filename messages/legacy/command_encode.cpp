@@ -234,6 +234,9 @@ void fill(wire_command::Builder, const token_revoked&) {
 void fill(wire_command::Builder, const plug_report&) {
   TROUPE_ASSERT(false, "the command needs feature::plug_records");
 }
+void fill(wire_command::Builder, const address_report&) {
+  TROUPE_ASSERT(false, "the command needs feature::addresses");
+}
 void fill(wire_command::Builder, const operation_requested&) {
   TROUPE_ASSERT(false, "the command needs feature::operations");
 }

@@ -254,6 +254,12 @@ void fill(wire_entry::Builder, const clock_history_key&, const clock_history&) {
 void fill(wire_entry::Builder, const plug_key&, const plug_record&) {
   TROUPE_ASSERT(false, "the record needs feature::plug_records");
 }
+void fill(wire_entry::Builder, const address_lease_key&, const address::lease_record&) {
+  TROUPE_ASSERT(false, "the record needs feature::addresses");
+}
+void fill(wire_entry::Builder, const tracking_key&, const address::tracking_results&) {
+  TROUPE_ASSERT(false, "the record needs feature::addresses");
+}
 void fill(wire_entry::Builder, const operation_key&, const operations::record&) {
   TROUPE_ASSERT(false, "the record needs feature::operations");
 }

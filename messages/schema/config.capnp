@@ -143,6 +143,17 @@ struct HealthCheck {
   onlyIn :union { unset @4 :Void; value @5 :Role $max(.lastTargetRole); }
 }
 
+struct Track {
+  http @0 :Text $max(.maxUrl);
+  tcp @1 :Text $max(.maxUrl);
+  command @2 :List(Text) $max(.maxText) $maxItems(.maxCheckArguments);
+  interface @3 :Text $max(15);
+  interval @4 :Int64 = 1000000000 $min(1);
+  timeout @5 :Int64 = 1000000000 $min(1);
+  fall @6 :UInt32 = 2 $min(1) $max(.maxFailures);
+  rise @7 :UInt32 = 2 $min(1) $max(.maxFailures);
+  weight @8 :Int32 $min(.minScore) $max(.maxScore);
+}
 struct Resource {
   name @0 :Text $min(1) $max(.maxName);
   agent @1 :Agent;
@@ -171,6 +182,7 @@ struct Resource {
   check @27 :HealthCheck;
   cloneId @28 :Text $max(.maxName);
   shared @29 :List(Text) $min(1) $max(.maxName) $maxItems(.maxParameters);
+  tracks @30 :List(Track) $maxItems(16);
 }
 
 struct Group {

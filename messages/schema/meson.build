@@ -5,6 +5,8 @@
 # schema: a fixed file id and struct ids, namespace troupe::wire::NAME; fields are only ever appended, never retyped;
 # lists that may grow fields are lists of structs. A Reader never leaves its codec (see messages/capnp_guard.hpp).
 schemas = [
+  'address',    # messages/address
+  'address_tracking',
   'binding_test',
   'command',    # command::command
   'config',     # config::cluster

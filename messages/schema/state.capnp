@@ -45,7 +45,14 @@ struct Entry {
     delayed @32 :Command.AttributeDelayed;
     plug @33 :Plug;
     operation @34 :Data;    # see messages/operations/codec.hpp
+    addressLease @35 :OfNode;
+    tracking @36 :OfNode;
   }
+}
+
+struct OfNode {
+  node @0 :Text;
+  value @1 :Data; # see messages/address/codec.hpp
 }
 
 struct Snapshot {

@@ -78,6 +78,7 @@ static applied apply_one(state& s, log_index at, const command::command& c, std:
     note_rest(t, c);
     forget_told_news(t, c);
     rules::forget_stopped_orphans(t);
+    rules::follow_addresses(t);
     leases.carry_over(t);
   }
   if (from.client.value != 0) remember_answer(t, from, result.answer);

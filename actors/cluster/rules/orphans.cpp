@@ -39,6 +39,8 @@ public:
   bool is_orphan(const inventory_key& key, const auto&) const { return !exists(key.node); }
   bool is_orphan(const attempt_key& key, const auto&) const { return !exists(key.target); }
   bool is_orphan(const lease_key& key, const auto&) const { return !exists(key.node); }
+  bool is_orphan(const address_lease_key& key, const auto&) const { return !exists(key.node); }
+  bool is_orphan(const tracking_key& key, const auto&) const { return !exists(key.node); }
   bool is_orphan(const storage_key& key, const auto&) const { return !exists(key.node); }
   bool is_orphan(const fork_key& key, const auto&) const { return !exists(key.node); }
   bool is_orphan(const evacuation_key& key, const auto&) const { return !exists(key.node); }

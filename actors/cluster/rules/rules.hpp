@@ -164,6 +164,16 @@ void effect(transaction& t, const provenance& from, const command::lease& c);
 refusal check_watchdog(const state& s, const command::fence_proof& c); // is that proof good?
 void free_leased(transaction& t, const node_name& node);               // what it frees
 
+// rules_addresses.cpp
+refusal check(const state& s, const provenance& from, const command::address_report& c);
+void effect(transaction& t, const provenance& from, const command::address_report& c);
+void end_address_lease(transaction& t, const holder_key& freed); // before a proof frees this holder
+void follow_addresses(transaction& t);                           // after each command
+
+// rules_tracking.cpp
+refusal check_tracking(const state& s, const node_name& node, const address::tracking_results& results);
+void set_tracking(transaction& t, const node_name& node, const address::tracking_results& results);
+
 // rules_plugs.cpp
 refusal check(const state& s, const provenance& from, const command::plug_report& c);
 void effect(transaction& t, const provenance& from, const command::plug_report& c);

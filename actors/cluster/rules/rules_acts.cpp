@@ -1,6 +1,7 @@
 // Acts: [K1] no instance starts beyond its max, [K2] none is promoted beyond its, [K3] one open act per instance and
 // node, which no deadline frees, [K4] only for a joined session, past the gate [K7], of what was inventoried there, [K5] only
 // while everything its planner relied on still holds.
+#include "actors/cluster/address_leases.hpp"
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/evacuation.hpp"
 #include "actors/cluster/guests.hpp"
@@ -60,6 +61,7 @@ refusal check_start(const state& s, const command::act& c, const holder* here) {
     return may_be_active(s, c.at.resource).active == 1 ? refusal::none : refusal::would_run_twice;
   if (here) return refusal::wrong_phase;
   if (awaits_evacuation(s, c.at.node)) return refusal::stale_if; // placed before the node was fenced
+  if (is_address(s, c.at.resource) && has_expired_lease(s, c.at.node)) return refusal::stale_if;
   if (has_no_room_for(s, c.at.resource, c.at.node)) return refusal::would_run_twice;
   if (auto* guest = config::guest_in(s.config().value, c.at.resource); guest && !may_boot(s, *guest))
     return refusal::would_run_twice;

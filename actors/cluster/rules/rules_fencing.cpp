@@ -96,6 +96,7 @@ static bool is_to_be_stopped(const holder& h) {
 
 void free_by_proof(transaction& t, const holder_key& key) {
   count_lost_start(t, key);
+  end_address_lease(t, key);
   free_holder(t, key);
   if (auto arrival = arrival_of(t.now(), key.resource); arrival && !t.now().find(*arrival)->value.open)
     t.update(*arrival, [](holder& h) { h.now = failed{1}; });

@@ -34,6 +34,7 @@ struct allow_list {
   bool operator()(const command::detach& c) const { return is_daemon_of(c.node); }
   bool operator()(const command::report& c) const { return is_daemon_of(c.node); }
   bool operator()(const command::lease& c) const { return is_daemon_of(c.node); }
+  bool operator()(const command::address_report& c) const { return is_daemon_of(c.node); }
   bool operator()(const command::storage_report& c) const { return is_daemon_of(c.node); }
   bool operator()(const command::fork_report& c) const { return is_daemon_of(c.node); }
   bool operator()(const command::findings_changed& c) const {

@@ -19,7 +19,8 @@ concept daemon_command =
                 command::fence_failed, command::fence_proof, command::plug_report, command::tick, command::notice_begun,
                 command::notice_turned, command::voters_elected, command::calendars, command::lease, command::denied,
                 command::late_power_off, command::secret_copies, command::storage_report, command::alert_progress,
-                command::findings_changed, command::attribute_delayed, command::operation_advanced>;
+                command::findings_changed, command::attribute_delayed, command::operation_advanced,
+                command::address_report>;
 
 inline constexpr std::string_view health_attribute = "#health-disk";
 

@@ -1,0 +1,210 @@
+// The leases of addresses (docs/SAFETY_ADDRESSES.md). Renewals never reach the log. The kernel keeps one record for
+// each node that holds addresses, counts the voters at which its lease has lapsed, and frees the guarded addresses
+// when they are a majority.
+#include "actors/cluster/address_leases.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/rules.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace troupe::cluster::rules {
+
+namespace address_detail {
+
+using address::lease_record;
+using address::protection;
+
+address::lease_terms current_terms(const state& s) {
+  address::lease_terms terms{{}, std::chrono::ceil<std::chrono::milliseconds>(s.config().value.tolerate)};
+  for (const auto& v : s.constitution().voters) terms.voters.push_back(v.node);
+  return terms;
+}
+
+// Votes and timers of the previous id no longer count.
+void begin_lease(const transaction& t, lease_record& lease) {
+  lease.id = t.at();
+  lease.terms = {current_terms(t.now())};
+  lease.lapsed_at.clear();
+  for (auto& held : lease.addresses)
+    if (held.how == protection::guarded) held.how = protection::unguarded;
+}
+
+bool is_voter_of(const lease_record& lease, const node_name& node) {
+  return std::ranges::any_of(lease.terms,
+                             [&](const auto& terms) { return std::ranges::count(terms.voters, node) > 0; });
+}
+
+// --- the commands ---
+
+refusal check_part(const state& s, const node_name& voter, const address::lease_lapsed& c) {
+  const auto* lease = s.find(address_lease_key{c.holder});
+  const bool current = lease != nullptr && lease->value.id == c.lease && !lease->value.expired;
+  return current && is_voter_of(lease->value, voter) ? refusal::none : refusal::stale_if;
+}
+
+refusal check_part(const state& s, const node_name& node, const address::lease_confirmed& c) {
+  const auto* lease = s.find(address_lease_key{node});
+  if (lease == nullptr || lease->version != c.version) return refusal::stale_if;
+  return lease->value.revoked ? refusal::not_joined : refusal::none;
+}
+
+refusal check_part(const state& s, const node_name& node, const address::tracking_results& c) {
+  return check_tracking(s, node, c);
+}
+
+void apply_part(transaction& t, const node_name& voter, const address::lease_lapsed& c) {
+  t.update(address_lease_key{c.holder}, [&](lease_record& lease) {
+    std::erase(lease.lapsed_at, voter);
+    if (!c.withdrawn) lease.lapsed_at.insert(std::ranges::upper_bound(lease.lapsed_at, voter), voter);
+  });
+}
+
+void apply_part(transaction& t, const node_name& node, const address::lease_confirmed&) {
+  t.update(address_lease_key{node}, [&](lease_record& lease) {
+    if (std::exchange(lease.expired, false)) return begin_lease(t, lease);
+    lease.terms.erase(lease.terms.begin(), lease.terms.end() - 1);
+    std::erase_if(lease.lapsed_at, [&](const node_name& voter) { return !is_voter_of(lease, voter); });
+    for (auto& held : lease.addresses)
+      if (held.how == protection::unguarded) held.how = protection::guarded;
+  });
+}
+
+void apply_part(transaction& t, const node_name& node, const address::tracking_results& c) {
+  set_tracking(t, node, c);
+}
+
+// --- keeping the records in step with the rest of the state ---
+
+const definition* address_definition(const state& s, const holder_key& key) {
+  const auto* found = s.find(key);
+  const auto* defined = found != nullptr ? definition_of(s, key.resource, found->value.definition) : nullptr;
+  return defined != nullptr && config::is_address(*defined) ? defined : nullptr;
+}
+
+protection protection_of(const transaction& t, const holder_key& key, const lease_record& before) {
+  const auto& s = t.now();
+  if (left_alone(s, key.resource, key.node, group_of(s, key.resource))) return protection::pinned;
+  const auto known = std::ranges::find(before.addresses, key.resource, &address::held_address::resource);
+  const auto& open = s.find(key)->value.open;
+  // The node installs the gate before it adds the address.
+  const bool starts = open && open->id == t.at() && open->action == config::action::start;
+  if (known == before.addresses.end() ? starts : known->how == protection::guarded) return protection::guarded;
+  return is_stray(s, key) ? protection::surplus : protection::unguarded;
+}
+
+void follow_node(transaction& t, const node_name& node, std::set<resource_name> resources) {
+  const auto& s = t.now();
+  const auto* m = member_of(s, node);
+  if (m == nullptr) return t.erase(address_lease_key{node});
+  lease_record lease;
+  if (const auto* found = s.find(address_lease_key{node})) lease = found->value;
+
+  const auto terms = current_terms(s);
+  if (!lease.terms.empty() && lease.terms.back() != terms) lease.terms.push_back(terms);
+  if (lease.terms.empty() || lease.terms.size() > address::max_lease_terms) begin_lease(t, lease);
+
+  std::vector<address::held_address> addresses;
+  for (const auto& held : lease.addresses) resources.insert(held.resource);
+  for (const auto& resource : resources) {
+    const holder_key key{resource, 0, node, m->boot};
+    const auto* defined = address_definition(s, key);
+    if (defined == nullptr) continue;
+    if (auto ip = config::virtual_ip_of(*defined)) addresses.push_back({resource, *ip, protection_of(t, key, lease)});
+  }
+  lease.addresses = std::move(addresses);
+  lease.revoked = is_written_off(*m);
+  if (lease.addresses.empty() && !lease.expired) return t.erase(address_lease_key{node});
+  t.put(address_lease_key{node}, std::move(lease));
+}
+
+// Returns whether it has freed an address.
+bool expire_if_proved(transaction& t, const node_name& node) {
+  const auto* lease = t.now().find(address_lease_key{node});
+  if (lease == nullptr || !proves_expiry(lease->value, lease->value.lapsed_at)) return false;
+  const auto freed = guarded_addresses(t.now(), node);
+  for (const auto& key : freed) free_by_proof(t, key);
+  return !freed.empty();
+}
+
+// A node can serve an address only as its holder, so an offline node's probe would tell nothing. Without a fence
+// device that probe could be awaited for ever.
+void waive_probes(transaction& t, const node_name& node) {
+  const auto* owed = t.now().find(inventory_key{node});
+  const auto* m = member_of(t.now(), node);
+  if (owed == nullptr || m == nullptr) return;
+  if (!std::holds_alternative<lost>(m->here) && !std::holds_alternative<under_suspicion>(m->here)) return;
+  auto pending = owed->value.pending;
+  if (std::erase_if(pending, [&](const resource_name& r) { return is_address(t.now(), r); }) > 0)
+    put_inventory(t, node, owed->value.boot, std::move(pending));
+}
+
+// What a command has touched that concerns addresses. Most commands touch none of it.
+struct relevant_changes {
+  const state& s;
+  std::map<node_name, std::set<resource_name>> holders{};
+  std::set<node_name> nodes{};
+  bool affects_leases = false;
+
+  void operator()(const holder_key& key) {
+    if (address_definition(s, key) != nullptr)
+      holders[key.node].insert(key.resource);
+    else if (s.find(key) == nullptr)
+      affects_leases = true;
+  }
+  void operator()(const member_key& key) {
+    nodes.insert(key.node);
+    const auto* lease = s.find(address_lease_key{key.node});
+    const auto* m = member_of(s, key.node);
+    if (lease != nullptr && (m == nullptr || lease->value.revoked != is_written_off(*m))) affects_leases = true;
+  }
+  void operator()(const inventory_key& key) { nodes.insert(key.node); }
+  template <class Key>
+  void operator()(const Key&) {
+    affects_leases = affects_leases || std::is_same_v<Key, address_lease_key> || std::is_same_v<Key, directive_key> ||
+                     std::is_same_v<Key, configuration_key> || std::is_same_v<Key, charter_key> ||
+                     std::is_same_v<Key, assignment_key>;
+  }
+};
+
+} // namespace address_detail
+
+refusal check(const state& s, const provenance& from, const command::address_report& c) {
+  if (!s.has(feature::addresses)) return refusal::bad_level;
+  const auto* m = member_of(s, c.node);
+  if (m == nullptr) return refusal::unknown_node;
+  if (from.by.node != c.node || from.by.user) return refusal::not_its_own;
+  if (m->session != c.session) return refusal::stale_session;
+  return std::visit([&](const auto& part) { return address_detail::check_part(s, c.node, part); }, c.what);
+}
+
+void effect(transaction& t, const provenance&, const command::address_report& c) {
+  std::visit([&](const auto& part) { address_detail::apply_part(t, c.node, part); }, c.what);
+}
+
+void end_address_lease(transaction& t, const holder_key& freed) {
+  const address_lease_key key{freed.node};
+  if (t.now().find(key) == nullptr || address_detail::address_definition(t.now(), freed) == nullptr) return;
+  t.update(key, [](address::lease_record& lease) { lease.expired = true; });
+}
+
+void follow_addresses(transaction& t) {
+  if (!t.now().has(feature::addresses)) return;
+  address_detail::relevant_changes changes{t.now()};
+  for (const auto& key : t.touched()) std::visit(changes, key);
+  for (const auto& node : changes.nodes) address_detail::waive_probes(t, node);
+  if (!changes.affects_leases && changes.holders.empty()) return;
+
+  // All of them, because a holder on one node can make that on another a stray.
+  for (const auto& [key, lease] : t.now().all<address_lease_key>()) changes.holders[key.node];
+  bool freed = false;
+  for (const auto& [node, resources] : changes.holders) {
+    address_detail::follow_node(t, node, resources);
+    if (address_detail::expire_if_proved(t, node)) freed = true;
+  }
+  if (!freed) return;
+  for (const auto& [node, resources] : changes.holders) address_detail::follow_node(t, node, resources);
+}
+
+} // namespace troupe::cluster::rules

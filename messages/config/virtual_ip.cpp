@@ -1,0 +1,56 @@
+#include "messages/config/virtual_ip.hpp"
+
+#include <fmt/format.h>
+
+#include <arpa/inet.h>
+#include <array>
+#include <charconv>
+
+namespace troupe::config {
+
+agent_ref address_agent() {
+  return {std::string(builtin_standard), {}, "address"};
+}
+
+bool is_address(const resource& r) {
+  return r.agent.standard == builtin_standard && r.agent == address_agent();
+}
+
+result<virtual_ip> parse_virtual_ip(std::string_view text) {
+  const auto slash = text.find('/');
+  const std::string literal(text.substr(0, slash));
+  const int family = literal.find(':') == std::string::npos ? AF_INET : AF_INET6;
+  in6_addr raw{};
+  std::array<char, INET6_ADDRSTRLEN> canonical{};
+  if (literal.find('\0') != std::string::npos || ::inet_pton(family, literal.c_str(), &raw) != 1 ||
+      ::inet_ntop(family, &raw, canonical.data(), canonical.size()) == nullptr)
+    return failure("not an IP address. Write it like 10.0.0.200/24 or fd00::200/64");
+
+  const std::uint32_t longest = family == AF_INET ? 32 : 128;
+  virtual_ip out{canonical.data(), longest};
+  if (slash == std::string_view::npos) return out;
+  const auto digits = text.substr(slash + 1);
+  const auto* end = digits.data() + digits.size();
+  const auto read = std::from_chars(digits.data(), end, out.prefix);
+  if (read.ec != std::errc{} || read.ptr != end || out.prefix == 0 || out.prefix > longest)
+    return failure(fmt::format("the prefix length must be a number from 1 to {}", longest));
+  return out;
+}
+
+result<virtual_ip> virtual_ip_of(const resource& r) {
+  const auto ip = r.params.find("ip");
+  if (ip == r.params.end()) return failure("the parameter `ip` is missing. Set it like ip = \"10.0.0.200/24\"");
+  auto out = parse_virtual_ip(ip->second);
+  const auto interface = r.params.find("interface");
+  if (!out || interface == r.params.end()) return out;
+  if (interface->second.size() > max_interface_name)
+    return failure(fmt::format("the name of an interface has at most {} characters", max_interface_name));
+  out->interface = interface->second;
+  return out;
+}
+
+std::string to_text(const virtual_ip& address) {
+  return fmt::format("{}/{}", address.ip, address.prefix);
+}
+
+} // namespace troupe::config

@@ -1,0 +1,30 @@
+// The built-in agent troupe:address, and its parameters (feature::addresses).
+#pragma once
+
+#include "messages/config/config.hpp"
+#include "messages/types/result.hpp"
+
+namespace troupe::config {
+
+inline constexpr std::size_t max_virtual_ips = 256; // resources of this agent in one cluster
+inline constexpr std::size_t max_interface_name = 15;
+inline constexpr std::string_view builtin_standard = "troupe";
+
+struct virtual_ip {
+  std::string ip;           // as inet_ntop writes it, so that equal addresses have equal texts
+  std::uint32_t prefix = 0; // length in bits
+  std::string interface {}; // empty: the one that has an address of the same network
+  [[nodiscard]] bool is_v6() const { return ip.find(':') != std::string::npos; }
+  auto operator<=>(const virtual_ip&) const = default;
+};
+
+[[nodiscard]] agent_ref address_agent();
+[[nodiscard]] bool is_address(const resource& r);
+
+// "10.0.0.200/24" or "fd00::200/64". Without a prefix length it is a host address: /32 or /128.
+[[nodiscard]] result<virtual_ip> parse_virtual_ip(std::string_view text);
+// From the parameters `ip` and `interface`.
+[[nodiscard]] result<virtual_ip> virtual_ip_of(const resource& r);
+[[nodiscard]] std::string to_text(const virtual_ip& address); // "10.0.0.200/24"
+
+} // namespace troupe::config
