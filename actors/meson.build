@@ -11,6 +11,7 @@ subdir('consensus')
 subdir('cluster')
 subdir('detector')
 subdir('fencing')
+subdir('address')
 subdir('resource')
 subdir('watchdog')
 subdir('attributes')
@@ -26,7 +27,7 @@ subdir('console/checks')
 subdir('console/enrollment')
 subdir('console/service')
 
-actor_needs = [admission_dep, alerts_core_dep, attributes_core_dep, checks_core_dep, cluster_core_dep, consensus_codec_dep, consensus_core_dep, console_service_core_dep,
+actor_needs = [address_core_dep, admission_dep, alerts_core_dep, attributes_core_dep, checks_core_dep, cluster_core_dep, consensus_codec_dep, consensus_core_dep, console_service_core_dep,
   detector_core_dep, fencing_core_dep, gossip_codec_dep, history_core_dep, inquiry_core_dep, node_core_dep, drain_dep,
   operations_core_dep, resource_core_dep, supervisor_core_dep, transport_dep, watchdog_core_dep, watching_dep, caf_dep, fmt_dep]
 actors_lib = static_library('actors', actor_sources, include_directories: root_inc, dependencies: actor_needs,

@@ -59,6 +59,12 @@ caf::actor spawn_executor(root_actor* self) {
   s.replica = state.replica;
   s.root = caf::actor_cast<caf::actor>(self);
   s.agents = state.options.resource_agents;
+  s.links = state.links;
+  s.address_bugs = {.lapses_early = planted(self, "lapse-early"),
+                    .needs_no_grants = planted(self, "lease-without-grants"),
+                    .keeps_freed_addresses = planted(self, "keep-freed-address"),
+                    .gates_in_maintenance = planted(self, "gate-in-maintenance"),
+                    .skips_announcements = planted(self, "skip-announcements")};
   s.acts_of_any_session = planted(self, "acts-from-log");
   s.ignores_limit = planted(self, "ignore-max-operations");
   s.believes_in_nothing = planted(self, "skip-probe");

@@ -80,9 +80,30 @@ std::optional<agents::exited> why_not_called(const agents::ocf::installation& wh
                             where.no_commands + "\n"};
 }
 
+// The keeper of addresses carries it out. Validation has refused every feature that needs another action.
+void set_address_call(agent_call& out, const agents::ocf::operation& op) {
+  out.call.timeout = op.timeout;
+  config::resource defined;
+  defined.params = op.params;
+  const auto ip = config::virtual_ip_of(defined);
+  if (!ip) {
+    out.refused = agents::exited{static_cast<int>(agents::ocf::code::configured), false, {},
+                                 std::string(agents::ocf::exit_reason_prefix) + ip.error().text + "\n"};
+    return;
+  }
+  const auto what = op.action == "start"  ? address::action::start
+                    : op.action == "stop" ? address::action::stop
+                                          : address::action::monitor;
+  out.on_address = address::call{what, resource_name{op.resource}, *ip, op.timeout};
+}
+
 agent_call made(const agent_place& here, const agents::ocf::operation& op) {
   agent_call out;
   out.agent = name_of(op.agent);
+  if (op.agent == config::address_agent()) {
+    set_address_call(out, op);
+    return out;
+  }
   if (op.agent.standard == "systemd") {
     out.unit = on_unit(op);
     out.call.timeout = op.timeout;

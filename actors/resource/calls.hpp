@@ -4,6 +4,7 @@
 // in order: not_started with "no such file" means the next one.
 #pragma once
 
+#include "actors/address/call.hpp"
 #include "actors/resource/wanted.hpp"
 #include "agents/ocf/operation.hpp"
 #include "agents/systemd/operation.hpp"
@@ -21,6 +22,7 @@ struct agent_call {
   std::optional<agents::systemd::operation> unit{}; // what is to be done to it; then there are no candidates
   std::string script{};              // of an init script: what it is asked, in OCF's words; its answer is in its own
   std::string agent;                 // its name, for notes: "ocf:heartbeat:IPaddr2"
+  std::optional<address::call> on_address{}; // of the agent troupe:address; then there are no candidates
 };
 
 struct agent_place { // where agents are on this node, and what it is called

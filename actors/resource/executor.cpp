@@ -1,5 +1,6 @@
 #include "actors/resource/executor.hpp"
 
+#include "actors/address/keeper.hpp"
 #include "actors/history/describe.hpp"
 #include "actors/resource/act_text.hpp"
 
@@ -196,10 +197,18 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
     change_mode(self);
   };
   return {
-      [=](const cluster::state_is& s) { self->state.view->take(*s.whole), has_read(s.more); },
-      [=](const cluster::state_changed& s) { self->state.view->take(*s.what), has_read(s.more); },
+      [=](const cluster::state_is& s) {
+        follow_addresses(self, *s.whole);
+        self->state.view->take(*s.whole), has_read(s.more);
+      },
+      [=](const cluster::state_changed& s) {
+        follow_addresses(self, *s.what);
+        self->state.view->take(*s.what), has_read(s.more);
+      },
+      [=](address::run_call& r) { self->send(keeper_of(self), std::move(r)); },
       [=](const cluster::leader_is&) {}, // who leads is nothing to us; when it was heard, the replica is asked
       [=](const session_is& s) {
+        tell_keeper(self, s.session);
         // In any other mode a rejoin is about to be asked for, which brings another session.
         if (std::holds_alternative<open>(self->state.mode)) {
           self->state.view->session_is(s.session);

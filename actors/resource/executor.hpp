@@ -20,6 +20,7 @@
 // the time.
 #pragma once
 
+#include "actors/address/plants.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/resource/contact_watch.hpp"
@@ -42,12 +43,14 @@ struct executor_settings {
   caf::actor ledger;
   caf::actor replica;
   caf::actor root;
+  caf::actor links;
   agents::ocf::installation agents;
   std::size_t at_once = least_operations; // trouped: twice the processors, where that is more
   bool ignores_limit = false;             // plants
   bool acts_of_any_session = false;
   bool believes_in_nothing = false;       // what a probe has found is told as nothing
   bool tells_first_finding = false;       // of what an instance's monitors find only the first word is told
+  address::planted_bugs address_bugs{};
 };
 
 struct instance_entry {
@@ -85,6 +88,12 @@ struct stray_sweep {
   std::set<instance> stopped;
 };
 inline constexpr const char* swept_because = "it was started outside the cluster and may also run on another node";
+
+struct address_keeper {
+  caf::actor actor;                     // spawned when the first address appears
+  std::optional<log_index> first_state; // a session that began before it may have votes of a crashed keeper in flight
+  session_id session;
+};
 
 struct starting {
   std::size_t left = 0; // operations of an earlier life that are being ended
@@ -129,6 +138,7 @@ struct executor_state {
   glances rounds;
   stray_sweep strays;
   debug_outputs debug_starts;
+  address_keeper addresses;
   env::alarm alarm;
 };
 using executor_actor = caf::stateful_actor<executor_state, watching::observed<caf::event_based_actor>>;
@@ -149,6 +159,12 @@ void on_stop_all(executor_actor* self, const stop_all& request);
 void on_stop_locally(executor_actor* self, const stop_locally& request);
 void change_mode(executor_actor* self);
 std::string mode_text(const executor_mode& m);
+
+// executor_addresses.cpp
+const caf::actor& keeper_of(executor_actor* self); // spawned if there is none
+void follow_addresses(executor_actor* self, const cluster::state& whole);
+void follow_addresses(executor_actor* self, const cluster::delta& changed);
+void tell_keeper(executor_actor* self, session_id session);
 
 // executor_host.cpp
 void sample_load(executor_actor* self);

@@ -276,7 +276,7 @@ void lifecycle::stop_what_has_left(const act_job& j, instant now, effects& out) 
 }
 
 void lifecycle::launch(calling c, instant now, effects& out) {
-  bool nowhere = c.call.programs.empty() && !c.call.unit;
+  bool nowhere = c.call.programs.empty() && !c.call.unit && !c.call.on_address;
   c.until = now + c.call.call.timeout;
   auto refused = c.call.refused;
   state_ = std::move(c);
@@ -291,6 +291,11 @@ void lifecycle::call(instant now, effects& out) {
   c.again.reset();
   if (c.health) return call_health_check(now, out);
   if (c.call.unit) return call_for_unit(now, out);
+  if (c.call.on_address) {
+    const auto* act = std::get_if<act_job>(&c.what);
+    c.call.on_address->as_of = act != nullptr ? act->id : log_index{wanted_.session.value};
+    return out.push_back(call_address{next_call(), *c.call.on_address});
+  }
   auto run = c.call.call;
   run.arguments[0] = c.call.programs[c.candidate];
   since_ = now;

@@ -68,6 +68,10 @@ struct run_program {
   agents::scope_name scope;
   agents::command call;
 };
+struct call_address {
+  call_number number;
+  address::call what;
+};
 struct end_scope {
   call_number number;
   agents::scope_name scope;
@@ -96,7 +100,7 @@ struct launch_failed { // the host had no means to launch a program
   std::string error;
 };
 using effect = std::variant<ask_turn, give_turn_back, run_program, end_scope, end_slice, list_processes, tell,
-                            hear_of_ends, lone_stop_ended, launch_failed>;
+                            hear_of_ends, lone_stop_ended, launch_failed, call_address>;
 using effects = std::vector<effect>;
 
 class lifecycle {

@@ -21,7 +21,7 @@ resource_core_lib = static_library('resource_core',
 resource_core_dep = declare_dependency(link_with: resource_core_lib, include_directories: root_inc,
   dependencies: [cluster_core_dep, agents_dep, env_dep, history_core_dep, fmt_dep])
 
-actor_sources += files('executor.cpp', 'executor_host.cpp', 'executor_modes.cpp', 'executor_units.cpp', 'resource_actor.cpp')
+actor_sources += files('executor.cpp', 'executor_addresses.cpp', 'executor_host.cpp', 'executor_modes.cpp', 'executor_units.cpp', 'resource_actor.cpp')
 
 unit_tests += [['resource',
   files(

@@ -1,5 +1,6 @@
 #include "actors/resource/resource_actor.hpp"
 
+#include "actors/address/keeper.hpp"
 #include "actors/resource/call_details.hpp"
 #include "actors/resource/debug_output.hpp"
 #include "actors/resource/effect_text.hpp"
@@ -34,6 +35,9 @@ void carry_out_one(instance_actor* self, run_program& e) {
     e.call.environment["OCF_TRACE_FILE"] = "/dev/stderr";
   }
   self->state.env->processes.run(e.scope, std::move(e.call), told_as(self, e.number));
+}
+void carry_out_one(instance_actor* self, call_address& e) {
+  self->send(self->state.set.executor, address::run_call{std::move(e.what), told_as(self, e.number)});
 }
 void carry_out_one(instance_actor* self, end_scope& e) {
   self->state.env->processes.end_scope(e.scope, kill_grace, told_as(self, e.number));

@@ -1,0 +1,60 @@
+// When to send gratuitous ARP or a neighbour advertisement for each address that this node has. Pure.
+#pragma once
+
+#include "actors/address/timing.hpp"
+#include "messages/config/virtual_ip.hpp"
+
+#include <array>
+#include <map>
+#include <vector>
+
+namespace troupe::address {
+
+class announcer {
+public:
+  // Announcements can be lost, so each is repeated. The last pause recurs, for partitions that this node cannot notice.
+  static constexpr std::array<duration, 5> pauses{std::chrono::milliseconds{100}, std::chrono::milliseconds{400},
+                                                  std::chrono::milliseconds{1500}, std::chrono::seconds{3},
+                                                  std::chrono::minutes{1}};
+
+  void is_present(const config::virtual_ip& address, bool has_carrier, instant now) {
+    auto& e = entries_.try_emplace(address.ip, entry{address, now}).first->second;
+    if (has_carrier && !e.has_carrier) e = {address, now};
+    e.has_carrier = has_carrier;
+  }
+  void is_gone(const std::string& ip) { entries_.erase(ip); }
+  template <class Predicate>
+  void keep_only(Predicate keeps) {
+    std::erase_if(entries_, [&](const auto& each) { return !keeps(each.first); });
+  }
+  void begin_again(instant now) {
+    for (auto& [ip, e] : entries_) e = {e.address, now, 0, e.has_carrier};
+  }
+
+  [[nodiscard]] std::vector<config::virtual_ip> due(instant now) {
+    std::vector<config::virtual_ip> addresses;
+    for (auto& [ip, e] : entries_) {
+      if (now < e.at) continue;
+      addresses.push_back(e.address);
+      e.at = now + pauses.at(e.step);
+      e.step = std::min(e.step + 1, pauses.size() - 1);
+    }
+    return addresses;
+  }
+  [[nodiscard]] std::optional<instant> next_deadline() const {
+    std::optional<instant> earliest;
+    for (const auto& [ip, e] : entries_) keep_earlier(earliest, e.at);
+    return earliest;
+  }
+
+private:
+  struct entry {
+    config::virtual_ip address;
+    instant at{};
+    std::size_t step = 0;
+    bool has_carrier = true;
+  };
+  std::map<std::string, entry> entries_;
+};
+
+} // namespace troupe::address

@@ -1,0 +1,137 @@
+// The holder's side of the lease protocol (docs/SAFETY_ADDRESSES.md): keeps the gates in line with this node's lease
+// record, and carries out the operations of the agent troupe:address. Pure.
+//
+// One call of the host is in progress at a time. Before follow() is first called, only operations that need no lease
+// are carried out, and no gate is changed.
+#pragma once
+
+#include "actors/address/announcer.hpp"
+#include "actors/address/call.hpp"
+#include "actors/address/renewal.hpp"
+#include "agents/address/host.hpp"
+#include "agents/processes.hpp"
+
+#include <deque>
+
+namespace troupe::address {
+
+using agents::address::gate;
+using agents::address::gates;
+
+// A firewall reload can fail one call. After this many a start fails.
+inline constexpr std::uint32_t max_firewall_failures = 3;
+
+// Calls of the host. Each is answered with host_done(), and `inspect` with inspected().
+struct start_timer {
+  duration length;
+};
+struct set_gates {
+  gates all;
+  bool swap_timers = false;
+};
+struct add_address {
+  config::virtual_ip address;
+};
+struct remove_address {
+  std::string ip;
+};
+struct inspect {
+  agents::address::question what;
+};
+// These have no answer.
+struct open_gates { // set_gates, queued behind the call in progress
+  gates all;
+};
+struct announce {
+  config::virtual_ip address;
+};
+struct call_result {
+  std::uint64_t id = 0;
+  agents::exited how;
+};
+// A lease_confirmed is to be submitted, and answered with confirmation_ended().
+using output = std::variant<start_timer, set_gates, add_address, remove_address, inspect, open_gates, announce,
+                            call_result, requests, lease_confirmed>;
+
+class holder {
+public:
+  holder(std::uint64_t first_round, planted_bugs bugs)
+    : renewal_(first_round, bugs)
+    , bugs_(bugs) {}
+
+  // This node's record, or nullptr. The daemon must have applied its own join.
+  void follow(const lease_record* lease, log_index version, log_index applied, instant now);
+  void advance(log_index applied) { applied_ = applied; }
+  void request(std::uint64_t id, call what, instant now); // replaces a waiting call for the same resource
+  void answered(const node_name& voter, const lease_answer& answer, instant now);
+  void peer_returned(instant now) { announcer_.begin_again(now); }
+  void host_done(const result<void>& outcome, instant now);
+  void inspected(const result<agents::address::survey>& found, instant now);
+  void confirmation_ended(bool accepted, instant now);
+
+  // What to do now. Call it after each input, and at next_deadline().
+  [[nodiscard]] std::vector<output> next(instant now);
+  [[nodiscard]] std::optional<instant> next_deadline() const;
+
+  [[nodiscard]] const std::string& firewall_error() const { return firewall_error_; }
+  [[nodiscard]] bool is_starved(instant now) const; // gates are closed for lack of grants
+
+private:
+  struct open_call {
+    std::uint64_t id = 0;
+    call what;
+    instant deadline{};
+    bool answered = false; // it has timed out while the host is still at work
+  };
+  struct reading_gates {};
+  struct cleaning {
+    std::string ip;
+  };
+  using host_call = std::variant<std::monostate, reading_gates, start_timer, set_gates, cleaning, open_call>;
+
+  // holder.cpp
+  [[nodiscard]] gates wanted_gates(bool has_timer) const;
+  [[nodiscard]] bool may_confirm(instant now) const;
+  [[nodiscard]] duration renewal_margin() const;
+  void find_leftovers();
+  void open_pinned_gates();
+  void begin_host_call(instant now);
+  void firewall_done(const result<void>& outcome, instant now);
+  void gates_read(const result<agents::address::survey>& found, instant now);
+
+  // holder_calls.cpp
+  [[nodiscard]] const held_address* entry_of(const resource_name& resource) const;
+  [[nodiscard]] bool can_begin(const call& c, instant now) const;
+  [[nodiscard]] std::optional<std::string> cannot_succeed(const call& c) const;
+  [[nodiscard]] bool is_being_removed(const std::string& ip) const;
+  void reply(const open_call& c, agents::exited how);
+  void end_hopeless_calls(instant now);
+  void begin_call(instant now);
+  void call_done(const open_call& c, const result<void>& outcome, instant now);
+  void monitor_done(const open_call& c, const result<agents::address::survey>& found, instant now);
+
+  [[nodiscard]] bool is_idle() const { return std::holds_alternative<std::monostate>(busy_); }
+
+  renewal renewal_;
+  announcer announcer_;
+  planted_bugs bugs_;
+  std::optional<log_index> applied_; // unset: not joined yet
+  std::optional<lease_record> lease_;
+  log_index version_;
+
+  std::optional<gates> gates_;      // as last requested; unset: not read yet
+  bool gates_in_doubt_ = false;     // the last request has failed
+  std::set<std::string> leftovers_; // freed addresses that may still be on an interface
+  std::set<resource_name> stopped_; // they need no gate, which would outlive a daemon that exits without quorum
+  std::string firewall_error_;
+  std::uint32_t firewall_failures_ = 0; // since gates were last set
+  std::optional<instant> firewall_retry_, cleanup_retry_, confirm_retry_;
+
+  host_call busy_;
+  std::deque<open_call> calls_; // at most one for each resource
+  bool confirming_ = false;
+  log_index confirmed_; // the version
+  std::vector<output> out_;
+};
+
+} // namespace troupe::address

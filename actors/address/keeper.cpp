@@ -1,0 +1,231 @@
+#include "actors/address/keeper.hpp"
+
+#include "actors/links/messages.hpp"
+#include "messages/address/codec.hpp"
+
+namespace troupe::address {
+
+namespace keeper_detail {
+
+constexpr const char* no_host = "this daemon cannot manage addresses";
+
+void settle(keeper_actor* self);
+
+void say(keeper_actor* self, env::log_level level, const std::string& text) {
+  self->state.env->log.write(level, "addresses", text);
+}
+
+// The host answers from any thread, perhaps after this actor has ended.
+template <class Message>
+auto answer_to(keeper_actor* self) {
+  return [here = caf::actor_cast<caf::actor_addr>(self)](auto outcome) {
+    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, Message{std::move(outcome)});
+  };
+}
+
+// Calls `then` with the outcome, or with nullptr if the ledger has not taken the command.
+template <class Then>
+void submit(keeper_actor* self, const char* lane, report_body what, Then then) {
+  auto& state = self->state;
+  command::command c;
+  c.from.why = std::holds_alternative<lease_lapsed>(what) ? reason::deadline_due : reason::result;
+  c.from.by.node = state.set.self;
+  c.what = command::address_report{state.set.self, state.session, std::move(what)};
+  self->request(state.set.ledger, caf::infinite, cluster::submit{lane, std::move(c)})
+      .then([self, then](const cluster::told_outcome& told) { then(&told.answer), settle(self); },
+            [self, then](const caf::error&) { then(nullptr), settle(self); });
+}
+
+void post(keeper_actor* self, const node_name& to, const lease_message& message) {
+  auto& set = self->state.set;
+  if (to == set.self) return self->send(self, links::delivered{to, {}, encode(message)});
+  self->send(set.links, links::post{to, transport::route::datagram, transport::message_kind::lease, encode(message)});
+}
+
+struct carry_out {
+  keeper_actor* self;
+  agents::address::host* host;
+
+  template <class Call>
+  void change(Call run) const {
+    if (host == nullptr) return self->send(self, host_answered{failure(no_host)});
+    run(answer_to<host_answered>(self));
+  }
+  void operator()(const start_timer& c) const {
+    change([&](auto done) { host->start_timer(c.length, std::move(done)); });
+  }
+  void operator()(const set_gates& c) const {
+    change([&](auto done) { host->set_gates(c.all, c.swap_timers, std::move(done)); });
+  }
+  void operator()(const add_address& c) const {
+    change([&](auto done) { host->add(c.address, std::move(done)); });
+  }
+  void operator()(const remove_address& c) const {
+    change([&](auto done) { host->remove(c.ip, std::move(done)); });
+  }
+  void operator()(const inspect& c) const {
+    if (host == nullptr) return self->send(self, host_inspected{failure(no_host)});
+    host->inspect(c.what, answer_to<host_inspected>(self));
+  }
+  void operator()(const open_gates& c) const {
+    if (host != nullptr) host->set_gates(c.all, false, [](const result<void>&) {});
+  }
+  void operator()(const announce& c) const {
+    if (host != nullptr) host->announce(c.address);
+  }
+  void operator()(const call_result& r) const { self->state.calls.extract(r.id).mapped()(r.how); }
+  void operator()(const requests& r) const {
+    for (const auto& voter : r.to) post(self, voter, r.what);
+  }
+  void operator()(const lease_confirmed& c) const {
+    submit(self, "address-lease", c, [actor = self](const outcome* answer) {
+      actor->state.holds->confirmation_ended(answer != nullptr && answer->refused == refusal::none, env::now_of(actor));
+    });
+  }
+};
+
+void log_changes(keeper_actor* self, instant now) {
+  auto& state = self->state;
+  const auto& error = state.holds->firewall_error();
+  if (error != state.logged_error && !error.empty()) say(self, env::log_level::warning, error);
+  state.logged_error = error;
+  const bool starved = state.holds->is_starved(now);
+  if (starved && !state.logged_starvation)
+    say(self, env::log_level::warning, "addresses are not served: the voters do not renew the lease of this node");
+  state.logged_starvation = starved;
+}
+
+void settle(keeper_actor* self) {
+  auto& state = self->state;
+  const auto now = env::now_of(self);
+  for (const auto& vote : state.grants->due(now))
+    submit(self, "address-votes", vote, [self, vote](const outcome* answer) {
+      if (answer != nullptr) return self->state.grants->decided(vote, answer->index);
+      self->state.grants->not_submitted(vote, env::now_of(self));
+    });
+  for (const auto& each : state.holds->next(now)) std::visit(carry_out{self, state.env->addresses}, each);
+  log_changes(self, now);
+  auto deadline = state.holds->next_deadline();
+  keep_earlier(deadline, state.grants->next_deadline());
+  state.alarm.move(self, deadline);
+}
+
+void follow(keeper_actor* self, bool leases_changed) {
+  auto& state = self->state;
+  const bool begins = !state.follows && state.session.value != 0 && state.applied.value >= state.session.value;
+  state.follows = state.follows || begins;
+  if (!state.follows) return;
+  if (leases_changed || begins) {
+    const auto now = env::now_of(self);
+    const auto own = state.leases.find(state.set.self);
+    state.grants->follow(state.leases, state.applied, now);
+    state.holds->follow(own != state.leases.end() ? &own->second : nullptr, state.own_version, state.applied, now);
+  } else {
+    state.grants->advance(state.applied);
+    state.holds->advance(state.applied);
+  }
+  settle(self);
+}
+
+void take(keeper_state& state, const node_name& node, const cluster::entry<lease_record>* lease) {
+  if (node == state.set.self) state.own_version = lease != nullptr ? lease->version : log_index{};
+  if (lease != nullptr)
+    state.leases[node] = lease->value;
+  else
+    state.leases.erase(node);
+}
+
+void on_state(keeper_actor* self, const cluster::state& s) {
+  auto& state = self->state;
+  state.applied = s.index();
+  state.leases.clear();
+  state.own_version = {};
+  for (const auto& [key, lease] : s.all<cluster::address_lease_key>()) take(state, key.node, &lease);
+  follow(self, true);
+}
+
+void on_delta(keeper_actor* self, const cluster::delta& d) {
+  auto& state = self->state;
+  state.applied = d.at;
+  bool leases_changed = false;
+  for (const auto& change : d.changes) {
+    if (const auto* c = std::get_if<cluster::row_change<cluster::address_lease_key>>(&change)) {
+      take(state, c->key.node, c->now ? &*c->now : nullptr);
+      leases_changed = true;
+    }
+    const auto* m = std::get_if<cluster::row_change<cluster::member_key>>(&change);
+    const bool has_joined = m != nullptr && m->now && m->now->value.session.value == m->now->version.value;
+    if (has_joined) state.holds->peer_returned(env::now_of(self));
+  }
+  follow(self, leases_changed);
+}
+
+void on_message(keeper_actor* self, const links::delivered& d) {
+  auto& state = self->state;
+  const auto message = decode<lease_message>(d.payload);
+  if (!message || !state.follows) return;
+  const auto now = env::now_of(self);
+  if (const auto* request = std::get_if<lease_request>(&*message))
+    post(self, d.from, state.grants->answer(d.from, *request, now));
+  else
+    state.holds->answered(d.from, std::get<lease_answer>(*message), now);
+  settle(self);
+}
+
+} // namespace keeper_detail
+
+caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::directory_ptr& directory,
+                     keeper_settings set) {
+  namespace detail = keeper_detail;
+  auto& state = self->state;
+  self->publish(directory, "node/addresses", "address keeper");
+  state.env = env;
+  state.grants.emplace(set.self, set.bugs);
+  state.holds.emplace(env->entropy.number(), set.bugs);
+  state.set = std::move(set);
+  const auto handle = caf::actor_cast<caf::actor>(self);
+  self->send(state.set.ledger, cluster::watch_state{handle});
+  self->send(state.set.links, links::subscribe{transport::message_kind::lease, handle});
+  return {
+      [=](const cluster::state_is& s) { detail::on_state(self, *s.whole); },
+      [=](const cluster::state_changed& c) { detail::on_delta(self, *c.what); },
+      [=](const cluster::leader_is&) {},
+      [=](const joined_as& j) {
+        self->state.session = j.session;
+        detail::follow(self, false);
+      },
+      [=](const links::delivered& d) { detail::on_message(self, d); },
+      [=](run_call& r) {
+        const auto id = ++self->state.last_call;
+        self->state.calls.emplace(id, std::move(r.on_end));
+        self->state.holds->request(id, std::move(r.what), env::now_of(self));
+        detail::settle(self);
+      },
+      [=](const host_answered& h) {
+        self->state.holds->host_done(h.outcome, env::now_of(self));
+        detail::settle(self);
+      },
+      [=](const host_inspected& h) {
+        self->state.holds->inspected(h.found, env::now_of(self));
+        detail::settle(self);
+      },
+      [=](env::wake w) {
+        if (self->state.alarm.rang(w)) detail::settle(self);
+      },
+  };
+}
+
+bool needs_keeper(const cluster::state& s) {
+  return !s.all<cluster::address_lease_key>().empty() ||
+         std::ranges::any_of(s.config().value.resources, config::is_address);
+}
+
+bool needs_keeper(const cluster::delta& d) {
+  return std::ranges::any_of(d.changes, [](const cluster::change& change) {
+    const auto* c = std::get_if<cluster::row_change<cluster::configuration_key>>(&change);
+    return std::holds_alternative<cluster::row_change<cluster::address_lease_key>>(change) ||
+           (c != nullptr && c->now && std::ranges::any_of(c->now->value.value.resources, config::is_address));
+  });
+}
+
+} // namespace troupe::address

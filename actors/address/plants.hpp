@@ -1,0 +1,14 @@
+// Bugs that the simulator injects to test its judges.
+#pragma once
+
+namespace troupe::address {
+
+struct planted_bugs {
+  bool lapses_early = false;
+  bool needs_no_grants = false;
+  bool keeps_freed_addresses = false;
+  bool gates_in_maintenance = false;
+  bool skips_announcements = false;
+};
+
+} // namespace troupe::address
