@@ -1,7 +1,7 @@
 // The operations of the agent troupe:address. Their results are those that an OCF agent would give.
 #include "actors/address/holder.hpp"
 #include "agents/ocf/exit_codes.hpp"
-#include "agents/ocf/output.hpp"
+#include "agents/ocf/operation.hpp"
 
 #include <csignal>
 
