@@ -56,6 +56,7 @@ public:
     , node_(p.remaining.at(0)) {}
 
   [[nodiscard]] decision next() const {
+    if (auto result = early_result()) return wind_down(*result);
     if (p_.fenced) return fail(own::node_fenced);
     if (auto end = interruption(c_)) return ending_with(*end);
     const auto* m = cluster::member_of(s_, node_);
@@ -71,6 +72,28 @@ public:
   }
 
 private:
+  [[nodiscard]] std::optional<final_result> early_result() const {
+    if (!c_.operation.cancelled_by.empty()) return interruption(c_);
+    if (p_.client == command_state::failed)
+      return final_result{ending::failed, {.kind = own::command_failed, .node = node_, .detail = p_.failure}, true};
+    if (p_.client == command_state::unknown) return final_result{ending::failed, {own::result_unknown, node_}, true};
+    return std::nullopt;
+  }
+
+  // The end of the operation frees the node's vote, so it waits while the command can still take the node offline.
+  [[nodiscard]] decision wind_down(const final_result& result) const {
+    const auto* m = cluster::member_of(s_, node_);
+    const bool overdue = !c_.operation.deadline || c_.seen.now >= *c_.operation.deadline;
+    if (!is_patching(p_) || p_.fenced || overdue || m == nullptr || !m->configured) return ending_with(result);
+    if (is_online() && has_rebooted()) return ending_with(result);
+    const bool may_run = p_.client == command_state::running || p_.client == command_state::unknown;
+    const bool will_reboot = p_.client == command_state::succeeded && what_.expect_reboot;
+    if (may_run || will_reboot || !is_online()) return waiting({own::reserved_for_command, node_});
+    if (p_.stays_up) return ending_with(result);
+    const auto pause = p_.client == command_state::disconnected ? pause_after_disconnection() : what_.pause;
+    return waiting({has_been_online_for(pause) ? own::reserved_for_check : own::reserved_for_command, node_});
+  }
+
   [[nodiscard]] decision check() const {
     if (c_.operation.admitted) {
       if (p_.client == command_state::none) return await_client(); // no node is drained for a client that has gone
@@ -124,7 +147,7 @@ private:
       p.touched = true;
       return advance(std::move(p));
     }
-    return p_.stays_up ? fail(own::result_unknown) : watch_for_shutdown(std::max(what_.pause, brief_patience));
+    return watch_for_shutdown(pause_after_disconnection());
   }
 
   // `reboot` returns before the node goes down, so an online node is not necessarily back.
@@ -135,8 +158,7 @@ private:
   }
 
   [[nodiscard]] decision watch_for_shutdown(duration pause) const {
-    const bool watched = p_.online_since && c_.seen.now - *p_.online_since >= pause;
-    return waiting({watched ? own::shutdown_check : own::pausing, node_});
+    return waiting({has_been_online_for(pause) ? own::shutdown_check : own::pausing, node_});
   }
 
   [[nodiscard]] decision restore() const {
@@ -223,6 +245,10 @@ private:
 
   [[nodiscard]] drain_options options() const { return {.allow_outage = what_.allow_outage}; }
   [[nodiscard]] bool is_online() const { return cluster::acting_session(s_, node_).has_value(); }
+  [[nodiscard]] bool has_been_online_for(duration pause) const {
+    return p_.online_since && c_.seen.now - *p_.online_since >= pause;
+  }
+  [[nodiscard]] duration pause_after_disconnection() const { return std::max(what_.pause, brief_patience); }
   // Not by the boot's number: a node that was only assumed to be dead gets a new one.
   [[nodiscard]] bool has_rebooted() const { return cluster::member_of(s_, node_)->boot_mark != p_.boot_mark; }
 

@@ -52,6 +52,18 @@ struct updating : stage {
     REQUIRE(tell(event::stays_up) == refusal::none);
     work();
   }
+  void confirm_no_shutdown() {
+    clock += 3s;
+    work();
+    REQUIRE(tell(event::stays_up) == refusal::none);
+    work();
+  }
+  void cancel() { REQUIRE(operator_says(command::operation_cancelled{id, "rolling-update"}) == refusal::none); }
+  // n2 is online, so only its reservation keeps n3 from leaving.
+  [[nodiscard]] bool reserves_n2() const {
+    const auto obstacle = cluster::can_spare(s, n3).obstacle;
+    return obstacle && obstacle->kind == causes::voter_reserved && obstacle->operation == id;
+  }
   void shut_down(const char* name) {
     REQUIRE(say(command::node_left{node_name{name}, session(name)}, name) == refusal::none);
   }
@@ -107,9 +119,9 @@ TEST_CASE("rolling update: after a closed connection only a graceful reboot coun
     expected = own::unclean_reboot;
   }
   SUBCASE("no reboot") {
-    c.clock += 3s;
-    c.work();
-    c.tell(event::stays_up);
+    c.confirm_no_shutdown();
+    CHECK(c.reserves_n2());
+    c.clock += 31min;
     expected = own::result_unknown;
   }
   c.work();
@@ -143,6 +155,9 @@ TEST_CASE("rolling update: a failure leaves the node in standby until it is resu
   updating c;
   c.start_command();
   c.tell(event::failed);
+  c.work();
+  CHECK(c.reserves_n2());
+  c.confirm_no_shutdown();
   const auto first = c.id;
   CHECK(c.failure() == own::command_failed);
   CHECK(c.shown()->runner.empty());
@@ -225,6 +240,92 @@ TEST_CASE("rolling update: a resource that fails on the patched node stops it") 
   c.advance(c.id);
   CHECK(c.failure() == own::failed_after_command);
   CHECK(c.in_standby(n2));
+}
+
+TEST_CASE("rolling update: after a cancellation the node stays reserved while the command can take it offline") {
+  for (const bool by_directive : {false, true}) {
+    updating c;
+    c.start_command();
+    if (by_directive)
+      REQUIRE(c.operator_says(command::directive{.kind = directive_kind::rolling, .lifted = true}) == refusal::none);
+    else
+      c.cancel();
+    c.work();
+    CHECK(c.reserves_n2());
+    CHECK(c.operation(c.id).waits_for == cause{own::reserved_for_command, n2});
+    CHECK(c.shown() == nullptr);
+    CHECK(c.refusal_of(leave{n3}) == causes::voter_reserved);
+    REQUIRE(c.tell(event::succeeded) == refusal::none);
+    c.work();
+    CHECK(c.reserves_n2());
+    c.confirm_no_shutdown();
+    CHECK(c.failure() == causes::cancelled);
+    CHECK_FALSE(cluster::can_spare(c.s, n3).obstacle);
+    CHECK(c.in_standby(n2));
+    CHECK(c.progress().done.empty());
+    CHECK(c.shown() == nullptr);
+  }
+}
+
+TEST_CASE("rolling update: without its client a cancelled update ends by a reboot, its time limit or a confirmation") {
+  updating c;
+  c.start_command();
+  c.cancel();
+  c.cancel(); // a repetition confirms nothing
+  c.operator_says(command::directive{directive_kind::standby, "n2", true});
+  CHECK_FALSE(c.in_standby(n2));
+  SUBCASE("reboot") {
+    c.shut_down("n2");
+    CHECK_FALSE(c.advance(c.id).result);
+    c.join("n2", 2);
+  }
+  SUBCASE("time limit") {
+    c.join("n2"); // only the daemon has restarted
+    c.clock += 30min;
+    c.advance(c.id);
+    CHECK(c.reserves_n2());
+    c.clock += 3min;
+  }
+  SUBCASE("confirmation") {
+    CHECK(c.say(command::operation_reported{c.id, {n3, event::released}}, "n1", "bob (1001)") == refusal::stale_if);
+    CHECK(c.say(command::operation_reported{c.id, {n2, event::released}}, "n1", "bob (1001)") == refusal::none);
+  }
+  CHECK(c.advance(c.id).result.value().how == ending::cancelled);
+  CHECK(cluster::reserver_of(c.s, n2) == nullptr);
+  CHECK_FALSE(c.in_standby(n2));
+}
+
+TEST_CASE("rolling update: a cancellation before the command ends it at once") {
+  updating c;
+  c.tell(event::logged_in);
+  c.work();
+  c.cancel();
+  CHECK(c.failure() == causes::cancelled);
+  CHECK(c.s.all<cluster::directive_key>().empty());
+}
+
+TEST_CASE("rolling update: another update does not end the reservation of a cancelled one") {
+  updating c;
+  c.start_command();
+  c.cancel();
+  const auto second = c.request(rolling_update{.nodes = {n3}});
+  c.advance(second);
+  c.clock += 3s;
+  CHECK(c.advance(second).result.value().why.kind == causes::voter_reserved);
+  CHECK(c.reserves_n2());
+}
+
+TEST_CASE("rolling update: one whose result is unknown can be resumed without a takeover") {
+  updating c;
+  c.start_command();
+  c.tell(event::disconnected);
+  c.confirm_no_shutdown();
+  REQUIRE(c.shown()->runner.empty());
+  c.id = c.request(rolling_update{.resumes = rolling_resumption{c.shown()->sequence}});
+  CHECK(c.reserves_n2());
+  c.start_command();
+  c.complete_command();
+  CHECK_FALSE(c.in_standby(n2));
 }
 
 } // namespace troupe::operations::rolling_test

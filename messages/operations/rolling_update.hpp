@@ -19,6 +19,7 @@ enum class command_state : std::uint8_t {
   failed,
   disconnected,
   interrupted, // an earlier client started the command, and reported no result
+  unknown,     // disconnected, and the node has stayed up. The client has ended, but the command may still run
 };
 
 struct rolling_update_progress {
@@ -41,8 +42,15 @@ struct rolling_update_progress {
   stamp failures_since{};                      // later failures on the node stop the update
   std::vector<resource_name> failed_probes{};  // these failed there before, and fail again after each boot
   std::vector<resource_name> lost_primaries{}; // the drain has left these without a primary
+  std::string failure{};                       // of the command; only for display
   bool operator==(const rolling_update_progress&) const = default;
 };
+
+// The command has started, and the node is not yet known to stay online. An update that stops now stays open, so that
+// the node stays reserved.
+inline bool is_patching(const rolling_update_progress& p) {
+  return p.client >= command_state::running && p.step != command::rolling_step::restore;
+}
 
 // Continues the update that the `rolling` directive describes.
 struct rolling_resumption {
@@ -85,6 +93,7 @@ enum class rolling_event : std::uint8_t {
   failed,
   disconnected,
   stays_up,
+  released, // from any operator: cancels the update, and confirms that the command will not take the node offline
 };
 
 // From the client that runs the command.
@@ -123,6 +132,9 @@ inline constexpr const char* pausing = "pausing";
 inline constexpr const char* shutdown_check = "shutdown-check";
 inline constexpr const char* result_unknown = "result-unknown";
 inline constexpr const char* failed_after_command = "failed-after-command"; // resource, node, detail
+// Waiting, after the update has stopped: node
+inline constexpr const char* reserved_for_command = "reserved-for-command";
+inline constexpr const char* reserved_for_check = "reserved-for-shutdown-check";
 } // namespace rolling_causes
 
 inline rolling_task task_of(const rolling_update_progress& p, const std::optional<cause>& waits_for) {
@@ -131,8 +143,9 @@ inline rolling_task task_of(const rolling_update_progress& p, const std::optiona
   if (p.step == rolling_step::check && p.client == command_state::none) return rolling_task::log_in;
   if (p.step == rolling_step::command && p.client == command_state::logged_in) return rolling_task::start_command;
   if (p.client == command_state::running && p.step == rolling_step::command) return rolling_task::run_command;
-  const bool asks = waits_for && waits_for->kind == rolling_causes::shutdown_check && p.online_since && !p.stays_up;
-  return asks ? rolling_task::check_shutdown : rolling_task::none;
+  const bool asks = waits_for && (waits_for->kind == rolling_causes::shutdown_check ||
+                                  waits_for->kind == rolling_causes::reserved_for_check);
+  return asks && p.online_since && !p.stays_up ? rolling_task::check_shutdown : rolling_task::none;
 }
 
 description describe(const rolling_update& what, const rolling_update_progress& p);

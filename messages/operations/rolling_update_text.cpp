@@ -45,6 +45,12 @@ constexpr std::pair<std::string_view, std::string_view> texts[] = {
     {own::result_unknown, "{0} has not rebooted after the connection was closed, so the result of the command is "
                           "unknown. Check {0}, then run `troupe rolling` with --resume"},
     {own::failed_after_command, "{1} failed on {0} after the command{3}. Run `troupe why {1}`"},
+    {own::reserved_for_command,
+     "the update has stopped, but {0} stays reserved, because the command may still run there or reboot it. Wait, or "
+     "check {0} and run `troupe rolling --cancel --force`"},
+    {own::reserved_for_check,
+     "the update has stopped, but {0} stays reserved until `troupe rolling` finds no shutdown scheduled there. Wait, "
+     "or check {0} and run `troupe rolling --cancel --force`"},
 };
 
 // The other changes within a step have no released entry.

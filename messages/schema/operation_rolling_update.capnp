@@ -27,7 +27,9 @@ struct RollingUpdate {
 
 struct RollingUpdateProgress {
   enum Step { check @0; drain @1; command @2; rejoin @3; restore @4; }
-  enum CommandState { none @0; loggedIn @1; running @2; succeeded @3; failed @4; disconnected @5; interrupted @6; }
+  enum CommandState {
+    none @0; loggedIn @1; running @2; succeeded @3; failed @4; disconnected @5; interrupted @6; unknown @7;
+  }
   step @0 :Step;
   remaining @1 :List(Text) $max(63) $maxItems(1024);
   drain @2 :Common.DrainProgress;
@@ -45,10 +47,13 @@ struct RollingUpdateProgress {
   failuresSince @15 :Int64;
   failedProbes @16 :List(Text) $max(63) $maxItems(20000);
   lostPrimaries @17 :List(Text) $max(63) $maxItems(20000);
+  failure @18 :Text $max(1024);
 }
 
 struct RollingReport {
-  enum Event { loggedIn @0; loginFailed @1; starting @2; succeeded @3; failed @4; disconnected @5; staysUp @6; }
+  enum Event {
+    loggedIn @0; loginFailed @1; starting @2; succeeded @3; failed @4; disconnected @5; staysUp @6; released @7;
+  }
   node @0 :Text $max(63);
   event @1 :Event;
   detail @2 :Text $max(1024);

@@ -3,6 +3,7 @@ import concurrent.futures
 import contextlib
 import json
 import os
+import pathlib
 import signal
 import subprocess
 import threading
@@ -196,6 +197,43 @@ def test_outlives_the_leader_and_its_client(form):
     operator.exit("n3")
     assert outcome(first, 1)["kind"] == "taken-over"
     assert requests(c) == []
+
+
+def refusal_of_leave(node):
+    answer = node.troupe("leave", "--json")
+    assert answer.status == 1, answer
+    return answer.json["kind"]
+
+
+def test_a_cancelled_update_reserves_its_node_until_the_reboot_is_over(form):
+    c, operator = form(DB)
+    process = operator.start("--expect-reboot")
+    assert operator.next_node() == "n2"
+    c["n3"].order("rolling", "--cancel")
+    c.wait("only the standby remains", lambda: requests(c) == [("standby", "n2")])
+    assert c["n3"].findings("operation-running", node="n2")
+    assert refusal_of_leave(c["n3"]) == "voter-reserved"
+    operator.exit("n2")
+    c.wait("the result is stored", lambda: [o["step"] for o in c["n3"].says()["cluster"]["operations"]] == ["rejoin"])
+    assert refusal_of_leave(c["n3"]) == "voter-reserved"
+    operator.reboot("n2")
+    result = outcome(process, 1)
+    assert (result["kind"], result["done"]) == ("cancelled", [])
+    assert not operator.file("asked", "n3").exists()
+
+
+def test_an_operator_frees_the_node_of_a_killed_client(form):
+    c, operator = form(DB)
+    process = operator.start()
+    assert operator.next_node() == "n2"
+    [client] = pathlib.Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split()  # of nsenter
+    os.kill(int(client), signal.SIGKILL)
+    c["n3"].order("rolling", "--cancel")
+    assert refusal_of_leave(c["n3"]) == "voter-reserved"
+    operator.exit("n2")
+    c["n3"].order("rolling", "--cancel", "--force")
+    assert c["n3"].says()["cluster"]["operations"] == []
+    c["n3"].order("leave", "--settle")
 
 
 def test_keeps_the_standby_of_an_operator(form):

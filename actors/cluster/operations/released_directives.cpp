@@ -85,13 +85,24 @@ void leave_in_standby(transaction& t, const operations::record& r, const node_na
   rules::put_claim(t, key, {}, std::move(claim));
 }
 
+// It may stay open to keep its node reserved, but the directive is free for another update.
+bool is_cancelled_update(const operations::record& r) {
+  return std::holds_alternative<operations::rolling_update>(r.what) && !r.cancelled_by.empty();
+}
+
+bool has_client(const operations::record& r) {
+  return !r.result && std::get<operations::rolling_update_progress>(r.step).client != command_state::unknown;
+}
+
 void update_rolling(transaction& t, const operations::record& next) {
   const directive_key key{directive_kind::rolling};
   const auto& p = std::get<operations::rolling_update_progress>(next.step);
-  if (!next.admitted) return;
+  const auto* stored = find_operation(t.now(), next.id);
+  if (!next.admitted || (stored != nullptr && is_cancelled_update(*stored))) return;
   if (p.remaining.empty()) return t.erase(key);
-  const auto shown = next.result ? stopped_progress(t.now(), next) : running_progress(t.now(), next);
-  if (next.result && p.touched) leave_in_standby(t, next, p.remaining.front());
+  const auto shown = has_client(next) ? running_progress(t.now(), next) : stopped_progress(t.now(), next);
+  if ((next.result || is_cancelled_update(next)) && p.touched) leave_in_standby(t, next, p.remaining.front());
+  if (is_cancelled_update(next)) return t.erase(key);
   const bool continued = next.result && next.result->why.kind == operations::rolling_causes::taken_over;
   if (next.result && leaves_no_directive(*next.result) && !continued) return t.erase(key);
   t.put(key, {.owner = next.owner, .note = next.note, .rolling = shown});
@@ -101,7 +112,8 @@ void update_rolling(transaction& t, const operations::record& next) {
 
 const operations::record* open_operation_behind(const state& s, const directive_key& key) {
   for (const auto* r : open_operations(s))
-    if (released_directives_detail::stands_for(key, *r)) return r;
+    if (released_directives_detail::stands_for(key, *r) && !released_directives_detail::is_cancelled_update(*r))
+      return r;
   return nullptr;
 }
 
@@ -109,7 +121,7 @@ std::optional<command::rolling_progress> resume_point_before(const state& s, log
   const directive_key key{command::directive_kind::rolling};
   if (const auto* open = open_operation_behind(s, key); open != nullptr && open->id != id) {
     auto point = released_directives_detail::stopped_progress(s, *open);
-    point.runner = open->origin;
+    if (released_directives_detail::has_client(*open)) point.runner = open->origin;
     return point;
   }
   const auto* stored = s.find(key);

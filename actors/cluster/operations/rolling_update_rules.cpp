@@ -5,6 +5,7 @@
 #include "actors/cluster/operations/kind_rules.hpp"
 #include "actors/cluster/operations/released_directives.hpp"
 #include "actors/cluster/operations/votes.hpp"
+#include "messages/console/console.hpp"
 #include "messages/operations/causes.hpp"
 
 #include <algorithm>
@@ -129,9 +130,18 @@ rolling_task task_for(rolling_event event) {
   case rolling_event::succeeded:
   case rolling_event::failed:
   case rolling_event::disconnected: return rolling_task::run_command;
-  case rolling_event::stays_up: break;
+  case rolling_event::stays_up: return rolling_task::check_shutdown;
+  case rolling_event::released: break;
   }
-  return rolling_task::check_shutdown;
+  return rolling_task::none;
+}
+
+std::string user_of(const command::provenance& from) {
+  return console::cut(from.by.user.value_or(from.by.node.text), operations::max_owner);
+}
+
+void end_as_cancelled(operations::record& r) {
+  r.result = {operations::ending::cancelled, {.kind = operations::causes::cancelled, .name = r.cancelled_by}};
 }
 
 } // namespace rolling_rules_detail
@@ -164,8 +174,9 @@ void follow(transaction& t, const command::command& c, const operations::rolling
   TROUPE_ASSERT(!p.remaining.empty(), "an open rolling update has no node");
   if (r.id == t.at() && what.resumes) take_over(t, r, p);
   if (!r.cancelled_by.empty()) {
-    r.result = {operations::ending::cancelled, {.kind = operations::causes::cancelled, .name = r.cancelled_by}};
-    return;
+    if (!operations::is_patching(p)) return end_as_cancelled(r);
+    // Only the reservation stays, until the core ends the update. The standby is the operator's by now.
+    apply_effect(t, r, operations::release{operations::claim_kind::standby, p.remaining.front().text});
   }
   const auto* m = member_of(t.now(), p.remaining.front());
   if (m == nullptr || p.step == rolling_step::check) return;
@@ -177,7 +188,9 @@ refusal check_report(const state& s, const command::provenance& from, const oper
                      const operations::rolling_report& report) {
   using namespace rolling_rules_detail;
   const auto& p = std::get<update_progress>(r.step);
-  if (from.by.user.value_or(from.by.node.text).substr(0, operations::max_owner) != r.owner) return refusal::not_its_own;
+  if (report.event == rolling_event::released)
+    return report.node == p.remaining.at(0) ? refusal::none : refusal::stale_if;
+  if (user_of(from) != r.owner) return refusal::not_its_own;
   if (!r.admitted || report.node != p.remaining.at(0) || task_for(report.event) != task_of(p, r.waits_for))
     return refusal::stale_if;
   if (report.event != rolling_event::starting) return refusal::none;
@@ -189,17 +202,17 @@ refusal check_report(const state& s, const command::provenance& from, const oper
   return spare ? refusal::none : refusal::few_voters;
 }
 
-void apply_report(transaction& t, const command::provenance&, operations::record& r,
+void apply_report(transaction& t, const command::provenance& from, operations::record& r,
                   const operations::rolling_report& report) {
   using namespace rolling_rules_detail;
   auto& p = std::get<update_progress>(r.step);
-  const auto fail = [&](const char* why) {
-    r.result = {operations::ending::failed, {.kind = why, .node = report.node, .detail = report.detail}, true};
-  };
   auto timeout = operations::step_timeout_of(std::get<rolling_update>(r.what));
   switch (report.event) {
   case rolling_event::logged_in: p.client = command_state::logged_in; break;
-  case rolling_event::login_failed: return fail(own::login_failed);
+  case rolling_event::login_failed:
+    r.result = {
+        operations::ending::failed, {.kind = own::login_failed, .node = report.node, .detail = report.detail}, true};
+    return;
   case rolling_event::starting:
     p.client = command_state::running;
     begin_watching(t.now(), p);
@@ -209,9 +222,18 @@ void apply_report(transaction& t, const command::provenance&, operations::record
     p.client = command_state::succeeded;
     p.step = rolling_step::rejoin;
     break;
-  case rolling_event::failed: p.client = command_state::failed; return fail(own::command_failed);
+  case rolling_event::failed: // it may have scheduled a reboot before it failed
+    p.client = command_state::failed;
+    p.failure = report.detail;
+    break;
   case rolling_event::disconnected: p.client = command_state::disconnected; break;
-  case rolling_event::stays_up: p.stays_up = true; break;
+  case rolling_event::stays_up:
+    p.stays_up = true;
+    if (p.client == command_state::disconnected) p.client = command_state::unknown;
+    break;
+  case rolling_event::released:
+    if (r.cancelled_by.empty()) r.cancelled_by = user_of(from);
+    return end_as_cancelled(r);
   }
   r.waits_for.reset();
   set_deadline(t.now(), r, timeout);

@@ -131,4 +131,9 @@ void start_rolling_runner(const workplace& at, machine_index where, log_index op
   std::make_shared<runner_detail::runner>(at, where, operation, random)->poll();
 }
 
+command::operation_reported release_of(const operations::record& update) {
+  const auto& p = std::get<operations::rolling_update_progress>(update.step);
+  return {update.id, {p.remaining.at(0), operations::rolling_event::released}};
+}
+
 } // namespace troupe::sim

@@ -11,4 +11,7 @@ namespace troupe::sim {
 // Serves the operation until it ends or the machine `where` loses its power.
 void start_rolling_runner(const workplace& at, machine_index where, log_index operation, random_source random);
 
+// `troupe rolling --cancel --force` for an open update.
+command::operation_reported release_of(const operations::record& update);
+
 } // namespace troupe::sim

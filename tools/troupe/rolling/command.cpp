@@ -15,13 +15,25 @@
 
 namespace troupe::cli::rolling {
 
-static int cancel_update(const options& o, const command::rolling_progress& p) {
-  const command::directive lift{.kind = command::directive_kind::rolling, .lifted = true, .note = "cancelled"};
-  const int status = give_order(o, lift, "Rolling update cancelled");
-  const auto& node = p.remaining.front().text;
+// A cancelled update that still reserves its node comes before one that has begun since.
+static const operations::summary* open_update(const console::cluster_status& c) {
+  const operations::summary* found = nullptr;
+  for (const auto& line : c.operations)
+    if (line.kind == operations::rolling_update::kind && !line.ended && (found == nullptr || line.id < found->id))
+      found = &line;
+  return found;
+}
+
+static int cancel_update(const options& o, const command::body& request, const node_name& node) {
+  const int status = give_order(o, request, "Rolling update cancelled");
   const auto after = settle::quorate_status(o);
-  if (status == good && after && find_directive(*after->cluster, command::directive_kind::standby, node) != nullptr)
-    announce(o, fmt::format("{0} stays in standby. Run `troupe unstandby {0}` when it is ready.", node));
+  if (status != good || !after) return status;
+  if (const auto* open = open_update(*after->cluster); open != nullptr && open->cancelling)
+    announce(o, fmt::format("{0} stays reserved while the command may still run there or reboot it. Run `troupe "
+                            "operation wait {1}`, or check {0} and repeat this command with --force.",
+                            open->node.text, open->id.value));
+  if (find_directive(*after->cluster, command::directive_kind::standby, node.text) != nullptr)
+    announce(o, fmt::format("{0} stays in standby. Run `troupe unstandby {0}` when it is ready.", node.text));
   return status;
 }
 
@@ -33,10 +45,14 @@ static int start_update(const options& o) {
   const auto read = [&] { return (s = settle::quorate_status(o, true)) ? verdict{} : s.error(); };
   if (auto v = settle::poll_until(std::chrono::seconds{o.wait}, read, progress_printer(o)); !v.reached())
     return conclude(o, v, {}, {});
+  if (const auto* open = o.cancel && o.force ? open_update(*s->cluster) : nullptr)
+    return cancel_update(o, command::operation_reported{open->id, {open->node, operations::rolling_event::released}},
+                         open->node);
   const auto stored = stored_progress(*s->cluster);
   if (!stored && (o.resume || o.cancel))
     return fail(o, because(refusal_kind::no_directive), "there is no unfinished rolling update");
-  if (o.cancel) return cancel_update(o, *stored);
+  const command::directive lift{.kind = command::directive_kind::rolling, .lifted = true, .note = "cancelled"};
+  if (o.cancel) return cancel_update(o, lift, stored->remaining.front());
   if (auto why = stored ? conflict(o, *s, *stored) : ""; !why.empty())
     return fail_request(o, {{{operations::rolling_causes::unfinished, stored->remaining.front()}, why}},
                         result_json(o, result_kind::blocked, {}, stored->remaining));
@@ -87,7 +103,7 @@ void add_rolling(CLI::App& troupe, work& chosen) {
   auto* dry = sub.add_flag("--dry-run", o->dry_run, "Check all nodes and ssh, and change nothing");
   auto* resume = sub.add_flag("--resume", o->resume, "Continue an update that has stopped")->excludes(nodes);
   sub.add_flag("--skip", o->skip, "Do not repeat the command on the current node")->needs(resume);
-  sub.add_flag("--force", o->force, "Resume even if the first process may still run")->needs(resume);
+  sub.add_flag("--force", o->force, "Resume, or cancel and free the node, even if the first process may still run");
   sub.add_flag("--cancel", o->cancel, "Abandon an unfinished update")->excludes(resume)->excludes(words)->excludes(dry);
   sub.add_flag("--yes", o->yes, "Do not ask for confirmation");
   add_reason_option(sub, o->reason);
@@ -99,6 +115,7 @@ void add_rolling(CLI::App& troupe, work& chosen) {
     chosen = [o, line] {
       if (!o->cancel && (line.empty() || line.starts_with('-')))
         return fail(*o, "a command is required after --. Example: troupe rolling -- reboot", usage);
+      if (o->force && !o->resume && !o->cancel) return fail(*o, "--force requires --resume or --cancel", usage);
       if (o->settle_timeout == duration{}) return fail(*o, "--timeout must be greater than zero", usage);
       return rolling::start_update(*o);
     };

@@ -69,6 +69,7 @@ public:
       if (!view) return stopped(fail_with(o_, view.error(), seen_.done, seen_.remaining));
       note(*view);
       if (view->line.ended) return finish(view->line);
+      if (seen_.client == operations::command_state::unknown) return give_up(*view);
     }
   }
 
@@ -152,6 +153,14 @@ private:
     const auto kind = ended.ended == operations::ending::timed_out ? result_kind::timeout : result_kind::blocked;
     const int status = fail_operation(o_, ended, result_json(o_, kind, seen_.done, seen_.remaining));
     return ended.admitted && ended.ended != operations::ending::cancelled ? stopped(status) : status;
+  }
+
+  // No report can follow. The cluster keeps the node reserved without this process.
+  int give_up(const operation_view& v) const {
+    const operations::cause why{.kind = operations::rolling_causes::result_unknown, .node = node(), .operation = id_};
+    const int status = fail_with(o_, {operations::explained(v.full.what, why)}, seen_.done, seen_.remaining);
+    fail(node().text + " stays reserved, because the command may still run there.");
+    return v.line.cancelling ? status : stopped(status);
   }
 
   int stopped(int status) const {

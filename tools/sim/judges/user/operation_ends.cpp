@@ -1,6 +1,8 @@
 // I17: an operation ends by its deadline, and leaves no claim and no reservation. A switchover leaves no directive.
+// A cancellation does not free a node on which the command of a rolling update is running.
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/operations/records.hpp"
+#include "messages/operations/causes.hpp"
 #include "messages/operations/text.hpp"
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
@@ -57,10 +59,24 @@ private:
       if (found.version != after.index()) continue;
       const auto& r = found.value;
       if (r.result) judge_remains(at, r, after);
+      if (frees_node_early(what, r, after))
+        report(at, "I17", title_of(r) + " has freed its node while the command is running");
       if (std::holds_alternative<operations::switchover>(r.what) && !what.from.by.user &&
           !std::ranges::includes(earlier, placements_))
         report(at, "I17", title_of(r) + " has left a move or a ban");
     }
+  }
+
+  // `failures_since` is the start of the command.
+  static bool frees_node_early(const command::command& what, const operations::record& r, const cluster::state& s) {
+    const auto* p = std::get_if<operations::rolling_update_progress>(&r.step);
+    if (p == nullptr || p->client != operations::command_state::running) return false;
+    if (!r.result || r.result->why.kind != operations::causes::cancelled) return false;
+    const bool confirmed = std::holds_alternative<command::operation_reported>(what.what);
+    const auto* m = s.find(cluster::member_key{p->remaining.at(0)});
+    const bool same_boot = m != nullptr && m->value.configured && m->value.boot_mark == p->boot_mark && !p->fenced;
+    return !confirmed && same_boot &&
+           s.now() - p->failures_since < operations::step_timeout_of(std::get<operations::rolling_update>(r.what));
   }
 
   void judge_remains(instant at, const operations::record& r, const cluster::state& s) {
