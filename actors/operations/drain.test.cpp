@@ -137,4 +137,26 @@ TEST_CASE("a resource in maintenance stays with a leave, but prevents a removal"
   CHECK(c.advance(id).shutdown);
 }
 
+TEST_CASE("a leave warns of the resources that stop with its node, and of their dependents") {
+  auto configuration = cluster::test::three_nodes();
+  configuration.locations = {
+      {"db", n1, score::minus_infinity()}, {"db", n2, score::minus_infinity()}, {"redis", n3, score::minus_infinity()}};
+  auto& order = configuration.orders.emplace_back();
+  order.first = "db";
+  order.then = "redis";
+  stage c(configuration);
+  c.settle();
+  const auto warnings_of = [&](const node_name& node) {
+    const auto judged = rehearse(c.s, leave{node}, {n1, "alice"}, {n1}).judged;
+    CHECK_FALSE(judged.refusal);
+    std::vector<cause> out;
+    for (const auto& each : judged.warnings) out.push_back(each.what);
+    return out;
+  };
+  const std::vector<cause> expected{{leave_causes::stops_with_node, n3, resource_name{"db"}},
+                                    {leave_causes::dependent_stops, n3, resource_name{"redis"}}};
+  CHECK(warnings_of(n3) == expected);
+  CHECK(warnings_of(n2).empty());
+}
+
 } // namespace troupe::operations::drain_test

@@ -30,13 +30,21 @@ decision stop_daemon(const context& c, const leave& what, const leave_progress& 
                    .timeout = duration{}}};
 }
 
-decision begin(const context& c, const leave& what, const leave_progress& p) {
+cause outage_of(const cluster::state& s, const resource_name& resource, const node_name& node) {
+  const bool is_elsewhere =
+      cluster::may_be_active(s, resource).active > 0 && cluster::may_be_active_on(s, resource, node).active == 0;
+  return {is_elsewhere ? leave_causes::dependent_stops : leave_causes::stops_with_node, node, resource};
+}
+
+decision begin(const context& c, const leave& what, const leave_progress& p, std::vector<cause>* warnings = nullptr) {
   auto votes = check_votes(c, what);
   if (votes.obstacle) return ending_with(refused(*votes.obstacle));
   // With `shutdown-lock`, resources stop and wait for their node.
   if (c.state.config().value.shutdown_lock) return stop_daemon(c, what, p, std::move(votes.relies_on));
   auto drain = plan_drain(c, what.node, options);
   if (drain.obstacle) return ending_with(refused(*drain.obstacle));
+  if (warnings != nullptr)
+    for (const auto& resource : drain.stopping) warnings->push_back(outage_of(c.state, resource, what.node));
   return {.next = {.step = leave_progress{leave_step::drain, p.session, std::move(drain.progress)},
                    .effects = std::move(drain.effects),
                    .reserved = reserve(c, what),
@@ -67,9 +75,10 @@ decision decide(const context& c, const leave& what, const leave::progress& p) {
 }
 
 forecast preview(const context& c, const leave& what, const leave::progress& p) {
-  auto first = leave_detail::begin(c, what, p).next;
+  std::vector<cause> warnings;
+  auto first = leave_detail::begin(c, what, p, &warnings).next;
   if (first.result) return {first.result->why};
-  return {.step = first.step, .effects = std::move(first.effects)};
+  return {.warnings = std::move(warnings), .step = first.step, .effects = std::move(first.effects)};
 }
 
 } // namespace troupe::operations

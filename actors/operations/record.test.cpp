@@ -99,9 +99,17 @@ TEST_CASE("a leave succeeds only if its node leaves gracefully") {
   auto expected = ending::failed;
   SUBCASE("lost") {
     c.lose("n3");
+    CHECK(c.operation(id).result.value().why.kind == causes::node_lost);
+  }
+  SUBCASE("rebooted") {
+    c.join("n3", 2);
+    CHECK(c.operation(id).result.value().why.kind == causes::node_lost);
   }
   SUBCASE("restarted") {
     c.join("n3");
+    CHECK(c.operation(id).result.value().why.kind == leave_causes::daemon_restarted);
+    CHECK(c.operation(id).result.value().needs_attention);
+    CHECK_FALSE(c.in_standby(n3));
   }
   SUBCASE("left") {
     c.say(command::node_left{n3, c.session("n3")}, "n3");

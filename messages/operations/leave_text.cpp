@@ -17,6 +17,13 @@ description describe(const leave& what, const leave_progress& p) {
 }
 
 std::string explain(const leave&, const cause& c) {
+  const auto &node = c.node.text, &resource = c.resource.text;
+  if (c.kind == leave_causes::daemon_restarted)
+    return "trouped on " + node + " has restarted, and the node stays online. Run `troupe leave` there again";
+  if (c.kind == leave_causes::stops_with_node)
+    return resource + " will be unavailable until " + node + " rejoins, because no other node may take it over";
+  if (c.kind == leave_causes::dependent_stops)
+    return resource + " will be unavailable until " + node + " rejoins, because it depends on a resource there";
   const bool can_be_forced = c.total > 0 || c.kind == causes::last_copy || c.kind == causes::last_primary ||
                              c.kind == causes::plan_incomplete || c.kind == causes::start_failed ||
                              c.kind == causes::promote_failed;

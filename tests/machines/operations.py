@@ -92,6 +92,14 @@ def test_a_leave_fails_if_its_daemon_is_killed(form, agent):
         assert leave.wait(60) == 1
 
 
+def test_a_leave_warns_of_a_resource_that_only_its_node_may_run(form):
+    c = form(resource("db", prefers="n3"))
+    for name in ("n1", "n2"):
+        c["n3"].order("ban", "db", name)
+    [warning] = c["n3"].order("leave", "--json").json["warnings"]
+    assert (warning["kind"], warning["node"], warning["resource"]) == ("stops-with-node", "n3", "db")
+
+
 def test_a_node_stays_if_its_resource_cannot_start_elsewhere(form, agent):
     c = form(resource("db", prefers="n3"))
     for name in ("n1", "n2"):

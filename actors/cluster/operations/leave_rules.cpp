@@ -15,8 +15,11 @@ objection prepare(const state& s, const operations::leave& what, operations::rec
 
 void follow(transaction& t, const command::command&, const operations::leave& what, operations::record& r) {
   const auto* m = member_of(t.now(), what.node);
-  if (m == nullptr || m->session != std::get<operations::leave_progress>(r.step).session || is_lost_or_dead(*m))
+  const auto session = std::get<operations::leave_progress>(r.step).session;
+  if (m == nullptr || is_lost_or_dead(*m) || m->boot.value > session.value) // both are indexes of joins
     r.result = {operations::ending::failed, {operations::causes::node_lost, what.node}};
+  else if (m->session != session) // the command may have reported success, and nothing else shows that the node stays
+    r.result = {operations::ending::failed, {operations::leave_causes::daemon_restarted, what.node}, r.admitted};
   else if (std::holds_alternative<left>(m->here) || std::holds_alternative<detached>(m->here))
     r.result = operations::final_result{operations::ending::succeeded};
 }

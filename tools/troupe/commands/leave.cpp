@@ -20,9 +20,18 @@ using settle::result_kind, settle::verdict;
 
 constexpr duration election_time = std::chrono::seconds{1}; // after this, a cluster with quorum has a new leader
 
-int announce(const options& o, const node_name& node, std::optional<log_index> operation = {}) {
+int announce(const options& o, const node_name& node, std::optional<log_index> operation = {},
+             const std::vector<operations::explained_cause>& warnings = {}) {
   nlohmann::ordered_json out{{"leaves", node.text}};
-  if (operation) out["operation"] = operation->value;
+  if (operation) {
+    out["operation"] = operation->value;
+    out["warnings"] = nlohmann::ordered_json::array();
+  }
+  for (const auto& w : warnings) {
+    out["warnings"].push_back(
+        {{"kind", w.what.kind}, {"node", w.what.node.text}, {"resource", w.what.resource.text}, {"text", w.text}});
+    if (!o.json) std::printf("Warning: %s.\n", w.text.c_str());
+  }
   if (o.json)
     print(out);
   else
@@ -56,6 +65,9 @@ int request_operation(const options& o, const console::node_status& s, std::opti
     auto why = operations::explained(what, {operations::causes::no_quorum});
     return fail_request(o, {{why.what, "refused: " + why.text}});
   }
+  // The daemon may exit before it answers again. Only the operation itself can refuse.
+  const auto preview = preview_operation(o, what);
+  const auto warnings = preview ? preview->judged.warnings : std::vector<operations::explained_cause>{};
   const auto id = begin_operation(o, {what});
   if (!id) return fail_request(o, id.error());
   or_error<operation_view> seen;
@@ -64,7 +76,7 @@ int request_operation(const options& o, const console::node_status& s, std::opti
   if (!admitted.reached())
     return fail_request(o, error_of({.kind = operations::causes::still_running, .operation = *id}));
   begun = *id;
-  return announce(o, s.node, *id);
+  return announce(o, s.node, *id, warnings);
 }
 
 int request(const options& o, std::optional<log_index>& begun) {
@@ -82,6 +94,7 @@ verdict confirm_graceful_exit(const options& o, log_index id) {
   if (settle::holds_within(settle::usual_patience, [&] { return ::access(o.socket.c_str(), F_OK) != 0; })) return {};
   const auto seen = read_operation(o, id);
   if (seen && has_succeeded(seen->line)) return {};
+  if (has_failed(seen)) return {result_kind::blocked, seen->line.why.value().text};
   return {result_kind::blocked,
           "trouped ended unexpectedly, and resources may still run here. Run `troupe status` on another node."};
 }
