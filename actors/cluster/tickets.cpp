@@ -20,10 +20,11 @@ std::vector<resource_name> resources_of(const config::cluster& c, const std::str
 
 } // namespace ticket_detail
 
-bool needs_ticket(const config::cluster& c, const std::string& subject, const std::string& name) {
+bool needs_ticket(const config::cluster& c, const std::string& subject, const std::string& name,
+                  std::optional<config::ticket_loss> with_policy) {
   const auto named = ticket_detail::resources_of(c, subject);
   return std::ranges::any_of(c.tickets, [&](const config::ticket& need) {
-    if (need.name != name) return false;
+    if (need.name != name || with_policy.value_or(need.on_loss) != need.on_loss) return false;
     const auto dependents = ticket_detail::resources_of(c, need.what);
     return std::ranges::find_first_of(named, dependents) != named.end();
   });

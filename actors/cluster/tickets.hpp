@@ -8,7 +8,8 @@
 namespace troupe::cluster {
 
 // The subject is a resource or a group. A group needs the tickets of its members, and a member those of its group.
-bool needs_ticket(const config::cluster& c, const std::string& subject, const std::string& ticket);
+bool needs_ticket(const config::cluster& c, const std::string& subject, const std::string& ticket,
+                  std::optional<config::ticket_loss> with_policy = {});
 
 // The tickets that a [[ticket]] or the condition of a location names.
 std::set<std::string> configured_tickets(const config::cluster& c);

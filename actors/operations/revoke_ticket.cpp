@@ -1,9 +1,15 @@
 // The kernel has revoked the ticket and requested the fencing. This core only determines the result.
 #include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/operations/core.hpp"
 
+#include <algorithm>
+
 namespace troupe::operations {
+
+// The cluster may go on fencing a lost node for its own reasons.
+constexpr duration max_wait_for_attempt = std::chrono::minutes{10};
 
 decision decide(const context& c, const revoke_ticket& what, const revoke_ticket::progress& p) {
   TROUPE_ASSERT(p.boots.size() == p.fenced.size(), "each node is fenced in one boot");
@@ -16,7 +22,15 @@ decision decide(const context& c, const revoke_ticket& what, const revoke_ticket
       if (auto ended = interruption(c)) return ending_with(std::move(*ended));
       return waiting({.kind = causes::holder_not_fenced, .node = node});
     }
-    if (m != nullptr && (!m->dead_up_to || *m->dead_up_to < p.boots[i])) spared.push_back(node);
+    const bool is_fenced = m == nullptr || (m->dead_up_to && *m->dead_up_to >= p.boots[i]);
+    if (!is_fenced && std::ranges::count(p.stopped, node) == 0) spared.push_back(node);
+  }
+  for (const auto& node : spared) {
+    if (!cluster::is_being_fenced(c.state, node)) continue;
+    const cause why{.kind = causes::holder_being_fenced, .node = node};
+    const bool overdue = (c.operation.deadline && c.seen.now >= *c.operation.deadline) ||
+                         waited_for(c, why.kind) >= max_wait_for_attempt;
+    return overdue ? ending_with({ending::timed_out, why, true}) : waiting(why);
   }
   if (!spared.empty()) return ending_with({ending::cancelled, {.kind = causes::holder_fencing_ended, .nodes = spared}});
   if (auto unfenced = unfenced_holders(p)) return ending_with({ending::failed, std::move(*unfenced)});

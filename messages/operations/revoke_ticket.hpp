@@ -1,5 +1,5 @@
 // `troupe ticket revoke`: revokes a ticket and applies its loss policies, all in the entry of the request. The
-// operation then lasts until the nodes are fenced.
+// operation then lasts until the nodes are fenced or have stopped the resources.
 #pragma once
 
 #include "messages/operations/common.hpp"
@@ -10,6 +10,7 @@ namespace causes {
 inline constexpr const char* unknown_ticket = "unknown-ticket";                 // name
 inline constexpr const char* holder_not_fenced = "holder-not-fenced";           // node
 inline constexpr const char* holder_fencing_ended = "holder-fencing-cancelled"; // nodes
+inline constexpr const char* holder_being_fenced = "holder-being-fenced";       // node
 inline constexpr const char* holder_not_confirmed = "holder-not-confirmed";     // nodes
 inline constexpr const char* holder_unfenceable = "holder-unfenceable";         // nodes
 } // namespace causes
@@ -21,6 +22,7 @@ struct revocation_progress {
   std::vector<log_index> boots{};       // one for each of `fenced`
   std::vector<node_name> unconfirmed{}; // not in `may_fence`
   std::vector<node_name> unfenceable{};
+  std::vector<node_name> stopped{}; // of `fenced`: the request has ended, because the resources stopped first
   bool operator==(const revocation_progress&) const = default;
 };
 

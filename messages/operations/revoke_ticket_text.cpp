@@ -35,6 +35,8 @@ std::string explain(const revoke_ticket& what, const cause& c) {
   if (c.kind == causes::unknown_ticket)
     return "there is no ticket '" + what.ticket + "'. Run `troupe ticket` to list the tickets";
   if (c.kind == causes::holder_not_fenced) return c.node.text + " is not yet fenced";
+  if (c.kind == causes::holder_being_fenced)
+    return "the fence request has ended, but an attempt that has begun may still power off " + c.node.text;
   if (c.kind == causes::holder_fencing_ended)
     return fmt::format("the fencing of {} was cancelled. Check `troupe history`", revocation_text::names_of(c.nodes));
   if (c.kind == causes::holder_not_confirmed)

@@ -19,4 +19,5 @@ struct RevocationProgress {
   boots @2 :List(UInt64) $maxItems(1024);
   unconfirmed @3 :List(Text) $max(63) $maxItems(1024);
   unfenceable @4 :List(Text) $max(63) $maxItems(1024);
+  stopped @5 :List(Text) $max(63) $maxItems(1024);
 }

@@ -35,6 +35,9 @@ refusal check_report(const state& s, const command::provenance& from, const oper
 void apply_report(transaction& t, const command::provenance& from, operations::record& r,
                   const operations::rolling_report& report);
 
+// Ends each fence request of a ticket that has lost its reason. It runs after every command, before follow().
+void end_needless_ticket_fencing(transaction& t);
+
 // --- For the rules above, and for other rules that change an operation ---
 
 // Keeps the record's times up to date. With a result, it drops the operation's claims and reservations.

@@ -226,6 +226,7 @@ void effect(transaction& t, const provenance& from, const command::operation_adv
 
 void follow_operations(transaction& t, const command::command& c) {
   using namespace operation_detail;
+  end_needless_ticket_fencing(t);
   std::vector<log_index> open;
   for (const auto* r : open_operations(t.now())) open.push_back(r->id);
   dismiss_results(t, [&](const record& r) { return is_obsolete(t.now(), c, r); });

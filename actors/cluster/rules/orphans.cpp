@@ -113,9 +113,9 @@ public:
     switch (claim.origin.kind) {
     case origin_kind::site: return config::site_of(s_.config().value, node_name{key.subject}) != name;
     case origin_kind::former_group: return group_of(s_, resource) == name;
-    case origin_kind::ticket: // a fence request stands, and a removed resource stays frozen
+    case origin_kind::ticket: // a removed resource stays frozen; fence requests end in revoke_ticket_rules.cpp
       return key.kind == directive_kind::maintenance && (is_configured(resource) || groups_.contains(key.subject)) &&
-             !needs_ticket(s_.config().value, key.subject, name);
+             !needs_ticket(s_.config().value, key.subject, name, config::ticket_loss::freeze);
     default: return false;
     }
   }

@@ -112,4 +112,16 @@ TEST_CASE("tickets: a revocation without a fence device fails, and one of an unk
   CHECK(c.s.find(ticket_key{"c"}) == nullptr);
 }
 
+TEST_CASE("tickets: a freeze ends with its policy") {
+  ticket_script c(ticket_loss::freeze);
+  c.revoke({"a"});
+  const auto set_policy = [&](std::size_t ticket, ticket_loss policy) {
+    REQUIRE(c.reconfigure([&](config::cluster& next) { next.tickets.at(ticket).on_loss = policy; }) == refusal::none);
+  };
+  set_policy(1, ticket_loss::stop);
+  CHECK(c.claims(kind::maintenance, "db") == origins{origin::ticket});
+  set_policy(0, ticket_loss::stop);
+  CHECK(c.claims(kind::maintenance, "db").empty());
+}
+
 } // namespace troupe::cluster::tickets_test
