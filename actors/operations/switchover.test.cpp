@@ -2,6 +2,7 @@
 #include "actors/cluster/testing/script.hpp"
 #include "actors/operations/evaluation.hpp"
 #include "actors/operations/switchover_route.hpp"
+#include "messages/config/numbered.hpp"
 #include "messages/operations/text.hpp"
 
 #include <doctest/doctest.h>
@@ -418,6 +419,38 @@ TEST_CASE("two switchovers cannot move the same resource") {
   CHECK(c.stored().result->why.kind == "reserved");
   c.id = first;
   CHECK(c.finish() == "succeeded");
+}
+
+TEST_CASE("a switchover takes a primary away from a dependent that cannot start on its node") {
+  auto configuration = cluster::test::three_nodes();
+  configuration.colocations = {{"db", std::nullopt, "redis", config::role::promoted}};
+  configuration.colocations[0].influence = false;
+  scene c(configuration);
+  c.perform(action::stop, "db", "n1");
+  c.perform(action::start, "db", "n1", act_end::failed);
+  c.perform(action::stop, "db", "n1");
+  CHECK(c.switched("redis", "n2") == "succeeded");
+  CHECK(c.on("redis", true) + ", " + c.on("db") == "n2, n2");
+}
+
+TEST_CASE("a switchover of a numbered clone moves one instance") {
+  auto configuration = cluster::test::three_nodes();
+  auto written = configuration.resources.front();
+  written.name = resource_name{"web"};
+  written.clone = config::clone_options{.max = 2};
+  config::add_numbered(configuration, written);
+  configuration.locations = {{"web", node_name{"n1"}, score{1}}, {"web", node_name{"n2"}, score{1}}};
+  configuration.stickiness = score{10};
+  scene c(configuration);
+  const auto first = c.on("web:0"), second = c.on("web:1");
+  REQUIRE((std::set{first, second} == std::set<std::string>{"n1", "n2"}));
+  CHECK(c.switched("web") == "refused source-ambiguous");
+  CHECK(c.switched("web", "", "n3") == "refused not-on-source");
+  CHECK(c.switched("web", "n3", first.c_str()) == "succeeded");
+  CHECK(c.on("web:0") + ", " + c.on("web:1") == "n3, " + second);
+  CHECK(c.switched("web:1", first.c_str()) == "succeeded");
+  CHECK(c.on("web:0") + ", " + c.on("web:1") == "n3, " + first);
+  CHECK_FALSE(c.has_directives());
 }
 
 } // namespace troupe::operations::switchover_test

@@ -179,14 +179,27 @@ private:
     }
   }
 
+  // A dependent that cannot start on the source is never at rest there, and the switchover may be its remedy.
+  [[nodiscard]] bool retries_on_source(const supervisor::planned_step& step) const {
+    const auto* failed = c_.state.find(cluster::failure_key{step.resource, step.node});
+    return step.node == route_.from && step.resource != route_.resource && failed != nullptr &&
+           failed->value.failed_starts > 0;
+  }
+
   // An instance that the switchover would touch is not at rest.
   [[nodiscard]] std::optional<cause> busy_instance() const {
     std::set<check_request> touched{{route_.from, route_.resource}};
     for (const auto& step : plan_.steps)
       if (is_action(step)) touched.insert({step.node, step.resource});
-    for (const auto& step : baseline_.steps)
-      if (touched.contains({step.node, step.resource}))
+    const bool retries =
+        std::ranges::any_of(baseline_.steps, [&](const auto& step) { return retries_on_source(step); });
+    for (const auto& step : baseline_.steps) {
+      // Other starts on the source may wait for the one that fails.
+      const bool is_down =
+          step.node == route_.from && !holding_nodes(c_.state, step.resource, false).contains(step.node);
+      if (touched.contains({step.node, step.resource}) && !retries_on_source(step) && !(retries && is_down))
         return cause{.kind = causes::action_pending, .node = step.node, .resource = step.resource};
+    }
     if (ready_nodes(c_.state, route_.resource, route_.promoted).contains(route_.from)) return std::nullopt;
     return cause{.kind = causes::action_pending, .node = route_.from, .resource = route_.resource};
   }

@@ -48,6 +48,7 @@ struct placed {
   std::uint32_t step = 0;    // it was settled when it was the turn of this position of `top`
   bool by_count = false;     // only the number of resources decided between nodes
   bool counted_early = false; // it counted for its present node before its turn
+  resource_id failing_dependent{}; // another instance is promoted, because this resource failed to start here
 };
 
 struct assignment {

@@ -228,6 +228,10 @@ void placer::choose_roles(unit_id clone) {
   auto& turns = turns_[clone.at()];
   turns.clear();
   for (auto k : order) turns.push_back(instances[k]);
+  if (auto better = primary_for_dependents(clone, turns); better.valid()) {
+    std::stable_partition(order.begin(), order.end(), [&](std::size_t k) { return instances[k] == better; });
+    std::stable_partition(turns.begin(), turns.end(), [&](unit_id i) { return i == better; });
+  }
   std::uint32_t promoted = 0;
   std::vector<std::uint32_t> on_node(f_.nodes.size(), 0);
   auto eligible = [&](std::size_t k) {

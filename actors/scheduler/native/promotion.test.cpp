@@ -233,4 +233,72 @@ TEST_CASE("promotable: as many are promoted as may be; who is promoted stays so"
   CHECK(w.at("redis") == "n1 n2 n3");
 }
 
+// redis is promoted on n1. n2 is the better replica.
+world serving(const config::cluster& c) {
+  world w(c);
+  for (auto [node, value] : {std::pair{"n1", "1000"}, {"n2", "10"}, {"n3", "1"}})
+    w.log.say(command::attributes{{{node_name{node}, command::lifetime::reboot, "master-redis", value}}});
+  w.commit();
+  return w;
+}
+
+TEST_CASE("promotable: the primary follows an address that cannot start, to each node once") {
+  auto w = serving(cast::config_of({}, 3, true));
+  w.fails("vip", "n1", 1, 1);
+  CHECK(w.places("redis vip") == "n1 n2* n3, n2");
+  CHECK(w.why("redis").nodes.at(0).drawbacks.size() == 1);
+  w.commit();
+  w.fails("vip", "n2", 1, 1);
+  CHECK(w.places("redis vip") == "n1 n2 n3*, n3");
+  w.commit();
+  w.fails("vip", "n3", 1, 1);
+  w.fails("vip", "n1", 8, 8);
+  CHECK(w.places("redis vip") == "n1* n2 n3, n1");
+}
+
+TEST_CASE("promotable: the primary follows an address only to a node that can have both") {
+  auto c = cast::config_of({}, 3, true);
+  c.locations = {prefers("vip", "n2", -score::limit)};
+  auto w = serving(c);
+  w.fails("vip", "n1", 1, 1);
+  CHECK(w.at("redis") == "n1 n2 n3*");
+  w.log.say(command::attributes{{{node_name{"n3"}, command::lifetime::reboot, "master-redis", "-1"}}});
+  CHECK(w.at("redis") == "n1* n2 n3");
+}
+
+TEST_CASE("promotable: the primary stays for an address without influence, and for an operator") {
+  auto c = cast::config_of({}, 3, true);
+  bool moved = false, stopped = false;
+  SUBCASE("influence") {
+    c.colocations[0].influence = false;
+  }
+  SUBCASE("critical") {
+    c.resources[1].critical = false;
+  }
+  SUBCASE("move") {
+    moved = true;
+  }
+  SUBCASE("stop") {
+    stopped = true;
+  }
+  auto w = serving(c);
+  w.fails("vip", "n1", 1, 1);
+  if (moved) w.direct(directive_kind::move, "redis", role::stopped, "n1");
+  if (stopped) w.direct(directive_kind::target_role, "vip");
+  CHECK(w.at("redis") == "n1* n2 n3");
+}
+
+TEST_CASE("promotable: the primary follows a group for its critical members") {
+  for (const bool critical : {true, false}) {
+    auto c = cast::config_of({}, 3, true);
+    c.resources.push_back(plain("web"));
+    c.resources.back().critical = critical;
+    c.groups = {group("front", {"vip", "web"})};
+    c.colocations[0].what = "front";
+    auto w = serving(c);
+    w.fails("web", "n1", 1, 1);
+    CHECK(w.at("redis") == (critical ? "n1 n2* n3" : "n1* n2 n3"));
+  }
+}
+
 } // namespace troupe::scheduler::native_promotion_test
