@@ -5,7 +5,7 @@
 #include "actors/operations/admission.hpp"
 #include "actors/operations/drain.hpp"
 #include "conf/membership/without_node.hpp"
-#include "conf/validate/validate.hpp"
+#include "conf/validate/known_findings.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/events/text.hpp"
 
@@ -32,9 +32,8 @@ command::config_set configuration_without(const cluster::state& s, const node_na
 
 // Errors that the configuration has already do not count.
 std::optional<cause> new_error(const config::cluster& present, const config::cluster& next, const node_name& node) {
-  const auto known = conf::validate(present);
-  for (const auto& f : conf::validate(next))
-    if (f.level == conf::severity::error && std::ranges::count(known, f.what, &conf::finding::what) == 0)
+  for (const auto& f : conf::new_findings(present, next))
+    if (f.level == conf::severity::error)
       return cause{
           .kind = causes::invalid_configuration, .node = node, .detail = f.key.text() + ": " + f.what + "; " + f.fix};
   return std::nullopt;

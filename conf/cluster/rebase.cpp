@@ -3,6 +3,7 @@
 
 #include "conf/cluster/cluster_file.hpp"
 #include "conf/cluster/cluster_writer.hpp"
+#include "conf/validate/known_findings.hpp"
 
 #include <algorithm>
 #include <array>
@@ -210,14 +211,6 @@ private:
   const document basis_, wanted_, active_;
 };
 
-// Positions in lists are left out, because other changes move them.
-std::string identity_of(const finding& error) {
-  std::string out;
-  for (const auto& step : error.key.steps())
-    if (const auto* name = std::get_if<std::string>(&step)) out += *name + ".";
-  return out + error.what;
-}
-
 void add_changed_keys(std::vector<std::string>& out, const key_path& at, const value* before, const value* after) {
   if (same(before, after)) return;
   const versions v{before, after, nullptr};
@@ -238,12 +231,10 @@ rebased rebase(const config::cluster& basis, const config::cluster& wanted, cons
   diagnostics found;
   rebased out{read_cluster_tree(root, {}, found)};
   if (found.good()) return out;
-  std::set<std::string> older;
-  for (const auto* each : {&wanted, &active})
-    for (const auto& f : validate(*each)) older.insert(rebasing::identity_of(f));
+  known_findings older(wanted);
+  older.add(active);
   for (const auto& d : found.sorted())
-    if (d.found.level == severity::error && !older.contains(rebasing::identity_of(d.found)))
-      return {{}, changed_keys(basis, active)};
+    if (d.found.level == severity::error && !older.take(d.found)) return {{}, changed_keys(basis, active)};
   return out;
 }
 

@@ -59,7 +59,6 @@ constexpr row rows[] = {
     {causes::node_offline, "{node} is offline"},
     {causes::node_lost, "{node} has failed or restarted"},
     {causes::no_quorum, "no quorum. Run `troupe status` for the next step"},
-    {causes::daemon_unreachable, "{detail}"},
     {causes::no_answer, "{detail}"},
     {causes::still_running, "timed out, but operation {operation} continues{error}. Run `troupe operation wait "
                             "{operation}` or `troupe operation cancel {operation}`"},

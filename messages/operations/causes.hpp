@@ -46,7 +46,6 @@ inline constexpr const char* node_lost = "node-lost";       // node
 
 // The client
 inline constexpr const char* no_quorum = "no-quorum";
-inline constexpr const char* daemon_unreachable = "daemon-unreachable"; // detail
 inline constexpr const char* no_answer = "no-answer";                   // detail
 inline constexpr const char* still_running = "still-running";           // operation: the client has stopped waiting
 inline constexpr const char* already_ended = "already-ended";

@@ -6,6 +6,7 @@
 #include "conf/file.hpp"
 #include "conf/host_names.hpp"
 #include "conf/system_hosts.hpp"
+#include "conf/validate/known_findings.hpp"
 #include "messages/command/command_codec.hpp"
 #include "messages/command/command_pieces.hpp"
 #include "tools/client/views/config_text.hpp"
@@ -64,12 +65,10 @@ conf::checked check_replacement(const talk_options& o, const std::string& text, 
   if (checked.found.good() || checked.found.full(conf::severity::error) || !checked.kind) return checked;
   auto active = in_force(o);
   if (!active) return checked;
-  std::set<std::pair<conf::key_path, std::string>> stored;
-  for (auto& f : conf::validate(*active))
-    if (f.level == conf::severity::error) stored.emplace(std::move(f.key), std::move(f.what));
+  conf::known_findings stored(*active);
   conf::diagnostics as_warnings, repeated;
   for (auto d : checked.found.sorted()) {
-    if (d.found.level == conf::severity::error && !stored.contains({d.found.key, d.found.what})) return checked;
+    if (d.found.level == conf::severity::error && !stored.take(d.found)) return checked;
     d.found.level = conf::severity::warning;
     as_warnings.add(d.at, std::move(d.found));
   }

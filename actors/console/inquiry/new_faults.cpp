@@ -1,34 +1,12 @@
 #include "actors/console/inquiry/new_faults.hpp"
 
-#include "conf/validate/validate.hpp"
-
-#include <set>
+#include "conf/validate/known_findings.hpp"
 
 namespace troupe::console {
 
-// Without places in lists, which any other change may move.
-static std::string identity_of(const conf::finding& f) {
-  std::string text;
-  for (auto& step : f.key.steps()) {
-    auto* name = std::get_if<std::string>(&step);
-    text += name ? "." + *name : "[]";
-  }
-  return text + ": " + f.what;
-}
-
-static std::vector<conf::finding> errors_of(const config::cluster& c) {
-  auto all = conf::validate(c);
-  std::erase_if(all, [](auto& f) { return f.level != conf::severity::error; });
-  return all;
-}
-
 std::string new_faults(const config::cluster* present, const config::cluster& next, const conf::agent_traits& traits) {
-  auto found = errors_of(next);
-  if (present != nullptr && !found.empty()) {
-    std::set<std::string> known;
-    for (auto& f : errors_of(*present)) known.insert(identity_of(f));
-    std::erase_if(found, [&](auto& f) { return known.contains(identity_of(f)); });
-  }
+  auto found = present != nullptr ? conf::new_findings(*present, next) : conf::validate(next);
+  std::erase_if(found, [](auto& f) { return f.level != conf::severity::error; });
   for (auto& f : conf::findings_of(conf::find_conflicts(next, traits, present)))
     if (f.level == conf::severity::error) found.push_back(std::move(f));
   std::string text;

@@ -45,7 +45,7 @@ or_error<log_index> index_if_applied(const outcome& became) {
 
 void add_error(nlohmann::ordered_json& fields, const std::string& text, const cause& c) {
   fields["error"] = text;
-  fields["kind"] = c.kind == causes::daemon_unreachable ? because(refusal_kind::unreachable).kind : c.kind;
+  fields["kind"] = c.kind;
   fields["subjects"] = subjects_json(c);
 }
 

@@ -1,7 +1,7 @@
 // troupe node remove NODE
 #include "conf/membership/without_node.hpp"
 #include "conf/toml/nearest.hpp"
-#include "conf/validate/validate.hpp"
+#include "conf/validate/known_findings.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/troupe/commands.hpp"
@@ -44,9 +44,7 @@ or_error<std::string> consequences(const options& o, const config::cluster& pres
                                    const console::plan_answer& plan) {
   auto text = fmt::format("Node {} will be removed from cluster {}.\n", o.node.text, present.name);
   for (const auto& each : next.references) text += "Also removed: " + each + "\n";
-  const auto known = conf::validate(present);
-  for (const auto& f : conf::validate(next.configuration)) {
-    if (std::ranges::count(known, f.what, &conf::finding::what) > 0) continue;
+  for (const auto& f : conf::new_findings(present, next.configuration)) {
     const auto line = f.key.text() + ": " + f.what + "; " + f.fix;
     if (f.level == conf::severity::error)
       return tl::unexpected(request_error{operations::explained(
