@@ -164,4 +164,19 @@ TEST_CASE("restart: in random clusters it succeeds, and takes each instance down
   CHECK(restarts > 200);
 }
 
+TEST_CASE("restart: it waits while a drain stops another instance") {
+  serving c;
+  c.score("n2");
+  const auto drain = c.request(leave{n3});
+  REQUIRE(c.advance(drain).admitted);
+  const command::assignment rest{redis, {{n1, 0, config::role::promoted}, {n2, 0, config::role::started}}};
+  REQUIRE(c.say(command::assigned{{rest}}) == refusal::none);
+  REQUIRE(c.stop("redis", "n3") == refusal::none);
+  const auto id = c.request(restart{"redis", n2});
+  CHECK(c.advance(id).waits_for == cause{causes::still_active, n3, redis});
+  CHECK_FALSE(cluster::restart_due(c.s, redis, n2));
+  c.done("redis", "n3");
+  CHECK(c.run_to_rest(id).result.value().how == ending::succeeded);
+}
+
 } // namespace troupe::operations::restart_test

@@ -63,4 +63,30 @@ TEST_CASE("lasting warnings: the leader does not repeat what a node has sent") {
   CHECK(std::ranges::count(found, finding_kind::disk_space_low, &console::finding::kind) == 0);
 }
 
+TEST_CASE("lasting warnings: a resource without a failover node is sent until it has one again") {
+  auto log = with_running_resources(true);
+  const resource_name db{"db"};
+  const auto warnings = [&] {
+    const auto found = console::find_warnings(log.s, log.s.now());
+    auto lasting = console::lasting_warnings(found, found.current);
+    std::erase_if(lasting, [](const auto& f) { return f.kind != finding_kind::no_failover_node; });
+    return lasting;
+  };
+  log.say(command::assigned{{{db, {{node_name{"n3"}, 0, config::role::started}}}}});
+  CHECK(warnings().empty());
+  for (const auto* name : {"n1", "n2"})
+    log.report(name, {command::probed{db, 0, command::finding::not_held, 5}}); // not installed
+  const auto raised = warnings();
+  REQUIRE(raised.size() == 1);
+  CHECK(raised[0].node == node_name{"n3"});
+  CHECK(raised[0].resources == std::vector{db});
+  REQUIRE(
+      log.say(command::findings_changed{
+          node_name{"n1"}, log.session("n1"), command::finding_source::cluster, {console::to_published(raised[0])}}) ==
+      refusal::none);
+  CHECK(log.s.find(cluster::news_key{log.s.index()}) != nullptr);
+  log.operator_says(command::cleanup{db, {}});
+  CHECK(warnings().empty());
+}
+
 } // namespace troupe::lasting_warnings_test
