@@ -1,0 +1,64 @@
+#include "actors/console/service/caller_steps.hpp"
+
+#include "actors/consensus/messages.hpp"
+
+namespace troupe::console::serving {
+
+std::string path_of(const caller_actor* self) {
+  return fmt::format("node/console/{}", self->state.id.value);
+}
+
+// While an order waits: whoever waits for it hears at once that there is no leader, and not only in the end.
+void look_for_leader(caller_actor* self) {
+  auto& state = self->state;
+  if (!state.order_waits || state.unled_told || !state.until) return;
+  state.alarm.set(self, env::now_of(self) + look_for_leader_again);
+  auto ignore = [](const caf::error&) {};
+  self->request(state.set.root, part_patience, node::ask_parts{})
+      .then(
+          [self, ignore](const node::node_parts& parts) {
+            if (!parts.replica) return;
+            self->request(parts.replica, part_patience, consensus::ask_status{})
+                .then(
+                    [self, ignore, replica = parts.replica](const consensus::replica_status& s) {
+                      if (!s.leader.empty()) return;
+                      self->request(replica, part_patience, consensus::ask_contacts{})
+                          .then(
+                              [self](const consensus::contact_list& c) {
+                                auto& to = self->state;
+                                auto now = env::now_of(self);
+                                if (!to.order_waits || to.unled_told || !to.until || *to.until <= now) return;
+                                to.unled_told = true;
+                                to.set.socket->write(to.id,
+                                                     frame(encode(waiting{now - c.leader_heard, *to.until - now})));
+                              },
+                              ignore);
+                    },
+                    ignore);
+          },
+          ignore);
+}
+
+void submit(caller_actor* self, command::body what, std::vector<log_index> causes) {
+  submit_then(self, std::move(what), std::move(causes),
+              [self](const outcome& became) { reply(self, ordered{became}); });
+}
+
+void with_channel(caller_actor* self, const std::function<void(const request_channel&)>& use) {
+  with_state(self, [self, use](const cluster::state_ptr& s, const node::node_parts& parts) {
+    const auto& state = self->state;
+    use({.self = self,
+         .root = state.set.root,
+         .user = state.user,
+         .parts = parts,
+         .state = s,
+         .evaluator = {state.set.self, parts.ledger, parts.replica, state.set.peers, state.directory, path_of(self)},
+         .reply = [self](answer a) { reply(self, std::move(a)); },
+         .submit =
+             [self](command::body what, std::function<void(const outcome&)> then) {
+               submit_then(self, std::move(what), {}, std::move(then));
+             }});
+  });
+}
+
+} // namespace troupe::console::serving

@@ -1,0 +1,67 @@
+// What the handlers of requests share: answering the caller, reading the state, and submitting a command.
+#pragma once
+
+#include "actors/console/service/caller.hpp"
+#include "actors/console/service/operation_requests.hpp"
+#include "actors/node/node_main.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace troupe::console::serving {
+
+void reply(caller_actor* self, answer a);
+std::string path_of(const caller_actor* self);
+void look_for_leader(caller_actor* self);
+void submit(caller_actor* self, command::body what, std::vector<log_index> causes = {});
+void with_channel(caller_actor* self, const std::function<void(const request_channel&)>& use);
+
+inline auto fail(caller_actor* self) {
+  return [self](const caf::error& e) { reply(self, failed{cut(text_of(self, e), max_shown)}); };
+}
+
+// Calls use(outcome) with what became of it.
+template <class Use>
+void submit_then(caller_actor* self, command::body what, std::vector<log_index> causes, Use use) {
+  auto& state = self->state;
+  state.has_lane = true;
+  node::operator_command said{fmt::format("console/{}", state.id.value), state.user, std::move(what)};
+  said.causes = std::move(causes);
+  said.patience = state.until ? std::max(*state.until - env::now_of(self), duration{}) : longest_wait;
+  // Users' rights are checked before the request is sent, so this refusal is the leader's.
+  auto answered = [self, use](const cluster::told_outcome& told) {
+    if (told.answer.refused != refusal::not_allowed) return use(told.answer);
+    reply(self, failed{"permission denied: " + self->state.set.self.text +
+                           " is a restricted node. Run this command on an unrestricted node.",
+                       because(refusal_kind::permission_denied, {{"node", self->state.set.self.text}})});
+  };
+  self->request(state.set.root, caf::infinite, std::move(said)).then(answered, [self](const caf::error& e) {
+    auto& s = self->state;
+    auto why = text_of(self, e);
+    if (s.until && env::now_of(self) >= *s.until)
+      why = fmt::format("no answer within {}s: {}", std::chrono::ceil<std::chrono::seconds>(s.wait).count(), why);
+    reply(self, failed{cut(std::move(why), max_shown),
+                       because(e == cluster::request_expired ? refusal_kind::expired : refusal_kind::failed)});
+  });
+  state.order_waits = true;
+  look_for_leader(self);
+}
+
+// Calls use(state, parts) with a copy of the state.
+template <class Use>
+void with_state(caller_actor* self, Use use) {
+  self->request(self->state.set.root, part_patience, node::ask_parts{})
+      .then(
+          [self, use](const node::node_parts& parts) {
+            if (!parts.ledger)
+              return reply(self, failed{"this node is not in a cluster yet. Run `troupe init` to "
+                                        "create one.",
+                                        because(refusal_kind::no_cluster)});
+            self->request(parts.ledger, part_patience, cluster::ask_state{})
+                .then([use, parts](const cluster::state_is& s) { use(s.whole, parts); }, fail(self));
+          },
+          fail(self));
+}
+
+} // namespace troupe::console::serving

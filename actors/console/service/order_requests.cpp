@@ -1,0 +1,115 @@
+// Requests that change the cluster, and those of operations.
+#include "actors/console/checks/change_check.hpp"
+#include "actors/console/checks/debug_start.hpp"
+#include "actors/console/inquiry/cleanup_orders.hpp"
+#include "actors/console/inquiry/secret_removal.hpp"
+#include "actors/console/service/caller_requests.hpp"
+#include "actors/console/service/caller_steps.hpp"
+#include "actors/console/service/changes.hpp"
+#include "messages/config/config_codec.hpp"
+#include "transport/peer_link.hpp"
+
+namespace troupe::console::serving {
+
+// One message of a formation: a larger configuration could never arrive. It is applied once the cluster is formed.
+constexpr std::size_t max_founded = transport::max_stream_payload - 4096;
+
+// Calls use() if nothing new is wrong with this configuration.
+template <class Use>
+void if_sound(caller_actor* self, const cluster::state_ptr& present, const config::cluster& next, Use use) {
+  const auto& state = self->state;
+  auto check =
+      self->spawn(checks::change_check, state.env, state.directory, path_of(self) + "/inquiry",
+                  checks::installed_agents{state.set.resource_agents, state.set.fence_agents}, state.set.change_plants);
+  self->request(check, inquiry_patience, inquire_faults{present, next})
+      .then(
+          [self, use](const found_faults& found) {
+            if (found.why.empty()) return use();
+            reply(self, failed{cut("the configuration cannot be used: " + found.why, max_shown),
+                               because(refusal_kind::invalid_configuration)});
+          },
+          fail(self));
+}
+
+void carry_out(caller_actor* self, init& asked) {
+  if (auto size = config::encode(asked.configuration).size(); size > max_founded)
+    return reply(self, failed{fmt::format("the configuration is {} bytes, but `troupe init` accepts at most {}. "
+                                          "Create the cluster with fewer resources, then add the rest with `troupe "
+                                          "apply`.",
+                                          size, max_founded),
+                              because(refusal_kind::too_large)});
+  if_sound(self, {}, asked.configuration, [self, configuration = asked.configuration] {
+    self->request(self->state.set.root, caf::infinite, node::init_cluster{configuration})
+        .then([self](const node::formed_cluster& done) { reply(self, formed{done.lineage}); }, fail(self));
+  });
+}
+
+// Whoever applies what is applied already is told so, and nothing is done. But this node may be behind, or cut off: so
+// it counts only after something has gone through the log, which brings all that was decided before.
+static void apply_unless_same(caller_actor* self, command::config_set asked, bool up_to_date = false) {
+  with_state(self, [self, up_to_date, asked = std::move(asked)](const cluster::state_ptr& s, const node::node_parts&) {
+    bool same = s->version_of(cluster::configuration_key{}) == asked.replaces &&
+                s->config().value == asked.configuration && asked.restored == command::restored_state{};
+    const auto unset = unset_secret_refusal(*s, asked);
+    if (!same && unset.empty()) return if_sound(self, s, asked.configuration, [self, asked] { submit(self, asked); });
+    if (up_to_date && !same) return reply(self, failed{cut("refused: " + unset, max_shown)});
+    if (up_to_date) return reply(self, ordered{{s->index(), refusal::nothing_changes}});
+    submit_then(self, command::tick{}, {}, [self, asked](const outcome&) { apply_unless_same(self, asked, true); });
+  });
+}
+
+// One after the other, as a lane takes them anyway; the first that is refused is the answer, else the last.
+using cleanups = std::shared_ptr<const std::vector<command::cleanup>>;
+static void clean_up_from(caller_actor* self, const cleanups& all, std::size_t next) {
+  submit_then(self, (*all)[next], {}, [=](const outcome& became) {
+    if (became.refused != refusal::none || next + 1 == all->size()) return reply(self, ordered{became});
+    clean_up_from(self, all, next + 1);
+  });
+}
+
+void carry_out(caller_actor* self, order& asked) {
+  if (auto* change = std::get_if<command::config_set>(&asked.what); change && asked.terms)
+    return apply_change(self, std::move(*change), std::move(*asked.terms));
+  if (auto* apply = std::get_if<command::config_set>(&asked.what)) return apply_unless_same(self, std::move(*apply));
+  if (auto* clean = std::get_if<command::cleanup>(&asked.what); clean && !clean->resource.empty())
+    return with_state(self, [self, asked = *clean](const cluster::state_ptr& s, const node::node_parts&) {
+      auto all = std::make_shared<const std::vector<command::cleanup>>(cleanup_orders(*s, asked));
+      clean_up_from(self, all, 0);
+    });
+  if (auto* removal = std::get_if<command::node_removal>(&asked.what))
+    return with_channel(self, [what = *removal](const request_channel& to) { remove_unless_needed(to, what); });
+  if (auto* change = std::get_if<command::attributes>(&asked.what); change && removes_a_secret(*change))
+    return with_state(self, [self, asked = *change](const cluster::state_ptr& s, const node::node_parts&) {
+      auto why = secret_removal_refusal(*s, asked);
+      why.empty() ? submit(self, asked)
+                  : reply(self, failed{cut("refused: " + why, max_shown), because(refusal_kind::in_use)});
+    });
+  submit(self, std::move(asked.what));
+}
+
+void carry_out(caller_actor* self, const debug_start& asked) {
+  with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts&) {
+    auto action = checks::debug_start_action(*s, asked);
+    if (!action)
+      return reply(self, failed{cut("refused: " + action.error().text, max_shown),
+                                because(refusal_kind::cannot_start,
+                                        {{"resource", asked.resource.text}, {"node", asked.node.text}})});
+    submit(self, std::move(*action));
+  });
+}
+
+void carry_out(caller_actor* self, const leave& asked) {
+  if (asked.unless_needed) return with_channel(self, leave_unless_needed);
+  self->send(self->state.set.root, node::leave_for_good{self->state.user});
+  reply(self, noted{});
+}
+
+void carry_out(caller_actor* self, const ask_operations& asked) {
+  with_channel(self, [asked](const request_channel& to) { answer_operations(to, asked); });
+}
+
+void carry_out(caller_actor* self, const ask_preview& asked) {
+  with_channel(self, [asked](const request_channel& to) { answer_preview(to, asked); });
+}
+
+} // namespace troupe::console::serving
