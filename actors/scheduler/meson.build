@@ -8,6 +8,7 @@ scheduler_engine_lib = static_library('scheduler_engine',
     'engine/wishes.cpp',
     'engine/instances.cpp',
     'engine/promotion.cpp',
+    'engine/primary_dependents.cpp',
     'engine/capacity.cpp',
     'engine/circles.cpp',
   override_options: for_speed, include_directories: root_inc, dependencies: types_dep)

@@ -47,11 +47,22 @@ private:
 
 enum class severity : std::uint8_t { error, warning };
 
+// Identifies a rule of validate() by the place where it reports. It is valid only within one program.
+struct rule_id {
+  std::string_view file{};
+  int line = 0;
+  // As a default argument, it gives the place of the call. clang 14 has no std::source_location.
+  static constexpr rule_id here(const char* in = __builtin_FILE(), int at = __builtin_LINE()) { return {in, at}; }
+  auto operator<=>(const rule_id&) const = default;
+};
+
 struct finding {
   severity level = severity::error;
   key_path key;
   std::string what; // "no node of this name"
   std::string fix;  // "did you mean 'n1'?"; never empty
+  rule_id rule{};   // unset: it is not from validate()
+  std::vector<std::string> subjects{}; // the names that it concerns, if its key does not have them
 };
 
 struct diagnostic {

@@ -51,10 +51,29 @@ std::string subject::suggest(std::string_view written, const std::map<std::strin
 
 void subject::unknown_node(const key_path& key, const node_name& n) {
   error(key, "unknown node '" + n.text + "'", suggest(n.text, nodes_, "configured nodes"));
+  found.back().subjects = {n.text};
 }
 
 void subject::unknown_resource(const key_path& key, const std::string& name) {
   error(key, "unknown resource or group '" + name + "'", suggest(name, entities_, "configured"));
+  found.back().subjects = {name};
+}
+
+// The key of a constraint has only its position.
+static std::vector<std::string> constrained_by(const config::cluster& c, const key_path& key) {
+  const auto& steps = key.steps();
+  const auto* at = steps.size() > 1 ? std::get_if<std::size_t>(&steps[1]) : nullptr;
+  if (at == nullptr) return {};
+  if (key.within({"location"})) return {c.locations.at(*at).what};
+  if (key.within({"colocation"})) return {c.colocations.at(*at).what, c.colocations.at(*at).with};
+  if (key.within({"order"})) return {c.orders.at(*at).first, c.orders.at(*at).then};
+  if (key.within({"ticket"})) return {c.tickets.at(*at).name, c.tickets.at(*at).what};
+  return {};
+}
+
+void subject::add(finding f) {
+  f.subjects = constrained_by(c, f.key);
+  found.push_back(std::move(f));
 }
 
 } // namespace validation

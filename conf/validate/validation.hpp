@@ -32,11 +32,11 @@ public:
   // May it run more than once at a time? A member of a cloned group may.
   [[nodiscard]] bool many(entity e) const { return many_[e]; }
 
-  void error(const key_path& key, std::string what, std::string fix) {
-    add({severity::error, key, std::move(what), std::move(fix)});
+  void error(const key_path& key, std::string what, std::string fix, rule_id rule = rule_id::here()) {
+    add({severity::error, key, std::move(what), std::move(fix), rule});
   }
-  void warning(const key_path& key, std::string what, std::string fix) {
-    add({severity::warning, key, std::move(what), std::move(fix)});
+  void warning(const key_path& key, std::string what, std::string fix, rule_id rule = rule_id::here()) {
+    add({severity::warning, key, std::move(what), std::move(fix), rule});
   }
   // "no node 'n4'", with the nearest one.
   void unknown_node(const key_path& key, const node_name& n);
@@ -45,7 +45,7 @@ public:
   std::vector<finding> found;
 
 private:
-  void add(finding f) { found.push_back(std::move(f)); }
+  void add(finding f);
   [[nodiscard]] std::string suggest(std::string_view written, const std::map<std::string, entity>& known,
                                     std::string_view kind) const;
 

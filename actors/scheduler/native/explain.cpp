@@ -85,6 +85,8 @@ private:
     why.failed_starts = avoided_at(u, n) & most_starts;
     for (auto& d : r_.known.drawbacks)
       if (d.where == n && d.what == what_) why.drawbacks.push_back(text_of(d.origin, ""));
+    if (auto failing = r_.chosen.units[u].failing_dependent; failing.valid())
+      why.drawbacks.push_back(r_.known.resources[failing].name + " failed to start there");
     why.chosen = std::any_of(item.places.begin(), item.places.end(), [&](auto& p) { return p.node == why.node; });
     why.promotable = clone_.valid() && r_.known.resources[what_].promotable;
     for (auto& p : r_.known.promotion_scores)

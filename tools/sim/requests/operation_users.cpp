@@ -112,6 +112,8 @@ bool operation_users::cancel_all() {
     any_open = any_open || !r.result;
     if (r.result ? r.result->needs_attention : r.cancelled_by.empty())
       at_.ask({any_member(), console::order{command::operation_cancelled{r.id, std::string(kind_of(r.what))}}}, {});
+    else if (!r.result && std::holds_alternative<operations::rolling_update>(r.what))
+      at_.ask({any_member(), console::order{release_of(r)}}, {});
   }
   return any_open;
 }
