@@ -4,14 +4,23 @@
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("troupe::wire::address");
 
-using import "limits.capnp".min;
 using import "limits.capnp".max;
 using import "limits.capnp".maxItems;
 
-struct Fitness {
-  resource @0 :Text $min(1) $max(63);
+enum Verdict {
+  unknown @0;
+  holds @1;
+  falling @2;
+  failed @3;
+  rising @4;
+}
+
+struct ConditionResult {
+  id @0 :UInt64;
+  is @1 :Verdict;
+  cause @2 :Text $max(512);
 }
 
 struct TrackingResults {
-  addresses @0 :List(Fitness) $maxItems(256);
+  conditions @0 :List(ConditionResult) $maxItems(4608);
 }

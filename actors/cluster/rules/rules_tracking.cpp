@@ -1,14 +1,56 @@
 // What nodes report about their fitness for addresses. No safety rule depends on it.
+#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
+
+#include <algorithm>
+#include <set>
 
 namespace troupe::cluster::rules {
 
-refusal check_tracking(const state&, const node_name&, const address::tracking_results& results) {
-  return results.addresses.size() <= config::max_virtual_ips ? refusal::none : refusal::too_large;
+namespace tracking_rules {
+
+std::set<address::condition_id> configured_conditions(const state& s) {
+  std::set<address::condition_id> ids;
+  for (const auto* r : tracked_resources(s.config().value))
+    for (const auto& c : conditions_of(*r)) ids.insert(c.id);
+  return ids;
 }
 
+void put_results(transaction& t, const node_name& node, address::tracking_results results,
+                 const std::set<address::condition_id>& configured) {
+  std::erase_if(results.conditions, [&](const auto& each) { return !configured.contains(each.id); });
+  if (results.conditions.empty())
+    t.erase(tracking_key{node});
+  else
+    t.put(tracking_key{node}, std::move(results));
+}
+
+} // namespace tracking_rules
+
+refusal check_tracking(const state& s, const node_name& node, const address::tracking_results& results) {
+  if (is_written_off(*member_of(s, node))) return refusal::not_joined;
+  const auto& all = results.conditions;
+  std::size_t causes = 0;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (i > 0 && all[i].id <= all[i - 1].id) return refusal::bad_config;
+    if (all[i].cause.size() > address::max_cause_bytes) return refusal::too_large;
+    if (!all[i].cause.empty()) ++causes;
+  }
+  return all.size() <= address::max_results && causes <= address::max_causes ? refusal::none : refusal::too_large;
+}
+
+// A report that a configuration change has overtaken is not refused, because its other results are still valid.
 void set_tracking(transaction& t, const node_name& node, const address::tracking_results& results) {
-  t.put(tracking_key{node}, results);
+  tracking_rules::put_results(t, node, results, tracking_rules::configured_conditions(t.now()));
+}
+
+// Otherwise a condition that is configured again would begin with an old result.
+void trim_tracking(transaction& t) {
+  if (t.now().all<tracking_key>().empty()) return;
+  const auto configured = tracking_rules::configured_conditions(t.now());
+  for (const auto& [key, record] : table<tracking_key>(t.now().all<tracking_key>()))
+    tracking_rules::put_results(t, key.node, record.value, configured);
 }
 
 } // namespace troupe::cluster::rules
