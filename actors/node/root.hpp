@@ -41,7 +41,17 @@ inline constexpr duration look_for_leader = std::chrono::seconds{1};
 inline constexpr duration leave_again = std::chrono::seconds{1};
 
 // Actors that follow the ledger and hold no facts of their own.
-enum class service : std::uint8_t { detector, attributes, executor, fencing, watchdog, alerts, director, coordinator };
+enum class service : std::uint8_t {
+  detector,
+  attributes,
+  executor,
+  fencing,
+  watchdog,
+  alerts,
+  director,
+  coordinator,
+  tracking,
+};
 
 // On the way out, from the first to the last.
 enum class leaving_step : std::uint8_t {
@@ -189,6 +199,7 @@ void stop_cluster(root_actor* self); // all of them, and those that have the log
 void stop_deciding(root_actor* self); // the director and fencing
 void on_leadership(root_actor* self, const cluster::leader_is& l);
 void start_alerts(root_actor* self); // or stop them, as the configuration has any
+void start_tracking(root_actor* self, std::uint32_t level); // or stop it: it runs while this node could hold an address
 void start_coordinator(root_actor* self); // or stop it: it runs on the leader while an operation is open
 bool on_service_end(root_actor* self, const caf::down_msg& down); // true: it was one of them, and is seen to
 caf::actor find_service(const root_actor* self, service which);   // empty: it does not run

@@ -191,8 +191,10 @@ void on_standing(root_actor* self, cluster::standing_of_node& told) {
     live_by(self, *told.configuration);
     start_alerts(self);
   }
-  if (std::exchange(state.certificates.level, told.level) != told.level || told.configuration_changed)
+  if (std::exchange(state.certificates.level, told.level) != told.level || told.configuration_changed) {
     review_certificates(self);
+    start_tracking(self, told.level);
+  }
   state.self = std::move(told.self);
   if (std::exchange(state.tokens, told.tokens) != told.tokens)
     self->send(state.links, links::join_tokens_are{told.tokens});

@@ -7,6 +7,7 @@
 #include "actors/operations/coordinator.hpp"
 #include "actors/resource/executor.hpp"
 #include "actors/supervisor/director.hpp"
+#include "actors/tracking/tracking.hpp"
 #include "actors/watchdog/watchdog.hpp"
 
 #include <fmt/format.h>
@@ -25,6 +26,7 @@ const char* name_of(service which) {
   case service::watchdog: return "watchdog";
   case service::director: return "director";
   case service::coordinator: return "operation coordinator";
+  case service::tracking: return "address tracking";
   }
   return "";
 }
@@ -101,6 +103,18 @@ caf::actor spawn_alerts(root_actor* self) {
       alerts::alerts_settings{state.options.name, state.ledger, state.replica, {here.commands, here.control}});
 }
 
+caf::actor spawn_tracking(root_actor* self) {
+  auto& state = self->state;
+  tracking::tracking_settings s{state.options.name, state.ledger, state.options.resource_agents.path,
+                                planted(self, "ignore-tracks")};
+  return self->spawn<caf::monitored>(tracking::tracking, state.env, state.directory, std::move(s));
+}
+
+void tell_tracking_of_session(root_actor* self) {
+  auto whom = find_service(self, service::tracking);
+  if (whom && self->state.session) self->send(whom, tracking::own_session{*self->state.session});
+}
+
 caf::actor spawn_director(root_actor* self) {
   auto& state = self->state;
   supervisor::director_settings s;
@@ -146,6 +160,7 @@ void start(root_actor* self, service which) {
   case service::watchdog: made = spawn_watchdog(self); break;
   case service::director: made = spawn_director(self); break;
   case service::coordinator: made = spawn_coordinator(self); break;
+  case service::tracking: made = spawn_tracking(self); break;
   }
   if (which == service::detector || which == service::fencing) tell_of_detector(self);
 }
@@ -210,6 +225,15 @@ void start_alerts(root_actor* self) {
   wanted ? start(self, service::alerts) : stop(self, service::alerts);
 }
 
+void start_tracking(root_actor* self, std::uint32_t level) {
+  auto& state = self->state;
+  bool wanted = has(level, feature::addresses) && state.configuration &&
+                tracking::is_needed(*state.configuration, state.options.name, *state.env);
+  if (wanted == state.services.contains(service::tracking)) return;
+  wanted ? start(self, service::tracking) : stop(self, service::tracking);
+  tell_tracking_of_session(self);
+}
+
 void tell_session(root_actor* self) {
   auto& state = self->state;
   if (!state.session) return;
@@ -217,12 +241,13 @@ void tell_session(root_actor* self) {
   if (auto whom = find_service(self, service::executor)) self->send(whom, resource::session_is{*state.session});
   if (auto whom = find_service(self, service::fencing)) self->send(whom, fencing::own_session{*state.session});
   if (auto whom = find_service(self, service::watchdog)) self->send(whom, watchdog::own_session{*state.session, find_service(self, service::executor)});
+  tell_tracking_of_session(self);
 }
 
 void stop_cluster(root_actor* self) {
   auto& state = self->state;
-  for (auto which : {service::alerts, service::coordinator, service::director, service::watchdog, service::fencing,
-                     service::executor, service::attributes, service::detector})
+  for (auto which : {service::tracking, service::alerts, service::coordinator, service::director, service::watchdog,
+                     service::fencing, service::executor, service::attributes, service::detector})
     stop(self, which);
   for (auto* core : {&state.ledger, &state.replica}) {
     state.stopped.push_back(core->address());

@@ -1,0 +1,54 @@
+#include "actors/tracking/result_reporter.hpp"
+
+#include "actors/cluster/holdings.hpp"
+
+#include <algorithm>
+
+namespace troupe::tracking {
+
+void result_reporter::follow(const cluster::member* m) {
+  logged_session_ = m != nullptr && !cluster::is_written_off(*m) ? std::optional(m->session) : std::nullopt;
+}
+
+void result_reporter::take(const cluster::state& whole) {
+  follow(cluster::member_of(whole, self_));
+  const auto* record = whole.find(cluster::tracking_key{self_});
+  logged_ = record != nullptr ? record->value : address::tracking_results{};
+  index_ = whole.index();
+}
+
+void result_reporter::take(const cluster::delta& news) {
+  for (const auto& each : news.changes) {
+    if (const auto* m = std::get_if<cluster::row_change<cluster::member_key>>(&each); m && m->key.node == self_)
+      follow(m->now ? &m->now->value : nullptr);
+    if (const auto* t = std::get_if<cluster::row_change<cluster::tracking_key>>(&each); t && t->key.node == self_)
+      logged_ = t->now ? t->now->value : address::tracking_results{};
+  }
+  index_ = news.at;
+}
+
+void result_reporter::session_is(session_id session) {
+  if (std::exchange(session_, session) == session) return;
+  retry_at_.reset();
+  pause_ = min_report_pause;
+}
+
+std::optional<command::address_report> result_reporter::next(address::tracking_results results, instant now) {
+  if (retry_at_ && *retry_at_ <= now) retry_at_.reset();
+  if (waiting_ || retry_at_ || !has_joined() || index_ < lands_at_ || results == logged_) return std::nullopt;
+  waiting_ = true;
+  return command::address_report{self_, *session_, std::move(results)};
+}
+
+void result_reporter::answered(std::optional<outcome> answer, instant now) {
+  waiting_ = false;
+  if (answer) lands_at_ = answer->index;
+  if (answer && answer->refused == refusal::none) {
+    pause_ = min_report_pause;
+    return;
+  }
+  retry_at_ = now + pause_;
+  pause_ = std::min(2 * pause_, max_report_pause);
+}
+
+} // namespace troupe::tracking

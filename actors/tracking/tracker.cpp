@@ -1,0 +1,150 @@
+#include "actors/tracking/tracker.hpp"
+
+#include "agents/text.hpp"
+
+#include <algorithm>
+
+namespace troupe::tracking {
+
+using address::condition_id;
+using address::verdict;
+
+static_assert(agents::max_reason <= address::max_cause_bytes);
+
+void tracker::configure(const std::vector<cluster::address_condition>& conditions,
+                        const address::tracking_results& logged, instant now) {
+  auto before = std::exchange(rows_, {});
+  for (const auto& c : conditions) {
+    if (rows_.contains(c.id)) continue;
+    if (auto kept = before.extract(c.id)) {
+      rows_.insert(std::move(kept));
+      continue;
+    }
+    row added{.what = c, .due = now, .reported_from = now + max_first_result_wait};
+    const auto found = std::ranges::lower_bound(logged.conditions, c.id, {}, &address::condition_result::id);
+    if (found != logged.conditions.end() && found->id == c.id) {
+      added.is = found->is;
+      added.cause = found->cause;
+      added.streak = found->is == verdict::falling || found->is == verdict::rising ? 1 : 0;
+      added.reported_from = now;
+    }
+    if (!c.is_check()) links_changed();
+    rows_.emplace(c.id, std::move(added));
+  }
+}
+
+std::vector<due_check> tracker::start_checks(instant now) {
+  std::vector<std::pair<instant, condition_id>> waiting;
+  for (const auto& [id, r] : rows_)
+    if (r.what.is_check() && r.due <= now && !running_.contains(id)) waiting.emplace_back(r.due, id);
+  std::ranges::sort(waiting); // the oldest first, so that none starves at the limit
+  std::vector<due_check> out;
+  for (const auto& [due, id] : waiting) {
+    if (running_.size() >= max_running_checks) break;
+    auto& r = rows_.at(id);
+    const auto& t = r.what.track;
+    r.due = now + t.interval;
+    running_.insert(id);
+    out.push_back({id, {t.http, t.tcp, t.command, t.timeout, std::nullopt}});
+  }
+  return out;
+}
+
+void tracker::check_ended(condition_id id, const std::optional<std::string>& failure) {
+  running_.erase(id);
+  const auto found = rows_.find(id);
+  if (found == rows_.end()) return; // it was removed meanwhile
+  auto& r = found->second;
+  const bool fails = failure.has_value();
+  const bool had_failed = address::has_failed(r.is);
+  if (r.is != verdict::unknown && fails != had_failed && ++r.streak < (fails ? r.what.track.fall : r.what.track.rise)) {
+    r.is = fails ? verdict::falling : verdict::rising;
+    return;
+  }
+  r.streak = 0;
+  r.is = fails ? verdict::failed : verdict::holds;
+  // The first cause stays. Later ones differ in times and port numbers, and each would be a log entry.
+  if (!fails || !had_failed) r.cause = agents::sentence(failure.value_or(""));
+}
+
+std::optional<agents::address::question> tracker::start_inspection(instant now) {
+  if (inspecting_ || !inspect_at_ || *inspect_at_ > now) return std::nullopt;
+  inspect_at_.reset();
+  agents::address::question question;
+  inspection asked;
+  for (const auto& [id, r] : rows_) {
+    if (r.what.link) {
+      question.addresses.push_back(*r.what.link);
+      asked.addresses.push_back(id);
+    } else if (!r.what.is_check()) {
+      question.interfaces.push_back(r.what.track.interface);
+      asked.interfaces.push_back(id);
+    }
+  }
+  if (asked.addresses.empty() && asked.interfaces.empty()) return std::nullopt;
+  inspecting_ = std::move(asked);
+  return question;
+}
+
+void tracker::set_link(condition_id id, const agents::address::link_status& link) {
+  using agents::address::link_state;
+  const auto found = rows_.find(id);
+  if (found == rows_.end()) return;
+  auto& r = found->second;
+  const auto& name = r.what.link ? link.interface : r.what.track.interface;
+  std::string cause;
+  if (link.state == link_state::no_carrier) cause = "interface " + name + " has no carrier";
+  // Another agent may choose its interface by other rules, and reports a missing one itself.
+  if (link.state == link_state::missing && !r.what.foreign)
+    cause = name.empty() ? "no interface is in the network of " + config::to_text(*r.what.link)
+                         : "interface " + name + " does not exist";
+  r.is = cause.empty() ? verdict::holds : verdict::failed;
+  r.cause = agents::sentence(cause);
+}
+
+void tracker::inspection_ended(const result<agents::address::survey>& found, instant now) {
+  TROUPE_ASSERT(inspecting_, "an inspection was started");
+  const auto asked = *std::exchange(inspecting_, std::nullopt);
+  if (!found) { // an error says nothing about the links, so their results stay
+    if (!inspect_at_) inspect_at_ = now + inspection_retry;
+    return;
+  }
+  TROUPE_ASSERT(found->addresses.size() == asked.addresses.size() &&
+                    found->interfaces.size() == asked.interfaces.size(),
+                "a survey answers the whole question");
+  for (std::size_t i = 0; i < asked.addresses.size(); ++i) set_link(asked.addresses[i], found->addresses[i].link);
+  for (std::size_t i = 0; i < asked.interfaces.size(); ++i) set_link(asked.interfaces[i], found->interfaces[i]);
+}
+
+void tracker::inspection_unsupported() {
+  inspecting_.reset();
+  for (auto& [id, r] : rows_) {
+    if (r.what.is_check() || r.what.foreign) continue;
+    r.is = verdict::failed;
+    r.cause = "this trouped cannot manage network interfaces";
+  }
+}
+
+address::tracking_results tracker::results(instant now) const {
+  address::tracking_results out;
+  std::size_t causes = 0;
+  for (const auto& [id, r] : rows_) {
+    // Nothing waits for a foreign address, so only its failure is worth a log entry.
+    if (r.what.foreign ? !address::has_failed(r.is) : r.is == verdict::unknown && now < r.reported_from) continue;
+    const bool with_cause = !r.cause.empty() && ++causes <= address::max_causes;
+    out.conditions.push_back({id, r.is, with_cause ? r.cause : std::string{}});
+  }
+  return out;
+}
+
+std::optional<instant> tracker::next_deadline(instant now) const {
+  auto first = inspecting_ ? std::nullopt : inspect_at_;
+  const auto consider = [&](instant at) { first = std::min(first.value_or(at), at); };
+  for (const auto& [id, r] : rows_) {
+    if (r.what.is_check() && !running_.contains(id) && running_.size() < max_running_checks) consider(r.due);
+    if (r.is == verdict::unknown && r.reported_from > now) consider(r.reported_from);
+  }
+  return first;
+}
+
+} // namespace troupe::tracking

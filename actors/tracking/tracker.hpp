@@ -1,0 +1,62 @@
+// Schedules the tests of this node's conditions, and applies `fall` and `rise` to their results. Pure.
+#pragma once
+
+#include "actors/cluster/address_tracking.hpp"
+#include "agents/address/host.hpp"
+
+#include <map>
+#include <set>
+
+namespace troupe::tracking {
+
+inline constexpr std::size_t max_running_checks = 32;
+// The first placement of an address waits for all nodes. After this time a condition is reported as unknown.
+inline constexpr duration max_first_result_wait = std::chrono::seconds{3};
+inline constexpr duration inspection_retry = std::chrono::seconds{5};
+
+struct due_check {
+  address::condition_id id{};
+  config::health_check check{};
+};
+
+class tracker {
+public:
+  // Replaces the conditions. One that is new here continues from its result in `logged`, so that a single failure
+  // after a daemon restart moves no address.
+  void configure(const std::vector<cluster::address_condition>& conditions, const address::tracking_results& logged,
+                 instant now);
+
+  // Call check_ended() for each. A condition has one check at a time.
+  std::vector<due_check> start_checks(instant now);
+  void check_ended(address::condition_id id, const std::optional<std::string>& failure);
+
+  void links_changed() { inspect_at_ = instant{}; }
+  // Call inspection_ended() or inspection_unsupported() for each. One runs at a time.
+  std::optional<agents::address::question> start_inspection(instant now);
+  void inspection_ended(const result<agents::address::survey>& found, instant now);
+  void inspection_unsupported(); // this daemon has no env.addresses
+
+  [[nodiscard]] address::tracking_results results(instant now) const;
+  [[nodiscard]] std::optional<instant> next_deadline(instant now) const;
+
+private:
+  struct row {
+    cluster::address_condition what;
+    address::verdict is = address::verdict::unknown;
+    std::string cause{};
+    std::uint32_t streak = 0; // consecutive results that contradict the verdict
+    instant due{};
+    instant reported_from{}; // while it is unknown
+  };
+  void set_link(address::condition_id id, const agents::address::link_status& link);
+
+  std::map<address::condition_id, row> rows_;
+  std::set<address::condition_id> running_;
+  std::optional<instant> inspect_at_;
+  struct inspection { // in the order of the question
+    std::vector<address::condition_id> addresses, interfaces;
+  };
+  std::optional<inspection> inspecting_;
+};
+
+} // namespace troupe::tracking

@@ -1,0 +1,47 @@
+// The actor that tests this node's fitness for addresses, and reports it to the log. It runs only while the node has
+// conditions to test (actors/node/root_services.cpp).
+#pragma once
+
+#include "actors/env/clock.hpp"
+#include "actors/env/env.hpp"
+#include "actors/tracking/result_reporter.hpp"
+#include "actors/tracking/tracker.hpp"
+#include "actors/watching/observed.hpp"
+
+namespace troupe::tracking {
+
+// The slice of a check is this prefix and the condition's id. No resource has such a name. The executor ends checks
+// that an earlier daemon has left, like any other operation.
+inline constexpr std::string_view check_slices = "track::";
+
+struct tracking_settings {
+  node_name self;
+  caf::actor ledger;
+  std::string path;            // PATH of a command
+  bool ignores_tracks = false; // a plant: every condition is reported to hold
+};
+
+struct own_session {
+  session_id session;
+};
+
+struct tracking_state {
+  env::environment* env = nullptr;
+  tracking_settings set;
+  tracker core;
+  result_reporter reporter;
+  std::string address;                                               // replaces {address}
+  std::optional<std::vector<cluster::address_condition>> configured; // not yet given to the core
+  std::string inspection_error;                                      // as last logged
+  env::alarm alarm;
+};
+using tracking_actor = caf::stateful_actor<tracking_state, watching::observed<caf::event_based_actor>>;
+
+[[nodiscard]] bool is_needed(const config::cluster& c, const node_name& node, const env::environment& env);
+
+caf::behavior tracking(tracking_actor* self, env::environment* env, const watching::directory_ptr& directory,
+                       tracking_settings set);
+
+} // namespace troupe::tracking
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::tracking::own_session)
